@@ -4,7 +4,7 @@ import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts
 import type { TrackedRequest } from './track-request.ts'
 import { addApiClient } from '#cluster/apiserver'
 import { createFromManifest } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { formatRefusal, trackRequest } from './track-request.ts'

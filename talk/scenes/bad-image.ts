@@ -1,7 +1,7 @@
 import type { Pod } from '#cluster/objects'
 import { checkpoint } from '#cluster/checkpoint'
-import { list, pass } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { pass } from '#cluster/simulation'
+import { defineScene, listObjects } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { shop, startRolloutStory } from './rollout-story.ts'
 import { createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './shop-cluster.ts'
@@ -25,7 +25,8 @@ export default defineScene<null>({
     pass(later, 60_000)
     const seen = Array.from({ length: 12 }, () => {
       const { pod } = tryVisit(later, 'kernel/node-1', '10.0.0.11', 30080)
-      return list<Pod>(later, 'pods').find(({ metadata }) => pod?.endsWith(metadata.name!))?.spec.containers[0]!.image
+      return listObjects<Pod>(later, 'pods').find(({ metadata }) => pod?.endsWith(metadata.name!))?.spec.containers[0]!
+        .image
     })
     const served = seen.filter(Boolean)
     show(

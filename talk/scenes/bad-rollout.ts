@@ -1,6 +1,6 @@
 import type { Pod } from '#cluster/objects'
-import { clusterHandlers, list, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { clusterHandlers, runUntil } from '#cluster/simulation'
+import { defineScene, listObjects } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, SHOP_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
@@ -27,7 +27,7 @@ export default defineScene<null>({
       createScaleLine(BAD_HASH, broken, 'more'),
     ])
     runUntil(cluster, clusterHandlers, () =>
-      list<Pod>(cluster, 'pods').some(each => getImageError(each) === 'ImagePullBackOff'),
+      listObjects<Pod>(cluster, 'pods').some(each => getImageError(each) === 'ImagePullBackOff'),
     )
     show('stuck', { pod: getPodLetter(broken) }, drawn(stuck))
     setImage(cluster, 'nginx:1.27')

@@ -6,10 +6,9 @@ import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts
 import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
 import type { Writer } from '../../src/kubernetes/scenes/program-by-writer.ts'
 import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
-import { ask } from '#cluster/apiserver'
 import { getCloud } from '#cluster/cloud'
+import { observeCluster, sendRequest } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 export const CLOUD_MANAGER = 'cloud-controller-manager'
 
@@ -24,7 +23,7 @@ const SERVICE: Service = {
 export const createCloudCluster = () => running({ cloud: { zone: 'europe-1a' }, serviceType: 'none' })
 
 export function createLoadBalancerService(cluster: Simulation): void {
-  ask(cluster, 'kubectl', { method: 'POST', path: '/api/v1/namespaces/default/services', body: SERVICE })
+  sendRequest(cluster, { method: 'POST', path: '/api/v1/namespaces/default/services', body: SERVICE })
 }
 
 export const getBalancerIp = (cluster: Simulation) => Object.values(getCloud(cluster).balancers)[0]?.ip
@@ -44,7 +43,7 @@ export interface CloudStory extends Story {
 }
 
 export function startCloudStory(cluster: Simulation, actors: readonly Writer[]): CloudStory {
-  const story = tell(cluster, {
+  const story = observeCluster(cluster, {
     actors,
     cards: ['Service/web', ...NODES.map(node => `Node/${node}`)],
     nodes: NODES,

@@ -1,12 +1,9 @@
-import { ask } from '#cluster/apiserver'
 import { readManifests } from '#cluster/objects'
 import { setLatency } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, observeCluster, sendRequest, withVerb } from '#scene'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
 import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 const REPLICA_SET = 'ReplicaSet/5cc9cc9585'
 const POD_IDS = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']
@@ -22,7 +19,7 @@ export default defineScene<null>({
     const cluster = createExampleCluster({ serviceType: 'none' })
     // Binding the first pod races with creating the others. A slower scheduler keeps the two steps apart.
     setLatency(cluster, ['kube-apiserver', 'kube-scheduler'], 80)
-    const { step } = tell(cluster, {
+    const { step } = observeCluster(cluster, {
       actors: ['kubectl', 'deployment-controller', 'replicaset-controller', 'kube-scheduler'],
       cards: ['Deployment/web', 'ReplicaSet/*', ...POD_IDS],
       nodes: ['node-1', 'node-2', 'node-3', 'node-4'],
@@ -30,7 +27,7 @@ export default defineScene<null>({
     const [pods, nodes] = [POD_IDS.join(','), 'node-1,node-2,node-4']
     const count = POD_IDS.length
     const [manifest] = readManifests(DEPLOYMENT_MANIFEST)
-    ask(cluster, 'kubectl', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: manifest })
+    sendRequest(cluster, { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: manifest })
 
     show('wish', { count }, step([withVerb('creates', 'kubectl writes Deployment/web')]))
     show(

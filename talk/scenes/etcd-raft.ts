@@ -15,7 +15,7 @@ import {
   waitForEtcdLeader,
 } from '#cluster/etcd'
 import { createSimulation, operate, runTo, runUntil, setLatency } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 
 const server = 'kube-apiserver'

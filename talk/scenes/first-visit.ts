@@ -1,4 +1,4 @@
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'

@@ -6,14 +6,13 @@ import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
 import type { Writer } from '../../src/kubernetes/scenes/program-by-writer.ts'
 import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
 import type { Text } from '../../src/kubernetes/scenes/text-types.ts'
-import { ask } from '#cluster/apiserver'
 import { parseQuantity, toMilliValue } from '#cluster/quantity'
-import { createFromManifest, list, pass, setLatency } from '#cluster/simulation'
+import { createFromManifest, pass, setLatency } from '#cluster/simulation'
+import { getShortName, listObjects, observeCluster, sendRequest } from '#scene'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { getNodeView } from '../../src/kubernetes/scenes/node-view.ts'
-import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 export const scheduler = 'kube-scheduler'
 
@@ -42,12 +41,12 @@ function getCardField(object: KubernetesObject): Text {
 
 /** Returns a node with its capacity, its running pods and those just bound to it. */
 function getNodeWithCapacity(cluster: Simulation, name: string, cards: readonly Card[]): Node {
-  const kubeNode = list<KubeNode>(cluster, 'nodes').find(({ metadata }) => metadata.name === name)
+  const kubeNode = listObjects<KubeNode>(cluster, 'nodes').find(({ metadata }) => metadata.name === name)
   const [taint] = kubeNode!.spec?.taints ?? []
   const processes = getNodeView(cluster, name).pods ?? []
-  const bound = list<Pod>(cluster, 'pods').filter(({ spec }) => spec.nodeName === name)
+  const bound = listObjects<Pod>(cluster, 'pods').filter(({ spec }) => spec.nodeName === name)
   const getRequests = (id: Id) => {
-    const pod = list<Pod>(cluster, 'pods').find(each => getShortName(each) === id)
+    const pod = listObjects<Pod>(cluster, 'pods').find(each => getShortName(each) === id)
     return { cpu: toMilliValue(parseQuantity(pod?.spec.containers[0]!.resources!.requests!.cpu ?? 0)) / 1000 }
   }
   const isNewlyBound = (id: Id) =>
@@ -87,7 +86,7 @@ export function overfillCluster(): CapacityStory {
   // The ReplicaSet controller creates pods one by one. Delay the scheduler until all of them exist.
   setLatency(cluster, ['kube-apiserver', scheduler], 80)
   const story = startCapacityStory(cluster)
-  ask(cluster, 'kubectl', {
+  sendRequest(cluster, {
     method: 'PATCH',
     path: '/apis/apps/v1/namespaces/default/deployments/web',
     headers: { 'content-type': 'application/merge-patch+json' },
@@ -101,7 +100,7 @@ export function startCapacityStory(
   cluster: Simulation,
   actors: readonly Writer[] = ['replicaset-controller', 'node-lifecycle-controller', scheduler],
 ): CapacityStory {
-  const story = tell(cluster, {
+  const story = observeCluster(cluster, {
     actors,
     cards: ['Deployment/web', 'Pod/*', 'Node/node-5'],
     nodes: [],
@@ -113,7 +112,9 @@ export function startCapacityStory(
       ({
         ...moment,
         cards: ['Deployment/web', ...cards].flatMap(id => moment.cards.filter(card => card.id === id)),
-        nodes: list(cluster, 'nodes').map(({ metadata }) => getNodeWithCapacity(cluster, metadata.name!, moment.cards)),
+        nodes: listObjects(cluster, 'nodes').map(({ metadata }) =>
+          getNodeWithCapacity(cluster, metadata.name!, moment.cards),
+        ),
         ...more,
       }) as Snapshot,
   }

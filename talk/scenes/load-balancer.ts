@@ -1,6 +1,5 @@
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
 import {
   CLOUD_MANAGER,
   createCloudCall,

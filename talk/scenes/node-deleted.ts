@@ -1,9 +1,8 @@
 import { deleteMachine } from '#cluster/cloud'
 import { switchNode } from '#cluster/kubelet'
 import { operate, pass } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
 import {
   CLOUD_MANAGER,
   createCloudCall,

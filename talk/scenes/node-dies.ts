@@ -1,8 +1,8 @@
 import type { Pod } from '#cluster/objects'
 import { checkpoint } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
-import { clusterHandlers, joinNode, list, operate, pass, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { clusterHandlers, joinNode, operate, pass, runUntil } from '#cluster/simulation'
+import { defineScene, listObjects } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
@@ -20,14 +20,14 @@ export default defineScene<null>({
     const cluster = running()
     joinNode(cluster)
     pass(cluster, 5_000)
-    const old = new Set(list(cluster, 'pods').map(({ metadata }) => metadata.name))
+    const old = new Set(listObjects(cluster, 'pods').map(({ metadata }) => metadata.name))
     switchNode(cluster, 'node-2', 'stop').forEach(operation => operate(cluster, operation))
     pass(cluster, 1)
 
     const later = checkpoint(cluster)
     const isReady = ({ metadata, status }: Pod) =>
       !old.has(metadata.name) && status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
-    runUntil(later, clusterHandlers, () => list<Pod>(later, 'pods').some(isReady), 3_600_000)
+    runUntil(later, clusterHandlers, () => listObjects<Pod>(later, 'pods').some(isReady), 3_600_000)
     show(
       'asked',
       { node: 'node-2', pod: getPodLetter('fvqk5') },

@@ -9,11 +9,11 @@ import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
 import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
 import { checkpoint } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
-import { clusterHandlers, joinNode, list, operate, pass, runUntil } from '#cluster/simulation'
+import { clusterHandlers, joinNode, operate, pass, runUntil } from '#cluster/simulation'
+import { getShortName, listObjects, observeCluster } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, REPLACEMENT_POD_SUFFIX, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { findSpareCapacity } from './spare-capacity.ts'
 import { listBackendPods } from './visitor-requests.ts'
 
@@ -53,9 +53,10 @@ function alignWithNodeMonitor(cluster: Simulation): void {
   pass(cluster, nextCheck + 5_000 - cluster.now)
 }
 
-const findNode = (cluster: Simulation) => list<Node>(cluster, 'nodes').find(({ metadata }) => metadata.name === NODE)!
+const findNode = (cluster: Simulation) =>
+  listObjects<Node>(cluster, 'nodes').find(({ metadata }) => metadata.name === NODE)!
 const findPod = (cluster: Simulation, suffix: string) =>
-  list<Pod>(cluster, 'pods').find(pod => getShortName(pod) === suffix)!
+  listObjects<Pod>(cluster, 'pods').find(pod => getShortName(pod) === suffix)!
 
 /** Runs a copy of the cluster until the node is tainted. `at` is when it was found unreachable, in ms. */
 function predictTaint(original: Simulation) {
@@ -92,7 +93,7 @@ const listBackends = (cluster: Simulation) => listBackendPods(cluster, 'node-1')
 /** Starts the cluster, and runs it to the moment before the power fails. */
 export function startNodeFailureStory(): Pick<Story, 'step'> & { cluster: Simulation } {
   const cluster = startCluster()
-  const { step } = tell(cluster, {
+  const { step } = observeCluster(cluster, {
     actors: [
       'replicaset-controller',
       'endpointslice-controller',

@@ -1,4 +1,4 @@
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { playNodeFailure } from './node-failure.ts'
 

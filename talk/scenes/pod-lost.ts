@@ -1,8 +1,8 @@
 import type { Pod } from '#cluster/objects'
 import { checkpoint } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
-import { clusterHandlers, joinNode, list, operate, pass, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { clusterHandlers, joinNode, operate, pass, runUntil } from '#cluster/simulation'
+import { defineScene, listObjects } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
@@ -23,7 +23,7 @@ export default defineScene<null>({
 
     const later = checkpoint(cluster)
     const listReadyPods = () =>
-      list<Pod>(later, 'pods').filter(({ status }) =>
+      listObjects<Pod>(later, 'pods').filter(({ status }) =>
         status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
       )
     const isBack = runUntil(later, clusterHandlers, () => listReadyPods().length === 3, 3_600_000)

@@ -4,13 +4,11 @@ import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
 import type { Snapshot } from '../../src/kubernetes/scenes/story.ts'
 import { getContainerdState, killProgram } from '#cluster/kubelet'
 import { createFromManifest, operate } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, observeCluster, withVerb } from '#scene'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
 import { getNodeView } from '../../src/kubernetes/scenes/node-view.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 const [node, pod, card] = ['node-2', 'fvqk5', 'Pod/fvqk5'] as const
 const runtime = `${node}/containerd`
@@ -33,7 +31,7 @@ export default defineScene<null>({
 
   script(_, show) {
     const cluster = createExampleCluster()
-    const { step } = tell(cluster, {
+    const { step } = observeCluster(cluster, {
       actors: [],
       cards: [card],
       nodes: [],

@@ -1,10 +1,8 @@
 import type { Pod } from '#cluster/objects'
 import { readManifests } from '#cluster/objects'
-import { clusterHandlers, createFromManifest, joinNode, kubectl, list, pass, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { clusterHandlers, createFromManifest, joinNode, kubectl, pass, runUntil } from '#cluster/simulation'
+import { defineScene, getShortName, listObjects, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
-import { getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { LATE_POD, mergeSnapshots, overfillCluster, scheduler, startCapacityStory } from './full-cluster.ts'
 
@@ -50,7 +48,7 @@ export default defineScene<null>({
     show('urgent', {}, drawn(step([withVerb('creates', `kubectl writes ${urgent}`)]), [urgent]))
 
     // The scheduler chooses the victim.
-    const findVictim = () => list<Pod>(cluster, 'pods').find(({ metadata }) => metadata.deletionTimestamp)
+    const findVictim = () => listObjects<Pod>(cluster, 'pods').find(({ metadata }) => metadata.deletionTimestamp)
     runUntil(cluster, clusterHandlers, () => findVictim() !== undefined)
     const pod = getShortName(findVictim()!)
     const victim = `Pod/${pod}`

@@ -1,10 +1,9 @@
 import type { Service } from '#cluster/objects'
 import { checkpoint } from '#cluster/checkpoint'
 import { operate, pass } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, observeCluster } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { tryVisit } from './visitor-requests.ts'
 
 const visit = ['kernel/node-1', '10.0.0.11', 30080] as const
@@ -21,7 +20,7 @@ export default defineScene<null>({
   script(_, show) {
     const cluster = running({ serviceType: 'NodePort' })
     operate(cluster, { op: 'stop', actor: 'kube-proxy/node-1' })
-    const { step } = tell(cluster, {
+    const { step } = observeCluster(cluster, {
       actors: [],
       cards: ['Service/web'],
       nodes: ['node-1', 'node-2', 'node-4'],

@@ -5,11 +5,10 @@ import type { Card, Id, Pod as Process } from '../../src/kubernetes/scenes/frame
 import type { Figure } from '../../src/kubernetes/scenes/frame.ts'
 import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
 import type { Snapshot, Story } from '../../src/kubernetes/scenes/story.ts'
-import { list } from '#cluster/simulation'
+import { getShortName, listObjects, observeCluster } from '#scene'
 import { getNodeView } from '../../src/kubernetes/scenes/node-view.ts'
-import { createFieldText, getCardId, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { createFieldText, getCardId } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 export const shop: Id = 'Deployment/shop'
 export const getReplicaSetId = (hash: string): Id => `ReplicaSet/${hash}`
@@ -34,7 +33,7 @@ function getReplicaSetPods(cluster: Simulation, { metadata: { uid } }: Kubernete
       .flatMap(name => getNodeView(cluster, name.slice('kubelet/'.length)).pods ?? [])
       .map(pod => [pod.id, pod]),
   )
-  return list<Pod>(cluster, 'pods')
+  return listObjects<Pod>(cluster, 'pods')
     .filter(({ metadata }) => metadata.ownerReferences?.[0]?.uid === uid)
     .map(pod => {
       const name = getShortName(pod)
@@ -51,8 +50,8 @@ function getReplicaSetPods(cluster: Simulation, { metadata: { uid } }: Kubernete
 
 /** Adds images and each ReplicaSet's pods to the cards, and marks the Deployment's current image. */
 function addImagesAndPods(cluster: Simulation, cards: readonly Card[]): Card[] {
-  const [wanted] = list<Deployment>(cluster, 'deployments')
-  const sets = list<ReplicaSet>(cluster, 'replicasets')
+  const [wanted] = listObjects<Deployment>(cluster, 'deployments')
+  const sets = listObjects<ReplicaSet>(cluster, 'replicasets')
   return cards.map(card => {
     const replicaSet = sets.find(object => getCardId(object) === card.id)
     const image = getImage((replicaSet ?? wanted!).spec!.template as { spec: Pod['spec'] })
@@ -66,8 +65,8 @@ function addImagesAndPods(cluster: Simulation, cards: readonly Card[]): Card[] {
 
 /** Counts ready and desired pods. Terminating pods count as neither. */
 function getRolloutFigures(cluster: Simulation): Figure[] {
-  const ready = list<Pod>(cluster, 'pods').filter(pod => !pod.metadata.deletionTimestamp && isReady(pod))
-  const wanted = list<ReplicaSet>(cluster, 'replicasets').reduce((sum, { spec }) => sum + spec!.replicas!, 0)
+  const ready = listObjects<Pod>(cluster, 'pods').filter(pod => !pod.metadata.deletionTimestamp && isReady(pod))
+  const wanted = listObjects<ReplicaSet>(cluster, 'replicasets').reduce((sum, { spec }) => sum + spec!.replicas!, 0)
   return [
     {
       id: 'ready',
@@ -91,7 +90,7 @@ export interface RolloutStory extends Story {
 
 /** Starts a story about the Deployment `shop` and the ReplicaSets with the given hashes, or else all of them. */
 export function startRolloutStory(cluster: Simulation, hashes: readonly string[] = ['*']): RolloutStory {
-  const story = tell(cluster, {
+  const story = observeCluster(cluster, {
     actors: ['kubectl', 'deployment-controller'],
     cards: [shop, ...hashes.map(getReplicaSetId)],
     nodes: [],

@@ -1,9 +1,8 @@
 import type { Pod } from '#cluster/objects'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { joinNode } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
 import { createFieldText, findCardObjects } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getUnschedulableMessage, overfillCluster, scheduler, UNSCHEDULABLE_PODS } from './full-cluster.ts'
 

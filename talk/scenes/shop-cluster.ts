@@ -1,7 +1,7 @@
 /** The rollout scenes update a separate Deployment, `shop`, so that the three `web` pods stay the same throughout. */
 import type { Simulation } from '#cluster/simulation'
-import { ask } from '#cluster/apiserver'
 import { createFromManifest, pass } from '#cluster/simulation'
+import { sendRequest } from '#scene'
 import {
   createExampleCluster,
   createServiceManifest,
@@ -45,7 +45,7 @@ export function createUpdatedShopCluster(): Simulation {
 
 /** Patches the image, like `kubectl set image`. */
 export function setImage(cluster: Simulation, image: string): void {
-  ask(cluster, 'kubectl', {
+  sendRequest(cluster, {
     method: 'PATCH',
     path: '/apis/apps/v1/namespaces/default/deployments/shop',
     headers: { 'content-type': 'application/strategic-merge-patch+json' },

@@ -7,7 +7,8 @@ import type { Simulation } from '#cluster/simulation'
 import type { NodeFailureChart } from '../../src/kubernetes/scenes/chart-types.ts'
 import { checkpoint } from '#cluster/checkpoint'
 import { getKubeScheduler } from '#cluster/scheduler'
-import { createFromManifest, kubectl, list, pass } from '#cluster/simulation'
+import { createFromManifest, kubectl, pass } from '#cluster/simulation'
+import { listObjects } from '#scene'
 
 /** What other teams request after the evening's update of `shop`. */
 const OTHER_PODS = [
@@ -23,7 +24,7 @@ export function findSpareCapacity(
   lostNode: string,
 ): Pick<NodeFailureChart, 'spare' | 'neighbours'> {
   const cluster = checkpoint(original)
-  const lostPod = list<Pod>(cluster, 'pods').find(({ spec }) => spec.nodeName === lostNode)!
+  const lostPod = listObjects<Pod>(cluster, 'pods').find(({ spec }) => spec.nodeName === lostNode)!
   const createPod = (name: string, spec: object) =>
     createFromManifest(cluster, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }))
   for (const { name, node, cpu } of OTHER_PODS)
@@ -42,7 +43,7 @@ export function findSpareCapacity(
   scheduler.config = { ...scheduler.config, explain: 'all' }
   createPod('replacement', { containers: lostPod.spec.containers.map(({ volumeMounts: _, ...rest }) => rest) })
   pass(cluster, 1_000)
-  const node = list<Pod>(cluster, 'pods').find(({ metadata }) => metadata.name === 'replacement')!.spec.nodeName!
+  const node = listObjects<Pod>(cluster, 'pods').find(({ metadata }) => metadata.name === 'replacement')!.spec.nodeName!
   const { allocatable, requested } = scheduler.decisions['default/replacement']!.amounts[node]!
   return {
     spare: { node, cpu: (allocatable.cpu! - requested.cpu!) / 1000 },

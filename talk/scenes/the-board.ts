@@ -1,8 +1,7 @@
 import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, observeCluster } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 const pods = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']
 
@@ -16,7 +15,7 @@ export default defineScene<null>({
     const cluster = running({ cloud: { zone: 'europe-1a' } })
     /** Returns the current state with matching messages from the whole trace. */
     const recallLines = (lines: readonly ScriptLine[]) =>
-      tell(cluster, {
+      observeCluster(cluster, {
         actors: ['kubectl', 'kube-controller-manager', 'cloud-controller-manager', 'kube-scheduler'],
         cards: ['Deployment/web', 'ReplicaSet/*', 'EndpointSlice/web-rwwm2', ...pods],
         nodes: ['node-1', 'node-2', 'node-4'],

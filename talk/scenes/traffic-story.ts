@@ -4,8 +4,8 @@ import type { Simulation } from '#cluster/simulation'
 import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
 import type { Story } from '../../src/kubernetes/scenes/story.ts'
 import type { VisitResult } from './visitor-requests.ts'
+import { observeCluster } from '#scene'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 import { listBackendPods } from './visitor-requests.ts'
 
 export const port = 30080
@@ -19,7 +19,7 @@ export interface TrafficStory extends Story {
 }
 
 export function startTrafficStory(cluster: Simulation): TrafficStory {
-  const story = tell(cluster, {
+  const story = observeCluster(cluster, {
     actors: ['endpointslice-controller'],
     cards: ['Service/web', slice, 'Pod/8xgrh'],
     nodes,

@@ -2,8 +2,8 @@
 import type { Pod } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import { addVisitor, connectAsVisitor, getKernel, getVisitor } from '#cluster/kube-proxy'
-import { clusterHandlers, list, operate, pass, runUntil } from '#cluster/simulation'
-import { getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { clusterHandlers, operate, pass, runUntil } from '#cluster/simulation'
+import { getShortName, listObjects } from '#scene'
 
 /** `pod` is a short name such as `8xgrh`. `via` is the node whose kernel picked it. */
 export interface VisitResult {
@@ -71,7 +71,7 @@ export function listBackendPods(cluster: Simulation, node: string, service = 'de
     .find(([name]) => name.startsWith('KUBE-SVC-'))![1]
     .filter(({ jump }) => jump.startsWith('KUBE-SEP-'))
   const addresses = all.map(({ jump }) => chains[jump]!.find(rule => rule.jump === 'DNAT')!.to!.split(':')[0])
-  return list<Pod>(cluster, 'pods')
+  return listObjects<Pod>(cluster, 'pods')
     .filter(({ status }) => addresses.includes(status?.podIP))
     .map(getShortName)
 }

@@ -12,7 +12,7 @@ import {
   waitForEtcdLeader,
 } from '#cluster/etcd'
 import { createSimulation, runTo } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
 

@@ -11,7 +11,7 @@ import {
 } from '#cluster/apiserver'
 import { addEtcdCluster, etcdHandlers, waitForEtcdLeader } from '#cluster/etcd'
 import { createSimulation, runTo, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 
 const handlers = { ...etcdHandlers, ...apiServerHandlers }

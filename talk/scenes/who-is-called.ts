@@ -1,10 +1,8 @@
 import { checkpoint } from '#cluster/checkpoint'
 import { createFromManifest, pass } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { defineScene, observeCluster, withVerb } from '#scene'
 import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
 
 /**
  * Question: which component does the API server call once the Deployment is stored? Runs the cluster until all pods are
@@ -17,7 +15,7 @@ export default defineScene<null>({
 
   script(_, show) {
     const cluster = createExampleCluster()
-    const { step } = tell(cluster, {
+    const { step } = observeCluster(cluster, {
       actors: [
         'kubectl',
         'deployment-controller',

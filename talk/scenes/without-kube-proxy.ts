@@ -1,12 +1,11 @@
 import type { Pod } from '#cluster/objects'
 import type { Node } from '../../src/kubernetes/scenes/frame-parts.ts'
 import { killProgram } from '#cluster/kubelet'
-import { clusterHandlers, list, operate, runUntil } from '#cluster/simulation'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
+import { clusterHandlers, operate, runUntil } from '#cluster/simulation'
+import { defineScene, getShortName, listObjects, withVerb } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { withVerb } from '../../src/kubernetes/scenes/match-trace.ts'
-import { createFieldText, formatEndpointCount, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
+import { createFieldText, formatEndpointCount } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
 import { nodes, port, slice, startTrafficStory } from './traffic-story.ts'
 import { listBackendPods, visitUntilFailure, visitUntilForwarded } from './visitor-requests.ts'
@@ -28,7 +27,7 @@ export default defineScene<null>({
     operate(cluster, { op: 'stop', actor: `kube-proxy/${via}` })
     show('stopped', { node: via }, visited(visitUntilForwarded(nodes, cluster, `kernel/${via}`, address, port)))
 
-    const getCrashedPod = () => list<Pod>(cluster, 'pods').find(pod => getShortName(pod) === lost)!
+    const getCrashedPod = () => listObjects<Pod>(cluster, 'pods').find(pod => getShortName(pod) === lost)!
     const getWaitingReason = () =>
       (getCrashedPod().status!.containerStatuses![0]!.state!.waiting as { reason: string } | undefined)?.reason
     operate(cluster, killProgram('node-4', `default/${getCrashedPod().metadata.name}`, { times: 30 }))

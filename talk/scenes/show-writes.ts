@@ -1,4 +1,4 @@
-/** The steps of a teacher's own watch: etcd stores a write, then the watchers get their events. */
+/** The steps of a custom watch: etcd stores a write, then the watchers get their events. */
 import type { CommandWatchChart, CommandWatcher, ObjectEvent } from '../../src/kubernetes/scenes/chart-types.ts'
 import type { Message } from '../../src/kubernetes/scenes/frame.ts'
 import type { Show } from '../../src/kubernetes/scenes/scene.ts'
@@ -15,20 +15,23 @@ const getOperation = ({ type }: ObjectEvent) => (type === 'DELETED' ? 'DELETE' :
 /** Picks the first event or, if the command deletes that object, its last. */
 function pickEvent(events: readonly ObjectEvent[], { changes }: RecordedWrite): ObjectEvent | undefined {
   const [first] = events
-  const isDeleted = changes.some(({ type, name }) => type === 'DELETED' && name === first?.name)
-  const deletion = events.find(({ type, name }) => type === 'DELETED' && name === first?.name)
-  return (isDeleted && deletion) || first
+  const isDeletion = ({ type, name }: ObjectEvent) => type === 'DELETED' && name === first?.name
+
+  // A watcher also gets DELETED for an object that only stops matching its selector.
+  return changes.some(isDeletion) ? (events.find(isDeletion) ?? first) : first
 }
 
 /** Picks the revisions that the captions and the watchers refer to, then one per object while there is room. */
 function pickChanges(write: RecordedWrite): ObjectEvent[] {
   const { changes, received } = write
   const picked = new Set([changes, ...received].flatMap(events => pickEvent(events, write)?.revision ?? []))
+
   for (const { name } of changes) {
     if (picked.size >= VISIBLE_REVISIONS) break
     const ownChanges = changes.filter(change => change.name === name)
     picked.add(pickEvent(ownChanges, write)!.revision)
   }
+
   return changes.filter(({ revision }) => picked.has(revision))
 }
 
@@ -56,33 +59,40 @@ function listEventMessages(watchers: readonly CommandWatcher[]): Message[] {
   })
 }
 
+/** Appends a write's revisions to those of the previous chart, and drops the oldest. */
+function appendRevisions(previous: readonly ObjectEvent[], write: RecordedWrite): CommandWatchChart['revisions'] {
+  const added = pickChanges(write)
+  const visible = [...previous, ...added].slice(-Math.max(VISIBLE_REVISIONS, added.length))
+
+  return visible.map(event => ({ ...event, operation: getOperation(event), isNew: added.includes(event) }))
+}
+
+function showStorage(chart: CommandWatchChart, write: RecordedWrite, show: Show): void {
+  const change = pickEvent(write.changes, write)!
+  show('stored', explainWrite(write, change), { time: write.time, chart, messages: listWriteMessages(write, change) })
+}
+
+function showDelivery(chart: CommandWatchChart, write: RecordedWrite, show: Show, isLastStep: boolean): void {
+  const watchers = write.received.map((events, index) => ({
+    ...chart.watchers[index]!,
+    event: pickEvent(events, write),
+    eventCount: events.length,
+  }))
+
+  const simplified = isLastStep ? { key: 'one-event' } : undefined
+  const content = { simplified, time: write.time, chart: { ...chart, watchers }, messages: listEventMessages(watchers) }
+  show('delivered', { reasons: explainDelivery(write, watchers) }, content)
+}
+
 export function showWrites(input: WatchInput, recording: readonly RecordedWrite[], show: Show): void {
-  const idleWatchers = listWatchers(input)
-  const history: ObjectEvent[] = []
+  const watchers = listWatchers(input)
+  let revisions: CommandWatchChart['revisions'] = []
 
   for (const write of recording) {
-    const { command, time } = write
-    const picked = pickChanges(write)
-    history.push(...picked)
-    const revisions = history
-      .slice(-Math.max(VISIBLE_REVISIONS, picked.length))
-      .map(event => ({ ...event, operation: getOperation(event), isNew: picked.includes(event) }))
-    const chart: CommandWatchChart = { type: 'command-watch', command, revisions, watchers: idleWatchers }
+    revisions = appendRevisions(revisions, write)
+    const chart: CommandWatchChart = { type: 'command-watch', command: write.command, revisions, watchers }
 
-    const change = pickEvent(write.changes, write)!
-    show('stored', explainWrite(write, change), { time, chart, messages: listWriteMessages(write, change) })
-
-    const watchers = write.received.map((events, index) => ({
-      ...idleWatchers[index]!,
-      event: pickEvent(events, write),
-      eventCount: events.length,
-    }))
-    const reasons = explainDelivery(write, watchers)
-    const note = write === recording.at(-1) && { simplified: { key: 'one-event' } }
-    show(
-      'delivered',
-      { reasons },
-      { ...note, time, chart: { ...chart, watchers }, messages: listEventMessages(watchers) },
-    )
+    showStorage(chart, write, show)
+    showDelivery(chart, write, show, write === recording.at(-1))
   }
 }

@@ -1,7 +1,14 @@
-/** Explains a teacher's watch: what etcd stored, and why each watcher got its event. */
+/** Explains a custom watch: what etcd stored, and why each watcher got its event. */
 import type { CommandWatcher, ObjectEvent } from '../../src/kubernetes/scenes/chart-types.ts'
 import type { Phrase, Text } from '../../src/kubernetes/scenes/text-types.ts'
 import type { RecordedWrite } from './record-writes.ts'
+
+/** Watchers whose events have the same object and reason. */
+interface WatcherGroup {
+  reason: string
+  object: string
+  names: string[]
+}
 
 /** The most surprising come first, because a caption may not have room for all. */
 const REASONS = ['left', 'entered', 'deleted', 'added', 'modified', 'unmatched']
@@ -24,6 +31,7 @@ function formatNames(names: readonly string[]): Text {
 /** An event has another type than its revision when the object starts or stops matching the selector. */
 function findReason(event: ObjectEvent | undefined, changes: readonly ObjectEvent[]): string {
   if (!event) return 'unmatched'
+
   const change = changes.find(({ revision }) => revision === event.revision)!
   if (event.type === change.type) return event.type.toLowerCase()
   return event.type === 'ADDED' ? 'entered' : 'left'
@@ -41,9 +49,9 @@ export function explainWrite({ isDirect, changes }: RecordedWrite, change: Objec
   }
 }
 
-/** Returns one sentence for each group of watchers with the same object and reason. */
-export function explainDelivery({ changes }: RecordedWrite, watchers: readonly CommandWatcher[]): Phrase {
-  const groups: { reason: string; object: string; names: string[] }[] = []
+function groupWatchers(watchers: readonly CommandWatcher[], changes: readonly ObjectEvent[]): WatcherGroup[] {
+  const groups: WatcherGroup[] = []
+
   for (const { name, event } of watchers) {
     const reason = findReason(event, changes)
     const object = event ? formatObject(event) : ''
@@ -51,23 +59,41 @@ export function explainDelivery({ changes }: RecordedWrite, watchers: readonly C
     if (group) group.names.push(shorten(name))
     else groups.push({ reason, object, names: [shorten(name)] })
   }
-  groups.sort((a, b) => REASONS.indexOf(a.reason) - REASONS.indexOf(b.reason))
+
+  return groups.sort((a, b) => REASONS.indexOf(a.reason) - REASONS.indexOf(b.reason))
+}
+
+/** Returns a group's sentence, and an estimate of its length once translated. */
+function explainGroup(
+  { reason, object, names }: WatcherGroup,
+  previous?: WatcherGroup,
+): { sentence: Phrase; length: number } {
+  const count = names.length
+  const namesLength = names.join(' and ').length
+  const subject = namesLength > MAX_LENGTH.name ? { key: 'watchers', params: { count } } : formatNames(names)
+
+  const isRepeated = object === previous?.object
+  const objectText = isRepeated ? { key: 'same-object' } : object
+  const objectLength = isRepeated ? MAX_LENGTH.sameObject : object.length
+
+  return {
+    sentence: { key: `reasons.${reason}`, params: { subject, count, object: objectText } },
+    length: MAX_LENGTH.reason + objectLength + Math.min(namesLength, MAX_LENGTH.name),
+  }
+}
+
+/** Returns one sentence for each group of watchers, as far as the caption has room. */
+export function explainDelivery({ changes }: RecordedWrite, watchers: readonly CommandWatcher[]): Phrase {
+  const groups = groupWatchers(watchers, changes)
 
   const sentences: Phrase[] = []
-  let length = 0
-  for (const [index, { reason, object, names }] of groups.entries()) {
-    const isRepeated = object === groups[index - 1]?.object
-    const count = names.length
-    const namesLength = names.join(' and ').length
-    length +=
-      MAX_LENGTH.reason + (isRepeated ? MAX_LENGTH.sameObject : object.length) + Math.min(namesLength, MAX_LENGTH.name)
-    if (length > MAX_LENGTH.caption) break
-
-    const subject = namesLength > MAX_LENGTH.name ? { key: 'watchers', params: { count } } : formatNames(names)
-    sentences.push({
-      key: `reasons.${reason}`,
-      params: { subject, count, object: isRepeated ? { key: 'same-object' } : object },
-    })
+  let captionLength = 0
+  for (const [index, group] of groups.entries()) {
+    const { sentence, length } = explainGroup(group, groups[index - 1])
+    captionLength += length
+    if (captionLength > MAX_LENGTH.caption) break
+    sentences.push(sentence)
   }
+
   return sentences.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))
 }

@@ -1,4 +1,4 @@
-/** Reads the input of `etcd-watch`: a teacher's own watchers and kubectl commands. */
+/** Reads the input of `etcd-watch`: the watchers and kubectl commands of a custom watch. */
 import type { InputValue } from '../../src/kubernetes/scenes/input.ts'
 import { createInputError, readChoice, readFields, readList, readString } from '../../src/kubernetes/scenes/input.ts'
 
@@ -28,6 +28,9 @@ export interface WatchInput {
   writes: string[]
 }
 
+const MAX_WATCHERS = 4
+const MAX_COMMANDS = 6
+
 function readResource(input: InputValue): WatchedResource {
   return input.value === undefined ? 'pods' : readChoice(input, Object.keys(RESOURCE_PATHS) as WatchedResource[])
 }
@@ -39,11 +42,13 @@ function readSelector(input: InputValue): string {
 
 function readWatchers(input: InputValue): WatchInput['watchers'] {
   const names = new Set<string>()
-  return readList(input, 1, 4).map(item => {
+
+  return readList(input, 1, MAX_WATCHERS).map(item => {
     const fields = readFields(item, ['name', 'labelSelector', 'fieldSelector'])
     const name = readString(fields.name)
     if (names.has(name)) throw createInputError(fields.name, `two watchers are named "${name}". Rename one`)
     names.add(name)
+
     return {
       name,
       labelSelector: readSelector(fields.labelSelector),
@@ -64,7 +69,7 @@ export function readWatchInput(value: unknown): WatchInput | null {
   return {
     resource: readResource(resource),
     watchers: readWatchers(watchers),
-    setup: setup.value === undefined ? [] : readList(setup, 0, 6).map(readString),
-    writes: readList(writes, 1, 6).map(readString),
+    setup: setup.value === undefined ? [] : readList(setup, 0, MAX_COMMANDS).map(readString),
+    writes: readList(writes, 1, MAX_COMMANDS).map(readString),
   }
 }

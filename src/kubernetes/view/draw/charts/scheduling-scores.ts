@@ -1,133 +1,145 @@
 /** The scheduling chart's first score: a bar of NodeResourcesFit's points beside each feasible node. */
 import type { CandidateNode, SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Box } from '../shapes.ts'
+import type { Box, Shape } from '../shapes.ts'
 import type { ChartCanvas } from './chart-builder.ts'
+import { getMaxPoints, getPoints, listFeasibleNodes, RESOURCES_FIT } from '../../../scenes/scheduler-plugins.ts'
 import { edge, faint, getColour, ink, soft } from '../shapes.ts'
 import { centreLabel, createBox, fillBox } from './chart-builder.ts'
-import { CHANGE, LEAD, morph, popIn, slideIn, TRIP, wipe } from './motion-presets.ts'
+import { LEAD, morph, popIn, slideIn, TRIP, wipe } from './motion-presets.ts'
 import {
+  createBlockLabel,
+  createNodeOutline,
+  createTrialPod,
   drawNodeName,
-  drawNodeOutline,
-  drawTrialPod,
   fitPodLabel,
   getCpuBlock,
   getCpuHeight,
-  getNodeArea,
-} from './scheduling-filter.ts'
+  isDimmed,
+  MAX_NODE_WIDTH,
+  MIN_NODE_HEIGHT,
+  REQUESTED_STYLE,
+} from './scheduling-nodes.ts'
+import { ACCENT, getNodeArea } from './scheduling-theme.ts'
+import { getScoreTime, POD_PLACED_AT } from './scheduling-timing.ts'
 
-export const FIT = 'NodeResourcesFit'
-export const AFFINITY = 'NodeAffinity'
-
-/** When the bar of the nth node grows in the `score` stage. */
-export const getScoreTime = (index: number) => LEAD + TRIP + index * 450
-/** When the binding reaches the API server. */
-export const BOUND_AT = LEAD + 2 * CHANGE + TRIP
-
-const LANDSCAPE_WIDTH = 500
-const TOTAL_HEIGHT = 34
-
-interface Column {
+interface ScoreColumn {
   node: CandidateNode
-  index: number
   box: Box
-  /** Zero-height, on the floor. */
-  bar: Box
+  /** The line from which the bar grows. */
+  barBase: Box
   /** Omitted when there are too many nodes. */
   outline?: Box
 }
 
-export const getPoints = ({ score }: CandidateNode, plugin: string) => score?.plugins[plugin] ?? 0
+/** Leaves room for the panel. */
+const LANDSCAPE_WIDTH = 500
+/** The bars may rise higher than the nodes, since the header's phases are to their right. */
+const LANDSCAPE_HEADROOM = 30
+/** `reservedWidth` is the part of a column that the bar leaves for the outline and the gaps. */
+const OUTLINE = { minColumnWidth: 120, reservedWidth: 60, maxWidth: 56, totalMargin: 24, gap: 8 }
+const BAR = { maxWidth: 72, minHeight: 2, margin: 7, baseOffset: 2 }
+const POINTS = { height: 34, margin: 3 }
+const POD_FONT_SIZE = 26
 
-function layOutColumns(canvas: ChartCanvas, { nodes, plugins }: SchedulingChart): Column[] {
+/** Draws the feasible nodes with their NodeResourcesFit scores, if they were scored. */
+export function drawFitScores(canvas: ChartCanvas, chart: SchedulingChart): void {
+  const hasBars = chart.plugins.length > 0
+  const columns = layOutColumns(canvas, listFeasibleNodes(chart.nodes), hasBars)
+
+  for (const [index, column] of columns.entries()) {
+    drawNode(canvas, chart, column)
+    if (hasBars) drawBar(canvas, chart, column, getScoreTime(index))
+  }
+}
+
+function layOutColumns(canvas: ChartCanvas, nodes: readonly CandidateNode[], hasBars: boolean): ScoreColumn[] {
   const area = getNodeArea(canvas)
-  const feasible = nodes.filter(({ score }) => score)
-  const pitch = (canvas.isPortrait ? canvas.width : LANDSCAPE_WIDTH) / feasible.length
-  const hasOutline = pitch >= 120
-  // Without scores, the only feasible node keeps its width.
-  const barWidth = plugins.length && Math.min(72, hasOutline ? pitch - 60 : pitch - 14)
-  const outlineWidth = hasOutline ? Math.min(barWidth ? 56 : 180, pitch - barWidth - 24) : 0
-  const width = barWidth + (hasOutline ? outlineWidth + 8 : 0)
-  return feasible.map((node, index) => {
-    const x = index * pitch + (pitch - width) / 2
-    const height = Math.max(8, node.cpu * getCpuHeight(feasible, area))
+  const cpuHeight = getCpuHeight(nodes, area)
+  const columnWidth = (canvas.isPortrait ? canvas.width : LANDSCAPE_WIDTH) / nodes.length
+  const { barWidth, outlineWidth } = divideColumn(columnWidth, hasBars)
+  const contentWidth = barWidth + (outlineWidth ? outlineWidth + OUTLINE.gap : 0)
+
+  return nodes.map((node, index) => {
+    const left = index * columnWidth + (columnWidth - contentWidth) / 2
+    const height = Math.max(MIN_NODE_HEIGHT, node.cpu * cpuHeight)
+
     return {
       node,
-      index,
-      box: createBox(index * pitch, area.top, pitch, area.floor - area.top),
-      bar: createBox(x + width - barWidth, area.floor + 2, barWidth, 0),
-      ...(hasOutline && { outline: createBox(x, area.floor - height, outlineWidth, height) }),
+      box: createBox(index * columnWidth, area.top, columnWidth, area.bottom - area.top),
+      barBase: createBox(left + contentWidth - barWidth, area.bottom + BAR.baseOffset, barWidth, 0),
+      outline: outlineWidth ? createBox(left, area.bottom - height, outlineWidth, height) : undefined,
     }
   })
 }
 
-function drawNarrowNode(
-  canvas: ChartCanvas,
-  { pod, stage, chosen }: SchedulingChart,
-  { node, outline, box }: Column,
-): void {
-  const isFaded = stage === 'bind' && node.name !== chosen
-  const motion = stage === 'score' && morph(LEAD)
-  drawNodeName(canvas, node.name, box, isFaded ? soft : ink, motion)
+function divideColumn(width: number, hasBar: boolean): { barWidth: number; outlineWidth: number } {
+  if (width < OUTLINE.minColumnWidth)
+    return { barWidth: Math.min(BAR.maxWidth, width - 2 * BAR.margin), outlineWidth: 0 }
+
+  // Without scores, the only feasible node keeps its width.
+  if (!hasBar) return { barWidth: 0, outlineWidth: Math.min(MAX_NODE_WIDTH, width - OUTLINE.totalMargin) }
+
+  const barWidth = Math.min(BAR.maxWidth, width - OUTLINE.reservedWidth)
+  return { barWidth, outlineWidth: Math.min(OUTLINE.maxWidth, width - barWidth - OUTLINE.totalMargin) }
+}
+
+/** The parts have the same ids as in the `filter` stage, so that they morph from there. */
+function drawNode(canvas: ChartCanvas, chart: SchedulingChart, { node, outline, box }: ScoreColumn): void {
+  const isGrey = isDimmed(chart, node)
+  const motion = chart.stage === 'score' && morph(LEAD)
+
+  drawNodeName(canvas, node.name, box, isGrey ? soft : ink, motion)
   if (!outline) return
-  const unit = outline.h / node.cpu
-  const drawBoundPod = (block: Box, name: string) => [
-    fillBox(block, { r: 6, fill: getColour('kubelet') }),
-    block.h >= 24 ? centreLabel(block, name, { size: 26, weight: 700, fill: getColour('kubelet', 'on') }) : [],
-  ]
-  canvas.add(node.name, outline, drawNodeOutline(outline, node.cpu, isFaded ? edge : ink), motion)
+
+  canvas.add(node.name, outline, createNodeOutline(outline, node.cpu, isGrey ? edge : ink), motion)
   if (node.requested > 0) {
-    const used = getCpuBlock(outline, unit, 0, node.requested)
-    canvas.add(`${node.name}/requested`, used, [fillBox(used, { r: 4, fill: faint })], motion)
+    const block = getCpuBlock(outline, outline.h / node.cpu, 0, node.requested)
+    canvas.add(`${node.name}/requested`, block, [fillBox(block, REQUESTED_STYLE)], motion)
   }
-  const block = getCpuBlock(outline, unit, node.requested, node.requested + pod.cpu)
-  const label = fitPodLabel(block, [pod.name], 'pod')
-  if (stage === 'score') canvas.add(`${node.name}/trial`, block, drawTrialPod(block, label, 26), motion)
-  else if (!isFaded) canvas.add(`${node.name}/bound`, block, drawBoundPod(block, label), popIn(BOUND_AT + CHANGE))
+  if (!isGrey) drawPod(canvas, chart, node, outline)
 }
 
-const getTotalBox = (bar: Box, top: number) => createBox(bar.x - 3, top - TOTAL_HEIGHT - 3, bar.w + 6, TOTAL_HEIGHT)
+function drawPod(canvas: ChartCanvas, { pod, stage }: SchedulingChart, node: CandidateNode, outline: Box): void {
+  const block = getCpuBlock(outline, outline.h / node.cpu, node.requested, node.requested + pod.cpu)
+  const label = fitPodLabel(block, [pod.name])
 
-/** The bars may rise higher than the nodes, since the stages' labels are to their right. */
-function getBarRoom(canvas: ChartCanvas): number {
-  const { top, floor } = getNodeArea(canvas)
-  return floor - top - TOTAL_HEIGHT + (canvas.isPortrait ? 0 : 30)
+  if (stage === 'bind') canvas.add(`${node.name}/bound`, block, createBoundPod(block, label), popIn(POD_PLACED_AT))
+  else canvas.add(`${node.name}/trial`, block, createTrialPod(block, label, POD_FONT_SIZE), morph(LEAD))
 }
 
-/** NodeResourcesFit alone, at a large scale. */
-function drawFitBar(
-  canvas: ChartCanvas,
-  { stage, chosen }: SchedulingChart,
-  { node, bar, index }: Column,
-  best: number,
-): void {
-  const points = getPoints(node, FIT)
-  const height = Math.max(2, (points / Math.max(best, 1)) * (getBarRoom(canvas) - 6))
-  const box = createBox(bar.x, bar.y - height, bar.w, height)
-  const isFaded = stage === 'bind' && node.name !== chosen
-  const fill = getColour('kube-scheduler')
-  const start = getScoreTime(index)
-  canvas.add(
-    `${node.name}/${FIT}`,
-    box,
-    [fillBox(box, { r: 4, fill: isFaded ? faint : fill })],
-    stage === 'score' && wipe('up', start),
-  )
-  const total = getTotalBox(bar, box.y)
-  const motion = stage === 'score' && slideIn(0, height, start, TRIP)
-  canvas.add(
-    `${node.name}/points`,
-    total,
-    [centreLabel(total, String(points), { size: 36, weight: 700, fill: isFaded ? soft : fill, maxWidth: total.w })],
-    motion,
-  )
+function createBoundPod(block: Box, label: string): Shape[] {
+  return [
+    fillBox(block, { r: 6, fill: getColour('kubelet') }),
+    ...createBlockLabel(block, label, { size: POD_FONT_SIZE, weight: 700, fill: getColour('kubelet', 'on') }),
+  ]
 }
 
-/** Draws the feasible nodes with their NodeResourcesFit scores, if they were scored. */
-export function drawScoreStage(canvas: ChartCanvas, chart: SchedulingChart): void {
-  const columns = layOutColumns(canvas, chart)
-  const bestFit = Math.max(...columns.map(({ node }) => getPoints(node, FIT)))
-  for (const column of columns) {
-    drawNarrowNode(canvas, chart, column)
-    if (chart.plugins.length) drawFitBar(canvas, chart, column, bestFit)
-  }
+/** The bar grows, and its number rises with it. */
+function drawBar(canvas: ChartCanvas, chart: SchedulingChart, { node, barBase }: ScoreColumn, startTime: number): void {
+  const points = getPoints(node, RESOURCES_FIT)
+  const height = getBarHeight(canvas, points, getMaxPoints(chart.nodes, RESOURCES_FIT))
+  const isGrey = isDimmed(chart, node)
+  const isGrowing = chart.stage === 'score'
+
+  const barBox = createBox(barBase.x, barBase.y - height, barBase.w, height)
+  const bar = fillBox(barBox, { r: 4, fill: isGrey ? faint : ACCENT })
+  canvas.add(`${node.name}/${RESOURCES_FIT}`, barBox, [bar], isGrowing && wipe('up', startTime))
+
+  const labelBox = getPointsBox(barBox)
+  const labelStyle = { size: 36, weight: 700, fill: isGrey ? soft : ACCENT, maxWidth: labelBox.w }
+  const label = centreLabel(labelBox, String(points), labelStyle)
+  canvas.add(`${node.name}/points`, labelBox, [label], isGrowing && slideIn(0, height, startTime, TRIP))
+}
+
+function getBarHeight(canvas: ChartCanvas, points: number, maxPoints: number): number {
+  const { top, bottom } = getNodeArea(canvas)
+  const headroom = canvas.isPortrait ? 0 : LANDSCAPE_HEADROOM
+  const maxHeight = bottom - top + headroom - POINTS.height - 2 * POINTS.margin
+
+  return Math.max(BAR.minHeight, (points / Math.max(maxPoints, 1)) * maxHeight)
+}
+
+function getPointsBox(bar: Box): Box {
+  const { height, margin } = POINTS
+  return createBox(bar.x - margin, bar.y - height - margin, bar.w + 2 * margin, height)
 }

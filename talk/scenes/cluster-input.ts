@@ -37,61 +37,65 @@ export interface ClusterInput {
   pods: Pod[]
 }
 
+const MAX_TAINTS = 4
+const MAX_TOLERATIONS = 4
+/** The kubelet's default. */
+const MAX_PODS = '110'
+const DEFAULT_CPU = '2'
+const DEFAULT_MEMORY = '1Gi'
+const RE_TAINT = /^([^=:]+)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$/
+
 /** Reads a list of `NodeInput`. @throws SceneInputError */
-export function readNodes(input: InputValue, max: number): Pick<ClusterInput, 'nodes' | 'pods'> {
-  const read = readList(input, 1, max).map(readNode)
-  const names = read.map(({ node }) => node.metadata.name)
-  const duplicate = names.find((name, at) => names.indexOf(name) !== at)
+export function readNodes(input: InputValue, maxNodes: number): Pick<ClusterInput, 'nodes' | 'pods'> {
+  const entries = readList(input, 1, maxNodes).map(readNode)
+
+  const names = entries.map(({ node }) => node.metadata.name)
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index)
   if (duplicate !== undefined) throw createInputError(input, `two nodes are called ${duplicate}`)
-  return { nodes: read.map(({ node }) => node), pods: read.flatMap(({ pod }) => pod ?? []) }
+
+  return { nodes: entries.map(({ node }) => node), pods: entries.flatMap(({ pod }) => pod ?? []) }
 }
 
 function readNode(input: InputValue): { node: Node; pod?: Pod } {
-  const { name, cpu, memory, used, taints, labels } = readFields(input, [
-    'name',
-    'cpu',
-    'memory',
-    'used',
-    'taints',
-    'labels',
-  ])
-  const nodeName = readString(name)
+  const fields = readFields(input, ['name', 'cpu', 'memory', 'used', 'taints', 'labels'])
+  const name = readString(fields.name)
+
   const node: Node = {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { name: nodeName, labels: readLabels(labels) },
-    spec: { taints: taints.value === undefined ? [] : readList(taints, 0, 4).map(readTaint) },
-    status: { allocatable: { cpu: readQuantity(cpu), memory: readQuantity(memory), pods: '110' } },
+    metadata: { name, labels: readLabels(fields.labels) },
+    spec: { taints: readListOrEmpty(fields.taints, MAX_TAINTS).map(readTaint) },
+    status: { allocatable: { cpu: readQuantity(fields.cpu), memory: readQuantity(fields.memory), pods: MAX_PODS } },
   }
-  if (used.value === undefined) return { node }
-  const amounts = readFields(used, ['cpu', 'memory'])
-  return {
-    node,
-    pod: createPod(`job-${nodeName}`, readQuantityOr(amounts.cpu, '0'), readQuantityOr(amounts.memory, '0'), {
-      nodeName,
-    }),
-  }
+  return { node, pod: readExistingLoad(fields.used, name) }
+}
+
+/** Returns a pod that requests a node's `used` resources. */
+function readExistingLoad(used: InputValue, nodeName: string): Pod | undefined {
+  if (used.value === undefined) return undefined
+
+  const { cpu, memory } = readFields(used, ['cpu', 'memory'])
+  return createPod(`job-${nodeName}`, readQuantityOr(cpu, '0'), readQuantityOr(memory, '0'), { nodeName })
 }
 
 /** Reads a `PodInput`. @throws SceneInputError */
 export function readPod(input: InputValue, defaultName = 'web'): Pod {
   rejectUnsupported(input, ['topologySpreadConstraints'])
-  const { name, cpu, memory, tolerations, nodeSelector, affinity } = readFields(input, [
-    'name',
-    'cpu',
-    'memory',
-    'tolerations',
-    'nodeSelector',
-    'affinity',
-  ])
-  const podName = name.value === undefined ? defaultName : readString(name)
 
-  return createPod(podName, readQuantityOr(cpu, '2'), readQuantityOr(memory, '1Gi'), {
-    tolerations:
-      tolerations.value === undefined ? [] : readList(tolerations, 0, 4).map(({ value }) => value as Toleration),
-    nodeSelector: readNodeSelector(nodeSelector),
-    affinity: readAffinity(affinity),
+  const fields = readFields(input, ['name', 'cpu', 'memory', 'tolerations', 'nodeSelector', 'affinity'])
+  const name = fields.name.value === undefined ? defaultName : readString(fields.name)
+  const cpu = readQuantityOr(fields.cpu, DEFAULT_CPU)
+  const memory = readQuantityOr(fields.memory, DEFAULT_MEMORY)
+
+  return createPod(name, cpu, memory, {
+    tolerations: readListOrEmpty(fields.tolerations, MAX_TOLERATIONS).map(({ value }) => value as Toleration),
+    nodeSelector: readNodeSelector(fields.nodeSelector),
+    affinity: readAffinity(fields.affinity),
   })
+}
+
+function readListOrEmpty(input: InputValue, maxItems: number): InputValue[] {
+  return input.value === undefined ? [] : readList(input, 0, maxItems)
 }
 
 function readQuantityOr(input: InputValue, fallback: string): string {
@@ -107,10 +111,8 @@ function createPod(name: string, cpu: string, memory: string, spec: Partial<Pod[
   }
 }
 
-const taintPattern = /^([^=:]+)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$/
-
 function readTaint(input: InputValue): Taint {
-  const [, key, value, effect] = taintPattern.exec(readString(input)) ?? []
+  const [, key, value, effect] = RE_TAINT.exec(readString(input)) ?? []
   if (key === undefined)
     throw createInputError(input, `a taint is written key=value:NoSchedule, not ${JSON.stringify(input.value)}`)
   return { key, ...(value !== undefined && { value }), effect: effect as TaintEffect }

@@ -1,4 +1,4 @@
-/** Reads a pod's `nodeSelector` and node affinity by the API server's rules, with the path of each mistake. */
+/** Reads a pod's `nodeSelector` and node affinity by the API server's rules, with the path of each error. */
 import type { NodeAffinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm } from '#cluster/objects'
 import type { InputValue } from '../../src/kubernetes/scenes/input.ts'
 import { isQualifiedName, isValidLabelValue } from '#cluster/apiserver'
@@ -15,6 +15,7 @@ const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'] as const
 const MAX_ITEMS = 20
+const MAX_WEIGHT = 100
 const LABEL_SYNTAX = 'up to 63 letters, digits, "-", "_" or ".", with a letter or digit at each end'
 const RE_DIGITS = /^\d+$/
 
@@ -93,7 +94,7 @@ function readRequired(input: InputValue): NodeSelector {
 
 function readPreference(input: InputValue): { weight: number; preference: NodeSelectorTerm } {
   const { weight, preference } = readFields(input, ['weight', 'preference'])
-  return { weight: readInteger(weight, 1, 100), preference: readTerm(preference) }
+  return { weight: readInteger(weight, 1, MAX_WEIGHT), preference: readTerm(preference) }
 }
 
 function readNodeAffinity(input: InputValue): NodeAffinity {

@@ -1,199 +1,74 @@
-import type { Deployment, Node as KubeNode, Pod } from '#cluster/objects'
+import type { Node as KubeNode, Pod } from '#cluster/objects'
 import type { SchedulingDecision } from '#cluster/scheduler'
 import type { Simulation } from '#cluster/simulation'
 import type { CandidateNode, LabelComparison, SchedulingChart } from '../../src/kubernetes/scenes/chart-types.ts'
-import type { Snapshot } from '../../src/kubernetes/scenes/story.ts'
+import type { Show } from '../../src/kubernetes/scenes/scene.ts'
+import type { Snapshot, StoryView } from '../../src/kubernetes/scenes/story.ts'
 import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
 import type { ClusterInput } from './cluster-input.ts'
-import { readManifests } from '#cluster/objects'
-import { getKubeScheduler } from '#cluster/scheduler'
-import { clusterHandlers, kubectl, list, pass, RefusedError, runUntil } from '#cluster/simulation'
+import type { DecisionChart } from './describe-decision.ts'
+import { getShortName } from '#scene'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { readBoolean, readFields } from '../../src/kubernetes/scenes/input.ts'
-import { createFieldText, getShortName } from '../../src/kubernetes/scenes/object-cards.ts'
-import { getPodLetter, WEB_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { SceneInputError } from '../../src/kubernetes/scenes/scene.ts'
-import { tell } from '../../src/kubernetes/scenes/story.ts'
+import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
+import {
+  getMaxPoints,
+  getPoints,
+  listFeasibleNodes,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  TOPOLOGY_SPREAD,
+} from '../../src/kubernetes/scenes/scheduler-plugins.ts'
+import { tell as observeCluster } from '../../src/kubernetes/scenes/story.ts'
 import { readNodes, readPod } from './cluster-input.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
+import { describeDecision } from './describe-decision.ts'
+import { DEFAULT_POD_NAME, getNextReplicaName, truncateName } from './replica-names.ts'
+import { findNode, scaleUpTo, startCluster, waitForDecision } from './scheduling-cluster.ts'
 
 export type { NodeInput, PodInput } from './cluster-input.ts'
 
-const deployments = '/apis/apps/v1/namespaces/default/deployments'
-
-/** What the replicas are called unless the input names the pod. */
-const [FIRST_POD, SECOND_POD] = WEB_POD_SUFFIXES.map(getPodLetter) as [string, string]
-const RE_ORDINAL = /-(\d{1,4})$/
-
-/** If `points` is false and free resources alone explain the choice, the other scores are left out. */
-interface Input extends ClusterInput {
+interface SchedulerInput extends ClusterInput {
+  /** If false, and free resources alone explain the choice, the other scores are left out. */
   points: boolean
 }
 
-/** Reads the input. The defaults are in snippets/. */
-function readInput(input: unknown): Input {
-  const { pod, nodes, points } = readFields({ value: input, path: '' }, ['pod', 'nodes', 'points'])
-  return {
-    points: readBoolean(points, true),
-    pod: readPod({ ...pod, value: pod.value ?? readDefaultPod() }, FIRST_POD),
-    ...readNodes({ ...nodes, value: nodes.value ?? readDefaultNodes() }, 5),
-  }
+/** The scheduler's decision on one pod, with the data that explains it. */
+interface Placement {
+  decision: SchedulingDecision
+  chart: DecisionChart
+  feasibleNodes: CandidateNode[]
+  requiredLabels?: LabelComparison
+  preferredLabels?: LabelComparison
 }
 
-/** @throws SceneInputError if the API server refuses the object that the input's `field` describes */
-function createObject(cluster: Simulation, path: string, body: Pod | Deployment, field: string): void {
-  try {
-    kubectl(cluster, { method: 'POST', path, body })
-  } catch (error) {
-    throw error instanceof RefusedError ? new SceneInputError(`${field}: ${error.message}`) : error
-  }
+/** What one click shows. */
+interface Step {
+  /** A key below `scenes.scheduler-decision.captions` in the talk's locale files. */
+  caption: string
+  params?: Phrase['params']
+  chart: SchedulingChart
 }
 
-/** Starts the nodes with their existing pods, and creates the Deployment with zero replicas. */
-function startInputCluster({ nodes, pods, pod }: ClusterInput) {
-  const cluster = createExampleCluster({
-    scheduler: { explain: 'all' },
-    drawn: { names: { 'web-': ['rwwm2'], 'web-5cc9cc9585-': WEB_POD_SUFFIXES } },
-    nodes: nodes.map(({ metadata, spec, status }) => ({
-      node: metadata.name!,
-      capacity: status!.allocatable!,
-      labels: metadata.labels!,
-      taints: spec!.taints!,
-    })),
-  })
-  pods.forEach(body => createObject(cluster, '/api/v1/namespaces/default/pods', body, 'nodes'))
+const MAX_NODES = 5
+const NO_NODE = createFieldText('no-node')
 
-  const [manifest] = readManifests(DEPLOYMENT_MANIFEST) as any[]
-  manifest.spec.replicas = 0
-  const { tolerations, nodeSelector, affinity } = pod.spec
-  Object.assign(manifest.spec.template.spec, { tolerations, nodeSelector, affinity })
-  manifest.spec.template.spec.containers[0].resources = pod.spec.containers[0]!.resources
-  createObject(cluster, deployments, manifest, 'pod')
-  pass(cluster, 60_000)
-
-  const registered = list(cluster, 'nodes').map(({ metadata }) => metadata.name)
-  const refused = nodes.findIndex(({ metadata }) => !registered.includes(metadata.name))
-  if (refused >= 0)
-    throw new SceneInputError(
-      `nodes[${refused}]: the API server refuses this node. Use a lowercase name such as node-1, and valid labels and taints`,
-    )
-  return cluster
-}
-
-const toGiB = (bytes = 0) => bytes / 2 ** 30
-const toAmounts = ({ cpu = 0, memory }: Record<string, number>) => ({ cpu: cpu / 1000, memory: toGiB(memory) })
-
-const [TAINTS, FIT, SPREAD] = ['TaintToleration', 'NodeResourcesFit', 'PodTopologySpread']
-/** From the left of a bar to its right. Any other plugin comes after these. */
-const PLUGIN_ORDER = [FIT, 'NodeResourcesBalancedAllocation', TAINTS, SPREAD]
-
-/** `web-1` is followed by `web-2`, and `api` by `api-2`. */
-function nameNextReplica(name: string): string {
-  if (name === FIRST_POD) return SECOND_POD
-  if (!RE_ORDINAL.test(name)) return `${name}-2`
-  return name.replace(RE_ORDINAL, (_, ordinal) => `-${String(Number(ordinal) + 1).padStart(ordinal.length, '0')}`)
-}
-
-/** Keeps a caption within its two lines. */
-function shortenName(name: string): string {
-  return name.length > 32 ? `${name.slice(0, 20)}…${name.slice(-10)}` : name
-}
-
-/** Adds a replica, and returns the pod as soon as it exists. */
-function addReplica(cluster: Simulation, replicas: number): Pod {
-  const before = new Set(list(cluster, 'pods').map(({ metadata }) => metadata.name))
-  kubectl(cluster, {
-    method: 'PATCH',
-    path: `${deployments}/web`,
-    headers: { 'content-type': 'application/merge-patch+json' },
-    body: { spec: { replicas } },
-  })
-  const findNewPod = () => list<Pod>(cluster, 'pods').find(({ metadata }) => !before.has(metadata.name))
-  runUntil(cluster, clusterHandlers, () => findNewPod() !== undefined)
-  return findNewPod()!
-}
-
-function describeNode(decision: SchedulingDecision, { metadata, spec }: KubeNode): CandidateNode {
-  const name = metadata.name!
-  const { feasible, firstFailure, weighted = {}, total = 0 } = decision.nodes.find(node => node.name === name)!
-  const { allocatable, requested } = decision.amounts[name]!
-  // NodeResourcesFit's LeastAllocated formula, for one resource.
-  const getFreePercentage = (resource: string) => {
-    const capacity = allocatable[resource] ?? 0
-    const free = capacity - (requested[resource] ?? 0) - (decision.request[resource] ?? 0)
-    return capacity ? Math.max(0, Math.floor((free * 100) / capacity)) : 0
-  }
-  const [taint] = spec?.taints ?? []
-  return {
-    name,
-    cpu: toAmounts(allocatable).cpu,
-    requested: toAmounts(requested).cpu,
-    ...(taint && { taint: taint.key }),
-    // A node that `matchFields` excludes in PreFilter is rejected without a plugin's name.
-    ...(firstFailure && {
-      rejection: { plugin: firstFailure.plugin || 'NodeAffinity', reasons: firstFailure.reasons },
-    }),
-    ...(feasible && {
-      score: { plugins: weighted, total, freeCpu: getFreePercentage('cpu'), freeMemory: getFreePercentage('memory') },
-    }),
-  }
-}
-
-/** Runs the cluster until the scheduler has decided on a pod. */
-function waitForDecision(cluster: Simulation, pod: Pod, podName: string, inputNodes: readonly KubeNode[]) {
-  const key = `default/${pod.metadata.name}`
-  const getScheduler = () => getKubeScheduler(cluster).scheduler
-  runUntil(cluster, clusterHandlers, () => getScheduler().decisions[key] !== undefined)
-  const decision = getScheduler().decisions[key]!
-  const chosen = getScheduler().cluster.assumed[key] ?? decision.chosen
-  const nodes = inputNodes.map(node => describeNode(decision, node))
-  const getRank = (name: string) => (PLUGIN_ORDER.includes(name) ? PLUGIN_ORDER.indexOf(name) : PLUGIN_ORDER.length)
-  const { cpu, memory } = pod.spec.containers[0]!.resources!.requests!
-  const chart: Omit<SchedulingChart, 'stage'> = {
-    type: 'scheduling',
-    pod: {
-      name: podName,
-      phase: pod.status!.phase!,
-      cpu: toAmounts(decision.request).cpu,
-      requests: `cpu ${cpu}, memory ${memory}`,
-    },
-    nodes,
-    plugins: decision.weights
-      .map(({ plugin: name, weight }) => ({ name, weight }))
-      .filter(({ name }) => name === FIT || nodes.some(({ score }) => score?.plugins[name]))
-      .sort((a, b) => getRank(a.name) - getRank(b.name)),
-    ...(chosen && { chosen }),
-  }
-  return { decision, chart, feasible: nodes.filter(({ score }) => score) }
-}
-
-/** The Node objects, which also have the labels that a kubelet adds. */
-function getNodeObjects(cluster: Simulation, nodes: readonly CandidateNode[]): KubeNode[] {
-  const objects = list<KubeNode>(cluster, 'nodes')
-  return nodes.map(({ name }) => objects.find(({ metadata }) => metadata.name === name)!)
-}
-
-type Placement = ReturnType<typeof waitForDecision>
-
-const getWinner = ({ chart, feasible }: Placement) => feasible.find(({ name }) => name === chart.chosen)!
-
-/** Whether the first replica's node would have won again, but for its lower spreading score. */
-function isDecidedBySpreading(next: Placement, firstNode: string): boolean {
-  const [winner, loser] = [getWinner(next).score!, next.feasible.find(({ name }) => name === firstNode)?.score]
-  const withoutSpreading = ({ total, plugins }: typeof winner) => total - (plugins[SPREAD] ?? 0)
-  return loser !== undefined && withoutSpreading(loser) > withoutSpreading(winner)
+const VIEW: StoryView = {
+  actors: ['kube-scheduler'],
+  cards: ['Pod/*'],
+  nodes: [],
+  field: pod => (pod as Pod).spec.nodeName ?? NO_NODE,
 }
 
 /** How the scheduler places a pod: filter, score, bind. Every number comes from the simulated scheduler. */
-export default defineScene<Input>({
+export default defineScene<SchedulerInput>({
   name: 'scheduler-decision',
-  // A mistake in the snippets must not break a slide that has its own input.
+  // A getter, so that an error in the snippets doesn't break a slide that has its own input.
   get example() {
     return readInput({})
   },
-  read: input => readInput(input ?? {}),
+  read: readInput,
   printedSteps: [
     'pending',
     'required',
@@ -211,88 +86,193 @@ export default defineScene<Input>({
   ],
 
   script(input, show) {
-    const cluster = startInputCluster(input)
-    const { step } = tell(cluster, {
-      actors: ['kube-scheduler'],
-      cards: ['Pod/*'],
-      nodes: [],
-      field: object => (object as Pod).spec.nodeName ?? createFieldText('no-node'),
-    })
-    const pod = addReplica(cluster, 1)
-    const card = `Pod/${getShortName(pod)}`
-    const notified = step([`${card} notifies kube-scheduler`], { [card]: createFieldText('no-node') })
-    const first = waitForDecision(cluster, pod, input.pod.metadata.name!, input.nodes)
-    const { decision, feasible } = first
-    const { chosen } = first.chart
+    const cluster = startCluster(input)
+    const observer = observeCluster(cluster, VIEW)
+    const pod = scaleUpTo(cluster, 1)
+    const podName = input.pod.metadata.name!
+    const podId = `Pod/${getShortName(pod)}`
+    const showSteps = createStepWriter(show, podId)
 
-    const showStep = (caption: string, params: Phrase['params'], snapshot: Snapshot, chart: SchedulingChart) =>
-      show(
-        caption,
-        { pod: shortenName(chart.pod.name), ...params },
-        {
-          ...snapshot,
-          actors: [{ id: 'kube-scheduler', state: 'works' }],
-          cards: snapshot.cards.filter(({ id }) => id === card),
-          nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
-          chart,
-        },
-      )
+    // The scheduler's watch delivers the pod.
+    const notified = observer.step([`${podId} notifies kube-scheduler`], { [podId]: NO_NODE })
+    const placement = waitForPlacement(cluster, pod, podName, input.nodes)
+    showSteps(notified, explainPending(placement))
+
+    // It filters and scores in memory, so no message is sent.
     const deciding = { ...notified, messages: [] }
-    const showLabels = (stage: 'required' | 'preferred', labels: LabelComparison) => {
-      const count = labels.nodes.filter(({ isMatch }) => isMatch).length
-      const best = Math.max(0, ...feasible.map(({ score }) => score!.plugins.NodeAffinity ?? 0))
-      showStep(stage, { count, best }, deciding, { ...first.chart, stage, labels })
-    }
-    const required = compareRequiredLabels(pod, getNodeObjects(cluster, first.chart.nodes))
-    const preferred = comparePreferredLabels(pod, getNodeObjects(cluster, feasible))
+    const showsTotals = isScored(placement) && (input.points || !isDecidedByFreeResources(placement))
+    showSteps(deciding, explainFilters(placement))
+    if (isScored(placement)) showSteps(deciding, explainFreeResources(placement))
+    if (showsTotals) showSteps(deciding, explainTotals(placement))
 
-    showStep('pending', { cpu: first.chart.pod.cpu }, notified, { ...first.chart, stage: 'pending' })
-    if (required) showLabels('required', required)
-    showStep('filter', { count: input.nodes.length - feasible.length }, deciding, { ...first.chart, stage: 'filter' })
-    if (!chosen) {
-      const chart = { ...first.chart, stage: 'unschedulable', failure: decision.message! } as const
-      return showStep('nothing-fits', {}, step([`kube-scheduler writes ${card}`]), chart)
-    }
-
-    // The scheduler skips scoring when only one node is feasible.
-    const isScored = feasible.length > 1
-    const getFitScore = ({ score }: CandidateNode) => score!.plugins[FIT] ?? 0
-    const [freest, tied] = feasible.filter(node => feasible.every(other => getFitScore(other) <= getFitScore(node)))
-    const showsTotals =
-      isScored && (input.points || preferred !== undefined || tied !== undefined || freest!.name !== chosen)
-    const fitOnly = isScored ? first.chart.plugins.filter(({ name }) => name === FIT) : []
-    if (isScored)
-      showStep(tied ? 'free-tied' : 'free', { node: freest!.name }, deciding, {
-        ...first.chart,
-        stage: 'score',
-        plugins: fitOnly,
-      })
-    if (showsTotals) {
-      if (preferred) showLabels('preferred', preferred)
-      const params = { node: chosen, total: getWinner(first).score!.total }
-      // The usual caption explains Balance, which would mislead where an affinity decides.
-      const winning = preferred ? 'weighted' : 'total'
-      showStep(decision.best.length > 1 ? 'tied' : winning, params, deciding, { ...first.chart, stage: 'total' })
-    }
-    const bound = step([`kube-scheduler writes ${card}`])
-    showStep('bound', { node: chosen }, bound, {
-      ...first.chart,
-      stage: 'bind',
-      ...(!showsTotals && { plugins: fitOnly }),
-    })
+    // It binds the pod, or reports why no node fits.
+    const written = observer.step([`kube-scheduler writes ${podId}`])
+    showSteps(written, placement.chart.chosen ? explainBinding(placement, showsTotals) : explainFailure(placement))
     if (!showsTotals) return
 
-    const next = waitForDecision(cluster, addReplica(cluster, 2), nameNextReplica(first.chart.pod.name), input.nodes)
-    if (next.feasible.length < 2) return
-    showStep(
-      isDecidedBySpreading(next, chosen) ? 'spread' : 'next',
-      { node: next.chart.chosen!, other: chosen, total: getWinner(next).score!.total },
-      { ...bound, time: Math.round(cluster.now), messages: [], cards: bound.cards.map(({ by: _, ...rest }) => rest) },
-      {
-        ...next.chart,
-        stage: 'next',
-        nodes: next.chart.nodes.map(node => (node.name === chosen ? { ...node, replica: first.chart.pod.name } : node)),
-      },
-    )
+    // A second replica shows how the first one changed the scores.
+    const nextPod = scaleUpTo(cluster, 2)
+    const next = waitForPlacement(cluster, nextPod, getNextReplicaName(podName), input.nodes)
+    if (isScored(next)) showSteps(toIdleSnapshot(written, cluster.now), explainNextReplica(placement, next))
   },
 })
+
+/** The defaults are in snippets/. */
+function readInput(input: unknown): SchedulerInput {
+  const { pod, nodes, points } = readFields({ value: input ?? {}, path: '' }, ['pod', 'nodes', 'points'])
+
+  return {
+    points: readBoolean(points, true),
+    pod: readPod({ ...pod, value: pod.value ?? readDefaultPod() }, DEFAULT_POD_NAME),
+    ...readNodes({ ...nodes, value: nodes.value ?? readDefaultNodes() }, MAX_NODES),
+  }
+}
+
+function waitForPlacement(cluster: Simulation, pod: Pod, displayName: string, nodes: readonly KubeNode[]): Placement {
+  const decision = waitForDecision(cluster, pod)
+  const chart = describeDecision(decision, pod, displayName, nodes)
+  const feasibleNodes = listFeasibleNodes(chart.nodes)
+  const getNodeObject = ({ name }: CandidateNode) => findNode(cluster, name)!
+
+  return {
+    decision,
+    chart,
+    feasibleNodes,
+    requiredLabels: compareRequiredLabels(pod, chart.nodes.map(getNodeObject)),
+    preferredLabels: comparePreferredLabels(pod, feasibleNodes.map(getNodeObject)),
+  }
+}
+
+function explainPending({ chart }: Placement): Step[] {
+  return [{ caption: 'pending', params: { cpu: chart.pod.cpu }, chart: { ...chart, stage: 'pending' } }]
+}
+
+function explainFilters({ chart, feasibleNodes, requiredLabels }: Placement): Step[] {
+  const rejectedCount = chart.nodes.length - feasibleNodes.length
+
+  return [
+    ...explainLabels(chart, 'required', requiredLabels),
+    { caption: 'filter', params: { count: rejectedCount }, chart: { ...chart, stage: 'filter' } },
+  ]
+}
+
+function explainLabels(chart: DecisionChart, stage: 'required' | 'preferred', labels?: LabelComparison): Step[] {
+  if (!labels) return []
+
+  const count = labels.nodes.filter(node => node.isMatch).length
+  const best = getMaxPoints(chart.nodes, NODE_AFFINITY)
+  return [{ caption: stage, params: { count, best }, chart: { ...chart, stage, labels } }]
+}
+
+function explainFreeResources(placement: Placement): Step[] {
+  const leaders = listLeastAllocatedNodes(placement)
+
+  return [
+    {
+      caption: leaders.length > 1 ? 'free-tied' : 'free',
+      params: { node: leaders[0]!.name },
+      chart: { ...placement.chart, stage: 'score', plugins: pickResourcesFit(placement) },
+    },
+  ]
+}
+
+function explainTotals(placement: Placement): Step[] {
+  const { chart, preferredLabels } = placement
+  const winner = getChosenNode(placement)
+
+  return [
+    ...explainLabels(chart, 'preferred', preferredLabels),
+    {
+      caption: getTotalsCaption(placement),
+      params: { node: winner.name, total: winner.score!.total },
+      chart: { ...chart, stage: 'total' },
+    },
+  ]
+}
+
+function getTotalsCaption({ decision, preferredLabels }: Placement): string {
+  if (decision.best.length > 1) return 'tied'
+  // `total` explains Balance, which would mislead where an affinity decides.
+  return preferredLabels ? 'weighted' : 'total'
+}
+
+function explainBinding(placement: Placement, showsTotals: boolean): Step[] {
+  const { chart } = placement
+  const plugins = showsTotals ? chart.plugins : pickResourcesFit(placement)
+
+  return [{ caption: 'bound', params: { node: chart.chosen! }, chart: { ...chart, stage: 'bind', plugins } }]
+}
+
+function explainFailure({ chart, decision }: Placement): Step[] {
+  return [{ caption: 'nothing-fits', chart: { ...chart, stage: 'unschedulable', failure: decision.message! } }]
+}
+
+function explainNextReplica(first: Placement, next: Placement): Step[] {
+  const firstNodeName = getChosenNode(first).name
+  const winner = getChosenNode(next)
+  const replica = first.chart.pod.name
+  const nodes = next.chart.nodes.map(node => (node.name === firstNodeName ? { ...node, replica } : node))
+
+  return [
+    {
+      caption: isDecidedBySpreading(next, firstNodeName) ? 'spread' : 'next',
+      params: { node: winner.name, other: firstNodeName, total: winner.score!.total },
+      chart: { ...next.chart, stage: 'next', nodes },
+    },
+  ]
+}
+
+/** The scheduler skips scoring unless it has a choice. */
+function isScored({ feasibleNodes }: Placement): boolean {
+  return feasibleNodes.length > 1
+}
+
+function getChosenNode({ chart }: Placement): CandidateNode {
+  return chart.nodes.find(node => node.name === chart.chosen)!
+}
+
+/** The plugins of a chart that shows free resources only. */
+function pickResourcesFit(placement: Placement): SchedulingChart['plugins'] {
+  return isScored(placement) ? placement.chart.plugins.filter(plugin => plugin.name === RESOURCES_FIT) : []
+}
+
+function listLeastAllocatedNodes({ feasibleNodes }: Placement): CandidateNode[] {
+  const maxPoints = getMaxPoints(feasibleNodes, RESOURCES_FIT)
+  return feasibleNodes.filter(node => getPoints(node, RESOURCES_FIT) === maxPoints)
+}
+
+function isDecidedByFreeResources(placement: Placement): boolean {
+  const leaders = listLeastAllocatedNodes(placement)
+  return !placement.preferredLabels && leaders.length === 1 && leaders[0] === getChosenNode(placement)
+}
+
+/** Whether the first replica's node would have won again, but for its lower spreading score. */
+function isDecidedBySpreading(next: Placement, firstNodeName: string): boolean {
+  const firstNode = next.feasibleNodes.find(node => node.name === firstNodeName)
+  if (!firstNode) return false
+
+  const sumOtherPoints = (node: CandidateNode) => node.score!.total - getPoints(node, TOPOLOGY_SPREAD)
+  return sumOtherPoints(firstNode) > sumOtherPoints(getChosenNode(next))
+}
+
+/** The same view at a later time, without its messages and highlighted writes. */
+function toIdleSnapshot(snapshot: Snapshot, time: number): Snapshot {
+  const cards = snapshot.cards.map(card => ({ ...card, by: undefined }))
+  return { ...snapshot, time: Math.round(time), messages: [], cards }
+}
+
+/** Wraps `show` to add what all steps share: the active scheduler, the pod and the nodes. */
+function createStepWriter(show: Show, podId: string): (snapshot: Snapshot, steps: readonly Step[]) => void {
+  return (snapshot, steps) => {
+    for (const { caption, params, chart } of steps) {
+      const content: Snapshot = {
+        ...snapshot,
+        actors: [{ id: 'kube-scheduler', state: 'works' }],
+        cards: snapshot.cards.filter(card => card.id === podId),
+        nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
+        chart,
+      }
+      show(caption, { pod: truncateName(chart.pod.name), ...params }, content)
+    }
+  }
+}

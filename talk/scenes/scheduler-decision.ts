@@ -7,7 +7,7 @@ import type { Snapshot, StoryView } from '../../src/kubernetes/scenes/story.ts'
 import type { Phrase } from '../../src/kubernetes/scenes/text-types.ts'
 import type { ClusterInput } from './cluster-input.ts'
 import type { DecisionChart } from './describe-decision.ts'
-import { getShortName } from '#scene'
+import { getShortName, observeCluster } from '#scene'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
 import { readBoolean, readFields } from '../../src/kubernetes/scenes/input.ts'
@@ -20,7 +20,6 @@ import {
   RESOURCES_FIT,
   TOPOLOGY_SPREAD,
 } from '../../src/kubernetes/scenes/scheduler-plugins.ts'
-import { tell as observeCluster } from '../../src/kubernetes/scenes/story.ts'
 import { readNodes, readPod } from './cluster-input.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { describeDecision } from './describe-decision.ts'

@@ -21,7 +21,8 @@ export type * from './public.d.ts'
 export function defineScene(scene: Api.Scene): Api.Scene
 export function defineScene<Input>(scene: InternalScene<Input>): InternalScene<Input>
 export function defineScene(scene: object): object {
-  return { example: null, read: noInput, ...scene }
+  // Spreading would call a getter, such as an `example` that reads files.
+  return Object.defineProperties({ example: null, read: noInput }, Object.getOwnPropertyDescriptors(scene))
 }
 
 export const startExampleCluster: typeof Api.startExampleCluster = () => running()

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { RE_ATTRIBUTION } from '#compiler'
 import { body, bodyGap, caption, closingLine, code, gaps, margin, padding, table, title } from '#compiler/measure'
 import * as measure from '#compiler/measure'
-import * as layouts from '../../src/locales/prevent-hyphen-breaks.ts'
 import * as quotation from '../../src/components/slide/format-quote.ts'
+import * as layouts from '../../src/locales/prevent-hyphen-breaks.ts'
 
 const readCss = (name: string) => readFileSync(new URL(`../../src/styles/${name}.css`, import.meta.url), 'utf8')
 

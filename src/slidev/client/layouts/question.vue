@@ -2,7 +2,6 @@
 import type { FunctionalComponent, VNode, VNodeArrayChildren } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
 import { correctAnswers, getChoiceLetter, readerAnswers } from '../../../components/slide-viewer/answer-store.ts'
-import { preventHyphenBreaks } from '../../../locales/prevent-hyphen-breaks.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../../components/slide/client.ts'
 import SlideFrame from '../../../components/slide/SlideFrame.vue'
 import { splitTitle } from '../../../components/slide/split-title.ts'
@@ -11,6 +10,7 @@ import { usePortrait } from '../../../components/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../../components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../../../components/slide/useSteps.ts'
 import { getChildren, getText } from '../../../components/slide/vnodes.ts'
+import { preventHyphenBreaks } from '../../../locales/prevent-hyphen-breaks.ts'
 
 /**
  * A question for the audience, shown before the slide that answers it. The title is the question and the list holds the

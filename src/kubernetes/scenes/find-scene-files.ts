@@ -9,6 +9,8 @@ const RE_DEFAULT_EXPORT = /^\s*export default\b/m
 
 const isSceneName = (name: string) => /^[a-z\d]+(?:-[a-z\d]+)*$/.test(name)
 
+const hasDefaultExport = (file: string) => RE_DEFAULT_EXPORT.test(readFileSync(file, 'utf8'))
+
 const listFolder = (folder: string) =>
   statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder).map(file => join(folder, file)) : []
 
@@ -34,15 +36,22 @@ export function listSceneNames(): string[] {
     ...folders.flatMap(listFolder),
     ...listFolder(PROJECT_FOLDER).filter(file => findProjectScene(basename(file, '.ts'))),
   ]
-  const scenes = files.filter(file => file.endsWith('.ts') && RE_DEFAULT_EXPORT.test(readFileSync(file, 'utf8')))
+  const scenes = files.filter(file => file.endsWith('.ts') && hasDefaultExport(file))
   return [...new Set(scenes.map(file => basename(file, '.ts')))].sort()
+}
+
+/** Lists a scene's files by precedence, relative to `root`. A helper module of the same name doesn't hide a scene. */
+function listCandidateFiles(name: string, root = projectRoot): string[] {
+  const files = SCENE_FOLDERS.map(folder => `${folder}/${name}.ts`).filter(file => existsSync(join(root, file)))
+  const scenes = files.filter(file => hasDefaultExport(join(root, file)))
+
+  // The pattern misses other forms, such as `export { scene as default }`.
+  return scenes.length > 0 ? scenes : files
 }
 
 /** Returns a warning if a scene in `scenes/` is ignored because the talk has one of the same name. */
 export function getShadowedSceneWarning(name: string, root = projectRoot): string | undefined {
-  const [used, ignored] = SCENE_FOLDERS.map(folder => `${folder}/${name}.ts`).filter(file =>
-    existsSync(join(root, file)),
-  )
+  const [used, ignored] = listCandidateFiles(name, root)
   return ignored && `${ignored} is ignored because ${used} has the same name. Rename your scene to use it`
 }
 
@@ -53,8 +62,8 @@ const BUILTIN_SCENES: Record<string, string> = { 'cluster-story': 'src/kubernete
 export function resolveSceneFile(name: string): string | undefined {
   const own = findProjectScene(name)
   if (own) return own
-  const file = Object.hasOwn(BUILTIN_SCENES, name)
-    ? resolveProjectPath(BUILTIN_SCENES[name]!)
-    : SCENE_FOLDERS.map(folder => resolveProjectPath(`${folder}/${name}.ts`)).find(existsSync)
-  return isSceneName(name) && file ? rewriteReleasedImports(file) : undefined
+  if (!isSceneName(name)) return undefined
+
+  const file = Object.hasOwn(BUILTIN_SCENES, name) ? BUILTIN_SCENES[name] : listCandidateFiles(name)[0]
+  return file && rewriteReleasedImports(resolveProjectPath(file))
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveConfigIllustrations } from '../../../src/kubernetes/deck/resolve-illustrations.ts'
+import { getShadowedSceneWarning } from '../../../src/kubernetes/scenes/find-scene-files.ts'
 
 it("warns if a scene in scenes/ has the name of one of the talk's", async () => {
   const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))
@@ -16,4 +17,14 @@ it("warns if a scene in scenes/ has the name of one of the talk's", async () => 
     'deck.config.ts: first: scenes/twin.ts is ignored because talk/scenes/twin.ts has the same name. ' +
       'Rename your scene to use it',
   ])
+})
+
+it("doesn't count a helper module in talk/scenes/ as a scene of the same name", () => {
+  const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  for (const folder of ['scenes', 'talk/scenes']) mkdirSync(join(root, folder), { recursive: true })
+  writeFileSync(join(root, 'talk/scenes/twin.ts'), 'export const REPLICAS = 3')
+  writeFileSync(join(root, 'scenes/twin.ts'), "export default { name: 'twin' }")
+
+  expect(getShadowedSceneWarning('twin', root)).toBeUndefined()
 })

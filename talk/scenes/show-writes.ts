@@ -6,7 +6,7 @@ import type { RecordedWrite } from './record-writes.ts'
 import type { WatchInput } from './watch-input.ts'
 import { explainDelivery, explainWrite } from './watch-captions.ts'
 
-/** The chart has more only if each watcher's event has its own revision. */
+/** How many revisions the chart shows, unless the caption and the watchers refer to more. */
 const VISIBLE_REVISIONS = 4
 
 /** The watch cache has DELETED for etcd's DELETE, and ADDED or MODIFIED for its PUT. */

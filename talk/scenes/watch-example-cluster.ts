@@ -28,7 +28,7 @@ interface FanOut {
 }
 
 const KUBELET_COUNT = 1000
-const NODE_SELECTOR = 'spec.nodeName='
+const NODE_NAME_SELECTOR = 'spec.nodeName='
 /** In simulation time. */
 const TIMEOUT_MS = 10_000
 const SCHEDULING_MS = 1_000
@@ -42,12 +42,12 @@ export function createOnePodDeployment(cluster: Simulation): void {
 /** The field selectors of the kubelets' open pod watches. */
 function listKubeletSelectors(cluster: Simulation): string[] {
   return Object.values(getApiServer(cluster).server.watchers)
-    .filter(({ resource, fields, closed }) => resource === 'pods' && !closed && fields.startsWith(NODE_SELECTOR))
+    .filter(({ resource, fields, closed }) => resource === 'pods' && !closed && fields.startsWith(NODE_NAME_SELECTOR))
     .map(({ fields }) => fields)
 }
 
 export function findKubeletSelector(cluster: Simulation, node: string): string {
-  return listKubeletSelectors(cluster).find(selector => selector === NODE_SELECTOR + node)!
+  return listKubeletSelectors(cluster).find(selector => selector === NODE_NAME_SELECTOR + node)!
 }
 
 function listWatchEvents({ trace }: Simulation, revision: number): TracedMessage[] {
@@ -91,7 +91,7 @@ export function waitForDelivery(cluster: Simulation, revision: number, client: s
 function openKubeletWatch(cluster: Simulation, node: string): void {
   const client = `kubelet/${node}`
   addApiClient(cluster, client)
-  ask(cluster, client, { method: 'GET', path: `/api/v1/pods?watch=1&fieldSelector=${NODE_SELECTOR}${node}` })
+  ask(cluster, client, { method: 'GET', path: `/api/v1/pods?watch=1&fieldSelector=${NODE_NAME_SELECTOR}${node}` })
 }
 
 /** Creates the same pod while many more kubelets are watching, and reports who receives a revision. */

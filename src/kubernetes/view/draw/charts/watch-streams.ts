@@ -41,5 +41,7 @@ export function drawWatchStreams(canvas: ChartCanvas, chart: Localized<WatchChar
   else drawWatcherRows(canvas, chart)
 
   drawWrite(canvas, chart)
+
+  // The messages were added in drawing order. List them in the order in which they are sent.
   canvas.lines.sort((a, b) => a.turn - b.turn)
 }

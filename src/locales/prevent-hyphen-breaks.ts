@@ -51,10 +51,10 @@ function getLinkSlot(node: VNode): Slots['default'] {
 
 function transformElement(node: VNode, isInTable: boolean): VNode {
   const linkSlot = isInTable && !node.dirs && getLinkSlot(node)
-  if (linkSlot)
-    return h(node.type as Component, node.props, (slotProps: unknown) =>
-      transformChildren(linkSlot(slotProps), RE_SHORT_HYPHENATED, true),
-    )
+  if (linkSlot) {
+    const renderText = (slotProps: unknown) => transformChildren(linkSlot(slotProps), RE_SHORT_HYPHENATED, true)
+    return h(node.type as Component, node.props, { default: renderText })
+  }
 
   if (typeof node.type !== 'string' || VERBATIM_TAGS.has(node.type) || !hasMatch(node)) return node
   const children = transformChildren(node.children, getPattern(node), isInTable || node.type === 'table')

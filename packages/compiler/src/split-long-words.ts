@@ -1,7 +1,7 @@
 /** A path, a URL or an identifier that could crowd out a table's other columns. */
 const RE_LONG_WORD = /[\x21-\x7E]{25,}/g
 /** After punctuation inside a word, except in a number. */
-const RE_AFTER_PUNCTUATION = /(?<=[^./\\][./\\_:=,?|@(])(?=[a-z])|(?<=:\/\/)(?=[a-z])|(?<=\w[/_=])(?=\d)/i
+const RE_AFTER_PUNCTUATION = /(?<=(?:[^./\\]|:\/)[./\\_:=,?|@(])(?=[a-z])|(?<=\w[/_=])(?=\d)/i
 const RE_CAMEL_CASE = /(?<=[a-z]{2})(?=[A-Z][a-z])/
 const MAX_PIECE_LENGTH = 30
 /** A hash or a token, if it has a digit. */

@@ -1,7 +1,8 @@
 /** A path, a URL or an identifier that could crowd out a table's other columns. */
 const RE_LONG_WORD = /[\x21-\x7E]{25,}/g
 /** After punctuation inside a word, except in a number. */
-const RE_AFTER_PUNCTUATION = /(?<=(?:[^./\\]|:\/)[./\\_:=,?|@(])(?=[a-z])|(?<=\w[/_=])(?=\d)/i
+const RE_AFTER_PUNCTUATION = /(?<=[^./\\][./\\_:=,?|@(])(?=[a-z])|(?<=\w[/_=])(?=\d)/i
+const RE_AFTER_SCHEME = /(?<=:\/\/)(?=[a-z])/i
 const RE_CAMEL_CASE = /(?<=[a-z]{2})(?=[A-Z][a-z])/
 const MAX_PIECE_LENGTH = 30
 /** A hash or a token, if it has a digit. */
@@ -17,7 +18,8 @@ function markHashBreaks(run: string): string {
 
 function markBreaks(word: string): string {
   return word
-    .split(RE_AFTER_PUNCTUATION)
+    .split(RE_AFTER_SCHEME)
+    .flatMap(part => part.split(RE_AFTER_PUNCTUATION))
     .flatMap(piece => (piece.length > MAX_PIECE_LENGTH ? piece.split(RE_CAMEL_CASE) : piece))
     .join(BREAK)
     .replace(RE_UNPUNCTUATED, markHashBreaks)

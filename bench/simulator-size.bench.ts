@@ -3,6 +3,7 @@ import type { Rolldown } from 'vite'
 import { globSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { build } from 'vite'
+import { createYamlDataPlugin } from '../src/kubernetes/vite/yaml-data-plugin.ts'
 import { isWithin, projectRoot, resolveProjectPath } from '../src/paths.ts'
 import { report } from './report.ts'
 
@@ -16,6 +17,7 @@ const { output } = (await build({
   root: projectRoot,
   configFile: false,
   logLevel: 'error',
+  plugins: [createYamlDataPlugin()],
   build: {
     write: false,
     rolldownOptions: {

@@ -12,7 +12,12 @@ const MAX_KILOBYTES = 282
 const scenes = globSync('talk/scenes/*.ts', { cwd: projectRoot })
   .map(resolveProjectPath)
   .filter(file => readFileSync(file, 'utf8').includes('export default defineScene'))
-const group = { name: 'simulator', test: (id: string) => isWithin(resolveProjectPath('packages/cluster/src'), id) }
+const group: Rolldown.CodeSplittingGroup = {
+  name: 'simulator',
+  // Otherwise the group would absorb what loads on demand: kubectl, and the texts of `kubectl explain`.
+  tags: ['$initial'],
+  test: (id: string) => isWithin(resolveProjectPath('packages/cluster/src'), id),
+}
 const { output } = (await build({
   root: projectRoot,
   configFile: false,

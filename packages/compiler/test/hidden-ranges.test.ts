@@ -80,6 +80,15 @@ describe('a hidden range', () => {
     expectHidden(`ZQ\n\n${marker}\n\nZQ\n\n## Toads\n\nPub1`, [code])
   })
 
+  it.each([
+    ['»', 'ambiguous-hide'],
+    ['<!-- Slide: Hide End -->', 'ambiguous-hide'],
+    ['<!-- slide: hide stop -->', 'invalid-directive'],
+    ['<!-- slide: hide, end -->', 'ambiguous-hide'],
+  ])('warns once about %s above a heading', (marker, code) => {
+    expectHidden(`ZQ\n\n${marker}\n\n## Toads\n\nPub1`, [code])
+  })
+
   it.each(['slide: hide-start', 'Slide: Hide Begin', 'hide start', 'slide: start hide'])('warns about %s', marker => {
     expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
   })

@@ -11,6 +11,7 @@ export interface ParsedDirective {
 const DIRECTIVE_NAMES = [...DIRECTIVES.keys()]
 const RE_NAME = /^[\s,]*([a-z][\w-]*)[ \t]*[:=]?[ \t]*/i
 const RE_REST = /[^\s,][^\n,]*/
+const RE_RANGE_END = /^hide\s+(?:end|stop)$/i
 
 /**
  * Parses the text after `slide:` in a comment: directives and their values, separated by commas or line breaks.
@@ -20,6 +21,7 @@ export function parseDirective(text: string): ParsedDirective {
   const directive: Directive = { config: {} }
   const problems: string[] = []
   let rest = text.trim()
+  if (RE_RANGE_END.test(rest)) directive.isRangeEnd = true
   if (rest === '') problems.push(`missing directive. Valid directives: ${DIRECTIVE_NAMES.join(', ')}`)
   while (rest !== '') {
     const match = RE_NAME.exec(rest)

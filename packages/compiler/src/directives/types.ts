@@ -19,6 +19,8 @@ export interface Directive {
   hide?: true
   /** Set by `hide only`: with `this`, hides one slide and none of the text around it. */
   isExact?: true
+  /** Meant to end a hidden range, but has no start or is misspelled, so it hides its section. */
+  isRangeEnd?: true
   /** What follows, up to the next directive or heading, is for the presenter only. */
   skip?: true
   /** What follows, up to the next directive or heading, is left off the slides but stays in the reading view. */

@@ -95,7 +95,9 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
     const isCloserToNext = touchesNextBlock(block, blocks[index + 1]) && !touchesNextBlock(blocks[heading]!, block)
     const missesNext = index > heading && depths[index + 1]! <= depth && isCloserToNext
     const isAboveHeading = depths[index + 1] && !isIncludedBy(blocks[index + 1]!, block)
-    if (isAboveHeading && (missesNext || blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0))) {
+    const followsContent = blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0)
+    // A stray end marker has its own warning, and moving it would publish the text above it.
+    if (isAboveHeading && (missesNext || followsContent) && !directive.isRangeEnd) {
       report.warn(
         directive.line,
         `slide: hide is above a heading, so it hides the previous section, ` +

@@ -42,6 +42,24 @@ describe('table cells', () => {
     expect(notices).toEqual([])
   })
 
+  it.each([
+    '| a <!-- ZQ | ZQ --> |',
+    '| a <!-- note: ZQ | ZQ --> |',
+    '| a | b | <!-- ZQ\nZQ -->',
+    '| a | b | <!-- note: ZQ\nZQ -->',
+    '| a | b | <!--\n| ZQ | ZQ |\n-->',
+  ])('keeps the comment in %j private', row => {
+    const table = `${HEADER}${row}\n| c | last |`
+    const { slides, text } = compile(table, OPTIONS)
+    expect(toPlainText(slides.flatMap(({ body }) => body)) + renderReadingView(table)).not.toContain('ZQ')
+    expect(renderReadingView(table)).toContain('<td>last</td>')
+    expect(text.includes('ZQ')).toBe(row.includes('note:'))
+  })
+
+  it('keeps a table that lists comment delimiters', () => {
+    expect(getSectionText(`${HEADER}| <!-- | opens |\n| --> | closes |`)).toContain('opens')
+  })
+
   it('reads a directive that spans paragraphs of a grid cell', () => {
     const rule = '+-------------+'
     const cell = ['<!-- slide:', '', 'hide --> ZQ'].map(line => `| ${line.padEnd(12)}|`)
@@ -100,6 +118,11 @@ describe('placeholders', () => {
     expect(toPlainText(slides[1]!.title)).toMatch(/<(?:source|table|input)>/)
     expect(warnings).toEqual([])
   })
+
+  it.each(['<h1> to <h6> are headings.', '<h1>, <h2> and so on.', '<h2>: a heading', '<center> is obsolete.'])(
+    'keeps the tag that starts the sentence %j',
+    sentence => expect(getSectionText(sentence)).toBe(sentence),
+  )
 
   it("accepts a list item's released config key", () => {
     const source = '# T\n\n## A\n\n- **cp <source>**: copies\n- **mv**: moves\n- **rm**: removes'

@@ -8,6 +8,7 @@ const ADDED_AFTER = {
   breaksLongTableWords: '9d3ebe8a',
   captionsLeadingImages: '8beba6ae',
   compilesDrawings: '9d3ebe8a',
+  hidesCommentsAcrossCells: '9d3ebe8a',
   ignoresCommentsInEmptySections: '8beba6ae',
   joinsCjkLines: '9d3ebe8a',
   joinsMarpPages: '8beba6ae',

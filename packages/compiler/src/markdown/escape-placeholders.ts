@@ -31,6 +31,8 @@ const OFTEN_UNCLOSED = new Set(
 const RE_STRUCTURE = /^(?:p|div|li|[uod]l|d[dt]|t[rdh]|r[bpt])$/
 /** Unlike `<table>` or `<code>`, these are unlikely to be the first word of a line. */
 const RE_LINE_STYLE = /^(?:center|figcaption|h[1-6]|small)$/
+/** Follows a tag that is the subject of its sentence: `<h1> to <h6> are headings`. */
+const RE_SENTENCE_REST = /^(?:[,:]| (?:and|is|or|to)) /
 const RE_TEXT_STYLE = /^(?:[biu]|em|mark|strong)$/
 const RE_TEMPLATE_PART = /^(?:footer|header|summary)$/
 const RE_WORD_START = /^[*_]*\p{L}/u
@@ -84,7 +86,7 @@ function opensContent(tag: Tag, previous: Tag | undefined, text: string, closedN
   if (RE_ONLY_TAGS.test(before + after)) return !RE_TEMPLATE_PART.test(name) || closedNames.has(name)
   if (before.trim() === '') {
     const stylesText = RE_LINE_STYLE.test(name) || (RE_TEXT_STYLE.test(name) && RE_WORD_START.test(after))
-    return stylesText || closedNames.has(name)
+    return (stylesText && !RE_SENTENCE_REST.test(after)) || closedNames.has(name)
   }
 
   // `<b>bold<b>` lacks a slash.

@@ -19,6 +19,7 @@ import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
 import { createCodeLookup, findCodeSpans } from './code-spans.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
 import { findComments, findInlineComments, findSubstitutions } from './find-comments.ts'
+import { findSplitComments } from './find-split-comments.ts'
 import {
   findHiddenDivs,
   findHiddenFences,
@@ -61,7 +62,7 @@ export function classifySource(
 ): ClassifiedSource {
   const { text: visibleLines, removed } = removeHiddenLines(repairComments(source))
   const markdown = markDeckComments(rewriteBlocks(visibleLines, privateIds, rules), tool)
-  const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown)
+  const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown, rules)
   const withRanges = spans.length > 0 ? removeSpans(markdown, spans) : markdown
   const { text: visible, ...ranges } = removeHiddenRanges(withRanges)
   const outermost = mergeSpans(spans)
@@ -122,7 +123,10 @@ const FINDERS = [
   findKramdownBlocks,
 ]
 
-function findHiddenSpans(text: string): { spans: HiddenSpan[]; htmlComments: Span[]; nearMisses: SourceWarning[] } {
+function findHiddenSpans(
+  text: string,
+  rules = CURRENT_RULES,
+): { spans: HiddenSpan[]; htmlComments: Span[]; nearMisses: SourceWarning[] } {
   const { blocks, inline } = findCodeSpans(text)
   const withInlineCode = maskSpans(text, blocks)
   const withoutCode = maskSpans(withInlineCode, inline)
@@ -130,7 +134,7 @@ function findHiddenSpans(text: string): { spans: HiddenSpan[]; htmlComments: Spa
   const markup = maskSpans(withoutCode, [...comments.hidden, ...comments.html])
   const spans = [
     ...comments.hidden,
-    ...findHiddenInHtmlComments(text, comments.html),
+    ...findHiddenInHtmlComments(text, comments.html, rules),
     ...findHiddenFences(text, blocks),
     ...FINDERS.flatMap(find => find(markup)),
   ]
@@ -141,9 +145,11 @@ const RE_DIRECTIVE = /^<!--\s*(slide:|note:|answer:|@include:|[\uFDD0-\uFDEF])/
 
 /**
  * HTML comments stay in the text as long as the parser treats them as comments. It doesn't in alt text or link titles,
- * or if a comment starts in the middle of a line and continues past its paragraph.
+ * or if a comment starts in the middle of a line and continues past its paragraph or table cell.
  */
-function findHiddenInHtmlComments(text: string, comments: Span[]): HiddenSpan[] {
+function findHiddenInHtmlComments(text: string, comments: Span[], rules: LayoutRules): HiddenSpan[] {
+  const splitComments = findSplitComments(text, rules.hidesCommentsAcrossCells ? comments : [])
+
   return comments.flatMap((comment): HiddenSpan[] => {
     const { start, end } = comment
     const source = text.slice(start, end)
@@ -151,7 +157,9 @@ function findHiddenInHtmlComments(text: string, comments: Span[]): HiddenSpan[] 
     const preceding = text.slice(Math.max(0, start - 500), start)
     const before = preceding.slice(preceding.lastIndexOf('\n') + 1)
     const isInAttribute = /!\[[^\]]*$|\]\([^\s)]+ +"[^"]*$/.test(before)
-    const isText = isInAttribute || (/[^\s>]/.test(before) && source.includes('\n') && !isInlineComment(source))
+    const leavesParagraph = /[^\s>]/.test(before) && source.includes('\n') && !isInlineComment(source)
+    const isText = isInAttribute || leavesParagraph || splitComments.has(comment)
+    if (splitComments.has(comment) && directive === 'note:') return fitNoteInCell(source, comment)
     if (isText && directive === 'note:') {
       // The same note in a form that is extracted before parsing.
       return [
@@ -165,6 +173,18 @@ function findHiddenInHtmlComments(text: string, comments: Span[]): HiddenSpan[] 
       return findInlineComments(text, start + opening.length, end - 3)
     return isText && !directive ? [comment] : []
   })
+}
+
+/** Puts a note on one line, since extracting it from several would end its table. */
+function fitNoteInCell(note: string, { start, end }: Span): HiddenSpan[] {
+  const visible = removeSpans(note, findNestedSpans(note, '<!--'.length, note.length - '-->'.length))
+  const replacement = visible.replace(/\n[ \t>]*/g, ' ').replace(/(?<!\\)\|/g, '\\|')
+
+  // A replacement goes on the last line of its span.
+  return [
+    { start, end: start + 1, replacement },
+    { start: start + 1, end },
+  ]
 }
 
 function findNestedSpans(text: string, from: number, to: number): HiddenSpan[] {

@@ -14,6 +14,9 @@ it.each([
   'https://example.org/conference-badge.png',
   'https://example.org/codecov-dashboard.png',
   'https://example.org/a.png?utm_source=badge',
+  'https://docs.travis-ci.com/images/settings.png',
+  'https://about.codecov.io/uploads/dashboard.png',
+  'https://example.org/images/codecov.io.png',
 ])('takes %s for an image', url => {
   expect(compileSection(`![A](${url})`).remoteImages).toMatchObject([{ url }])
 })
@@ -26,6 +29,8 @@ it.each([
   'https://example.org/badges/score.png',
   'https://example.org/badge_logo.svg',
   'https://example.org/a?style=for-the-badge',
+  'https://example.org/web/2020/https://travis-ci.org/a/b.svg',
+  'https://example.org/proxy?url=https%3A%2F%2Fimg.shields.io%2Fnpm%2Fv%2Fa',
 ])('takes %s for a badge', url => {
   expect(compileSection(`![A](${url})\n\nText.`)).toMatchObject({ remoteImages: [], warnings: [] })
 })

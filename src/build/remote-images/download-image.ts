@@ -8,13 +8,21 @@ import { saveCopy } from './copies.ts'
 import { fetchImage } from './fetch-image.ts'
 import { sanitizeSvg } from './sanitize-svg.ts'
 
-/** The bytes that end each format, in hex. Other data may follow them. */
-const END_MARKERS: Partial<Record<string, string>> = { png: '49454e44', jpg: 'ffd9', gif: '003b' }
+/** The bytes that end each format, in hex. */
+const END_MARKERS: Partial<Record<string, string>> = { png: '49454e44ae426082', jpg: 'ffd9', gif: '003b' }
+const RIFF_HEADER_SIZE = 8
 
 /** An image's type and size come from its header alone. */
 function isTruncated(bytes: Buffer, type: string): boolean {
+  if (type === 'webp') return bytes.length < RIFF_HEADER_SIZE + bytes.readUInt32LE(4)
+
   const marker = END_MARKERS[type]
-  return marker !== undefined && !bytes.includes(marker, 0, 'hex')
+  if (!marker) return false
+  if (!bytes.includes(marker, 0, 'hex')) return true
+
+  // Thumbnails and pixels can contain the marker too. Without its metadata, a complete image ends with it.
+  const ending = stripImageMetadata(bytes).subarray(-marker.length / 2)
+  return Buffer.from(ending).toString('hex') !== marker
 }
 
 function detectBitmapType(bytes: Uint8Array): string | undefined {

@@ -5,7 +5,7 @@ import { projectRoot, resolveProjectPath, workingDirectory } from '../../paths.t
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 import { rewriteReleasedImports } from './upgrade/rewrite-imports.ts'
 
-const RE_DEFAULT_EXPORT = /^\s*export default\b/m
+const RE_DEFAULT_EXPORT = /^\s*export (?:default\b|\{[^}]*\bdefault\s*[,}])/m
 
 const isSceneName = (name: string) => /^[a-z\d]+(?:-[a-z\d]+)*$/.test(name)
 
@@ -45,7 +45,7 @@ function listCandidateFiles(name: string, root = projectRoot): string[] {
   const files = SCENE_FOLDERS.map(folder => `${folder}/${name}.ts`).filter(file => existsSync(join(root, file)))
   const scenes = files.filter(file => hasDefaultExport(join(root, file)))
 
-  // The pattern misses other forms, such as `export { scene as default }`.
+  // The pattern misses other forms, such as an export in the middle of a line.
   return scenes.length > 0 ? scenes : files
 }
 

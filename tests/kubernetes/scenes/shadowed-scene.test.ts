@@ -19,12 +19,15 @@ it("warns if a scene in scenes/ has the name of one of the talk's", async () => 
   ])
 })
 
-it("doesn't count a helper module in talk/scenes/ as a scene of the same name", () => {
-  const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
-  for (const folder of ['scenes', 'talk/scenes']) mkdirSync(join(root, folder), { recursive: true })
-  writeFileSync(join(root, 'talk/scenes/twin.ts'), 'export const REPLICAS = 3')
-  writeFileSync(join(root, 'scenes/twin.ts'), "export default { name: 'twin' }")
+it.each(['export default scene', 'export { scene as default }', "export { default } from './other.ts'"])(
+  "doesn't let a helper module in talk/scenes/ hide a scene with %s",
+  source => {
+    const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))
+    onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+    for (const folder of ['scenes', 'talk/scenes']) mkdirSync(join(root, folder), { recursive: true })
+    writeFileSync(join(root, 'talk/scenes/twin.ts'), 'export const REPLICAS = 3')
+    writeFileSync(join(root, 'scenes/twin.ts'), source)
 
-  expect(getShadowedSceneWarning('twin', root)).toBeUndefined()
-})
+    expect(getShadowedSceneWarning('twin', root)).toBeUndefined()
+  },
+)

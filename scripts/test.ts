@@ -50,7 +50,7 @@ await runAndReport(async () => {
   }
   const vitest = join(projectRoot, 'node_modules/vitest/vitest.mjs')
   const projects = suite.projects.flatMap(project => ['--project', project])
-  const reporters = ['--reporter=default', '--reporter=./scripts/skipped-tests-reporter.ts']
+  const reporters = ['--reporter=default', '--reporter=./scripts/summary-reporter.ts']
   const { status } = spawnSync(process.execPath, [vitest, 'run', ...projects, ...reporters, ...args], {
     cwd: projectRoot,
     env,

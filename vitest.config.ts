@@ -131,6 +131,7 @@ export default defineConfig({
         test: {
           name: 'components',
           include: ['tests/components/**/*.test.ts'],
+          setupFiles: ['tests/seed.ts'],
           environment: 'happy-dom',
         },
       },

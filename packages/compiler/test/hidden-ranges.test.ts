@@ -89,6 +89,12 @@ describe('a hidden range', () => {
     expectHidden(`ZQ\n\n${marker}\n\n## Toads\n\nPub1`, [code])
   })
 
+  it.each([
+    '| A | B |\n| - | - |\n| Pub1 | b <!-- ZQ\n« ZQ » ZQ --> |',
+    '| A | B |\n| - | - |\n| Pub1 | b | <!-- ZQ\n«\nZQ\n»\nZQ -->',
+    'Pub1 <!-- ZQ\n\n«\n\nZQ\n\n»\n\nZQ -->',
+  ])('keeps the comment around it private in %j', body => expectHidden(body, []))
+
   it.each(['slide: hide-start', 'Slide: Hide Begin', 'hide start', 'slide: start hide'])('warns about %s', marker => {
     expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
   })

@@ -48,6 +48,9 @@ describe('table cells', () => {
     '| a | b | <!-- ZQ\nZQ -->',
     '| a | b | <!-- note: ZQ\nZQ -->',
     '| a | b | <!--\n| ZQ | ZQ |\n-->',
+    '| a | b | <!-- ZQ | ZQ',
+    '| a | b | [//]: # (ZQ | ZQ)',
+    '| a | b | [comment]: <> (ZQ) |\n| a | b | c |',
   ])('keeps the comment in %j private', row => {
     const table = `${HEADER}${row}\n| c | last |`
     const { slides, text } = compile(table, OPTIONS)

@@ -3,6 +3,16 @@ import type { Article } from '../article/article.ts'
 import { getStartLine, hasVisibleText } from './nodes.ts'
 
 const RE_INVISIBLE_HTML = /^<(?:!--|\/|(?:a|br|span)[\s/>])/i
+/** The parser reads these as text in a table: an unclosed comment, and a link definition used as a comment. */
+const RE_COMMENT_START = /^(?:<!--|\[(?:\/\/|comment)\]:)/
+
+/** GFM hides a comment after the last column, and so must we. */
+function removeTrailingComment(row: TableRow, columns: number): TableRow {
+  const start = row.children.findIndex(
+    ({ children: [first] }, index) => index >= columns && first?.type === 'text' && RE_COMMENT_START.test(first.value),
+  )
+  return start < 0 ? row : { ...row, children: row.children.slice(0, start) }
+}
 
 function hasContent({ children }: TableCell): boolean {
   return children.some(node =>
@@ -16,8 +26,9 @@ function countCells(row: TableRow): number {
 
 function widenTable(table: Table, article: Article): Table {
   const columns = table.children[0]?.children.length ?? 0
-  const longRows = table.children.filter(row => countCells(row) > columns)
-  if (longRows.length === 0) return table
+  const rows = table.children.map(row => removeTrailingComment(row, columns))
+  const longRows = rows.filter(row => countCells(row) > columns)
+  if (longRows.length === 0) return { ...table, children: rows }
 
   for (const row of longRows) {
     const problem = `this table row has ${countCells(row)} cells, but the header has ${columns}`
@@ -27,7 +38,7 @@ function widenTable(table: Table, article: Article): Table {
 
   const length = Math.max(...longRows.map(countCells))
   const align = Array.from({ length }, (_, index) => table.align?.[index] ?? null)
-  const children = table.children.map(row => ({
+  const children = rows.map(row => ({
     ...row,
     children: align.map((_, index): TableCell => row.children[index] ?? { type: 'tableCell', children: [] }),
   }))

@@ -68,6 +68,12 @@ function extendOverRanges(removals: TextEdit[], text: string): TextEdit[] {
   return extended
 }
 
+/** Whether all of these comments are the markers of hidden ranges, with each start followed by its end. */
+function areRangeMarkers(comments: TextEdit[], text: string): boolean {
+  const sides = comments.map(({ start, end }) => [...text.slice(start, end).matchAll(RE_LOOSE_RANGE_MARKER)][0]?.[1])
+  return sides.length % 2 === 0 && sides.every((side, index) => side === (index % 2 === 0 ? 'start' : 'end'))
+}
+
 /** HTML comments don't nest, so commenting out a passage that has a note or directive would hide only its beginning. */
 function findNestedComments(text: string): TextEdit[] {
   const edits: TextEdit[] = []
@@ -81,7 +87,8 @@ function findNestedComments(text: string): TextEdit[] {
     const comment = open.pop()
     if (!comment) continue
     const end = index + '-->'.length
-    if (comment.isOnOwnLine && lineEnd !== undefined) edits.push(...extendOverRanges(comment.inner, text))
+    const isBlock = comment.isOnOwnLine && lineEnd !== undefined
+    if (isBlock || areRangeMarkers(comment.inner, text)) edits.push(...extendOverRanges(comment.inner, text))
     open.at(-1)?.inner.push({ start: comment.start, end, replacement: '' })
   }
   return edits

@@ -51,7 +51,8 @@ export function chooseRenderer(text: string): RendererChoice {
   const hasTables = /^\s*(?:class|er|requirement)Diagram\b/m.test(source)
   const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(plain, isOutline))
   if (line === undefined) {
-    const isUnconvertible = /^\s*stateDiagram/m.test(source) && convertStateDiagram(body) === undefined
+    const isUnconvertible =
+      /^\s*stateDiagram/m.test(source) && convertStateDiagram(body, keepsReleasedRenderer) === undefined
     return { renderer: isUnconvertible ? 'mermaid' : 'podium', warnings: [] }
   }
   if (hasDirectives(source) && /^\s*(?:flowchart|graph|sequenceDiagram)\b/m.test(source)) {

@@ -125,10 +125,11 @@ function convertLine({ text, note, region }: StateLine, states: StateDeclaration
 /**
  * Converts a state diagram to a flowchart line by line, so that line numbers in the code fence stay valid.
  * @param source Mermaid source
+ * @param keepsReleasedRenderer see `DiagramContext`
  * @returns undefined if it uses syntax that a flowchart can't express
  */
-export function convertStateDiagram(source: string): string | undefined {
-  const diagram = parseStateDiagram(source)
+export function convertStateDiagram(source: string, keepsReleasedRenderer?: boolean): string | undefined {
+  const diagram = parseStateDiagram(source, keepsReleasedRenderer)
   if (!diagram) return undefined
 
   const { lines, headIndex, direction, states } = diagram

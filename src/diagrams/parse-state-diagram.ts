@@ -89,10 +89,21 @@ function readDeclarations(lines: readonly string[]): StateDeclarations | undefin
   }
 }
 
-/** Only a direction before the first composite state applies to the whole diagram. */
-function readDirection(lines: readonly string[]): string {
+/** As in Mermaid, the last direction outside composite states applies to the whole diagram. */
+function readDirection(lines: readonly StateLine[]): string {
+  const topLevel = lines.filter(({ region }) => !region).map(({ text }) => text)
+  return listMatches(topLevel, RE_DIRECTION).at(-1)?.[1] ?? 'TB'
+}
+
+/** Releases read only a direction before the first composite state. */
+function readReleasedDirection(lines: readonly string[]): string {
   const first = lines.find(line => RE_DIRECTION.test(line) || RE_COMPOSITE.test(line)) ?? ''
   return RE_DIRECTION.exec(first)?.[1] ?? 'TB'
+}
+
+function hasUnclosedNote(lines: readonly string[]): boolean {
+  const lastEnd = lines.findLastIndex(line => RE_NOTE_END.test(line))
+  return listMatches(lines.slice(lastEnd + 1), RE_NOTE).some(([, , text]) => !text)
 }
 
 /** Empties the lines of each note, and attaches the note to the last of them. */
@@ -150,19 +161,21 @@ function assignRegions(lines: readonly StateLine[], concurrentStates: ReadonlySe
   })
 }
 
-/** Returns undefined if the source isn't a state diagram, or a state has several labels. */
-export function parseStateDiagram(source: string): StateDiagram | undefined {
+/** Returns undefined if the source isn't a state diagram, a note is unclosed, or a state has several labels. */
+export function parseStateDiagram(source: string, keepsReleasedRenderer?: boolean): StateDiagram | undefined {
   const lines = source.split('\n').map(normalizeLine)
   const headIndex = lines.findIndex(line => !RE_PASSTHROUGH.test(line))
   if (!RE_HEAD.test(lines[headIndex] ?? '')) return undefined
+  if (!keepsReleasedRenderer && hasUnclosedNote(lines)) return undefined
 
-  const states = readDeclarations(lines)
+  // Releases also read the text of notes as statements.
+  const withNotes = extractNotes(lines)
+  const statements = keepsReleasedRenderer ? lines : withNotes.map(({ text }) => text)
+  const states = readDeclarations(statements)
   if (!states) return undefined
 
-  return {
-    lines: assignRegions(extractNotes(lines), findConcurrentStates(lines)),
-    headIndex,
-    direction: readDirection(lines),
-    states,
-  }
+  const withRegions = assignRegions(withNotes, findConcurrentStates(statements))
+  const direction = keepsReleasedRenderer ? readReleasedDirection(lines) : readDirection(withRegions)
+
+  return { lines: withRegions, headIndex, direction, states }
 }

@@ -43,11 +43,11 @@ const RE_TAGS = /<\/?(?:[biu]|big|code|em|small|strong)>/g
  * Converts a flowchart or state diagram to a flowchart that Mermaid can lay out without HTML labels. Escapes `<` and
  * `>`, which Mermaid would drop.
  */
-export function normalizeChartSource(original: string): string {
+export function normalizeChartSource(original: string, keepsReleasedRenderer?: boolean): string {
   // A diagram with our comments is written for Podium, and its classes keep their symbols.
   const source = hasDirectives(original) ? original : renameDefinedClasses(original)
   return escapeLabels(
-    convertStateDiagram(source) ??
+    convertStateDiagram(source, keepsReleasedRenderer) ??
       (RE_FLOWCHART.test(source) || getDiagramType(source) === 'block'
         ? source.replace(/"[^"\n]*"|\|[^|\n]*\|/g, label =>
             label
@@ -110,13 +110,15 @@ async function drawDiagram(page: Page, text: string, series: string[], hash: str
       pages.map(drawing => addTitle(addClasses(drawing, 'inked staged'), heading)),
     )
   }
-  const chart = normalizeChartSource(source)
+  const chart = normalizeChartSource(source, keepsReleasedRenderer)
   const drawCompact = async (): Promise<RenderedDiagram> => {
     const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash, keepsReleasedRenderer) : undefined
     return drawing ? addClasses(drawing, 'inked') : drawWithMermaid(page, original, hash)
   }
 
-  const charts = series.map(other => normalizeChartSource(curlApostrophes(splitTitle(other).body, isOutline)))
+  const charts = series.map(other =>
+    normalizeChartSource(curlApostrophes(splitTitle(other).body, isOutline), keepsReleasedRenderer),
+  )
   const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
   const canTurn = !hasFixedDirection(source)
   const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined

@@ -9,7 +9,7 @@ import { symbols } from '../components/symbols/symbols.ts'
  */
 export const DIAGRAM_BOX = { width: 868, height: 336, type: 20, rowsHeight: 352, captionedHeight: 380 } as const
 
-/** The room on a diagram slide above a closing line, and without one. Matches src/styles/layouts/picture.css. */
+/** The space on a diagram slide above a closing line, and without one. Matches src/styles/layouts/picture.css. */
 export const STAGE = { width: 868, height: 316, fullHeight: 374 } as const
 
 /** Stored in the SVG's data attributes. */

@@ -15,8 +15,8 @@ const classes = `classDiagram
   Animal : +int age
   link Duck "https://elsewhere.example/duck"`
 const flowchart = `flowchart TD
-  ask{Is it mended?} -- yes --> done([Done])
-  ask -- no --> mend[Mend it] --> ask`
+  ask{Is it fixed?} -- yes --> done([Done])
+  ask -- no --> fix[Fix it] --> ask`
 const long = ['sequenceDiagram', ...Array.from({ length: 24 }, (_, i) => `  a->>b: message ${i + 1}`)].join('\n')
 const marked = `${long}\n%% clicks 2-3|4-25`
 const pie = 'pie\n  "Dogs" : 3\n  "Cats" : 4'
@@ -66,7 +66,7 @@ it('renders diagrams, reports the line of a broken one, and removes external lin
 })
 
 it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", async () => {
-  const styled = `${flowchart}\n  style mend opacity:0.5\n  click mend "https://elsewhere.example/"`
+  const styled = `${flowchart}\n  style fix opacity:0.5\n  click fix "https://elsewhere.example/"`
   const withImage = `flowchart LR\n  a["<img src='https://elsewhere.example/a.png'> Logo"]`
   const requests = [styled, `${styled}\n  %% step ask`, withImage].map(source => ({ source, line: 10 }))
   const { files, problems } = await renderArticleDiagrams(requests, 'a.md', '/deck/a.md')
@@ -120,7 +120,7 @@ it('keeps a narrow diagram narrow if the text beside it may be hidden', async ()
 
 it('leaves styles and titles to Mermaid if their size may decide what is hidden', async () => {
   const sources = [
-    `${flowchart}\n  style mend fill:#f96`,
+    `${flowchart}\n  style fix fill:#f96`,
     `---\ntitle: Doors\n---\n${states}`,
     'sequenceDiagram\n  title Talk\n  a->>b: hello',
   ]

@@ -80,3 +80,26 @@ it('does not read a class as a description', () => {
 it('leaves a state with several descriptions to Mermaid', () => {
   expect(convertStateDiagram('stateDiagram-v2\n  a: first\n  a: second')).toBeUndefined()
 })
+
+const NOTE_LIKE_LABEL = 'stateDiagram-v2\n  a --> b\n  note right of a\n    b: comes next\n  end note'
+const LATE_DIRECTION = 'stateDiagram-v2\n  state a {\n    direction BT\n    b\n  }\n  direction LR'
+
+it("doesn't read a note's text as a description", () => {
+  const chart = convertStateDiagram(NOTE_LIKE_LABEL)
+  expect(chart).toContain('s_b("b")')
+  expect(chart).toContain('state-note-0["b: comes next"]')
+})
+
+it('takes the last direction outside composite states', () => {
+  expect(convertStateDiagram(LATE_DIRECTION)).toMatch(/^flowchart LR/)
+  expect(convertStateDiagram(`${LATE_DIRECTION}\n  direction RL`)).toMatch(/^flowchart RL/)
+})
+
+it('leaves an unclosed note to Mermaid', () => {
+  expect(convertStateDiagram('stateDiagram-v2\n  note right of a\n  text\n  a --> b')).toBeUndefined()
+})
+
+it('keeps the released chart where its size decides what is hidden', () => {
+  expect(convertStateDiagram(NOTE_LIKE_LABEL, true)).toContain('s_b("comes next")')
+  expect(convertStateDiagram(LATE_DIRECTION, true)).toMatch(/^flowchart TB/)
+})

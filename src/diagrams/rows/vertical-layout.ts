@@ -39,7 +39,7 @@ function hasDetour({ edges, rows, rowById }: RowGraph, row: number): boolean {
     .some(({ from, to }) => Math.abs(rows[row]!.indexOf(from) - rows[row]!.indexOf(to)) > 1)
 }
 
-/** The room above a row for those of the groups that start there. */
+/** The space above a row for those of the groups that start there. */
 function getPaddingAbove(graph: RowGraph, boxes: GroupTree[], row: number): number {
   const starting = boxes.filter(box => getFirstRow(graph, box) === row)
   return Math.max(0, ...starting.map(box => getTopPadding(graph, box)))
@@ -50,7 +50,7 @@ function getTopPadding(graph: RowGraph, box: GroupTree): number {
   return padding + getPaddingAbove(graph, box.boxes, getFirstRow(graph, box))
 }
 
-/** The room below a row for those of the groups that end there. */
+/** The space below a row for those of the groups that end there. */
 function getPaddingBelow(graph: RowGraph, boxes: GroupTree[], row: number): number {
   const ending = boxes.filter(box => getLastRow(graph, box) === row)
   return Math.max(0, ...ending.map(box => getBottomPadding(graph, box)))
@@ -62,7 +62,7 @@ function getBottomPadding(graph: RowGraph, box: GroupTree): number {
   return padding + getPaddingBelow(graph, box.boxes, row)
 }
 
-/** `padding` is the room that the row and the next one already have between them. */
+/** `padding` is the space that the row and the next one already have between them. */
 function getGapBelow({ edges, nodeById, rowById }: RowGraph, row: number, padding: number): RowGap {
   const passing = edges.filter(({ from, to }) => {
     const ends = [from, to].map(id => rowById.get(id)!)

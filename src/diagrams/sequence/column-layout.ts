@@ -52,7 +52,7 @@ export function layOutColumns(
       8,
   )
   let even = room / participants.length
-  // Wide names take the room that narrow ones don't need.
+  // Wide names take the space that narrow ones don't need.
   const narrow = natural.filter(width => width < even)
   if (natural.some(width => width > even) && narrow.length > 0)
     even = (room - narrow.reduce((sum, width) => sum + width, 0)) / (natural.length - narrow.length)

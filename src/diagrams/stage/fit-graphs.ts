@@ -157,7 +157,7 @@ export async function fitIntoRows(
       const placed = await placeFlowcharts(series, options)
       if (!fitsInto(room, placed)) continue
 
-      // Growing into the room of a closing line would shrink the text on a slide that has one.
+      // Growing into the space of a closing line would shrink the text on a slide that has one.
       const filledHeight = Math.max(placed[0]!.height, Math.min(height, STAGE.height) / scale)
       const filled = await fillRoom(series, options, placed, { ...room, height: filledHeight })
       return filled.map(placement => ({ ...placement, scale }))

@@ -44,7 +44,7 @@ export function isPlain({ classes, isGroup }: GraphNode): boolean {
   return !isGroup && classes.includes('plain')
 }
 
-/** The room that a node's symbol takes before its text. */
+/** The space that a node's symbol takes before its text. */
 export function getSymbolWidth(node: GraphNode, fontSize: number): number {
   return findSymbol(node.classes) && node.shape !== 'pod' ? fontSize * (symbolSize + symbolGap) : 0
 }

@@ -1,6 +1,6 @@
 /** What each diagnostic code means, in alphabetical order. Scripts rely on the codes, so never rename one. */
 export const DIAGNOSTIC_CODES = {
-  'ambiguous-comment': 'Two `%%` that look like operators hide the text between them',
+  'ambiguous-comment': 'A `%%` or `<!--` that looks like text starts a comment',
   'ambiguous-hide': 'A `slide: hide` may hide something other than what you meant',
   'ambiguous-note': 'A line that starts with “Note:” may be for readers or for the speaker',
   'author-addition':

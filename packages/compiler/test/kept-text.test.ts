@@ -50,6 +50,9 @@ describe('table cells', () => {
     '| a | b | <!--\n| ZQ | ZQ |\n-->',
     '| a | b | <!-- ZQ | ZQ',
     '| a | b | [//]: # (ZQ | ZQ)',
+    '| a | b | [Comment]: ZQ',
+    '| a | b | [todo]: # (ZQ)',
+    '| a | b | [_]: <> (ZQ)',
     '| a | b | [comment]: <> (ZQ) |\n| a | b | c |',
   ])('keeps the comment in %j private', row => {
     const table = `${HEADER}${row}\n| c | last |`
@@ -57,6 +60,19 @@ describe('table cells', () => {
     expect(toPlainText(slides.flatMap(({ body }) => body)) + renderReadingView(table)).not.toContain('ZQ')
     expect(renderReadingView(table)).toContain('<td>last</td>')
     expect(text.includes('ZQ')).toBe(row.includes('note:'))
+  })
+
+  it('keeps the cell after a closed comment', () => {
+    const html = renderReadingView(`${HEADER}| a | b | [//]: # (ZQ) | last |`)
+    expect(html).toContain('<td>last</td>')
+    expect(html).not.toContain('ZQ')
+  })
+
+  it.each([
+    ['| a | starts with <!-- |\n| b | ends with --> |', [{ line: 3, code: 'ambiguous-comment' }]],
+    ['| a | b <!-- one\ntwo --> |', []],
+  ])('warns only if the comment in %j hides rows', (rows, warnings) => {
+    expect(compile(HEADER + rows, OPTIONS).warnings).toMatchObject(warnings)
   })
 
   it('keeps a table that lists comment delimiters', () => {

@@ -1,17 +1,23 @@
 import type { Nodes, Table, TableCell, TableRow } from 'mdast'
 import type { Article } from '../article/article.ts'
-import { getStartLine, hasVisibleText } from './nodes.ts'
+import { getStartLine, hasVisibleText, toPlainText } from './nodes.ts'
 
 const RE_INVISIBLE_HTML = /^<(?:!--|\/|(?:a|br|span)[\s/>])/i
 /** The parser reads these as text in a table: an unclosed comment, and a link definition used as a comment. */
-const RE_COMMENT_START = /^(?:<!--|\[(?:\/\/|comment)\]:)/
+const RE_COMMENT_START = /^(?:<!--|\[(?:\/\/|comment)\]:|\[[^\]]+\]:\s*(?:#|<>)\s)/i
+const RE_CLOSED_DEFINITION = /^\[[^("]*(?:\([^()]*\)|"[^"]*")$/
 
 /** GFM hides a comment after the last column, and so must we. */
 function removeTrailingComment(row: TableRow, columns: number): TableRow {
   const start = row.children.findIndex(
     ({ children: [first] }, index) => index >= columns && first?.type === 'text' && RE_COMMENT_START.test(first.value),
   )
-  return start < 0 ? row : { ...row, children: row.children.slice(0, start) }
+  if (start < 0) return row
+
+  const rest = RE_CLOSED_DEFINITION.test(toPlainText(row.children[start]!.children))
+    ? row.children.slice(start + 1)
+    : []
+  return removeTrailingComment({ ...row, children: [...row.children.slice(0, start), ...rest] }, columns)
 }
 
 function hasContent({ children }: TableCell): boolean {

@@ -132,24 +132,40 @@ function findHiddenSpans(
   const withoutCode = maskSpans(withInlineCode, inline)
   const comments = findComments(withoutCode, withInlineCode)
   const markup = maskSpans(withoutCode, [...comments.hidden, ...comments.html])
+  const splitComments = findSplitComments(text, rules.hidesCommentsAcrossCells ? comments.html : [])
   const spans = [
     ...comments.hidden,
-    ...findHiddenInHtmlComments(text, comments.html, rules),
+    ...findHiddenInHtmlComments(text, comments.html, splitComments),
     ...findHiddenFences(text, blocks),
     ...FINDERS.flatMap(find => find(markup)),
   ]
-  return { spans, htmlComments: comments.html, nearMisses: findNearMisses(text, maskSpans(markup, spans), comments) }
+  const nearMisses = [
+    ...findNearMisses(text, maskSpans(markup, spans), comments),
+    ...checkHiddenRows(text, splitComments),
+  ]
+  return { spans, htmlComments: comments.html, nearMisses }
 }
 
 const RE_DIRECTIVE = /^<!--\s*(slide:|note:|answer:|@include:|[\uFDD0-\uFDEF])/
+const RE_COMPLETE_ROW = /^.*\|\s*\n/
+
+/** GFM shows these rows, and their table may only be mentioning the delimiters. */
+function checkHiddenRows(text: string, splitComments: Set<Span>): SourceWarning[] {
+  const message =
+    'this comment hides the table up to the next -->. Use slide: hide start to hide rows, or put <!-- in backticks to show it'
+
+  return [...splitComments].flatMap(({ start, end }): SourceWarning[] => {
+    const source = text.slice(start, end)
+    const isAmbiguous = RE_COMPLETE_ROW.test(source) && !RE_DIRECTIVE.test(source) && isInlineComment(source)
+    return isAmbiguous ? [{ offset: start, message, code: 'ambiguous-comment' }] : []
+  })
+}
 
 /**
  * HTML comments stay in the text as long as the parser treats them as comments. It doesn't in alt text or link titles,
  * or if a comment starts in the middle of a line and continues past its paragraph or table cell.
  */
-function findHiddenInHtmlComments(text: string, comments: Span[], rules: LayoutRules): HiddenSpan[] {
-  const splitComments = findSplitComments(text, rules.hidesCommentsAcrossCells ? comments : [])
-
+function findHiddenInHtmlComments(text: string, comments: Span[], splitComments: Set<Span>): HiddenSpan[] {
   return comments.flatMap((comment): HiddenSpan[] => {
     const { start, end } = comment
     const source = text.slice(start, end)

@@ -3,7 +3,6 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as wait } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { createPartialSaveGuard } from '../../src/build/deck/partial-save-guard.ts'
@@ -29,13 +28,15 @@ afterEach(() => rm(folder, { recursive: true }))
 
 it.each([0, 500, 4096, 9000])('waits for the rest of an article after %i characters', async length => {
   const text = createArticle('nodes')
+  const finishSave = vi.fn((_ms: number) => writeFile(path, text))
+  const guard = createPartialSaveGuard(finishSave)
+  await guard(path)
+
   await writeFile(path, text.slice(0, length))
-  let isComplete = false
-  const pending = waitForCompleteSave(path).then(() => (isComplete = true))
-  await wait(150)
-  expect(isComplete).toBe(false)
-  await writeFile(path, text)
-  await pending
+  await guard(path)
+
+  expect(readFileSync(path, 'utf8')).toBe(text)
+  expect(finishSave).toHaveBeenCalledExactlyOnceWith(400)
 })
 
 it('rejects an article that lost more than half once, then accepts the next save', async () => {

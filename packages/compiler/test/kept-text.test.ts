@@ -49,6 +49,8 @@ describe('table cells', () => {
     '| a | b | <!-- note: ZQ\nZQ -->',
     '| a | b | <!--\n| ZQ | ZQ |\n-->',
     '| a | b | <!-- ZQ | ZQ',
+    '| a | b | <!-- ZQ --> <!-- ZQ',
+    '| a | b | <!-- ZQ <!-- ZQ --> ZQ -->',
     '| a | b | [//]: # (ZQ | ZQ)',
     '| a | b | [Comment]: ZQ',
     '| a | b | [todo]: # (ZQ)',

@@ -1,12 +1,13 @@
 import type { RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Unstructured } from '#cluster/apiserver'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createServer as createSecureServer } from 'node:https'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { resolveTarget } from '../../../src/kubernetes/live/real-cluster/kubectl-proxy.ts'
 import { assertReadable, watchCluster } from '../../../src/kubernetes/live/real-cluster/list-watch.ts'
 import { createStepBuilder } from '../../../src/kubernetes/live/real-cluster/step-builder.ts'
@@ -221,6 +222,11 @@ it('reports each setup problem in one line with a fix', { timeout: 120_000 }, as
 })
 
 it('reports login failures with the messages of kubectl and the credential plugin', { timeout: 120_000 }, async () => {
+  // After a stall, Node reads the response before the plugin's stderr.
+  const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100)
+  subscribe('undici:request:bodySent', stall)
+  onTestFinished(() => void unsubscribe('undici:request:bodySent', stall))
+
   const login = join(mkdtempSync(join(tmpdir(), 'podium-login-')), 'login')
   homes.push(dirname(login))
   writeFileSync(login, '#!/bin/sh\necho "The session has expired: run login again" >&2\nexit 255\n', { mode: 0o700 })

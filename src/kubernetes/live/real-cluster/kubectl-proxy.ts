@@ -5,6 +5,7 @@
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import process from 'node:process'
+import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { UserError } from '../../../errors.ts'
 
@@ -94,7 +95,7 @@ export async function resolveTarget({ context, namespace, isWhole }: TargetOptio
 export interface KubectlProxy {
   url: string
   /** kubectl's last stderr line, such as the reason for a failed login. */
-  getLastError: () => string
+  readLastError: () => Promise<string>
   end: () => void
 }
 
@@ -132,5 +133,13 @@ export async function openProxy(context: string): Promise<KubectlProxy> {
       reject,
     )
   })
-  return { url: `http://127.0.0.1:${port}/${key}`, getLastError: () => getLastErrorLine(printed.errors), end }
+
+  async function readLastError(): Promise<string> {
+    // Node may handle a response before stderr that was written earlier. It polls for I/O between two immediates.
+    await setImmediate()
+    await setImmediate()
+    return getLastErrorLine(printed.errors)
+  }
+
+  return { url: `http://127.0.0.1:${port}/${key}`, readLastError, end }
 }

@@ -59,10 +59,7 @@ const isUnreachable = (error: unknown) =>
   !(error instanceof ClusterResponseError) || /^dial |^EOF$|connection reset/.test(error.message)
 
 /** Combines the message in the response body with any stderr output of the credential plugin. */
-async function toResponseError(
-  response: Response,
-  { getLastError: words }: KubectlProxy,
-): Promise<ClusterResponseError> {
+async function toResponseError(response: Response, { readLastError }: KubectlProxy): Promise<ClusterResponseError> {
   const text = await response.text().catch(() => '')
   let message = text
   try {
@@ -70,7 +67,7 @@ async function toResponseError(
   } catch {
     // The proxy's own errors are plain text, not a Status object.
   }
-  const reasons = [message?.trim().split('\n')[0] || `${response.status} ${response.statusText}`, words()]
+  const reasons = [message?.trim().split('\n')[0] || `${response.status} ${response.statusText}`, await readLastError()]
   return new ClusterResponseError([...new Set(reasons)].filter(Boolean).join(': '))
 }
 

@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Article } from './article/article.ts'
 import type { FontFace } from './branding.ts'
-import type { LayoutRules } from './compat/layout-rules.ts'
+import type { LayoutVersion } from './compat/layout-rules.ts'
 import type { CompileOptions } from './compile-options.ts'
 import type { DeckEntry } from './deck-config.ts'
 import type { Diagnostic } from './diagnostics.ts'
@@ -135,10 +135,10 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const { article: adapted, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted, hiddenIds)
   const deck: DeckContext = { article: adapted, language, deckConfig, illustrations, rules: CURRENT_RULES }
-  const readWithRules = (rules: LayoutRules) =>
-    hooks.createSlides ? adapted : rereadArticle(source, options, language, rules)
+  const readVersion = (version: LayoutVersion) =>
+    hooks.createSlides ? adapted : rereadArticle(source, options, language, version)
   // The slides of an outline break only at its headings, under any rules.
-  const hideDirectives = resolveHideDirectives(deck, readWithRules, other =>
+  const hideDirectives = resolveHideDirectives(deck, readVersion, other =>
     hooks.createSlides ? [] : splitIntoSlides(other, options, hooks),
   )
 

@@ -1,14 +1,21 @@
+import type { ImageLookup } from '../src/images/image-lookup.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
+import downloadingHidden from './hidden-by-1b90522f.json' with { type: 'json' }
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
 import variedHidden from './hidden-by-9d3ebe8a.json' with { type: 'json' }
-import { createHidingArticle, createVariedHidingArticle, listMarkers } from './hiding-articles.ts'
+import {
+  createDownloadingArticle,
+  createHidingArticle,
+  createVariedHidingArticle,
+  listMarkers,
+} from './hiding-articles.ts'
 import { sampleCases } from './sweep.ts'
 
 const HIDE = '<!-- slide: this, hide only -->'
 
-function compileArticle(source: string) {
-  const deck = compile(source, { file: 'a.md', language: 'en', findImage: url => ({ url, width: 800, height: 500 }) })
+function compileArticle(source: string, findImage: ImageLookup = url => ({ url, width: 800, height: 500 })) {
+  const deck = compile(source, { file: 'a.md', language: 'en', findImage })
   const blocks = JSON.stringify(deck.publicBlocks, (key, value) => (key === 'data' ? undefined : value))
   return { ...deck, publicMarkers: listMarkers(blocks), slideMarkers: listMarkers(deck.text) }
 }
@@ -27,14 +34,17 @@ describe('slide: this, hide only', () => {
     expect(leaks).toEqual([])
   })
 
-  it('hides everything that release 9d3ebe8a hid, and rarely more', () => {
-    const cases = sampleCases([...variedHidden.entries()])
+  it.each([
+    ['9d3ebe8a', variedHidden, (seed: number) => ({ source: createVariedHidingArticle(seed), findImage: undefined })],
+    ['1b90522f', downloadingHidden, createDownloadingArticle],
+  ])('hides everything that release %s hid, and rarely more', (_, hiddenBySeed, createArticle) => {
+    const cases = sampleCases([...hiddenBySeed.entries()])
     const leaks: string[] = []
     let widened = 0
 
     for (const [seed, recorded] of cases) {
-      const source = createVariedHidingArticle(seed)
-      const { publicMarkers } = compileArticle(source)
+      const { source, findImage } = createArticle(seed)
+      const { publicMarkers } = compileArticle(source, findImage)
       const wasHidden = (marker: string) => recorded.split(' ').includes(marker.slice(1, -1))
 
       leaks.push(...publicMarkers.filter(wasHidden).map(marker => `${seed}: ${marker}`))

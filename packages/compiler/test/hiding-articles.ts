@@ -79,3 +79,17 @@ export function createVariedHidingArticle(seed: number): string {
   const source = VARIANTS[seed % VARIANTS.length]!(createHidingArticle(1000 + seed))
   return seed % 3 === 0 ? source.replace('hide only', 'hide') : source
 }
+
+/** Like `createVariedHidingArticle`. Odd seeds have remote images, which `seed % 4 === 1` has downloaded. */
+export function createDownloadingArticle(seed: number) {
+  const varied = createVariedHidingArticle(500 + seed)
+  const source = seed % 2 === 0 ? varied : varied.replace(/\((m\d+m\.png)\)/g, '(https://example.org/$1)')
+
+  function findImage(url: string) {
+    const image = { url: `./images/${url.split('/').at(-1)}`, width: 800, height: 500 }
+    if (!url.startsWith('https:')) return image
+    return seed % 4 === 1 ? { ...image, isDownloaded: true } : { problem: 'is remote' }
+  }
+
+  return { source, findImage }
+}

@@ -1,7 +1,7 @@
 import type { Nodes } from 'mdast'
 
 /** The releases whose slide breaks can be reproduced, oldest first. */
-const RELEASES = ['8beba6ae', '9d3ebe8a'] as const
+const RELEASES = ['8beba6ae', '9d3ebe8a', '1b90522f'] as const
 
 /** Every rule that has moved slide breaks, and the last release without it. */
 const ADDED_AFTER = {
@@ -32,6 +32,8 @@ const ADDED_AFTER = {
   titlesActivities: '8beba6ae',
   wrapsJapanesePhrases: '8beba6ae',
   keepsHeadingsOfHiddenPages: '9d3ebe8a',
+  /** Shared by all the changes of 0.9. */
+  usesV09Layout: '1b90522f',
 } satisfies Record<string, (typeof RELEASES)[number]>
 
 export type LayoutRules = Readonly<Record<keyof typeof ADDED_AFTER, boolean>>
@@ -52,6 +54,18 @@ export const CURRENT_RULES: LayoutRules = createRules(RELEASES.length)
 
 /** Oldest first. */
 export const RELEASED_RULES: readonly LayoutRules[] = RELEASES.map((_, index) => createRules(index))
+
+/** Whether this is the layout of a version that has `--download-images`. */
+export function canDownloadImages(rules: LayoutRules): boolean {
+  return !RELEASED_RULES.slice(0, RELEASES.indexOf('1b90522f')).includes(rules)
+}
+
+/** How a release, or today's Podium, lays out an article. */
+export interface LayoutVersion {
+  rules: LayoutRules
+  /** Whether remote images are shown from their downloaded copies, which moves slide breaks too. */
+  usesDownloads?: boolean
+}
 
 /** Passes the rules along with the content, for the functions that receive only nodes. */
 export function attachRules<T extends Nodes>(node: T, rules: LayoutRules): T {

@@ -1,7 +1,7 @@
 import type { Article } from '../article/article.ts'
 import type { CompileOptions } from '../compile-options.ts'
 import type { ImageLookup } from '../images/image-lookup.ts'
-import type { LayoutRules } from './layout-rules.ts'
+import type { LayoutVersion } from './layout-rules.ts'
 import { adaptArticle } from '../adaptation/adapt-article.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { readArticle } from '../article/read-article.ts'
@@ -11,10 +11,15 @@ function ignoreDownloads(findImage: ImageLookup): ImageLookup {
   return (url, source) => (isRemoteUrl(url) ? { problem: 'is remote' } : findImage(url, source))
 }
 
-/** Reads and normalizes an article by the rules of a release, and without its downloaded images. */
-export function rereadArticle(source: string, options: CompileOptions, language: string, rules: LayoutRules): Article {
+/** Reads and normalizes an article as another version does. */
+export function rereadArticle(
+  source: string,
+  options: CompileOptions,
+  language: string,
+  { rules, usesDownloads }: LayoutVersion,
+): Article {
   const { file, findText, deckConfig, diagrams = new Map() } = options
-  const findImage = options.findImage && ignoreDownloads(options.findImage)
+  const findImage = usesDownloads ? options.findImage : options.findImage && ignoreDownloads(options.findImage)
 
   const parsed = readArticle(source, file, findText, deckConfig?.slides, rules)
   const normalized = normalizeArticle(parsed, { language, findImage, diagrams, rules })

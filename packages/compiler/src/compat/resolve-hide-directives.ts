@@ -7,13 +7,13 @@ import type { Article } from '../article/article.ts'
 import type { Slide } from '../slide.ts'
 import type { DeckContext } from '../slides/create-slide.ts'
 import type { HidingResult } from './hide-slides.ts'
-import type { LayoutRules } from './layout-rules.ts'
+import type { LayoutRules, LayoutVersion } from './layout-rules.ts'
 import { removeFigureNumbers } from '../article/number-figures.ts'
 import { createReporter } from '../diagnostics.ts'
 import { withCodeRules } from '../measure/code-symbols.ts'
 import { findHiddenExtents } from './find-hidden-extents.ts'
 import { coverNewSlides, hideSlides } from './hide-slides.ts'
-import { attachRules, CURRENT_RULES, RELEASED_RULES } from './layout-rules.ts'
+import { attachRules, canDownloadImages, CURRENT_RULES, RELEASED_RULES } from './layout-rules.ts'
 import { reportHiddenSlides } from './report-hidden-slides.ts'
 import { restoreDrawingImages } from './restore-drawing-images.ts'
 
@@ -23,6 +23,14 @@ export interface HideDirectives {
   /** Adds a `hide` directive to every slide that must stay hidden, and reports what the author may not expect. */
   apply: (slides: Slide[], article: Article) => HidingResult
 }
+
+const RELEASED_VERSIONS: LayoutVersion[] = RELEASED_RULES.map(rules => ({ rules }))
+
+/** An article with remote images has also been laid out before their download, and by 0.8.0 after it. */
+const DOWNLOAD_VERSIONS: LayoutVersion[] = [
+  { rules: CURRENT_RULES },
+  ...RELEASED_RULES.filter(canDownloadImages).map(rules => ({ rules, usesDownloads: true })),
+]
 
 /** Returns a copy whose diagnostics are discarded. */
 function applyRules(article: Article, rules: LayoutRules): Article {
@@ -40,27 +48,30 @@ function hasRemoteImage(node: Nodes): boolean {
 /**
  * Returns undefined if the article has none of these directives.
  * @param deck the normalized article and its context
- * @param readWithRules returns the normalized article as a release read it
+ * @param readVersion returns the normalized article as a release read it
  * @param splitIntoSlides returns the fitted slides, with the directives that target them
  */
 export function resolveHideDirectives(
   deck: DeckContext,
-  readWithRules: (rules: LayoutRules) => Article,
+  readVersion: (version: LayoutVersion) => Article,
   splitIntoSlides: (deck: DeckContext) => Slide[],
 ): HideDirectives | undefined {
   if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
 
-  // Downloading an image moves slide breaks too, so today's layout without it counts as one more release.
   const hasRemoteImages = hasRemoteImage(deck.article.tree)
-  const ruleSets = hasRemoteImages ? [...RELEASED_RULES, CURRENT_RULES] : RELEASED_RULES
-  const releases = ruleSets.map(rules => ({ ...deck, rules, article: applyRules(readWithRules(rules), rules) }))
+  const versions = hasRemoteImages ? [...RELEASED_VERSIONS, ...DOWNLOAD_VERSIONS] : RELEASED_VERSIONS
+  const releases = versions.map(version => ({
+    ...deck,
+    rules: version.rules,
+    article: applyRules(readVersion(version), version.rules),
+  }))
   const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))
 
   let previous: HidingResult = { slides: [], extents: hiddenLines }
   for (const release of releases) {
     const slides = withCodeRules(release.rules, () => splitIntoSlides({ ...release, hiddenLines }))
     // An image that a release took for a badge can get a new slide too.
-    const covered = release.rules === CURRENT_RULES ? coverNewSlides(slides, previous) : previous
+    const covered = hasRemoteImages && canDownloadImages(release.rules) ? coverNewSlides(slides, previous) : previous
     previous = hideSlides(slides, covered, release.article)
   }
 

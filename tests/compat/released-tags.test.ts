@@ -1,4 +1,4 @@
-/** The tags that a custom slide or a saved deck of 8beba6ae or 9d3ebe8a can contain. */
+/** The tags that a custom slide or a saved deck of 8beba6ae or a later release can contain. */
 import { existsSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { compileScript, parse } from 'vue/compiler-sfc'
@@ -11,11 +11,13 @@ import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */
-const releasedProps = ['8beba6ae', '9d3ebe8a'].flatMap(release =>
+const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f'].flatMap(release =>
   Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
 )
 
-const sceneTags: { tag: string; steps: string }[] = parseYaml(readText(FIXTURES, '9d3ebe8a/scene-tags.yaml'))
+const sceneTags = ['9d3ebe8a', '1b90522f'].flatMap((release): { tag: string; steps: string }[] =>
+  parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
+)
 
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {

@@ -2,8 +2,9 @@ import type { LinkTargets } from '#compiler'
 import type { ArticleOptions, CompiledDeck } from '../deck/types.ts'
 import type { Problem } from '../format-problems.ts'
 import type { CourseIndex, SiteLesson } from '../site/site.ts'
+import type { Lesson } from './assign-folders.ts'
 import type { CompiledIndex } from './course-index.ts'
-import type { CourseFiles, Lesson } from './list-lessons.ts'
+import type { CourseFiles } from './list-lessons.ts'
 import { basename, dirname, join, resolve } from 'node:path'
 import { ArticleError } from '#compiler'
 import { compileArticle } from '../deck/compile.ts'
@@ -130,7 +131,13 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
     const authors = getDefaults(lesson).find(defaults => defaults.authors?.length)?.authors
     decks.push({
       ...deck,
-      lesson: { name: lesson.name, folder: lesson.folder, links: Object.fromEntries(links), authors },
+      lesson: {
+        name: lesson.name,
+        folder: lesson.folder,
+        aliases: lesson.aliases,
+        links: Object.fromEntries(links),
+        authors,
+      },
     })
   }
   const [first = '.'] = paths

@@ -13,7 +13,7 @@ import { rethrowUnlessSystemError } from '../../errors.ts'
 import { resolveCitedArticle } from '../deck/cited-article.ts'
 import { readSource } from '../deck/read-source.ts'
 import { findDraftMarker } from './draft-marker.ts'
-import { parseLessonName } from './lesson-name.ts'
+import { hasLessonName, parseLessonName } from './lesson-name.ts'
 
 /** A document in a course's folder, which may or may not be published. */
 export interface CourseFile extends LessonName, Pick<ArticleSource, 'article' | 'path'> {
@@ -23,6 +23,8 @@ export interface CourseFile extends LessonName, Pick<ArticleSource, 'article' | 
   draft?: DraftMarker
   /** For an outline: its article. */
   cited?: CourseFile
+  /** It is a README.md that is its folder's lesson, or a translation or outline of one. */
+  isFolderReadme?: boolean
   /** What its includes name. A line is 0 if the include doesn't survive the conversion to Markdown. */
   namedFiles: NamedFile[]
 }
@@ -43,6 +45,10 @@ const normalizeText = (text: string) => text.replace(/^\uFEFF+/, '').replace(/\r
 export async function readText(article: string): Promise<string> {
   return normalizeText((await readSource(resolve(article), article)).source)
 }
+
+/** Whether a file's name allows it to be published. */
+export const canBeLesson = ({ article, isFolderReadme = false }: CourseFile): boolean =>
+  isFolderReadme || hasLessonName(article)
 
 /** An outline publishes its article too. */
 export const listWithArticle = (file: CourseFile): CourseFile[] => (file.cited ? [file, file.cited] : [file])

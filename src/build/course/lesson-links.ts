@@ -1,9 +1,10 @@
 import type { LinkTargets } from '#compiler'
+import type { Lesson } from './assign-folders.ts'
 import type { CourseFile } from './course-file.ts'
-import type { Lesson } from './list-lessons.ts'
 import { dirname, resolve } from 'node:path'
 import { decodeUrl } from '#compiler/utils'
 import { READING_FOLDER } from '../site/site-paths.ts'
+import { isIndex } from './lesson-name.ts'
 
 /** Where a link to another lesson leads, relative to a deck. Both are missing if the lesson has no such heading. */
 export interface LessonLink {
@@ -14,6 +15,16 @@ export interface LessonLink {
 /** Site generators link to a page with its source's extension, with `.html`, or with neither. */
 const toPageKey = (path: string) =>
   path.normalize('NFC').replace(/\.(?:md|markdown|mdx|qmd|rmd|html?|docx|ipynb|rst|tex|rtf|odt)$/i, '')
+
+/** A link to a folder leads to its index.md or README.md, or else to its only lesson. */
+function findFolderLesson(key: string, lessons: readonly Lesson[], language?: string): Lesson | undefined {
+  const inside = lessons.filter(({ cited, path }) => toPageKey(dirname(cited?.path ?? path)) === key)
+  const main = inside.filter(({ cited, path, isFolderReadme }) => isFolderReadme || isIndex(cited?.path ?? path))
+  const versions = main.length > 0 ? main : inside
+  if (new Set(versions.map(({ name }) => name)).size > 1) return undefined
+
+  return versions.find(version => version.language === language) ?? versions[0]
+}
 
 /**
  * Returns a function that resolves a link in a lesson, or returns undefined if it leads to no lesson.
@@ -39,8 +50,10 @@ export function createLinkResolver(
     const keys = [from.path, from.cited?.path ?? from.path].map(path =>
       toPageKey(resolve(dirname(path), decodeUrl(file))),
     )
-    if (indexes.some(({ path }) => keys.includes(toPageKey(path)))) return { slides: '../', reading: '../' }
-    const lesson = keys.map(key => pages.get(key)).find(Boolean)
+    const page = keys.map(key => pages.get(key)).find(Boolean)
+    const homePaths = indexes.flatMap(({ path }) => (page ? [path] : [path, dirname(path)]))
+    if (homePaths.some(path => keys.includes(toPageKey(path)))) return { slides: '../', reading: '../' }
+    const lesson = page ?? keys.map(key => findFolderLesson(key, lessons, from.language)).find(Boolean)
     if (!lesson) return undefined
     const folder = `../${encodeURI(lesson.folder)}`
     if (hash === '') return { slides: folder, reading: folder + READING_FOLDER }

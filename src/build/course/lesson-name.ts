@@ -27,6 +27,8 @@ const RE_COPY = /^cop(?:y of|ie de) |(?:[-_ ]+\(?cop(?:y|ie)\)? ?\d*| ?\(\d+\))+
 
 export const hasLessonName = (path: string): boolean => !RE_NOT_A_LESSON.test(basename(path))
 
+export const isReadme = (path: string): boolean => /^readme(?:\.[\w-]+)?(?:\.outline)?\.\w+$/i.test(basename(path))
+
 export const isWithdrawn = (path: string): boolean => RE_WITHDRAWN.test(basename(path))
 
 export const hasSameName = (a: LessonName, b: LessonName): boolean => a.name === b.name && a.language === b.language
@@ -43,19 +45,26 @@ export function listCopiedNames(path: string): string[] {
   return [path, original, original.replace(/(?<=\p{L}\d*)\..*(?=\.)/u, '')].map(name => parseLessonName(name).name)
 }
 
+export const removeNumber = (name: string): string => name.replace(RE_NUMBER, '')
+
+/** `Sécurité (v2)` → `securite-v2`. */
+export function toSlug(text: string): string {
+  const words = text
+    .normalize('NFKD')
+    .replace(/(?<=\p{Script=Latin})\p{M}+/gu, '')
+    .normalize('NFC')
+    .toLowerCase()
+    .match(/[\p{L}\p{M}\p{N}]+/gu)
+  return words?.join('-') ?? ''
+}
+
 /** `03-Caching.fr.outline.md` → `caching`, in French. */
 export function parseLessonName(path: string): LessonName {
   const stem = basename(path, extname(path))
     .replace(RE_WITHDRAWN, '')
     .replace(/\.outline$/i, '')
   const language = parseLanguageTag(RE_LANGUAGE_SUFFIX.exec(stem)?.[1] ?? '')
-  const words = (language ? stem.replace(RE_LANGUAGE_SUFFIX, '') : stem)
-    .replace(RE_NUMBER, '')
-    .normalize('NFKD')
-    .replace(/(?<=\p{Script=Latin})\p{M}+/gu, '')
-    .normalize('NFC')
-    .toLowerCase()
-    .match(/[\p{L}\p{M}\p{N}]+/gu)
+  const name = toSlug(removeNumber(language ? stem.replace(RE_LANGUAGE_SUFFIX, '') : stem))
   const number = RE_NUMBER.exec(stem)?.[0].match(/\d+/g)?.map(Number).join('.')
-  return { name: words?.join('-') ?? '', language, isNumbered: /^\d/.test(stem), number }
+  return { name, language, isNumbered: /^\d/.test(stem), number }
 }

@@ -20,11 +20,16 @@ export function listDocuments(folder: string): string[] {
     .filter(path => !isFolder(path))
 }
 
-/** Only one level down, where an author moves a lesson or keeps an exam. */
-export function listNestedDocuments(folder: string): string[] {
+/** By default only one level down, where an author moves a lesson or keeps an exam. */
+export function listNestedDocuments(folder: string, depth = 1): string[] {
+  if (depth === 0) return []
+
   return readdirSync(folder, { withFileTypes: true }).flatMap(entry => {
+    if (!entry.isDirectory() || entry.name.startsWith('.') || entry.name === 'node_modules') return []
+
+    const subfolder = join(folder, entry.name)
     try {
-      return entry.isDirectory() && !entry.name.startsWith('.') ? listDocuments(join(folder, entry.name)) : []
+      return [...listDocuments(subfolder), ...listNestedDocuments(subfolder, depth - 1)]
     } catch (error) {
       rethrowUnlessSystemError(error)
       return []

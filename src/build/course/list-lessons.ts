@@ -1,28 +1,24 @@
 import type { Problem } from '../format-problems.ts'
+import type { Lesson } from './assign-folders.ts'
 import type { CourseFile } from './course-file.ts'
 import type { LessonList } from './read-lesson-lists.ts'
 import type { ListedLesson } from './resolve-lesson-list.ts'
 import type { CourseFolder } from './select-published.ts'
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { ArticleError } from '#compiler'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import { isArticle } from '../../converters/accepted-files.ts'
 import { UserError } from '../../errors.ts'
+import { isWithin } from '../../paths.ts'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
-import { EDITOR_FOLDER, PLAYGROUND_FOLDER } from '../site/site-paths.ts'
-import { createNotice, listOriginals, listWithArticle, readCourseFile, readText } from './course-file.ts'
+import { assignFolders } from './assign-folders.ts'
+import { createNotice, listWithArticle, readCourseFile, readText } from './course-file.ts'
 import { formatLessonList } from './format-lesson-list.ts'
-import { hasLessonName, isIndex, parseLessonName } from './lesson-name.ts'
+import { hasLessonName, isIndex, isReadme, parseLessonName } from './lesson-name.ts'
 import { listDocuments, listFolders, listNestedDocuments } from './list-documents.ts'
 import { findMainIndex, readLessonLists } from './read-lesson-lists.ts'
 import { resolveLessonList } from './resolve-lesson-list.ts'
 import { selectPublished } from './select-published.ts'
 import { listHeldBack, summarizeDocuments } from './summarize-documents.ts'
-
-export interface Lesson extends CourseFile {
-  /** Relative to the site's root, with a trailing slash. */
-  folder: string
-}
 
 export interface CourseFiles {
   lessons: Lesson[]
@@ -46,10 +42,12 @@ interface Candidates extends Documents {
   unlisted: string[]
 }
 
-const RESERVED_NAMES = [PLAYGROUND_FOLDER, EDITOR_FOLDER, 'read', 'assets']
-
 function expandFolders(paths: readonly string[]): string[] {
   return paths.flatMap(path => (isFolder(path) ? listDocuments(path).filter(hasLessonName) : path))
+}
+
+function createUnreadFile(article: string): CourseFile {
+  return { ...parseLessonName(article), article, path: resolve(article), namedFiles: [] }
 }
 
 /** Reads files. The others in the folders count too, because a list or a shell pattern may miss a draft. */
@@ -70,9 +68,9 @@ async function readDocuments(articles: string[], folders: string[]): Promise<Doc
 
   const known = new Set(documents.map(({ path }) => resolveRealPath(path)))
   const nested: CourseFile[] = []
-  for (const article of folders.flatMap(listNestedDocuments).filter(path => !known.has(resolveRealPath(path)))) {
-    const unread = { ...parseLessonName(article), article, path: resolve(article), namedFiles: [] }
-    nested.push(isArticle(article) ? await readCourseFile(article, { isSource: true }) : unread)
+  for (const article of folders.flatMap(folder => listNestedDocuments(folder))) {
+    if (known.has(resolveRealPath(article))) continue
+    nested.push(isArticle(article) ? await readCourseFile(article, { isSource: true }) : createUnreadFile(article))
   }
   return { listed, documents, nested }
 }
@@ -93,6 +91,18 @@ async function guessCandidates(paths: readonly string[]): Promise<Candidates> {
   return { ...folder, indexes, candidates: merged.filter(file => !indexes.includes(file)), unlisted: [] }
 }
 
+const isInSubfolder = (path: string, lists: LessonList[]): boolean =>
+  lists.some(({ index }) => isWithin(dirname(resolve(index)), dirname(dirname(resolve(path))))) &&
+  lists.every(({ index }) => dirname(resolve(index)) !== dirname(resolve(path)))
+
+/** A single README among other lessons describes its folder. Earlier releases held it back, so it stays private. */
+function listReadmeFolders(listed: CourseFile[], lists: LessonList[]): Set<string> {
+  const readmes = listed.filter(({ path }) => isReadme(path) && isInSubfolder(path, lists))
+  const folders = new Set(readmes.map(({ path }) => dirname(path)))
+  const hasOtherLessons = listed.some(file => !readmes.includes(file) && hasLessonName(file.path))
+  return folders.size === 1 && hasOtherLessons ? new Set() : folders
+}
+
 async function readListedCandidates(lists: LessonList[], paths: readonly string[]): Promise<Candidates> {
   const missing = paths.find(path => !existsSync(path))
   if (missing !== undefined) throw new UserError(`${missing} not found. Check its path`)
@@ -105,12 +115,22 @@ async function readListedCandidates(lists: LessonList[], paths: readonly string[
   const known = new Set(lessons.flatMap(({ file }) => listWithArticle(file)).map(({ path }) => resolveRealPath(path)))
   const others = expandFolders(paths).filter(path => !known.has(resolveRealPath(path)))
   const folders = listFolders([...paths, ...articles])
-  const { listed, ...folder } = await readDocuments([...articles, ...others.filter(isIndex)], folders)
+  // In a subfolder, index.md is a lesson.
+  const indexes = others.filter(path => isIndex(path) && !isInSubfolder(path, lists))
+  const { listed, ...folder } = await readDocuments([...articles, ...indexes], folders)
+
+  const readmeFolders = listReadmeFolders(
+    lessons.map(({ file }) => file),
+    lists,
+  )
+  for (const file of folder.documents)
+    file.isFolderReadme = isReadme(file.path) && readmeFolders.has(dirname(file.path))
+
   return {
     ...folder,
     candidates: listed.slice(0, articles.length),
     indexes: listed.slice(articles.length),
-    unlisted: others.filter(path => !isIndex(path)),
+    unlisted: others.filter(path => !indexes.includes(path)),
   }
 }
 
@@ -129,30 +149,20 @@ async function suggestList(lessons: Lesson[], doubtful: CourseFile[], paths: rea
   return createNotice(index.article, message, 'lesson-list')
 }
 
-function assignFolders(files: CourseFile[], index?: CourseFile): Lesson[] {
-  const originals = listOriginals(files, index)
-  const lessons = files.map(file => ({
-    ...file,
-    folder: originals.includes(file) ? `${file.name}/` : `${file.name}.${file.language}/`,
-  }))
-  // A translation follows its lesson, however the two file names sort.
-  const names = [...new Set(lessons.map(({ name }) => name))]
-  const getRank = ({ name, folder }: Lesson) => names.indexOf(name) * 2 + Number(folder !== `${name}/`)
-  return lessons.sort((a, b) => getRank(a) - getRank(b))
+function findCommonFolder(files: string[]): string {
+  let folder = dirname(resolve(files[0]!))
+  while (folder !== dirname(folder) && !files.every(file => isWithin(folder, resolve(file)))) folder = dirname(folder)
+  return folder
 }
 
-function assertValidFolders(lessons: Lesson[]): void {
-  for (const lesson of lessons) {
-    const { article, name, folder } = lesson
-    const first = lessons.find(other => other.folder === folder) ?? lesson
-    const problem =
-      first !== lesson
-        ? `${first.article} is also published as ${folder}`
-        : RESERVED_NAMES.includes(name)
-          ? `the site uses ${name}/ itself`
-          : name === '' && "the lesson's name has no letter or digit"
-    if (problem) throw new ArticleError(article, 1, `${problem}. Rename this file`, 'lesson-name')
-  }
+/** Lists the unpublished files in other folders that are named like a lesson. */
+function listUnpublishedNamesakes(published: CourseFile[], root: string): CourseFile[] {
+  const files = published.flatMap(listWithArticle)
+  const depth = Math.max(...files.map(({ path }) => relative(root, path).split(sep).length - 1))
+  return listNestedDocuments(root, depth)
+    .filter(path => files.every(file => file.path !== path))
+    .map(path => ({ ...createUnreadFile(path), isFolderReadme: isReadme(path) }))
+    .filter(({ name }) => files.some(file => file.name === name))
 }
 
 /**
@@ -175,14 +185,18 @@ export async function listLessons(paths: readonly string[]): Promise<CourseFiles
     const fix = hasList ? `List them in ${listFiles}` : 'Add a Markdown file, a Word file or a notebook'
     throw new UserError(`${paths.join(', ')}: no lessons to publish. ${firstReason ?? fix}`)
   }
-  const lessons = assignFolders(published, index)
-  assertValidFolders(lessons)
+  const root = findCommonFolder(hasList ? lists.map(list => list.index) : published.map(({ path }) => path))
+  const unpublished = hasList ? listUnpublishedNamesakes(published, root) : []
+  const lessons = assignFolders(published, { root, index, unpublished })
 
   const skipped = `not published as a lesson, because it isn't listed in ${listFiles}`
   problems.push(...selection.problems, ...unlisted.map(path => createNotice(path, skipped, 'lesson-skipped')))
   if (!hasList) problems.push(await suggestList(lessons, doubtful, paths))
 
-  const documents = [...folder.documents.filter(({ path }) => !isIndex(path)), ...folder.nested]
+  const documents = [
+    ...folder.documents.filter(({ path }) => !isIndex(path) || isInSubfolder(path, lists)),
+    ...folder.nested,
+  ]
   const heldBack = listHeldBack(published, folder.documents)
   return { lessons, indexes, problems, heldBack, summary: await summarizeDocuments(published, documents, includes) }
 }

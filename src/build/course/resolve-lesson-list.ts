@@ -12,7 +12,7 @@ import { findIncludedFile } from '../deck/include-lookup.ts'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { readCourseFile } from './course-file.ts'
 import { toListEntry } from './format-lesson-list.ts'
-import { hasLessonName, hasSameName, isIndex } from './lesson-name.ts'
+import { hasLessonName, hasSameName, isIndex, isReadme } from './lesson-name.ts'
 import { listDocuments, listFolders } from './list-documents.ts'
 
 export interface ListedLesson {
@@ -74,7 +74,10 @@ async function assertValidOutline(file: CourseFile): Promise<void> {
 async function readUnlistedOutlines(listed: CourseFile[], index: string): Promise<CourseFile[]> {
   const outlines: CourseFile[] = []
   for (const path of listFolders([index, ...listed.map(({ article }) => article)]).flatMap(listDocuments)) {
-    if (!isOutline(path) || !hasLessonName(path) || listed.some(file => isSamePath(file.path, path))) continue
+    const isForReadme =
+      isReadme(path) && listed.some(file => isReadme(file.path) && dirname(file.article) === dirname(path))
+    if (!isOutline(path) || !(hasLessonName(path) || isForReadme) || listed.some(file => isSamePath(file.path, path)))
+      continue
 
     const outline = await readCourseFile(path)
     const article = listed.find(file => hasSameName(file, outline) && dirname(file.path) === dirname(outline.path))

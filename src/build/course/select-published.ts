@@ -5,10 +5,18 @@ import type { TracedInclude } from './trace-includes.ts'
 import { basename, dirname, extname } from 'node:path'
 import { findPublicIncludes } from '#compiler'
 import { isArticle, isOutline, isPandocDocument } from '../../converters/accepted-files.ts'
+import { isWithin } from '../../paths.ts'
 import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
-import { createNotice, createWarning, ignoreInvalid, listOriginals, listWithArticle } from './course-file.ts'
+import {
+  canBeLesson,
+  createNotice,
+  createWarning,
+  ignoreInvalid,
+  listOriginals,
+  listWithArticle,
+} from './course-file.ts'
 import { findNameMatches } from './find-name-matches.ts'
-import { hasLessonName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
+import { hasLessonName, hasSameName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
 import { hasDocumentExtension } from './list-documents.ts'
 import { toFileKey, traceIncludes } from './trace-includes.ts'
 
@@ -42,6 +50,13 @@ const getDraft = ({ cited, draft = cited?.draft }: CourseFile) => (draft?.isCert
 const isSameFile = (a: CourseFile, b: CourseFile) =>
   a === b || (a.name === b.name && toFileKey(a.path) === toFileKey(b.path))
 
+/** In a list, `week1/slides.md` and `week2/slides.md` are two lessons. Another format or language is still a version. */
+function areSeparateLessons(a: CourseFile, b: CourseFile, { hasList }: Folder): boolean {
+  const isApart = !isWithin(dirname(a.path), b.path) && !isWithin(dirname(b.path), a.path)
+  const languages = new Set([a, b].flatMap(({ meta }) => meta?.language ?? []))
+  return hasList && isApart && hasSameName(a, b) && extname(a.path) === extname(b.path) && languages.size <= 1
+}
+
 /** Whether a document is a lesson that was renamed to `_…`. */
 function isWithdrawnLesson(file: CourseFile, { documents, includes }: Folder): boolean {
   if (!isWithdrawn(file.article) || isOutline(file.article)) return false
@@ -61,23 +76,26 @@ function isWithdrawnOriginal(file: CourseFile, { documents, index }: Folder): bo
 
 /** Whether a document is a lesson that its author holds back: a draft, or a withdrawn one that nothing replaces. */
 function isHeldBack(file: CourseFile, folder: Folder): boolean {
-  if (hasLessonName(file.article)) return getDraft(file) !== undefined
+  if (canBeLesson(file)) return getDraft(file) !== undefined
   const isReplacedBy = (other: CourseFile) =>
     hasLessonName(other.article) &&
     !isOutline(other.article) &&
     other.name === file.name &&
     other.language === file.language &&
-    extname(other.path) === extname(file.path)
+    extname(other.path) === extname(file.path) &&
+    !areSeparateLessons(other, file, folder)
   return isWithdrawnLesson(file, folder) && !folder.documents.some(isReplacedBy)
 }
 
 /** Whether a file is a translation of a document, or the same text in another format or under a copy's name. */
-function isVersionOf(file: CourseFile, document: CourseFile, { documents, index }: Folder): boolean {
+function isVersionOf(file: CourseFile, document: CourseFile, folder: Folder): boolean {
+  const { documents, index } = folder
+  const siblings = documents.filter(({ path }) => dirname(path) === dirname(file.path))
+  if (siblings.some(sibling => areSeparateLessons(sibling, document, folder))) return false
+
   const hasName = listCopiedNames(file.article).includes(document.name)
   if (!hasName && !(file.language && file.number && file.number === document.number)) return false
-  const lessons = documents.filter(
-    other => other === document || (hasLessonName(other.article) && other.name !== 'index'),
-  )
+  const lessons = documents.filter(other => other === document || (canBeLesson(other) && other.name !== 'index'))
   const originals = listOriginals(lessons, index)
   if (!originals.includes(document)) return hasName && file.language === document.language
   // A translation's name may be translated too.
@@ -95,7 +113,7 @@ function explainDraft(file: CourseFile, folder: Folder, heldBack: CourseFile[]):
     return `it is a version of ${original.article}, ${state}. If it is another lesson, rename it`
   }
   const hasName = ({ name }: CourseFile) => name === file.name
-  const lessons = folder.documents.filter(({ article }) => hasLessonName(article))
+  const lessons = folder.documents.filter(canBeLesson)
   const moved = folder.nested.find(other => isArticle(other.path) && hasName(other) && other.language !== file.language)
   if (!moved || listOriginals(lessons, folder.index).some(hasName)) return undefined
   return `it translates ${moved.article}, which is in a subfolder. If it is another lesson, rename it`
@@ -187,7 +205,7 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
   const heldBack = documents.filter(file => isHeldBack(file, folder))
   const reasons = new Map<CourseFile, string>()
   for (const file of candidates) {
-    const reason = hasLessonName(file.article)
+    const reason = canBeLesson(file)
       ? (explainDraft(file, folder, heldBack) ?? explainPart(file, folder))
       : "its name isn't a lesson's. To publish it, rename it"
     if (reason) reasons.set(file, reason)
@@ -198,11 +216,11 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
   const isDraft = (file: CourseFile) =>
     getDraft(file) !== undefined ||
     (hasDocumentExtension(file.path) && (isWithdrawnLesson(file, folder) || isWithdrawnOriginal(file, folder))) ||
-    (hasLessonName(file.article) && documents.includes(file) && explainDraft(file, folder, heldBack) !== undefined)
+    (canBeLesson(file) && documents.includes(file) && explainDraft(file, folder, heldBack) !== undefined)
 
   const problems: Problem[] = []
   for (const file of documents) {
-    if (isPublic(file) || (heldBack.includes(file) && (file.isNumbered || hasLessonName(file.article))))
+    if (isPublic(file) || (heldBack.includes(file) && (file.isNumbered || canBeLesson(file))))
       problems.push(...(await checkIncludes(file, folder.includes, isPublic, isDraft)))
     if (!isPublic(file) || !file.draft) continue
     const message = `"${file.draft.text}" doesn't hold this lesson back here. To do so, write draft: true in its front matter; otherwise remove it`

@@ -33,6 +33,8 @@ export interface SiteLesson {
   name: string
   /** Such as `caching.fr/`. */
   folder: string
+  /** Its other names, whose URLs lead to it. */
+  aliases?: string[]
   /** Where each of its links to another lesson leads in that one's reading view, relative to the deck. */
   links?: Record<string, string>
   /** The course's, for a lesson that names none. */

@@ -437,6 +437,10 @@ site:
   handout: Handout
   worksheet: Worksheet
   editor: Make slides from your own lesson
+  not-found:
+    title: Page not found
+    text: This page may have been renamed or withdrawn, or the link may be incomplete.
+    home: Go to the home page
   results:
     title: My results
     name: Name

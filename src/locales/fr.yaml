@@ -436,6 +436,10 @@ site:
   handout: Polycopié
   worksheet: Fiche d’exercices
   editor: Transformer votre cours en diapositives
+  not-found:
+    title: Page introuvable
+    text: Cette page a peut-être été renommée ou retirée, ou le lien est incomplet.
+    home: Aller à la page d’accueil
   results:
     title: Mes résultats
     name: Nom

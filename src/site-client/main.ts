@@ -6,7 +6,7 @@ import { translateProgress } from './links.ts'
 import { syncOfflineCopies } from './offline-copies.ts'
 import { getPageInfo, HEADER_ID, OPEN_RESULTS_EVENT, resolveSiteUrl, subscribe, updatePageState } from './page-state.ts'
 import { chooseLanguage, COLOUR_SCHEME_KEY, readPreference } from './preferences.ts'
-import { updateProgress } from './progress.ts'
+import { importAliasProgress, updateProgress } from './progress.ts'
 import { showResultsDialog } from './results-dialog.ts'
 import { updateHomePage } from './update-home-page.ts'
 
@@ -69,6 +69,7 @@ function mountHeader(host: HTMLElement, site: SiteData): void {
 
   function show(contents: TableOfContents): HTMLElement {
     updateProgress(progress => {
+      for (const { units } of site.translations) importAliasProgress(progress, units)
       for (const other of site.translations) if (other !== contents) translateProgress(progress, other, contents)
     })
     const controller = new AbortController()

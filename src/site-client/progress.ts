@@ -118,6 +118,15 @@ export function resetProgress(): void {
   writeProgress(toProgress({}))
 }
 
+/** Copies what was saved under a lesson's other names. It stays there too, because the lesson may get one back. */
+export function importAliasProgress({ seen, last }: Progress, units: readonly Unit[]): void {
+  for (const { lesson, aliases = [], sections } of units) {
+    const ids = aliases.flatMap(alias => seen[alias] ?? []).filter(id => sections.some(section => section.id === id))
+    if (ids.length > 0) seen[lesson] = [...new Set([...(seen[lesson] ?? []), ...ids])]
+    if (last && aliases.includes(last.lesson)) last.lesson = lesson
+  }
+}
+
 /** Marks sections of the page's lesson. */
 export function markSeen(sections: readonly string[]): void {
   const { lesson } = getPageInfo()

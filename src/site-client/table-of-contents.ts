@@ -57,6 +57,8 @@ export interface LessonContents {
 export interface Unit extends Chapter, Pick<LessonContents, 'lesson' | 'folder'> {
   /** Counted from 1. An extra chapter has none. */
   number?: number
+  /** The other names that its lesson may have had, and its progress with it. */
+  aliases?: string[]
 }
 
 /** A site in one language. */

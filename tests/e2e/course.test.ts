@@ -13,7 +13,7 @@ import { cacheFolder } from '../../src/paths.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
 import { waitForSlide } from './geometry.ts'
-import { serveFolder } from './serve.ts'
+import { serveFolder, serveWithoutSlashes } from './serve.ts'
 
 const BASE = 'https://example.org/ponds/'
 const FORM = '<p>Count the newts'
@@ -83,6 +83,26 @@ it('leads from the home page to a lesson, and from there to the slide or passage
   await page.waitForURL(`${server.url}newts/#/tails`)
   await page.locator('.slidev-layout').getByText('Newts keep their tails.').waitFor()
   await page.close()
+})
+
+it.each([false, true])('works on a host that adds no slash to a folder’s URL (strips it: %s)', async strips => {
+  const host = await serveWithoutSlashes(site, '/ponds/', strips)
+  onTestFinished(host.close)
+  const page = await browser.newPage({ serviceWorkers: 'block' })
+  onTestFinished(() => page.close())
+
+  for (const [path, expected] of [
+    ['?a=1', '/?a=1'],
+    ['/index.html', '/index.html'],
+    ['/newts/read?a=1#tails', '/newts/read/?a=1#tails'],
+    ['/read#eggs', '/frogs/read/#eggs'],
+    ['/newts?a=1#/tails', '/newts/?a=1#/tails'],
+  ]) {
+    await page.goto(host.url.slice(0, -1) + path, { waitUntil: 'commit' })
+    await page.getByRole('button', { name: /^My results/ }).waitFor()
+    expect(page.url()).toBe(host.url.slice(0, -1) + expected)
+  }
+  await page.locator('.slidev-layout').getByText('Newts keep their tails.').waitFor()
 })
 
 it.each(['newts/#/skin', 'newts/read/'])('saves a download under its own name from %s', async path => {

@@ -186,6 +186,20 @@ it('keeps a newer page out of the old copy', async () => {
   expect(await readLessonOffline()).toBe('v1 v1 v1')
 })
 
+it('repairs the copy after the 9d3ebe8a worker has put a newer page into it', async () => {
+  await publish('v1', '9d3ebe8a')
+  await downloadLesson()
+
+  await publish('v2')
+  breakServer(drop, 'assets/')
+  await expect.poll(readLesson).toBe('v2 v2')
+  // The page's hashed script is missing.
+  await expect.poll(readLessonOffline).toBe('v2 v2')
+
+  await syncUntilUpdated('v2')
+  expect(await readLessonOffline()).toBe('v2 v2 v2')
+})
+
 it.each(['current', '9d3ebe8a'])('repairs a copy that the %s worker left incomplete', async release => {
   await publish('v1', release)
   breakServer(drop, 'assets/')

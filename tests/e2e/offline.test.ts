@@ -78,7 +78,7 @@ it('works offline to the end, including the home page and the other language', a
       const files = (await readdir(folder, { recursive: true })).filter(
         name =>
           /\.\w+$/.test(name) &&
-          !['.podium-manifest.json', '.nojekyll'].includes(name) &&
+          !['.podium-manifest.json', '.nojekyll', '404.html'].includes(name) &&
           !/^play\/|^desk(?:\/|\.html$)|(?:^|\/)(?:sw\.js|cover\.png|share(?:\.\w+)?\.png|(?:slides|handout|handout-letter)\.pdf|scenes\/.*\.svg|assets\/(?:worker|link-baselines)-.*)$/.test(
             name,
           ),

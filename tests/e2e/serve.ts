@@ -1,7 +1,11 @@
 import type { AddressInfo } from 'node:net'
 import type { LocalServer as FileServer } from '../../src/build/local-server.ts'
+import { readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
+import { join } from 'node:path'
+import { startLocalServer } from '../../src/build/local-server.ts'
 import { serveFolder } from '../../src/build/site/serve-folder.ts'
+import { getMimeType } from '../../src/mime-types.ts'
 
 export type { FileServer }
 export { serveFolder }
@@ -28,4 +32,27 @@ export async function serveWithCleanUrls(folder: string, base = '/'): Promise<Fi
       await Promise.all([plain.close(), new Promise(resolve => server.close(resolve))])
     },
   }
+}
+
+/**
+ * Serves a folder like a host that answers `/lesson` with `lesson/index.html`. As on Cloudflare Pages, an unknown path
+ * gets 404.html, or else the root's index.html.
+ * @param folder what to serve
+ * @param base URL path, with a slash at both ends
+ * @param stripsSlash redirects `/lesson/` to `/lesson`
+ */
+export function serveWithoutSlashes(folder: string, base = '/', stripsSlash = false): Promise<FileServer> {
+  const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile()
+  const server = createServer(({ url = '/' }, response) => {
+    const { pathname, search } = new URL(url, 'http://localhost')
+    if (stripsSlash && /.\/$/.test(pathname))
+      return void response.writeHead(308, { location: pathname.slice(0, -1) + search }).end()
+
+    const path = join(folder, decodeURIComponent(pathname.slice(base.length)))
+    const matches = `${pathname}/`.startsWith(base) ? [path, join(path, 'index.html'), `${path}.html`] : []
+    const notFoundPage = join(folder, '404.html')
+    const file = [...matches, notFoundPage, join(folder, 'index.html')].find(isFile)!
+    response.writeHead(file === notFoundPage ? 404 : 200, { 'content-type': getMimeType(file) }).end(readFileSync(file))
+  })
+  return startLocalServer(server, { base })
 }

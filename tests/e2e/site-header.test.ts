@@ -13,7 +13,7 @@ import { writeSharedFiles } from '../../src/build/site/write-shared-files.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { findAxeViolations } from './axe.ts'
 import { launchBrowser } from './browser.ts'
-import { serveFolder } from './serve.ts'
+import { serveFolder, serveWithoutSlashes } from './serve.ts'
 
 /** `texts` has each section's text, by its ID. */
 function createLesson(folder: string, language: string, title: string, texts: Record<string, string>): LessonContents {
@@ -45,7 +45,7 @@ let browser: Browser
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   const decks = LESSONS.map(({ lesson: name, folder, language, title }) => {
-    return { entry: '', language, title, lesson: { name, folder } }
+    return { entry: '', language, title, lesson: { name, folder, aliases: name === 'caching' ? ['slides'] : [] } }
   })
   const course = [
     { language: 'en', title: 'Web services' },
@@ -65,7 +65,7 @@ beforeAll(async () => {
           `<style>${tokens}</style>${head}<body>${body}<main><h1>${deck.title}</h1></main>`,
       )
     }
-    await writeFile(join(out, deck.lesson.folder, 'cover.png'), '')
+    for (const name of ['cover.png', 'slides.pdf']) await writeFile(join(out, deck.lesson.folder, name), deck.title)
   }
   await writeSharedFiles(out, site, LESSONS)
   await cp(out, join(folder, 'two'), { recursive: true })
@@ -173,3 +173,56 @@ it.each(['#/nodes?clicks=2', 'read/#nodes'])('forwards %s from a course’s root
   const page = await open(path)
   await expect.poll(() => getPath(page)).toBe(`pods/${path}`)
 })
+
+it('keeps the URLs and the progress of a lesson’s other name', async () => {
+  const progress = { last: { lesson: 'slides', section: 'why', view: 'read' }, seen: { slides: ['why', 'expiry'] } }
+  const page = await open('', { 'podium:/one/': JSON.stringify(progress) })
+  await page.getByRole('button', { name: 'My results, 40%' }).waitFor()
+  await page.getByRole('link', { name: 'Continue with lesson 2 <why>' }).waitFor()
+
+  for (const path of ['/?a=1#/why', '.fr/read/#fin']) {
+    await page.goto(`${server.url}one/slides${path}`, { waitUntil: 'commit' })
+    await expect.poll(() => getPath(page)).toBe(`caching${path}`)
+  }
+  expect(await (await fetch(`${server.url}one/slides/slides.pdf`)).text()).toBe('Caching')
+})
+
+it.each(['/', '/a/b/'])('leads home from a missing page at any depth below %s', async base => {
+  const host = await serveWithoutSlashes(join(folder, 'one'), base)
+  onTestFinished(host.close)
+  const page = await open('', {}, { colorScheme: 'dark' })
+
+  for (const path of ['gone', 'gone/read/', 'pods/read/gone/file.pdf']) {
+    expect((await page.goto(host.url + path))?.status()).toBe(404)
+    const link = page.getByRole('link', { name: 'Go to the home page' })
+    await expect.poll(() => link.getAttribute('href')).toBe(host.url)
+  }
+  expect(await page.locator('html').getAttribute('class')).toContain('dark')
+  expect(await findAxeViolations(page, true)).toEqual([])
+})
+
+it.each([false, true])(
+  'deletes a withdrawn lesson on a host with a fallback page (strips slashes: %s)',
+  async strips => {
+    const site = join(folder, `withdrawn-${strips}`)
+    await cp(join(folder, 'one'), site, { recursive: true })
+    const host = await serveWithoutSlashes(site, '/', strips)
+    onTestFinished(host.close)
+    const page = await open('')
+    const isCached = () => page.evaluate(async () => (await caches.match('/pods/')) !== undefined)
+
+    await page.goto(`${host.url}pods`)
+    await page.evaluate(() => navigator.serviceWorker.register('sw.js').then(() => {}))
+    const readState = () =>
+      page.evaluate(async () => (await navigator.serviceWorker.getRegistration('./'))?.active?.state)
+    await expect.poll(readState).toBe('activated')
+    expect(await isCached()).toBe(true)
+    await page.reload()
+    expect(await page.evaluate(() => navigator.serviceWorker.controller?.scriptURL)).toBe(`${host.url}pods/sw.js`)
+
+    await page.goto('about:blank')
+    await rm(join(site, 'pods'), { recursive: true })
+    expect((await page.goto(`${host.url}pods/`))?.status()).toBe(404)
+    await expect.poll(isCached).toBe(false)
+  },
+)

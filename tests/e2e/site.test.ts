@@ -187,11 +187,11 @@ it('loads no resources from other hosts', async () => {
   }
 })
 
-it('contains no host-specific files and, outside the editor, no Mermaid, Monaco or KaTeX', async () => {
+it('contains only one 404.html, no _redirects and, outside the editor, no Mermaid, Monaco or KaTeX', async () => {
   const names = await readdir(site.folder(), { recursive: true })
   expect(
     names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/.test(name)),
-  ).toEqual([])
+  ).toEqual(['404.html'])
 })
 
 it('contains no local paths and no development build of Vue', async () => {

@@ -9,6 +9,7 @@ import { statEntry } from '../safe-write/real-path.ts'
 import { shareBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildDecks } from './build-decks.ts'
+import { keepUsersNotFoundPage } from './keep-users-not-found-page.ts'
 import { listReleasedSiteFiles } from './list-legacy-site-files.ts'
 import {
   HANDOUT_FILES,
@@ -116,5 +117,6 @@ export async function buildSite(options: SiteOptions): Promise<void> {
   await writeOutputFolder(output, async draft => {
     await shareBrowser(() => writeSite(site, draft))
     await disableJekyll(draft, out)
+    await keepUsersNotFoundPage(draft, out, decks[0]!)
   })
 }

@@ -35,6 +35,7 @@ function listUnits({ deck, contents }: Lesson, site: Site): Unit[] {
     ...(deck.pdf === false && { pdfPage: 0 }),
     ...(!site.hasPlayground && { exercises: [] }),
     lesson: deck.lesson?.name ?? '',
+    aliases: deck.lesson?.aliases,
     folder: getDeckFolder(deck, site),
   }))
 }

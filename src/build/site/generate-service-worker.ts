@@ -13,9 +13,9 @@ import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
  * An update installs only once it has all of `files`. Until then, the previous worker serves its own cache, and the
  * next attempt resumes the download.
  *
- * Many hosts answer `en.html` with a redirect to `en`: both are one page here. A browser takes no redirected answer for
- * a page from a worker (https://fetch.spec.whatwg.org/#http-fetch), so a plain copy is kept. What comes from any other
- * place, such as a login, isn't the file.
+ * Many hosts answer `en.html` with a redirect to `en`: both are one page here, as are `lesson/` and `lesson`. A
+ * browser takes no redirected answer for a page from a worker (https://fetch.spec.whatwg.org/#http-fetch), so a plain
+ * copy is kept. What comes from any other place, such as a login, isn't the file.
  *
  * If its page is gone from the server, it deletes its cache and that of the lesson's other view, and unregisters.
  */
@@ -111,7 +111,7 @@ function withTimeout(promise, delay) {
 async function put(cache, key, response) {
   // Some hosts answer a missing file with their home page, and a cached asset is never requested again.
   const isFallbackPage = /\\.(?:js|css)$/.test(key) && response.headers.get('content-type')?.startsWith('text/html')
-  const isFile = response.ok && keyOf(response.url) === key && !isFallbackPage
+  const isFile = response.ok && [key, key.replace(/\\/$/, '')].includes(keyOf(response.url)) && !isFallbackPage
   if (isFile)
     await cache.put(key, response.redirected ? new Response(response.body, response) : response)
   return isFile
@@ -170,6 +170,7 @@ async function answer(event, key) {
 
   // Bypasses a stale HTTP cache. Options would turn a navigation into an ordinary request.
   const network = fetch(request, isHashed(key) || isNavigation ? undefined : { cache: 'no-cache' })
+    .then(response => followSlashRedirect(key, response))
   // A player stops reading when it has enough, and a clone would download the rest.
   const canClone = !request.headers.has('range')
   const update = network.then((response) => {
@@ -193,6 +194,14 @@ async function answer(event, key) {
 async function waitForBody(response) {
   await response.clone().arrayBuffer()
   return response
+}
+
+// A host that strips the slash redirects the page out of this worker's scope, and a browser repeats that offline.
+async function followSlashRedirect(key, response) {
+  if (key !== registration.scope || response.type !== 'opaqueredirect')
+    return response
+  const target = await fetch(key, { mode: 'no-cors', cache: 'no-cache' })
+  return target.url + '/' === key ? new Response(target.body, target) : response
 }
 
 async function withdraw() {
@@ -230,9 +239,9 @@ export function generateServiceWorker(files: string[], onDemand: string[], conte
   return `const version = ${JSON.stringify(version)}\n${script}`
 }
 
-/** Link preview images, PDFs, downloads, no-JavaScript fallbacks, the downloadable editor and the worker itself. */
+/** Link preview images, PDFs, downloads, no-JavaScript fallbacks, 404.html, the downloadable editor and the worker. */
 const RE_NEVER_CACHED =
-  /(?:^|\/)(?:cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+-[\da-f]{8}\.\w+|scenes\/.*\.svg)$/
+  /(?:^|\/)(?:404\.html|cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+-[\da-f]{8}\.\w+|scenes\/.*\.svg)$/
 /**
  * Cluster states total several megabytes, and a reader uses only one or two. The initial states for links are needed
  * only to open a link.

@@ -33,7 +33,7 @@ export interface SiteHeader {
  * Runs before the first paint. `data-scheme` fixes a page's scheme, and the class `dark` is its default. The reading
  * view of earlier releases stored its own choice.
  */
-const COLOUR_SCHEME_SCRIPT =
+export const COLOUR_SCHEME_SCRIPT =
   `((d,k,o,s)=>{try{const l=localStorage;if(l[o]&&(l[k]??'auto')=='auto')l[k]=l[o];l.removeItem(o);s=l[k]}catch{}` +
   `s=d.dataset.scheme??s;d.classList.add('js');d.classList.toggle('dark',s=='dark'||s!='light'&&` +
   `(d.classList.contains('dark')||matchMedia('(prefers-color-scheme: dark)').matches))})` +
@@ -46,6 +46,11 @@ const STYLE = `:root{--site-header:48px}
 @media (width<720px){#${HEADER_ID}>a{padding:0 13px}}
 :root.no-site-header{--site-header:0px;--site-header-display:none}
 @media print{:root{--site-header:0px;--site-header-display:none}}`
+
+/** Returns the source that allows an inline script in a Content Security Policy. */
+export function hashScript(script: string): string {
+  return `'sha256-${createHash('sha256').update(script).digest('base64')}'`
+}
 
 /** Renders a header that has only a link to the home page. site.js fills in the rest. */
 export function renderSiteHeader({ language, home, ...page }: SitePage): SiteHeader {
@@ -62,6 +67,6 @@ export function renderSiteHeader({ language, home, ...page }: SitePage): SiteHea
     body:
       `<div id="${HEADER_ID}" role="banner"${data.join('')}>` +
       `<a href="${page.root + home || './'}">${renderIcon('home')}${escapeHtml(t('home'))}</a></div>${script}`,
-    scriptHash: `'sha256-${createHash('sha256').update(COLOUR_SCHEME_SCRIPT).digest('base64')}'`,
+    scriptHash: hashScript(COLOUR_SCHEME_SCRIPT),
   }
 }

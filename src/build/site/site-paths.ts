@@ -9,6 +9,9 @@ export const SITE_SCRIPT = 'site.js'
 export const SEARCH_INDEX = 'search.json'
 export const LOGO_STYLES = 'site-logo.css'
 
+/** Without it, some hosts answer a missing page with the home page, so a withdrawn lesson would stay in the cache. */
+export const NOT_FOUND_PAGE = '404.html'
+
 /** Locations of the PDFs and the reading view, relative to the deck. */
 export const SLIDES_PDF = 'slides.pdf'
 export const HANDOUT_FILES = { a4: 'handout.pdf', letter: 'handout-letter.pdf' }

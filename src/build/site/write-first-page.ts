@@ -1,6 +1,5 @@
 import type { BootOptions } from './boot-script.ts'
 import type { SitePage } from './render-site-header.ts'
-import { createHash } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
@@ -10,13 +9,13 @@ import { resolveProjectPath } from '../../paths.ts'
 import { renderMetaTags } from '../meta-tags.ts'
 import { runBootScript } from './boot-script.ts'
 import { prerender } from './prerender.ts'
-import { renderSiteHeader } from './render-site-header.ts'
+import { hashScript, renderSiteHeader } from './render-site-header.ts'
 
 /** Allows the site's own files, and the inline styles that Vue and Shiki write. */
 function createCsp(script: string, headerScriptHash: string): string {
   return [
     "default-src 'self'",
-    `script-src 'self' ${headerScriptHash} 'sha256-${createHash('sha256').update(script).digest('base64')}'`,
+    `script-src 'self' ${headerScriptHash} ${hashScript(script)}`,
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data: blob:",
     "font-src 'self' data:",

@@ -18,22 +18,25 @@ import { listPageCodePoints, subsetFontFaces } from '../../slidev/node/subset-fo
 import { generateThemeCss, paintLogo } from '../../slidev/shared/branding-css.ts'
 import { resolveTheme } from '../../slidev/shared/themes.ts'
 import { getCachedBuild } from '../cached-build.ts'
-import { escapeHtml } from '../meta-tags.ts'
 import { buildForProduction } from '../production-build.ts'
 import { SHARE_IMAGE } from '../reading-view/page.ts'
 import { createTableOfContents, selectLessons } from './create-table-of-contents.ts'
 import { writeServiceWorker } from './generate-service-worker.ts'
 import { renderHomePage } from './render-home-page.ts'
+import { renderNotFoundPage } from './render-not-found-page.ts'
 import {
   EDITOR_FOLDER,
   HANDOUT_FILES,
   LOGO_STYLES,
+  NOT_FOUND_PAGE,
   PLAYGROUND_FOLDER,
   READING_FOLDER,
   SEARCH_INDEX,
   SITE_SCRIPT,
 } from './site-paths.ts'
 import { getDeckFolder, getHomePath, getRootUrl, hasEditor } from './site.ts'
+import { addTrailingSlashScripts } from './trailing-slash.ts'
+import { listAliasFolders, writeRedirects } from './write-redirects.ts'
 
 interface Headmatter {
   look?: BrandingConfig
@@ -83,6 +86,17 @@ async function describeLanguage(site: Site, lessons: readonly Lesson[], index: C
   }
 }
 
+/** Returns a page's style sheet with the tokens and the theme, to inline. */
+async function readPageStyles(name: string, branding: BrandingConfig, fontFaces = ''): Promise<string> {
+  const sheets = await Promise.all(
+    ['src/styles/tokens.css', `src/site-client/${name}`].map(path => readFile(resolveProjectPath(path), 'utf8')),
+  )
+  return [fontFaces, ...sheets, generateThemeCss(branding)]
+    .join('\n')
+    .replace(/\/\*[\s\S]*?\*\//g, '')
+    .replace(/\s+/g, ' ')
+}
+
 /** Writes the home page's font, subset to the text, and returns the page's CSS. */
 async function writeHomeStyles(out: string, branding: BrandingConfig, text: string): Promise<string> {
   const fonts = new Map<string, string>()
@@ -95,34 +109,14 @@ async function writeHomeStyles(out: string, branding: BrandingConfig, text: stri
   })
   await mkdir(join(out, 'assets'), { recursive: true })
   for (const [name, file] of fonts) await copyFile(file, join(out, name))
-  const sheets = await Promise.all(
-    ['src/styles/tokens.css', 'src/site-client/home.css'].map(path => readFile(resolveProjectPath(path), 'utf8')),
-  )
-  return [faces, ...sheets, generateThemeCss(branding)]
-    .join('\n')
-    .replace(/\/\*[\s\S]*?\*\//g, '')
-    .replace(/\s+/g, ' ')
+  return readPageStyles('home.css', branding, faces)
 }
 
-/** The course may replace a single article's site, whose reading view was at the root. */
-async function writeReadingRedirect(out: string, { deck }: Lesson, site: Site): Promise<void> {
-  const url = escapeHtml(`../${getDeckFolder(deck, site)}${READING_FOLDER}`)
-  const title = escapeHtml(deck.title)
-  await mkdir(join(out, READING_FOLDER), { recursive: true })
-  await writeFile(
-    join(out, READING_FOLDER, 'index.html'),
-    `<!DOCTYPE html>
-<html lang="${escapeHtml(deck.language)}">
-<meta charset="utf-8">
-<meta name="robots" content="noindex">
-<title>${title}</title>
-<link rel="icon" href="../favicon.svg">
-<noscript><meta http-equiv="refresh" content="0; url=${url}"></noscript>
-<a href="${url}">${title}</a>
-<script>location.replace(document.links[0].href + location.hash)</script>
-</html>
-`,
-  )
+/** Lists the folders that can have an index.html. */
+function listPageFolders(site: Site): string[] {
+  const deckFolders = site.decks.flatMap(deck => [getDeckFolder(deck, site), ...listAliasFolders(deck)])
+  const views = ['', ...deckFolders].flatMap(folder => [folder, folder + READING_FOLDER])
+  return [...views, PLAYGROUND_FOLDER, EDITOR_FOLDER]
 }
 
 /** Each deck and reading view has its own worker, so that a visitor downloads only the lessons that they open. */
@@ -136,12 +130,12 @@ async function writeServiceWorkers(out: string, site: Site, playgroundFiles: rea
     const reading = join(out, folder, READING_FOLDER)
     if (existsSync(reading)) await writeServiceWorker(reading, { root: `${root}../` })
   }
-  if (root) await writeServiceWorker(out, { ignore: [...ignore, ...folders] })
+  if (root) await writeServiceWorker(out, { ignore: [...ignore, ...folders, ...site.decks.flatMap(listAliasFolders)] })
 }
 
 /**
- * Writes the files that depend on all of a site's decks: site.js, the search index, the home page and the service
- * workers. Everything else must be in place.
+ * Writes the files that depend on all of a site's decks: site.js, the search index, the home page, 404.html and the
+ * service workers. Everything else must be in place.
  * @param out the site's folder
  * @param site what is built
  * @param contents one per deck, unless it has no article
@@ -177,7 +171,15 @@ export async function writeSharedFiles(
     hasEditor: hasEditor(site),
     isDark: colorSchema === 'dark',
   })
+  const notFoundPage = renderNotFoundPage({
+    ...languages[0]!,
+    address: site.address,
+    home: data.home,
+    style: await readPageStyles('not-found.css', look),
+    isDark: colorSchema === 'dark',
+  })
 
+  await writeFile(join(out, NOT_FOUND_PAGE), notFoundPage)
   await writeFile(join(out, data.home || 'index.html'), page)
   await writeFile(join(out, SITE_SCRIPT), `{const PODIUM_SITE=${JSON.stringify(data)};\n${await readClientBundle()}}\n`)
   await writeFile(join(out, SEARCH_INDEX), JSON.stringify(index))
@@ -188,6 +190,7 @@ export async function writeSharedFiles(
   }
   const first = selectLessons(lessons, languages[0]!.language)[0]!
   if (!data.home) await copyFile(join(out, getDeckFolder(first.deck, site), 'cover.png'), join(out, SHARE_IMAGE))
-  if (site.course) await writeReadingRedirect(out, first, site)
+  if (site.course) await writeRedirects(out, site, first.deck)
+  await addTrailingSlashScripts(out, listPageFolders(site))
   await writeServiceWorkers(out, site, playgroundFiles)
 }

@@ -25,7 +25,7 @@ function renderSection(language: Language, index: number): string {
 </section>`
 }
 
-/** It neither redirects nor runs a script, because the URL's fragment may be a visitor's saved cluster. */
+/** It doesn't redirect, because the URL's fragment may be a visitor's saved cluster. */
 function renderPlaceholder(language: Language): string {
   return `<!DOCTYPE html>
 <html lang="${language}">

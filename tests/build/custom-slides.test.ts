@@ -1,9 +1,10 @@
 import { Buffer } from 'node:buffer'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { createSlideLookup } from '../../src/build/deck/custom-slide-lookup.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 
@@ -90,4 +91,35 @@ it.each([
 ])('copies the image of %j', (markdown, expected) => {
   writeFileSync(join(folder, 'leaf.png'), readFileSync(resolveProjectPath('tests/fixtures/articles/red.png')))
   expect(copySlide(`# A\n\n${markdown}\n`).text).toMatch(expected)
+})
+
+it('warns about markers in custom slides, their snippets and drawings, unless they are hidden', async () => {
+  const range = (text: string) => `<!-- slide: hide start -->\n${text}\n<!-- slide: hide end -->`
+  const drawing = `<svg viewBox="0 0 868 330">\n${range('<text x="200" y="165">ZQ</text>')}\n</svg>`
+  const slides = [
+    `# One\n\n${range('ZQ')}\n\nWrite \`<!-- slide: skip -->\`.\n\n<<< ./a.py\n\n<!-- note: # slide: hide -->\n`,
+    '---\nhide: true\n---\n\n<!-- slide: hide -->\n',
+    '---\n\n# Two\n\n```md\n<!-- slide: hide -->\n```\n\n<!-- a --> ZQ -->\n',
+  ]
+  const files = {
+    'talk.md':
+      '# Talk\n\n## A\n\n![Pond](a.drawing.svg)\n\n<!-- slide: file a.slide.md -->\n\n' +
+      '## B\n\n<!-- slide: hide -->\n\n![Pond](b.drawing.svg)\n',
+    'a.slide.md': slides.join('\n'),
+    'a.py': 'a = 1\n# slide: hide\n',
+    'a.drawing.svg': drawing,
+    'b.drawing.svg': drawing,
+  }
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+
+  const { problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck'), check: true })
+  const leaks = problems.filter(({ code }) => code === 'not-hidden')
+
+  expect(leaks.map(({ severity, file = '', line }) => `${severity} ${basename(file)}:${line}`)).toEqual([
+    'warning a.slide.md:3',
+    'warning a.slide.md:27',
+    'warning a.py:2',
+    'warning a.drawing.svg:2',
+  ])
+  expect(JSON.stringify(leaks)).not.toContain('ZQ')
 })

@@ -7,9 +7,20 @@ import type { Illustration } from './illustration-types.ts'
 import type { ImageLookup } from './images/image-lookup.ts'
 import type { RenderedDiagrams } from './images/replace-diagrams.ts'
 import type { TextLookup } from './includes/parse-include.ts'
+import type { PublishedFileKind } from './privacy/find-file-leaks.ts'
+
+/** A file that is published as it was written. Its hidden slides are blank lines in `text`. */
+export interface PublishedFile {
+  /** The name to use in diagnostics. */
+  file: string
+  text: string
+  kind: PublishedFileKind
+}
 
 /** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */
-export type SlideLookup = (path: string) => { slides: { src: string; title?: string }[] } | { problem: string }
+export type SlideLookup = (
+  path: string,
+) => { slides: { src: string; title?: string }[]; files?: PublishedFile[] } | { problem: string }
 
 /** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
 export type LinkLookup = (url: string) => { href?: string } | undefined

@@ -44,7 +44,7 @@ import { overlaps } from './slide.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from './slides/link-targets.ts'
-import { reportDrawings } from './slides/report-drawings.ts'
+import { listSlideDrawings, reportDrawings } from './slides/report-drawings.ts'
 import { reportOmittedContent } from './slides/report-omitted-content.ts'
 import { createAnchorResolver, findMovedSections } from './slides/route-aliases.ts'
 import { isMarked, isMostlyProse } from './slides/select-text.ts'
@@ -179,7 +179,13 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
     .filterBlocks(adapted.tree.children)
     .map(block => ({ block, first: getStartLine(block, article), last: getEndLine(block, article) }))
   assertPublicSceneFiles(article, hidden, filter.isVisible)
-  reportExposedContent(article, filter)
+  reportExposedContent(article, {
+    source,
+    findText: options.findText,
+    filter,
+    files: [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))],
+    drawings: listSlideDrawings(slides),
+  })
   const remoteImages = [...frontMatterImages.missing, ...reportRemoteImages(adapted, filter)]
   reportDrawings(
     slides,

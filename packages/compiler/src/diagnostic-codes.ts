@@ -2,7 +2,7 @@
 export const DIAGNOSTIC_CODES = {
   'ambiguous-comment': 'A `%%` or `<!--` that looks like text starts a comment',
   'ambiguous-hide': 'A `slide: hide` may hide something other than what you meant',
-  'ambiguous-note': 'A line that starts with “Note:” may be for readers or for the speaker',
+  'ambiguous-note': 'A line that starts with “Note:” or `^` may be for readers or for the speaker',
   'author-addition':
     'Outline: a slide has facts that aren’t checked, in a scene or declared with `adds:` or `from: none`',
   'bibliography-not-loaded': 'The bibliography file can’t be read',
@@ -43,7 +43,7 @@ export const DIAGNOSTIC_CODES = {
   'invalid-config': 'A slide option in deck.config.ts has an unknown name or a wrong value',
   'invalid-directive': 'A `slide:` directive has an unknown name or a wrong value',
   'invalid-exercise': 'An exercise block is invalid',
-  'invalid-formula': 'KaTeX can’t render a formula',
+  'invalid-formula': 'KaTeX can’t render a formula, or it uses an undefined macro',
   'invalid-prop': 'A prop in a hand-written slide has a value for which the slide shows an error',
   'invalid-scene': 'A `scene` block is invalid, or one of its commands fails',
   'invalid-input': 'An option, the deck config or a file is invalid',

@@ -37,9 +37,9 @@ export interface Reporter {
   readonly warnings: Diagnostic[]
   /** About valid input whose effect may surprise. They never fail `--strict`. */
   readonly notices: Diagnostic[]
-  /** `file` is for a line outside the article, such as in a drawing. */
+  /** Pass `file` for a line of a given file, such as a drawing, rather than of the article's tree. */
   warn: (line: number, message: string, code: DiagnosticCode, file?: string) => void
-  notify: (line: number, message: string, code: DiagnosticCode) => void
+  notify: Reporter['warn']
 }
 
 export function createReporter(articleFile: string): Reporter {

@@ -1,5 +1,6 @@
 import type { BlockContent, DefinitionContent, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Position } from 'unist'
+import type { PublishedFile } from './compile-options.ts'
 import type { Json, LayoutName, SlideConfig } from './deck-config.ts'
 import type { PositionedDirective } from './directives/types.ts'
 import { inheritRules } from './compat/layout-rules.ts'
@@ -47,6 +48,8 @@ export interface Slide {
   cues: string[]
   /** The path of a hand-written slide, relative to the deck. */
   file?: string
+  /** The sources of a hand-written slide, for the last check. */
+  publishedFiles?: PublishedFile[]
   /** Its part key before it was retitled. Route aliases are numbered by this key. */
   originalKey?: string
   /** Its text follows the figure in the source, so it doesn't introduce it. */

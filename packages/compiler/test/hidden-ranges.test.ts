@@ -29,7 +29,7 @@ describe('a hidden range', () => {
     'Pub1 « ZQ\n\n## ZQ\n\n---\n\nZQ » Pub2',
     '«\nZQ\n«\nZQ\n»\nZQ\n»\nPub1',
     '«\n```\n»\n```\nZQ `»` ZQ\n»\nPub1',
-    'Write `«`. Pub1\n\n```\n«\n```\n\nPub2',
+    'Write `«`. Pub1\n\n```md\n«\n```\n\nPub2',
     '<!–Slide : HIDE  Start–>\nZQ\n<!--slide:hide end-->\nPub1',
     'Pub1\n\n«\nZQ\n\n<!-- note: ZQ -->\n<!-- private -->\n\nSpeaker notes: ZQ\n»\n\n## Toads\n\nPub2',
     'Pub1\n\n«\n## ZQ\n\n<!-- slide: hide -->\n\nZQ\n»\n\n## Toads\n\nPub2',

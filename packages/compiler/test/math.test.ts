@@ -96,6 +96,44 @@ describe('math', () => {
     ).toBe('Let x∈Rⁿ, foo⁡x.')
   })
 
+  it.each([
+    '::: {.hidden}\nX\n:::',
+    '<div style="display: none">\nX\n</div>',
+    '<!-- slide: hide start -->\nX\n<!-- slide: hide end -->',
+    '## Macros\n\n<!-- slide: hide -->\n\nX',
+  ])('uses the macros of %j, and publishes nothing else of it', block => {
+    const hidden = 'ZQ text.\n\n$$\n\\newcommand{\\conc}[1]{[\\mathrm{#1}]}\n\\def\\ZQ{ZQ} % ZQ\nZQ = 4\n$$'
+    const deck = compileDeck(`${block.replace('X', () => hidden)}\n\n## A\n\nSo $k\\conc{A}$ holds.`)
+
+    expect(toPlainText(deck.slides[1]!.body)).toBe('So k[A] holds.')
+    expect(JSON.stringify(deck)).not.toContain('ZQ')
+    expect(deck.warnings).toEqual([])
+  })
+
+  it.each([
+    ['a bare definition', '\\newcommand{\\k}{a % ZQ\n}', '', 'a'],
+    ['a math block', '```math\n\\def\\k{a}\n```', '', 'a'],
+    ['a public definition first', '$\\def\\k{a}$', '$\\def\\k{b}$', 'b'],
+    ['no definition in code', '$\\def\\k{a}$\n\n```tex\n$\\def\\k{b}$\n```', '', 'a'],
+  ])('takes from hidden text %s', (_, hidden, visible, words) => {
+    const deck = compileDeck(`${visible}\n\n::: hidden\n${hidden}\n:::\n\n## A\n\nSo $\\k$ holds.`)
+
+    expect(toPlainText(deck.slides.at(-2)!.body)).toBe(`So ${words} holds.`)
+    expect(deck.text).not.toContain('ZQ')
+  })
+
+  it('warns once about a macro that is shown by name, and notes one that follows a convention', () => {
+    const { warnings, notices } = compileDeck('## A\n\n$\\E x$ and $\\sgn x$.\n\n$\\conc{A}$\n\n$\\conc{B}$')
+
+    expect(warnings).toMatchObject([{ code: 'invalid-formula', line: 5, message: expect.stringContaining('\\conc') }])
+    expect(notices).toMatchObject([{ code: 'invalid-formula', line: 3, message: expect.stringContaining('\\E') }])
+  })
+
+  it('reports macros that define each other', () => {
+    const { warnings } = compileDeck('## A\n\n$\\def\\one{\\two}\\def\\two{\\one}$\n\nSo $\\one$.')
+    expect(warnings).toMatchObject([{ code: 'invalid-formula' }])
+  })
+
   it('shows invalid TeX as code, with a warning', () => {
     const { warnings, text } = compileDeck('## A\n\nSo $\\frac{a}$ it is.')
     expect(warnings).toEqual([

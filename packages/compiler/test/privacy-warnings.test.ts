@@ -106,6 +106,167 @@ it.each([
   expect(getWarnings(fragment)).toEqual([])
 })
 
+const START = '<!-- slide: hide start -->'
+const END = '<!-- slide: hide end -->'
+
+function fence(language: string, code: string): string {
+  return `\`\`\`${language}\n${code}\n\`\`\``
+}
+
+function getNotices(source: string) {
+  return compile(source, { file: 'a.md' }).notices.map(({ code, line }) => [code, line])
+}
+
+describe('a leftover marker', () => {
+  const solution = fence('python', 'a = 1\n# slide: hide start\nZQ\n# slide: hide end')
+
+  it.each([
+    '# slide: hide start',
+    'x = 1  #slide: skip',
+    '// Slide: Hide',
+    '/* slide: hide-start */',
+    ' * slide: hide',
+    '-- slide: this, hide',
+    '% slide: skip',
+    ';; slide: hide start (the answer)',
+    '{# slide: hide #}',
+    '(* slide: hide end *)',
+    'REM slide: hide',
+    '<!-- slide: hide -->',
+    '<!-- note: ZQ -->',
+  ])('is reported on its line of code: %j', marker => {
+    for (const language of ['', 'text', 'js'])
+      expect(getWarnings(fence(language, `a\n${marker}\nZQ`))).toEqual([['not-hidden', 2]])
+  })
+
+  it.each([
+    [solution, 2],
+    [`- Item\n\n${solution.replace(/^/gm, '  ')}`, 4],
+    [`<details>\n<summary>More</summary>\n\n${solution}\n\n</details>`, 5],
+    [fence('mermaid', 'flowchart LR\n  %% slide: hide start\n  a --> ZQ\n  %% slide: hide end'), 2],
+    [fence('scene', 'kubectl get pods\n# slide: hide\nkubectl get ZQ'), 2],
+    [fence('{r}', '#| slide: hide\nZQ'), 1],
+    ['$$\na\n% slide: hide start\n+ ZQ\n$$', 2],
+    ['// slide: hide start\n\nZQ\n\n// slide: hide end', 0],
+    ['One.\nTwo. /* slide: skip */ ZQ', 1],
+    ['# slide: hide start\n\nZQ', 0],
+    ['% slide: hide\n\nZQ', 0],
+    ['{# slide: hide #}\n\nZQ', 0],
+    ['{/* slide: skip */}\n\nZQ', 0],
+    ['%% slide: skip %%\n\nZQ', 0],
+    ['[comment]: # (slide: hide)\n\nZQ', 0],
+    [`Why?\n\n<!-- answer: So.\n\n${solution}\n-->`, 6],
+  ])('is reported once in %j', (fragment, line) => {
+    expect(getWarnings(fragment)).toEqual([['not-hidden', line]])
+  })
+
+  it.each([
+    'Write `# slide: hide start`, `<!-- slide: skip -->` or `<!-- note: … -->`.',
+    'Write \\<!-- slide: hide --> or &lt;!-- note: this --&gt;.',
+    'The directive slide: hide is useful.',
+    fence('markdown', `${START}\nA\n${END}\n<!-- note: B -->\nC -->`),
+    fence('md', '<!-- slide: skip -->'),
+    fence('python', '# Note: slow\n# note: slow\n# Slide: hide the legend\n# slide: hidden costs'),
+    fence('html', '<!-- Note: needed -->'),
+    fence('yaml', 'slide: hide'),
+    `${START}\n${solution}\n${END}`,
+    `<!-- slide: hide -->\n\n${solution}\n\n<!-- private -->\n\nZQ`,
+    `<!-- slide: skip -->\n\n${solution}\n\n{# slide: hide #}\n\nZQ`,
+    `<!-- slide: this, hide -->\n\n${solution}`,
+    `::: notes\n${solution}\n\n// slide: hide\n:::`,
+    `::: hidden\n${fence('mermaid', 'pie\n%% slide: hide')}\n\n<!-- private -->\n:::`,
+    `<!--\n${solution}\n-->`,
+  ])('is ignored in %j', fragment => {
+    expect(getWarnings(fragment)).toEqual([])
+  })
+
+  it.each([
+    ['a.py', 'a\n# slide: hide start\nZQ', 2],
+    ['a.md', `---\ntitle: A\n---\n${START}\nZQ\n${END}\n\n${fence('', `${START}\nZQ\n${END}`)}`, 9],
+    ['a.md', '---\ntitle: A\n---\n\n{# slide: hide #}\n\nZQ', 5],
+    ['a.md', 'Next -->\n\n<!-- a --> ZQ -->', 3],
+  ])('is reported at the include of %s, with its own line', (name, text, line) => {
+    const { warnings } = compile(createArticle(`{{#include ${name}}}`), { file: 'main.md', findText: () => text })
+
+    expect(warnings).toMatchObject([
+      { file: 'main.md', line: FIRST_LINE, message: expect.stringContaining(`in ${name}:${line},`) },
+    ])
+  })
+})
+
+describe('an arrow that was meant to end a comment', () => {
+  const diagram = fence('mermaid', 'flowchart LR\n  egg --> ZQ\n  ZQ --> frog')
+
+  it('gets one warning after a commented-out diagram, which suggests a range', () => {
+    const fragment = `<!--\n${diagram}\n-->\n\n## Next\n\n${START}\nZQ\n${END}\n\n${fence('js', 'a')}`
+
+    expect(compile(createArticle(fragment), { file: 'a.md' }).warnings).toMatchObject([
+      { code: 'not-hidden', line: FIRST_LINE + 6, message: expect.stringContaining(START) },
+    ])
+  })
+
+  it.each([
+    ['<!-- Answer: a --> ZQ -->', 0],
+    ['Text. <!-- a --> ZQ -->', 0],
+    ['<!– a --> ZQ -->', 0],
+    ['<!--\n    a --> b\n    c --> ZQ -->', 2],
+    ['<!-- note: Ask.\n\nIt is egg --> ZQ.\n-->', 3],
+    ['<!-- note: egg -->\nZQ -->', 1],
+    ['<!--\na --> b\n\n## ZQ\n\n<!-- c -->\n\n- ZQ -->', 7],
+    ['| a <!-- ZQ | ZQ --> | c |\n| - | - | - |\n| 1 | 2 | 3 |', 0],
+    ['| a | b |\n| - | - |\n| it`s <!-- ZQ ` ZQ --> | 2 |', 2],
+    ['It`s so. <!-- note: ZQ `a` ZQ -->', 0],
+    ['!!! note\n\n    | a | b |\n    | - | - |\n    | 1 | 2 <!-- ZQ\n    ZQ --> |', 5],
+  ])('is reported in %j', (fragment, line) => {
+    expect(getWarnings(fragment)).toEqual([['not-hidden', line]])
+  })
+
+  it('is reported once for a directive that leaves its table cell', () => {
+    expect(getWarnings('| a | b |\n| - | - |\n| ZQ | 2 <!-- slide: hide\n--> |')).toEqual([['not-hidden', 2]])
+  })
+
+  it.each([
+    '<!-- A comment -->\n\nSo A --> B.',
+    'Read on -->',
+    '<!-- more -->\n\n## Next\n\nRead on -->',
+    'A note starts with `<!-- note:` and ends with -->',
+    'A comment starts with `<!--` and ends with -->',
+    '<!-- A comment -->\n\nIt ends with `-->`',
+    '<!-- A comment -->\n\n| From | Arrow | To |\n| - | - | - |\n| a | --> | b |',
+    '| Starts | Ends |\n| - | - |\n| <!-- | --> |',
+    `<!-- A comment -->\n\n${fence('prolog', 'sentence -->\n  noun, verb.')}`,
+    `<!-- A comment -->\n\n${fence('html', '<!--\n  Text\n-->')}`,
+    '<!-- note: egg --> ZQ -->',
+    `${START}\n<!-- a --> ZQ -->\n${END}`,
+    '<!-- slide: skip -->\n\n<!-- a --> ZQ -->',
+  ])('is not reported in %j', fragment => {
+    expect(getWarnings(fragment)).toEqual([])
+  })
+
+  it('leaves a mistyped or unclosed comment its one warning', () => {
+    expect(getWarnings('<!-- A comment -->\n\nText. <-- ZQ -->')).toEqual([['not-hidden', 2]])
+    expect(getWarnings('Text. <!-- note: ZQ')).toEqual([['unclosed-comment', 0]])
+  })
+})
+
+describe('a paragraph that starts with ^', () => {
+  it('stays private in an article, with a notice', () => {
+    const source = createArticle('^ ZQ starts a line.')
+
+    expect(JSON.stringify(compile(source, { file: 'a.md' }).publicBlocks)).not.toContain('ZQ')
+    expect(getNotices(source)).toEqual([['ambiguous-note', FIRST_LINE]])
+    expect(getNotices(createArticle('\\^ starts a line.'))).toEqual([])
+  })
+
+  it.each([
+    '# A\n\n---\n\n## B\n\nText.\n\n^ Note.\n\n---\n\n## C\n\nText.',
+    'slidenumbers: true\n\n# A\n\nText.\n\n^ Note.',
+    '# [fit] A\n\nText.\n\n^ Note.',
+  ])('gets no notice in the Deckset deck %j', source => {
+    expect(getNotices(source)).toEqual([])
+  })
+})
+
 describe('a string shaped like an API key', () => {
   // Assembled here, so that secret scanners don't report this file.
   const random = 'ZQ7kT2mB9wX4nR6pL1vC8hJ3dF5gS0aYeUiO4qWz'

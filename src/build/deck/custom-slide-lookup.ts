@@ -1,12 +1,12 @@
 import type { SourceSlideInfo } from '@slidev/types'
-import type { SlideLookup } from '#compiler'
+import type { PublishedFile, SlideLookup } from '#compiler'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { ArticleError, decodeArticle } from '#compiler'
-import { decodeUrl } from '#compiler/utils'
+import { decodeIncludedText, decodeUrl } from '#compiler/utils'
 import { hashContent } from '../../cache.ts'
 import { readLatin1 } from '../../images/bytes.ts'
 import { stripDataUrl, stripMediaMetadata } from '../../images/strip-metadata.ts'
@@ -54,6 +54,7 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
   const sources = new Map<string, string>()
   const roots = new Set<string>()
   const warnings = new Set<string>()
+  const snippets = new Map<string, PublishedFile>()
   const addFile = (path: string, folder = 'own', isCode = false): string => {
     const bytes = isCode ? readFileSync(path) : stripMediaMetadata(readFileSync(path))
     const name = `${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}${extname(path).toLowerCase()}`
@@ -61,6 +62,8 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
       warnings.add(
         `${relative('.', path)}: this PDF is published with its author's name. Clear its document properties`,
       )
+    if (isCode && !path.endsWith('.md'))
+      snippets.set(path, { file: relative('.', path), text: decodeIncludedText(bytes), kind: 'code snippet' })
     dependencies.add(path)
     files.set(join(dirname(deck), folder, name), bytes)
     return name
@@ -133,11 +136,17 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
       for (const [source, sourceText] of sources) copySlides(source, sourceText)
     }
 
+    snippets.clear()
     const copy = copySlides(path, text)
     const visible = slides.flatMap(({ frontmatter, title }, i) =>
       frontmatter.hide || frontmatter.disabled ? [] : [{ src: `${copy}#${i + 1}`, title }],
     )
-    return { slides: visible }
+    const own: PublishedFile = {
+      file: relative('.', path),
+      text: blankHiddenSlides(text, slides),
+      kind: 'custom slide',
+    }
+    return { slides: visible, files: [own, ...snippets.values()] }
   }
   return { find, files, dependencies, sources, roots, warnings }
 }
@@ -158,6 +167,12 @@ function removePrivateContent(text: string, slides: SourceSlideInfo[], keepsFron
         stripUnusedFrontmatter(lines.slice(start, end).join('\n'), slide, keepsFrontmatter),
       )
   }
+  return lines.join('\n')
+}
+
+function blankHiddenSlides(text: string, slides: SourceSlideInfo[]): string {
+  const lines = text.split('\n')
+  for (const { start, end } of slides.filter(isHidden)) lines.fill('', start, end)
   return lines.join('\n')
 }
 

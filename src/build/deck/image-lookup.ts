@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, sep } from 'node:path'
 import { imageSize } from 'image-size'
+import { attachDrawingLeaks } from '#compiler'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { hashContent } from '../../cache.ts'
 import { findIcon } from '../../drawings/find-icon.ts'
@@ -77,7 +78,7 @@ export function createImageLookup(
   const addDrawing = (source: string, file: string): FoundImage | undefined => {
     const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon })
     if (drawing) drawings.set(drawing.name, drawing.svg)
-    return drawing?.image
+    return drawing && attachDrawingLeaks(drawing.image, source)
   }
   const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
     const extension = extname(requestedPath).toLowerCase()

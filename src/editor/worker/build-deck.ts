@@ -73,14 +73,14 @@ export async function buildEditorDeck(
   const omissions = assetRequests.diagrams.flatMap(({ source, line }) =>
     findOmissions(source).map(warning => ({ ...warning, line: line + warning.line })),
   )
-  // They explain what a slide lacks here, such as icons.
-  const drawingNotices = deck.notices.filter(({ code }) => code === 'drawing')
+  // They explain what a slide lacks here, such as icons, or a paragraph that became a note.
+  const notices = deck.notices.filter(({ code }) => code === 'drawing' || code === 'ambiguous-note')
   return {
     title: deck.title,
     language: deck.language,
     minutes: deck.minutes,
     slides,
-    warnings: [...deck.warnings, ...drawingNotices, ...omissions.map(omission => ({ ...omission, file }))].map(
+    warnings: [...deck.warnings, ...notices, ...omissions.map(omission => ({ ...omission, file }))].map(
       ({ line, message, ...warning }): EditorDiagnostic =>
         warning.file === file
           ? { ...warning, line, message }

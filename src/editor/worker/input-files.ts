@@ -6,6 +6,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { strToU8 } from 'fflate'
 import { imageSize } from 'image-size'
+import { attachDrawingLeaks } from '#compiler'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
@@ -94,7 +95,7 @@ export class InputFiles {
   #addDrawing(source: string, file: string): FoundImage | undefined {
     const drawing = resolveDrawing(source, { file, hash: text => bytesToHex(sha256(strToU8(text))) })
     if (drawing) this.drawings.set(drawing.name, drawing.svg)
-    return drawing?.image
+    return drawing && attachDrawingLeaks(drawing.image, source)
   }
 
   #readImage(path: string): FoundImage {

@@ -114,7 +114,9 @@ export function joinParts(parts: Part[], own: Article): Article {
   }
   const reportTo =
     (method: 'warn' | 'notify'): Reporter['warn'] =>
-    (joinedLine, message, code) => {
+    (joinedLine, message, code, otherFile) => {
+      if (otherFile) return own.report[method](joinedLine, message, code, otherFile)
+
       const { file, line } = locateLine(joinedLine)
       if (file === own.file) own.report[method](line, message, code)
       // The author can't act on a notice about the base article.

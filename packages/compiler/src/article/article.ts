@@ -4,6 +4,8 @@ import type { Reporter } from '../diagnostics.ts'
 import type { PositionedDirective } from '../directives/types.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { SourceFormula } from '../math/extract-formulas.ts'
+import type { Macros } from '../math/render-formula.ts'
+import type { Leak } from '../privacy/find-file-leaks.ts'
 
 /** A parsed article: its frontmatter, and its Markdown as a syntax tree with the line numbers preserved. */
 export interface Article {
@@ -20,6 +22,10 @@ export interface Article {
   report: Reporter
   /** The formulas that placeholders in the Markdown refer to. */
   formulas: SourceFormula[]
+  /** The macros that hidden text defines. */
+  hiddenMacros: Macros
+  /** Attempts to hide text, for the last check. Their lines are those of `file`, even in a joined article. */
+  nearMisses: Leak[]
   /** Undefined without a bibliography. */
   citations?: Citations
   /** The data URLs that names in raw HTML refer to. */

@@ -9,7 +9,9 @@ import type { ComponentProblem } from '../dialects/shared/podium-tags.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
 import type { TextLookup } from '../includes/parse-include.ts'
 import type { ExtractedFormulas, SourceFormula } from '../math/extract-formulas.ts'
+import type { Macros } from '../math/render-formula.ts'
 import type { ClassifiedSource } from '../privacy/classify.ts'
+import type { Leak } from '../privacy/find-file-leaks.ts'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { Article } from './article.ts'
 import { createCitations } from '../citations/citations.ts'
@@ -38,6 +40,7 @@ import { resolveIncludes } from '../includes/resolve-includes.ts'
 import { escapePlaceholders } from '../markdown/escape-placeholders.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
 import { parseCached, parseMarkdown } from '../markdown/parse.ts'
+import { collectHiddenMacros } from '../math/collect-hidden-macros.ts'
 import { extractFormulas } from '../math/extract-formulas.ts'
 import { classifySource, restoreCommentLines } from '../privacy/classify.ts'
 import { findInlineComments } from '../privacy/find-comments.ts'
@@ -45,6 +48,7 @@ import { findPrivateTargets } from '../privacy/find-private-targets.ts'
 import { hidesChunksByDefault } from '../privacy/private-code-chunks.ts'
 import { listPublicLines } from '../privacy/public-lines.ts'
 import { removeOrphanedFootnotes } from '../privacy/remove-orphaned-footnotes.ts'
+import { isDecksetFile } from '../speaker-notes/is-deck.ts'
 import { getLineOffsets } from '../speaker-notes/line-index.ts'
 import { createNoteNode, insertNoteNodes } from '../speaker-notes/note-nodes.ts'
 import { decodeText } from './decode-text.ts'
@@ -117,6 +121,8 @@ export function readArticle(
   const report = createReporter(file)
   if (typo) report.notify(typo.line, typo.message, 'frontmatter-value')
   const formulas: SourceFormula[] = []
+  const hiddenMacros: Macros = new Map()
+  const nearMisses: Leak[] = []
   const citations = createCitations(meta, findText, report)
   const configured = new Set(Object.keys(config).map(key => key.split('/')[0]!))
   const { text, tree: read } = reportInlineLimits(source, file, () =>
@@ -127,9 +133,12 @@ export function readArticle(
       findText,
       isPlanned: id => configured.has(id),
       formulas,
+      hiddenMacros,
+      nearMisses,
       citations,
       depth: 0,
       tool: meta.tool,
+      isDeckset: isDecksetFile(source),
       rules,
       hidesChunks: hidesChunksByDefault(raw, body),
     }),
@@ -155,6 +164,8 @@ export function readArticle(
     slideDirectives: [],
     speakerNotes: [],
     formulas,
+    hiddenMacros,
+    nearMisses,
     embeddedImages,
     citations,
   }
@@ -177,12 +188,16 @@ function normalizeSource(text: string): string {
 interface ReadContext {
   file: string
   report: Reporter
-  /** Line of the file on which the text begins. */
+  /** Line of the file on which the text begins, or that includes it. */
   bodyLine: number
   findText: TextLookup
   isPlanned: HasSlideConfig
   /** Collects the formulas of this file and of the files it includes. */
   formulas: SourceFormula[]
+  hiddenMacros: Macros
+  nearMisses: Leak[]
+  /** In an included file, names the place of a line that counts from 0: `part.md:12`. */
+  describeLine?: (line: number) => string
   citations?: Citations
   /** Include depth: 0 for the article itself. */
   depth: number
@@ -191,6 +206,7 @@ interface ReadContext {
   /** The whole text is a speaker note. */
   isNote?: boolean
   tool?: ArticleMeta['tool']
+  isDeckset?: boolean
   rules?: LayoutRules
 }
 
@@ -200,6 +216,9 @@ interface Body {
   classified: ClassifiedSource
   componentProblems: ComponentProblem[]
 }
+
+const CARET_NOTICE =
+  'a paragraph that starts with ^ is a speaker note, as in Deckset. To publish it, write \\^ or put the ^ in backticks'
 
 /** Stops circular includes. */
 const MAX_INCLUDE_DEPTH = 3
@@ -225,7 +244,8 @@ function readBody(body: string, context: ReadContext): Body {
 /** Parses Markdown without its includes, and without effects on the article. */
 function readPublicLines(markdown: string, context: ReadContext): string[] {
   const report = createReporter(context.file)
-  const isolated = { ...context, report, formulas: [], citations: undefined, findText: () => undefined }
+  const collections = { formulas: [], hiddenMacros: new Map(), nearMisses: [] }
+  const isolated = { ...context, ...collections, report, citations: undefined, findText: () => undefined }
   const { text, tree, classified } = parseBody(markdown, isolated, new Set())
 
   return listPublicLines(classified, { text, tree, report, bodyLine: 1 })
@@ -251,6 +271,8 @@ export function hasPrivateText(rawSource: string, file: string): boolean {
     findText: () => undefined,
     isPlanned: () => false,
     formulas: [],
+    hiddenMacros: new Map(),
+    nearMisses: [],
     depth: 0,
     tool: meta.tool,
     hidesChunks: hidesChunksByDefault(raw, body),
@@ -284,7 +306,10 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   )
   const paged =
     isArticle && rules.readsSlidevPages ? convertSlidevPages(classified, context.tool === 'slidev') : classified
-  const { text: publicText, notes, doubtful, privateFootnotes, warnings } = paged
+  const { text: publicText, notes, doubtful, doubtfulCarets, privateFootnotes, warnings } = paged
+  if (rules.usesV09Layout) collectHiddenMacros(classified.hiddenText, context.hiddenMacros)
+  for (const miss of classified.nearMisses) context.nearMisses.push(locateInArticle(miss, context))
+
   const rewritten = rewriteLines(rewriteTags(publicText, gathered), gathered, context.isPlanned)
   const { text: hidden, formulas: found } = maskFormulas(
     guardInlineDirectives(restoreCommentLines(rewritten, classified)),
@@ -332,8 +357,16 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   const children = resolveIncludes(removeOrphanedFootnotes(tree.children, privateFootnotes), {
     inclusions: gathered.inclusions,
     findText: url => (depth < MAX_INCLUDE_DEPTH ? findText(url) : undefined),
-    parseBlocks: markdown =>
-      readBody(splitFrontMatter(markdown, file).body, { ...context, depth: depth + 1 }).tree.children,
+    parseBlocks({ markdown, address, line, toFileLine }) {
+      const included = splitFrontMatter(markdown, file)
+      const { tree } = readBody(included.body, {
+        ...context,
+        depth: depth + 1,
+        bodyLine: depth === 0 ? line + bodyLine : bodyLine,
+        describeLine: index => `${address}:${toFileLine(index + included.bodyLine)}`,
+      })
+      return { blocks: tree.children, bodyLine: included.bodyLine }
+    },
     readPublicLines: createPublicLinesReader(context),
     reportPrivate({ tag, address, line }) {
       const fix = 'To publish it, move it out of the hidden text or note'
@@ -353,17 +386,27 @@ function parseBody(body: string, context: ReadContext, privateIds: PrivateIds): 
   )
   const starts = notes.length > 0 ? getLineOffsets(text.split('\n')) : []
   const noteNodes = notes.map(({ text: content, line }) => {
-    const { tree } = readBody(content, { ...context, bodyLine: bodyLine + line, isNote: true })
+    const { tree } = readBody(content, { ...context, bodyLine: depth === 0 ? bodyLine + line : bodyLine, isNote: true })
     return createNoteNode(tree, { line: line + 1, column: 1, offset: starts[line]! })
   })
   if (doubtful.length > 0)
     warn(doubtful[0]!, formatAmbiguousNoteWarning(doubtful.slice(1).map(line => line + bodyLine)), 'ambiguous-note')
+  for (const caret of context.isDeckset ? [] : doubtfulCarets) {
+    const { line, message } = locateInArticle({ line: caret, message: CARET_NOTICE }, context)
+    report.notify(line, message, 'ambiguous-note')
+  }
   return {
     text,
     classified,
     componentProblems: gathered.componentProblems,
     tree: { ...tree, children: insertNoteNodes(markSolutions(visibleBlocks, publicText), noteNodes) },
   }
+}
+
+/** Converts a line that counts from 0. Text of an included file is reported at its include. */
+function locateInArticle({ line, message }: Leak, { bodyLine, describeLine }: ReadContext): Leak {
+  if (!describeLine) return { line: line + bodyLine, message }
+  return { line: bodyLine, message: `in ${describeLine(line)}, ${message}` }
 }
 
 /** In an article, "Note:" can address readers or the speaker. `others` lists further such lines. */

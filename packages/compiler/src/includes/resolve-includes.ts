@@ -1,7 +1,7 @@
 import type { Code, Nodes, RootContent } from 'mdast'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
-import type { Include, TextLookup } from './parse-include.ts'
-import { createText, setPosition } from '../markdown/nodes.ts'
+import type { Include, RegionLine, TextLookup } from './parse-include.ts'
+import { createText, getEndLine, getStartLine, setPosition } from '../markdown/nodes.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
 import { balanceRangeMarkers } from '../privacy/range-markers.ts'
 import { extractRegion, getFileLanguage, INCLUDE_END, INCLUDE_START, parseInclude } from './parse-include.ts'
@@ -9,13 +9,25 @@ import { extractRegion, getFileLanguage, INCLUDE_END, INCLUDE_START, parseInclud
 declare module 'mdast' {
   interface Data {
     /** The includes that the node's content comes from, outermost first. */
-    includes?: Pick<Include, 'address' | 'line'>[]
+    includes?: IncludeOrigin[]
   }
+}
+
+interface IncludeOrigin extends Pick<Include, 'address' | 'line'> {
+  /** The block's lines in the included file, from 1. */
+  range?: { first: number; last: number }
+}
+
+/** The Markdown of an included file. */
+export interface IncludedText extends Pick<Include, 'address' | 'line'> {
+  markdown: string
+  /** Converts a line of `markdown` to one of the file. Both count from 1. */
+  toFileLine: (line: number) => number
 }
 
 const RE_PLACEHOLDER = new RegExp(`${INCLUDE_START}(\\d+)${INCLUDE_END}`, 'g')
 const RE_BLOCK_PLACEHOLDER = new RegExp(`^<!--${INCLUDE_START}(\\d+)${INCLUDE_END}-->$`)
-const RE_MARKDOWN = /\.(?:md|mdx|markdown|mkd|qmd|rmd)$/i
+export const RE_MARKDOWN: RegExp = /\.(?:md|mdx|markdown|mkd|qmd|rmd)$/i
 /** Include syntax inside code blocks, and the languages in which it may be a literal example. */
 const RE_IN_CODE = /^(?:\{\{#|;?-+8<|\{[!*])/
 const RE_EXAMPLE_LANGUAGE = /^(?:$|te?xt|plain|md|markdown|html)/i
@@ -25,23 +37,28 @@ const MAX_INLINE = 80
 export interface IncludeContext {
   inclusions: Include[]
   findText: TextLookup
-  /** Parses an included Markdown file. */
-  parseBlocks: (markdown: string) => RootContent[]
+  /** Parses an included Markdown file. Positions count from `bodyLine`. */
+  parseBlocks: (included: IncludedText) => { blocks: RootContent[]; bodyLine: number }
   readPublicLines: PublicLinesReader
   reportMissing: (inclusion: Include) => void
   reportPrivate: (inclusion: Include) => void
 }
 
-function markIncluded<T extends Nodes>(node: T, inclusions: Include[]): T {
+function markIncluded<T extends Nodes>(node: T, inclusions: IncludeOrigin[]): T {
   if (inclusions.length === 0) return node
-  const includes = [...inclusions.map(({ address, line }) => ({ address, line })), ...(node.data?.includes ?? [])]
+  const origins = inclusions.map(({ address, line, range }) => ({ address, line, range }))
+  const includes = [...origins, ...(node.data?.includes ?? [])]
   return { ...node, data: { ...node.data, includes } }
+}
+
+function joinLines(lines: RegionLine[]): string {
+  return lines.map(({ text }) => text).join('\n')
 }
 
 /** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
 export function resolveIncludes(blocks: RootContent[], context: IncludeContext): RootContent[] {
-  const { inclusions, findText, parseBlocks: blocksOf, reportMissing: leaveOut } = context
-  const loadText = (inclusion: Include): string | undefined => {
+  const { inclusions, findText, parseBlocks, reportMissing: leaveOut } = context
+  const loadLines = (inclusion: Include): RegionLine[] | undefined => {
     const found = findText(inclusion.address)
     const part = found === undefined ? undefined : extractRegion(found, inclusion.part)
     if (found === undefined || part === undefined) {
@@ -53,20 +70,34 @@ export function resolveIncludes(blocks: RootContent[], context: IncludeContext):
     const exposed = new Set(isPartOfMarkdown ? findExposedLines(found, part, context.readPublicLines) : [])
     if (exposed.size > 0) context.reportPrivate(inclusion)
 
-    return part.map(line => (exposed.has(line) ? '' : line.text)).join('\n')
+    return part.map(line => (exposed.has(line) ? { ...line, text: '' } : line))
   }
+  const loadText = (inclusion: Include): string => joinLines(loadLines(inclusion) ?? [])
 
   const includeBlocks = (inclusion: Include, { position }: Nodes): RootContent[] => {
-    const content = loadText(inclusion)
-    if (content === undefined) return []
-    const code: Code = { type: 'code', lang: inclusion.lang ?? getFileLanguage(inclusion.address), value: content }
+    const lines = loadLines(inclusion)
+    if (lines === undefined) return []
+    const content = joinLines(lines)
     const isMarkdown = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang
-    const nodes = isMarkdown ? blocksOf(inclusion.part ? balanceRangeMarkers(content) : content) : [code]
-    return setPosition(nodes, position).map(node => markIncluded(node, [inclusion]))
+    const markdown = isMarkdown && inclusion.part ? balanceRangeMarkers(content) : content
+
+    const addedLines = markdown.slice(0, markdown.indexOf(content)).split('\n').length - 1
+    const toFileLine = (line: number) => (lines[Math.min(line - addedLines, lines.length) - 1]?.line ?? 0) + 1
+    const place = (node: RootContent, first: number, last: number): RootContent => {
+      const range = { first: toFileLine(first), last: toFileLine(last) }
+      return markIncluded(setPosition([node], position)[0]!, [{ ...inclusion, range }])
+    }
+
+    if (!isMarkdown) {
+      const code: Code = { type: 'code', lang: inclusion.lang ?? getFileLanguage(inclusion.address), value: content }
+      return [place(code, 1, lines.length)]
+    }
+    const parsed = parseBlocks({ ...inclusion, markdown, toFileLine })
+    return parsed.blocks.map(block => place(block, getStartLine(block, parsed), getEndLine(block, parsed)))
   }
 
   const includeInline = (_: string, number: string): string => {
-    const content = loadText(inclusions[Number(number)]!)?.trim() ?? ''
+    const content = loadText(inclusions[Number(number)]!).trim()
     if (content.length <= MAX_INLINE && !content.includes('\n')) return content
     leaveOut(inclusions[Number(number)]!)
     return ''
@@ -79,7 +110,7 @@ export function resolveIncludes(blocks: RootContent[], context: IncludeContext):
   const includeInCode = (node: Code): Code[] => {
     const lines = node.value.split('\n').map((line, i) => {
       const inclusion = parseInclude(line, (node.position?.start.line ?? 1) + i)
-      const found = inclusion && RE_IN_CODE.test(inclusion.tag) ? (loadText(inclusion) ?? '') : undefined
+      const found = inclusion && RE_IN_CODE.test(inclusion.tag) ? loadText(inclusion) : undefined
       return { line, found, inclusion }
     })
     const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')

@@ -17,6 +17,14 @@ export interface RenderedFormula {
   height: number
 }
 
+/** An undefined macro, and whether its meaning comes from a convention. Otherwise its name is shown. */
+export interface GuessedMacro {
+  name: string
+  isConventional: boolean
+}
+
+type GuessedFormula = RenderedFormula & { guesses: GuessedMacro[] }
+
 /** The article's macro definitions by name: `\newcommand{\R}{\mathbb{R}}` is stored under `\R`. */
 export type Macros = Map<string, string>
 
@@ -54,6 +62,12 @@ const COMMON_MACROS: Record<string, string> = {
   '\\abs': '\\lvert#1\\rvert',
   '\\set': '\\{#1\\}',
 }
+
+/** Operators that KaTeX lacks, and whose name is all there is to show. */
+const OPERATORS = new Set(
+  `adj arccosh arcsinh arctanh aut card corr cov csch curl diag diam dom end erf erfc grad id im lcm logit ord poly polylog
+  prox rank relu rot sech sgn sigmoid sign sinc softmax span std supp tr trace var vol`.split(/\s+/),
+)
 
 const cache = new Map<string, RenderedFormula | { unknown?: string }>()
 
@@ -93,7 +107,7 @@ function findGroupEnd(tex: string, start: number): number | undefined {
 }
 
 /** Renders a formula with the macros it needs. Returns undefined if KaTeX rejects it. */
-export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros: Macros): RenderedFormula | undefined {
+export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros: Macros): GuessedFormula | undefined {
   const plain = KATEX_REPLACEMENTS.reduce((text, [from, to]) => text.replace(from, to), tex).trim()
   // Doubled backslashes in the delimiters mean that the content is Markdown-escaped too.
   const unescaped = plain.replace(/\\([\\`*_{}[\]()#+.!|&<>~-])/g, '$1')
@@ -109,32 +123,37 @@ export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros:
 }
 
 /** Renders TeX, showing undefined commands by name. */
-function renderWithFallbackMacros(tex: string, isDisplay: boolean, macros: Macros): RenderedFormula | undefined {
+function renderWithFallbackMacros(tex: string, isDisplay: boolean, macros: Macros): GuessedFormula | undefined {
   const all: Macros = new Map(macros)
+  const guesses: GuessedMacro[] = []
   for (let i = 0; i < 12; i++) {
     const rendered = typeset(`${collectDefinitions(tex, all)}${tex}`, isDisplay)
-    if ('tex' in rendered) return rendered
-    if (rendered.unknown === undefined || all.has(rendered.unknown)) return undefined
-    all.set(rendered.unknown, formatDefinition(rendered.unknown, ...guessMacro(rendered.unknown)))
+    if ('tex' in rendered) return { ...rendered, guesses }
+
+    const name = rendered.unknown
+    if (name === undefined || all.has(name)) return undefined
+
+    const convention = findConvention(name)
+    const meaning = convention ?? `\\operatorname{${name.slice(1)}}`
+    all.set(name, formatDefinition(name, `{${meaning}}`, meaning.includes('#1') ? 1 : 0))
+    if (!OPERATORS.has(name.slice(1).toLowerCase())) guesses.push({ name, isConventional: convention !== undefined })
   }
   return undefined
 }
 
-function guessMacro(command: string): [meaning: string, parameters: number] {
-  const common = COMMON_MACROS[command]
+function findConvention(command: string): string | undefined {
   const [, bold] = /^\\(?:bf|vec|mb|bm)([a-z])$/i.exec(command) ?? []
-  return [
-    common ? `{${common}}` : bold ? `{\\mathbf{${bold}}}` : `{\\operatorname{${command.slice(1)}}}`,
-    common?.includes('#1') ? 1 : 0,
-  ]
+  return COMMON_MACROS[command] ?? (bold && `\\mathbf{${bold}}`)
 }
 
 function collectDefinitions(tex: string, macros: Macros): string {
   const needed = new Set<string>()
+  const visited = new Set<string>()
   const addDefinitions = (text: string) => {
     for (const [name] of text.matchAll(/\\[a-z]+/gi)) {
       const definition = macros.get(name)
-      if (definition === undefined || needed.has(definition)) continue
+      if (definition === undefined || visited.has(name)) continue
+      visited.add(name)
       addDefinitions(definition.replace(name, ''))
       needed.add(definition)
     }

@@ -1,7 +1,7 @@
 import type { Literal, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
 import type { SourceFormula } from './extract-formulas.ts'
-import type { Macros, RenderedFormula } from './render-formula.ts'
+import type { GuessedMacro, Macros, RenderedFormula } from './render-formula.ts'
 import { createText, getStartLine, mergeTextNodes } from '../markdown/nodes.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { CLOSE, FILLER, OPEN } from './extract-formulas.ts'
@@ -37,13 +37,26 @@ const RE_PLACEHOLDER = new RegExp(`${OPEN}(\\d+)${CLOSE}(?:\\s*${FILLER})*`, 'g'
 export function restoreFormulas(article: Article): Article {
   const { formulas } = article
   if (formulas.length === 0) return article
-  const macros: Macros = new Map()
+  // A public definition replaces a hidden one.
+  const macros: Macros = new Map(article.hiddenMacros)
   const bare = formulas.map(formula => ({ ...formula, tex: extractMacros(formula.tex, macros) }))
+
+  const reported = new Set<string>()
+  const reportGuess = ({ name, isConventional }: GuessedMacro, node: Nodes) => {
+    if (reported.has(name)) return
+    reported.add(name)
+
+    const effect = isConventional ? 'it gets its usual meaning' : 'only its name is shown'
+    const message = `the macro ${name} isn't defined, so ${effect}. Define it in a formula: $\\newcommand{${name}}{…}$`
+    article.report[isConventional ? 'notify' : 'warn'](getStartLine(node, article), message, 'invalid-formula')
+  }
 
   const renderPlaceholder = (formula: SourceFormula, node: Nodes): Nodes[] => {
     if (formula.tex.trim() === '') return []
-    const rendered = renderFormula(formula, macros)
-    if (rendered) {
+    const result = renderFormula(formula, macros)
+    if (result) {
+      const { guesses, ...rendered } = result
+      for (const guess of guesses) reportGuess(guess, node)
       return [
         {
           type: 'inlineMath',

@@ -146,7 +146,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     for (const node of content.filter(({ data }) => !data?.missing && (!data?.skipped || data.footnote !== undefined)))
       addBlock(node, getStartLine(node, article), getEndLine(node, article))
   }
-  reportExposedContent(article, { filterBlocks, isVisible })
+  reportExposedContent(article, { source, findText: options.findText, filter: { filterBlocks, isVisible } })
   const remoteImages = reportRemoteImages(article, { filterBlocks, isVisible })
   const { report } = article
   const publicSections = sections.map(section => ({ ...section, blocks: filterBlocks(section.blocks) }))

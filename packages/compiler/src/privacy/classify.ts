@@ -9,13 +9,15 @@ import type { DiagnosticCode } from '../diagnostic-codes.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
 import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
-import type { SourceWarning } from './near-misses.ts'
-import type { HiddenSpan, Span } from './source-ranges.ts'
+import type { Leak } from './find-file-leaks.ts'
+import type { SourceLayers } from './near-misses.ts'
+import type { HiddenSpan, SourceWarning, Span } from './source-ranges.ts'
 import { CURRENT_RULES } from '../compat/layout-rules.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
+import { checkComments } from './check-comments.ts'
 import { createCodeLookup, findCodeSpans } from './code-spans.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
 import { findComments, findInlineComments, findSubstitutions } from './find-comments.ts'
@@ -32,7 +34,7 @@ import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
 import { createHiddenLineTest, removeHiddenRanges } from './hidden-ranges.ts'
 import { findNearMisses } from './near-misses.ts'
 import { repairComments } from './repair-comments.ts'
-import { maskSpans, mergeSpans, removeSpans } from './source-ranges.ts'
+import { MASK, maskSpans, mergeSpans, removeSpans } from './source-ranges.ts'
 
 export interface ClassifiedSource extends ExtractedNotes {
   /** Labels of the footnotes that hidden content, comments or notes refer to. */
@@ -41,6 +43,10 @@ export interface ClassifiedSource extends ExtractedNotes {
   commentLines: Set<number>
   /** The text before and after other tools' blocks became Markdown. Both have private content. */
   conversion: { before: string; after: string }
+  /** Hidden text other than comments. Its macro definitions still apply. */
+  hiddenText: string
+  /** Lines count from 0. */
+  nearMisses: Leak[]
   /** Lines count from 0. */
   warnings: { line: number; message: string; code: DiagnosticCode; isNotice?: boolean }[]
 }
@@ -62,11 +68,13 @@ export function classifySource(
 ): ClassifiedSource {
   const { text: visibleLines, removed } = removeHiddenLines(repairComments(source))
   const markdown = markDeckComments(rewriteBlocks(visibleLines, privateIds, rules), tool)
-  const { spans, htmlComments, nearMisses } = findHiddenSpans(markdown, rules)
+  const { spans, hiddenBlocks, htmlComments, layers, commentWarnings } = findHiddenSpans(markdown, rules)
   const withRanges = spans.length > 0 ? removeSpans(markdown, spans) : markdown
   const { text: visible, ...ranges } = removeHiddenRanges(withRanges)
   const outermost = mergeSpans(spans)
-  const split = isNote ? { text: visible, notes: [], doubtful: [] } : extractSpeakerNotes(visible, createCodeLookup)
+  const split: ExtractedNotes = isNote
+    ? { text: visible, notes: [], doubtful: [], doubtfulCarets: [] }
+    : extractSpeakerNotes(visible, createCodeLookup)
   const privateText = [
     removed,
     ranges.removed,
@@ -82,9 +90,16 @@ export function classifySource(
     }))
   const lineAt = createLineLookup(markdown)
   const isHiddenLine = createHiddenLineTest(withRanges)
-  const publicMisses = isNote ? [] : nearMisses.filter(({ offset }) => !isHiddenLine(lineAt(offset)))
+  const publicWarnings = isNote ? [] : commentWarnings.filter(({ offset }) => !isHiddenLine(lineAt(offset)))
+
+  const isNoteLine = createRemovedLineTest(visible, split.text)
+  const nearMisses = isNote ? [] : findNearMisses(markdown, visibleLines, layers)
+  const hiddenSources = mergeSpans(hiddenBlocks).map(({ start, end }) => markdown.slice(start, end))
+
   return {
     ...split,
+    hiddenText: [removed, ranges.removed, ...hiddenSources].join('\n\n'),
+    nearMisses: nearMisses.filter(({ line }) => !isHiddenLine(line) && !isNoteLine(line)),
     conversion: { before: visibleLines, after: markdown },
     commentLines: new Set(
       htmlComments.flatMap(({ start, end }) =>
@@ -93,10 +108,16 @@ export function classifySource(
     ),
     privateFootnotes: [...privateText.matchAll(/\[\^([^[\]\s]+)\]/g)].map(([, label = '']) => label.toLowerCase()),
     warnings: [
-      ...locateWarnings([...unclosed, ...publicMisses], markdown),
+      ...locateWarnings([...unclosed, ...publicWarnings], markdown),
       ...locateWarnings(ranges.warnings, withRanges),
     ],
   }
+}
+
+function createRemovedLineTest(before: string, after: string): (line: number) => boolean {
+  const beforeLines = before.split('\n')
+  const afterLines = after.split('\n')
+  return line => /[^\s>]/.test(beforeLines[line] ?? '') && !/[^\s>]/.test(afterLines[line] ?? '')
 }
 
 function locateWarnings(warnings: SourceWarning[], text: string): ClassifiedSource['warnings'] {
@@ -123,27 +144,39 @@ const FINDERS = [
   findKramdownBlocks,
 ]
 
-function findHiddenSpans(
-  text: string,
-  rules = CURRENT_RULES,
-): { spans: HiddenSpan[]; htmlComments: Span[]; nearMisses: SourceWarning[] } {
+interface FoundSpans {
+  spans: HiddenSpan[]
+  /** The spans that aren't comments. */
+  hiddenBlocks: Span[]
+  htmlComments: Span[]
+  layers: SourceLayers
+  commentWarnings: SourceWarning[]
+}
+
+function findHiddenSpans(text: string, rules = CURRENT_RULES): FoundSpans {
   const { blocks, inline } = findCodeSpans(text)
   const withInlineCode = maskSpans(text, blocks)
   const withoutCode = maskSpans(withInlineCode, inline)
   const comments = findComments(withoutCode, withInlineCode)
   const markup = maskSpans(withoutCode, [...comments.hidden, ...comments.html])
   const splitComments = findSplitComments(text, rules.hidesCommentsAcrossCells ? comments.html : [])
-  const spans = [
-    ...comments.hidden,
-    ...findHiddenInHtmlComments(text, comments.html, splitComments),
-    ...findHiddenFences(text, blocks),
-    ...FINDERS.flatMap(find => find(markup)),
-  ]
-  const nearMisses = [
-    ...findNearMisses(text, maskSpans(markup, spans), comments),
-    ...checkHiddenRows(text, splitComments),
-  ]
-  return { spans, htmlComments: comments.html, nearMisses }
+
+  const hiddenBlocks = [...findHiddenFences(text, blocks), ...FINDERS.flatMap(find => find(markup))]
+  const spans = [...comments.hidden, ...findHiddenInHtmlComments(text, comments.html, splitComments), ...hiddenBlocks]
+  const outsideBlocks = maskSpans(text, hiddenBlocks)
+
+  return {
+    spans,
+    hiddenBlocks,
+    htmlComments: comments.html,
+    layers: {
+      markup: maskSpans(markup, spans),
+      unhidden: maskSpans(text, spans),
+      codeBlocks: blocks,
+      comments: [...comments.html, ...comments.hidden].filter(({ start }) => outsideBlocks[start] !== MASK),
+    },
+    commentWarnings: [...checkComments(text, comments), ...checkHiddenRows(text, splitComments)],
+  }
 }
 
 const RE_DIRECTIVE = /^<!--\s*(slide:|note:|answer:|@include:|[\uFDD0-\uFDEF])/

@@ -1,12 +1,10 @@
 /** Removes the text between `slide: hide start` and `slide: hide end`. Line numbers are preserved. */
 import type { Root } from 'mdast'
-import type { SourceWarning } from './near-misses.ts'
 import type { RangeMarkers } from './range-markers.ts'
-import type { Span } from './source-ranges.ts'
+import type { SourceWarning, Span } from './source-ranges.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { LINE_JOINER } from '../directives/sentinel-characters.ts'
 import { parseCached } from '../markdown/parse.ts'
-import { findCodeSpans } from './code-spans.ts'
 import { blankMarkers, findDependentNotes, findDependentSections, getSpan } from './range-dependents.ts'
 import { findRangeMarkers, RANGE_END, RANGE_START } from './range-markers.ts'
 import { findDefinitions } from './remove-orphaned-footnotes.ts'
@@ -44,10 +42,7 @@ export function removeHiddenRanges(text: string): RemovedRanges {
   return {
     text: lines.join('\n'),
     removed: spans.map(({ start, end }) => text.slice(start, end)).join('\n'),
-    warnings: [
-      ...(warnings.length > 0 ? warnings : createPartialNotice(text, outside, ranges)),
-      ...findLiteralMarkers(text, spans),
-    ],
+    warnings: warnings.length > 0 ? warnings : createPartialNotice(text, outside, ranges),
   }
 }
 
@@ -139,24 +134,6 @@ function createWarnings({ ranges, strayEnds }: RangeMarkers, dependents: Span[])
       'a hidden range changes what is private here, so all of this note or section is hidden. Put all of it in the range, or none',
     ),
   ]
-}
-
-const RE_LITERAL_START = new RegExp(`(?<!\\\\)${RANGE_START}`, 'g')
-/** In such a code block, a marker may be an example. */
-const RE_EXAMPLE_FENCE = /^\s*[`~]{3,} *(?:\n|(?:mdx?|markdown|te?xt)\b)/
-
-/** Reports the start markers that hide nothing, because they are in a code block or a formula. */
-function findLiteralMarkers(text: string, hidden: Span[]): SourceWarning[] {
-  const { blocks, inline } = findCodeSpans(text)
-  return Array.from(maskSpans(text, [...hidden, ...inline]).matchAll(RE_LITERAL_START), ({ index }): SourceWarning => {
-    const block = blocks.find(({ start, end }) => start <= index && index < end)
-    return {
-      offset: index,
-      message: 'slide: hide start hides nothing in code or a formula. Put the markers around the block, unindented',
-      code: 'not-hidden',
-      isNotice: block && RE_EXAMPLE_FENCE.test(text.slice(block.start, block.end)),
-    }
-  })
 }
 
 /** Up to release 9d3ebe8a, each marker hid its whole section. Reports the first range that hides less. */

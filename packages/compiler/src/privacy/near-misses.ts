@@ -1,15 +1,13 @@
-/** Markup that looks like an attempt to hide something, but hides nothing. No message quotes the text concerned. */
-import type { DiagnosticCode } from '../diagnostic-codes.ts'
-import type { Comments } from './find-comments.ts'
+/** Attempts to hide something that hide nothing, and leave no trace in the output. So they are found in the source. */
+import type { Article } from '../article/article.ts'
+import type { Leak } from './find-file-leaks.ts'
+import type { SourceBlock } from './source-block.ts'
+import type { Span } from './source-ranges.ts'
+import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { hidingWords, privateTitles } from '../word-lists/privacy.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
-
-export interface SourceWarning {
-  offset: number
-  message: string
-  code: DiagnosticCode
-  isNotice?: boolean
-}
+import { findMarkers, isHidingDirective } from './find-markers.ts'
+import { isBlank } from './source-block.ts'
 
 const HIDING = buildWordPattern(hidingWords)
 const PRIVATE_TITLE = buildWordPattern(privateTitles)
@@ -48,58 +46,94 @@ const MARKUP: [pattern: RegExp, message: string][] = [
   ],
 ]
 
-/**
- * @param text Markdown
- * @param markup the same with code and comments masked
- * @param comments its comments
- */
-export function findNearMisses(text: string, markup: string, comments: Comments): SourceWarning[] {
-  const markers = [...comments.html, ...comments.hidden].filter(({ start, end }) => {
-    const content = end - start > MAX_MARKER_LENGTH ? '' : text.slice(start, end)
-    const words = content.replace(/^\P{L}+|\P{L}+$/gu, '')
-    if (RE_RANGE_COMMENT.test(words)) return !/^<!--\s*slide:/.test(content)
-    // `<!-- note: -->` is an empty speaker note.
-    return RE_HIDING_COMMENT.test(words) && !/^<!--\s*note:/.test(content)
-  })
-  const createWarning = (offset: number, message: string): SourceWarning => ({ offset, message, code: 'not-hidden' })
-  return [
-    ...markers.map(({ start }) => createWarning(start, `this comment doesn't hide the text around it. ${HIDING_FIX}`)),
-    ...MARKUP.flatMap(([pattern, message]) =>
-      Array.from(markup.matchAll(pattern), ({ index }) => createWarning(index, message)),
-    ),
-    ...comments.unclosed.map(({ start, end }): SourceWarning => ({
-      offset: start,
-      message: `${text.slice(start, end)} is never closed. Close the comment, or put the marker in backticks to show it`,
-      code: 'unclosed-comment',
-    })),
-    ...comments.hidden
-      .filter(span => isOperatorPair(text, span))
-      .map(({ start }): SourceWarning => ({
-        offset: start,
-        message: 'the text between %% and %% is a comment, so it is hidden. If %% is an operator, put it in backticks',
-        code: 'ambiguous-comment',
-      })),
-  ]
+/** A line that is only a comment of another language. A dialect may remove it, or Markdown reads it as a heading. */
+const RE_COMMENT_LINE = /^[ \t>]*(?:#|%+|\/\/|\.\.)[ \t]*(slide.*)/i
+const RE_DIAGRAM_FENCE = /^\s*[`~]{3,}[ {.]*mermaid\b/i
+const RE_CHUNK_FENCE = /^\s*[`~]{3,} *\{/
+const OTHER_SYNTAX =
+  'slide: hide and slide: skip work only in an HTML comment, outside code and formulas, so the text is public. ' +
+  'Put it between <!-- slide: hide start --> and <!-- slide: hide end -->'
+
+/** The parts of a Markdown text, without its hidden spans. */
+export interface SourceLayers {
+  /** With code and comments masked. */
+  markup: string
+  /** With only the hidden spans masked. */
+  unhidden: string
+  codeBlocks: Span[]
+  /** Of all syntaxes. */
+  comments: Span[]
 }
 
-/** A number, a one-letter or compound name, or a bracket. */
-const RE_LEFT_OPERAND = /(?:[\d)\]]|(?<![\p{L}'’])\p{L}|\w[_.$]\w+) ?$/u
-const RE_RIGHT_OPERAND = /^ ?(?:-?\d|\(|\p{L}(?![\p{L}'’])|\w+[_(]\w)/u
-const CONTEXT_LENGTH = 40
+function describeComment(content: string): string | undefined {
+  // `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems.
+  if (content.length > MAX_MARKER_LENGTH || /^<!--\s*(?:note|slide):/.test(content)) return undefined
 
-/** Whether the markers of a `%%` comment look like R's modulo, Jupyter's cell magics, or mentions of either. */
-function isOperatorPair(text: string, { start, end, unclosed }: Comments['hidden'][number]): boolean {
-  if (unclosed || !text.startsWith('%%', start)) return false
-  const markers = [start, end - 2].map(at => ({
-    left: text.slice(Math.max(0, at - CONTEXT_LENGTH), at),
-    right: text.slice(at + 2, at + 2 + CONTEXT_LENGTH),
-  }))
-  const spansParagraphs = /\n[ \t]*\n/.test(text.slice(start, end))
-  return (
-    markers.some(({ left, right }) => RE_LEFT_OPERAND.test(left) && RE_RIGHT_OPERAND.test(right)) ||
-    markers.some(({ left, right }) => /^ (?:operator|sign)\b/i.test(right) || /(?:operator|opérateur) $/i.test(left)) ||
-    markers.every(({ left, right }) => /\p{L} ?$/u.test(left) && /^ ?\d/.test(right)) ||
-    markers.every(({ left, right }) => /(?:^|\s)$/.test(left) && /^\p{L}/u.test(right)) ||
-    (spansParagraphs && markers.every(({ left, right }) => /\S ?$/.test(left) && /^ ?\S/.test(right)))
+  const words = content.replace(/^\P{L}+|\P{L}+$/gu, '')
+  if (RE_RANGE_COMMENT.test(words) || RE_HIDING_COMMENT.test(words))
+    return `this comment doesn't hide the text around it. ${HIDING_FIX}`
+
+  const isDisabledDirective = content.includes('<!--', 1)
+  return !isDisabledDirective && isHidingDirective(words.replace(/^comment\P{L}+/u, '')) ? OTHER_SYNTAX : undefined
+}
+
+/** Code is published without the comments of a diagram and the `#|` options of a chunk. */
+function findStrippedMarkers({ unhidden, codeBlocks }: SourceLayers): number[] {
+  return codeBlocks.flatMap(({ start, end }) => {
+    const code = unhidden.slice(start, end)
+    const opening = RE_DIAGRAM_FENCE.test(code) ? '%' : RE_CHUNK_FENCE.test(code) ? '#|' : undefined
+    if (!opening) return []
+
+    return findMarkers(code)
+      .filter(({ offset, isExempt }) => !isExempt && code.startsWith(opening, offset))
+      .map(({ offset }) => start + offset)
+  })
+}
+
+/**
+ * Lines count from 0.
+ * @param text Markdown
+ * @param written the same before other tools' blocks became Markdown
+ * @param layers its parts
+ */
+export function findNearMisses(text: string, written: string, layers: SourceLayers): Leak[] {
+  const { markup, comments } = layers
+  const lineAt = createLineLookup(text)
+  const writtenLines = written.split('\n')
+
+  const inComments = comments.flatMap(({ start, end }) => {
+    const message = describeComment(text.slice(start, end))
+    return message ? { line: lineAt(start), message } : []
+  })
+  const inMarkup = MARKUP.flatMap(([pattern, message]) =>
+    Array.from(markup.matchAll(pattern), ({ index }) => ({ line: lineAt(index), message })),
   )
+  const commentLines = markup.split('\n').flatMap((converted, line) => {
+    const words = RE_COMMENT_LINE.exec(converted || (writtenLines[line] ?? ''))?.[1]
+    return words && isHidingDirective(words) ? line : []
+  })
+  const otherLines = [...commentLines, ...findStrippedMarkers(layers).map(lineAt)]
+
+  return [...inComments, ...inMarkup, ...otherLines.map(line => ({ line, message: OTHER_SYNTAX }))]
+}
+
+/** Drops the near misses whose text, the block at or below their line, is private anyway. */
+export function filterPublicMisses(
+  article: Article,
+  blocks: SourceBlock[],
+  isPublic: (index: number) => boolean,
+): Leak[] {
+  const { nearMisses, bodyLine } = article
+  if (nearMisses.length === 0) return []
+
+  const isPublicLine: boolean[] = []
+  for (const [index, { nodes, position }] of blocks.entries()) {
+    if (!position || nodes.every(isBlank)) continue
+
+    const last = position.end.line + bodyLine - 1
+    while (isPublicLine.length <= last) isPublicLine.push(isPublic(index))
+    // The blocks of an included file share a line.
+    isPublicLine[last] ||= isPublic(index)
+  }
+  return nearMisses.filter(({ line }) => isPublicLine[line] ?? isPublicLine.at(-1) ?? true)
 }

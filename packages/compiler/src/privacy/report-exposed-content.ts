@@ -1,13 +1,20 @@
-/** Warns about public content that looks private. No message quotes it. */
+/** The last check of what is about to be published. No message quotes the content concerned. */
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../article/article.ts'
+import type { PublishedFile } from '../compile-options.ts'
+import type { FoundDrawing } from '../images/image-lookup.ts'
 import type { PublicFilter } from './public-content.ts'
+import type { ArticleSources } from './report-leftover-markers.ts'
 import { slug } from 'github-slugger'
 import { getStartLine, toPlainText } from '../markdown/nodes.ts'
+import { findNodes } from '../outline/words.ts'
 import { parseHeading } from '../sections/build-structure.ts'
 import { privateTitles } from '../word-lists/privacy.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
+import { findFileLeaks } from './find-file-leaks.ts'
 import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
+import { listPublishedText } from './list-published-text.ts'
+import { reportLeftoverMarkers } from './report-leftover-markers.ts'
 
 const RE_PRIVATE_TITLE = new RegExp(
   `^(?:\\p{L}+: )?\\P{L}{0,9}${buildWordPattern(privateTitles)}(?:\\s?[:(].*|\\P{L}{0,9})$`,
@@ -15,9 +22,38 @@ const RE_PRIVATE_TITLE = new RegExp(
 )
 const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
 
-export function reportExposedContent(article: Article, { filterBlocks, isVisible }: PublicFilter): void {
+interface ExposureOptions extends ArticleSources {
+  filter: PublicFilter
+  /** The deck's custom slides, and their code snippets. */
+  files?: PublishedFile[]
+  /** The drawings that are in no block, such as the cover's. */
+  drawings?: FoundDrawing[]
+}
+
+/** Warns about public content that looks private, and about the markers that were meant to hide it. */
+export function reportExposedContent(article: Article, options: ExposureOptions): void {
+  const { filter, files = [], drawings = [] } = options
+  const { report } = article
+  const blocks = filter.filterBlocks(article.tree.children)
+
+  for (const { line, message } of article.nearMisses) report.warn(line, message, 'not-hidden', article.file)
+  reportLeftoverMarkers(listPublishedText(blocks, article, filter), article, options)
+  reportIgnoredHide(blocks, article)
+  reportPrivateLookingText(blocks, article, filter)
+
+  for (const { file, text, kind } of files) {
+    for (const { line, message } of findFileLeaks(text, kind)) report.warn(line, message, 'not-hidden', file)
+  }
+
+  const shown = blocks.flatMap(block => findNodes(block, 'image')).flatMap(({ data }) => data?.svgDrawing ?? [])
+  for (const { file, lineOffset = 0, leaks = [] } of new Set([...drawings, ...shown])) {
+    for (const { line, message } of leaks) report.warn(line + lineOffset, message, 'not-hidden', file)
+  }
+}
+
+/** Warns about keys, solutions, and titles such as "Instructor notes". */
+function reportPrivateLookingText(blocks: RootContent[], article: Article, { isVisible }: PublicFilter): void {
   const { report, meta } = article
-  const blocks = filterBlocks(article.tree.children)
   const warnAboutKey = (line: number) => report.warn(line, `this ${SECRET_WARNING}`, 'possible-secret')
 
   function visit(node: Nodes, parentLine: number): void {
@@ -40,7 +76,6 @@ export function reportExposedContent(article: Article, { filterBlocks, isVisible
     if ('children' in node) node.children.forEach(child => visit(child, line))
   }
 
-  reportIgnoredHide(blocks, article)
   if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) warnAboutKey(1)
   for (const { code = '', config, line } of article.directives) {
     const [secret] = findSecrets(code || JSON.stringify(config.input ?? ''))

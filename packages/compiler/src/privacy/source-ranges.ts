@@ -1,3 +1,4 @@
+import type { DiagnosticCode } from '../diagnostic-codes.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { LINE_JOINER } from '../directives/sentinel-characters.ts'
 import { getLineOffsets } from '../speaker-notes/line-index.ts'
@@ -13,6 +14,13 @@ export interface HiddenSpan extends Span {
   replacement?: string
   /** The opening marker, if it is never closed. */
   unclosed?: string
+}
+
+export interface SourceWarning {
+  offset: number
+  message: string
+  code: DiagnosticCode
+  isNotice?: boolean
 }
 
 /** Replaces masked characters. No marker contains it. */

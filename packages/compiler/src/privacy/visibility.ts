@@ -5,12 +5,16 @@ import type { Reporter } from '../diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
 import { findFootnoteReferences } from '../article/resolve-references.ts'
 import { toPlainText } from '../markdown/nodes.ts'
+import { filterPublicMisses } from './near-misses.ts'
 import { extendHideToIncludes, flattenBlock } from './private-includes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'
 import { flagPrivate, getHeadingDepth, isBlank, isIncludedBy } from './source-block.ts'
 
 /** Removes hidden sections, and flags the blocks that are only for the presenter as `private`. */
-export function applyVisibility(blocks: SourceBlock[], article: Article): Omit<SourceBlock, 'position'> {
+export function applyVisibility(
+  blocks: SourceBlock[],
+  article: Article,
+): Omit<SourceBlock, 'position'> & Pick<Article, 'nearMisses'> {
   const { report } = article
   const hidden = findHiddenBlocks(blocks, report)
   reportMisplacedDirectives(
@@ -27,6 +31,7 @@ export function applyVisibility(blocks: SourceBlock[], article: Article): Omit<S
   })
   const kept = blocks.map(block => (hidden.has(block) ? keepDefinitions(block) : block))
   const visible = extendHideToIncludes(flagSkippedBlocks(kept), article)
+  const isPublic = (index: number) => !hidden.has(blocks[index]!) && !visible[index]!.nodes[0]?.data?.private
   const removed = [...hidden].flatMap(({ nodes }) => nodes)
   const footnotes = findDefinitions(removed).flatMap(node =>
     node.type === 'footnoteDefinition' ? node.identifier : [],
@@ -37,6 +42,7 @@ export function applyVisibility(blocks: SourceBlock[], article: Article): Omit<S
     directives: visible.flatMap(({ directives }) => directives),
     slideDirectives: visible.flatMap(({ slideDirectives }) => slideDirectives),
     speakerNotes: visible.flatMap(({ speakerNotes }) => speakerNotes),
+    nearMisses: filterPublicMisses(article, blocks, isPublic),
   }
 }
 

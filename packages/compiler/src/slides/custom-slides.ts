@@ -34,6 +34,7 @@ export function insertCustomSlides(slides: Slide[], { article, report, options }
         config: {},
         cues: [],
         file: src,
+        publishedFiles: found.files,
       }
     })
     return all.toSpliced(at + 1, 0, ...customSlides)

@@ -47,6 +47,10 @@ function reportProblems({ file, lineOffset = 0, problems }: FoundDrawing, report
   }
 }
 
+export function listSlideDrawings(slides: Slide[]): FoundDrawing[] {
+  return findImages(slides.flatMap(getSlideBlocks)).flatMap(({ data }) => data?.svgDrawing ?? [])
+}
+
 /** Reports the problems of the drawings that some output shows, once for each. */
 export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], report: Reporter): void {
   const images = findImages([...slides.flatMap(getSlideBlocks), ...publicBlocks])

@@ -27,7 +27,11 @@ export interface ExtractedNotes {
   notes: SpeakerNote[]
   /** 0-based lines that may be speaker notes but stay public, because the text isn't a deck. */
   doubtful: number[]
+  /** 0-based lines of the `^` notes that may be meant for readers, because the text isn't a deck. */
+  doubtfulCarets: number[]
 }
+
+export type DoubtfulLines = Pick<ExtractedNotes, 'doubtful' | 'doubtfulCarets'>
 
 const RE_ANY = new RegExp(
   `${NOTES_NAME_PATTERN}|^[ \\t>]*(?:(?:[-*+]|\\d+[.)])[ \\t]+)?(?:#+[ \\t]+|\\*\\*|__)?(?:speaker|presenter|notes?)\\b|^\\^|^\\?{3}[ \\t]*$|\\\\note\\b`,
@@ -43,7 +47,7 @@ export function extractSpeakerNotes(
   text: string,
   createCodeLookup: (text: string) => (offset: number) => number | undefined,
 ): ExtractedNotes {
-  const { spans, doubtful } = findNoteSpans(text, createCodeLookup)
+  const { spans, ...doubtfulLines } = findNoteSpans(text, createCodeLookup)
   const lineAt = createLineLookup(text)
   const notes = spans.map(({ start, words }) => ({ text: dedentNote(words), line: lineAt(start) }))
   const remaining = applyEdits(
@@ -55,7 +59,7 @@ export function extractSpeakerNotes(
       remaining,
       notes.filter(({ text }) => text.trim() !== ''),
     ),
-    doubtful,
+    ...doubtfulLines,
   }
 }
 
@@ -63,14 +67,14 @@ export function extractSpeakerNotes(
 export function findNoteSpans(
   text: string,
   createCodeLookup: (text: string) => (offset: number) => number | undefined,
-): { spans: NoteSpan[]; doubtful: number[] } {
-  if (!RE_ANY.test(text)) return { spans: [], doubtful: [] }
+): { spans: NoteSpan[] } & DoubtfulLines {
+  if (!RE_ANY.test(text)) return { spans: [], doubtful: [], doubtfulCarets: [] }
   const codeAt = createCodeLookup(text)
   const lines = createLineIndex(text, codeAt)
-  const { notes: inLines, doubtful } = findLineNotes(lines)
+  const { notes: inLines, ...doubtfulLines } = findLineNotes(lines)
   const found = [...inLines, ...findFencedDivNotes(lines), ...findElementNotes(lines), ...findBeamerNotes(lines)]
   const spans = removeNestedNotes(found.filter(({ start }) => codeAt(start) === undefined))
-  return { spans, doubtful }
+  return { spans, ...doubtfulLines }
 }
 
 function removeNestedNotes(notes: NoteSpan[]): NoteSpan[] {

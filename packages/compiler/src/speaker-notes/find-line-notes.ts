@@ -1,4 +1,4 @@
-import type { NoteSpan } from './extract-notes.ts'
+import type { DoubtfulLines, NoteSpan } from './extract-notes.ts'
 import type { LineIndex } from './line-index.ts'
 import { isDeck } from './is-deck.ts'
 import { RE_NOTE_LINE, RE_SPEAKER_LINE } from './patterns.ts'
@@ -43,13 +43,14 @@ function findListItemNote(text: LineIndex, at: number): { note: NoteSpan; end: n
 /**
  * Finds notes that start with a line marker: reveal.js `Note:` and remark `???` (up to the next slide), and Deckset
  * `^`.
- * @returns the notes, and the "Note:" lines that are ambiguous because the text isn't a deck
+ * @returns the notes, and the "Note:" and `^` lines that are ambiguous because the text isn't a deck
  */
-export function findLineNotes(text: LineIndex): { notes: NoteSpan[]; doubtful: number[] } {
+export function findLineNotes(text: LineIndex): { notes: NoteSpan[] } & DoubtfulLines {
   const { lines, separators, isCode, findEnd } = text
   const inDeck = isDeck(text)
   const notes: NoteSpan[] = []
   const ambiguous: number[] = []
+  const carets: number[] = []
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at]!
     if (!/[\^?:]/.test(line) || isCode(at)) continue
@@ -72,6 +73,7 @@ export function findLineNotes(text: LineIndex): { notes: NoteSpan[]; doubtful: n
       notes.push(createLineNote(text, at, end, marker?.[0].length ?? line.length))
       at = end - 1
     } else if (caret) {
+      if (!inDeck) carets.push(at)
       const end = findEnd.paragraph(at)
       const { words, ...range } = createLineNote(text, at, end, caret[0].length)
       notes.push({ ...range, words: words.replace(/^\^[ \t]*/gm, '') })
@@ -80,5 +82,8 @@ export function findLineNotes(text: LineIndex): { notes: NoteSpan[]; doubtful: n
       ambiguous.push(at)
     }
   }
-  return { notes, doubtful: ambiguous }
+
+  // Several of them, with several separators, are a deck whose slides are long.
+  const isLongDeck = carets.length > 1 && separators.size > 1
+  return { notes, doubtful: ambiguous, doubtfulCarets: isLongDeck ? [] : carets }
 }

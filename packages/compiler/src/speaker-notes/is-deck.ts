@@ -5,6 +5,15 @@ import { RE_NOTE_LINE } from './patterns.ts'
 const RE_DECK_SYNTAX =
   /^(?:\[\.[a-z][\w-]*(?::[^\]\n]*)?\][ \t]*$|#{1,6} \[fit\] |<!--\s*(?:\.slide|\.element|_?class|slide number):)/im
 
+/** Deckset's settings and commands. Both are gone by the time that notes are read. */
+const RE_DECKSET_SYNTAX =
+  /^(?:(?:autoscale|build-lists|slide-dividers|slide-transition|slidecount|slidenumbers):[ \t]|\[\.[a-z][\w-]*[:\]]|#{1,6} ?\[fit\] |!\[(?:fit|inline|original|filtered)[\], ])/m
+
+/** Whether a whole file was written for Deckset, however long its slides are. */
+export function isDecksetFile(source: string): boolean {
+  return RE_DECKSET_SYNTAX.test(source)
+}
+
 /** `paragraph` is in characters. */
 const SLIDE_LIMITS = { words: 90, paragraph: 400, headings: 1 }
 const MAX_LONG_SLIDE_RATIO = 1 / 5

@@ -1,0 +1,59 @@
+/** Podium's privacy markers, in the comment syntax of any language. */
+
+export interface Marker {
+  offset: number
+  name: 'slide: hide start' | 'slide: hide end' | 'slide: hide' | 'slide: skip' | '<!-- note:'
+  /** It is escaped on purpose, or ends a range whose start stands for both. */
+  isExempt: boolean
+}
+
+/** These start a comment anywhere in a line. */
+const OPENING = String.raw`<!--|//[/!]?|[/(]\*{1,2}|\{#-|\{-|#[|=]|--(?:\[\[)?|[#%;]|"""|'''`
+/** These are also operators, quotes or words, so they count only at the start of a line. */
+const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|rem\b)`
+/** `slide: this, hide only`, but not `Slide: hide the legend`. */
+const DIRECTIVE =
+  String.raw`slides?[ \t]{0,9}:\s{0,80}(?:this(?: \d+)?,? |\w{1,20}(?: [\d.]{1,9})?, ?){0,4}(?<verb>hide|skip)` +
+  String.raw`(?:[ \t_-]{1,9}(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b|(?![ \t]{0,9}[\p{L}\p{N}]))`
+
+const RE_MARKER = new RegExp(
+  String.raw`(?:${OPENING}|${LINE_OPENING})\s{0,80}${DIRECTIVE}|(?:<|&lt;)!--\s{0,80}(?<note>note):`,
+  'gimu',
+)
+const RE_DIRECTIVE = new RegExp(`^${DIRECTIVE}`, 'iu')
+const RE_ESCAPE = /(?:\\|(?:&lt;|\\<|<\\)!)$/
+
+function getName({ note, start, end, verb = '' }: Record<string, string | undefined>): Marker['name'] {
+  if (note) return '<!-- note:'
+  if (verb.toLowerCase() === 'skip') return 'slide: skip'
+  return start ? 'slide: hide start' : end ? 'slide: hide end' : 'slide: hide'
+}
+
+/** Finds the markers in a text, whether or not they have an effect there. */
+export function findMarkers(text: string): Marker[] {
+  if (!/slide|note:/i.test(text)) return []
+  const markers: Marker[] = []
+  let hasStart = false
+
+  for (const { 0: match, index: offset, groups = {} } of text.matchAll(RE_MARKER)) {
+    // `<!-- Note: … -->` is an ordinary comment.
+    if (groups.note && groups.note !== 'note') continue
+
+    const name = getName(groups)
+    const isEscaped = match.startsWith('&') || RE_ESCAPE.test(text.slice(Math.max(0, offset - 5), offset))
+    markers.push({ offset, name, isExempt: isEscaped || (name === 'slide: hide end' && hasStart) })
+    hasStart ||= name === 'slide: hide start'
+  }
+  return markers
+}
+
+/** Whether the words of a comment are `slide: hide`, `slide: hide start` or `slide: skip`. */
+export function isHidingDirective(words: string): boolean {
+  const groups = RE_DIRECTIVE.exec(words)?.groups
+  return groups !== undefined && !groups.end
+}
+
+/** Whether markers are examples in a code block with this language. */
+export function isMarkdownLanguage(language: string): boolean {
+  return /^[{. ]*(?:mdx?|markdown)\b/i.test(language)
+}

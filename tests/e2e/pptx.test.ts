@@ -43,6 +43,10 @@ lang: en
 
 ![A lamp](blink.gif)
 
+## Blocks
+
+![Two blocks](blocks.png)
+
 ## What do visitors see?
 
 <!-- slide: layout question, scene bad-image -->
@@ -65,8 +69,9 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await writeFile(join(folder, 'a.md'), MEDIA_ARTICLE)
   await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
+  await copyFile(resolveProjectPath('tests/fixtures/animations/blocks.png'), join(folder, 'blocks.png'))
   await runCommand(process.execPath, ['bin/podium.js', 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
-  const [, list, table, lamp, ...questions] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
+  const [, list, table, lamp, blocks, ...questions] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
   expect(list!.title).toBe('The mean x\u0304 of a sample')
   expect(readParagraphs(list!.root).join('\n')).toMatch(
     /Add all the values together\nDivide by their count:[\s\S]* once/,
@@ -81,6 +86,8 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   expect(scripts.map(({ textContent }) => textContent).join('')).toBe('2maxlog\u2009n')
   expect(table!.images).toHaveLength(1)
   expect([...lamp!.images[0]!.bytes]).toEqual([...stripImageMetadata(await readFile(join(folder, 'blink.gif')))])
+  // PowerPoint would show an animated PNG's first frame. The acTL chunk marks an animation.
+  expect(new TextDecoder('latin1').decode(blocks!.images[0]!.bytes)).not.toContain('acTL')
   const texts = questions.map(({ root }) => readParagraphs(root).join()).filter(text => /An error|Two/.test(text))
   expect(texts.map(text => text.includes('✓'))).toEqual([false, true, false, true])
   expect(texts[3]).toMatch(/Two[^✓]{0,3}✓/)

@@ -17,6 +17,7 @@ import { withPage } from '../shared-browser.ts'
 import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
 import { findRenderedErrors } from './find-rendered-errors.ts'
+import { replaceImagesWithStills } from './image-stills.ts'
 import { findBrokenSlideNumbers, prepareForPrint } from './prepare-for-print.ts'
 import { getPrintPageOptions } from './print-page-options.ts'
 import { startPrintSource } from './print-source.ts'
@@ -37,7 +38,7 @@ export interface PrintViewOptions extends PrintSourceOptions {
   scale?: number
   /** The deck's public URL, for its links to other lessons. */
   address?: string
-  /** Leaves videos in place of their stills. */
+  /** Leaves videos and image files in place of their stills. */
   keepsVideos?: boolean
   /** Called when the output lacks content. Defaults to printing the warning. */
   onWarning?: (warning: string) => void
@@ -153,7 +154,10 @@ export async function withPrintView<T>(
         else onStatus?.(`${done} of ${source.slides} slides rendered`)
       })
       const failures = await loadPrintView(page, source, withClicks)
-      if (!keepsVideos) await replaceVideosWithStills(page)
+      if (!keepsVideos) {
+        await replaceImagesWithStills(page)
+        await replaceVideosWithStills(page)
+      }
       await prepareForPrint(page, { aliases: source.aliases, slides })
       const pages = await readPrintedSlides(page)
       for (const warning of await findRenderedErrors(page, source.sources)) onWarning(warning)

@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path'
 import { writeAtomically } from '../atomic-write.ts'
 import { withIdleTimeout } from '../idle-timeout.ts'
 import { setPdfCreator } from '../pdf/creator-metadata.ts'
+import { replaceImagesWithStills } from '../pdf/image-stills.ts'
 import { measurePageFill } from '../pdf/measure-page-fill.ts'
 import { findDestinationPages } from '../pdf/read-pdf.ts'
 import { replaceVariableFonts } from '../pdf/replace-variable-fonts.ts'
@@ -60,6 +61,7 @@ async function printWithFewestShortPages(page: Page, print: () => Promise<Uint8A
 
 /** Prints the open page. If it refers to page numbers, a first pass determines them. */
 async function printPage(page: Page): Promise<Uint8Array> {
+  await replaceImagesWithStills(page)
   await replaceVideosWithStills(page)
   await replaceVariableFonts(page)
   const print = () => page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })

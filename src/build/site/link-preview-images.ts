@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { replaceImagesWithStills } from '../pdf/image-stills.ts'
 import { withPage } from '../shared-browser.ts'
 import { proxyPageRequests } from '../survive-network-change.ts'
 import { serveFolder } from './serve-folder.ts'
@@ -34,6 +35,7 @@ export async function writePreviewImage(
       await page.goto(`${server.url}${path}`, { waitUntil: 'networkidle' })
       await page.evaluate(() => document.documentElement.classList.add('no-site-header'))
       if (readySelector) await page.locator(readySelector).waitFor()
+      await replaceImagesWithStills(page)
       await page.screenshot({ path: join(folder, image) })
     },
   ).finally(server.close)

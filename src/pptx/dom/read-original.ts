@@ -47,7 +47,8 @@ export function readOriginalImage(element: Element, slide: Element): OriginalIma
   const [left, top] = [Math.max(...bounds.map(rect => rect.left)), Math.max(...bounds.map(rect => rect.top))]
   const [right, bottom] = [Math.min(...bounds.map(rect => rect.right)), Math.min(...bounds.map(rect => rect.bottom))]
   return {
-    url: image.currentSrc,
+    // PowerPoint plays a GIF, so it needs no still.
+    url: image.dataset.gif ?? image.currentSrc,
     box: toBox(new DOMRect(left, top, right - left, bottom - top), slide),
     crop: {
       left: (left - drawn.left) / drawn.width,

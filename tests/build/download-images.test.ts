@@ -121,7 +121,59 @@ describe('the copies', () => {
   })
 })
 
+describe('a local file with a similar path', () => {
+  const PATH = '/other-project/images/frog.svg'
+
+  function createLocalProject(markdown: string): string {
+    return createProject({ 'a.md': markdown, 'images/frog.svg': createSvg('Local') })
+  }
+
+  it('is shown with a notice until the image is downloaded', async () => {
+    const { origin, listPaths } = await serveImages()
+    const folder = createLocalProject(createPost(origin + PATH))
+    const notices = [expect.stringMatching(/a\.md:5: .*local file \/images\/frog\.svg.*--download-images/)]
+    expect(await compileIn(folder, false)).toMatchObject({ warnings: [], notices })
+    expect(readOutput(folder)).toContain('>Local<')
+    rmSync(join(folder, 'out'), { recursive: true })
+
+    for (const downloads of [true, true, false]) {
+      expect(await compileIn(folder, downloads)).toMatchObject({ warnings: [], notices: [] })
+      expect(readOutput(folder)).toContain(`>${PATH}<`)
+      expect(readOutput(folder)).not.toContain('>Local<')
+    }
+    expect(listPaths()).toEqual([PATH])
+  })
+
+  it('stays, without a warning, if the download fails', async () => {
+    const { origin } = await serveImages(response => response.writeHead(404).end())
+    const folder = createLocalProject(createPost(origin + PATH))
+    const notices = [expect.stringContaining('local file'), expect.stringContaining('answered 404')]
+    expect(await compileIn(folder)).toMatchObject({ warnings: [], notices })
+    expect(readOutput(folder)).toContain('>Local<')
+  })
+
+  it('causes no request for a hidden slide', async () => {
+    const { origin, listPaths } = await serveImages()
+    await compileIn(createLocalProject(`${createPost(origin + PATH)}\n<!-- slide: this, hide -->\n\n## Eels\n\nText.`))
+    expect(listPaths()).toEqual([])
+  })
+})
+
 describe('a public image', () => {
+  it.each([
+    ['/ann/ponds/blob/main/blob/a.png', ['/ann/ponds/raw/main/blob/a.png']],
+    ['/team/ann/ponds/-/blob/main/a.png?ref_type=heads', ['/team/ann/ponds/-/raw/main/a.png?ref_type=heads']],
+    ['/store/files/blob/1/a.png', []],
+  ])('is the raw file if %s is a page', async (path, rawPaths) => {
+    const { origin, listPaths } = await serveImages((response, requested) =>
+      response.end(requested === path && rawPaths.length > 0 ? '<html></html>' : PNG),
+    )
+    const folder = createProject({ 'a.md': createPost(origin + path) })
+    expect((await compileIn(folder)).warnings).toEqual([])
+    expect(listPaths()).toEqual([path, ...rawPaths])
+    expect(listCopies(folder)).toEqual([`${getCopyStem(origin + path)}.png`])
+  })
+
   it.each([
     '![A](URL)',
     '![A][a]\n\n[a]: URL',
@@ -219,7 +271,6 @@ describe('a request', () => {
     ],
     ['not a PNG', response => response.end()],
     ['answered 403. Save the image', response => response.writeHead(403).end()],
-    ['answered 429. Try again', response => response.writeHead(429).end()],
     ['answered 503. Try again', response => response.writeHead(503).end()],
     ['incomplete', response => response.end(PNG.subarray(0, 58))],
     ['no size', response => response.end('<svg/>')],

@@ -6,6 +6,7 @@ import { COPY_FOLDER, getCopyStem } from '../../images/downloaded-copy.ts'
 import { formatCount, logProgress } from '../log.ts'
 import { withProgress } from '../progress.ts'
 import { isCopy, resolveCopyPaths } from './copies.ts'
+import { createRetryQueue } from './retry-queue.ts'
 
 const CONCURRENCY = 6
 
@@ -27,12 +28,13 @@ async function downloadAll(article: string, urls: string[], setStatus: (status: 
   // Only this option loads code that can make a request.
   const { downloadImage } = await import('./download-image.ts')
   const queue = urls.values()
+  const withRetries = createRetryQueue()
   let saved = 0
 
   async function drainQueue(): Promise<void> {
     for (const url of queue) {
       try {
-        await downloadImage(article, url)
+        await downloadImage(article, url, withRetries)
         setStatus(`${++saved} of ${urls.length}`)
       } catch (error) {
         if (!(error instanceof UserError)) throw error
@@ -57,7 +59,8 @@ function describeFailure(article: string, { url, file, line }: RemoteImage): Dia
 }
 
 /**
- * Downloads the remote images that a deck would show, and compiles it again. Each failure is a warning with its reason.
+ * Downloads the remote images that a deck would show, and compiles it again. Each failure is a warning with its reason,
+ * or a notice if a local file is shown instead.
  * @param article the path of the article that gets the copies
  * @param draft the result without them
  * @param recompile must look for the images again
@@ -78,9 +81,11 @@ export async function compileWithDownloads<T extends { deck: Deck }>(
   if (listPendingUrls(article, deck.remoteImages).some(url => !urls.includes(url)))
     return compileWithDownloads(article, result, recompile)
 
+  const describeFailures = (images: RemoteImage[]) => images.map(image => describeFailure(article, image))
   const warnings = [
     ...deck.warnings.filter(warning => !suggestsDownload(warning)),
-    ...deck.remoteImages.map(image => describeFailure(article, image)),
+    ...describeFailures(deck.remoteImages.filter(({ hasLocalMatch }) => !hasLocalMatch)),
   ]
-  return { ...result, deck: { ...deck, warnings } }
+  const notices = [...deck.notices, ...describeFailures(deck.remoteImages.filter(({ hasLocalMatch }) => hasLocalMatch))]
+  return { ...result, deck: { ...deck, warnings, notices } }
 }

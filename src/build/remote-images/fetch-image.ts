@@ -8,6 +8,7 @@ import { useAgent } from 'request-filtering-agent'
 import { isRemoteUrl, normalizeRemoteUrl } from '#compiler/utils'
 import { getErrorCode, UserError } from '../../errors.ts'
 import { MAX_IMAGE_BYTES } from '../deck/image-lookup.ts'
+import { RateLimitError } from './retry-queue.ts'
 
 const TIMEOUT_SECONDS = 30
 const MAX_REDIRECTS = 5
@@ -27,7 +28,7 @@ function sendRequest(url: string, signal: AbortSignal): Promise<IncomingMessage>
 
 function suggestFix(status: number): string {
   if (status === 401 || status === 403) return 'Save the image from your browser, beside the article'
-  return status === 429 || status >= 500 ? 'Try again later' : 'Check the URL'
+  return status >= 500 ? 'Try again later' : 'Check the URL'
 }
 
 async function followRedirects(url: string, signal: AbortSignal, remaining = MAX_REDIRECTS): Promise<IncomingMessage> {
@@ -36,6 +37,7 @@ async function followRedirects(url: string, signal: AbortSignal, remaining = MAX
   if (statusCode === 200) return response
 
   response.destroy()
+  if (statusCode === 429) throw new RateLimitError(headers['retry-after'])
   if (!REDIRECT_STATUSES.has(statusCode) || !headers.location)
     throw new UserError(`the server answered ${statusCode}. ${suggestFix(statusCode)}`)
   if (remaining === 0) throw new UserError(`it redirects more than ${MAX_REDIRECTS} times. Use its final URL`)
@@ -92,6 +94,7 @@ export async function fetchImage(url: string): Promise<Buffer> {
     signal.throwIfAborted()
     return decompress(body, response.headers['content-encoding']?.toLowerCase())
   } catch (error) {
+    if (error instanceof RateLimitError) throw error
     const reason = signal.aborted ? `it took more than ${TIMEOUT_SECONDS} seconds. Try again` : explainFailure(error)
     throw new UserError(reason, { cause: error })
   } finally {

@@ -4,6 +4,7 @@ import type { PublicFilter } from '../privacy/public-content.ts'
 import type { ImageLookup, RemoteImage } from './image-lookup.ts'
 import { locateLine } from '../article/article.ts'
 import { getStartLine } from '../markdown/nodes.ts'
+import { isMediaFile } from './media.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from './remote-url.ts'
 import { truncateUrl } from './resolve-images.ts'
 
@@ -19,7 +20,24 @@ function listBlocksBelow(heading: RootContent, blocks: RootContent[]): RootConte
   return end < 0 ? rest : rest.slice(0, end)
 }
 
-/** Warns about the public remote images that have no copy, and returns them. */
+function reportImage(article: Article, node: Nodes, url: string): RemoteImage[] {
+  const line = getStartLine(node, article)
+  const image = { url, ...locateLine(article, line) }
+  const localMatch = node.type === 'image' ? node.data?.localMatch : undefined
+  if (!localMatch) {
+    const fix = 'run with --download-images, or save it beside the article'
+    article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')
+    return [image]
+  }
+
+  const canDownload = !isMediaFile(localMatch)
+  const fix = canDownload ? 'run with --download-images' : 'save the right one beside the article'
+  const problem = `remote image ${truncateUrl(url)} is replaced by the local file ${localMatch}, which has a similar path`
+  article.report.notify(line, `${problem}. If that is the same file, use its path. Otherwise, ${fix}`, 'remote-image')
+  return canDownload ? [{ ...image, hasLocalMatch: true }] : []
+}
+
+/** Reports the public remote images that have no copy, and returns them. */
 export function reportRemoteImages(article: Article, { filterBlocks, isVisible }: PublicFilter): RemoteImage[] {
   const { children } = article.tree
   // The filter keeps the heading of a section whose slides are all hidden, but no output shows it.
@@ -31,12 +49,9 @@ export function reportRemoteImages(article: Article, { filterBlocks, isVisible }
     .filter(({ line }) => isVisible(line))
     .flatMap(({ notes = [] }) => notes.filter(({ data }) => data?.answer))
 
-  return [...filterBlocks(blocks), ...answers].flatMap(findPlaceholders).map(({ node, url }) => {
-    const line = getStartLine(node, article)
-    const fix = 'run with --download-images, or save it beside the article'
-    article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')
-    return { url, ...locateLine(article, line) }
-  })
+  return [...filterBlocks(blocks), ...answers]
+    .flatMap(findPlaceholders)
+    .flatMap(({ node, url }) => reportImage(article, node, url))
 }
 
 /** Wraps the lookup of the cover's image and the logo, to collect those that are remote and have no copy. */

@@ -4,13 +4,16 @@ import type { LayoutRules } from '../compat/layout-rules.ts'
 import type { ImageBlock } from '../markdown/blocks.ts'
 import type { FoundDrawing, FoundImage, ImageLookup } from './image-lookup.ts'
 import { decodeUrl } from '../article/decode-url.ts'
+import { createReporter } from '../diagnostics.ts'
 import { LOCAL_PATH } from '../dialects/local-images.ts'
 import { formatLabel } from '../generated-labels.ts'
 import { isImageBlock } from '../markdown/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../markdown/nodes.ts'
 import { restoreFormulaSource } from '../math/restore-formulas.ts'
 import { isShort } from '../prose/key-sentence.ts'
+import { getSlugText } from '../sections/build-structure.ts'
 import { isBadge } from './badges.ts'
+import { removeDarkVariants } from './dark-variants.ts'
 import { isMediaFile } from './media.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from './remote-url.ts'
 
@@ -23,11 +26,13 @@ declare module 'mdast' {
     wholeUrl?: string
     svgDrawing?: FoundDrawing
     isDownloaded?: boolean
+    /** The path of the local file that is shown in place of a remote image. */
+    localMatch?: string
   }
   interface Data {
     /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
     missing?: boolean
-    /** The URLs of the images that this link stands for until they are downloaded. */
+    /** The URLs of the images that this link or local match stands for until they are downloaded. */
     remoteImages?: string[]
   }
 }
@@ -39,6 +44,24 @@ export const RE_CROP = /#xywh=.*/
  * becomes its alt text, below a "missing" label if it was alone in its paragraph.
  */
 export function resolveImages(article: Article, language: string, rules: LayoutRules, find?: ImageLookup): Article {
+  const { tree, file } = article
+  const chosen = rules.usesV09Layout ? removeDarkVariants(tree) : tree
+
+  // A heading's ID can contain the alt text of both variants, and links rely on it.
+  const keepHeadingId = (block: RootContent): RootContent => {
+    if (block.type !== 'heading' || tree.children.includes(block)) return block
+
+    const children = tree.children.filter(({ type, position }) => type === 'heading' && position === block.position)
+    const original = { ...article, tree: { ...tree, children }, report: createReporter(file) }
+    const [heading] = resolveUrls(original, language, rules, find).tree.children
+    return { ...block, data: { ...block.data, slugText: getSlugText(heading as Heading) } }
+  }
+  const children = chosen === tree ? tree.children : chosen.children.map(keepHeadingId)
+
+  return resolveUrls({ ...article, tree: { ...tree, children } }, language, rules, find)
+}
+
+function resolveUrls(article: Article, language: string, rules: LayoutRules, find?: ImageLookup): Article {
   const locate: ImageLookup = find ?? (() => ({ problem: "can't be found" }))
   const badgeRowImages = new Set(article.tree.children.filter(block => hasOnlyBadges(block, rules)).flatMap(findImages))
   const isDropped = (image: Image) => isBadge(image, rules) || badgeRowImages.has(image)
@@ -49,7 +72,7 @@ export function resolveImages(article: Article, language: string, rules: LayoutR
     return found && 'url' in found && found.isDownloaded ? found : undefined
   }
   const isOnWeb = (image: Image) =>
-    isRemoteUrl(image.url) && !findLocalCopy(image.url, locate) && !findDownloaded(image)
+    isRemoteUrl(image.url) && !findDownloaded(image) && !findLocalMatch(image.url, locate)
   const markLink = (link: Link, images: Image[]): Link => {
     const remoteImages = images
       .filter(image => isOnWeb(image) && !isDropped(image) && !isMedia(image))
@@ -67,11 +90,20 @@ export function resolveImages(article: Article, language: string, rules: LayoutR
     const text = createText(label)
     return linked ? text : markLink({ type: 'link', url, children: [text], position: image.position }, [image])
   }
+  const replaceWithLocalMatch = (image: Image): Image | undefined => {
+    if (!isRemoteUrl(image.url) || isBadge(image, rules)) return undefined
+    if (rules.usesV09Layout && findDownloaded(image)) return undefined
+
+    const match = findLocalMatch(image.url, locate)
+    if (!match) return undefined
+    const remoteImages = isDropped(image) ? undefined : [getRemoteUrl(image)]
+    return withFile({ ...image, data: { ...image.data, localMatch: match.path, remoteImages } }, match.found)
+  }
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
     const label = getAltText(image).trim() || getFileName(image.url)
-    const localCopy = isRemoteUrl(image.url) && !isBadge(image, rules) ? findLocalCopy(image.url, locate) : undefined
-    if (localCopy) return withFile(image, localCopy)
+    const localMatch = replaceWithLocalMatch(image)
+    if (localMatch) return localMatch
 
     const found = isRemoteUrl(image.url) ? findDownloaded(image) : locate(image.url)
     if (!found) return linkRemoteImage(image, label, linked)
@@ -132,8 +164,8 @@ const MIN_MATCHING_SEGMENTS = 2
 const RE_RAW =
   /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
 
-/** Finds the local file for a remote URL, since articles often link to their published location. */
-function findLocalCopy(url: string, locate: ImageLookup): FoundImage | undefined {
+/** Guesses the local file for a remote URL, since articles often link to their published location. */
+function findLocalMatch(url: string, locate: ImageLookup): { path: string; found: FoundImage } | undefined {
   const location = url.replace(/^(?:https?:)?\/\//i, '').split(/[?#]/)[0]!
   const isWhole = RE_RAW.test(location)
   const parts = location
@@ -142,8 +174,9 @@ function findLocalCopy(url: string, locate: ImageLookup): FoundImage | undefined
     .filter(Boolean)
   const tries = isWhole ? 1 : Math.max(0, parts.length - MIN_MATCHING_SEGMENTS + 1)
   for (let from = 0; from < tries; from++) {
-    const found = locate(`/${parts.slice(from).join('/')}`)
-    if (!('problem' in found)) return found
+    const path = `/${parts.slice(from).join('/')}`
+    const found = locate(path)
+    if (!('problem' in found)) return { path, found }
   }
   return undefined
 }

@@ -1,7 +1,10 @@
 #!/usr/bin/env node
 import process from 'node:process'
-import { cacheFolder, enableCompileCache, load } from './load.js'
+import { cacheFolder, enableCompileCache, isPackage, load } from './load.js'
 import { getOldNodeNotice } from './old-node.js'
+
+// eslint-disable-next-line antfu/no-top-level-await -- everything below uses node_modules
+if (!isPackage) await import('../scripts/ensure-installed.js')
 
 const notice = getOldNodeNotice(process.versions.node, cacheFolder)
 if (notice) console.error(notice)

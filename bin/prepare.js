@@ -1,5 +1,4 @@
 // Builds what the package ships. `npm pack` runs it as `prepack`, and an installation from a git URL as `prepare`.
-import { execFileSync } from 'node:child_process'
 import { relative } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
@@ -12,7 +11,5 @@ const isOwnInstall = event === 'prepare' && relative(root, project) === ''
 
 if (!isPackage && !isOwnInstall) {
   // For a global installation, npm hasn't installed the dependencies (https://github.com/npm/cli/issues/8440).
-  // Standard output is left to `npm pack --json`.
-  execFileSync(process.execPath, ['scripts/ensure-installed.js'], { cwd: root, stdio: ['ignore', 2, 2] })
-  void load('scripts/build-package.ts')
+  void import('../scripts/ensure-installed.js').then(() => load('scripts/build-package.ts'))
 }

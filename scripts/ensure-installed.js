@@ -1,5 +1,5 @@
-// Installs the dependencies if they are missing or outdated, so `npm start` and `npm test` work in a fresh clone.
-// They run it themselves, because `ignore-scripts` skips `prestart` and `pretest`.
+// Installs a clone's dependencies if they are missing or outdated. `bin/podium.js` and `npm test` run it first.
+// It isn't a `prestart` or `pretest` script, because `ignore-scripts` skips those.
 // Plain JavaScript without imports from node_modules, because nothing may be installed yet.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -14,21 +14,27 @@ function readManifest(...folder) {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined
 }
 
-const { dependencies, devDependencies } = readManifest()
-// All versions in package.json are exact.
-const isInstalled = Object.entries({ ...dependencies, ...devDependencies }).every(
-  ([name, version]) => readManifest('node_modules', name)?.version === version,
-)
+/** Podium's versions are exact. For a range or a URL that a fork has added, any installed version counts. */
+function isInstalled([name, specifier]) {
+  const installed = readManifest('node_modules', name)
+  return /^\d+\.\d+\.\d\S*$/.test(specifier) ? installed?.version === specifier : installed !== undefined
+}
 
-if (!isInstalled) {
-  console.log('Installing dependencies…')
+const { dependencies, devDependencies } = readManifest()
+
+if (!Object.entries({ ...dependencies, ...devDependencies }).every(isInstalled)) {
+  console.error('Installing dependencies…')
   const command = existsSync(join(root, 'node_modules')) ? 'install' : 'ci'
   // The npm command that runs this script passes its own flags on, through the environment.
   const flags = ['--include=dev', '--global=false', '--install-links=false', '--dry-run=false', '--ignore-scripts']
   const { status } = spawnSync('npm', [command, ...flags], {
     cwd: root,
-    stdio: 'inherit',
+    // Standard input and output belong to the command, as in `podium check --json`.
+    stdio: ['ignore', 2, 2],
     shell: process.platform === 'win32',
   })
-  process.exit(status ?? 1)
+  if (status !== 0) {
+    console.error(`error: the dependencies could not be installed. Check that "npm ${command}" works in ${root}`)
+    process.exit(status ?? 1)
+  }
 }

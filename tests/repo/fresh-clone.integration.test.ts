@@ -1,28 +1,71 @@
 import { spawnSync } from 'node:child_process'
-import { chmodSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { chmodSync, cpSync, readFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
 import process from 'node:process'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
+import { findProgram } from '../e2e/engines/engine.ts'
+import { readCodeBlocks } from './read-docs.ts'
 
 const readText = (file: string) => readFileSync(resolveProjectPath(file), 'utf8')
 
-it.skipIf(process.platform === 'win32').each(['start', 'test'])(
-  'installs the dependencies for npm %s with ignore-scripts (needs Linux or macOS)',
-  script => {
-    const folder = createProject({
-      'package.json': readText('package.json'),
-      'scripts/ensure-installed.js': readText('scripts/ensure-installed.js'),
-      // npm puts this folder on a script's PATH.
-      'node_modules/.bin/npm': '#!/bin/sh\necho "mock npm $1"\nexit 7\n',
-    })
-    chmodSync(join(folder, 'node_modules/.bin/npm'), 0o755)
+/** Creates a clone without dependencies. Its `npm` prints its command, and exits with this status. */
+function createFreshClone(npmStatus: number, files: Record<string, string> = {}): string {
+  const folder = createProject({
+    'package.json': readText('package.json'),
+    'mock/npm': `#!/bin/sh\necho "mock npm $1"\nexit ${npmStatus}\n`,
+    'src/cli/podium.ts': `console.log('mock podium')`,
+    'scripts/typescript.js': '',
+    'scripts/ensure-installed.js': readText('scripts/ensure-installed.js'),
+    ...files,
+  })
+  cpSync(resolveProjectPath('bin'), join(folder, 'bin'), { recursive: true })
+  chmodSync(join(folder, 'mock/npm'), 0o755)
+  return folder
+}
 
-    const result = spawnSync('npm', [script, '--ignore-scripts'], { cwd: folder, encoding: 'utf8' })
-    expect(result).toMatchObject({ status: 7, stdout: expect.stringContaining('mock npm install') })
-  },
-)
+/** Runs a command line with the real program. Whatever that starts gets the mock. */
+function runInClone(folder: string, command: string) {
+  const [program, ...args] = command.split(' ')
+  const env = {
+    ...process.env,
+    PATH: join(folder, 'mock') + delimiter + process.env.PATH,
+    npm_config_cache: join(folder, 'npm-cache'),
+    npm_config_ignore_scripts: 'true',
+    npm_config_offline: 'true',
+  }
+  return spawnSync(findProgram(program!)!, args, { cwd: folder, env, encoding: 'utf8' })
+}
+
+describe.skipIf(process.platform === 'win32')('a fresh clone (needs Linux or macOS)', () => {
+  const firstScreen = readCodeBlocks('README.md', 'sh')[0]!.replaceAll(/ +#.*/g, '').split('\n')
+
+  it.each([...firstScreen, 'npm run dev', 'npx podium init ../my-talk'])('installs first for %s', command => {
+    const { status, stderr } = runInClone(createFreshClone(7), command)
+    expect(stderr).toContain('mock npm ci\nerror: the dependencies could not be installed')
+    expect(status).toBe(7)
+  })
+
+  it('then runs the command, and leaves standard output to it', () => {
+    const result = runInClone(createFreshClone(0), 'node bin/podium.js')
+    expect(result).toMatchObject({ status: 0, stdout: 'mock podium\n', stderr: expect.stringContaining('mock npm ci') })
+  })
+
+  it.each([
+    ['1.0.0', true],
+    ['1.2.0', false],
+    ['^1.0.0', false],
+  ])('with version 1.2.0 of a dependency on %s, installs again: %s', (specifier, installs) => {
+    const folder = createFreshClone(0, {
+      'package.json': JSON.stringify({ type: 'module', dependencies: { theme: specifier } }),
+      'node_modules/theme/package.json': '{ "version": "1.2.0" }',
+    })
+    const { stdout, stderr } = runInClone(folder, 'node bin/podium.js')
+    expect(stdout).toBe('mock podium\n')
+    expect(stderr.includes('mock npm install')).toBe(installs)
+  })
+})
 
 it('packs with scripts in the guide, because the bundle would be stale without them', () => {
   const commands = readText('docs/guide/getting-started.md').match(/npm pack[^`\n]*/g)!

@@ -27,6 +27,16 @@ export const CLIENT_DEPS: string[] = [
 ]
 const FONT_PACKAGES = ['inter', 'jetbrains-mono', 'newsreader'].map(name => `@fontsource-variable/${name}`)
 
+/** Vite serves any module that a page imports, but a file that a style sheet links to only from an allowed folder. */
+function listFontFolders(): string[] {
+  // Slidev imports the style sheet of its own KaTeX, which needn't be our copy.
+  const katexStyles = createRequire(require.resolve('@slidev/cli/package.json')).resolve('katex/dist/katex.min.css')
+  return [
+    ...FONT_PACKAGES.map(font => dirname(require.resolve(`${font}/package.json`))),
+    join(dirname(katexStyles), 'fonts'),
+  ]
+}
+
 /** Resolves a bare package name to its folder, so that Vite picks the browser entry rather than Node's. */
 function resolvePackagePath(name: string): string {
   const file = fileURLToPath(import.meta.resolve(name))
@@ -47,7 +57,7 @@ export function createClientDepsPlugin(options: Pick<ResolvedSlidevOptions, 'use
     : CLIENT_DEPS.map(find => ({ find, replacement: resolvePackagePath(find) }))
   const cacheDir = claimViteCacheDir(options)
   const packagesHash = hashFiles(['package.json', 'package-lock.json'].map(resolveProjectPath))
-  const allow = [...FONT_PACKAGES.map(font => dirname(require.resolve(`${font}/package.json`))), cacheDir]
+  const allow = [...listFontFolders(), cacheDir]
   return {
     name: 'podium:client-deps',
     config: () => ({

@@ -1,11 +1,12 @@
 /** Builds the bundle and the renderer that the package ships, unless they are up to date. */
-import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildRenderer } from '../src/build/pdf/prebuilt/build-renderer.ts'
 import { buildForProduction } from '../src/build/production-build.ts'
 import { runAndReport } from '../src/build/run-command.ts'
 import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
 import { hashFiles, listFilesRecursively, readCache, writeCache } from '../src/cache.ts'
+import { LOCKED_PACKAGES_FILE, selectRuntimePackages } from '../src/cli/init/locked-packages.ts'
 import { UserError } from '../src/errors.ts'
 import { getInstallationHash } from '../src/installation-hash.ts'
 import { resolveProjectPath } from '../src/paths.ts'
@@ -43,8 +44,19 @@ function addStyleLicenses(outDir: string): void {
   }
 }
 
+function writeLockedPackages(outDir: string): void {
+  const lockfile = resolveProjectPath('package-lock.json')
+  if (!existsSync(lockfile))
+    throw new UserError(`${lockfile} is missing. Restore it with "git restore package-lock.json"`)
+  const { packages } = JSON.parse(readFileSync(lockfile, 'utf8'))
+  writeFileSync(join(outDir, LOCKED_PACKAGES_FILE), JSON.stringify(selectRuntimePackages(packages)))
+}
+
 await runAndReport(async () => {
-  await updateFolder('node', 'src.cli.podium.js', outDir => buildForProduction(createBundleConfig(outDir)))
+  await updateFolder('node', 'src.cli.podium.js', async outDir => {
+    await buildForProduction(createBundleConfig(outDir))
+    writeLockedPackages(outDir)
+  })
   await updateFolder('renderer', READERS_FILE, async outDir => {
     await buildRenderer(outDir, 'full')
     addStyleLicenses(outDir)

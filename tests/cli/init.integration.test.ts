@@ -1,17 +1,25 @@
 import { Buffer } from 'node:buffer'
 import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { findRemoteSpecifier } from '../../src/cli/init/podium-dependency.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { checkLockfile } from '../package/check-lockfile.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
 const createManifest = (specifier: string) => JSON.stringify({ dependencies: { 'podium-slides': specifier } })
 
-it('creates a project that contains its dependency and whose article has no problems', () => {
+/** Returns the arguments that a project's workflow passes to Podium. */
+function getWorkflowCommand(folder: string): string {
+  const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
+  const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
+  return spawnSync('sh', ['-c', run.replace('npx podium', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout.trim()
+}
+
+it('creates a project that contains and locks its dependency, and whose article has no problems', () => {
   const parent = createProject()
   expect(runPodium('init Café_Talk', parent)).toMatchObject({ status: 0, stderr: '' })
   const folder = join(parent, 'Café_Talk')
@@ -24,6 +32,7 @@ it('creates a project that contains its dependency and whose article has no prob
     expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
   // npm would warn about it.
   expect(tarball.includes('"prepare": "node')).toBe(false)
+  checkLockfile(folder)
   expect(runPodium(`${scripts.check.replace('podium', '')} --strict`, folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
 
@@ -32,13 +41,29 @@ it('adds an adaptation of the talk that has no problems, and publishes it', () =
   const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
   expect(runPodium('init --talk', folder)).toMatchObject({ status: 0, stdout: next })
   expect(readProject(folder)).not.toHaveProperty(['talk.md'])
+  expect(getWorkflowCommand(folder)).toContain('build lessons --output dist')
   const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
-  const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
-  const printed = spawnSync('sh', ['-c', run.replace('npx', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout
-  expect(printed).toContain('podium build lessons --output dist')
   expect(JSON.stringify(steps)).toMatch(/fonts-noto-cjk.*podium build/)
   expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
 }, 180_000)
+
+it('writes a workflow that stops at a marker that hides nothing', () => {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Quiz\n\n## One\n\n<!-- slide: hide-start -->\n\nThe answer.\n',
+    'package.json': createManifest('github:acme/podium'),
+  })
+  runPodium('init', folder)
+  const result = runPodium(getWorkflowCommand(folder), folder)
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining('talk.md:9') })
+  expect(existsSync(join(folder, 'dist'))).toBe(false)
+})
+
+it('says what to change in a project of another package manager', () => {
+  const folder = createProject({ 'pnpm-lock.yaml': 'mine', 'package.json': createManifest('github:acme/podium') })
+  const { stdout } = runPodium('init', folder)
+  expect(stdout).toMatch(/This folder uses pnpm.*"npm ci"[\s\S]*pnpm install/)
+  expect(existsSync(join(folder, 'package-lock.json'))).toBe(false)
+})
 
 it('adds no list of lessons to an existing course', () => {
   const folder = createProject({ 'lessons/02-mine.md': 'Mine', 'package.json': createManifest('github:acme/podium') })

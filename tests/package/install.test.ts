@@ -1,18 +1,22 @@
-import type { ChildProcess } from 'node:child_process'
 import type { Page } from 'playwright-chromium'
 import { execFile, spawn } from 'node:child_process'
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { promisify, stripVTControlCharacters } from 'node:util'
+import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { launchChromium } from '../../src/build/chromium.ts'
 import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
-import { projectRoot } from '../../src/paths.ts'
+import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
 import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { isFullRun } from '../e2e/full-run.ts'
+import { waitForSlide } from '../e2e/geometry.ts'
+import { collectPageErrors } from '../e2e/walk-deck.ts'
+import { checkLockfile } from './check-lockfile.ts'
 import { forbidSources } from './forbid-sources.ts'
 
 /** Variables that the test runner sets. The machine's trusted certificates must be kept. */
@@ -150,34 +154,65 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
     podium = await install(directory)
   }, 3_600_000)
 
-  it('presents the Kubernetes talk', async () => {
-    const child: ChildProcess = spawn(podium[0]!, [...podium.slice(1), 'present', '--no-open'], {
+  /** Starts a presentation and a browser, which stop after the test. */
+  async function present(...args: string[]): Promise<{ page: Page; url: string }> {
+    const child = spawn(podium[0]!, [...podium.slice(1), 'present', ...args, '--no-open'], {
       cwd: directory,
       env: environment,
       stdio: ['ignore', 'pipe', 'inherit'],
       detached: true,
     })
     const ended = new Promise(resolve => child.on('close', resolve))
-    const browser = await launchChromium()
-    try {
-      const url = await new Promise<string>((resolve, reject) => {
-        let written = ''
-        child.stdout!.on('data', chunk => {
-          written += chunk
-          const printed = /http:\/\/localhost:\d+\//.exec(stripVTControlCharacters(written))
-          if (printed) resolve(printed[0])
-        })
-        child.on('close', () => reject(new Error(written)))
+    const url = await new Promise<string>((resolve, reject) => {
+      let written = ''
+      child.stdout.on('data', chunk => {
+        written += chunk
+        const printed = /http:\/\/localhost:\d+\//.exec(stripVTControlCharacters(written))
+        if (printed) resolve(printed[0])
       })
-      const page = await browser.newPage()
-      await page.goto(`${url}scheduler-decision`, { timeout: 600_000 })
-      await page.locator('.scene:visible').first().waitFor({ timeout: 600_000 })
-      await expect.poll(() => readStyles(page)).toEqual({ hasFont: true, flex: ['flex'], absolute: ['absolute'] })
-    } finally {
-      await browser.close()
-      process.kill(-child.pid!, 'SIGINT')
-      await ended
+      child.on('close', () => reject(new Error(written)))
+      onTestFinished(async () => {
+        if (child.exitCode === null) process.kill(-child.pid!, 'SIGINT')
+        await ended
+      })
+    })
+
+    const browser = await launchChromium()
+    onTestFinished(() => browser.close())
+    // Slidev keeps the screen on, which a headless browser refuses with an error.
+    const page = await browser.newPage({ permissions: ['screen-wake-lock'] })
+    page.setDefaultTimeout(600_000)
+    return { page, url }
+  }
+
+  it('presents the Kubernetes talk', async () => {
+    const { page, url } = await present()
+    await page.goto(`${url}scheduler-decision`)
+    await page.locator('.scene:visible').first().waitFor()
+    await expect.poll(() => readStyles(page)).toEqual({ hasFont: true, flex: ['flex'], absolute: ['absolute'] })
+  })
+
+  it('presents every feature without a failed request or a console error', async () => {
+    const font = '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2'
+    await cp(resolveProjectPath('tests/fixtures/renderers'), join(directory, 'features'), { recursive: true })
+    await cp(resolveProjectPath('tests/fixtures/articles/red.png'), join(directory, 'features/red.png'))
+    await cp(createRequire(import.meta.url).resolve(font), join(directory, 'features/mono.woff2'))
+    await runPodium('deck', 'features/every-feature.md', '--output', 'features/decks')
+    const { slides } = parseSync(readText(directory, 'features/decks/every-feature.md'), 'every-feature.md')
+
+    const { page, url } = await present('features/every-feature.md')
+    const errors = await collectPageErrors(page, url)
+    await page.goto(url)
+    await waitForSlide(page)
+    for (let number = 1; number <= slides.length; number++) {
+      await page.evaluate(`__slidev__.nav.go(${number})`)
+      await page.locator(`#slide-content [data-slidev-no="${number}"]`).waitFor()
+      await waitForSlide(page)
     }
+
+    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
+    const fonts = await page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`))
+    expect(fonts).toContain('KaTeX_Math loaded')
   })
 
   it('finds every file of the talk', async () => {
@@ -245,11 +280,12 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
     expect(readText(directory, 'decks/old.slides.md')).toContain('etcd-raft')
   })
 
-  it('creates a project that contains the bundle', async () => {
+  it('creates a project that contains the bundle and locks our versions', async () => {
     await runPodium('init', 'new')
     const { stdout } = await run('tar', ['-tf', 'new/vendor/podium-slides-0.8.0.tgz'], { cwd: directory })
     expect(stdout).toContain('package/dist/node/src.cli.podium.js')
     expect(stdout).toContain('package/dist/renderer/index.html')
+    checkLockfile(join(directory, 'new'))
   })
 
   // A global package can't be imported.

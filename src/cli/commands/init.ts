@@ -19,6 +19,8 @@ export default defineSubcommand({
   notes: [
     'Existing files are never changed. The project depends on the URL that Podium was installed from. If there is ' +
       'none, as with a clone or a local tarball, it gets a copy of the package in `vendor/`. Commit that too.',
+    'A folder without a `package.json` or a lockfile also gets a `package-lock.json`, with the versions that Podium is ' +
+      'tested with.',
   ],
   examples: [
     ['podium init my-talk', 'Create a project in my-talk/'],
@@ -34,7 +36,7 @@ export default defineSubcommand({
   },
   async run({ folder = '.', talk }) {
     const starter = talk ? STARTERS.talk : STARTERS.article
-    const { created, skipped, missingDependency } = await createProject(folder, starter)
+    const { created, skipped, missingDependency, packageManager } = await createProject(folder, starter)
     created.forEach(file => logSummary(`Created ${file}`))
     skipped.forEach(file => logSummary(`Skipped ${file}: it already exists`))
     if (skipped.includes('.gitignore') && created.length > 0)
@@ -43,10 +45,16 @@ export default defineSubcommand({
       logSummary(
         `\nFor coding agents, add this line to AGENTS.md:\n  Before you make or edit a talk, read \`${SKILL_PATH}\` and follow it.`,
       )
+    if (packageManager !== 'npm' && created.includes('.github/workflows/pages.yml'))
+      logSummary(
+        `\nThis folder uses ${packageManager}. In .github/workflows/pages.yml, remove "cache: npm", and replace "npm ci" with ` +
+          `steps that set up ${packageManager} and install with it.`,
+      )
+    const add = packageManager === 'npm' ? 'npm install --save-dev' : `${packageManager} add -D`
     const steps = [
       ...(relative('.', folder) === '' ? [] : [`cd ${quoteArgument(folder)}`]),
-      missingDependency ? `npm install --save-dev ${quoteArgument(missingDependency)}` : 'npm install',
-      skipped.includes('package.json') ? `npx podium present ${starter.path}` : 'npm run dev',
+      missingDependency ? `${add} ${quoteArgument(missingDependency)}` : `${packageManager} install`,
+      skipped.includes('package.json') ? `npx podium present ${starter.path}` : `${packageManager} run dev`,
     ]
     logSummary(`\nNext steps:\n${steps.map(step => `  ${step}\n`).join('')}`)
     logSummary('To publish, push the project to GitHub and set Settings > Pages > Source to "GitHub Actions".')

@@ -1,3 +1,6 @@
+import type { ProjectManifest } from './format-lockfile.ts'
+import type { PackageManager } from './package-manager.ts'
+import type { PodiumSource } from './podium-dependency.ts'
 import { existsSync, statSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -5,7 +8,17 @@ import { createFolder } from '../../build/temporary-folder.ts'
 import { getErrorCode, UserError } from '../../errors.ts'
 import { isWithin, resolveProjectPath } from '../../paths.ts'
 import { readPackageJson } from '../package-json.ts'
-import { findRemoteSpecifier, isPortable, packPodium, readSpecifier } from './podium-dependency.ts'
+import { formatLockfile } from './format-lockfile.ts'
+import { LOCKED_PACKAGES_FILE } from './locked-packages.ts'
+import { detectPackageManager } from './package-manager.ts'
+import {
+  findRemoteSource,
+  findRemoteSpecifier,
+  getTarballSource,
+  isPortable,
+  packPodium,
+  readSpecifier,
+} from './podium-dependency.ts'
 
 export interface CreatedProject {
   created: string[]
@@ -13,6 +26,7 @@ export interface CreatedProject {
   skipped: string[]
   /** What `npm install` must add to an existing package.json. */
   missingDependency?: string
+  packageManager: PackageManager
 }
 
 /** Project path → template. npm leaves a file named .gitignore out of a package. */
@@ -30,13 +44,13 @@ export const STARTERS = {
 
 type Starter = (typeof STARTERS)[keyof typeof STARTERS]
 
-function formatPackageJson(folder: string, specifier: string, { path, published }: Starter): string {
+function createManifest(folder: string, specifier: string, { path, published }: Starter): ProjectManifest {
   const words = basename(folder)
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
     .toLowerCase()
     .match(/[a-z\d]+/g)
-  const manifest = {
+  return {
     name: words?.join('-') ?? 'talk',
     type: 'module',
     private: true,
@@ -51,7 +65,12 @@ function formatPackageJson(folder: string, specifier: string, { path, published 
     // A git dependency is built by its `prepare` script. A key with a branch or a tag would match nothing.
     allowScripts: specifier.startsWith('git') ? { [specifier.split('#')[0]!]: true } : undefined,
   }
-  return `${JSON.stringify(manifest, undefined, 2)}\n`
+}
+
+/** A clone has the list of packages once it has been packed. */
+async function createLockfile(manifest: ProjectManifest, source: PodiumSource | undefined): Promise<string> {
+  const packages = await readFile(resolveProjectPath(`dist/node/${LOCKED_PACKAGES_FILE}`), 'utf8')
+  return formatLockfile(manifest, JSON.parse(packages), source)
 }
 
 /** Whether the project already depends on Podium in a way that works in CI. */
@@ -78,10 +97,22 @@ export async function createProject(path: string, starter: Starter): Promise<Cre
   const tarball = `vendor/${name}-${version}.tgz`
   const needsDependency = !(await hasUsableDependency(folder))
   const remote = await findRemoteSpecifier()
-  files.set('package.json', formatPackageJson(folder, remote ?? `file:${tarball}`, starter))
-  if (needsDependency && !remote) files.set(tarball, await packPodium())
+  const manifest = createManifest(folder, remote ?? `file:${tarball}`, starter)
+  files.set('package.json', `${JSON.stringify(manifest, undefined, 2)}\n`)
+  let source = remote ? await findRemoteSource(remote) : undefined
+  if (needsDependency && !remote) {
+    const packed = await packPodium()
+    files.set(tarball, packed)
+    // An existing tarball stays, and may be another build.
+    if (!existsSync(join(folder, tarball))) source = getTarballSource(tarball, packed)
+  }
 
-  const project: CreatedProject = { created: [], skipped: [] }
+  // Our lockfile matches only our package.json, and a second lockfile would compete with the user's.
+  const packageManager = detectPackageManager(folder)
+  if (!packageManager && !existsSync(join(folder, 'package.json')))
+    files.set('package-lock.json', await createLockfile(manifest, source))
+
+  const project: CreatedProject = { created: [], skipped: [], packageManager: packageManager ?? 'npm' }
   for (const [file, content] of files) {
     const target = join(folder, file)
     await createFolder(dirname(target))

@@ -1,20 +1,32 @@
 /** How a new project depends on Podium, which isn't on npm. */
+import type { LockedPackage } from './locked-packages.ts'
 import { exec } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { cpSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { withTemporaryFolder } from '../../build/temporary-folder.ts'
 import { UserError } from '../../errors.ts'
 import { projectRoot } from '../../paths.ts'
 import { readPackageJson } from '../package-json.ts'
 
-/** Returns a project's specifier for Podium, or undefined if it has none or its package.json can't be read. */
-export async function readSpecifier(folder: string): Promise<string | undefined> {
-  const manifest = await readFile(join(folder, 'package.json'), 'utf8')
+/** The fields of a lockfile entry that identify one copy of Podium. */
+export type PodiumSource = Pick<LockedPackage, 'resolved' | 'integrity'>
+
+const RE_VERSION = /^[~^]?\d+\.\d+\.\d+(?:-[\w.]+)?$/
+
+/** Returns undefined for a missing or malformed file. */
+function readJson(file: string) {
+  return readFile(file, 'utf8')
     .then(text => JSON.parse(text.replace(/^\uFEFF/, '')))
     .catch(() => undefined)
+}
+
+/** Returns a project's specifier for Podium, or undefined if it has none or its package.json can't be read. */
+export async function readSpecifier(folder: string): Promise<string | undefined> {
+  const manifest = await readJson(join(folder, 'package.json'))
   const specifier = { ...manifest?.dependencies, ...manifest?.devDependencies }[readPackageJson().name]
   return typeof specifier === 'string' ? specifier : undefined
 }
@@ -22,14 +34,37 @@ export async function readSpecifier(folder: string): Promise<string | undefined>
 /** Whether a specifier works on any machine, and is safe to commit: it contains no credentials. */
 export function isPortable(specifier: string): boolean {
   const isRemote = /^(?:(?:git\+)?https?:|git(?:\+ssh)?:|git@|github:|gitlab:|bitbucket:)/.test(specifier)
-  return isRemote ? !/https?:\/\/[^/]*@|\?/.test(specifier) : /^[~^]?\d+\.\d+\.\d+(?:-[\w.]+)?$/.test(specifier)
+  return isRemote ? !/https?:\/\/[^/]*@|\?/.test(specifier) : RE_VERSION.test(specifier)
 }
 
-/** Returns the URL that this copy was installed from. npm, npx and pnpm record it next to the outermost node_modules. */
+/** Returns the folder of the outermost node_modules, where npm, npx and pnpm record what they installed. */
+const findInstallFolder = (root: string): string | undefined => /^(.*?)[\\/]node_modules[\\/]/.exec(root)?.[1]
+
+/** Returns the URL that this copy was installed from. */
 export async function findRemoteSpecifier(root = projectRoot): Promise<string | undefined> {
-  const installedIn = /^(.*?)[\\/]node_modules[\\/]/.exec(root)?.[1]
+  const installedIn = findInstallFolder(root)
   const specifier = installedIn && (await readSpecifier(installedIn))
   return specifier && isPortable(specifier) ? specifier : undefined
+}
+
+/**
+ * Returns the commit or checksum that npm recorded for this copy. A URL alone won't do in a lockfile: it may later
+ * serve a Podium with other dependencies.
+ */
+export async function findRemoteSource(specifier: string, root = projectRoot): Promise<PodiumSource | undefined> {
+  const installedIn = findInstallFolder(root)
+  if (!installedIn) return undefined
+  const lockfile = await readJson(join(installedIn, 'node_modules/.package-lock.json'))
+  const location = relative(installedIn, root).replaceAll('\\', '/')
+  const { resolved, integrity }: PodiumSource = lockfile?.packages?.[location] ?? {}
+
+  // A version comes from whichever registry the user has configured.
+  if (RE_VERSION.test(specifier)) return integrity ? { integrity } : undefined
+  return resolved && isPortable(resolved) ? { resolved, integrity } : undefined
+}
+
+export function getTarballSource(path: string, tarball: Uint8Array): PodiumSource {
+  return { resolved: `file:${path}`, integrity: `sha512-${createHash('sha512').update(tarball).digest('base64')}` }
 }
 
 interface PackResult {

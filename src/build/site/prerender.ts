@@ -3,6 +3,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core'
 import type { RenderedText } from './critical-css.ts'
 import { findRenderedSlide } from '../../slidev/client/wait-for-first-slide.ts'
 import { SLIDEV_SELECTORS } from '../../slidev/shared/slidev-internals.ts'
+import { replaceImagesWithStills } from '../pdf/image-stills.ts'
 import { preloadPage, withPage } from '../shared-browser.ts'
 import { proxyPageRequests } from '../survive-network-change.ts'
 import { extractCriticalCss, getSubsetFamily } from './critical-css.ts'
@@ -112,8 +113,10 @@ export async function prerender(folder: string, below: string): Promise<Prerende
       ({ style }) =>
         `--canvas-width:${(style as CSSStyleDeclaration).width};--canvas-height:${(style as CSSStyleDeclaration).height}`,
     )
-    const screenshot = await canvas.screenshot()
     const { slide, bar, texts } = await captureSlide(page)
+    // After the capture, so that the site keeps its animations.
+    await replaceImagesWithStills(page)
+    const screenshot = await canvas.screenshot()
     const element =
       `<div id="prerendered" style="${size}"><div class="prerendered-frame">` +
       `<div class="prerendered-canvas">${slide}</div></div>${bar}${below}</div>`

@@ -205,7 +205,7 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
     await page.goto(url)
     await waitForSlide(page)
     for (let number = 1; number <= slides.length; number++) {
-      await page.evaluate(`__slidev__.nav.go(${number})`)
+      await page.evaluate(`void __slidev__.nav.go(${number})`)
       await page.locator(`#slide-content [data-slidev-no="${number}"]`).waitFor()
       await waitForSlide(page)
     }

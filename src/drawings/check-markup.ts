@@ -1,11 +1,13 @@
 import type { DrawingProblem } from '#compiler'
 import type { PartStyle } from './types.ts'
 import { closestMatch } from 'leven'
-import { getLine, quote, readAttribute, readProperty } from './parse-svg.ts'
+import { getLine, isElement, isText, quote, readAttribute, readProperty } from './parse-svg.ts'
 import { CLASSES, splitClasses } from './read-style.ts'
 
 const RE_GEOMETRY = /^(?:[cdr]?[xy][12]?|[rd]|width|height|points|transform|viewBox|text-anchor|baseline-shift)$/
 const RE_SECOND_SUBPATH = /z\s*m/i
+const RE_TURNS_OR_SCALES = /matrix|rotate|scale|skew/
+const RE_DEFAULT_ORIGIN = /^(?:0(?:px|%)? 0(?:px|%)?|left top|top left|view-box)$/
 const RE_STRUCTURE = /^(?:id|class|href|xmlns|version|role)$|^(?:data|aria)-|:/
 
 /** Attributes without which the drawing says something else, with their fixes. */
@@ -21,6 +23,23 @@ const CONTENT_ATTRIBUTES = new Map([
 
 function hasArrowhead(marker: string, { kind, modifiers }: PartStyle): boolean {
   return kind === 'arrow' && (marker === 'marker-end' || (marker === 'marker-start' && modifiers.includes('both')))
+}
+
+/** Finds the property that would move the centre of a rotation or a scale. */
+function findOriginProperty(element: Element): string | undefined {
+  if (!RE_TURNS_OR_SCALES.test(readProperty(element, 'transform') ?? '')) return undefined
+  return ['transform-origin', 'transform-box'].find(
+    name => !RE_DEFAULT_ORIGIN.test(readProperty(element, name) ?? '0 0'),
+  )
+}
+
+/** Whether a `dy` that isn't undoing an earlier one also moves the text after its `<tspan>`. */
+function shiftsRestOfLine(element: Element): boolean {
+  const next = element.nextSibling
+  if (element.localName !== 'tspan' || element.hasAttribute('x') || !next || !isText(next) || !next.data.trim())
+    return false
+
+  return Array.from(element.parentNode!.childNodes).find(node => isElement(node) && node.hasAttribute('dy')) === element
 }
 
 /** Reports the classes and attributes of an element that have no effect. */
@@ -43,8 +62,20 @@ export function checkMarkup(element: Element, style: PartStyle): DrawingProblem[
   if (readProperty(element, 'fill-rule') === 'evenodd' && RE_SECOND_SUBPATH.test(readAttribute(element, 'd') ?? ''))
     problems.push({ line, message: 'the attribute "fill-rule" is ignored. Draw a hole in the opposite direction' })
 
+  const origin = findOriginProperty(element)
+  if (origin) {
+    const fix = 'Put the centre in the transform, as in "rotate(10 435 165)"'
+    problems.push({ line, message: `the attribute ${quote(origin)} is ignored. ${fix}` })
+  }
+
+  if (shiftsRestOfLine(element)) {
+    const message =
+      '"dy" also moves the rest of the line. For a subscript or an exponent, use baseline-shift="sub" or "super"'
+    problems.push({ line, message, isNotice: true })
+  }
+
   for (const { name } of Array.from(element.attributes)) {
-    if (RE_GEOMETRY.test(name) || RE_STRUCTURE.test(name) || CONTENT_ATTRIBUTES.has(name)) continue
+    if (RE_GEOMETRY.test(name) || RE_STRUCTURE.test(name) || CONTENT_ATTRIBUTES.has(name) || name === origin) continue
     const message = `the attribute ${quote(name)} is ignored. Remove it, or use a class`
     problems.push({ line, message, isNotice: true })
   }

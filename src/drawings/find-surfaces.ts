@@ -4,6 +4,8 @@ import { containsPoint, getCenter, intersects } from './geometry.ts'
 /** The shape below a part during some clicks. Without one, the part is on the page. */
 export interface Surface extends ClickRange {
   shape?: ShapePart
+  /** Another tint shows through the shape. */
+  isOverlap?: boolean
 }
 
 export function sharesClick(a: ClickRange, b: ClickRange): boolean {
@@ -29,10 +31,11 @@ export function findSurfaces(part: DrawingPart, parts: DrawingPart[], clicks: nu
   const surfaces: Surface[] = []
 
   for (let click = part.style.from; click <= Math.min(part.style.to, clicks); click++) {
-    const shape = below.findLast(({ style }) => style.from <= click && click <= style.to)
+    const [shape, next] = below.filter(({ style }) => style.from <= click && click <= style.to).reverse()
+    const isOverlap = shape?.lowestTint !== undefined && next?.kind === 'tint'
     const last = surfaces.at(-1)
-    if (last && last.shape === shape) last.to = click
-    else surfaces.push({ shape, from: click, to: click })
+    if (last && last.shape === shape && last.isOverlap === isOverlap) last.to = click
+    else surfaces.push({ shape, isOverlap, from: click, to: click })
   }
   return surfaces
 }

@@ -11,7 +11,8 @@ type EnterNode = (node: Node, parent: PartStyle, depth: number) => PartStyle | u
 
 const FONT_SIZES: Record<string, number> = { small: 18, normal: 22, large: 44 }
 /** In em. */
-const SCRIPT_SHIFTS: Record<string, number> = { sub: 0.3, super: -0.3, none: 0 }
+const SCRIPT_SHIFTS: Record<string, number> = { sub: 0.3, super: -0.3 }
+const SCRIPT_SCALE = 0.8
 const HALF_HEIGHT = 0.4
 /** The font tables lack Arabic and Hebrew, and their fallback is far wider. */
 const NARROW_WIDTH = 0.5
@@ -33,7 +34,12 @@ export function getFont(style: PartStyle): { size: number; weight: number; isMon
   const isLight = isMono || style.size === 'small'
   const regularWeight = isLight ? 500 : weights.strong
   const weight = style.modifiers.includes('bold') ? weights.title : regularWeight
-  return { size: getBaseSize(style) * (style.script ? 0.8 : 1), weight, isMono }
+  return { size: getBaseSize(style) * SCRIPT_SCALE ** style.scripts.length, weight, isMono }
+}
+
+function getBaselineShift(style: PartStyle): number {
+  const ems = style.scripts.reduce((sum, script, depth) => sum + SCRIPT_SHIFTS[script]! * SCRIPT_SCALE ** depth, 0)
+  return ems * getBaseSize(style)
 }
 
 function measureSpan({ text, style }: TextSpan): number {
@@ -102,7 +108,7 @@ export function layoutText(root: Element, rootStyle: PartStyle, enter: EnterNode
     const text = collapseSpaces(content, style, spans.at(-1)?.text)
     if (!text || !isTextVisible(style.paint)) return
 
-    const shiftedY = y + SCRIPT_SHIFTS[style.script ?? 'none']! * getBaseSize(style)
+    const shiftedY = y + getBaselineShift(style)
     spans.push({ text, style, dx, dy: shiftedY - previousY })
     previousY = shiftedY
     dx = 0

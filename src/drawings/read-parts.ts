@@ -1,5 +1,6 @@
 import type { DrawingProblem } from '#compiler'
 import type { DrawingPart, IconLookup, Matrix, PartStyle, TextPart } from './types.ts'
+import { blendTints } from './blend-tints.ts'
 import { checkMarkup } from './check-markup.ts'
 import { appendTransform, getBounds, getCorners, transformPoint } from './geometry.ts'
 import { layoutText } from './layout-text.ts'
@@ -99,12 +100,16 @@ function addIcon(context: ReadContext, element: Element, name: string, style: Pa
   const { findIcon } = context
   if (!findIcon) return report(context, element, 'icons are not shown here. They appear with the podium command', true)
 
-  const size = readLength(element, 'width', readLength(element, 'height', 40))
+  const width = readLength(element, 'width', readLength(element, 'height', 40))
+  const height = readLength(element, 'height', width)
+  const size = Math.min(width, height)
   const markup = findIcon(`${name}-${size < 30 || RE_GLYPH_ICON.test(name) ? 'bold' : 'duotone'}`) ?? findIcon(name)
   if (!markup) return report(context, element, `unknown icon ${quote(name)}. Use a name from phosphoricons.com`)
 
   spend(context, element, 'characters', markup.length)
-  const matrix = appendTransform(style.matrix, `scale(${size / ICON_GRID})`)
+  // Like an SVG symbol, an icon is centred in its box.
+  const offset = `translate(${(width - size) / 2} ${(height - size) / 2})`
+  const matrix = appendTransform(style.matrix, `${offset} scale(${size / ICON_GRID})`)
   const bounds = getBounds(ICON_CORNERS.map(point => transformPoint(point, matrix)))
   context.parts.push({ type: 'icon', name, markup, line: getLine(element), style: { ...style, matrix }, bounds })
 }
@@ -170,6 +175,7 @@ export function readParts(root: Element, matrix: Matrix, findIcon?: IconLookup):
     checked: new Set(),
     budget: { ...LIMITS },
   }
-  visitNode(context, root, { matrix, from: 0, to: Infinity, modifiers: [] }, 0, ['svg'])
+  visitNode(context, root, { matrix, from: 0, to: Infinity, scripts: [], modifiers: [] }, 0, ['svg'])
+  blendTints(context.parts)
   return context
 }

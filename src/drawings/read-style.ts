@@ -1,5 +1,6 @@
 import type { ClickRange, Matrix, PartStyle } from './types.ts'
 import { appendTransform } from './geometry.ts'
+import { normalizeTransform } from './normalize-transform.ts'
 import { isInRange, readAttribute, readProperty, rejectAttribute } from './parse-svg.ts'
 import { readTextPaint } from './visibility.ts'
 
@@ -13,12 +14,8 @@ const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold']
 export const CLASSES = [...HUES, ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS]
 
 const MAX_CLICKS = 30
-const ARGUMENT_COUNTS: Record<string, number[]> = { matrix: [6], translate: [1, 2], scale: [1, 2], rotate: [1, 3] }
-const RE_FUNCTION = /\b(\w+)\s*\(([^()]*)\)/g
-const RE_ARGUMENT = /[^\s,]+/g
 const RE_SPACE = /\s+/
 const RE_CLICKS = /^(\d+)(?: ?[-–] ?(\d+))?$/
-const RE_TRANSFORM = /^(?:(?:matrix|translate|scale|rotate|skewX|skewY)\s*\([-+\d.eE\s,]+\)[\s,]*)+$/
 
 export function splitClasses(value = ''): string[] {
   return value.split(RE_SPACE).filter(Boolean)
@@ -34,19 +31,12 @@ function readClicks(element: Element, parent: ClickRange): ClickRange {
   return { from: Math.max(from, parent.from), to: Math.min(to, parent.to) }
 }
 
-/** svgpath silently skips a function with a wrong number of arguments. */
-function hasValidArguments(transform: string): boolean {
-  return [...transform.matchAll(RE_FUNCTION)].every(([, name, values]) =>
-    (ARGUMENT_COUNTS[name!] ?? [1]).includes(values!.match(RE_ARGUMENT)?.length ?? 0),
-  )
-}
-
 function readMatrix(element: Element, parent: Matrix): Matrix {
   const transform = readProperty(element, 'transform')
   if (!transform || transform === 'none') return parent
 
-  const matrix =
-    RE_TRANSFORM.test(transform) && hasValidArguments(transform) ? appendTransform(parent, transform) : undefined
+  const normalized = normalizeTransform(transform)
+  const matrix = normalized === undefined ? undefined : appendTransform(parent, normalized)
   if (matrix?.every(isInRange)) return matrix
   return rejectAttribute(element, 'transform', 'Write numbers without units, as in "translate(20 40) rotate(90)"')
 }
@@ -63,6 +53,7 @@ export function readStyle(element: Element, parent: PartStyle): PartStyle {
   const findClass = (names: string[]): string | undefined => names.find(name => classes.includes(name))
   const findValue = (attribute: string, values: string[]): string | undefined =>
     values.find(value => value === readProperty(element, attribute))
+  const script = findValue('baseline-shift', SCRIPTS) ?? readNumericShift(element)
 
   return {
     ...readClicks(element, parent),
@@ -72,7 +63,7 @@ export function readStyle(element: Element, parent: PartStyle): PartStyle {
     kind: findClass(KINDS) ?? parent.kind,
     size: findClass(SIZES) ?? parent.size,
     anchor: findClass(ANCHORS) ?? findValue('text-anchor', [...ANCHORS, 'middle']) ?? parent.anchor,
-    script: findValue('baseline-shift', SCRIPTS) ?? readNumericShift(element) ?? parent.script,
+    scripts: script ? [...parent.scripts, script] : parent.scripts,
     paint: readTextPaint(element, parent.paint),
     modifiers: MODIFIERS.filter(name => classes.includes(name) || parent.modifiers.includes(name)),
   }

@@ -36,14 +36,15 @@ function chooseStroke(line: ShapePart, parts: DrawingPart[], clicks: number): (s
   const ends = [line.outlines[0]![0]!, line.outlines.at(-1)!.at(-1)!]
 
   if (!shape || !isPanel || !ends.every(point => containsPoint(shape.outlines, point))) return [line.style.hue]
-  return chooseInk(line.style, shape)
+  return chooseInk(line.style, surfaces[0]!)
 }
 
 function renderShape(shape: ShapePart, parts: DrawingPart[], clicks: number): string {
   const { kind, path, style, arrowheads } = shape
   const colours = shape.isFilled ? [style.hue] : chooseStroke(shape, parts, clicks)
   const attributes = getClickAttributes(style, clicks)
-  const body = renderTag('path', { class: formatClasses(kind, ...colours, ...style.modifiers), d: path, ...attributes })
+  const bodyClass = formatClasses(kind, shape.lowestTint && 'blended', ...colours, ...style.modifiers)
+  const body = renderTag('path', { class: bodyClass, d: path, ...attributes })
   const headClass = formatClasses('head', ...colours, ...style.modifiers)
   const heads = arrowheads.map(head =>
     renderTag('path', { class: headClass, d: `M${head.flat().map(round).join(' ')}Z`, ...attributes }),
@@ -51,9 +52,10 @@ function renderShape(shape: ShapePart, parts: DrawingPart[], clicks: number): st
   return body + heads.join('')
 }
 
-function chooseInk({ hue, size, modifiers }: PartStyle, shape?: ShapePart): (string | undefined)[] {
+function chooseInk({ hue, size, modifiers }: PartStyle, { shape, isOverlap }: Surface): (string | undefined)[] {
   if (shape?.kind === 'solid') return ['on-solid', shape.style.hue]
   if (shape?.kind === 'code') return ['on-code', hue]
+  if (isOverlap) return ['on-overlap', hue]
 
   const isNote = size === 'small' && !modifiers.includes('bold') && !modifiers.includes('mono')
   return ['ink', hue ?? (isNote ? 'muted' : shape?.style.hue)]
@@ -64,7 +66,7 @@ function renderSpan({ text, style, dx, dy }: TextSpan, lineStyle: PartStyle, sur
   const hasOwnClicks = style.from > surface.from || style.to < surface.to
   const shared = { from: Math.max(style.from, surface.from), to: Math.min(style.to, surface.to) }
   const attributes = {
-    'class': formatClasses(...chooseInk({ ...lineStyle, hue: style.hue }, surface.shape), isMono && 'mono'),
+    'class': formatClasses(...chooseInk({ ...lineStyle, hue: style.hue }, surface), isMono && 'mono'),
     'font-size': `${round(size)}px`,
     'font-weight': weight,
     'dx': round(dx) || undefined,
@@ -82,11 +84,7 @@ function renderLabel(part: TextPart | IconPart, surface: Surface, clicks: number
     ...getClickAttributes(surface, clicks),
   }
   if (part.type === 'icon')
-    return renderTag(
-      'g',
-      { class: formatClasses('icon', ...chooseInk(style, surface.shape)), ...attributes },
-      part.markup,
-    )
+    return renderTag('g', { class: formatClasses('icon', ...chooseInk(style, surface)), ...attributes }, part.markup)
 
   const [x, y] = part.origin.map(round)
   const spans = part.spans.map(span => renderSpan(span, style, surface, clicks))
@@ -95,13 +93,24 @@ function renderLabel(part: TextPart | IconPart, surface: Surface, clicks: number
 
 /** A label is repeated for each surface only if no single ink is readable on all of them. */
 function mergeSurfaces(surfaces: Surface[]): Surface[] {
-  const inks = new Set(surfaces.map(({ shape }) => (shape?.kind === 'solid' ? shape : shape?.kind === 'code')))
+  const getInk = ({ shape, isOverlap }: Surface): ShapePart | string | boolean => {
+    if (isOverlap) return 'overlap'
+    return shape?.kind === 'solid' ? shape : shape?.kind === 'code'
+  }
+  const inks = new Set(surfaces.map(getInk))
   return inks.size > 1 ? surfaces : [{ ...surfaces[0]!, to: surfaces.at(-1)!.to }]
+}
+
+/** A blended tint is translucent, so it gets an opaque backing below the tints that show through it. */
+function renderBackings(shape: ShapePart, parts: DrawingPart[], clicks: number): string[] {
+  return parts
+    .filter((part): part is ShapePart => part.type === 'shape' && part.lowestTint === shape)
+    .map(({ path, style }) => renderTag('path', { class: 'dr-backing', d: path, ...getClickAttributes(style, clicks) }))
 }
 
 export function renderParts(parts: DrawingPart[], clicks: number): string {
   const tags = parts.flatMap(part => {
-    if (part.type === 'shape') return renderShape(part, parts, clicks)
+    if (part.type === 'shape') return [...renderBackings(part, parts, clicks), renderShape(part, parts, clicks)]
     return mergeSurfaces(findSurfaces(part, parts, clicks)).map(surface => renderLabel(part, surface, clicks))
   })
   return tags.join('\n')

@@ -31,7 +31,8 @@ export interface PartStyle extends ClickRange {
   kind?: string
   size?: string
   anchor?: string
-  script?: string
+  /** `sub` or `super` for each baseline shift, outermost first. */
+  scripts: string[]
   paint?: TextPaint
   modifiers: string[]
 }
@@ -52,6 +53,8 @@ export interface ShapePart extends BasePart {
   outlines: Point[][]
   /** Triangles, tip first. */
   arrowheads: Point[][]
+  /** The earliest tint that shows through this one. */
+  lowestTint?: ShapePart
 }
 
 export interface TextSpan {

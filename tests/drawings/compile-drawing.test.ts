@@ -39,6 +39,8 @@ describe('reading', () => {
     ['without units', '<g transform="rotate(9deg)"/>'],
     ['without units', '<g style="transform: translate(9px)"/>'],
     ['rotate(45 100)', '<g transform="rotate(45 100)"/>'],
+    ['translate(1e 2)', '<g transform="translate(1e 2)"/>'],
+    ['scale(-)', '<g transform="scale(-)"/>'],
     ['circular', '<g id="a"><use href="#a"/></g>'],
     ['nest over', `${'<g>'.repeat(20_000)}${'</g>'.repeat(20_000)}`],
     [
@@ -72,6 +74,50 @@ describe('reading', () => {
     expect(clicks).toBe(1)
     expect(svg).toContain('data-from="0" data-to="0"><tspan class="dr-ink"')
     expect(svg).toContain('data-from="1"><tspan class="dr-on-solid dr-blue"')
+  })
+
+  it.each([
+    ['translate(100-20)', 'translate(100 -20)'],
+    ['scale(.5.8)rotate(1e1+5-5)', 'scale(0.5 0.8) rotate(10 5 -5)'],
+    ['matrix(1-.1.1 1 0 0), translate( 9, )', 'matrix(1 -0.1 0.1 1 0 0) translate(9)'],
+  ])('reads the transform %s', (compact, spaced) => {
+    const drawWith = (transform: string): string => draw(`<g transform="${transform}">${BOX}</g>`).svg
+    expect(drawWith(compact)).toBe(drawWith(spaced))
+    expect(drawWith(compact)).not.toBe(drawWith('none'))
+  })
+
+  it('centres an icon in its box', () => {
+    expect(draw('<use href="#ph-lock" width="200" height="60"/>').svg).toBe(
+      draw('<use href="#ph-lock" x="70" width="60"/>').svg,
+    )
+  })
+
+  it('returns to the baseline after nested scripts', () => {
+    const { svg } = draw('<text>e<tspan baseline-shift="super">x<tspan baseline-shift="sub">1</tspan></tspan>y</text>')
+    expect(svg.match(/(?<=dy=")[^"]+/g)).toEqual(['-6.6', '5.28', '1.32'])
+  })
+
+  it('points out a dy that moves the rest of its line', () => {
+    const listProblems = (content: string): unknown[] => draw(`<text x="200" y="99">${content}</text>`).problems
+
+    expect(listProblems('H<tspan dy="6">2</tspan>O')).toEqual([
+      { line: 2, message: expect.stringContaining('baseline-shift'), isNotice: true },
+    ])
+    expect(listProblems('H<tspan dy="6">2</tspan><tspan dy="-6">O</tspan> is water')).toEqual([])
+  })
+
+  it.each([
+    [true, '', 'class="tint orange" cx="300" r="90"'],
+    [true, '', 'class="tint blue" cx="200" r="40"'],
+    [false, '', 'class="tint orange" cx="200" r="40"'],
+    [false, '', 'class="tint orange" cx="200" r="90"'],
+    [false, '', 'class="box orange" cx="300" r="90"'],
+    [false, '<text x="250" y="150">Covered</text>', 'class="tint orange" cx="300" r="90"'],
+  ])('shows a tint through a later shape: %s, with %j and %s', (isBlended, between, attributes) => {
+    const { svg } = draw(
+      `<circle class="tint blue" cx="200" cy="150" r="90"/>${between}<circle cy="150" ${attributes}/>`,
+    )
+    expect(/dr-backing.*dr-tint.*dr-blended/s.test(svg)).toBe(isBlended)
   })
 
   it('gives a subscript the ink of its line', () => {
@@ -174,6 +220,7 @@ describe('checks', () => {
     ["can't find", '<use href="other.svg#a"/>'],
     ['Did you mean "data-click"?', '<g data-clicks="1"/>'],
     ['text-decoration', '<g text-decoration="line-through"/>'],
+    ['"transform-origin" is ignored', '<g transform="rotate(9)" transform-origin="center"/>'],
     ['UTF-8', TEXT.replace('Cache', 'caf\uFFFD')],
     ['never appears', '<g data-click="0-1"><g data-click="2"/></g>'],
   ])('reports "%s"', (message, body) => {

@@ -11,7 +11,18 @@ const ALL_HUES = ['', ...HUES]
 const SURFACES = ['line', 'box', 'solid', 'tint', 'group', 'code'].flatMap(kind =>
   ALL_HUES.map(hue => `${kind} ${hue}`),
 )
+const STACKS = [
+  ...SURFACES.map(surface => [surface]),
+  ...ALL_HUES.map(hue => [`tint ${hue}`, `tint ${hue}`]),
+  ['tint gold', 'tint orange', 'tint green'],
+  ['tint blue', 'tint purple', 'tint red'],
+]
 const TEXT = `<text x="400" y="99">${ALL_HUES.map(name => `<tspan class="${name}">a</tspan>`).join('')}</text>`
+/** Each shape of a stack sticks out of the one below. */
+const DRAWINGS = STACKS.map(stack => {
+  const shapes = stack.map((classes, i) => `<rect class="${classes}" x="${i * 40}" width="700" height="330"/>`)
+  return draw(shapes.join('') + TEXT).svg
+})
 
 let browser: Browser
 beforeAll(async () => {
@@ -22,11 +33,9 @@ afterAll(() => browser.close())
 /** Runs in the page. Painting resolves mixed and transparent colours. */
 function readColours(paper: string): { name: string; ink: string; surface: string }[] {
   const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!
-  function paint(element: Element): string {
-    for (const colour of [
-      paper,
-      getComputedStyle(element).fill.replace('currentcolor', getComputedStyle(element).color),
-    ]) {
+  function paint(elements: Element[]): string {
+    const styles = elements.map(element => getComputedStyle(element))
+    for (const colour of [paper, ...styles.map(({ fill, color }) => fill.replace('currentcolor', color))]) {
       context.fillStyle = colour
       context.fillRect(0, 0, 1, 1)
     }
@@ -35,8 +44,9 @@ function readColours(paper: string): { name: string; ink: string; surface: strin
   }
 
   return Array.from(document.querySelectorAll('tspan'), span => {
-    const shape = span.closest('svg')!.querySelector('path')!
-    return { name: `${span.classList.value} on ${shape.classList.value}`, ink: paint(span), surface: paint(shape) }
+    const shapes = [...span.closest('svg')!.querySelectorAll('path')]
+    const name = [span, ...shapes].map(({ classList }) => classList.value).join(', ')
+    return { name, ink: paint([span]), surface: paint(shapes) }
   })
 }
 
@@ -46,15 +56,14 @@ describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
     async scheme => {
       const tokens = resolveTheme(theme)[scheme]
       const style = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
-      const drawings = SURFACES.map(surface => draw(`<rect class="${surface}" width="868" height="330"/>${TEXT}`).svg)
       const page = await browser.newPage()
-      await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${drawings.join('')}</html>`)
+      await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${DRAWINGS.join('')}</html>`)
       await page.addStyleTag({ path: 'src/styles/tokens.css' })
       await page.addStyleTag({ path: 'src/styles/drawing.css' })
 
       const colours = await page.evaluate(readColours, tokens.paper!)
       await page.close()
-      expect(colours).toHaveLength(SURFACES.length * ALL_HUES.length)
+      expect(colours).toHaveLength(STACKS.length * ALL_HUES.length)
       expect(
         colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5).map(({ name }) => name),
       ).toEqual([])

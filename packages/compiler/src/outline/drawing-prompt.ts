@@ -16,7 +16,7 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
   each line, 26–30 apart. Allow 12 for each character, \`small\` 9.5, \`large\` 26, \`mono\` 13.2 and \`small mono\` 10.8, plus
   12 on each side in a box.
 - Text and icons take a readable colour from the shape below them. Colour single words with \`<tspan class="teal">\`.
-- \`<tspan dy="6" class="small">\` is a subscript, and \`dy="-8"\` a superscript. Undo it with the next \`tspan\`'s \`dy\`.
+- \`H<tspan baseline-shift="sub">2</tspan>O\` has a subscript, and \`baseline-shift="super"\` makes a superscript.
 - \`mono\` text on a \`code\` panel is code: copy it exactly, and mark a cut with \`…\`.
 - \`<use href="#ph-lock" x="20" y="20" width="40"/>\` is a Phosphor icon, placed by its top left corner. Any name works,
   such as user, users, laptop, browser, hard-drives, database, cloud, globe, cpu, memory, cube, package, stack, file-text,
@@ -24,7 +24,7 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 - For many small things, put one row in \`defs\` and repeat it with \`<use href="#row" y="40" class="teal"/>\`.
 - \`data-click="1"\`, \`"2"\` and so on reveal parts in order. \`data-click="1-2"\` shows a part only during those
   clicks. The last state must make sense on its own.
-- Later shapes cover earlier ones, so draw arrows last.
+- Later shapes cover earlier ones, so draw arrows last. Overlapping \`tint\` shapes mix, as in a Venn diagram.
 
 Composition:
 

@@ -1,0 +1,37 @@
+import type { DrawingPart, ShapePart } from './types.ts'
+import { isOpaque, sharesClick } from './find-surfaces.ts'
+import { containsPoint, getCenter, interpolate, intersects } from './geometry.ts'
+
+function isTint(part: DrawingPart): part is ShapePart {
+  return part.type === 'shape' && part.kind === 'tint' && isOpaque(part)
+}
+
+/** Tolerates a shared edge. */
+function isInside(inner: ShapePart, outer: ShapePart): boolean {
+  const center = getCenter(inner.bounds)
+  return inner.outlines.flat().every(point => containsPoint(outer.outlines, interpolate(point, center, 0.01)))
+}
+
+/** Whether a tint covers a label or a shape, or lies on one. It then hides that part and all below it. */
+function isHiddenBy(part: DrawingPart, tint: ShapePart): boolean {
+  // A tint inside one of another hue shows as it is, and mixing would only muddy it.
+  if (isTint(part)) return part.style.hue !== tint.style.hue && isInside(tint, part)
+
+  const isCovered = containsPoint(tint.outlines, getCenter(part.bounds))
+  if (part.type === 'shape') return isOpaque(part) && (isCovered || isInside(tint, part))
+  return isCovered || (part.type === 'text' && part.corners.some(corner => containsPoint(tint.outlines, corner)))
+}
+
+function findLowestTint(tint: ShapePart, earlier: DrawingPart[]): ShapePart | undefined {
+  const below = earlier.filter(part => intersects(part.bounds, tint.bounds) && sharesClick(part.style, tint.style))
+  if (!below.some(isTint)) return undefined
+
+  return below.slice(below.findLastIndex(part => isHiddenBy(part, tint)) + 1).find(isTint)
+}
+
+/** Lets the tints below a tint show through it. It hides other parts, like any filled shape. */
+export function blendTints(parts: DrawingPart[]): void {
+  for (const [index, part] of parts.entries()) {
+    if (isTint(part)) part.lowestTint = findLowestTint(part, parts.slice(0, index))
+  }
+}

@@ -1,0 +1,31 @@
+const ARGUMENT_COUNTS = new Map([
+  ['matrix', [6]],
+  ['translate', [1, 2]],
+  ['scale', [1, 2]],
+  ['rotate', [1, 3]],
+  ['skewX', [1]],
+  ['skewY', [1]],
+])
+const RE_FUNCTION = /(\w+)\s*\(([^()]*)\)[\s,]*/gy
+/** A sign or a second point starts the next number, as in `100-20` and `.5.5`. */
+const RE_ARGUMENT = /([-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?)[\s,]*/giy
+
+/** Returns undefined unless the matches of a sticky pattern cover the whole text. */
+function tokenize(text: string, pattern: RegExp): RegExpExecArray[] | undefined {
+  const matches = [...text.matchAll(pattern)]
+  return matches.map(([match]) => match).join('') === text ? matches : undefined
+}
+
+function normalizeFunction([, name, values]: RegExpExecArray): string | undefined {
+  const numbers = tokenize(values!.trim(), RE_ARGUMENT)?.map(([, number]) => number)
+  return numbers && ARGUMENT_COUNTS.get(name!)?.includes(numbers.length) ? `${name}(${numbers.join(' ')})` : undefined
+}
+
+/**
+ * Rewrites a transform for svgpath, which needs separators between numbers, and silently skips what it can't read.
+ * @returns undefined if the transform is not valid
+ */
+export function normalizeTransform(transform: string): string | undefined {
+  const functions = tokenize(transform, RE_FUNCTION)?.map(normalizeFunction)
+  return functions?.every(Boolean) ? functions.join(' ') : undefined
+}

@@ -2,7 +2,9 @@ import type { DiagramWarning } from './find-omissions.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { convertStateDiagram } from './convert-state-diagram.ts'
-import { findOmissions, findReservedId } from './find-omissions.ts'
+import { findMisplacedStates } from './find-misplaced-states.ts'
+import { findOmissions, findReservedId, RELEASED_RENDERER_FIX } from './find-omissions.ts'
+import { parseStateDiagram } from './parse-state-diagram.ts'
 import { maskStyles } from './styles/syntax.ts'
 import { splitTitle } from './title.ts'
 
@@ -38,6 +40,18 @@ function maskOwnSyntax(source: string, isOutline?: boolean): string {
   return source.replace(/"[^"\n]*"/g, label =>
     label.replace(/(<\/?[a-z][^<>]*>)|[<>]/gi, (_, tag?: string) => tag ?? ' '),
   )
+}
+
+/** Warns about the states that stay where releases drew them. */
+export function checkReleasedStates(text: string): DiagramWarning[] {
+  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const diagram = keepsReleasedRenderer && parseStateDiagram(source, true)
+  if (!diagram || chooseRenderer(text).renderer === 'mermaid') return []
+
+  return findMisplacedStates(diagram.lines, diagram.states.composites).map(({ state, owner, line }) => ({
+    line,
+    message: `the state "${state}" is not drawn in "${owner.state}". ${RELEASED_RENDERER_FIX}`,
+  }))
 }
 
 /** Our renderer draws only the syntax that it recognises, unless a comment directive asks for it. */

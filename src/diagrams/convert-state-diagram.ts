@@ -1,5 +1,7 @@
+import type { MisplacedState } from './find-misplaced-states.ts'
 import type { DiagramLayout } from './layout-types.ts'
 import type { StateDeclarations, StateLine, StateNote, StateRegion } from './parse-state-diagram.ts'
+import { findMisplacedStates } from './find-misplaced-states.ts'
 import {
   parseStateDiagram,
   RE_ALIAS,
@@ -87,8 +89,18 @@ function formatNote({ id, state, text }: StateNote, states: StateDeclarations): 
   return `${formatState(state, states)} -.- ${ids.note}-${id}[${quoteLabel(text)}]:::remark`
 }
 
+function formatComposite(state: string, states: StateDeclarations): string {
+  return `subgraph ${toNodeId(state)}[${formatLabel(state, states)}]`
+}
+
+/** Puts a state in its group before another subgraph can take it. Mermaid merges subgraphs with the same ID. */
+function formatClaim({ state, owner }: MisplacedState, states: StateDeclarations): string {
+  const subgraph = owner.isConcurrent ? formatRegion(owner) : formatComposite(owner.state, states)
+  return `${subgraph}; ${formatState(state, states)}; end`
+}
+
 function convertComposite([, , state]: RegExpExecArray, { states, region }: LineContext): string {
-  const subgraph = `subgraph ${toNodeId(state!)}[${formatLabel(state!, states)}]`
+  const subgraph = formatComposite(state!, states)
   return region?.isConcurrent ? `${subgraph}; ${formatRegion(region)}` : subgraph
 }
 
@@ -133,9 +145,13 @@ export function convertStateDiagram(source: string, keepsReleasedRenderer?: bool
   if (!diagram) return undefined
 
   const { lines, headIndex, direction, states } = diagram
-  const converted = lines.map((line, index) =>
-    index === headIndex ? `flowchart ${direction}` : convertLine(line, states),
-  )
+  const misplaced = keepsReleasedRenderer ? [] : findMisplacedStates(lines, states.composites)
+  // A merged subgraph keeps its first direction, and a direction needs a line of its own.
+  const directed = lines.filter(({ text }) => RE_DIRECTION.test(text)).map(({ region }) => region)
+  if (misplaced.some(({ owner }) => directed.includes(owner))) return undefined
+
+  const head = [`flowchart ${direction}`, ...misplaced.map(state => formatClaim(state, states))].join('; ')
+  const converted = lines.map((line, index) => (index === headIndex ? head : convertLine(line, states)))
 
   return converted.includes(undefined) ? undefined : converted.join('\n')
 }

@@ -7,6 +7,10 @@ export interface DiagramWarning {
   message: string
 }
 
+/** For a fault that stays, because a diagram's size decides what a hidden slide covers. */
+export const RELEASED_RENDERER_FIX =
+  'An article with "slide: this, hide" keeps its old diagrams. Use "slide: hide start" and "slide: hide end" instead'
+
 /** In a label, a mindmap node, a shape, and an architecture diagram. Mermaid's built-in icons have no prefix. */
 const RE_ICON =
   /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+|(?<=\bicon:\s*["'])[\w-]+:[\w-]+|(?<=^\s*(?:service|group) [\w-]+\()[\w-]+:[\w-]+/

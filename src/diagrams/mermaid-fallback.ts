@@ -6,6 +6,7 @@ import { splitDiagramContext } from '#compiler/utils'
 import { rotateDiagram } from '#unfold/mermaid'
 import { readAnimation } from './add-animation.ts'
 import { escapeLabels } from './escape-labels.ts'
+import { RELEASED_RENDERER_FIX } from './find-omissions.ts'
 import { DIAGRAM_BOX, escapeXml, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
 
 /**
@@ -60,5 +61,6 @@ export async function drawWithMermaid(
 ${inner.join('\n')}
 </svg>
 `
-  return { svg, minFontSize: light.minFontSize * scale }
+  const warning = light.warning && keepsReleasedRenderer ? `${light.warning}. ${RELEASED_RENDERER_FIX}` : light.warning
+  return { svg, minFontSize: light.minFontSize * scale, warning }
 }

@@ -33,6 +33,9 @@ export interface StateDeclarations {
 export interface StateRegion {
   id: number
   isConcurrent: boolean
+  /** The name of its composite state. */
+  state: string
+  parent?: StateRegion
 }
 
 export interface StateNote {
@@ -150,8 +153,9 @@ function assignRegions(lines: readonly StateLine[], concurrentStates: ReadonlySe
   return lines.map((line, index) => {
     if (RE_COMPOSITE_END.test(line.text)) return { ...line, region: open.pop() }
 
-    if (RE_COMPOSITE.test(line.text)) {
-      open.push({ id: ++count, isConcurrent: concurrentStates.has(index) })
+    const [, , state] = RE_COMPOSITE.exec(line.text) ?? []
+    if (state) {
+      open.push({ id: ++count, isConcurrent: concurrentStates.has(index), state, parent: open.at(-1) })
     } else if (RE_REGION_DIVIDER.test(line.text)) {
       const previous = open.pop()
       if (previous) open.push({ ...previous, id: ++count })

@@ -36,6 +36,8 @@ export interface RenderedDiagram {
   svg: string
   minFontSize: number
   notice?: DiagramNotice | undefined
+  /** Why a part of it can't be read. */
+  warning?: string | undefined
 }
 
 const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }

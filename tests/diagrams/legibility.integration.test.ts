@@ -1,11 +1,16 @@
 import type { Browser, Page } from 'playwright-core'
+import type { PageGlobals } from '../../src/diagrams/page/index.ts'
 import type { Box } from '../../src/diagrams/stage/types.ts'
 import type { RenderedDiagram } from '../../src/diagrams/svg-utils.ts'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
 import { getSvgSize } from '#compiler/utils'
+import { getContrastRatio, mixColours } from '#unfold/colors'
 import { launchChromium } from '../../src/build/chromium.ts'
+import { checkReleasedStates } from '../../src/diagrams/choose-renderer.ts'
+import { convertStateDiagram } from '../../src/diagrams/convert-state-diagram.ts'
 import { isNarrow } from '../../src/diagrams/keep-released-width.ts'
+import { getThemeColours } from '../../src/diagrams/page/theme.ts'
 import { preparePage } from '../../src/diagrams/prepare-page.ts'
 import { renderDiagram } from '../../src/diagrams/render.ts'
 import { overlaps } from '../../src/diagrams/stage/geometry.ts'
@@ -82,10 +87,8 @@ it('shares a layout between repeated diagrams with icons', async () => {
 it('keeps the released lines of a sequence if another section may hide its slide', async () => {
   const note = '手紙を書いて切手を貼ります'.repeat(3)
   const source = `sequenceDiagram\na->>b: Post\nNote over a: ${note}`
-  const article = `## Title\n\n~~~mermaid\n${source}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
-  const [request] = collectAssetRequests(article, 'a.md').diagrams
 
-  expect((await draw(request!.source)).svg).toContain(`>${note}</text>`)
+  expect((await draw(withHiddenSlide(source))).svg).toContain(`>${note}</text>`)
   expect((await draw(source)).svg).not.toContain(`>${note}</text>`)
 })
 
@@ -126,4 +129,126 @@ it.each([
 
   expect(isNarrow(await draw(request!.source))).toBe(true)
   expect(isNarrow(await draw(source))).toBe(false)
+})
+
+/** Returns the request for a diagram in an article that hides a slide. */
+function withHiddenSlide(source: string): string {
+  const article = `## Title\n\n~~~mermaid\n${source}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
+  return collectAssetRequests(article, 'a.md').diagrams[0]!.source
+}
+
+/** Asks Mermaid which states share a group, and in which composite state each one is. */
+function readGroups(source: string): Promise<string[]> {
+  return page.evaluate(async source => {
+    const { mermaid } = globalThis as unknown as PageGlobals
+    await mermaid.parse(source)
+    const { db } = await mermaid.mermaidAPI.getDiagramFromText(source)
+    const nodes: { id: string; parentId?: string }[] = db.getData().nodes
+    const getName = (id = ''): string => /^(?:s_|state-bar-)?([a-z]+)$/i.exec(id)?.[1] ?? ''
+
+    const groups = Map.groupBy(
+      nodes.filter(({ id }) => getName(id)),
+      ({ parentId }) => parentId,
+    )
+    return Array.from(groups, ([id, states]) => `${getName(id)}: ${states.map(({ id }) => getName(id)).sort()}`).sort()
+  }, source)
+}
+
+const SHOP = 'stateDiagram-v2\nstate Shop {\nPaid --> Packing\n}\nstate Warehouse {\nPacking --> Shipped\n}'
+
+it.each([
+  'state A {;a --> b;};state B {;b --> c;};c --> a',
+  'state A {;state B {;a --> b;};b --> c;}',
+  'state A {;a --> b;state B {;b --> c;};}',
+  'state A {;a --> b;--;c --> d;--;b --> e;}',
+  'state A {;a;state B {;b --> c;};};state C {;d --> B;}',
+  'state A {;a --> b;};state B {;c;b: Busy;}',
+  'state A {;a --> b;};state B {;c;note left of b: Busy;}',
+  'a --> b;state A {;c;state b <<fork>>;}',
+  'state A {;a --> b;};state B {;c;style b fill:red;}',
+])('groups the states of %j as Mermaid does', async body => {
+  const source = `stateDiagram-v2\n${body.replaceAll(';', '\n')}`
+  expect(await readGroups(convertStateDiagram(source)!)).toEqual(await readGroups(source))
+})
+
+it('leaves a shared state to Mermaid if its group has a direction', () => {
+  expect(convertStateDiagram(SHOP.replace('Shipped', 'Shipped\ndirection LR'))).toBeUndefined()
+})
+
+it('keeps the released groups, with a warning, if a slide is hidden', async () => {
+  expect(await readGroups(convertStateDiagram(SHOP, true)!)).toContain('Shop: Packing,Paid')
+  expect(checkReleasedStates(withHiddenSlide(SHOP))).toEqual([
+    { line: 5, message: expect.stringContaining('"Packing" is not drawn in "Warehouse"') },
+  ])
+  expect(checkReleasedStates(SHOP)).toEqual([])
+})
+
+function listFills(selector: string): Promise<{ channels: number[]; opacity: number }[]> {
+  return page.locator(selector).evaluateAll(shapes =>
+    shapes.map(shape => {
+      const { fill, opacity } = getComputedStyle(shape)
+      return { channels: fill.match(/\d+/g)!.map(Number), opacity: Number(opacity) }
+    }),
+  )
+}
+
+it("tells a Gantt chart's sections apart", async () => {
+  await draw(`gantt\n${['A', 'B', 'C'].map(name => `section ${name}\nTask :2020-03-01, 7d`).join('\n')}`)
+  const bands = (await listFills('rect.section')).map(({ channels, opacity }) => {
+    const hex = `#${channels.map(channel => channel.toString(16).padStart(2, '0')).join('')}`
+    return mixColours(getThemeColours('light').paper, hex, opacity)
+  })
+
+  expect(getContrastRatio(bands[0]!, bands[1]!)).toBeGreaterThan(1.2)
+  expect(getContrastRatio(bands[1]!, bands[2]!)).toBeGreaterThan(1.2)
+})
+
+function createBarChart(count: number, label: string, orientation = ''): string {
+  const labels = Array.from({ length: count }, (_, i) => `${label} ${i}`)
+  return `xychart-beta ${orientation}\nx-axis Reason ${JSON.stringify(labels)}\nbar [${labels.map((_, i) => i + 1)}]`
+}
+
+function createPie(values: number[]): string {
+  return `pie\n${values.map((value, i) => `"Item ${i}": ${value}`).join('\n')}`
+}
+
+it('wraps the labels of a crowded axis', async () => {
+  const { warning } = await draw(createBarChart(6, 'Borrowing printed books'))
+  const texts = await listBoxes('main text')
+
+  expect(warning).toBeUndefined()
+  expect(await page.locator('.bottom-axis .label text').allTextContents()).toContain('Borrowing printed books 5')
+  for (const text of texts) expect(texts.filter(other => overlaps(text, other))).toEqual([text])
+})
+
+it('slants the labels that are too wide to wrap', async () => {
+  const { warning } = await draw(createBarChart(12, 'Photocopying'))
+
+  expect(warning).toBeUndefined()
+  expect(await page.locator('.bottom-axis .label text[transform*="rotate(-30)"]').count()).toBe(12)
+})
+
+it('gives a dozen slices distinct colours, and lists the percentages that have no room', async () => {
+  const { warning } = await draw(createPie([50, 22, 10, 3, 3, 2, 2, 2, 2, 2, 1.5, 0.5]))
+  const colours = (await listFills('.legend rect')).map(({ channels }) => channels)
+  const distances = colours.flatMap((one, i) =>
+    colours.slice(0, i).map(other => Math.hypot(...one.map((channel, at) => channel - other[at]!))),
+  )
+
+  expect(warning).toBeUndefined()
+  expect(Math.min(...distances)).toBeGreaterThan(60)
+  expect(await page.locator('.slice').allTextContents()).toEqual(['50%', '22%', '10%'])
+  expect(await page.locator('.legend').allTextContents()).toEqual(
+    expect.arrayContaining(['Item 0 · 50%', 'Item 3 · 3%', 'Item 11 · <1%']),
+  )
+})
+
+it.each([
+  ['"Day 0" and "Day 1" overlap', createBarChart(80, 'Day')],
+  ['are left out', createBarChart(2, 'Far too long '.repeat(12), 'horizontal')],
+  ['colours repeat', createPie(Array.from({ length: 13 }, (_, i) => i + 1))],
+  ['"Coffee" and "Tea" overlap', 'quadrantChart\nTea: [0.3, 0.3]\nCoffee: [0.3, 0.3]'],
+  ['keeps its old diagrams', withHiddenSlide(createPie([96, 2, 1, 1]))],
+])('warns about a chart: %s', async (message, source) => {
+  expect((await draw(source)).warning).toContain(message)
 })

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { getSvgSize } from '#compiler/utils'
 import { parseSizeError } from '#unfold'
 import { hashContent } from '../../cache.ts'
-import { chooseRenderer } from '../../diagrams/choose-renderer.ts'
+import { checkReleasedStates, chooseRenderer } from '../../diagrams/choose-renderer.ts'
 import { renderWithCache } from '../diagram-cache.ts'
 
 /** An article's rendered diagrams, their files, and warnings for those that failed. */
@@ -55,8 +55,9 @@ export async function renderArticleDiagrams(
       drawn.problems.push(`${article}:${line + offset}: ${problem}. The diagram is shown as code`)
       continue
     }
-    for (const warning of chooseRenderer(source).warnings)
+    for (const warning of [...chooseRenderer(source).warnings, ...checkReleasedStates(source)])
       drawn.problems.push(`${article}:${line + warning.line}: ${warning.message}`)
+    if (result[0]?.warning) drawn.problems.push(`${article}:${line}: ${result[0].warning}`)
     const notice = result[0]?.notice
     if (notice) drawn.notices.push(`${article}:${line + notice.line}: ${notice.message}`)
 

@@ -12,9 +12,12 @@ import {
   prepareNativeDiagram,
   readDiagram,
 } from '#unfold/mermaid'
+import { checkChart } from './check-chart.ts'
 import { fitGanttSettings, separateGanttLabels } from './gantt.ts'
+import { separatePieLabels } from './pie.ts'
 import { filterThemeVariables, FORBIDDEN_ATTRIBUTES, FORBIDDEN_TAGS, sanitizeSvg } from './sanitize.ts'
 import { createChartSettings, createClassStyles, getThemeColours } from './theme.ts'
+import { mountXyChart } from './xy-chart.ts'
 
 const FONT = "'Inter Variable', sans-serif"
 
@@ -31,6 +34,14 @@ const BASE_SETTINGS: MermaidSettings = {
   htmlLabels: true,
   fontFamily: FONT,
   themeVariables: { fontFamily: FONT, fontSize: '16px' },
+}
+
+/** The types whose labels are moved apart, which can change their size. */
+const CHART_MOUNTS: Record<string, typeof mountDiagram> = {
+  gantt: mountGanttChart,
+  pie: mountPieChart,
+  xychart: (id, source, settings) =>
+    mountXyChart(xyChart => mountDiagram(id, source, mergeSettings(settings, { xyChart }))),
 }
 
 export interface NativeRequest {
@@ -52,6 +63,7 @@ export interface NativeDrawing {
   minFontSize: number
   title: string
   description: string
+  warning?: string
 }
 
 /** Renders a diagram with Mermaid in one colour scheme, as a self-contained SVG. */
@@ -77,7 +89,7 @@ export async function renderNative(request: NativeRequest): Promise<NativeDrawin
 
   // Mermaid measures a sequence's formulas in the body's font.
   document.body.style.font = source.includes('$$') ? `${NATIVE_FONT_SIZE}px ${FONT}` : ''
-  const mount = diagramType === 'gantt' && !keepsReleasedRenderer ? mountGanttChart : mountDiagram
+  const mount = (keepsReleasedRenderer ? undefined : CHART_MOUNTS[diagramType]) ?? mountDiagram
   const svg = await mount(id, source, allSettings)
   const [title, description] = ['title', 'desc'].map(name => svg.querySelector(`:scope > ${name}`)?.textContent ?? '')
   svg.querySelectorAll(':scope > :is(title, desc)').forEach(element => element.remove())
@@ -86,13 +98,14 @@ export async function renderNative(request: NativeRequest): Promise<NativeDrawin
   if (parsed) storeElements(prepareNativeDiagram(svg, animation ?? { ...parsed, steps: ['all'] }, colours))
   else fixContrast(svg, colours.paper)
   const { x, y, width, height } = getCropBox(svg, diagramType === 'gantt')
+  const warning = checkChart(svg, diagramType, config)
   const minFontSize = getMinFontSize(svg)
   for (const name of svg.getAttributeNames().filter(name => /^(?:style|width|height|class|role|aria-.*)$/.test(name)))
     svg.removeAttribute(name)
   svg.setAttribute('class', `scheme-${scheme}`)
   svg.setAttribute('viewBox', `${x} ${y} ${width} ${height}`)
   const markup = serializeWithUniqueIds(svg)
-  return { svg: markup, width, height, minFontSize, title: title!, description: description! }
+  return { svg: markup, width, height, minFontSize, title: title!, description: description!, warning }
 }
 
 async function mountDiagram(id: string, source: string, settings: MermaidSettings): Promise<SVGSVGElement> {
@@ -109,6 +122,15 @@ async function mountGanttChart(id: string, source: string, settings: MermaidSett
   const svg = await mountDiagram(id, source, mergeSettings(settings, { gantt }))
 
   separateGanttLabels(svg)
+  return svg
+}
+
+async function mountPieChart(id: string, source: string, settings: MermaidSettings): Promise<SVGSVGElement> {
+  const { mermaid } = globalThis as unknown as PageGlobals
+  const svg = await mountDiagram(id, source, settings)
+  const { db } = await mermaid.mermaidAPI.getDiagramFromText(source)
+
+  separatePieLabels(svg, [...db.getSections().values()])
   return svg
 }
 

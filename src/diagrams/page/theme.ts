@@ -26,6 +26,11 @@ const schemes = {
   },
 } as const
 
+/** Tints are too alike to match a thin slice with its legend. Neighbours also differ in lightness. The twelfth is ink. */
+const SLICE_COLOURS = '#2f66d0 #f59a3c #147d52 #f7a8cf #7a35a8 #f5e04e #c9302c #6fd3ee #74491f #7fc75a #8d8f94'.split(
+  ' ',
+)
+
 export function getThemeColours(scheme: Scheme): ThemeColours {
   const { paper, ink, hues } = schemes[scheme]
   return { paper, ink, accent: hues[0], isDark: scheme === 'dark' }
@@ -42,7 +47,7 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
       [`cScaleLabel${i}`, ink],
       [`cScalePeer${i}`, line],
       [`cScaleInv${i}`, line],
-      [`pie${i + 1}`, tint],
+      [`pie${i + 1}`, SLICE_COLOURS[i] ?? ink],
       [`git${i}`, hue],
       [`gitInv${i}`, hue],
       [`gitBranchLabel${i}`, paper],
@@ -57,6 +62,7 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
       .grid .tick line { opacity: 0.3 }
       .node-icon-text { justify-content: center; overflow-wrap: anywhere }`,
     xyChart: { width, height },
+    pie: { legendPosition: isNarrow ? 'bottom' : 'right' },
     quadrantChart: { chartWidth: width, chartHeight: height },
     gantt: { useWidth: 868, fontSize: 15, sectionFontSize: 15, barHeight: 28, barGap: 6, leftPadding: 120 },
     themeVariables: {
@@ -72,16 +78,17 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
       textColor: ink,
       titleColor: ink,
       useGradient: false,
-      pieStrokeColor: line,
+      pieStrokeColor: paper,
       pieOuterStrokeColor: line,
       pieOpacity: '1',
       pieSectionTextSize: '18px',
       pieLegendTextSize: '18px',
       commitLabelColor: ink,
       commitLabelBackground: raised,
-      sectionBkgColor: raised,
+      // Mermaid draws a section's band at a fifth of this colour's strength.
+      sectionBkgColor: line,
       altSectionBkgColor: paper,
-      sectionBkgColor2: raised,
+      sectionBkgColor2: line,
       taskBkgColor: tints[0],
       taskBorderColor: line,
       activeTaskBkgColor: tints[2],

@@ -2,7 +2,7 @@ import type { DrawingPart, ShapePart } from './types.ts'
 import { isOpaque, sharesClick } from './find-surfaces.ts'
 import { containsPoint, getCenter, interpolate, intersects } from './geometry.ts'
 
-function isTint(part: DrawingPart): part is ShapePart {
+function isTint(part: DrawingPart): part is ShapePart & { kind: 'tint' } {
   return part.type === 'shape' && part.kind === 'tint' && isOpaque(part)
 }
 

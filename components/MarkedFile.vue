@@ -6,6 +6,8 @@ import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.t
 import { useSteps } from '../src/components/slide/useSteps.ts'
 import ActorSymbol from '../src/components/symbols/ActorSymbol.vue'
 import { selectMarkedText } from '../src/kubernetes/compat/talk/nodes.ts'
+import SceneProblem from '../src/kubernetes/view/SceneProblem.vue'
+import { describeSnippetProblem } from '../src/kubernetes/view/snippet-problem.ts'
 import SteppedIllustration from '../talk/components/illustrations/SteppedIllustration.vue'
 import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 
@@ -31,6 +33,7 @@ const props = withDefaults(
 )
 
 const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', import: 'default', eager: true })
+const problem = describeSnippetProblem('MarkedFile', props, files)
 
 const localize = (words: Words) => words[getDeckLanguage()] ?? words.en
 const getLabel = (item: Labelled) => localize('label' in item ? item.label : item.says)
@@ -57,7 +60,8 @@ const lines = computed(() =>
 </script>
 
 <template>
-  <SteppedIllustration v-if="drawn" name="MarkedFile" :frames="drawYourGoal(getDeckLanguage(), file)" />
+  <SceneProblem v-if="problem" title="<MarkedFile>" :problem />
+  <SteppedIllustration v-else-if="drawn" name="MarkedFile" :frames="drawYourGoal(getDeckLanguage(), file)" />
   <div v-else class="marked-file takes-height" :class="{ marked: step > 0, short: lines.length <= 10 }">
     <pre><code><span
       v-for="({ at, pieces, label }, index) of lines" :key="index" class="line"

@@ -6,6 +6,8 @@ import { useMessages } from '../src/components/slide/useMessages.ts'
 import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.ts'
 import { useSteps } from '../src/components/slide/useSteps.ts'
 import { isRealCluster } from '../src/kubernetes/live/ui/host-connection.ts'
+import SceneProblem from '../src/kubernetes/view/SceneProblem.vue'
+import { describeSnippetProblem } from '../src/kubernetes/view/snippet-problem.ts'
 import { describeEffects } from '../talk/components/lab/describe-effects.ts'
 import { fitTerminal } from '../talk/components/lab/fit-terminal.ts'
 import LabDiagram from '../talk/components/lab/LabDiagram.vue'
@@ -21,6 +23,7 @@ const props = defineProps<{
 }>()
 
 const files = import.meta.glob<string>('../snippets/*.console', { query: '?raw', import: 'default', eager: true })
+const problem = computed(() => describeSnippetProblem('TerminalSession', props, files))
 
 interface Exchange {
   command: string
@@ -82,7 +85,8 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
 </script>
 
 <template>
-  <div class="terminal-session takes-height">
+  <SceneProblem v-if="problem" title="<TerminalSession>" :problem />
+  <div v-else class="terminal-session takes-height">
     <LabDiagram
       v-if="session"
       :said="acts ? describeEffects(acts, getDeckLanguage()) : {}"

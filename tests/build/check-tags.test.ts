@@ -121,3 +121,24 @@ it('accepts the released tags', async () => {
   // Scenes take seconds to simulate, and tests/compat plays them.
   expect(await checkSlide(lines.filter(line => !line.startsWith('<Scene ')).join('\n'))).toEqual([])
 })
+
+it.each([
+  ['<MarkedFile of="web" drawn />', /^a\.slide\.md:1: <MarkedFile>: .* no file snippets\/web\. .* web\.yaml/],
+  ['<marked-file of="mine.yaml" />', /no file snippets\/mine\.yaml/],
+  ['<MarkedFile />', /no file is named/],
+  ['<MarkedFile of="svc.yaml" drawn />', /snippets\/svc\.yaml isn't a Deployment/],
+  ['<TerminalSession of="drain" />', /no file snippets\/drain\.console\. .* drain-node,/],
+])('names the file that %s cannot show', async (tag, message) => {
+  expect(await checkSlide(tag)).toEqual([expect.stringMatching(message)])
+})
+
+it('accepts the files that exist, and names that only the browser knows', async () => {
+  const tags = [
+    '<MarkedFile of="web.yaml" drawn />',
+    '<MarkedFile of="svc.yaml" :drawn="false" />',
+    '<MarkedFile :of="name" />',
+    '<TerminalSession v-bind="props" />',
+    '<TerminalSession of="drain-node" />',
+  ]
+  expect(await checkSlide(tags.join('\n'))).toEqual([])
+})

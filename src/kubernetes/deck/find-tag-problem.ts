@@ -7,13 +7,14 @@ import { isSinglePartInput } from '../scenes/scene-sequences.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { loadScene } from '../vite/load-scene.ts'
 import { findSceneRequests } from '../vite/scene-imports.ts'
+import { findSnippetProblem } from './find-snippet-problem.ts'
 
-/** Returns the error that a tag with literal props would show in place of its scene or exercise. */
+/** Returns the error that a tag with literal props would show in place of its scene, exercise or file. */
 export async function findTagProblem(tag: Tag, deckLanguage: string): Promise<string | undefined> {
   if (tag.name === 'PracticeTask') return findExerciseProblem(tag, deckLanguage)
 
   const [request] = findSceneRequests(tag.source, deckLanguage)
-  if (!request) return undefined
+  if (!request) return findSnippetProblem(tag)
 
   const { name, input = '', language } = request
   const names = [...listSceneNames(), 'cluster-story']

@@ -3,6 +3,7 @@ import process from 'node:process'
 import { inspect, stripVTControlCharacters } from 'node:util'
 import { ArticleError, formatDiagnostic } from '#compiler/utils'
 import { getErrorCode, isExpectedSystemError, UserError } from '../errors.ts'
+import { describeFileError } from './describe-file-error.ts'
 import { formatProblem, parseProblem } from './format-problems.ts'
 
 /** An error as plain data. Structured cloning would drop its class and its `code`. */
@@ -22,10 +23,13 @@ function getUserMessage(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined
   if (error instanceof ArticleError) return formatDiagnostic(error)
   if (getErrorCode(error).startsWith('ERR_PARSE_ARGS')) return error.message.split('. ')[0]
+  // Rolldown wraps the errors that plugins throw.
+  if ('errors' in error && Array.isArray(error.errors) && !getErrorCode(error)) return getUserMessage(error.errors[0])
   // citty colours the names in its messages.
   if (error.name === 'CLIError') return stripVTControlCharacters(error.message)
   // By name: an error from a crashed worker or Vite's module runner has another class.
-  return error.name === 'UserError' || isExpectedSystemError(error) ? error.message : undefined
+  if (error.name === 'UserError') return error.message
+  return isExpectedSystemError(error) ? (describeFileError(error) ?? error.message) : undefined
 }
 
 export function serializeError(error: unknown, depth = 0): SerializedError {

@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { TEMPORARY_PREFIX } from '../../bin/cache-folder.js'
-import { rethrowUnlessSystemError, UserError } from '../errors.ts'
+import { getErrorCode, rethrowUnlessSystemError, UserError } from '../errors.ts'
 import { REUSABLE_FOLDER_PREFIX } from '../paths.ts'
 import { renameWithRetry } from '../write-and-rename.ts'
 import { createDeckTmpdir, resolveDeckTmpdir } from './deck-tmpdir.ts'
+import { describeFileError } from './describe-file-error.ts'
 import { exitOnSignal } from './signals.ts'
 
 /**
@@ -37,16 +38,12 @@ export async function createFolder(path: string): Promise<void> {
     await createFolder(dirname(path))
     cause = await tryCreate()
   }
-  const code = cause?.code
   // Windows reports EPERM for a drive's root, although it exists.
-  if (code !== undefined && !(existsSync(path) && statSync(path).isDirectory())) {
-    throw new UserError(
-      `${path}: can't create the folder ` +
-        `(${code === 'EEXIST' || code === 'ENOTDIR' ? 'a file is in the way' : code}). ` +
-        'Choose another path with --output',
-      { cause },
-    )
-  }
+  if (!cause || (existsSync(path) && statSync(path).isDirectory())) return
+
+  const reason = cause.code === 'EEXIST' ? 'a file is in the way' : cause.code
+  const message = describeFileError(cause) ?? `${path}: can't create the folder (${reason}). Choose another path`
+  throw new UserError(message, { cause })
 }
 
 /** Whether a process exists, including one of another user. */
@@ -156,6 +153,10 @@ async function runInFolder<T>(
   activeFolders.add(folder)
   try {
     return await work(folder)
+  } catch (error) {
+    // Node doesn't say which file was being written when the disk became full.
+    if (getErrorCode(error) === 'ENOSPC') (error as NodeJS.ErrnoException).path ??= folder
+    throw error
   } finally {
     await rm(folder, { recursive: true, force: true, maxRetries: 5 })
     activeFolders.delete(folder)

@@ -1,6 +1,7 @@
 import type { IntlMessageFormat } from 'intl-messageformat'
 /** Catalogue lookup in Node. In a browser, `createMessageCatalogsPlugin` replaces this module. */
 import type { Language } from './translate.ts'
+import { UserError } from '../errors.ts'
 import { parseMessage } from './parse-message.ts'
 import { listLanguages, readNamespace } from './read.ts'
 
@@ -20,7 +21,7 @@ function compileMessage(message: string, key: string, language: Language): Compi
     const isPlainText = ast.length === 1 && first?.type === 0
     return isPlainText ? first.value : ast
   } catch (cause) {
-    throw new Error(`locales/${language}.yaml: ${key} is not a valid ICU message. Check its braces.`, { cause })
+    throw new UserError(`locales/${language}.yaml: ${key} is not a valid ICU message. Check its braces`, { cause })
   }
 }
 

@@ -1,9 +1,9 @@
 import type { Language, Messages } from './translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { parse } from 'yaml'
 import content from '#extension/content'
 import { hashContent, readCache, writeCache } from '../cache.ts'
+import { parseYamlMapping } from '../parse-yaml.ts'
 import { resolveProjectPath } from '../paths.ts'
 
 /** Later folders override earlier ones. Releases up to ce69fc2 told users to add their captions in `locales/`. */
@@ -101,7 +101,7 @@ function parseCatalog(path: string, text: string): Messages {
   const [key, state] = [`locales/${hashContent(path)}.json`, hashContent(text)]
   const cached = readCache<Messages>(key, state)
   if (cached) return cached
-  const messages: Messages = parse(text) ?? {}
+  const messages = parseYamlMapping<Messages>(path, text)
   writeCache(key, state, messages)
   return messages
 }

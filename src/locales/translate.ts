@@ -1,4 +1,5 @@
 import { insertNonBreakingSpaces } from '#compiler/typography'
+import { UserError } from '../errors.ts'
 import { parseMessage } from './parse-message.ts'
 
 /** The name of a catalogue file without its extension, such as `fr`. */
@@ -32,12 +33,19 @@ export function createTranslator(language: Language, messages: Messages): Transl
       name,
       typeof value === 'number' ? value : translate(value),
     ])
-    return insertNonBreakingSpaces(String(getFormat(text).format(Object.fromEntries(values))), language)
+    return insertNonBreakingSpaces(formatMessage(text, Object.fromEntries(values)), language)
   }
-  function getFormat({ key, messages: own }: MessageDescriptor) {
+  function formatMessage({ key, messages: own }: MessageDescriptor, values: Record<string, string | number>): string {
     const message = own ? (own[language] ?? own.en ?? Object.values(own)[0]) : findMessage(messages, key)
-    if (message === undefined) throw new Error(`locales/${language}.yaml has no message ${key}`)
-    return parseMessage(message, language)
+    if (message === undefined) throw new UserError(`locales/${language}.yaml has no message ${key}`)
+
+    try {
+      return String(parseMessage(message, language).format(values))
+    } catch (cause) {
+      const name = own ? `"${message}"` : `locales/${language}.yaml: ${key}`
+      const reason = (cause as Error).message.split('\n')[0]
+      throw new UserError(`${name} is not a valid ICU message (${reason}). Check its braces and parameters`, { cause })
+    }
   }
   return translate
 }

@@ -9,8 +9,11 @@ import { getPodInput } from './pod-input.ts'
 
 function readSnippet<T>(name: string, read: (value: any) => T): T {
   const path = `snippets/${name}`
+  const file = resolveProjectPath(path)
+  const value = parseSnippet(file, readFileSync(file, 'utf8'))
+
   try {
-    return read(parseSnippet(name, readFileSync(resolveProjectPath(path), 'utf8')))
+    return read(value)
   } catch (error) {
     throw new UserError(`${path}: ${(error as Error).message.split('\n')[0]}`, { cause: error })
   }

@@ -71,6 +71,15 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
   expect(await readTiming()).toEqual(timing.map(minutes => minutes + 2))
 })
 
+it.each(['talk/locales/en.yaml', 'talk/locales/presenter.yaml'])('names the line of an unquoted colon in %s', file => {
+  const { clone, podium } = openClone()
+  writeFileSync(join(clone, file), `# Edited\nhint: Note: this\n${readText(clone, file)}`)
+
+  const { status, stderr } = podium('check', '--lang', 'en')
+  expect(stderr).toContain(`${file}:2: error: invalid YAML: `)
+  expect(status).toBe(1)
+})
+
 it('uses slides.md as its owner wrote it, until "npm run deck" backs it up', { timeout: 600_000 }, async () => {
   const { clone, edit, podium, exportSlides } = openClone()
   const generated = readText(clone, 'slides.md')

@@ -1,7 +1,7 @@
 import type { ReadingView } from '#compiler'
 import { readFile } from 'node:fs/promises'
-import { parse } from 'yaml'
 import content from '#extension/content'
+import { parseYamlMapping } from '../../parse-yaml.ts'
 import { resolveProjectPath } from '../../paths.ts'
 
 /** The article's most frequent spelling of a term, or undefined if it never uses it. */
@@ -15,8 +15,9 @@ function findCommonSpelling(term: string, text: string): string | undefined {
 /** The glossary terms that an article uses, in its own spelling, sorted alphabetically. */
 export async function buildGlossary({ passages }: ReadingView, language: string): Promise<[string, string][]> {
   if (!content.glossary) return []
-  const glossaries = parse(await readFile(resolveProjectPath(content.glossary), 'utf8'))
-  const terms: Record<string, string> = glossaries[language] ?? glossaries.en
+  const path = resolveProjectPath(content.glossary)
+  const glossaries = parseYamlMapping<Record<string, Record<string, string>>>(path, await readFile(path, 'utf8'))
+  const terms = glossaries[language] ?? glossaries.en ?? {}
   const text = passages
     .map(({ leadHtml, bodyHtml }) => `${leadHtml} ${bodyHtml}`)
     .join(' ')

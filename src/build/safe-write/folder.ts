@@ -157,6 +157,8 @@ function chooseDraftParent(root: string): string {
 export async function writeOutputFolder(output: OutputFolder, write: (draft: string) => Promise<void>): Promise<void> {
   assertCanWriteFolder(output)
   const root = resolveRealPath(output.path)
+  // The draft may be beside the folder, so a read-only one would fail only after the slow work.
+  if (fs.existsSync(root)) fs.accessSync(root, fs.constants.W_OK)
   await withTemporaryFolder(chooseDraftParent(root), async folder => {
     const draft = join(folder, 'draft')
     await write(draft)

@@ -14,6 +14,7 @@ import { parseDrawing } from '../../components/drawing-registry.ts'
 import { UserError } from '../../errors.ts'
 import { languages, resolveLanguage } from '../../locales/messages.ts'
 import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../named-diagrams.ts'
+import { isYamlError } from '../../parse-yaml.ts'
 import { projectRoot } from '../../paths.ts'
 import { findTalkCaptions } from '../../slidev/node/borrow-captions.ts'
 import { getReplacedCaptions } from '../compat/talk/captions.ts'
@@ -102,6 +103,8 @@ export async function resolveConfigIllustrations(
         )
       }
     } catch (error) {
+      // The mistake is in that file, not on this slide.
+      if (isYamlError(error)) throw error
       problems.push(`deck.config.ts: ${key}: ${getErrorMessage(error)}`)
     }
   }
@@ -165,6 +168,7 @@ export async function resolveArticleIllustrations(
       )
       if (illustration) illustrations.set(key, illustration)
     } catch (error) {
+      if (isYamlError(error)) throw error
       problems.push(
         `${article}:${line}: slide: ` +
           `${config.scene === 'cluster-story' ? 'recording' : `scene ${config.scene}`}: ${getErrorMessage(error)}`,

@@ -1,4 +1,4 @@
-import type { Plugin } from 'vite'
+import type { DevEnvironment, Plugin } from 'vite'
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -97,6 +97,20 @@ export function createBundleClusterHostPlugin(): Plugin {
     mkdir(BUNDLES_FOLDER, { recursive: true })
       .then(findCachedBundle)
       .then(found => found ?? buildBundle())
+
+  async function reloadIfBundled(file: string, client: DevEnvironment): Promise<void> {
+    const isBundled = await bundle?.then(
+      ({ sources }) => sources.includes(normalizePath(file)),
+      // After a failed build, any change may be the fix.
+      () => true,
+    )
+    if (!isBundled) return
+
+    bundle = undefined
+    client.moduleGraph.invalidateAll()
+    client.hot.send({ type: 'full-reload' })
+  }
+
   return {
     name: 'podium:bundle-cluster-host',
     apply: 'serve',
@@ -107,21 +121,8 @@ export function createBundleClusterHostPlugin(): Plugin {
       handler: async (_, importer) =>
         importer?.startsWith(WORKER_PATH) ? (await (bundle ??= findOrBuildBundle())).file : undefined,
     },
-    configureServer({ watcher, environments: { client } }) {
-      async function reloadIfBundled(file: string): Promise<void> {
-        // After a failed build, any change may be the fix.
-        if (
-          !(await bundle?.then(
-            ({ sources }) => sources.includes(normalizePath(file)),
-            () => true,
-          ))
-        )
-          return
-        bundle = undefined
-        client.moduleGraph.invalidateAll()
-        client.hot.send({ type: 'full-reload' })
-      }
-      watcher.on('change', file => void reloadIfBundled(file))
+    hotUpdate({ type, file }) {
+      if (this.environment.name === 'client' && type === 'update') void reloadIfBundled(file, this.environment)
     },
   }
 }

@@ -2,9 +2,9 @@ import type { Plugin } from 'vite'
 import type { Exercise, ExerciseFile } from '#compiler/exercises'
 import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import { readFileSync } from 'node:fs'
-import { parse } from 'yaml'
 import { localizeExercises } from '#compiler/exercises'
 import { languages } from '../../locales/messages.ts'
+import { parseYamlMapping } from '../../parse-yaml.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { EXERCISES_FILE } from '../talk-paths.ts'
 
@@ -12,7 +12,8 @@ const prefix = 'virtual:podium/tasks'
 
 /** Reads the exercises that ship with Podium. */
 export function readBuiltInExercises(language: string): Exercise[] {
-  return localizeExercises(parse(readFileSync(resolveProjectPath(EXERCISES_FILE), 'utf8')) as ExerciseFile, language)
+  const path = resolveProjectPath(EXERCISES_FILE)
+  return localizeExercises(parseYamlMapping<ExerciseFile>(path, readFileSync(path, 'utf8')), language)
 }
 
 /** Solutions are for the author only. */

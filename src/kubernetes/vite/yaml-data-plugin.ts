@@ -1,15 +1,13 @@
 import type { Plugin } from 'vite'
 import { readFile } from 'node:fs/promises'
-import { basename } from 'node:path'
 import { parseSnippet } from '../scenes/parse-snippet.ts'
 
 /** Every deck's build has this module, so a mistake must break only the slides that import it. */
 async function generateModule(file: string): Promise<string> {
-  const name = basename(file)
   try {
-    return `export default ${JSON.stringify(parseSnippet(name, await readFile(file, 'utf8')))}`
+    return `export default ${JSON.stringify(parseSnippet(file, await readFile(file, 'utf8')))}`
   } catch (error) {
-    const message = `${name}: ${(error as Error).message}`
+    const { message } = error as Error
     return `throw new Error(${JSON.stringify(message)})\nexport default undefined`
   }
 }

@@ -1,0 +1,65 @@
+import { resolve } from 'node:path'
+import { build, normalizePath } from 'vite'
+import { expect, it, vi } from 'vitest'
+import { formatError } from '../../src/build/format-error.ts'
+import { parseSnippet } from '../../src/kubernetes/scenes/parse-snippet.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
+import { parseYamlMapping } from '../../src/parse-yaml.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { createYamlMessagesPlugin } from '../../src/slidev/node/yaml-messages-plugin.ts'
+
+const GLOSSARY = normalizePath(resolveProjectPath('talk/locales/glossary.yaml'))
+const INVALID = 'en:\n  pod: Note: this\n'
+
+function readError(action: () => unknown): string {
+  try {
+    return `no error: ${JSON.stringify(action())}`
+  } catch (error) {
+    return formatError(error, false)
+  }
+}
+
+it.each([
+  ['a: b\nc: Note: this\n', /^en\.yaml:2: error: invalid YAML: Nested mappings.*put it in quotes$/],
+  ['a: b\nc: {count} pods\n', /^en\.yaml:2: error: invalid YAML: .*put it in quotes$/],
+  ['a: b\nc: *new*\n', /^en\.yaml:2: error: invalid YAML: Unknown alias \*new\*.*put it in quotes$/],
+  ['a: b\nc: d\na: e\n', /^en\.yaml:3: error: invalid YAML: .*unique\. Remove or rename/],
+  ['a:\n\tb: c\n', /^en\.yaml:2: error: invalid YAML: .*Indent with spaces$/],
+  ['Just text\n', /^en\.yaml:1: error: expected one YAML mapping/],
+  ['# Nothing yet\n', /^no error: \{\}$/],
+  ['a: &word b\nc: *word\n', /^no error: \{"a":"b","c":"b"\}$/],
+])('gives the file, the line and the cause for %j', (text, message) => {
+  expect(readError(() => parseYamlMapping(resolve('en.yaml'), text))).toMatch(message)
+})
+
+it('counts lines across the documents of a snippet', () => {
+  const text = 'kind: Service\n---\nkind: Deployment\nimage: nginx: 1\n'
+  expect(readError(() => parseSnippet(resolve('snippets/web.yaml'), text))).toMatch(/^snippets\/web\.yaml:4: error: /)
+})
+
+it.each(['{count pods', '{cuont} pods'])('names the key of the message %j', pods => {
+  const translate = createTranslator('en', { scene: { pods } })
+  expect(readError(() => translate({ key: 'scene.pods', params: { count: 2 } }))).toMatch(
+    /^error: locales\/en\.yaml: scene\.pods is not a valid ICU message/,
+  )
+})
+
+it('gives the same line when the file fails a build', async () => {
+  const building = build({
+    configFile: false,
+    logLevel: 'silent',
+    plugins: [{ name: 'edited', load: id => (id === GLOSSARY ? INVALID : undefined) }, createYamlMessagesPlugin()],
+    build: { write: false, rolldownOptions: { input: GLOSSARY } },
+  })
+  expect(await building.catch(error => formatError(error, false))).toMatch(/^\S*glossary\.yaml:2: error: [^\n]+$/)
+})
+
+it('cancels the hot update of an invalid catalogue, and logs one line', async () => {
+  const { handler } = createYamlMessagesPlugin().hotUpdate as { handler: (this: unknown, options: unknown) => unknown }
+  const environment = { name: 'client', logger: { error: vi.fn() } }
+  const save = (text: string) => handler.call({ environment }, { type: 'update', file: GLOSSARY, read: () => text })
+
+  await expect(save('en: {}')).resolves.toBeUndefined()
+  await expect(save(INVALID)).rejects.toThrow('glossary.yaml:2: invalid YAML')
+  expect(environment.logger.error).toHaveBeenCalledOnce()
+})

@@ -12,10 +12,11 @@ import { useMessages } from '../src/components/slide/useMessages.ts'
 import { keepLastSlide } from '../src/slidev/client/keep-last-slide.ts'
 import { prefetchSlides } from '../src/slidev/client/prefetch-slides.ts'
 import { createPresenterNotifier } from '../src/slidev/client/presenter-message.ts'
+import { preventSliderSwipes } from '../src/slidev/client/prevent-slider-swipes.ts'
 import { queueClicksWhileLoading } from '../src/slidev/client/queue-clicks.ts'
 import { watchDroppedRequests } from '../src/slidev/client/reconnect/dropped-requests.ts'
 import { findParentSlide, resolveMovedSlide } from '../src/slidev/client/resolve-moved-slide.ts'
-import { handleSliderInput } from '../src/slidev/client/slider-input.ts'
+import { routeKeys } from '../src/slidev/client/route-keys.ts'
 import { syncSourceLines } from '../src/slidev/client/source-lines.ts'
 import { showFooterBanner } from '../src/slidev/client/status-banner.ts'
 import { replacePrerenderedSlide } from '../src/slidev/client/wait-for-first-slide.ts'
@@ -90,7 +91,8 @@ export default defineRootSetup(() => {
   if (__SLIDEV_FEATURE_PRESENTER__) syncWindows()
   else extension.syncWindows?.()
   syncVideos()
-  handleSliderInput()
+  routeKeys()
+  preventSliderSwipes()
   queueClicksWhileLoading()
   const isLoaded = prefetchSlides(slides => {
     // Slides with a scene are marked `preload: false`.

@@ -53,6 +53,8 @@ export const slidesTitle: string
 /** Whether a window broadcasts and follows navigation. From `state/storage.ts`. */
 type SyncDirections = Record<'viewerSend' | 'viewerReceive' | 'presenterSend' | 'presenterReceive', boolean>
 export const syncDirections: Ref<SyncDirections>
+/** The focused element, which decides whether shortcuts are on. From `state/storage.ts`. */
+export const activeElement: Ref<HTMLElement | null | undefined>
 export const configs: SlidevConfig & { htmlAttrs?: Record<string, string> }
 export function useSlideContext(): SlideContext
 export function useNav(): Nav

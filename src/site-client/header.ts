@@ -133,10 +133,5 @@ export function createHeader(
       onLanguageChange(other)
     }),
   )
-  // Slidev ignores the arrow keys while a button or a link has the focus.
-  element.addEventListener(
-    'mousedown',
-    event => (event.target as Element).closest('a, button') && event.preventDefault(),
-  )
   return { element, update }
 }

@@ -1,9 +1,13 @@
-import { expect, it, onTestFinished } from 'vitest'
+import type { Browser, Page } from 'playwright-chromium'
+import type { PresentedArticle } from './present-article.ts'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { launchBrowser } from './browser.ts'
 import { presentArticle } from './present-article.ts'
 import { getPosition } from './window-scenario.ts'
 
-const ARTICLE = '# Scheduling\n\n## Requests\n\nOne sentence.\n\n<!-- slide: file slider.slide.md -->\n'
+const ARTICLE =
+  '# Scheduling\n\n## Requests\n\nOne sentence.\n\n<!-- slide: file slider.slide.md -->\n\n' +
+  '<!-- slide: file controls.slide.md -->\n'
 const SLIDE = `# Which node wins?
 
 <script setup>
@@ -21,13 +25,41 @@ const nodes = [
 <scheduler-decision :nodes :pod="{ cpu }" />
 `
 
-it('reruns the scheduler when a slider moves, and keeps the step', async () => {
-  const talk = await presentArticle(ARTICLE, { 'slider.slide.md': SLIDE })
-  onTestFinished(talk.end)
-  const browser = await launchBrowser()
-  onTestFinished(() => browser.close())
+const CONTROLS_SLIDE = `---
+clicks: 99
+---
 
+# Controls
+
+<script setup>
+import { ref } from 'vue'
+
+const presses = ref(0)
+const isDismissed = ref(false)
+</script>
+
+<div>
+  <input id="text">
+  <button id="button" @click="presses++">{{ presses }}</button>
+  <select id="select"><option>a</option><option>b</option><option>c</option></select>
+  <input id="range" type="range">
+  <input id="checkbox" type="checkbox">
+  <a id="link" href="#" @click.prevent="presses++">Link</a>
+  <button v-if="!isDismissed" id="dismiss" @click="isDismissed = true">Dismiss</button>
+</div>
+`
+
+let talk: PresentedArticle
+let browser: Browser
+beforeAll(async () => {
+  talk = await presentArticle(ARTICLE, { 'slider.slide.md': SLIDE, 'controls.slide.md': CONTROLS_SLIDE })
+  browser = await launchBrowser()
+})
+afterAll(() => Promise.all([browser?.close(), talk?.end()]))
+
+it('reruns the scheduler when a slider moves, and keeps the step', async () => {
   const page = await talk.open(await browser.newContext(), '3')
+  onTestFinished(() => page.close())
   const slider = page.getByLabel('CPU request')
   const readCaption = () => page.locator('.view-caption:visible').textContent()
   const readPosition = () => getPosition(page)
@@ -51,4 +83,78 @@ it('reruns the scheduler when a slider moves, and keeps the step', async () => {
   await slider.press('PageUp')
   await expect.poll(readPosition).toBe('3.2')
   expect(await slider.inputValue()).toBe('1')
+})
+
+describe('keys while a control has focus', () => {
+  let page: Page
+  beforeAll(async () => {
+    page = await talk.open(await browser.newContext(), '4')
+  })
+
+  const readClicks = async () => Number((await getPosition(page)).split('.')[1])
+
+  function readControls(): Promise<unknown[]> {
+    return Promise.all([
+      page.textContent('#button'),
+      page.inputValue('#select'),
+      page.inputValue('#range'),
+      page.isChecked('#checkbox'),
+    ])
+  }
+
+  /** Expects a key to take steps, and to leave every control as it is. */
+  async function expectSteps(key: string, steps: number): Promise<void> {
+    const clicks = await readClicks()
+    const controls = await readControls()
+
+    await page.keyboard.press(key)
+
+    await expect.poll(readClicks).toBe(clicks + steps)
+    expect(await readControls()).toEqual(controls)
+  }
+
+  it.each(['#button', '#select', '#range', '#checkbox', '#link'])('navigate after a click on %s', async control => {
+    for (const key of ['PageDown', 'Space', 'ArrowRight', 'PageUp', 'Shift+Space']) {
+      await page.click(control)
+      if (control === '#select') await page.keyboard.press('Enter')
+      await expectSteps(key, ['PageUp', 'Shift+Space'].includes(key) ? -1 : 1)
+    }
+  })
+
+  it('navigate after a click on a button that disappears', async () => {
+    await page.click('#dismiss')
+    await expectSteps('PageDown', 1)
+  })
+
+  it('navigate after a slider is dragged', async () => {
+    const position = await getPosition(page)
+    await page.dragAndDrop('#range', '#text')
+    expect(await page.inputValue('#range')).toBe('0')
+    expect(await getPosition(page)).toBe(position)
+
+    await expectSteps('ArrowRight', 1)
+  })
+
+  it.each([
+    ['a button', 1, 'Space'],
+    ['a select', 2, 'ArrowDown'],
+    ['a slider', 3, 'ArrowRight'],
+  ])('operate %s that was reached with Tab, except for the page keys', async (_, tabs, key) => {
+    await page.click('#text')
+    for (let tab = 0; tab < tabs; tab++) await page.keyboard.press('Tab')
+    const position = await getPosition(page)
+    const controls = await readControls()
+
+    await page.keyboard.press(key)
+    await expect.poll(readControls).not.toEqual(controls)
+    expect(await getPosition(page)).toBe(position)
+
+    await expectSteps('PageDown', 1)
+  })
+
+  it('stay in a text field', async () => {
+    await page.click('#text')
+    for (const key of ['a', 'Space', 'b', 'ArrowLeft', 'c', 'PageDown']) await expectSteps(key, 0)
+    expect(await page.inputValue('#text')).toBe('a cb')
+  })
 })

@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-chromium'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,6 +16,7 @@ import { findAlteredLiterals } from './served-sources.ts'
 import { readSourceSlides } from './source-slides.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
 import { collectPageErrors } from './walk-deck.ts'
+import { getPosition } from './window-scenario.ts'
 
 /** Next to `slides.md`, so that Slidev uses the same project files. Git ignores this name. */
 const shortDeck = `slides.${process.pid}.short.md`
@@ -30,6 +32,21 @@ async function createShortDeck(): Promise<string> {
     ...deck,
     slides: [deck.slides[0]!, findSlide('<Diagram '), findSlide('<Scene '), deck.slides.at(-1)!],
   })
+}
+
+/** In presenter mode, clicks each of these buttons and then takes one step with Page Down, as a clicker does. */
+async function presentWithClicker(page: Page): Promise<void> {
+  for (const title of ['Increase font size', 'Decrease font size', 'Go to next slide', 'Toggle Presenter Layout']) {
+    const start = await getPosition(page)
+    await page.getByTitle(title).click()
+    if (title === 'Go to next slide') await expect.poll(() => getPosition(page)).not.toBe(start)
+    await waitForSlide(page)
+
+    const position = await getPosition(page)
+    await page.keyboard.press('PageDown')
+    await expect.poll(() => getPosition(page), { message: title }).not.toBe(position)
+    await waitForSlide(page)
+  }
 }
 
 beforeAll(async () => {
@@ -56,7 +73,7 @@ describe('the standard Slidev commands', () => {
   it.each([
     ['slidev', [plainSlidevDeck], plainSlidevDeck],
     ['node', ['src/cli/podium.ts', 'present', '--no-open'], 'slides.md'],
-  ])('%s serves the deck and the presenter’s view', async (program, args, entry) => {
+  ])('%s serves the deck, and presenter mode follows a clicker', async (program, args, entry) => {
     const { child, url, end } = await startTalk(program, [...args, '--port', `${await findFreePort()}`])
     const browser = await launchBrowser()
     try {
@@ -71,6 +88,7 @@ describe('the standard Slidev commands', () => {
       expect(await page.locator('#slide-content h1:visible').textContent()).toBe(second!.title)
       await page.goto(`${url}presenter/2`)
       await page.waitForSelector('#slide-content .slidev-page:visible')
+      await presentWithClicker(page)
       expect(errors).toEqual({ console: [], failed: [], foreign: [] })
       if (program === 'node') expect(await findAlteredLiterals(url)).toEqual([])
     } finally {

@@ -110,7 +110,7 @@ export interface WalkOptions {
 }
 
 /**
- * Steps through a deck with the right arrow key and inspects every state.
+ * Steps through a deck with Page Down, after one click on its Next button, and inspects every state.
  * @param page shows the first slide
  * @param names the slides' route aliases, in order; the walk ends after the last click of the last one
  * @param options how thorough to be
@@ -145,13 +145,14 @@ export async function walkDeck(
       (await page.locator('#slide-content .scene:visible').count()) > 0
     )
       await goToLastClick()
-    else await page.keyboard.press('ArrowRight')
+    else if (steps.length === 1) await page.locator(NEXT_BUTTON).click()
+    else await page.keyboard.press('PageDown')
     await page
       .waitForFunction(before => (location.hash || location.pathname + location.search) !== before, before, {
         polling: 20,
       })
       .catch(cause => {
-        throw new Error(`Slide ${at.slide} after ${at.clicks} clicks: the right arrow leads nowhere`, { cause })
+        throw new Error(`Slide ${at.slide} after ${at.clicks} clicks: Page Down leads nowhere`, { cause })
       })
   }
 }

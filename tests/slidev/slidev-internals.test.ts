@@ -52,6 +52,11 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
     read(client, 'pages/presenter.vue'),
     /slidev-presenter-notes-width', 360[\s\S]*slidev-presenter-notes-row-size', 280/,
   ],
+  [
+    'route-keys.ts',
+    read(client, 'state/storage.ts'),
+    /activeElement = useActiveElement[\s\S]*isOnFocus.*activeElement/,
+  ],
   ['sync-settings.ts', read(client, 'state/storage.ts'), 'export const syncDirections'],
   [
     'window-sync.ts',

@@ -72,15 +72,7 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
 <template>
   <Teleport to="body">
     <template v-if="isAvailable">
-      <button
-        class="article-button"
-        type="button"
-        :aria-expanded="isBeside"
-        @click="
-          isBeside = !isBeside;
-          ($event.target as HTMLElement).blur()
-        "
-      >
+      <button class="article-button" type="button" :aria-expanded="isBeside" @click="isBeside = !isBeside">
         {{ isBeside ? t('hide') : t('show') }} <kbd>r</kbd>
       </button>
       <aside
@@ -91,7 +83,6 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
         :aria-label="t('label')"
         tabindex="0"
         v-on="swipes"
-        @keydown.up.down.page-up.page-down.space.stop
       >
         <p v-if="isDeferred" v-show="clicksTotal > 0" class="article-deferred">
           {{ t('deferred') }}

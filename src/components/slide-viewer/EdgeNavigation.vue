@@ -26,25 +26,16 @@ onUnmounted(() => unmountController.abort())
 <template>
   <Teleport to="body">
     <nav v-if="isReading" class="reader-edges" :aria-label="t('label')">
-      <!-- The buttons don't take focus, so Space always advances. -->
       <button
         type="button"
         :aria-label="t('previous')"
         :title="`${t('previous')} (←)`"
         :disabled="!hasPrev"
-        @mousedown.prevent
         @click="prev()"
       >
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5l-7 7 7 7" /></svg>
       </button>
-      <button
-        type="button"
-        :aria-label="t('next')"
-        :title="`${t('next')} (→)`"
-        :disabled="!hasNext"
-        @mousedown.prevent
-        @click="next()"
-      >
+      <button type="button" :aria-label="t('next')" :title="`${t('next')} (→)`" :disabled="!hasNext" @click="next()">
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 5l7 7-7 7" /></svg>
       </button>
     </nav>

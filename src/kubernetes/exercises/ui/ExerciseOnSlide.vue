@@ -106,6 +106,7 @@ onUnmounted(() => {
     ref="slide"
     class="task-on-slide"
     :aria-label="task.title || task.goal"
+    data-keeps-keys
     @keydown.enter.capture="onEnter"
     @keydown.stop="$event.key === 'Escape' && emit('back')"
     @pointerdown.stop

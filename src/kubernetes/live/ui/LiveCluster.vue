@@ -103,6 +103,7 @@ onMounted(async () => {
     :class="{ tall: isTall }"
     :data-ready="view ? '' : undefined"
     :aria-label="ready ? t('yours') : t('live', { step: Number(beginning.split('/')[1]) + 1 })"
+    data-keeps-keys
     @keydown.stop="$event.key === 'Escape' && emit('back')"
     @pointerdown.stop="trackPointerType"
     @mousedown="keepFocus"

@@ -14,16 +14,12 @@ function isTyping(target: Element): boolean {
  * off. PageDown and PageUp leave interactive mode and take a step; `b` and `.` toggle the black screen.
  */
 export function useClicker(isActive: () => boolean, leave: () => void): void {
-  let isUsingTab = false
-
   function findAction({ key, target }: KeyboardEvent): (() => void) | undefined {
     const element = target as Element
     // Leaving the slide would discard the edits.
     if (element.closest?.('.terminal-editor')) return undefined
     if (key === 'b' || key === '.') return isTyping(element) ? undefined : getPresentation().toggleBlackScreen
     if (key !== 'PageDown' && key !== 'PageUp') return undefined
-    // For keyboard users, the timeline and scrollable panels keep their page keys.
-    if (isUsingTab && element.matches?.('[tabindex]')) return undefined
     return () => {
       leave()
       void useNav()[key === 'PageDown' ? 'next' : 'prev']()
@@ -31,7 +27,6 @@ export function useClicker(isActive: () => boolean, leave: () => void): void {
   }
 
   function onKeydown(event: KeyboardEvent) {
-    isUsingTab ||= event.key === 'Tab'
     if (!isActive() || event.altKey || event.ctrlKey || event.metaKey || event.isComposing) return
     const action = findAction(event)
     if (!action) return
@@ -40,16 +35,6 @@ export function useClicker(isActive: () => boolean, leave: () => void): void {
     if (!event.repeat) action()
   }
 
-  function onPointerdown() {
-    isUsingTab = false
-  }
-
-  onMounted(() => {
-    addEventListener('keydown', onKeydown, { capture: true })
-    addEventListener('pointerdown', onPointerdown, { capture: true })
-  })
-  onUnmounted(() => {
-    removeEventListener('keydown', onKeydown, { capture: true })
-    removeEventListener('pointerdown', onPointerdown, { capture: true })
-  })
+  onMounted(() => addEventListener('keydown', onKeydown, { capture: true }))
+  onUnmounted(() => removeEventListener('keydown', onKeydown, { capture: true }))
 }

@@ -52,11 +52,7 @@ const Question: FunctionalComponent = () => {
   const hasLetters = choices.every(
     (choice, index) => /^\(?([a-h])[).:]\s/i.exec(choice)?.[1]?.toLowerCase() === 'abcdefgh'[index],
   )
-  const choose = (chosen: number, event: MouseEvent) => {
-    readerAnswers.set($page.value, { choices, chosen })
-    // A focused button would capture the arrow keys.
-    ;(event.currentTarget as HTMLElement).blur()
-  }
+  const choose = (chosen: number) => readerAnswers.set($page.value, { choices, chosen })
   const rightChoices: number[] = $frontmatter.rightChoices ?? []
   const isRight = (index: number) =>
     isRevealed.value
@@ -95,7 +91,7 @@ const Question: FunctionalComponent = () => {
                   {
                     'type': 'button',
                     'aria-pressed': readerAnswers.get($page.value)?.chosen === index,
-                    'onClick': (event: MouseEvent) => choose(index, event),
+                    'onClick': () => choose(index),
                   },
                   [
                     h('b', getChoiceLetter(index)),

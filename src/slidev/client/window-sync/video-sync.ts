@@ -31,8 +31,6 @@ export function syncVideos(): void {
   function broadcastState({ type, target: video }: Event) {
     const slide = video instanceof HTMLVideoElement && findParentSlide(video)
     if (!slide || Number(slide.dataset.slidevNo) !== currentSlideNo.value) return
-    // A focused video captures keys, so Space would both toggle it and advance the slide.
-    video.blur()
     if (!isPresenter.value) return
     if (type === 'play' && !isPresenterMachine) video.muted = true
     send({

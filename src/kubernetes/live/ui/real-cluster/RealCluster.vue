@@ -53,6 +53,7 @@ watch(view, now => now?.leads && emit('show', { moment: now.moment, pace: now.pa
     :class="{ tall: isTall }"
     :data-ready="view ? '' : undefined"
     :aria-label="t('your-cluster')"
+    data-keeps-keys
     @keydown.stop="$event.key === 'Escape' ? emit('back') : onKey($event)"
     @pointerdown.stop
     @touchstart.stop

@@ -68,7 +68,7 @@ export const DIAGNOSTIC_CODES = {
   'lesson-list': 'The `lessons` list of a course’s index.md is missing, ignored or invalid',
   'lesson-name': 'A lesson’s name is taken by another lesson, or by the site',
   'lesson-skipped': 'A file in a course’s folder isn’t published as a lesson',
-  'remote-image': 'An image on another site is a link until --download-images saves it',
+  'remote-image': 'An image on another site is a link, or a similar local file, until --download-images saves it',
   'slide-empty': 'Outline: a slide has only a title',
   'slide-overflow': 'Outline: a slide’s content doesn’t fit',
   'source-not-found': 'Outline: `source:` is missing, or names no readable article',

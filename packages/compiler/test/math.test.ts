@@ -112,6 +112,7 @@ describe('math', () => {
 
   it.each([
     ['a bare definition', '\\newcommand{\\k}{a % ZQ\n}', '', 'a'],
+    ['a provided command', '$\\providecommand{\\k}{a}$', '', 'a'],
     ['a math block', '```math\n\\def\\k{a}\n```', '', 'a'],
     ['a public definition first', '$\\def\\k{a}$', '$\\def\\k{b}$', 'b'],
     ['no definition in code', '$\\def\\k{a}$\n\n```tex\n$\\def\\k{b}$\n```', '', 'a'],

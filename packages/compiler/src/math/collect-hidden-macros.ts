@@ -4,7 +4,7 @@ import { maskSpans } from '../privacy/source-ranges.ts'
 import { extractFormulas } from './extract-formulas.ts'
 import { extractMacros } from './render-formula.ts'
 
-const RE_ANY_DEFINITION = /\\(?:(?:re)?newcommand|[gx]?def|DeclareMathOperator)/
+const RE_ANY_DEFINITION = /\\(?:(?:new|renew|provide)command|[gx]?def|DeclareMathOperator)/
 /** Pandoc also accepts definitions outside a formula, as a paragraph of their own. */
 const RE_BARE_DEFINITIONS = new RegExp(`^[ \\t]*${RE_ANY_DEFINITION.source}.*(?:\\n.+){0,200}`, 'gm')
 const RE_CODE_FENCE = /^[`~]{3,}(?![`~]|[ {]*math\b)/
@@ -21,5 +21,8 @@ export function collectHiddenMacros(hiddenText: string, macros: Macros): void {
   const { text, formulas } = extractFormulas(maskSpans(hiddenText, fences), () => undefined)
   const sources = [...(text.match(RE_BARE_DEFINITIONS) ?? []), ...formulas.map(({ tex }) => tex)]
 
-  for (const tex of sources) extractMacros(tex.replace(RE_TEX_COMMENT, '').replace(/\s+/g, ' '), macros)
+  for (const source of sources) {
+    const tex = source.replace(RE_TEX_COMMENT, '').replace(/\s+/g, ' ')
+    extractMacros(tex.replaceAll('\\providecommand', '\\newcommand'), macros)
+  }
 }

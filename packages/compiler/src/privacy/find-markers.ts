@@ -8,16 +8,20 @@ export interface Marker {
 }
 
 /** These start a comment anywhere in a line. */
-const OPENING = String.raw`<!--|//[/!]?|[/(]\*{1,2}|\{#-|\{-|#[|=]|--(?:\[\[)?|[#%;]|"""|'''`
-/** These are also operators, quotes or words, so they count only at the start of a line. */
-const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|rem\b)`
-/** `slide: this, hide only`, but not `Slide: hide the legend`. */
+const OPENING = String.raw`<!--|//[/!]?|[/(]\*{1,2}|\{#-|\{-|\{\{!|#[|=]|--(?:\[\[)?|[#%;]|"""|'''`
+/** These are also operators, quotes or words, so they count only at the start of a line, or between spaces. */
+const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|@?rem\b)|(?<=[ \t])['!](?=[ \t])`
+/** A range marker is unmistakable, so any symbols can be its comment syntax if the line has nothing else. */
+const OTHER_OPENING =
+  String.raw`(?=slide:[ \t]?hide (?:start|end)[ \t\p{P}\p{S}]{0,80}$)` +
+  String.raw`(?<=^[ \t\p{P}\p{S}]{0,80}[\p{P}\p{S}][ \t]{0,9})`
+/** `slide: this, hide only`, but not `Slide: hide the legend` or `slide: hide/show`. */
 const DIRECTIVE =
   String.raw`slides?[ \t]{0,9}:\s{0,80}(?:this(?: \d+)?,? |\w{1,20}(?: [\d.]{1,9})?, ?){0,4}(?<verb>hide|skip)` +
-  String.raw`(?:[ \t_-]{1,9}(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b|(?![ \t]{0,9}[\p{L}\p{N}]))`
+  String.raw`(?:[ \t_-]{1,9}(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b|(?![ \t]{0,9}[\p{L}\p{N}]|/\p{L}))`
 
 const RE_MARKER = new RegExp(
-  String.raw`(?:${OPENING}|${LINE_OPENING})\s{0,80}${DIRECTIVE}|(?:<|&lt;)!--\s{0,80}(?<note>note):`,
+  String.raw`(?:${OPENING}|${LINE_OPENING}|${OTHER_OPENING})\s{0,80}${DIRECTIVE}|(?:<|&lt;)!--\s{0,80}(?<note>note):`,
   'gimu',
 )
 const RE_DIRECTIVE = new RegExp(`^${DIRECTIVE}`, 'iu')

@@ -36,6 +36,7 @@ const RE_FENCE = /^[ \t>]*(?:<!--[ \t]*)?(?:`{3}|~{3})/gm
 const RE_LINE_END = /[ \t]*$/my
 /** The end of a table cell, an element or emphasis. */
 const RE_TEXT_END = /[ \t]*(?:$|[|<\\]|[*_]+[ \t]*$)/my
+const RE_CELL_END = /[|\n]/
 const RE_LINE_START = /(?<=^[ \t>]{0,80})/my
 /** A table about syntax can have the delimiter alone in a cell. */
 const RE_LONE_OPENING = /<!--[ \t]*\|/y
@@ -62,6 +63,7 @@ export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
   const withoutBlocks = maskSpans(source, code.blocks)
   const withoutCode = maskSpans(withoutBlocks, code.inline)
   const findHeading = createSearch(withoutCode, RE_NEXT_HEADING)
+  const findCellEnd = createSearch(withoutCode, RE_CELL_END)
   const arrows: StrayArrow[] = []
   const open: number[] = []
   let previous: Comment | undefined
@@ -88,10 +90,15 @@ export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
     if (withoutBlocks[offset] === MASK)
       return cut?.isMultiline || matchesAt(RE_LINE_START, source, offset) ? cut : undefined
     if (withoutCode[offset] === MASK) return undefined
-    if (cut || !previous || !matchesAt(RE_LINE_END, source, end)) return cut
+    if (cut || !previous) return cut
+
+    // Before the end of a cell or an element, it needs a comment in the same cell or line.
+    if (!matchesAt(RE_LINE_END, source, end))
+      return offset < (findCellEnd(previous.end)?.start ?? Infinity) ? previous : undefined
 
     const isInSameSection = offset < (findHeading(previous.end)?.start ?? Infinity)
-    return isInSameSection || matchesAt(RE_LINE_START, source, offset) ? previous : undefined
+    const mayBeCut = previous.isMultiline && !matchesAt(RE_LINE_START, source, previous.end - '-->'.length)
+    return isInSameSection || mayBeCut || matchesAt(RE_LINE_START, source, offset) ? previous : undefined
   }
 
   for (const { 0: delimiter, index: offset } of source.matchAll(RE_DELIMITER)) {

@@ -147,9 +147,17 @@ describe('a local file with a similar path', () => {
   it('stays, without a warning, if the download fails', async () => {
     const { origin } = await serveImages(response => response.writeHead(404).end())
     const folder = createLocalProject(createPost(origin + PATH))
-    const notices = [expect.stringContaining('local file'), expect.stringContaining('answered 404')]
+    const notices = [expect.stringContaining('so the local file /images/frog.svg is shown: the server answered 404')]
     expect(await compileIn(folder)).toMatchObject({ warnings: [], notices })
     expect(readOutput(folder)).toContain('>Local<')
+  })
+
+  it("isn't published after the download, although hidden slides are laid out with it", async () => {
+    const { origin } = await serveImages()
+    const folder = createLocalProject(`${createPost(origin + PATH)}\n## Eels\n\n<!-- slide: this, hide -->\n\nText.`)
+    await compileIn(folder)
+    expect(readOutput(folder)).toContain(`>${PATH}<`)
+    expect(readOutput(folder)).not.toContain('>Local<')
   })
 
   it('causes no request for a hidden slide', async () => {

@@ -31,6 +31,7 @@ it.each([
   `${LIGHT}\n\n## B\n\n${DARK}`,
   `${LIGHT}\n\nAnother one.\n\n${DARK}`,
   `${DARK}\n\n${LIGHT} ![Chart](other.png#gh-dark-mode-only)`,
+  `| Light theme | Dark theme |\n| - | - |\n| ${LIGHT} | ${DARK} |`,
   `By day: ${LIGHT}\n\nBy night: ${DARK}`,
   `<!-- slide: hide start -->\n\n${LIGHT}\n\n<!-- slide: hide end -->\n\n${DARK}`,
 ])('keeps a dark variant without a partner in %j', markdown => {

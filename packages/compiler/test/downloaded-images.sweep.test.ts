@@ -24,49 +24,43 @@ function listPublicWords(source: string, findImage: ImageLookup): string[] {
   return (text + JSON.stringify(publicBlocks)).match(RE_WORD) ?? []
 }
 
-function createArticles(blocks: string[]): fc.Arbitrary<string> {
-  const someBlocks = fc.array(fc.constantFrom(...blocks), { minLength: 1, maxLength: 5 })
-  const parts = fc.tuple(
-    fc.constantFrom('# Ponds\n\n## Frogs', '# Ponds', '---\nmarp: true\n---\n\n# Ponds'),
-    someBlocks,
-    fc.constantFrom('this, hide', 'this, hide only', 'this 2, hide only').map(text => `<!-- slide: ${text} -->`),
-    someBlocks,
-  )
-  return parts.map(chosen => {
-    let count = 0
-    return chosen
-      .flat()
-      .join('\n\n')
-      .replaceAll('WORD', () => `Zq${count++}x`)
-  })
-}
-
 function createImage(url: string, height: number): FoundImage {
   return { url: `./images/${url.split('/').at(-1)}`, width: 800, height, isDownloaded: url.startsWith('https:') }
 }
 
-const HEIGHTS = fc.constantFrom(30, 400, 1600)
+function joinBlocks(blocks: string[]): string {
+  let count = 0
+  return blocks.join('\n\n').replaceAll('WORD', () => `Zq${count++}x`)
+}
 
-it.each<[string, ImageLookup]>([
-  ['links', () => ({ problem: 'not found' })],
-  ['local files', url => (url.startsWith('/') ? createImage(url, 200) : { problem: 'is remote' })],
-])('keeps hidden what a directive hid before downloads replaced %s', (_, findBefore) => {
-  const property = fc.property(createArticles(BLOCKS), HEIGHTS, (source, height) => {
-    const before = listPublicWords(source, findBefore)
-    const after = listPublicWords(source, url => (url.startsWith('/') ? findBefore(url) : createImage(url, height)))
+it('keeps hidden what a directive hid before downloads replaced links or local files', () => {
+  const blocks = fc.array(fc.constantFrom(...BLOCKS), { minLength: 1, maxLength: 5 })
+  const articles = fc.tuple(
+    fc.constantFrom('# Ponds\n\n## Frogs', '# Ponds', '---\nmarp: true\n---\n\n# Ponds'),
+    blocks,
+    fc.constantFrom('this, hide', 'this, hide only', 'this 2, hide only').map(text => `<!-- slide: ${text} -->`),
+    blocks,
+  )
+
+  const property = fc.property(articles, fc.constantFrom(30, 400, 1600), fc.boolean(), (parts, height, hasMatches) => {
+    const source = joinBlocks(parts.flat())
+    const findLocal: ImageLookup = url =>
+      hasMatches && url.startsWith('/') ? createImage(url, 200) : { problem: 'not found' }
+    const before = listPublicWords(source, findLocal)
+    const after = listPublicWords(source, url => (url.startsWith('/') ? findLocal(url) : createImage(url, height)))
     expect(after.filter(word => !before.includes(word))).toEqual([])
   })
   fc.assert(property, { numRuns: sampleRuns(400), seed: 1 })
 })
 
-it('keeps hidden what a directive hid while both variants of an image were shown', () => {
-  const variants = ['![WORD](WORD.png#only-light)', '![WORD](WORD.png#only-dark)']
-  const blocks = [variants.join(' '), variants.join('\n\n'), ...BLOCKS.filter(block => !block.includes(IMAGE))]
+it.each([
+  ['local', 'WORD.png', 'this, hide'],
+  ['downloaded', 'https://example.org/img/WORD.png', 'this 2, hide only'],
+])('keeps hidden what a directive hid while a %s dark variant was shown', (_, darkUrl, directive) => {
+  const variants = `![WORD](WORD.png#only-light) ![WORD](${darkUrl}#only-dark)`
+  const source = joinBlocks(['# Ponds', '## Frogs', variants, `<!-- slide: ${directive} -->`, variants])
+  const findImage: ImageLookup = url => (url.startsWith('/') ? { problem: 'not found' } : createImage(url, 30))
 
-  const property = fc.property(createArticles(blocks), HEIGHTS, (source, height) => {
-    const findImage: ImageLookup = url => createImage(url, height)
-    const before = listPublicWords(source.replaceAll('#only-', '#'), findImage)
-    expect(listPublicWords(source, findImage).filter(word => !before.includes(word))).toEqual([])
-  })
-  fc.assert(property, { numRuns: sampleRuns(200), seed: 1 })
+  const before = listPublicWords(source.replaceAll('#only-', '#'), findImage)
+  expect(listPublicWords(source, findImage).filter(word => !before.includes(word))).toEqual([])
 })

@@ -150,6 +150,24 @@ describe('facts', () => {
     expect(listCodes('![](times.png)', '"The tests take"')).toEqual(['figure-not-in-source'])
   })
 
+  it.each([
+    ['a dark variant', '![Chart](l.png#only-light) ![Chart](d.png#only-dark)', 'd.png#only-dark'],
+    [
+      'a dark variant in its own paragraph',
+      '![Chart](d.png#only-dark)\n\n![Chart](l.png#only-light)',
+      'd.png#only-dark',
+    ],
+    ['the local match of a downloaded image', '![Chart](https://downloaded.example/img/a.png)', '/img/a.png'],
+  ])('accepts %s, which 0.8.0 showed', (_, images, url) => {
+    const createArticle = (figure: string) => `# Ponds\n\n## Frogs\n\nFrogs live in ponds.\n\n${figure}`
+    const { warnings, text } = check(`![](${url})`, '"Frogs live in ponds"', createArticle(images))
+    expect(warnings).toEqual([])
+    expect(text).toContain('Chart')
+
+    const hidden = createArticle(`<!-- slide: hide start -->\n\n${images}\n\n<!-- slide: hide end -->`)
+    expect(listCodes(`![](${url})`, '"Frogs live in ponds"', hidden)).toEqual(['figure-not-in-source'])
+  })
+
   it('checks dividers against the whole article', () => {
     const { warnings } = compileSlides(
       '# Part 1: 18 minutes\n\n# Part 2: 77 minutes\n\n## End\n<!-- from: none -->\n\n5 cats',

@@ -53,7 +53,12 @@ The tests take 40 minutes.
 Next we will cache the linter.
 `
 
-const findImage: CompileOptions['findImage'] = url => ({ url: `./images/${url}`, width: 800, height: 500 })
+const findImage: CompileOptions['findImage'] = url => ({
+  url: `./images/${url}`,
+  width: 800,
+  height: 500,
+  isDownloaded: url.startsWith('https://downloaded.example/'),
+})
 
 export function readCited(article = ARTICLE) {
   return readCitedArticle(article, { file: 'builds.md', findImage })

@@ -52,10 +52,12 @@ function suggestsDownload({ code, message }: Diagnostic): boolean {
   return (code === 'remote-image' || code === 'image-not-loaded') && message.includes('--download-images')
 }
 
-function describeFailure(article: string, { url, file, line }: RemoteImage): Diagnostic {
+function describeFailure(article: string, { url, file, line, localMatch }: RemoteImage): Diagnostic {
   const reason =
     failures.get(getCopyKey(article, url)) ?? `${getCopyStem(url)}.* is not a readable image. Delete it, and try again`
-  return { code: 'remote-image', file, line, message: `remote image ${truncateUrl(url)} wasn't downloaded: ${reason}` }
+  const fallback = localMatch ? `, so the local file ${localMatch} is shown` : ''
+  const message = `remote image ${truncateUrl(url)} wasn't downloaded${fallback}: ${reason}`
+  return { code: 'remote-image', file, line, message }
 }
 
 /**
@@ -81,11 +83,13 @@ export async function compileWithDownloads<T extends { deck: Deck }>(
   if (listPendingUrls(article, deck.remoteImages).some(url => !urls.includes(url)))
     return compileWithDownloads(article, result, recompile)
 
-  const describeFailures = (images: RemoteImage[]) => images.map(image => describeFailure(article, image))
-  const warnings = [
-    ...deck.warnings.filter(warning => !suggestsDownload(warning)),
-    ...describeFailures(deck.remoteImages.filter(({ hasLocalMatch }) => !hasLocalMatch)),
+  const replaceSuggestions = (diagnostics: Diagnostic[], failed: RemoteImage[]): Diagnostic[] => [
+    ...diagnostics.filter(diagnostic => !suggestsDownload(diagnostic)),
+    ...failed.map(image => describeFailure(article, image)),
   ]
-  const notices = [...deck.notices, ...describeFailures(deck.remoteImages.filter(({ hasLocalMatch }) => hasLocalMatch))]
+  const linked = deck.remoteImages.filter(({ localMatch }) => !localMatch)
+  const matched = deck.remoteImages.filter(({ localMatch }) => localMatch)
+  const warnings = replaceSuggestions(deck.warnings, linked)
+  const notices = replaceSuggestions(deck.notices, matched)
   return { ...result, deck: { ...deck, warnings, notices } }
 }

@@ -58,13 +58,16 @@ export function resolveHideDirectives(
 ): HideDirectives | undefined {
   if (!deck.article.slideDirectives.some(({ hide }) => hide)) return undefined
 
-  const hasRemoteImages = hasRemoteImage(deck.article.tree)
-  const versions = hasRemoteImages ? [...RELEASED_VERSIONS, ...DOWNLOAD_VERSIONS] : RELEASED_VERSIONS
-  const releases = versions.map(version => ({
+  const createRelease = (version: LayoutVersion): DeckContext => ({
     ...deck,
     rules: version.rules,
     article: applyRules(readVersion(version), version.rules),
-  }))
+  })
+  const releases = RELEASED_VERSIONS.map(createRelease)
+  // The latest release can have downloaded an image that is now left out, such as a dark variant.
+  const hasRemoteImages = [deck, releases.at(-1)!].some(({ article }) => hasRemoteImage(article.tree))
+  if (hasRemoteImages) releases.push(...DOWNLOAD_VERSIONS.map(createRelease))
+
   const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))
 
   let previous: HidingResult = { slides: [], extents: hiddenLines }

@@ -52,7 +52,10 @@ function pairVariants(node: Nodes, paired: Set<Nodes>): Variant[] {
       if (partner) paired.add(variant.isDark ? variant.node : partner.node)
     }
   }
-  return unpaired.length > 0 && (node.type === 'heading' || hasText(node)) ? [] : unpaired
+
+  // A table can compare both variants, each in its own cell.
+  const isClosed = node.type === 'heading' || node.type === 'tableCell'
+  return unpaired.length > 0 && (isClosed || hasText(node)) ? [] : unpaired
 }
 
 /** Also removes the links and paragraphs that become empty, and the spaces that would end up at an edge. */
@@ -64,8 +67,7 @@ function removeNodes<T extends Parents>(parent: T, removed: Set<Nodes>): T {
 
     const rest = removeNodes(child, removed)
     const isEmptied = rest !== child && rest.children.length === 0
-    // Without its cell, a row's other cells would move to the wrong columns.
-    return isEmptied && child.type !== 'tableCell' ? [] : [rest]
+    return isEmptied ? [] : [rest]
   })
   if (original.every((child, index) => child === children[index])) return parent
 

@@ -53,8 +53,8 @@ export interface RemoteImage {
   url: string
   file: string
   line: number
-  /** A local file with a similar path is shown until then. */
-  hasLocalMatch?: boolean
+  /** The local file with a similar path that is shown in its place. */
+  localMatch?: string
 }
 
 /** Resolves an article's image, or returns why it can't be used. `source` is a drawing's SVG, to use instead of its file. */

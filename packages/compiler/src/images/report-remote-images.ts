@@ -34,7 +34,7 @@ function reportImage(article: Article, node: Nodes, url: string): RemoteImage[] 
   const fix = canDownload ? 'run with --download-images' : 'save the right one beside the article'
   const problem = `remote image ${truncateUrl(url)} is replaced by the local file ${localMatch}, which has a similar path`
   article.report.notify(line, `${problem}. If that is the same file, use its path. Otherwise, ${fix}`, 'remote-image')
-  return canDownload ? [{ ...image, hasLocalMatch: true }] : []
+  return canDownload ? [{ ...image, localMatch }] : []
 }
 
 /** Reports the public remote images that have no copy, and returns them. */

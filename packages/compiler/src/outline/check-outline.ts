@@ -62,6 +62,10 @@ export function createSlideChecker(
       isDrawing: Boolean(image.data?.svgDrawing),
     })),
   )
+  const replacedFigures = cited.replacedImages.map(({ image, line }) => ({
+    url: getFigureUrl(image),
+    at: blocks.findLastIndex(({ first }) => first <= line),
+  }))
   let dividers = 0
 
   /** Returns the indexes of the blocks with the slide's images. */
@@ -70,7 +74,7 @@ export function createSlideChecker(
     return lines.flatMap(({ node, line }) =>
       findNodes(node, 'image').flatMap(image => {
         const url = getFigureUrl(image)
-        const places = figures.filter(figure => figure.url === url).map(({ at }) => at)
+        const places = [...figures, ...replacedFigures].filter(figure => figure.url === url).map(({ at }) => at)
         const near = places.find(isNear)
         if (near !== undefined || image.data?.drawing) return near ?? []
         const [first] = places

@@ -1,4 +1,5 @@
 import type { RootContent } from 'mdast'
+import type { ReplacedImage } from '../compat/list-replaced-images.ts'
 import type { CompileOptions } from '../compile-options.ts'
 import type { Diagnostic } from '../diagnostics.ts'
 import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
@@ -7,6 +8,7 @@ import type { TextLookup } from '../includes/parse-include.ts'
 import { normalizeArticle } from '../article/normalize-article.ts'
 import { removeFigureNumbers } from '../article/number-figures.ts'
 import { readArticle } from '../article/read-article.ts'
+import { listReplacedImages } from '../compat/list-replaced-images.ts'
 import { compile } from '../compile.ts'
 import { reportRemoteImages } from '../images/report-remote-images.ts'
 import { reportInlineLimits } from '../markdown/inline-limits.ts'
@@ -51,6 +53,8 @@ export interface CitedArticle {
   passages: Map<string, string>
   /** Each image's URL as an outline must write it, by its resolved URL. */
   imagePaths: Map<string, string>
+  /** The images that an outline may show, although the article no longer does. */
+  replacedImages: ReplacedImage[]
   /** The article and its included files, private text included. Only for detecting leaks: never print it. */
   unfilteredText: string
   /** The drawings that only its private text refers to. Never print their labels. */
@@ -159,6 +163,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     blocks,
     passages: mapAnchorsToPassages({ sections, coverAnchors }, { filterBlocks, isVisible }),
     imagePaths,
+    replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, filterBlocks }),
     unfilteredText: texts.join('\n'),
     privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findPrivateImage),
     remoteImages,

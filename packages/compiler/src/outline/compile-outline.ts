@@ -117,7 +117,10 @@ function omitQuotedLeaks(warnings: Diagnostic[]): Diagnostic[] {
  * @throws {ArticleError} with the file, the line and a suggested fix
  */
 export function compileOutline(outline: Outline, cited: CitedArticle, options: CompileOptions): OutlineDeck {
-  const images = cited.blocks.flatMap(({ node }) => findNodes(node, 'image'))
+  const images = [
+    ...cited.replacedImages.map(({ image }) => image),
+    ...cited.blocks.flatMap(({ node }) => findNodes(node, 'image')),
+  ]
   const altTexts = new Map(images.flatMap(({ url, alt }) => (alt ? [[url, alt] as const] : [])))
   const imagePaths = new Map(cited.imagePaths)
   const lookup = createBlockLookup(outline.drawings, options)

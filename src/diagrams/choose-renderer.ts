@@ -3,7 +3,7 @@ import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { convertStateDiagram } from './convert-state-diagram.ts'
 import { findMisplacedStates } from './find-misplaced-states.ts'
-import { findOmissions, findReservedId, RELEASED_RENDERER_FIX } from './find-omissions.ts'
+import { findOmissions, findReservedId, findSplitSection, RELEASED_RENDERER_FIX } from './find-omissions.ts'
 import { parseStateDiagram } from './parse-state-diagram.ts'
 import { maskStyles } from './styles/syntax.ts'
 import { splitTitle } from './title.ts'
@@ -73,5 +73,5 @@ export function chooseRenderer(text: string): RendererChoice {
     const message = "this line may be drawn in a simplified form. Remove the %% directives to use Mermaid's own drawing"
     return { renderer: 'podium', warnings: [{ line, message }] }
   }
-  return { renderer: 'mermaid', warnings: findOmissions(source) }
+  return { renderer: 'mermaid', warnings: [...findSplitSection(source), ...findOmissions(source)] }
 }

@@ -16,6 +16,8 @@ const RE_ICON =
   /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+|(?<=\bicon:\s*["'])[\w-]+:[\w-]+|(?<=^\s*(?:service|group) [\w-]+\()[\w-]+:[\w-]+/
 const RE_IMAGE = /<img\b|@\{[^}]*\bimg:\s*["'](?!data:)/i
 
+const RE_SECTION = /^\s*section\s+(\S.*)/
+
 const RE_LABEL = /"[^"]*"|[[({][^\])}]*[\])}]/g
 
 /** Mermaid stores a whole grid under the ID `root`, and drops a cell that has it too. */
@@ -27,6 +29,24 @@ export function findReservedId(source: string): DiagramWarning[] {
       text => !/^\s*(?:%%|acc)/.test(text) && /(?:^|[\s,:>])root(?![\w.]|-\w)/.test(text.replace(RE_LABEL, '')),
     )
   return line < 0 ? [] : [{ line, message: 'the cell "root" is left out, because Mermaid reserves that ID. Rename it' }]
+}
+
+/** Mermaid places a Gantt chart's section titles as if each section were in one piece. */
+export function findSplitSection(source: string): DiagramWarning[] {
+  if (getDiagramType(source) !== 'gantt') return []
+
+  const earlier: string[] = []
+  for (const [line, text] of source.split('\n').entries()) {
+    const name = RE_SECTION.exec(text)?.[1]?.trim()
+    if (!name || name === earlier.at(-1)) continue
+
+    if (earlier.includes(name)) {
+      const message = `the section "${name}" appears twice, so titles are drawn beside the wrong tasks. Merge or rename it`
+      return [{ line, message }]
+    }
+    earlier.push(name)
+  }
+  return []
 }
 
 /** Warns about the first image and the first icon. Both would have to be loaded from elsewhere. */

@@ -246,6 +246,10 @@ it('gives a dozen slices distinct colours, and lists the percentages that have n
 it.each([
   ['"Day 0" and "Day 1" overlap', createBarChart(80, 'Day')],
   ['are left out', createBarChart(2, 'Far too long '.repeat(12), 'horizontal')],
+  [
+    'values of the first series',
+    '%%{init: {"xyChart": {"showDataLabel": true}}}%%\nxychart-beta\nbar [30, 35]\nbar [10, 20]',
+  ],
   ['colours repeat', createPie(Array.from({ length: 13 }, (_, i) => i + 1))],
   ['"Coffee" and "Tea" overlap', 'quadrantChart\nTea: [0.3, 0.3]\nCoffee: [0.3, 0.3]'],
   ['keeps its old diagrams', withHiddenSlide(createPie([96, 2, 1, 1]))],

@@ -23,3 +23,13 @@ it.each([
 ])('has no warning for %j', source => {
   expect(chooseRenderer(source).warnings).toEqual([])
 })
+
+it('warns about a Gantt section that resumes after another one', () => {
+  const createGantt = (names: string[]) =>
+    `gantt\n${names.map(name => `section ${name}\nTask :2020-03-01, 7d`).join('\n')}`
+
+  expect(chooseRenderer(createGantt(['Plan', 'Build', 'Plan'])).warnings).toEqual([
+    { line: 5, message: expect.stringContaining('"Plan" appears twice') },
+  ])
+  expect(chooseRenderer(createGantt(['Plan', 'Plan', 'Build'])).warnings).toEqual([])
+})

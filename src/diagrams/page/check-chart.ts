@@ -46,6 +46,8 @@ export function checkChart(svg: SVGSVGElement, type: string, config: MermaidSett
     return `this pie has over ${MAX_SLICES} slices, so its colours repeat. Merge the smallest slices`
   if (type === 'xychart' && lacksAxisLabels(svg, config))
     return 'the labels of an axis are too long, and are left out. Shorten them'
+  if (svg.querySelector('[class^=bar-plot-]:not(.bar-plot-0) text'))
+    return 'Mermaid labels every bar with the values of the first series. Remove showDataLabel, or use one series'
 
   const names = findOverlap(svg)?.map(text => JSON.stringify(text.textContent.trim()))
   return names && `the labels ${names.join(' and ')} overlap. Use fewer or shorter labels`

@@ -3,8 +3,11 @@ import process from 'node:process'
 import { cacheFolder, enableCompileCache, isPackage, load } from './load.js'
 import { getOldNodeNotice } from './old-node.js'
 
-// eslint-disable-next-line antfu/no-top-level-await -- everything below uses node_modules
-if (!isPackage) await import('../scripts/ensure-installed.js')
+if (!isPackage) {
+  // eslint-disable-next-line antfu/no-top-level-await -- everything below uses node_modules
+  const { ensureInstalled } = await import('../scripts/ensure-installed.js')
+  ensureInstalled()
+}
 
 const notice = getOldNodeNotice(process.versions.node, cacheFolder)
 if (notice) console.error(notice)

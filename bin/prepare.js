@@ -11,5 +11,8 @@ const isOwnInstall = event === 'prepare' && relative(root, project) === ''
 
 if (!isPackage && !isOwnInstall) {
   // For a global installation, npm hasn't installed the dependencies (https://github.com/npm/cli/issues/8440).
-  void import('../scripts/ensure-installed.js').then(() => load('scripts/build-package.ts'))
+  void import('../scripts/ensure-installed.js').then(({ ensureInstalled }) => {
+    ensureInstalled({ dev: true })
+    return load('scripts/build-package.ts')
+  })
 }

@@ -20,9 +20,13 @@ function isInstalled([name, specifier]) {
   return /^\d+\.\d+\.\d\S*$/.test(specifier) ? installed?.version === specifier : installed !== undefined
 }
 
-const { dependencies, devDependencies } = readManifest()
+function install() {
+  // npm can't update pnpm's layout.
+  if (existsSync(join(root, 'node_modules/.pnpm'))) {
+    console.error(`error: the dependencies are missing or outdated. Run "pnpm install" in ${root}`)
+    process.exit(1)
+  }
 
-if (!Object.entries({ ...dependencies, ...devDependencies }).every(isInstalled)) {
   console.error('Installing dependencies…')
   const command = existsSync(join(root, 'node_modules')) ? 'install' : 'ci'
   // The npm command that runs this script passes its own flags on, through the environment.
@@ -37,4 +41,13 @@ if (!Object.entries({ ...dependencies, ...devDependencies }).every(isInstalled))
     console.error(`error: the dependencies could not be installed. Check that "npm ${command}" works in ${root}`)
     process.exit(status ?? 1)
   }
+}
+
+/** Unless `dev` is set, a clone that was installed with `--omit=dev` is left as it is. */
+export function ensureInstalled({ dev = false } = {}) {
+  const { dependencies = {}, devDependencies = {} } = readManifest()
+  // amaro runs the sources where Node can't.
+  const isNeeded = ([name]) => dev || (name === 'amaro' && !process.features.typescript)
+  const needed = [...Object.entries(dependencies), ...Object.entries(devDependencies).filter(isNeeded)]
+  if (!needed.every(isInstalled)) install()
 }

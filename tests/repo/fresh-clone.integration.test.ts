@@ -18,6 +18,7 @@ function createFreshClone(npmStatus: number, files: Record<string, string> = {})
     'src/cli/podium.ts': `console.log('mock podium')`,
     'scripts/typescript.js': '',
     'scripts/ensure-installed.js': readText('scripts/ensure-installed.js'),
+    'scripts/ensure-dev-tools.js': readText('scripts/ensure-dev-tools.js'),
     ...files,
   })
   cpSync(resolveProjectPath('bin'), join(folder, 'bin'), { recursive: true })
@@ -64,6 +65,20 @@ describe.skipIf(process.platform === 'win32')('a fresh clone (needs Linux or mac
     const { stdout, stderr } = runInClone(folder, 'node bin/podium.js')
     expect(stdout).toBe('mock podium\n')
     expect(stderr.includes('mock npm install')).toBe(installs)
+  })
+
+  it('installs missing dev tools for the tests, but not for a command', () => {
+    const manifest = { type: 'module', devDependencies: { vitest: '1.0.0' } }
+    const folder = createFreshClone(0, { 'package.json': JSON.stringify(manifest) })
+    expect(runInClone(folder, 'node bin/podium.js').stderr).not.toContain('mock npm')
+    expect(runInClone(folder, 'node scripts/ensure-dev-tools.js').stderr).toContain('mock npm')
+  })
+
+  it('leaves an outdated installation by pnpm to pnpm', () => {
+    const folder = createFreshClone(0, { 'node_modules/.pnpm/lock.yaml': '' })
+    const { status, stderr } = runInClone(folder, 'node bin/podium.js')
+    expect(stderr).toMatch(/^error: .* Run "pnpm install" in .*\n$/)
+    expect(status).toBe(1)
   })
 })
 

@@ -1,0 +1,4 @@
+// The first step of `npm test`.
+import { ensureInstalled } from './ensure-installed.js'
+
+ensureInstalled({ dev: true })

@@ -15,7 +15,7 @@ describe('slide gestures', () => {
     controller = new AbortController()
     document.body.innerHTML =
       '<main><div class="slide"><p>Text</p><a href="#x"><b>Link</b></a>' +
-      '<button><i>Play</i></button></div><aside>Beside</aside></main>'
+      '<button><i>Play</i></button><video controls></video></div><aside>Beside</aside></main>'
     // Like Slidev, treat the end of any touch as a possible swipe.
     for (const end of ['pointerup', 'pointercancel']) query('main').addEventListener(end, () => events.push(end))
     handleGestures('.slide', () => events.push('next'), controller.signal)
@@ -26,7 +26,7 @@ describe('slide gestures', () => {
     dispatchTouch('pointerdown')
     click('p')
     expect(events).toEqual(['next'])
-    for (const selector of ['a b', 'button i', 'aside']) click(selector)
+    for (const selector of ['a b', 'button i', 'video', 'aside']) click(selector)
     click('p', { ctrlKey: true })
     expect(events).toEqual(['next'])
   })

@@ -121,6 +121,16 @@ describe('keys while a control has focus', () => {
     }
   })
 
+  it('blank the screen after a click on an input', async () => {
+    const isBlack = () => page.locator('html.black-screen').count()
+    await page.click('#checkbox')
+    await page.keyboard.press('b')
+    await expect.poll(isBlack).toBe(1)
+
+    await page.keyboard.press('b')
+    await expect.poll(isBlack).toBe(0)
+  })
+
   it('navigate after a click on a button that disappears', async () => {
     await page.click('#dismiss')
     await expectSteps('PageDown', 1)

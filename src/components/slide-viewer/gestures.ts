@@ -3,7 +3,7 @@ export const LONG_PRESS_MS = 400
 
 /** Elements that handle their own clicks. */
 const INTERACTIVE_SELECTOR =
-  'a, button, input, select, textarea, label, summary, [role=slider], [contenteditable], .live-cluster'
+  'a, button, input, select, textarea, label, summary, video[controls], audio, [role=slider], [contenteditable], .live-cluster'
 
 /**
  * Handles gestures on a slide: a tap or click advances, a pinch zooms, and one finger pans while zoomed.

@@ -27,7 +27,7 @@ function isMeantForSlides({ key }: KeyboardEvent, isClicked: boolean): boolean {
   return isClicked && (SHARED_KEYS.includes(key) || key.length === 1)
 }
 
-/** Sends a key to the page instead, so that neither the browser nor a listener operates the control. */
+/** Sends a key to the page instead, so that nothing operates the control or takes the key for typing. */
 function redirectKey(event: KeyboardEvent): void {
   event.preventDefault()
   event.stopImmediatePropagation()
@@ -67,7 +67,8 @@ export function routeKeys(): void {
     if (!isMeantForSlides(event, control === clickedControl)) return
 
     control.blur()
-    if (PAGE_KEYS.includes(event.key) || SHARED_KEYS.includes(event.key)) redirectKey(event)
+    // Escape may also close something that contains the control.
+    if (event.key !== 'Escape') redirectKey(event)
   }
 
   addEventListener('pointerdown', () => (isAfterClick = true), { capture: true })

@@ -81,7 +81,8 @@ useEventListener('keydown', event => {
 <template>
   <div class="stage" :class="{ asleep: !hasControls }" @pointermove="showControls" @click="step(1)">
     <SlideCanvas :slide :no="position.no" :click="position.click" as="slide" @clicks="clicks = $event" />
-    <nav @click.stop>
+    <!-- A click doesn't focus these buttons, so Space and Enter operate only one that was reached with Tab. -->
+    <nav @click.stop @mousedown.prevent @keydown.space.enter.stop>
       <button type="button" :aria-label="translate('previous')" @click="step(-1)">‹</button>
       <button type="button" :aria-label="translate('next')" @click="step(1)">›</button>
       <button type="button" @click="openPresenterWindow">

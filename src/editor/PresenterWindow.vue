@@ -68,7 +68,8 @@ sendRequest('all')
     <article class="say">
       <SpeakerNotes />
     </article>
-    <nav>
+    <!-- As in PresentationView.vue, only a button that was reached with Tab takes Space and Enter. -->
+    <nav @mousedown.prevent @keydown.space.enter.stop>
       <button type="button" @click="sendRequest('back')">‹ {{ translate('previous') }}</button>
       <span>{{ translate('of', { number: position.no, all: slides.length }) }}</span>
       <button type="button" class="main" @click="sendRequest('on')">{{ translate('next') }} ›</button>

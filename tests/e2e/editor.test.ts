@@ -229,6 +229,13 @@ describe('the web editor', () => {
     await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Where they drink')
     await page.keyboard.press('ArrowRight')
     await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Questions?')
+    // Space operates a button that has keyboard focus, and advances after a click on one.
+    const previous = page.locator('.stage nav button').first()
+    await previous.click()
+    await page.keyboard.press('Space')
+    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Questions?')
+    await previous.press('Space')
+    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Where they drink')
     await page.keyboard.press('Escape')
 
     await page.evaluate(() => {

@@ -147,6 +147,8 @@ export interface ExtensionContent {
   locales?: string
   /** A YAML file of definitions, by language and term. */
   glossary?: string
+  /** YAML files that only pages read, so that compiling the default project doesn't find their mistakes. */
+  pageData?: string[]
   /** Folders with text that slides can show, which font subsets must cover. */
   texts?: string[]
   /** Files and folders other than its articles that the default project is compiled from. */

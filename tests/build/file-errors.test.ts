@@ -3,12 +3,17 @@ import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { writeAtomically } from '../../src/build/atomic-write.ts'
 import { formatError } from '../../src/build/format-error.ts'
 import { writeOutputFolder } from '../../src/build/safe-write/folder.ts'
-import { createFolder } from '../../src/build/temporary-folder.ts'
+import { createProject, STARTERS } from '../../src/cli/init/create-project.ts'
 import { writeAndRename } from '../../src/write-and-rename.ts'
+
+vi.mock('../../src/cli/init/podium-dependency.ts', async importOriginal => ({
+  ...(await importOriginal<object>()),
+  packPodium: () => Promise.reject(new Error('packed Podium before checking the folder')),
+}))
 
 const NOBODY = 65534
 
@@ -18,7 +23,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-const readError = (work: Promise<void>) => work.catch(error => formatError(error, false))
+const readError = (work: Promise<unknown>) => work.catch(error => formatError(error, false))
 const writeFileTo = (path: string) => writeAtomically(path, draft => writeFile(draft, 'text'))
 
 function writeSiteTo(path: string): Promise<void> {
@@ -36,11 +41,11 @@ async function runUnprivileged<T>(work: () => Promise<T>): Promise<T> {
 }
 
 describe.skipIf(process.platform === 'win32')('a read-only folder (needs POSIX permissions)', () => {
-  it.each<[string, (locked: string) => Promise<void>]>([
+  it.each<[string, (locked: string) => Promise<unknown>]>([
     ['a site in it', locked => writeSiteTo(join(locked, 'site'))],
     ['a site that replaces it', writeSiteTo],
     ['an export', locked => writeFileTo(join(locked, 'talk.pdf'))],
-    ['a new project', locked => createFolder(join(locked, 'my-talk/images'))],
+    ['a new project', locked => createProject(join(locked, 'my-talk'), STARTERS.article)],
     ['a plain write', locked => writeFile(join(locked, 'talk.md'), 'text')],
     ['a write with a rename', async locked => writeAndRename(join(locked, 'talk.md'), 'text')],
   ])('is named with a fix for %s', async (_, write) => {

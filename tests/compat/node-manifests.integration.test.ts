@@ -41,15 +41,17 @@ it('compiles the talk with edited manifests, and says that the scheduler doesnâ€
   expect(status).toBe(0)
 })
 
-it.each(['', '- { name: a', '- { name: a, cpu: many, memory: 1Gi }', 'kind: Node\n---\nname: a'])(
-  'reports %j in one line',
-  text => {
-    const { status, stderr } = compileTalk(text)
-    expect(stderr.trim().split('\n')).toEqual([expect.stringContaining('snippets/nodes.yaml: ')])
-    expect(stderr).not.toContain('bug')
-    expect(status).toBe(1)
-  },
-)
+it.each([
+  ['', /snippets\/nodes\.yaml: /],
+  ['- { name: a', /^snippets\/nodes\.yaml:1: error: invalid YAML/],
+  ['- { name: a, cpu: many, memory: 1Gi }', /snippets\/nodes\.yaml: /],
+  ['kind: Node\n---\nname: a', /^snippets\/nodes\.yaml:1: error: expected one YAML document/],
+])('reports %j in one line', (text, message) => {
+  const { status, stderr } = compileTalk(text)
+  expect(stderr.trim().split('\n')).toEqual([expect.stringMatching(message)])
+  expect(stderr).not.toContain('bug')
+  expect(status).toBe(1)
+})
 
 it('shows the text that a slideâ€™s marks were written for', () => {
   const select = (text: string, mark: string) => selectMarkedText('nodes.yaml', text, shown => shown.includes(mark))

@@ -71,12 +71,15 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
   expect(await readTiming()).toEqual(timing.map(minutes => minutes + 2))
 })
 
-it.each(['talk/locales/en.yaml', 'talk/locales/presenter.yaml'])('names the line of an unquoted colon in %s', file => {
+it.each([
+  [['talk/locales/en.yaml', 'talk/locales/glossary.yaml', 'talk/tasks.yaml']],
+  [['talk/locales/presenter.yaml']],
+])('names the line of an unquoted colon in %s', files => {
   const { clone, podium } = openClone()
-  writeFileSync(join(clone, file), `# Edited\nhint: Note: this\n${readText(clone, file)}`)
+  for (const file of files) writeFileSync(join(clone, file), `# Edited\nhint: Note: this\n${readText(clone, file)}`)
 
   const { status, stderr } = podium('check', '--lang', 'en')
-  expect(stderr).toContain(`${file}:2: error: invalid YAML: `)
+  for (const file of files) expect(stderr).toContain(`${file}:2: error: invalid YAML: `)
   expect(status).toBe(1)
 })
 

@@ -1,11 +1,13 @@
 import type { CompiledCourse } from '../../build/course/compile-course.ts'
 import type { ArticleOptions, CompiledDeck } from '../../build/deck/types.ts'
 import type { Problem } from '../../build/format-problems.ts'
+import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { reviewLines } from '#compiler/outline'
 import extension from '#extension'
+import content from '#extension/content'
 import { findCommittedDeck } from '../../build/deck/committed-deck.ts'
 import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
 import { listMessages } from '../../build/deck/deck-problems.ts'
@@ -17,6 +19,8 @@ import { compareLocations, formatProblem } from '../../build/format-problems.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
 import { isFolder } from '../../build/safe-write/real-path.ts'
 import { UserError } from '../../errors.ts'
+import { parseYamlMapping } from '../../parse-yaml.ts'
+import { resolveProjectPath } from '../../paths.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 interface CheckOptions {
@@ -37,6 +41,18 @@ async function checkCourse(folder: string, options: ArticleOptions): Promise<Omi
   return compiled
 }
 
+function findPageDataErrors(): unknown[] {
+  const errors: unknown[] = []
+  for (const path of (content.pageData ?? []).map(file => resolveProjectPath(file))) {
+    try {
+      parseYamlMapping(path, readFileSync(path, 'utf8'))
+    } catch (error) {
+      errors.push(error)
+    }
+  }
+  return errors
+}
+
 /** Compiles in memory. An invalid article doesn't stop the others. */
 async function compileAll(paths: string[], { lang: language, minutes }: CheckOptions) {
   const decks: CompiledDeck[] = []
@@ -45,6 +61,7 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
   const summary: string[] = []
   try {
     const project = paths.length > 0 ? undefined : await loadProject()
+    if (project?.isBuiltIn) errors.push(...findPageDataErrors())
     const isCommitted = project?.isBuiltIn && minutes === undefined
     // The temporary folder is never created. The compiler only needs it for relative paths.
     const outDir = project && isCommitted ? project.root : join(tmpdir(), 'podium-check')

@@ -2,7 +2,7 @@ import type { ProjectManifest } from './format-lockfile.ts'
 import type { PackageManager } from './package-manager.ts'
 import type { PodiumSource } from './podium-dependency.ts'
 import { existsSync, statSync } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
+import { access, constants, readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { createFolder } from '../../build/temporary-folder.ts'
 import { getErrorCode, UserError } from '../../errors.ts'
@@ -85,6 +85,10 @@ export async function createProject(path: string, starter: Starter): Promise<Cre
   const folder = resolve(path)
   if (existsSync(folder) && !statSync(folder).isDirectory())
     throw new UserError(`${path} is a file. Pass a folder to create the project in`)
+  // Packing is slow, so a read-only folder fails before it.
+  await createFolder(folder)
+  await access(folder, constants.W_OK)
+
   const files = new Map<string, string | Uint8Array>()
   const readTemplate = (name: string) => readFile(resolveProjectPath(`src/cli/init/template/${name}`), 'utf8')
   files.set(starter.path, await readTemplate(starter.template))

@@ -8,6 +8,7 @@ const content: ExtensionContent = {
   sceneInputs: ['snippets/nodes.yaml', 'snippets/web.yaml'],
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',
+  pageData: ['talk/locales/glossary.yaml', 'talk/tasks.yaml'],
   texts: [
     ...['exercises/ui', 'live/ui', 'scene-block', 'scenes', 'view'].map(name => `src/kubernetes/${name}`),
     'talk',

@@ -3,6 +3,7 @@ import { relative } from 'node:path'
 import process from 'node:process'
 import { drawNamedDiagrams } from '../src/build/deck/draw-named-diagrams.ts'
 import { isStale, listDiagramSources, listOrphanedDrawings } from '../src/diagrams/find-stale-diagrams.ts'
+import { hasRendererChanged, saveRendererHash } from './diagram-renderer-hash.ts'
 
 const usage = `Usage: npm run diagrams [-- --check | --all]
 Render the Mermaid diagrams whose SVG is missing or out of date to talk/diagrams/drawn/.
@@ -16,20 +17,29 @@ async function main(args: string[]): Promise<number> {
     return unknown ? 1 : 0
   }
   const sources = listDiagramSources()
-  const stale = args.includes('--all') ? sources : sources.filter(isStale)
+  const isRendererNew = hasRendererChanged()
+  const stale = sources.filter(isStale)
   const orphaned = listOrphanedDrawings()
+
   if (args.includes('--check')) {
+    if (isRendererNew) console.error('The diagram renderer has changed. Run npm run diagrams')
     for (const { name } of stale) console.error(`diagrams/${name}.mmd: its SVG is out of date. Run npm run diagrams`)
     for (const file of orphaned) console.error(`${relative('.', file)}: this SVG has no source. Run npm run diagrams`)
-    return stale.length || orphaned.length ? 1 : 0
+    return isRendererNew || stale.length || orphaned.length ? 1 : 0
   }
+
   for (const file of orphaned) rmSync(file)
-  if (stale.length === 0) return 0
-  const { problems, notices } = await drawNamedDiagrams(stale, (path, size) =>
+  const selected = isRendererNew || args.includes('--all') ? sources : stale
+  if (selected.length === 0) return 0
+
+  const { problems, notices } = await drawNamedDiagrams(selected, (path, size) =>
     console.log(`${relative('.', path)}  font size ${size.toFixed(1)} px`),
   )
   for (const message of [...notices, ...problems]) console.error(message)
-  return problems.length > 0 ? 1 : 0
+  if (problems.length > 0) return 1
+
+  if (selected === sources) saveRendererHash()
+  return 0
 }
 
 try {

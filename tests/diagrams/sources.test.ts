@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { hasRendererChanged } from '../../scripts/diagram-renderer-hash.ts'
 import { isStale, listDiagramSources, listOrphanedDrawings } from '../../src/diagrams/find-stale-diagrams.ts'
 import { parseSteps } from '../../src/diagrams/parse-highlight-steps.ts'
 
@@ -19,6 +20,7 @@ function extractStructure(text: string) {
 describe('rendered diagrams', () => {
   it('are up to date', () => {
     expect(sources.filter(isStale).map(({ name }) => `${name}: run npm run diagrams`)).toEqual([])
+    expect(hasRendererChanged(), 'run npm run diagrams').toBe(false)
     expect(listOrphanedDrawings()).toEqual([])
   })
 

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { checkSize } from '../../diagrams/check-size.ts'
 import { drawFlowchart } from '../../diagrams/draw-flowchart.ts'
-import { getDrawingHash } from '../../diagrams/find-stale-diagrams.ts'
+import { hashDiagramSource } from '../../diagrams/find-stale-diagrams.ts'
 import { layOutFlowchart } from '../../diagrams/layout.ts'
 import { parseSteps } from '../../diagrams/parse-highlight-steps.ts'
 import { renderPortraitDiagram } from '../../diagrams/portrait/render.ts'
@@ -24,7 +24,7 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
   const { text, isPortrait } = source
   await checkSize(page, text)
 
-  const hash = getDrawingHash(source)
+  const hash = hashDiagramSource(source)
   if (isPortrait) {
     const portrait = await renderPortraitDiagram(page, text, hash, true)
     if (!portrait) {

@@ -1,10 +1,12 @@
-import type { Reporter, TestModule } from 'vitest/node'
+import type { SerializedError, TestModule, TestRunEndReason } from 'vitest/node'
 import { appendFileSync } from 'node:fs'
 import process from 'node:process'
+import { DefaultReporter } from 'vitest/node'
 
 /** A skipped test, or its suite, gives the reason in its name: `(needs pandoc)`. */
 const RE_REASON = /\s*\((needs [^)]+)\)/
 const MAX_MESSAGE_LENGTH = 200
+const SLOWEST_FILE_COUNT = 3
 
 type Errors = readonly { message?: string }[]
 
@@ -22,6 +24,19 @@ function printSkippedTests(modules: readonly TestModule[]): void {
   }
 
   for (const [reason, names] of byReason) console.log(`Skipped, ${reason}:\n${names.join('\n')}\n`)
+}
+
+function getSeconds(module: TestModule): number {
+  const { collectDuration, duration } = module.diagnostic()
+  return (collectDuration + duration) / 1000
+}
+
+function printSlowestFiles(modules: readonly TestModule[]): void {
+  if (modules.length <= SLOWEST_FILE_COUNT) return
+
+  const slowest = modules.toSorted((a, b) => getSeconds(b) - getSeconds(a)).slice(0, SLOWEST_FILE_COUNT)
+  const lines = slowest.map(module => `  ${module.relativeModuleId}: ${getSeconds(module).toFixed(0)} s`)
+  console.log(`Slowest files:\n${lines.join('\n')}\n`)
 }
 
 function formatErrors(name: string, errors: Errors = []): string[] {
@@ -42,9 +57,26 @@ function listFailures(module: TestModule): string[] {
   ]
 }
 
-/** Prints the skipped tests, and appends the failures to the file that `.ci/run` prints after the last suite. */
-export default class SummaryReporter implements Reporter {
-  onTestRunEnd(modules: readonly TestModule[], unhandledErrors: Errors): void {
+/**
+ * Vitest's default reporter, without the names and logs of passing tests. It also appends the failures to the file that
+ * `.ci/run` prints at its end.
+ */
+export default class SummaryReporter extends DefaultReporter {
+  constructor() {
+    super({ silent: 'passed-only' })
+  }
+
+  protected override printTestModule(module: TestModule): void {
+    if (module.state() === 'failed') super.printTestModule(module)
+  }
+
+  override onTestRunEnd(
+    modules: readonly TestModule[],
+    unhandledErrors: readonly SerializedError[],
+    reason: TestRunEndReason,
+  ): void {
+    super.onTestRunEnd(modules, unhandledErrors, reason)
+    printSlowestFiles(modules)
     printSkippedTests(modules)
 
     const file = process.env.TEST_FAILURES_FILE

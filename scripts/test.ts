@@ -50,8 +50,8 @@ await runAndReport(async () => {
   }
   const vitest = join(projectRoot, 'node_modules/vitest/vitest.mjs')
   const projects = suite.projects.flatMap(project => ['--project', project])
-  const reporters = ['--reporter=default', '--reporter=./scripts/summary-reporter.ts']
-  const { status } = spawnSync(process.execPath, [vitest, 'run', ...projects, ...reporters, ...args], {
+  const reporter = '--reporter=./scripts/summary-reporter.ts'
+  const { status } = spawnSync(process.execPath, [vitest, 'run', ...projects, reporter, ...args], {
     cwd: projectRoot,
     env,
     stdio: 'inherit',

@@ -15,7 +15,8 @@ export const cacheFolder = userCache ?? join(root, 'node_modules', '.cache', 'po
 
 const typescriptLoader = join(root, 'scripts', 'typescript.js')
 
-export const isPackage = !existsSync(typescriptLoader)
+/** Tests set PODIUM_USE_BUNDLE to run a clone's dist/ like a package's, which starts faster than the sources. */
+export const isPackage = !existsSync(typescriptLoader) || process.env.PODIUM_USE_BUNDLE === '1'
 
 export function enableCompileCache() {
   module.enableCompileCache?.(join(cacheFolder, 'node'))

@@ -13,17 +13,23 @@ interface Suite {
   env?: NodeJS.ProcessEnv
   /** Whether its tests that need a browser skip themselves without one. */
   isBrowserOptional?: boolean
+  /** Whether its tests start Podium often enough to repay building the bundle. */
+  usesBundle?: boolean
 }
 
 const FAST_PROJECTS = ['unit', 'components', 'recordings', 'smoke']
 
 const SUITES: Record<string, Suite> = {
   default: { projects: FAST_PROJECTS, env: { SWEEPS: 'sample' }, isBrowserOptional: true },
-  integration: { projects: ['integration'] },
-  e2e: { projects: ['e2e'] },
+  integration: { projects: ['integration'], usesBundle: true },
+  e2e: { projects: ['e2e'], usesBundle: true },
   package: { projects: ['package'] },
   // FC_RUNS also tells the browser tests to cover their repetitive cases.
-  full: { projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'], env: { FC_RUNS: '2000' } },
+  full: {
+    projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'],
+    env: { FC_RUNS: '2000' },
+    usesBundle: true,
+  },
 }
 
 async function prepareBrowser({ isBrowserOptional }: Suite): Promise<string | undefined> {
@@ -36,25 +42,27 @@ async function prepareBrowser({ isBrowserOptional }: Suite): Promise<string | un
   }
 }
 
+function runNode(args: string[], env: NodeJS.ProcessEnv): boolean {
+  return spawnSync(process.execPath, args, { cwd: projectRoot, env, stdio: 'inherit' }).status === 0
+}
+
 await runAndReport(async () => {
   const [name = 'default', ...args] = process.argv.slice(2)
   const suite = SUITES[name]
   if (!suite) throw new UserError(`unknown test suite "${name}". Valid suites: ${Object.keys(SUITES).join(', ')}`)
+
   const env = {
     // Tests start the same programs many times.
     NODE_COMPILE_CACHE: join(cacheFolder, 'node'),
+    TEST_BUNDLE: suite.usesBundle ? '1' : undefined,
     ...suite.env,
     ...process.env,
     PATH: [join(projectRoot, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
     PODIUM_CHROMIUM: await prepareBrowser(suite),
   }
-  const vitest = join(projectRoot, 'node_modules/vitest/vitest.mjs')
+  if (suite.usesBundle && !runNode(['scripts/build-package.ts'], env)) throw new UserError("the bundle can't be built")
+
   const projects = suite.projects.flatMap(project => ['--project', project])
-  const reporter = '--reporter=./scripts/summary-reporter.ts'
-  const { status } = spawnSync(process.execPath, [vitest, 'run', ...projects, reporter, ...args], {
-    cwd: projectRoot,
-    env,
-    stdio: 'inherit',
-  })
-  if (status !== 0) throw new UserError('some tests failed')
+  const options = [...projects, '--reporter=./scripts/summary-reporter.ts', ...args]
+  if (!runNode(['node_modules/vitest/vitest.mjs', 'run', ...options], env)) throw new UserError('some tests failed')
 })

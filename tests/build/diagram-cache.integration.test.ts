@@ -5,8 +5,8 @@ import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { ensureChromium } from '../../src/build/chromium.ts'
 import { pruneCache } from '../../src/cache.ts'
-import { cacheFolder, resolveProjectPath } from '../../src/paths.ts'
-import { createProject, readProject } from '../cli/run-podium.ts'
+import { cacheFolder } from '../../src/paths.ts'
+import { createProject, PODIUM_CLI, readProject } from '../cli/run-podium.ts'
 
 const ARTICLE = `---
 lang: en
@@ -44,7 +44,7 @@ it.skipIf(process.platform !== 'linux')(
 
     function compile() {
       for (const path of [log, join(folder, 'out')]) rmSync(path, { recursive: true, force: true })
-      const args = [resolveProjectPath('bin/podium.js'), 'deck', 'talk.md', '-o', 'out']
+      const args = [PODIUM_CLI, 'deck', 'talk.md', '-o', 'out']
       const { stderr } = spawnSync(process.execPath, args, { cwd: folder, env, encoding: 'utf8' })
       const warnings = stderr.match(/^talk\.md.*/gm)
       return { files: readProject(join(folder, 'out')), warnings, usedBrowser: existsSync(log) }

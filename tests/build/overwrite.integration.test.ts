@@ -10,6 +10,7 @@ import { DECK_FORMAT } from '../../src/build/deck/write-decks.ts'
 import { EXPORTERS } from '../../src/build/exporters.ts'
 import { assertCanWritePdf, backUpEditedPdf, setPdfCreator } from '../../src/build/pdf/creator-metadata.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 
 const ARTICLE = '# Talk\n\n## A heading\n\nSome text.\n'
 const KUBECONFIG = 'kind: Config\nclusters:\n- name: podium\n  cluster: { server: "https://example.org" }\n'
@@ -33,7 +34,7 @@ function takeSnapshot(): string[] {
 }
 
 function runPodium(command: string) {
-  const args = [resolveProjectPath('src/cli/podium.ts'), ...command.split(' ')]
+  const args = [PODIUM_CLI, ...command.split(' ')]
   return spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8', timeout: 50_000 })
 }
 

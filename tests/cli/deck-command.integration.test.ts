@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
-import { projectRoot } from '../../src/build/run-command.ts'
+import { PODIUM_CLI } from './run-podium.ts'
 
 it('keeps separate decks for articles with the same name in different folders, across runs', () => {
   const folder = mkdtempSync(join(tmpdir(), 'podium-deck-command-'))
@@ -14,7 +14,7 @@ it('keeps separate decks for articles with the same name in different folders, a
     writeFileSync(join(folder, name, 'index.md'), `# About ${name}\n\n## A heading\n\nWords.\n`)
     const { stdout } = spawnSync(
       process.execPath,
-      [join(projectRoot, 'src/cli/podium.ts'), 'deck', join(name, 'index.md'), '--lang', 'en', '--out', 'decks'],
+      [PODIUM_CLI, 'deck', join(name, 'index.md'), '--lang', 'en', '--out', 'decks'],
       { cwd: folder, encoding: 'utf8' },
     )
     return stdout.split(':')[0]!

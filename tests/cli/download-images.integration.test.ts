@@ -4,13 +4,12 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { resolveProjectPath } from '../../src/paths.ts'
 import { serveImages } from '../build/image-server.ts'
-import { createProject, readProject } from './run-podium.ts'
+import { createProject, PODIUM_CLI, readProject } from './run-podium.ts'
 
 /** Asynchronous, because this process has to answer the requests. */
 async function runCommand(command: string, cwd: string): Promise<void> {
-  await promisify(execFile)(process.execPath, [resolveProjectPath('bin/podium.js'), ...command.split(' ')], { cwd })
+  await promisify(execFile)(process.execPath, [PODIUM_CLI, ...command.split(' ')], { cwd })
 }
 
 function createLesson(origin: string): string {

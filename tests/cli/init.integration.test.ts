@@ -8,7 +8,10 @@ import { parse } from 'yaml'
 import { findRemoteSpecifier } from '../../src/cli/init/podium-dependency.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { checkLockfile } from '../package/check-lockfile.ts'
-import { createProject, readProject, runPodium } from './run-podium.ts'
+import { createProject, readProject, runPodium, SOURCE_CLI } from './run-podium.ts'
+
+/** A clone packs itself into the project. `tests/package/` runs `init` from the package. */
+const runInit = (options: string, cwd: string) => runPodium(`init ${options}`, cwd, SOURCE_CLI)
 
 const createManifest = (specifier: string) => JSON.stringify({ dependencies: { 'podium-slides': specifier } })
 
@@ -21,7 +24,7 @@ function getWorkflowCommand(folder: string): string {
 
 it('creates a project that contains and locks its dependency, and whose article has no problems', () => {
   const parent = createProject()
-  expect(runPodium('init Café_Talk', parent)).toMatchObject({ status: 0, stderr: '' })
+  expect(runInit('Café_Talk', parent)).toMatchObject({ status: 0, stderr: '' })
   const folder = join(parent, 'Café_Talk')
   const files = readProject(folder)
   const { name, scripts, devDependencies } = JSON.parse(files['package.json']!)
@@ -39,7 +42,7 @@ it('creates a project that contains and locks its dependency, and whose article 
 it('adds an adaptation of the talk that has no problems, and publishes it', () => {
   const folder = createProject({ 'package.json': createManifest('github:acme/podium') })
   const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
-  expect(runPodium('init --talk', folder)).toMatchObject({ status: 0, stdout: next })
+  expect(runInit('--talk', folder)).toMatchObject({ status: 0, stdout: next })
   expect(readProject(folder)).not.toHaveProperty(['talk.md'])
   expect(getWorkflowCommand(folder)).toContain('build lessons --output dist')
   const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
@@ -52,7 +55,7 @@ it('writes a workflow that stops at a marker that hides nothing', () => {
     'talk.md': '---\nlang: en\n---\n\n# Quiz\n\n## One\n\n<!-- slide: hide-start -->\n\nThe answer.\n',
     'package.json': createManifest('github:acme/podium'),
   })
-  runPodium('init', folder)
+  runInit('', folder)
   const result = runPodium(getWorkflowCommand(folder), folder)
   expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining('talk.md:9') })
   expect(existsSync(join(folder, 'dist'))).toBe(false)
@@ -60,38 +63,36 @@ it('writes a workflow that stops at a marker that hides nothing', () => {
 
 it('says what to change in a project of another package manager', () => {
   const folder = createProject({ 'pnpm-lock.yaml': 'mine', 'package.json': createManifest('github:acme/podium') })
-  const { stdout } = runPodium('init', folder)
+  const { stdout } = runInit('', folder)
   expect(stdout).toMatch(/This folder uses pnpm.*"npm ci"[\s\S]*pnpm install/)
   expect(existsSync(join(folder, 'package-lock.json'))).toBe(false)
 })
 
 it('adds no list of lessons to an existing course', () => {
   const folder = createProject({ 'lessons/02-mine.md': 'Mine', 'package.json': createManifest('github:acme/podium') })
-  expect(runPodium('init --talk', folder)).toMatchObject({ status: 0 })
+  expect(runInit('--talk', folder)).toMatchObject({ status: 0 })
   expect(readProject(folder)).not.toHaveProperty(['lessons/index.md'])
 })
 
 it('never changes an existing file', () => {
   const existing = { 'talk.md': 'Mine', 'package.json': createManifest('github:acme/podium'), '.gitignore': 'mine' }
   const folder = createProject(existing)
-  expect(runPodium('init', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('Skipped talk.md') })
+  expect(runInit('', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('Skipped talk.md') })
   expect(readProject(folder)).toEqual({
     ...existing,
     'AGENTS.md': expect.any(String),
     '.github/workflows/pages.yml': expect.any(String),
   })
-  expect(runPodium('init talk.md', folder)).toMatchObject({ status: 1, stderr: expect.stringContaining('is a file') })
+  expect(runInit('talk.md', folder)).toMatchObject({ status: 1, stderr: expect.stringContaining('is a file') })
 })
 
 it('prints the line to add to an existing AGENTS.md, until it is there', () => {
   const files = { 'AGENTS.md': '# Mine\n', 'package.json': createManifest('github:acme/podium') }
   const folder = createProject(files)
-  const line = /AGENTS\.md:\n {2}(.*SKILL\.md.*)/.exec(runPodium('init', folder).stdout)?.[1]
+  const line = /AGENTS\.md:\n {2}(.*SKILL\.md.*)/.exec(runInit('', folder).stdout)?.[1]
   expect(line).toContain('node_modules/podium-slides/skills/podium/SKILL.md')
   expect(readProject(folder)['AGENTS.md']).toBe('# Mine\n')
-  expect(runPodium('init', createProject({ ...files, 'AGENTS.md': `# Mine\n${line}\n` })).stdout).not.toContain(
-    'SKILL.md',
-  )
+  expect(runInit('', createProject({ ...files, 'AGENTS.md': `# Mine\n${line}\n` })).stdout).not.toContain('SKILL.md')
 })
 
 it.each([

@@ -6,6 +6,11 @@ import process from 'node:process'
 import { onTestFinished } from 'vitest'
 import { resolveProjectPath } from '../../src/paths.ts'
 
+export const SOURCE_CLI = resolveProjectPath('src/cli/podium.ts')
+
+/** The bundle starts in half the time, but only the suites of `scripts/test.ts` build it. */
+export const PODIUM_CLI = process.env.TEST_BUNDLE ? resolveProjectPath('tests/cli/bundled-podium.js') : SOURCE_CLI
+
 /** Creates a folder with these files, which is deleted after the test. */
 export function createProject(files: Record<string, string> = {}): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'podium-project-')))
@@ -31,8 +36,12 @@ export function readProject(folder: string): Record<string, string> {
 const RE_PROGRESS_LINE = /^(?:Rendering \d+ diagrams?|Compiling the lessons)\.\.\..*\n/gm
 
 /** Runs a command line, whose arguments are separated by spaces. */
-export function runPodium(command: string, cwd?: string): { status: number | null; stdout: string; stderr: string } {
-  const args = [resolveProjectPath('src/cli/podium.ts'), ...command.split(' ').filter(Boolean)]
+export function runPodium(
+  command: string,
+  cwd?: string,
+  cli = PODIUM_CLI,
+): { status: number | null; stdout: string; stderr: string } {
+  const args = [cli, ...command.split(' ').filter(Boolean)]
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
   return { status, stdout, stderr: stderr.replace(RE_PROGRESS_LINE, '') }
 }

@@ -8,10 +8,10 @@ import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { getMissingLanguageWarnings } from '../../src/build/deck/missing-language-warnings.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 
 const run = promisify(execFile)
 const red = new URL('../fixtures/articles/red.png', import.meta.url).pathname
-const podium = new URL('../../bin/podium.js', import.meta.url).pathname
 
 let folder: string
 beforeEach(async () => void (folder = await mkdtemp(join(tmpdir(), 'podium-deck-'))))
@@ -51,7 +51,7 @@ describe('an article compiled into a folder', () => {
   it('does not overwrite the deck of another article with the same name', async () => {
     await writeArticle('## One\n\ntext', 'talk.md')
     await writeArticle('## Two\n\ntext', 'talk.mdx')
-    const result = await run(process.execPath, [podium, 'deck', 'talk.md', 'talk.mdx', '--lang', 'en'], {
+    const result = await run(process.execPath, [PODIUM_CLI, 'deck', 'talk.md', 'talk.mdx', '--lang', 'en'], {
       cwd: folder,
     }).then(
       () => 'none',
@@ -117,7 +117,7 @@ describe('an article compiled into a folder', () => {
 describe('podium', () => {
   it('explains what to do with a ZIP archive', async () => {
     await writeArticle(Buffer.from('PK\u0003\u0004…'), 'lesson.zip')
-    await expect(run(process.execPath, [podium, 'deck', 'lesson.zip'], { cwd: folder })).rejects.toMatchObject({
+    await expect(run(process.execPath, [PODIUM_CLI, 'deck', 'lesson.zip'], { cwd: folder })).rejects.toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/^lesson\.zip:1: error: this is a ZIP archive: unpack it.*\n$/m),
     })
@@ -125,7 +125,7 @@ describe('podium', () => {
 
   it('writes only the requested files', async () => {
     await writeArticle('## A\n\n- one\n- two', 'mine.md')
-    const { stdout } = await run(process.execPath, [podium, 'deck', 'mine.md'], { cwd: folder })
+    const { stdout } = await run(process.execPath, [PODIUM_CLI, 'deck', 'mine.md'], { cwd: folder })
     expect(stdout).toBe(`${join('decks', 'mine.md')}: 3 slides, 2 minutes\n`)
     expect(await readdir(folder)).toEqual(['decks', 'mine.md'])
     expect(await readdir(join(folder, 'decks'))).toEqual(['mine.md'])
@@ -134,7 +134,7 @@ describe('podium', () => {
   it('warns about a missing language until the article declares one', async () => {
     const warnings = async (content: string, ...options: string[]) => {
       await writeArticle(content, 'mine.md')
-      return (await run(process.execPath, [podium, 'deck', 'mine.md', ...options], { cwd: folder })).stderr
+      return (await run(process.execPath, [PODIUM_CLI, 'deck', 'mine.md', ...options], { cwd: folder })).stderr
     }
     const expected = "mine.md:1: the language is not set and can't be detected, so English is assumed."
     expect(await warnings('## A\n\nText')).toBe(
@@ -175,7 +175,7 @@ describe('podium', () => {
   ])('reports an error in one line: %j', async (args, expected, env = {}) => {
     await writeArticle('[x](#nope)', 'dead.md')
     const options = { cwd: folder, env: { ...process.env, ...env } }
-    const failure = await run(process.execPath, [podium, ...args], options).then(
+    const failure = await run(process.execPath, [PODIUM_CLI, ...args], options).then(
       () => 'none',
       ({ code, stderr }) => `${code} ${stderr}`,
     )

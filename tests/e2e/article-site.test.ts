@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { formatManifest, MANIFEST_FILE } from '../../src/build/safe-write/generated-files-manifest.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { findAxeViolations } from './axe.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
@@ -30,7 +31,7 @@ beforeAll(async () => {
     await writeFile(join(site, name), 'earlier')
   }
   await writeFile(join(site, MANIFEST_FILE), formatManifest(EARLIER_FILES))
-  await runCommand(process.execPath, ['bin/podium.js', 'build', join(folder, 'ponds.md')])
+  await runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'ponds.md')])
   server = await serveFolder(site, '/ponds/')
   browser = await launchBrowser()
 })

@@ -10,6 +10,7 @@ import process from 'node:process'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { hashContent, hashFiles, listFilesRecursively } from '../../src/cache.ts'
 import { cacheFolder } from '../../src/paths.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
 import { waitForSlide } from './geometry.ts'
@@ -37,7 +38,7 @@ let summary: string
 const getLessonPath = (name: string) => join(folder, 'lessons', name)
 const getCacheEntry = (name: string) => join(cacheFolder, 'builds/lessons', hashContent(getLessonPath(name)))
 const build = () =>
-  runCommand(process.execPath, ['bin/podium.js', 'build', join(folder, 'lessons'), '--base', BASE, '--strict'])
+  runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'lessons'), '--base', BASE, '--strict'])
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '../../src/paths.ts'
-import { createProject, runPodium } from '../cli/run-podium.ts'
+import { createProject, PODIUM_CLI, runPodium } from '../cli/run-podium.ts'
 import { getPodiumArguments, QUICK_STARTS, RE_BROWSER_COMMAND, readShellLines } from '../repo/read-docs.ts'
 import { launchBrowser } from './browser.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
@@ -24,7 +24,7 @@ it('presents, exports, builds and previews the sample article with the commands 
     }
     const args = [...command.split(' '), ...(command.startsWith('present') ? ['--no-open'] : [])]
     const options = { cwd: folder, urlPattern: /(http:\/\/(?:localhost|127\.0\.0\.1):\d+\/)\s/ }
-    const server = await startTalk(process.execPath, [resolveProjectPath('src/cli/podium.ts'), ...args], {}, options)
+    const server = await startTalk(process.execPath, [PODIUM_CLI, ...args], {}, options)
     const page = await browser.newPage()
     try {
       page.setDefaultTimeout(PAGE_LOAD_TIMEOUT)

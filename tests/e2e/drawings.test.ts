@@ -5,7 +5,7 @@ import process from 'node:process'
 import { expect, it } from 'vitest'
 import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
-import { createProject, readProject } from '../cli/run-podium.ts'
+import { createProject, PODIUM_CLI, readProject } from '../cli/run-podium.ts'
 
 const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|src\/diagrams\/(?:render|prepare-page)\.ts/
 const RE_LABEL = /Stale|Fresh|Reload|\{\{6\*7\}\}\{id\}|Done/g
@@ -18,7 +18,7 @@ it('prints each state that a click removes and the last, as text, without Mermai
   })
   // The coverage report names every module that was loaded.
   const env = { ...process.env, NODE_V8_COVERAGE: join(folder, 'coverage') }
-  const args = [resolveProjectPath('bin/podium.js'), 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
+  const args = [PODIUM_CLI, 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
   execFileSync(process.execPath, args, { cwd: folder, env })
 
   const pages = await readPdfText(readFileSync(join(folder, 'talk.pdf')))
@@ -37,7 +37,7 @@ it("puts the icons' licence in an HTML file that has icons", () => {
     'talk.md': '---\nlang: en\n---\n\n# Keys\n\n## Locks\n\n![A lock](a.drawing.svg)\n',
     'a.drawing.svg': '<svg viewBox="0 0 868 330"><use href="#ph-lock" width="40"/></svg>',
   })
-  const args = [resolveProjectPath('bin/podium.js'), 'export', 'talk.md', '--format', 'html', '-o', 'talk.html']
+  const args = [PODIUM_CLI, 'export', 'talk.md', '--format', 'html', '-o', 'talk.html']
   execFileSync(process.execPath, args, { cwd: folder })
 
   expect(readFileSync(join(folder, 'talk.html'), 'utf8').includes('Phosphor Icons')).toBe(true)

@@ -14,6 +14,7 @@ import { compileArticle } from '../../src/build/deck/compile.ts'
 import { editorFileName } from '../../src/editor/start-single-file-editor.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 import { buildBrandingCss } from '../../src/slidev/node/branding-plugin.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { findFreePort } from '../free-port.ts'
 import { launchBrowser } from './browser.ts'
 import { getBuiltSite } from './built-site.ts'
@@ -98,14 +99,7 @@ async function readPresentedSlides(files: Files, count: number): Promise<Awaited
   for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content)
   const [article] = Object.keys(files) as [string]
   const page = await browser.newPage()
-  const command = [
-    'src/cli/podium.ts',
-    'present',
-    join(folder, article),
-    '--no-open',
-    '--port',
-    `${await findFreePort()}`,
-  ]
+  const command = [PODIUM_CLI, 'present', join(folder, article), '--no-open', '--port', `${await findFreePort()}`]
   const talk = await startTalk('node', command)
   try {
     const shown = []

@@ -5,6 +5,7 @@ import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { stripImageMetadata } from '../../src/images/strip-metadata.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { expectPondSlides, POND_ARTICLE } from '../pptx/pond-article.ts'
 import { findAll, readParagraphs, readPptx } from '../pptx/read-pptx.ts'
 import { runCommand } from './command.ts'
@@ -13,7 +14,7 @@ it('exports an article as editable PowerPoint slides, with only its speaker note
   const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await writeFile(join(folder, 'ponds.md'), POND_ARTICLE)
-  await runCommand(process.execPath, ['bin/podium.js', 'export', join(folder, 'ponds.md'), '--format=pptx', '--notes'])
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'ponds.md'), '--format=pptx', '--notes'])
   const bytes = await readFile(join(folder, 'ponds.pptx'))
   expectPondSlides(bytes)
   const { slides } = readPptx(bytes)
@@ -70,7 +71,7 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   await writeFile(join(folder, 'a.md'), MEDIA_ARTICLE)
   await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
   await copyFile(resolveProjectPath('tests/fixtures/animations/blocks.png'), join(folder, 'blocks.png'))
-  await runCommand(process.execPath, ['bin/podium.js', 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
   const [, list, table, lamp, blocks, ...questions] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
   expect(list!.title).toBe('The mean x\u0304 of a sample')
   expect(readParagraphs(list!.root).join('\n')).toMatch(

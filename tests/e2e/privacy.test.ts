@@ -22,6 +22,7 @@ import { EDITOR_FOLDER } from '../../src/build/site/site-paths.ts'
 /** One article with every privacy marker, through every real output. Private text starts with `ZQ`. */
 import { loadAllCommands } from '../../src/cli/command-list.ts'
 import exportCommand from '../../src/cli/commands/export.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { createNotebook } from '../converters/helpers.ts'
 import { readPptxText } from '../pptx/read-pptx.ts'
 import { launchBrowser } from './browser.ts'
@@ -103,7 +104,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 
 async function runPodium(name: string, out: string, ...flags: string[]): Promise<string> {
   const path = join(folder, out)
-  await runCommand(process.execPath, ['bin/podium.js', name, join(folder, 'ponds.md'), '--out', path, ...flags])
+  await runCommand(process.execPath, [PODIUM_CLI, name, join(folder, 'ponds.md'), '--out', path, ...flags])
   return path
 }
 
@@ -202,7 +203,7 @@ it.each([
 ])('the handout of %s has no private content', async (name, read, publicText) => {
   const [source, out] = [join(folder, name), join(folder, `${name}.pdf`)]
   await writeFile(source, await read())
-  await runCommand(process.execPath, ['bin/podium.js', 'export', source, '--handout', '--out', out])
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', source, '--handout', '--out', out])
   const text = await readOutput(out)
   expect(text).not.toContain('ZQ')
   expect(text).toContain(publicText)

@@ -9,6 +9,7 @@ import { promisify, stripVTControlCharacters } from 'node:util'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { readPdf } from '../../src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
+import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { findFreePort } from '../free-port.ts'
 import { hasKubectlSince } from '../kubernetes/live/real-kubectl.ts'
 import { launchBrowser } from './browser.ts'
@@ -47,7 +48,7 @@ afterAll(async () => {
  * @throws {Error} with the output if it never matches
  */
 async function startPodium(args: string[], pattern: RegExp): Promise<{ child: ChildProcess; found: string }> {
-  const child = spawn(process.execPath, ['src/cli/podium.ts', ...args], { cwd: projectRoot, env })
+  const child = spawn(process.execPath, [PODIUM_CLI, ...args], { cwd: projectRoot, env })
   started.push(child)
   let text = ''
   const found = await new Promise<string>((resolve, reject) => {
@@ -187,7 +188,7 @@ it.runIf(hasKubectl)(
     await stopProcess(cluster)
 
     const run = (...args: string[]) =>
-      promisify(execFile)(process.execPath, ['src/cli/podium.ts', ...args], { cwd: projectRoot, env })
+      promisify(execFile)(process.execPath, [PODIUM_CLI, ...args], { cwd: projectRoot, env })
     const { stdout: list } = await run('story', recording)
     const steps = list
       .split('\n')

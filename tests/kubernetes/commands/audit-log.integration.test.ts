@@ -4,8 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { resolveProjectPath } from '../../../src/paths.ts'
-import { createProject } from '../../cli/run-podium.ts'
+import { createProject, PODIUM_CLI } from '../../cli/run-podium.ts'
 import { createEvent } from './audit-event.ts'
 
 const POD = { kind: 'Pod', spec: { nodeName: 'node-1', containers: [{ name: 'web', image: 'nginx:1.27' }] } }
@@ -20,7 +19,7 @@ it('merges repeated options, folders, extra arguments and standard input', () =>
   writeFileSync(join(folder, 'export/stream/000000.gz'), gzipSync(createLog(0)))
 
   const args = 'story all.story --from-audit - --from-audit export --from-audit a.log b.log'.split(' ')
-  const { stdout, stderr, status } = spawnSync(process.execPath, [resolveProjectPath('bin/podium.js'), ...args], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, [PODIUM_CLI, ...args], {
     cwd: folder,
     input: gzipSync(createLog(30)),
     encoding: 'utf8',

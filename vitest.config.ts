@@ -123,7 +123,7 @@ export default defineConfig({
       defineNodeProject(
         'unit',
         ['{tests,packages/*/test}/**/*.test.ts'],
-        [INTEGRATION_FILES, ...FULL_SWEEP_FILES, 'tests/{components,smoke,e2e,package,full}/**', '**/recordings/**'],
+        [INTEGRATION_FILES, ...FULL_SWEEP_FILES, 'tests/{components,e2e,package,full}/**'],
       ),
       defineNodeProject('integration', [INTEGRATION_FILES, ...FULL_SWEEP_FILES]),
       {
@@ -133,20 +133,9 @@ export default defineConfig({
           include: ['tests/components/**/*.test.ts'],
           setupFiles: ['tests/seed.ts'],
           environment: 'happy-dom',
+          // Each file is isolated, and a thread starts faster than a process.
+          pool: 'threads',
         },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'recordings',
-          include: ['{tests/kubernetes,packages/cluster/test}/recordings/**/*.test.ts'],
-          exclude: [INTEGRATION_FILES],
-          isolate: false,
-        },
-      },
-      {
-        extends: true,
-        test: { name: 'smoke', include: ['tests/smoke/**/*.test.ts'], testTimeout: 300_000 },
       },
       {
         extends: true,

@@ -17,7 +17,7 @@ interface Suite {
   usesBundle?: boolean
 }
 
-const FAST_PROJECTS = ['unit', 'components', 'recordings', 'smoke']
+const FAST_PROJECTS = ['unit', 'components']
 
 const SUITES: Record<string, Suite> = {
   default: { projects: FAST_PROJECTS, env: { SWEEPS: 'sample' }, isBrowserOptional: true },

@@ -7,9 +7,11 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll } from 'vitest'
+import { createDeckTmpdir } from '../../src/build/deck-tmpdir.ts'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
 import { buildSite } from '../../src/build/site/build-site.ts'
-import { isProcessAlive } from '../../src/build/temporary-folder.ts'
+import { isProcessAlive, withTemporaryFolder } from '../../src/build/temporary-folder.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
 import { isFullRun } from './full-run.ts'
@@ -26,6 +28,7 @@ const SOURCES = [
   'src',
   'talk',
   'tests/fixtures/scenes',
+  'tests/fixtures/small-site',
 ]
 
 async function listFiles(path: string): Promise<string[]> {
@@ -82,13 +85,29 @@ async function buildCached(name: string, build: (out: string) => Promise<unknown
 }
 
 /**
- * Returns the folder of the site with both decks. Only the full run exports the second to PDF, since the code is the
- * same.
+ * Returns the folder of the talk's site, for tests of the talk. Only the full run exports its second deck to PDF, since
+ * the code is the same.
  */
 export function getBuiltSite(): Promise<string> {
   return isFullRun
     ? buildCached('whole-site', out => runCommand('node', ['src/cli/podium.ts', 'build', '--out', out]))
     : buildCached('site', out => runCommand('node', ['tests/e2e/build-site.ts', out]))
+}
+
+async function buildSmallSite(out: string): Promise<void> {
+  await withTemporaryFolder(createDeckTmpdir(), async folder => {
+    const decks = []
+    for (const language of ['en', 'fr']) {
+      const article = join(projectRoot, `tests/fixtures/small-site/pods.${language}.md`)
+      decks.push({ ...(await compileArticle(article, { outDir: join(folder, language) })), pdf: false })
+    }
+    await buildSite({ decks, out })
+  })
+}
+
+/** Returns the folder of a site like the talk's, with two languages, the playground and the web editor, but few slides. */
+export function getSmallSite(): Promise<string> {
+  return buildCached('small-site', buildSmallSite)
 }
 
 /** A deck with one slide per way of using a scene. `scene-slides.test.ts` lists its slides. */

@@ -17,7 +17,7 @@ import { buildBrandingCss } from '../../src/slidev/node/branding-plugin.ts'
 import { PODIUM_CLI } from '../cli/run-podium.ts'
 import { findFreePort } from '../free-port.ts'
 import { launchBrowser } from './browser.ts'
-import { getBuiltSite } from './built-site.ts'
+import { getSmallSite } from './built-site.ts'
 import { listFixtureArticles } from './inspect-articles.ts'
 import { serveFolder } from './serve.ts'
 import { startTalk } from './talk-server.ts'
@@ -54,7 +54,7 @@ let server: FileServer
 let site: string
 
 beforeAll(async () => {
-  site = await getBuiltSite()
+  site = await getSmallSite()
   server = await serveFolder(site)
   browser = await launchBrowser()
 })

@@ -4,20 +4,23 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { COMPLETE_MARKER } from '../../src/site-client/offline-copies.ts'
 import { launchBrowser } from './browser.ts'
-import { getBuiltSite } from './built-site.ts'
+import { getSmallSite } from './built-site.ts'
 import { runCommands, waitForSolved } from './exercise-page.ts'
 import { waitForSlide } from './geometry.ts'
 import { serveFolder, serveWithCleanUrls } from './serve.ts'
-import { decks, findLongScene, readSourceSlides } from './source-slides.ts'
 
-/** The service worker downloads hundreds of files, one at a time. */
+/** The service worker downloads the files, one at a time. */
 const CACHE_POLL_OPTIONS = { timeout: 240_000, interval: 500 }
+
+/** Slides of `tests/fixtures/small-site/pods.en.md`. */
+const BUILT_IN_SCENE = { number: 3, title: 'The scheduler picks a node' }
+const LAST_SCENE = { number: 5, title: 'Start a pod' }
 
 let browser: Browser
 let folder: string
 
 beforeAll(async () => {
-  folder = await getBuiltSite()
+  folder = await getSmallSite()
   browser = await launchBrowser()
 })
 afterAll(() => browser?.close())
@@ -68,8 +71,7 @@ async function waitForPlaygroundCache(page: Page, url: string): Promise<void> {
 }
 
 it('works offline to the end, including the home page and the other language', async () => {
-  const slides = await readSourceSlides(decks[0]!.entry)
-  const scene = slides.findLast(({ hasScene }) => hasScene)!
+  const scene = LAST_SCENE
   await visitThenGoOffline(
     { locale: 'fr' },
     async (page, url) => {
@@ -114,15 +116,13 @@ it('caches the pages of a visit that lasts a few seconds', async () => {
       await page.goto('about:blank')
       await page.goto(`${url}fr/`)
       await waitForSlide(page)
-      expect(await page.locator('#slide-content h1:visible').textContent()).toBe(
-        (await readSourceSlides(decks.find(({ language }) => language === 'fr')!.entry))[0]!.title,
-      )
+      expect(await page.locator('#slide-content h1:visible').textContent()).toBe('Les pods')
     },
   )
 })
 
 it('loads a slide’s cluster from the playground’s files, and caches it', async () => {
-  const scene = findLongScene(await readSourceSlides(decks[0]!.entry))
+  const scene = BUILT_IN_SCENE
   await visitThenGoOffline(
     {},
     async (page, url) => {
@@ -142,6 +142,7 @@ it('loads a slide’s cluster from the playground’s files, and caches it', asy
   // The deck has its own clusters only for its scene blocks, which the playground doesn't know.
   const assets = await readdir(join(folder, 'en/assets'))
   const count = (pattern: RegExp) => assets.filter(name => pattern.test(name)).length
+  expect(count(/^block-/)).toBe(1)
   expect([count(/^checkpoint/), count(/^cluster-0-/)]).toEqual([0, count(/^block-/)])
 })
 

@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { buildReadingView, parseSceneBlock } from '#compiler'
 import config from '../../deck.config.ts'
-import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { renderForReadingView } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import { loadBlockFrames } from '../../src/kubernetes/scene-block/load-scene-block.ts'
 import { projectRoot } from '../../src/paths.ts'
@@ -16,9 +15,7 @@ const readBlocks = (article: string) =>
 /** A command may wrap onto several lines. */
 const compact = (markup: string) => markup.replace(/<[^>]*>|\s/g, '')
 
-const decks = sampleCases(config.decks)
-
-it.each(decks)('shows the commands of each scene block in the reading view in $language', async deckConfig => {
+it.each(config.decks)('shows the commands of each scene block in the reading view in $language', async deckConfig => {
   const { article } = deckConfig
   const reading = buildReadingView(readFileSync(join(projectRoot, article), 'utf8'), { file: article, deckConfig })
   const ids = ['rolling-update', 'bad-rollout']

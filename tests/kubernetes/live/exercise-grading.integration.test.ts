@@ -3,7 +3,6 @@ import type { Exercise } from '#compiler/exercises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { parseExercise } from '#compiler/exercises'
-import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { createGrader } from '../../../src/kubernetes/exercises/grader.ts'
 import { runCommand, setUpExercise } from '../../../src/kubernetes/exercises/headless.ts'
 import { summarizeObjects } from '../../../src/kubernetes/exercises/object-summaries.ts'
@@ -182,23 +181,20 @@ const ATTEMPTS: Record<string, { right: string[][]; wrong: [number, ...string[]]
   },
 }
 
-describe.each(sampleCases(exercises).map(exercise => [exercise.id, exercise] as const))(
-  'grading %s',
-  (id, exercise) => {
-    const { right, wrong } = ATTEMPTS[id]!
-    it.each(right.map(commands => [commands]))('accepts %j', async commands => {
-      expect(await attempt(exercise, commands, 120)).toEqual({
-        checks: exercise.solved.map(() => true),
-        isSolved: true,
-      })
+describe.each(exercises.map(exercise => [exercise.id, exercise] as const))('grading %s', (id, exercise) => {
+  const { right, wrong } = ATTEMPTS[id]!
+  it.each(right.map(commands => [commands]))('accepts %j', async commands => {
+    expect(await attempt(exercise, commands, 120)).toEqual({
+      checks: exercise.solved.map(() => true),
+      isSolved: true,
     })
+  })
 
-    it.each(wrong.map(([item, ...commands]) => [commands, item] as const))('rejects %j', async (commands, item) => {
-      const { isSolved, checks } = await attempt(exercise, commands)
-      expect({ isSolved, isTicked: checks[item] }).toEqual({ isSolved: false, isTicked: false })
-    })
-  },
-)
+  it.each(wrong.map(([item, ...commands]) => [commands, item] as const))('rejects %j', async (commands, item) => {
+    const { isSolved, checks } = await attempt(exercise, commands)
+    expect({ isSolved, isTicked: checks[item] }).toEqual({ isSolved: false, isTicked: false })
+  })
+})
 
 describe('stableSeconds', () => {
   const exercise = parseExercise('goal: Two pods\nsolved: 2 pods')

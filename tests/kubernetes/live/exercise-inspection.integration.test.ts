@@ -3,7 +3,6 @@ import type { HostRequest, LiveView, RequestName, RequestPayload } from '../../.
 import { gzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { parseExercise } from '#compiler/exercises'
-import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { createClusterHost } from '../../../src/kubernetes/live/ui/host.ts'
 import { playWithCheckpoints } from '../../../src/kubernetes/scenes/play.ts'
 import { readBuiltInExercises } from '../../../src/kubernetes/vite/exercises.ts'
@@ -60,7 +59,7 @@ const CAUSES: Record<string, RegExp> = {
 }
 
 describe('the built-in exercises', () => {
-  it.each(sampleCases(Object.entries(CAUSES)))('%s hides its cause until everything is revealed', async (id, cause) => {
+  it.each(Object.entries(CAUSES))('%s hides its cause until everything is revealed', async (id, cause) => {
     const { ask, readScreen } = await open(getExercise(id))
     expect(readScreen()).not.toMatch(cause)
     await ask('inspect', ['*'])
@@ -68,7 +67,7 @@ describe('the built-in exercises', () => {
   })
 
   const withoutCause = exercises.map(({ id }) => id).filter(id => !CAUSES[id])
-  it.each(sampleCases(withoutCause))('%s has no cause to hide', async id => {
+  it.each(withoutCause)('%s has no cause to hide', async id => {
     expect((await open(getExercise(id))).readScreen()).not.toMatch(/unknown|inspectCommand/)
   })
 })

@@ -8,7 +8,6 @@ import { expect, it, onTestFinished } from 'vitest'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { list } from '#cluster/simulation'
 import { buildReadingView, collectAssetRequests, parseSceneBlock } from '#compiler'
-import { isSampling } from '../../../packages/compiler/test/sweep.ts'
 import { compileArticle } from '../../../src/build/deck/compile.ts'
 import { toProblems } from '../../../src/build/format-error.ts'
 import { openLink } from '../../../src/kubernetes/live/open-link.ts'
@@ -84,12 +83,6 @@ it('warns about an API key in a block, and in a file that it reads', async () =>
   ])
 })
 
-const SLOW_ERROR: [string, number, string] = [
-  'kubectl create deployment web --image=nginx --replicas=5000',
-  8,
-  'Use fewer replicas',
-]
-
 it.each<[string, number, string]>([
   ['kubectl apply -f secret.yaml', 8, 'scenes publish their files'],
   ['kubectl create secret generic a --from-env-file=.env', 8, 'scenes publish their files'],
@@ -108,7 +101,7 @@ it.each<[string, number, string]>([
   ['! kubectl apply -f https://example.com/a.yaml', 8, 'not modelled: manifests from a URL'],
   ['visitors: shop\n---\nkubectl get nodes', 8, 'there is no Service "shop"'],
   ['nodes: 1\n---\nkubectl create deployment web --image=nginx --replicas=7', 10, 'node-1 has 7 pods, and 6 fit'],
-  ...(isSampling() ? [] : [SLOW_ERROR]),
+  ['kubectl create deployment web --image=nginx --replicas=5000', 8, 'Use fewer replicas'],
   ["kubectl create cronjob a --image=busybox --schedule='* * * * *' -- date", 8, 'Add "sleep SECONDS"'],
   ['kubectl get nodes\n'.repeat(21), 28, 'more than 20 clicks'],
 ])('reports %j at its line', async (block, line, message) => {

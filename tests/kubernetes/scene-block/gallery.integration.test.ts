@@ -4,7 +4,6 @@ import type { StepDrawing } from '../../../src/kubernetes/view/draw/drawing-piec
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
-import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { loadBlockFrames } from '../../../src/kubernetes/scene-block/load-scene-block.ts'
 import { describeScene } from '../../../src/kubernetes/scenes/describe-scene.ts'
 import { listSceneNames } from '../../../src/kubernetes/scenes/find-scene-files.ts'
@@ -51,7 +50,7 @@ function findMisplaced(drawings: readonly StepDrawing[], width: number, height: 
   })
 }
 
-describe.each(sampleCases([...scripts]))('%s', (_, script) => {
+describe.each([...scripts])('%s', (_, script) => {
   it.each(['en', 'fr'])('fits a slide and a phone in %s, and moves only what changes', async language => {
     const { frames, diagnostics } = await loadBlockFrames(script, language)
     expect(diagnostics).toEqual([])
@@ -95,7 +94,7 @@ const CAUSES: [title: string, sentence: string][] = [
   ['An init container waits for a Service', 'app waits for its init container'],
 ]
 
-it.each(sampleCases(CAUSES))('names the cause in "%s"', async (title, sentence) => {
+it.each(CAUSES)('names the cause in "%s"', async (title, sentence) => {
   expect((await loadBlockFrames(scripts.get(title)!, 'en')).captions.join(' ').replace(/\s/g, ' ')).toContain(sentence)
 })
 

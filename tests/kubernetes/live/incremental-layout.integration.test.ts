@@ -3,7 +3,6 @@ import { expect, it } from 'vitest'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
 import { kubectl, operate, pass } from '#cluster/simulation'
-import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { createClusterRenderer } from '../../../src/kubernetes/live/ui/cluster-renderer.ts'
 import { createViewState, updateViewState } from '../../../src/kubernetes/live/view-state.ts'
 import { playWithCheckpoints } from '../../../src/kubernetes/scenes/play.ts'
@@ -17,7 +16,7 @@ import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
 
 const playedNodeLost = playWithCheckpoints(nodeLost)
 
-it.each(sampleCases([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000]))(
+it.each([400, 800, 1_200, 1_600, 2_000, 3_000, 5_000])(
   'shows the card of a restarted node even if its slot was taken (%i ms)',
   time => {
     const { frames, clusters } = playedNodeLost
@@ -76,7 +75,7 @@ it.each(['en', 'fr'] as const)(
   },
 )
 
-it.each(sampleCases([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[]))(
+it.each([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[])(
   'draws the cluster of every step of $name, which is itself shown as a chart',
   scene => {
     const { frames, clusters } = playWithCheckpoints(scene)

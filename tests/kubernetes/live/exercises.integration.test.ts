@@ -5,7 +5,6 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { localizeExercises, parseExercise } from '#compiler/exercises'
-import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { isSolved, parseCondition } from '../../../src/kubernetes/exercises/conditions.ts'
 import { runCommand, setUpExercise, verifyExercise } from '../../../src/kubernetes/exercises/headless.ts'
 import { createViewState, updateViewState } from '../../../src/kubernetes/live/view-state.ts'
@@ -23,7 +22,7 @@ beforeAll(() => {
 })
 
 describe("the talk's exercises", () => {
-  it.each(sampleCases(tasks).map(task => [task.id, task] as const))(
+  it.each(tasks.map(task => [task.id, task] as const))(
     '%s starts unsolved, and its solution solves it',
     async (_, task) => {
       expect(await verifyExercise(task, initialCluster)).toBeGreaterThan(0)

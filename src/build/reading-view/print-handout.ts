@@ -104,6 +104,8 @@ export async function printHandout(prepared: DeckReading, outputs: Partial<Recor
     await writeHandoutPages(prepared, sizes, folder)
     const server = await serveFolder(folder)
     await withPage({ reducedMotion: 'reduce' }, async page => {
+      // `withIdleTimeout` catches hangs. Playwright's 30 seconds are too few on a busy machine.
+      page.setDefaultTimeout(0)
       await proxyPageRequests(page)
       await page.emulateMedia({ media: 'print' })
       for (const paper of sizes) {

@@ -17,8 +17,6 @@ import './scripts/typescript.js'
  */
 const SLOW_FILES = [
   'smoke/export',
-  'live/exam',
-  'cli/addon',
   ...[
     'decks',
     'present',
@@ -39,19 +37,18 @@ const SLOW_FILES = [
     'editor',
     'offline',
   ].map(name => `e2e/${name}`),
-  ...['kubectl-sessions', 'editing', 'edited-deck', 'upgrade', 'copied-scenes', 'docs'].map(
-    name => `${name}.integration`,
-  ),
   ...[
-    'base-article',
-    'scene-blocks',
+    'kubectl-sessions',
+    'editing',
+    'copied-scenes',
+    'edited-deck',
+    'upgrade',
+    'moved-captions',
+    'docs',
+    'slidev-export',
     'exercise-grading',
-    'articles',
-    'privacy-matrix',
-    'incremental',
-    'true-captions',
-    'commonmark-examples',
-  ].map(name => `${name}.sweep`),
+  ].map(name => `${name}.integration`),
+  ...['privacy-matrix', 'incremental', 'true-captions', 'commonmark-examples'].map(name => `${name}.sweep`),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import timers from 'node:timers/promises'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
+import { createRetryQueue, RateLimitError } from '../../src/build/remote-images/retry-queue.ts'
 import { createProject } from '../cli/run-podium.ts'
 import { createSvg, serveImages } from './image-server.ts'
 
@@ -44,6 +45,19 @@ it('downloads many images from a server that allows one a second', async () => {
     return response.end(createSvg('Frog'))
   })
   expect(warnings).toEqual([])
+})
+
+it('keeps retrying while other requests take its turn', async () => {
+  const withRetries = createRetryQueue()
+  let otherRequests = 6
+
+  const result = withRetries(async () => {
+    if (otherRequests-- === 0) return 'Frog'
+    await withRetries(async () => 'Toad')
+    throw new RateLimitError('1')
+  })
+
+  await expect(result).resolves.toBe('Frog')
 })
 
 it.each([

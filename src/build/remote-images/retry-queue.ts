@@ -24,6 +24,14 @@ export type RetryQueue = <T>(request: () => Promise<T>) => Promise<T>
 export function createRetryQueue(): RetryQueue {
   let queue: Promise<unknown> = Promise.resolve()
   let waitedMs = 0
+  let successes = 0
+
+  async function send<T>(request: () => Promise<T>): Promise<T> {
+    const result = await request()
+    successes += 1
+    waitedMs = 0
+    return result
+  }
 
   async function retry<T>(request: () => Promise<T>, error: unknown, retries = 0): Promise<T> {
     if (!(error instanceof RateLimitError) || retries === MAX_RETRIES) throw error
@@ -32,19 +40,20 @@ export function createRetryQueue(): RetryQueue {
     const delayMs = Number.isNaN(retryAt) ? FIRST_BACKOFF_MS * 2 ** retries : Math.max(0, retryAt - Date.now())
     if (waitedMs + delayMs > MAX_WAIT_MS) throw error
     waitedMs += delayMs
+
+    const earlierSuccesses = successes
     await sleep(delayMs)
 
     try {
-      const result = await request()
-      waitedMs = 0
-      return result
+      return await send(request)
     } catch (nextError) {
-      return retry(request, nextError, retries + 1)
+      // If another request took this one's turn, the server is still serving.
+      return retry(request, nextError, successes > earlierSuccesses ? 0 : retries + 1)
     }
   }
 
   return request =>
-    request().catch((error: unknown) => {
+    send(request).catch((error: unknown) => {
       if (!(error instanceof RateLimitError)) throw error
 
       const result = queue.then(() => retry(request, error))

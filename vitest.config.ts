@@ -47,8 +47,9 @@ const SLOW_FILES = [
     'docs',
     'slidev-export',
     'exercise-grading',
+    'true-captions',
   ].map(name => `${name}.integration`),
-  ...['privacy-matrix', 'incremental', 'true-captions', 'commonmark-examples'].map(name => `${name}.sweep`),
+  ...['privacy-matrix', 'incremental', 'commonmark-examples'].map(name => `${name}.sweep`),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {

@@ -5,7 +5,7 @@ import { expect } from 'vitest'
 const SAMPLE_STEP = 8
 
 /** False in a file with another name, whose remaining cases no suite would run. */
-export function isSampling(): boolean {
+function isSampling(): boolean {
   const { testPath = '' } = expect.getState()
   return process.env.SWEEPS === 'sample' && testPath.endsWith('.sweep.test.ts')
 }

@@ -6,7 +6,6 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
-import { isSampling } from '../../../packages/compiler/test/sweep.ts'
 import { readAuditLog } from '../../../src/kubernetes/commands/recording/read-audit.ts'
 import { buildRecordingSteps } from '../../../src/kubernetes/live/recording/build-steps.ts'
 import { parseRecording } from '../../../src/kubernetes/live/recording/file-format.ts'
@@ -312,10 +311,8 @@ it('keeps secrets out of the recording', async () => {
   expect(text).not.toContain(secret)
 })
 
-if (!isSampling()) {
-  it('converts and lists more writes than a function call takes arguments', { timeout: 120_000 }, () => {
-    const events = Array.from({ length: 130_000 }, (_, second) => createEvent(second, 'update', 'services/web'))
-    const { steps } = buildRecordingSteps(convertAuditLog(events, 'default'), [], { summariesOnly: true })
-    expect(steps.at(-1)!.line).toBe(130_001)
-  })
-}
+it('converts and lists more writes than a function call takes arguments', { timeout: 120_000 }, () => {
+  const events = Array.from({ length: 130_000 }, (_, second) => createEvent(second, 'update', 'services/web'))
+  const { steps } = buildRecordingSteps(convertAuditLog(events, 'default'), [], { summariesOnly: true })
+  expect(steps.at(-1)!.line).toBe(130_001)
+})

@@ -6,7 +6,6 @@ import { expect, it } from 'vitest'
 import { checkpoint } from '#cluster/checkpoint'
 import { list } from '#cluster/simulation'
 import { parseSceneBlock, SceneBlockError } from '#compiler'
-import { isSampling, sampleRuns } from '../../../packages/compiler/test/sweep.ts'
 import { replaySteps } from '../../../src/kubernetes/scene-block/create-checkpoints.ts'
 import { createFrames } from '../../../src/kubernetes/scene-block/create-frames.ts'
 import { fitsCaption } from '../../../src/kubernetes/scene-block/format-caption.ts'
@@ -123,7 +122,7 @@ it('says only what is true of the cluster at each click', async () => {
       },
     ),
     // A run takes about a second.
-    { numRuns: sampleRuns(Math.ceil(Number(process.env.FC_RUNS ?? 200) / 25)), endOnFailure: true },
+    { numRuns: Math.ceil(Number(process.env.FC_RUNS ?? 200) / 25), endOnFailure: true },
   )
-  expect(checked.size).toBeGreaterThan(isSampling() ? 3 : 15)
+  expect(checked.size).toBeGreaterThan(15)
 })

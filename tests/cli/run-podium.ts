@@ -4,12 +4,16 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { onTestFinished } from 'vitest'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { cacheFolder, resolveProjectPath } from '../../src/paths.ts'
 
 export const SOURCE_CLI = resolveProjectPath('src/cli/podium.ts')
 
 /** The bundle starts in half the time, but only the suites of `scripts/test.ts` build it. */
 export const PODIUM_CLI = process.env.TEST_BUNDLE ? resolveProjectPath('tests/cli/bundled-podium.js') : SOURCE_CLI
+
+/** Where `PODIUM_CLI` caches its builds. `bundled-podium.js` gives the bundle its own folder. */
+export const CLI_CACHE_FOLDER =
+  process.env.PODIUM_CACHE ?? (process.env.TEST_BUNDLE ? join(cacheFolder, 'bundle') : cacheFolder)
 
 /** Creates a folder with these files, which is deleted after the test. */
 export function createProject(files: Record<string, string> = {}): string {

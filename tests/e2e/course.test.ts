@@ -9,8 +9,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { hashContent, hashFiles, listFilesRecursively } from '../../src/cache.ts'
-import { cacheFolder } from '../../src/paths.ts'
-import { PODIUM_CLI } from '../cli/run-podium.ts'
+import { CLI_CACHE_FOLDER, PODIUM_CLI } from '../cli/run-podium.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
 import { waitForSlide } from './geometry.ts'
@@ -36,7 +35,7 @@ let browser: Browser
 let summary: string
 
 const getLessonPath = (name: string) => join(folder, 'lessons', name)
-const getCacheEntry = (name: string) => join(cacheFolder, 'builds/lessons', hashContent(getLessonPath(name)))
+const getCacheEntry = (name: string) => join(CLI_CACHE_FOLDER, 'builds/lessons', hashContent(getLessonPath(name)))
 const build = () =>
   runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'lessons'), '--base', BASE, '--strict'])
 

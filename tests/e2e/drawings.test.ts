@@ -5,7 +5,7 @@ import process from 'node:process'
 import { expect, it } from 'vitest'
 import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
-import { createProject, PODIUM_CLI, readProject } from '../cli/run-podium.ts'
+import { createProject, PODIUM_CLI, readProject, SOURCE_CLI } from '../cli/run-podium.ts'
 
 const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|src\/diagrams\/(?:render|prepare-page)\.ts/
 const RE_LABEL = /Stale|Fresh|Reload|\{\{6\*7\}\}\{id\}|Done/g
@@ -16,9 +16,9 @@ it('prints each state that a click removes and the last, as text, without Mermai
     'talk.md': '---\nlang: en\n---\n\n# Caches\n\n## Entries\n\n![An entry](a.drawing.svg)\n\nDone in a second.\n',
     'a.drawing.svg': readFileSync(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), 'utf8'),
   })
-  // The coverage report names every module that was loaded.
+  // The coverage report names every module that was loaded. A bundle would hide their names.
   const env = { ...process.env, NODE_V8_COVERAGE: join(folder, 'coverage') }
-  const args = [PODIUM_CLI, 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
+  const args = [SOURCE_CLI, 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
   execFileSync(process.execPath, args, { cwd: folder, env })
 
   const pages = await readPdfText(readFileSync(join(folder, 'talk.pdf')))

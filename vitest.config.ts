@@ -84,7 +84,7 @@ const nodeConditionsPlugin: Plugin = {
   },
 }
 
-/** Test files that start other programs or old releases. */
+/** Test files that start other programs or old releases, or are slow. */
 const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 
 /** Sweeps are unit tests when `npm test` samples them, and otherwise integration tests, so no run has them twice. */

@@ -34,6 +34,9 @@ jobs:
           version: v1.34.3
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
       - run: .ci/run ${{ matrix.script }}
+        env:
+          # The integration job runs the sweeps in full, so `npm test` needn't sample them.
+          SWEEPS: full
 
   platforms:
     name: ${{ matrix.name }}

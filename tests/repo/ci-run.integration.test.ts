@@ -38,6 +38,10 @@ describe.runIf(process.platform !== 'win32')('.ci/run (needs Bash)', () => {
     expect(runCi([], 'test:integration')).toMatchObject({ status: 1, ran: ALL })
   })
 
+  it("doesn't take an option for a script that passes", () => {
+    expect(runCi(['--help'])).toMatchObject({ status: 1, ran: undefined })
+  })
+
   it('leaves the sweeps to the integration suite only if that runs', () => {
     expect(runCi([]).stdout).toContain('ran test, sweeps: full\n')
     expect(runCi(['test']).stdout).toContain('ran test, sweeps: \n')

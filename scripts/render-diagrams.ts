@@ -23,7 +23,8 @@ async function main(args: string[]): Promise<number> {
 
   if (args.includes('--check')) {
     if (isRendererNew) console.error('The diagram renderer has changed. Run npm run diagrams')
-    for (const { name } of stale) console.error(`diagrams/${name}.mmd: its SVG is out of date. Run npm run diagrams`)
+    for (const { drawing } of stale)
+      console.error(`${relative('.', drawing)}: this SVG is out of date. Run npm run diagrams`)
     for (const file of orphaned) console.error(`${relative('.', file)}: this SVG has no source. Run npm run diagrams`)
     return isRendererNew || stale.length || orphaned.length ? 1 : 0
   }

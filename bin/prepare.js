@@ -2,6 +2,7 @@
 import { relative } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
+import { ensureInstalled } from './ensure-installed.js'
 import { isPackage, load } from './load.js'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -11,8 +12,6 @@ const isOwnInstall = event === 'prepare' && relative(root, project) === ''
 
 if (!isPackage && !isOwnInstall) {
   // For a global installation, npm hasn't installed the dependencies (https://github.com/npm/cli/issues/8440).
-  void import('../scripts/ensure-installed.js').then(({ ensureInstalled }) => {
-    ensureInstalled({ dev: true })
-    return load('scripts/build-package.ts')
-  })
+  ensureInstalled({ dev: true })
+  void load('scripts/build-package.ts')
 }

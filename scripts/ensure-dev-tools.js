@@ -1,4 +1,4 @@
 // The first step of `npm test`.
-import { ensureInstalled } from './ensure-installed.js'
+import { ensureInstalled } from '../bin/ensure-installed.js'
 
 ensureInstalled({ dev: true })

@@ -17,7 +17,6 @@ function createFreshClone(npmStatus: number, files: Record<string, string> = {})
     'mock/npm': `#!/bin/sh\necho "mock npm $1"\nexit ${npmStatus}\n`,
     'src/cli/podium.ts': `console.log('mock podium')`,
     'scripts/typescript.js': '',
-    'scripts/ensure-installed.js': readText('scripts/ensure-installed.js'),
     'scripts/ensure-dev-tools.js': readText('scripts/ensure-dev-tools.js'),
     ...files,
   })

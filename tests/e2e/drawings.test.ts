@@ -19,7 +19,7 @@ it('prints each state that a click removes and the last, as text, without Mermai
   // The coverage report names every module that was loaded. A bundle would hide their names.
   const env = { ...process.env, NODE_V8_COVERAGE: join(folder, 'coverage') }
   const args = [SOURCE_CLI, 'export', 'talk.md', '--strict', '-o', 'talk.pdf']
-  execFileSync(process.execPath, args, { cwd: folder, env })
+  execFileSync(process.execPath, args, { cwd: folder, env, stdio: 'pipe' })
 
   const pages = await readPdfText(readFileSync(join(folder, 'talk.pdf')))
   expect(pages.slice(1, -1).map(page => page.replace(RE_WHITESPACE, '').match(RE_LABEL)?.sort())).toEqual([
@@ -38,7 +38,7 @@ it("puts the icons' licence in an HTML file that has icons", () => {
     'a.drawing.svg': '<svg viewBox="0 0 868 330"><use href="#ph-lock" width="40"/></svg>',
   })
   const args = [PODIUM_CLI, 'export', 'talk.md', '--format', 'html', '-o', 'talk.html']
-  execFileSync(process.execPath, args, { cwd: folder })
+  execFileSync(process.execPath, args, { cwd: folder, stdio: 'pipe' })
 
   expect(readFileSync(join(folder, 'talk.html'), 'utf8').includes('Phosphor Icons')).toBe(true)
 })

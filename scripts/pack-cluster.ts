@@ -39,10 +39,11 @@ async function bundle(outDir: string): Promise<Set<string>> {
 
 async function writePackage(folder: string): Promise<void> {
   const imported = await bundle(folder)
-  const { dependencies } = await readManifest(projectRoot)
+  const { dependencies, ...fields } = await readManifest(source)
   const manifest = {
-    ...(await readManifest(source)),
+    ...fields,
     private: undefined,
+    devDependencies: undefined,
     engines: { node: '>=22' },
     exports: { '.': { types: './index.d.ts', default: './index.js' } },
     files: ['*.js', '*.d.ts', '*.LICENSE'],

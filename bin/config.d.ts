@@ -1,4 +1,4 @@
-// Generated from packages/compiler/src/deck-config.ts.
+// Generated from packages/compiler/src/model/deck-config.ts.
 type Exercise = any;
 /** A JSON value, as passed to scenes and components. */
 export type Json = string | number | boolean | null | Json[] | {

@@ -1,3 +1,3 @@
 /** A deck's theme, logo, colour and font. */
-export type { FontLookup, ThemeName } from './src/branding.ts'
-export { isFontFile, THEME_NAMES } from './src/branding.ts'
+export type { FontLookup, ThemeName } from './src/model/branding.ts'
+export { isFontFile, THEME_NAMES } from './src/model/branding.ts'

@@ -1,3 +1,3 @@
 /** Types and the helper for deck.config.ts. */
-export type { DeckConfig, DeckEntry, Json, SlideConfig } from './src/deck-config.ts'
-export { defineDecks } from './src/deck-config.ts'
+export type { DeckConfig, DeckEntry, Json, SlideConfig } from './src/model/deck-config.ts'
+export { defineDecks } from './src/model/deck-config.ts'

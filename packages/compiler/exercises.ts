@@ -1,3 +1,3 @@
 /** The exercise schema and its parser. */
-export type { Exercise, ExerciseFile } from './src/exercises/schema.ts'
-export { ExerciseError, localizeExercises, parseExercise } from './src/exercises/schema.ts'
+export type { Exercise, ExerciseFile } from './src/model/exercise-schema.ts'
+export { ExerciseError, localizeExercises, parseExercise } from './src/model/exercise-schema.ts'

@@ -1,7 +1,7 @@
 /** Text measurement and slide geometry. */
-export { findFontFamily } from './src/measure/font-family.ts'
-export type { WidthTable } from './src/measure/font-metrics.ts'
-export { getFontVariant, opticalSizes } from './src/measure/font-metrics.ts'
+export { findFontFamily } from './src/text/measure/font-family.ts'
+export type { WidthTable } from './src/text/measure/font-metrics.ts'
+export { getFontVariant, opticalSizes } from './src/text/measure/font-metrics.ts'
 export {
   body,
   bodyGap,
@@ -14,7 +14,7 @@ export {
   padding,
   table,
   title,
-} from './src/measure/geometry.ts'
-export { countLines, getCharWidth, toTextRuns, weights } from './src/measure/text-metrics.ts'
-export { RE_UNBREAKABLE_WORD } from './src/measure/text-metrics.ts'
-export { default as builtInWidths } from './src/measure/widths.json' with { type: 'json' }
+} from './src/text/measure/geometry.ts'
+export { countLines, getCharWidth, toTextRuns, weights } from './src/text/measure/text-metrics.ts'
+export { RE_UNBREAKABLE_WORD } from './src/text/measure/text-metrics.ts'
+export { default as builtInWidths } from './src/text/measure/widths.json' with { type: 'json' }

@@ -1,2 +1,2 @@
 /** The running times in a deck's notes. It doesn't load the Markdown parser. */
-export { formatTiming, listTimings } from './src/slides/running-times.ts'
+export { formatTiming, listTimings } from './src/layout/slides/running-times.ts'

@@ -46,13 +46,13 @@ expectTypeOf(compile).toExtend<typeof PublicApi.compile>()
 expectTypeOf(ArticleError).toExtend<typeof PublicApi.ArticleError>()
 
 it('ships current deck config types (update them with `npx vitest run public-api --update`)', async () => {
-  const source = readFileSync(resolveProjectPath('packages/compiler/src/deck-config.ts'), 'utf8')
+  const source = readFileSync(resolveProjectPath('packages/compiler/src/model/deck-config.ts'), 'utf8')
   // Users' compilers can't follow imports of .ts files, so the imported type is inlined.
   const declarations = ts
     .transpileDeclaration(source, { compilerOptions: { newLine: ts.NewLineKind.LineFeed } })
     .outputText.replace(/^import type \{ Exercise \}.*/m, 'type Exercise = any;')
   expect(declarations).not.toMatch(/^import /m)
-  await expect(`// Generated from packages/compiler/src/deck-config.ts.\n${declarations}`).toMatchFileSnapshot(
+  await expect(`// Generated from packages/compiler/src/model/deck-config.ts.\n${declarations}`).toMatchFileSnapshot(
     '../../bin/config.d.ts',
   )
 })

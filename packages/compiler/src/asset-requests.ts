@@ -1,12 +1,12 @@
-import type { Article } from './article/article.ts'
-import type { SlideConfig } from './deck-config.ts'
-import type { InputSource } from './directives/types.ts'
-import type { TextLookup } from './includes/parse-include.ts'
-import { readArticle } from './article/read-article.ts'
-import { extractDirectives } from './directives/extract-directives.ts'
-import { getIllustrationKey } from './illustration-types.ts'
-import { findDiagrams } from './images/replace-diagrams.ts'
-import { reportInlineLimits } from './markdown/inline-limits.ts'
+import type { Article } from './model/article.ts'
+import type { SlideConfig } from './model/deck-config.ts'
+import type { InputSource } from './model/directive.ts'
+import type { TextLookup } from './parse/includes/parse-include.ts'
+import { getIllustrationKey } from './model/illustration-types.ts'
+import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
+import { readArticle } from './parse/read-article.ts'
+import { extractDirectives } from './transform/directives/extract-directives.ts'
+import { findDiagrams } from './transform/images/replace-diagrams.ts'
 
 /** A scene or exercise that the caller must render, because the compiler doesn't know about scenes. */
 export interface IllustrationRequest {

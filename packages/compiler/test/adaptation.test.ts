@@ -1,9 +1,9 @@
-import type { CompileOptions } from '../src/compile-options.ts'
+import type { CompileOptions } from '../src/model/compile-options.ts'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { formatDiagnostic } from '../src/diagnostics.ts'
-import { buildReadingView } from '../src/reading/build-reading-view.ts'
+import { formatDiagnostic } from '../src/model/diagnostics.ts'
+import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 
 const BASE = `---
 title: The talk

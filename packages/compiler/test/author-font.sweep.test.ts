@@ -1,8 +1,8 @@
-import type { FontLookup } from '../src/branding.ts'
+import type { FontLookup } from '../src/model/branding.ts'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { measureInAuthorFont, withAuthorFont } from '../src/measure/author-font.ts'
-import { buildReadingView } from '../src/reading/build-reading-view.ts'
+import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
+import { measureInAuthorFont, withAuthorFont } from '../src/text/measure/author-font.ts'
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
 import { createHidingArticle, listMarkers } from './hiding-articles.ts'
 import { sampleCases } from './sweep.ts'

@@ -1,4 +1,4 @@
-import type { Illustration } from '../src/illustration-types.ts'
+import type { Illustration } from '../src/model/illustration-types.ts'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'

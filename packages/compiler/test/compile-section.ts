@@ -1,5 +1,5 @@
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileSection(markdown: string, files: Record<string, string> = {}) {
   return compile(`## A\n\n${markdown}`, {

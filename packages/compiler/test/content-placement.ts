@@ -1,6 +1,6 @@
 import type { Nodes, PhrasingContent, RootContent } from 'mdast'
-import type { Slide } from '../src/slide.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import type { Slide } from '../src/model/slide.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 /** A piece of the article and its place in the deck. */
 export interface PlacedContent {

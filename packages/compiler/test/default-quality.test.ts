@@ -1,7 +1,7 @@
-import type { Slide } from '../src/slide.ts'
+import type { Slide } from '../src/model/slide.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 /** These tests cover the quality of a deck compiled without any directives. */
 const getBodyText = ({ body }: Slide) => body.map(block => toPlainText(block)).join(' / ')

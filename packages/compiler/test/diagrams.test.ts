@@ -2,8 +2,8 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
-import { splitDiagramContext } from '../src/images/diagram-context.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { splitDiagramContext } from '../src/transform/images/diagram-context.ts'
 
 const article = `# A talk
 

@@ -1,11 +1,11 @@
-import type { Slide } from '../src/slide.ts'
+import type { Slide } from '../src/model/slide.ts'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
-import { getIllustrationKey } from '../src/illustration-types.ts'
-import { SELECTABLE_LAYOUTS } from '../src/layouts.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { SELECTABLE_LAYOUTS } from '../src/layout/layouts/registry.ts'
+import { getIllustrationKey } from '../src/model/illustration-types.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileDeck(markdown: string) {
   return compile(markdown, { file: 'a.md' })

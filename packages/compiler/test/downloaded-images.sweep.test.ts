@@ -1,4 +1,4 @@
-import type { FoundImage, ImageLookup } from '../src/images/image-lookup.ts'
+import type { FoundImage, ImageLookup } from '../src/model/image-lookup.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 const compileSlides = (markdown: string) => compile(`## A\n\n${markdown}`, { file: 'a.md' }).slides.slice(1, -1)
 

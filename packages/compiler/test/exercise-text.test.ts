@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 const STEPS = Array.from({ length: 30 }, (_, at) => `Then compute the value number ${at} from the table of stations.`)
 const TEXT = STEPS.join(' ')

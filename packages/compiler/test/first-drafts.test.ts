@@ -1,7 +1,7 @@
-import type { Slide } from '../src/slide.ts'
+import type { Slide } from '../src/model/slide.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileTopic(markdown: string) {
   const deck = compile(`# Talk\n\n## Topic\n\n${markdown}`, {

@@ -1,8 +1,8 @@
-import type { Json } from '../src/deck-config.ts'
+import type { Json } from '../src/model/deck-config.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { formatYaml } from '../src/serialize/format-yaml.ts'
+import { formatYaml } from '../src/output/slidev/format-yaml.ts'
 
 it('writes front matter as a person would', () => {
   const data = {

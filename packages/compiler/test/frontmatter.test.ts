@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { ArticleError, formatDiagnostic } from '../src/diagnostics.ts'
-import { splitFrontMatter } from '../src/frontmatter/frontmatter.ts'
+import { ArticleError, formatDiagnostic } from '../src/model/diagnostics.ts'
+import { splitFrontMatter } from '../src/parse/frontmatter/frontmatter.ts'
 
 function getErrorMessage(source: string): string {
   try {

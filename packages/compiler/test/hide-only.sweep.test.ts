@@ -1,4 +1,4 @@
-import type { ImageLookup } from '../src/images/image-lookup.ts'
+import type { ImageLookup } from '../src/model/image-lookup.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import downloadingHidden from './hidden-by-1b90522f.json' with { type: 'json' }

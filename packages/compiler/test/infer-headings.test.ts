@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 /** Returns the slide titles, except the closing slide's. */
 function getTitles(text: string) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
-import { MAX_INLINE_MARKERS } from '../src/markdown/inline-limits.ts'
+import { MAX_INLINE_MARKERS } from '../src/parse/markdown/inline-limits.ts'
 
 const createArticle = (block: string) => `---\ntitle: Limits\n---\n\n## A section\n\n${block}\n`
 const compileBlock = (block: string) => compile(createArticle(block), { file: 'a.md' })

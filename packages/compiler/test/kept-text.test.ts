@@ -1,9 +1,9 @@
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
-import { ALLOWED_ELEMENTS } from '../src/article/sanitize-html.ts'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
-import { buildReadingView } from '../src/reading/build-reading-view.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
+import { ALLOWED_ELEMENTS } from '../src/transform/html/sanitize-html.ts'
 import { getSectionMarkdown, getSectionText, getSectionWarnings } from './compile-section.ts'
 import { renderSlideContent } from './render-slide.ts'
 

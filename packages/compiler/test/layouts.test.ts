@@ -1,13 +1,13 @@
-import type { Slide } from '../src/slide.ts'
+import type { Slide } from '../src/model/slide.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { createReporter } from '../src/diagnostics.ts'
-import { applyLayouts } from '../src/fit/apply-layouts.ts'
-import { fitSlide } from '../src/fit/fit-slide.ts'
-import { layOutBlocks } from '../src/layouts/lay-out-blocks.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
-import { parseMarkdown } from '../src/markdown/parse.ts'
+import { applyLayouts } from '../src/layout/fit/apply-layouts.ts'
+import { fitSlide } from '../src/layout/fit/fit-slide.ts'
+import { layOutBlocks } from '../src/layout/layouts/lay-out-blocks.ts'
+import { createReporter } from '../src/model/diagnostics.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { parseMarkdown } from '../src/parse/markdown/parse.ts'
 
 const SIZES: Record<string, [number, number]> = { square: [900, 900], small: [600, 340], chart: [900, 580] }
 

@@ -1,10 +1,10 @@
-import type { SizeName } from '../src/measure/heights.ts'
+import type { SizeName } from '../src/text/measure/heights.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
-import { columns } from '../src/measure/geometry.ts'
-import { hasCrowdedTable } from '../src/measure/heights.ts'
-import { buildReadingView } from '../src/reading/build-reading-view.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
+import { columns } from '../src/text/measure/geometry.ts'
+import { hasCrowdedTable } from '../src/text/measure/heights.ts'
 
 function compileSection(markdown: string, language = 'zh') {
   return compile(`# T\n\n## A\n\n${markdown}\n`, { file: 'a.md', language })

@@ -1,7 +1,7 @@
-import type { Math as Formula, InlineMath } from '../src/math/restore-formulas.ts'
+import type { Math as Formula, InlineMath } from '../src/transform/restore-formulas.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileDeck(markdown: string) {
   return compile(markdown, { file: 'a.md' })

@@ -1,4 +1,4 @@
-import type { CompileOptions } from '../src/compile-options.ts'
+import type { CompileOptions } from '../src/model/compile-options.ts'
 import { compileOutline, readCitedArticle, readOutline } from '../outline.ts'
 
 export const ARTICLE = `---

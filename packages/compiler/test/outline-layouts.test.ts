@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { attachRules, RELEASED_RULES } from '../src/compat/layout-rules.ts'
-import { measureContentWidths, toTextRuns } from '../src/measure/text-metrics.ts'
+import { attachRules, RELEASED_RULES } from '../src/model/layout-rules.ts'
+import { measureContentWidths, toTextRuns } from '../src/text/measure/text-metrics.ts'
 import { compileSlides } from './outline-fixtures.ts'
 
 const toSlide = (body: string, title = 'A title') => `## ${title}\n<!-- from: none -->\n\n${body}\n\n`

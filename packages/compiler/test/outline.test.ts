@@ -1,8 +1,8 @@
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { createOutlinePrompt, createStarterOutline, readOutline } from '../outline.ts'
-import { getPlacedBlocks, getRole } from '../src/layouts.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { getPlacedBlocks, getRole } from '../src/layout/layouts/registry.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 import { ARTICLE, compileFile, compileSlides, readCited } from './outline-fixtures.ts'
 
 const createSlide = (body: string, title = 'A title') =>

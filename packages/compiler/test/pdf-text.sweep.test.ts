@@ -1,10 +1,10 @@
-import type { Slide } from '../src/slide.ts'
+import type { Slide } from '../src/model/slide.ts'
 import process from 'node:process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { blankHeadersAndFooters, pdf } from '../src/dialects/pdf/pdf.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { blankHeadersAndFooters, pdf } from '../src/parse/dialects/pdf/pdf.ts'
 import { sampleRuns } from './sweep.ts'
 
 /** Two and a half pages of copied text, with nothing to mark headings, paragraphs or page breaks. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { serializeDeck } from '../src/serialize/serialize-deck.ts'
-import { assertReadsBack } from '../src/serialize/verify-round-trip.ts'
+import { serializeDeck } from '../src/output/slidev/serialize-deck.ts'
+import { assertReadsBack } from '../src/output/slidev/verify-round-trip.ts'
 
 const slide = {
   frontmatter: { layout: 'statement', title: 'a -- b --- c', routeAlias: 'a' },

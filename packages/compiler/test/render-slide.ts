@@ -2,8 +2,8 @@ import type { Nodes as Hast } from 'hast'
 import { raw } from 'hast-util-raw'
 import { createMarkdownExit } from 'markdown-exit'
 import { parse } from 'vue/compiler-sfc'
-import { renderFormula } from '../src/math/render-formula.ts'
-import { toSubscript, toSuperscript } from '../src/prose/superscripts-and-subscripts.ts'
+import { toSubscript, toSuperscript } from '../src/model/superscripts-and-subscripts.ts'
+import { renderFormula } from '../src/text/math/render-formula.ts'
 
 /** Slidev's own Markdown settings for slides and for notes. */
 const slideMarkdown = createMarkdownExit({

@@ -2,9 +2,9 @@ import type { Paragraph, PhrasingContent } from 'mdast'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { describe, expect, it } from 'vitest'
-import { toPlainText } from '../src/markdown/nodes.ts'
-import { selectKeySentences, truncateInline } from '../src/prose/key-sentence.ts'
-import { flattenInline, splitSentences } from '../src/prose/split-sentences.ts'
+import { selectKeySentences, truncateInline } from '../src/layout/selection/key-sentence.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { flattenInline, splitSentences } from '../src/text/prose/split-sentences.ts'
 
 function split(text: string, language = 'en'): string[] {
   return splitSentences(text, language).map(({ start, end }) => text.slice(start, end))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 import { getSectionMarkdown, getSectionText, getSectionWarnings } from './compile-section.ts'
 
 describe('template tags', () => {

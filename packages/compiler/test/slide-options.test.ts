@@ -1,4 +1,4 @@
-import type { DeckEntry } from '../src/deck-config.ts'
+import type { DeckEntry } from '../src/model/deck-config.ts'
 import { expect, it } from 'vitest'
 import { checkSlideOptions } from '../src/check-slide-options.ts'
 import { compile } from '../src/compile.ts'

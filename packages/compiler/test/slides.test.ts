@@ -1,9 +1,9 @@
-import type { DeckEntry } from '../src/deck-config.ts'
+import type { DeckEntry } from '../src/model/deck-config.ts'
 import { describe, expect, it } from 'vitest'
-import { readArticle } from '../src/article/read-article.ts'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
-import { buildStructure } from '../src/sections/build-structure.ts'
+import { buildStructure } from '../src/layout/sections/build-structure.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { readArticle } from '../src/parse/read-article.ts'
 
 function getSlideLevel(markdown: string): number {
   return buildStructure(readArticle(markdown, 'a.md')).slideLevel

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getCue } from '../src/prose/speaker-cues.ts'
+import { getCue } from '../src/output/slidev/speaker-cues.ts'
 
 it.each([
   [

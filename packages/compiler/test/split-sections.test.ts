@@ -1,7 +1,7 @@
-import type { ImageLookup } from '../src/images/image-lookup.ts'
+import type { ImageLookup } from '../src/model/image-lookup.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 const findImage: ImageLookup = url =>
   url.startsWith('no')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileSection(body: string) {
   return compile(`---\ntitle: T\nlang: en\n---\n\n## Topic\n\n${body}\n`, { file: 'a.md' }).slides.slice(1, -1)

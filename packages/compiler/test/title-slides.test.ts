@@ -1,7 +1,7 @@
-import type { CompileOptions } from '../src/compile-options.ts'
+import type { CompileOptions } from '../src/model/compile-options.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileDeck(frontmatter: string, body: string, options: Partial<CompileOptions> = {}) {
   return compile(`---\nlang: en\n${frontmatter}\n---\n\n${body}\n`, { file: 'a.md', ...options })

@@ -1,7 +1,7 @@
-import type { SlideConfig } from '../src/deck-config.ts'
+import type { SlideConfig } from '../src/model/deck-config.ts'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { formatDiagnostic } from '../src/diagnostics.ts'
+import { formatDiagnostic } from '../src/model/diagnostics.ts'
 
 const article = `# All of it {#talk}
 

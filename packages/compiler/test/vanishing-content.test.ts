@@ -1,9 +1,9 @@
-import type { CompileOptions } from '../src/compile-options.ts'
+import type { CompileOptions } from '../src/model/compile-options.ts'
 import { describe, expect, it } from 'vitest'
-import { readArticleMeta } from '../src/article/read-article.ts'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
-import { toPlainText } from '../src/markdown/nodes.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { readArticleMeta } from '../src/parse/read-article.ts'
 
 /** Lists each slide as `title: text [images]`, and its footnotes. A scene is `[scene]`. */
 function compileSlides(source: string, options?: Partial<CompileOptions>) {

@@ -1,10 +1,10 @@
-import type { Article } from '../article/article.ts'
-import type { Slide } from '../slide.ts'
+import type { Article } from '../model/article.ts'
+import type { Slide } from '../model/slide.ts'
 import type { HiddenExtent } from './find-hidden-extents.ts'
-import { findHideDirective, isBoundary } from '../directives/single-slide-directives.ts'
-import { getSlideBlocks } from '../fit/merge-slides.ts'
-import { toPlainText } from '../markdown/nodes.ts'
-import { overlaps } from '../slide.ts'
+import { getSlideBlocks } from '../layout/fit/merge-slides.ts'
+import { findHideDirective, isBoundary } from '../layout/fit/single-slide-directives.ts'
+import { toPlainText } from '../model/nodes.ts'
+import { overlaps } from '../model/slide.ts'
 import { hideWholeIncludes } from './hide-whole-includes.ts'
 
 export interface HidingResult {

@@ -1,6 +1,6 @@
-import type { Article } from '../article/article.ts'
-import type { Slide } from '../slide.ts'
-import { getStartLine } from '../markdown/nodes.ts'
+import type { Article } from '../model/article.ts'
+import type { Slide } from '../model/slide.ts'
+import { getStartLine } from '../model/nodes.ts'
 
 /** Extends `slide: this, hide` from a slide with a part of an included file to the file's other slides. */
 export function hideWholeIncludes(slides: Slide[], article: Article): Slide[] {

@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import { isUndrawnDiagram } from '../images/replace-diagrams.ts'
+import { isUndrawnDiagram } from '../transform/images/replace-diagrams.ts'
 
 /** Release 8beba6ae drew these types at other widths. */
 const RE_RESIZED_TYPE = /^\s*(?:classDiagram|erDiagram|requirementDiagram|block(?:-beta)?\s)/m

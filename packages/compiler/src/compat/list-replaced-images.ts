@@ -1,12 +1,12 @@
 import type { Image, RootContent } from 'mdast'
-import type { Article } from '../article/article.ts'
-import type { ImageLookup } from '../images/image-lookup.ts'
-import type { PublicFilter } from '../privacy/public-content.ts'
-import { normalizeArticle } from '../article/normalize-article.ts'
-import { createReporter } from '../diagnostics.ts'
-import { getStartLine } from '../markdown/nodes.ts'
-import { findNodes } from '../outline/words.ts'
-import { CURRENT_RULES } from './layout-rules.ts'
+import type { Article } from '../model/article.ts'
+import type { ImageLookup } from '../model/image-lookup.ts'
+import type { PublicFilter } from '../transform/public-content.ts'
+import { createReporter } from '../model/diagnostics.ts'
+import { CURRENT_RULES } from '../model/layout-rules.ts'
+import { getStartLine } from '../model/nodes.ts'
+import { findNodes } from '../text/prose/words.ts'
+import { normalizeArticle } from '../transform/normalize-article.ts'
 
 export interface ReplacedImage {
   image: Image

@@ -1,10 +1,10 @@
 import type { RootContent } from 'mdast'
-import type { Article } from '../article/article.ts'
+import type { Article } from '../model/article.ts'
 import type { HidingResult } from './hide-slides.ts'
-import { locateLine } from '../article/article.ts'
-import { findHideDirective, isBoundary } from '../directives/single-slide-directives.ts'
-import { getEndLine, getStartLine } from '../markdown/nodes.ts'
-import { overlaps } from '../slide.ts'
+import { findHideDirective, isBoundary } from '../layout/fit/single-slide-directives.ts'
+import { locateLine } from '../model/article.ts'
+import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { overlaps } from '../model/slide.ts'
 
 const EXACT_FORM = 'between <!-- slide: hide start --> and <!-- slide: hide end -->'
 

@@ -1,11 +1,11 @@
-import type { Article } from '../article/article.ts'
-import type { CompileOptions } from '../compile-options.ts'
-import type { ImageLookup } from '../images/image-lookup.ts'
-import type { LayoutVersion } from './layout-rules.ts'
-import { adaptArticle } from '../adaptation/adapt-article.ts'
-import { normalizeArticle } from '../article/normalize-article.ts'
-import { readArticle } from '../article/read-article.ts'
-import { isRemoteUrl } from '../images/remote-url.ts'
+import type { Article } from '../model/article.ts'
+import type { CompileOptions } from '../model/compile-options.ts'
+import type { ImageLookup } from '../model/image-lookup.ts'
+import type { LayoutVersion } from '../model/layout-rules.ts'
+import { isRemoteUrl } from '../model/remote-url.ts'
+import { readArticle } from '../parse/read-article.ts'
+import { adaptArticle } from '../transform/adaptation/adapt-article.ts'
+import { normalizeArticle } from '../transform/normalize-article.ts'
 
 function ignoreDownloads(findImage: ImageLookup): ImageLookup {
   return (url, source) => (isRemoteUrl(url) ? { problem: 'is remote' } : findImage(url, source))

@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import type { Article } from '../article/article.ts'
+import type { Article } from '../model/article.ts'
 
 /**
  * In release 79d6fb1c, a quiz with a tick but no written answer was a paragraph and a list, which could share a slide with

@@ -1,9 +1,9 @@
 import type { Nodes, RootContent } from 'mdast'
-import type { Slide } from '../slide.ts'
+import type { Slide } from '../model/slide.ts'
 import type { CitableBlock } from './cited-article.ts'
-import { toPlainText } from '../markdown/nodes.ts'
-import { toNoteBlock } from '../slides/normalize-blocks.ts'
-import { toExternalUrl } from '../slides/resolve-links.ts'
+import { toNoteBlock } from '../layout/slides/normalize-blocks.ts'
+import { toExternalUrl } from '../layout/slides/resolve-links.ts'
+import { toPlainText } from '../model/nodes.ts'
 import { isDiagram } from './slide-lines.ts'
 
 /** Keeps the links that work outside the article, and drops the source of diagrams. */

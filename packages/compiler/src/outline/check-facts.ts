@@ -1,15 +1,15 @@
 /** Compares the numbers, names, quotations, code and links of a slide with the article. Meaning isn't checked. */
 import type { Code, Nodes } from 'mdast'
-import type { DiagnosticCode } from '../diagnostic-codes.ts'
-import type { Reporter } from '../diagnostics.ts'
+import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
+import type { Reporter } from '../model/diagnostics.ts'
+import type { FoundNumber } from '../text/prose/numbers.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
-import type { FoundNumber } from './numbers.ts'
 import type { SlideLine } from './slide-lines.ts'
+import { findNumbers, isSameNumber, isUnit } from '../text/prose/numbers.ts'
+import { findNodes, foldText, getLeafText, listStems, splitWords } from '../text/prose/words.ts'
 import { describeOtherBlock } from './citations.ts'
 import { countsNamedItems, createStepRemover } from './counting.ts'
-import { findNumbers, isSameNumber, isUnit } from './numbers.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
-import { findNodes, foldText, getLeafText, listStems, splitWords } from './words.ts'
 
 /** A slide's content, and the sources to check it against. */
 export interface SlideClaims {

@@ -1,17 +1,17 @@
 import type { Nodes, RootContent } from 'mdast'
-import type { Article } from '../article/article.ts'
-import type { Slide } from '../slide.ts'
+import type { Article } from '../model/article.ts'
+import type { Slide } from '../model/slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { OutlineComment } from './read-outline.ts'
 import type { SlideLine } from './slide-lines.ts'
-import { getPlacedBlocks, getRole } from '../layouts.ts'
-import { createText } from '../markdown/nodes.ts'
+import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
+import { createText } from '../model/nodes.ts'
+import { findNodes, getFigureUrl, listLeaves } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { createFactChecker } from './check-facts.ts'
 import { describeOtherBlock, resolveCitations } from './citations.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
 import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.ts'
-import { findNodes, getFigureUrl, listLeaves } from './words.ts'
 
 /** What a slide shows, and the article's blocks that it cites. */
 export interface CheckedSlide {

@@ -1,7 +1,7 @@
-import type { Reporter } from '../diagnostics.ts'
+import type { Reporter } from '../model/diagnostics.ts'
 import type { CitableBlock } from './cited-article.ts'
 import type { OutlineComment } from './read-outline.ts'
-import { findRunEnd, foldText, joinWords, splitWords, takeWords } from './words.ts'
+import { findRunEnd, foldText, joinWords, splitWords, takeWords } from '../text/prose/words.ts'
 
 /** A phrase, or a range from one phrase to another. */
 interface Citation {

@@ -1,10 +1,10 @@
 import type { Image } from 'mdast'
-import type { Slide } from '../slide.ts'
-import { getPlacedBlocks, getRole } from '../layouts.ts'
-import { getTotalMinutes } from '../slides/timing.ts'
+import type { Slide } from '../model/slide.ts'
+import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
+import { getTotalMinutes } from '../layout/slides/timing.ts'
+import { findNodes, getFigureUrl, splitWords } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { isDiagram } from './slide-lines.ts'
-import { findNodes, getFigureUrl, splitWords } from './words.ts'
 
 /** Mermaid's own words, which unrelated diagrams share. */
 const RE_SYNTAX =

@@ -1,9 +1,9 @@
+import type { FoundNumber } from '../text/prose/numbers.ts'
 /** Numbers on a slide that count or order things, and so needn't be written in the article. */
 import type { CitableBlock } from './cited-article.ts'
-import type { FoundNumber } from './numbers.ts'
 import type { SlideLine } from './slide-lines.ts'
-import { findNumbers } from './numbers.ts'
-import { listStems, splitWords } from './words.ts'
+import { findNumbers } from '../text/prose/numbers.ts'
+import { listStems, splitWords } from '../text/prose/words.ts'
 
 const RE_SENTENCE_END = /[.!?]\s|[;\n。]/
 const RE_CONJUNCTION = /,? (?:and|or|et|ou|und|oder|y) /

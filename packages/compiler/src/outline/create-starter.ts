@@ -1,15 +1,15 @@
 import type { RootContent } from 'mdast'
-import type { CompileOptions } from '../compile-options.ts'
-import type { Slide } from '../slide.ts'
+import type { CompileOptions } from '../model/compile-options.ts'
+import type { Slide } from '../model/slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import { stringify } from 'yaml'
 import { compile } from '../compile.ts'
-import { getPlacedBlocks, getRole } from '../layouts.ts'
-import { toPlainText } from '../markdown/nodes.ts'
+import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
+import { toPlainText } from '../model/nodes.ts'
+import { findNodes } from '../text/prose/words.ts'
 import { findUniquePhrase } from './citations.ts'
 import { printMarkdown } from './print-markdown.ts'
 import { isDiagram, RE_PART_COUNTER } from './slide-lines.ts'
-import { findNodes } from './words.ts'
 
 /** Hugo and Jekyll would otherwise publish the outline as a page. */
 export function formatOutlineFrontmatter(source: string, minutes?: number, lang?: string): string {

@@ -1,8 +1,8 @@
 /** A chat model can't write files, so its answer has each drawing in a code block with the file's name. */
-import type { Diagnostic } from '../diagnostics.ts'
-import type { ImageLookup } from '../images/image-lookup.ts'
-import { decodeUrl } from '../article/decode-url.ts'
-import { createHiddenLineTest } from '../privacy/hidden-ranges.ts'
+import type { Diagnostic } from '../model/diagnostics.ts'
+import type { ImageLookup } from '../model/image-lookup.ts'
+import { decodeUrl } from '../model/decode-url.ts'
+import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
 
 export interface DrawingBlock {
   source: string

@@ -1,7 +1,7 @@
 import type { CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
+import { findRunEnd, foldText, getLeafText, splitWords } from '../text/prose/words.ts'
 import { listDrawingLines, listLabelLines } from './slide-lines.ts'
-import { findRunEnd, foldText, getLeafText, splitWords } from './words.ts'
 
 const RUN_WORDS = 5
 

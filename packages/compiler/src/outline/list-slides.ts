@@ -1,7 +1,7 @@
 import type { Deck } from '../compile.ts'
 import type { OutlineDeck, SlideCitation } from './compile-outline.ts'
-import { getPlacedBlocks } from '../layouts.ts'
-import { toPlainText } from '../markdown/nodes.ts'
+import { getPlacedBlocks } from '../layout/layouts/registry.ts'
+import { toPlainText } from '../model/nodes.ts'
 import { countSlideWords, listSlideLines } from './slide-lines.ts'
 
 /** A slide as `podium check` lists it. Only the slides of an outline have a citation. */

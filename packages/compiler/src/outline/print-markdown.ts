@@ -1,6 +1,6 @@
 /** Prints blocks as plain Markdown for people and models to read and copy. Slides use `serialize/`, which escapes far more. */
 import type { Nodes } from 'mdast'
-import { toPlainText } from '../markdown/nodes.ts'
+import { toPlainText } from '../model/nodes.ts'
 
 export interface PrintOptions {
   /** Each image's URL as an outline must write it, by its resolved URL. */

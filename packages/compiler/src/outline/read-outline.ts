@@ -1,9 +1,9 @@
-import type { Diagnostic } from '../diagnostics.ts'
+import type { Diagnostic } from '../model/diagnostics.ts'
 import type { DrawingBlock } from './drawing-blocks.ts'
-import { ArticleError } from '../diagnostics.ts'
-import { findCodeSpans } from '../privacy/code-spans.ts'
-import { createHiddenLineTest } from '../privacy/hidden-ranges.ts'
-import { maskSpans } from '../privacy/source-ranges.ts'
+import { ArticleError } from '../model/diagnostics.ts'
+import { findCodeSpans } from '../parse/privacy/code-spans.ts'
+import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
+import { maskSpans } from '../parse/privacy/source-ranges.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */

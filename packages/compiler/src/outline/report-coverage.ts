@@ -1,7 +1,7 @@
-import type { Diagnostic } from '../diagnostics.ts'
+import type { Diagnostic } from '../model/diagnostics.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
-import { createReporter } from '../diagnostics.ts'
-import { countWords, findNodes, getFigureUrl, takeWords } from './words.ts'
+import { createReporter } from '../model/diagnostics.ts'
+import { countWords, findNodes, getFigureUrl, takeWords } from '../text/prose/words.ts'
 
 const MIN_PASSAGE_WORDS = 100
 

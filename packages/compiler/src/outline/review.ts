@@ -1,5 +1,5 @@
-import { splitSentences } from '../prose/split-sentences.ts'
-import { listStems } from './words.ts'
+import { splitSentences } from '../text/prose/split-sentences.ts'
+import { listStems } from '../text/prose/words.ts'
 
 /** A line of a slide, and the cited sentence that shares the most words with it. */
 export interface ReviewedLine {

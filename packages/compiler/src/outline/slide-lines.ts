@@ -1,8 +1,8 @@
 import type { Nodes, RootContent } from 'mdast'
-import type { FoundDrawing } from '../images/image-lookup.ts'
-import { removeCues } from '../directives/captions.ts'
-import { createText, getStartLine } from '../markdown/nodes.ts'
-import { countWords, findNodes, getLeafText, listLeaves } from './words.ts'
+import type { FoundDrawing } from '../model/image-lookup.ts'
+import { removeCues } from '../layout/slides/captions.ts'
+import { createText, getStartLine } from '../model/nodes.ts'
+import { countWords, findNodes, getLeafText, listLeaves } from '../text/prose/words.ts'
 
 /** A title, paragraph, list item, table row, code block, diagram or drawing of a slide. */
 export interface SlideLine {

@@ -64,6 +64,7 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   'src/scenes/': 'src/kubernetes/scenes/',
 
   // 1b90522f
+  'packages/compiler/src/deck-config.ts': 'packages/compiler/src/model/deck-config.ts',
   'talk/scenes/scheduling-cluster.ts': 'src/kubernetes/compat/scheduling-cluster.ts',
 
   // Git follows directory renames, so a merge can move a user's scene without updating its relative imports.

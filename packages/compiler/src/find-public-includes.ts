@@ -1,0 +1,49 @@
+import type { Nodes } from 'mdast'
+import type { NamedFile } from './parse/includes/list-named-files.ts'
+import type { TextLookup } from './parse/includes/parse-include.ts'
+import { compileWithHooks } from './compile.ts'
+import { getStartLine } from './model/nodes.ts'
+import { listNamedFiles } from './parse/includes/list-named-files.ts'
+import { readArticle } from './parse/read-article.ts'
+import { extractDirectives } from './transform/directives/extract-directives.ts'
+import { createPublicFilter } from './transform/public-content.ts'
+
+export interface PublicIncludes {
+  /** The files whose content is public, at any depth, each with the article's line that includes it. */
+  included: NamedFile[]
+  /** The paths in includes that readers see as they are written, such as an example in code. */
+  quoted: string[]
+  /** The paths of the files that speaker notes include. */
+  inNotes: string[]
+}
+
+function listAddresses(node: Nodes): string[] {
+  const own = node.data?.includes?.map(({ address }) => address) ?? []
+  return 'children' in node ? [...own, ...(node.children as Nodes[]).flatMap(listAddresses)] : own
+}
+
+/**
+ * Finds the includes in an article's public text.
+ * @throws {ArticleError} for an article that can't be read
+ */
+export function findPublicIncludes(source: string, file: string, findText: TextLookup): PublicIncludes {
+  const article = extractDirectives(readArticle(source, file, findText))
+  const hasHiddenSlides = article.slideDirectives.some(({ hide }) => hide) && !article.meta.extends
+  const hidden = hasHiddenSlides ? compileWithHooks(source, { file, findText }, {}).hidden : []
+  const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
+  const included: NamedFile[] = []
+  const texts = article.directives.flatMap(({ line, code }) => (code && isVisible(line) ? code : []))
+  function visit(node: Nodes, line: number): void {
+    for (const { address } of node.data?.includes ?? []) included.push({ address, line })
+    if ('value' in node && node.type !== 'html') texts.push(node.value)
+    if ('children' in node) node.children.forEach(child => visit(child, line))
+  }
+  for (const block of filterBlocks(article.tree.children)) visit(block, getStartLine(block, article))
+
+  const notes = [...article.speakerNotes, ...article.tree.children.filter(({ data }) => data?.private)]
+  return {
+    included,
+    inNotes: notes.flatMap(listAddresses),
+    quoted: listNamedFiles(texts.join('\n')).map(({ address }) => address),
+  }
+}

@@ -1,0 +1,136 @@
+import type { PhrasingContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import { isImageBlock, isLabel } from '../../model/blocks.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { createParagraph, isParagraph } from '../../model/slide.ts'
+import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
+import { title } from '../../text/measure/geometry.ts'
+import { capitalizeInline, flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
+import { placeBlocks } from '../layouts/registry.ts'
+import { isProse } from '../selection/excerpts.ts'
+import { hasFixedLayout } from './arrange-slide.ts'
+import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
+import { getSlideBlocks } from './merge-slides.ts'
+import { countTitleLines } from './title.ts'
+
+/** In characters. */
+const MAX_LABEL_LENGTH = 80
+
+/**
+ * Titles a section's continuation slide after its label or figure if one of them names it, and moves the
+ * heading above the title. Any other keeps the heading. The section's question and notes stay on its first slide only.
+ * With `isFirstContinuation`, the first slide also continues a section and has no title from the author.
+ */
+export function assignContinuationTitles(slides: Slide[], language: string, isFirstContinuation = false): Slide[] {
+  const retitled = slides.map((slide, i) => removeRepeatedTitle(retitleAt(slide, i), language))
+  return retitled.map((slide, i) =>
+    prefixDiagramTitle(slide, retitled[slides.findIndex(other => isSameDiagram(other, slides[i]!))]),
+  )
+
+  function retitleAt(slide: Slide, i: number): Slide {
+    if (i === 0) return (isFirstContinuation && keepIfTitleFits(deriveSlideTitle(slide))) || slide
+    if (slide.id !== slides[0]!.id) return slide
+    const { ask, notes, minutes, ...config } = slide.config
+    const later = { ...slide, config: minutes === undefined ? config : { ...config, minutes: 0 } }
+    return keepIfTitleFits(deriveSlideTitle(later)) ?? later
+  }
+}
+
+/** Whether two slides show parts of the same diagram. */
+function isSameDiagram(one: Slide, other: Slide): boolean {
+  const [a, b] = [one, other].map(({ slots }) => slots.flatMap(({ nodes }) => nodes).find(isImageBlock)?.children[0])
+  const isDrawn = a?.data?.drawing !== undefined && b?.data?.drawing !== undefined
+  return isDrawn && a.position !== undefined && a.position.start.offset === b.position?.start.offset
+}
+
+/** Prefixes the title of a diagram's later part with the diagram's title, if both fit on one line. */
+function prefixDiagramTitle(slide: Slide, first: Slide | undefined): Slide {
+  if (!first || first === slide || toPlainText(first.title) === toPlainText(slide.title)) return slide
+  const named = { ...slide, title: [...first.title, createText(': '), ...slide.title], section: first.section }
+  return countTitleLines({ ...named, isPart: false }) === 1 ? named : slide
+}
+
+/** Lowercases text and strips punctuation. */
+function normalizeForComparison(phrase: string): string {
+  return phrase
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim()
+}
+
+export function repeatsTitle(phrase: string, title: PhrasingContent[]): boolean {
+  const normalizedTitle = normalizeForComparison(toPlainText(title))
+  return normalizedTitle !== '' && normalizeForComparison(phrase) === normalizedTitle
+}
+
+/** Removes a first sentence that repeats the title, unless the slide has nothing else. */
+function removeRepeatedTitle(slide: Slide, language: string): Slide {
+  const [first, ...others] = slide.body
+  if (!first || !isParagraph(first) || isImageBlock(first) || first.data?.isPinned) return slide
+  const flat = flattenInline(first.children)
+  const start = getRepeatedTitleLength(flat, slide.title, language)
+  const isLeft = start < flat.length
+  if (start === 0 || (!isLeft && others.length === 0 && slide.slots.length === 0)) return slide
+  const notes = first.data?.excerpt ? slide.notes : [...slide.notes, first]
+  const body = [
+    ...(isLeft
+      ? [createParagraph(capitalizeInline(sliceInline(first.children, start, flat.length)), first, true)]
+      : []),
+    ...others,
+  ]
+  // An image that has lost its text takes the whole slide.
+  const shortened = { ...slide, body, notes }
+  return body.length === 0 && !hasFixedLayout(slide) ? placeBlocks(shortened, getSlideBlocks(shortened)) : shortened
+}
+
+/** Returns the length of an opening label or sentence that repeats the title, or 0. */
+function getRepeatedTitleLength(flat: string, title: PhrasingContent[], language: string): number {
+  const labels = [...flat.slice(0, MAX_LABEL_LENGTH).matchAll(/(?::|\s[–—])\s+/g)].map(
+    ({ 0: separator, index }) => index + separator.length,
+  )
+  const end = labels.find(end => end < flat.trimEnd().length && repeatsTitle(flat.slice(0, end), title))
+  if (end !== undefined) return end
+  const [head, next] = splitSentences(flat, language)
+  if (head && repeatsTitle(flat.slice(head.start, head.end), title)) return next?.start ?? flat.length
+  return 0
+}
+
+/** Rejects a title that would have to be truncated. */
+function keepIfTitleFits(slide: Slide | undefined): Slide | undefined {
+  return slide && countTitleLines(slide) <= title.maxLines ? slide : undefined
+}
+
+function deriveSlideTitle(slide: Slide): Slide | undefined {
+  const section = [...slide.section, toPlainText(slide.title)]
+  const [first] = slide.body
+  // One image of several can't title them all.
+  if (slide.props.gallery) return undefined
+  // The name of a programming language is not a topic.
+  if (
+    first &&
+    isLabel(first) &&
+    slide.body.length + slide.slots.length > 1 &&
+    !getLanguageDisplayName(toPlainText(first))
+  ) {
+    return {
+      ...slide,
+      title: stripTrailingColon(first.children[0]),
+      section,
+      body: slide.body.slice(1),
+      notes: [...slide.notes, first],
+    }
+  }
+  const paragraphs = slide.body.filter(isProse)
+  const [opening] = [...slide.notes.filter(isProse), ...paragraphs].filter(
+    ({ data }) => data?.order === first?.data?.order,
+  )
+  const runIn = opening && !opening.data?.keys && paragraphs.length === 1 && getRunInHeading(opening)
+  if (runIn) return { ...slide, title: runIn, section }
+  const blocks = getSlideBlocks(slide)
+  const figures = blocks.filter(block => !isParagraph(block) || isImageBlock(block))
+  const [figure] = figures
+  // One of several figures can't title them all.
+  if (!figure || figures.length > 1 || slide.slots.length > 1) return undefined
+  const figureTitle = getFigureTitle(figure)
+  return figureTitle && { ...slide, title: figureTitle, section }
+}

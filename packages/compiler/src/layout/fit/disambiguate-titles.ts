@@ -1,0 +1,93 @@
+import type { List, PhrasingContent, RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import { isLabel } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { isParagraph } from '../../model/slide.ts'
+import { repeatsTitle } from './continuation-titles.ts'
+import { appendToTitle } from './title.ts'
+
+/** Maximum characters of a name in a title. */
+const MAX_NAME_LENGTH = 60
+
+/**
+ * Gives distinct titles to slides of a section that share one, by appending a label, the names of two sides or the
+ * range of a numbered list. The first slide keeps its title, as does any slide without a candidate.
+ * @param slides all slides of the deck
+ * @param fitsTitle whether a slide still fits with another title
+ */
+export function disambiguateTitles(
+  slides: Slide[],
+  fitsTitle: (slide: Slide, title: PhrasingContent[]) => boolean,
+): Slide[] {
+  const getKey = (id: string, title: PhrasingContent[]) => `${id}\n${toPlainText(title).toLowerCase()}`
+  const originalKeys = new Set(slides.map(({ id, title }) => getKey(id, title)))
+  const taken = new Set<string>()
+  return slides.map(slide => {
+    // A title derived from a quote would only repeat it.
+    if (slide.body.some(({ type }) => type === 'blockquote')) return slide
+    const getTitleKey = (title: PhrasingContent[]) => getKey(slide.id, title)
+    const isFree = (title: PhrasingContent[]) => !taken.has(getTitleKey(title)) && !originalKeys.has(getTitleKey(title))
+    const isAlone = !taken.has(getTitleKey(slide.title))
+    const found = isAlone
+      ? undefined
+      : listCandidateTitles(slide).find(
+          title => isFree(title) && fitsTitle(slide, title) && !isRepeatedInBody(slide, title),
+        )
+    const title = found ?? slide.title
+    taken.add(getTitleKey(title))
+    return found ? { ...slide, title } : slide
+  })
+}
+
+/** Whether a paragraph or item equals the title, or a key sentence chosen by the author contains it. */
+function isRepeatedInBody({ body }: Slide, title: PhrasingContent[]): boolean {
+  const phrase = toPlainText(title).toLowerCase()
+  const isClause = phrase.length > MAX_NAME_LENGTH / 2
+  return (
+    body.some(
+      block =>
+        isParagraph(block) &&
+        block.data?.keys !== undefined &&
+        isClause &&
+        toPlainText(block).toLowerCase().includes(phrase),
+    ) ||
+    body
+      .flatMap(block => (block.type === 'list' ? block.children : [block]))
+      .some(block => block.type !== 'code' && repeatsTitle(toPlainText(block), title))
+  )
+}
+
+function listCandidateTitles(slide: Slide): PhrasingContent[][] {
+  if (slide.props.gallery) return []
+  const list = slide.body.find((block): block is List => block.type === 'list')
+  const suffixes = [
+    addPrefix(' – ', getLabel(slide.body, slide.title)),
+    slide.hasTextAfterFigure && addPrefix(': ', getSideNames(slide)),
+    list && addPrefix(' ', getItemRange(list)),
+  ]
+  return suffixes.flatMap(suffix => (suffix ? [appendToTitle(slide.title, suffix)] : []))
+}
+
+/** Returns the item numbers of a list that continues an earlier one. */
+function getItemRange({ ordered, start, children }: List): string | undefined {
+  return ordered && start && start > 1 && children.length > 1 ? `${start}–${start + children.length - 1}` : undefined
+}
+
+/** Returns the headings of both sides, without numbering. */
+function getSideNames({ slots }: Slide): string | undefined {
+  const names = slots
+    .map(({ nodes: [head] }) => (head?.type === 'heading' ? toPlainText(head).replace(/^\d+\. /, '') : ''))
+    .filter(Boolean)
+  return names.length === 2 && names.join().length <= MAX_NAME_LENGTH ? names.join(', ') : undefined
+}
+
+function addPrefix(prefix: string, phrase: string | undefined): string | undefined {
+  return phrase && `${prefix}${phrase}`
+}
+
+/** Returns a short label above a figure, such as "Python" above a code block. */
+function getLabel([first, next]: RootContent[], title: PhrasingContent[]): string | undefined {
+  const label =
+    first && next && (isLabel(first) || first.type === 'heading') ? toPlainText(first).replace(/[:：]$/, '') : ''
+  return /^\p{L}/u.test(label) && label.length <= 24 && label !== toPlainText(title) ? label : undefined
+}

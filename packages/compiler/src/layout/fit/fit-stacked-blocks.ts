@@ -1,0 +1,178 @@
+import type { PhrasingContent, RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import type { SizeName } from '../../text/measure/heights.ts'
+import type { InlineMath } from '../../transform/restore-formulas.ts'
+import type { FitContext, Refitter } from './context.ts'
+import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../../model/slide.ts'
+import { MIN_DRAWING_SCALE } from '../../text/measure/drawing-scale.ts'
+import { body, code, columns, gaps } from '../../text/measure/geometry.ts'
+import {
+  countCodeRows,
+  getCodeLineLength,
+  getFontSize,
+  hasCrowdedTable,
+  measureBlocks,
+} from '../../text/measure/heights.ts'
+import { excludeExcerpts } from '../selection/excerpts.ts'
+import { condense, isAuthorsChoice } from './shorten-text.ts'
+import { setSlideSize, SPARE_HEIGHT } from './text.ts'
+import { getAvailableHeight } from './title.ts'
+
+/** Smallest scale for a formula. Wider formulas are wrapped where possible. */
+const MIN_FORMULA_SCALE = 0.7
+/** Browsers may need slightly more width than KaTeX's boxes report. */
+const WIDTH_SAFETY_FACTOR = 0.97
+/** Share of the height that text may take above an oversized formula. */
+const MAX_TEXT_SHARE = 0.4
+const sizes: readonly SizeName[] = ['huge', 'large', 'medium', 'normal', 'small']
+
+/** Whether a stack has only code, none of which wraps at the largest size. */
+function isShortCode(slide: Slide): boolean {
+  const length = getCodeLineLength(columns.full, getFontSize(code, 'huge'), false)
+  return slide.body.every(
+    block => block.type === 'code' && block.value.split('\n').every(line => countCodeRows(line, length) === 1),
+  )
+}
+
+/** Stacks blocks at the largest size at which all fit. Returns undefined if they don't. */
+export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 'huge' : 'large'): Slide | undefined {
+  const availableHeight = getAvailableHeight(slide)
+  const tried = sizes.slice(sizes.indexOf(from))
+  for (const [size, breaks] of [
+    ...tried.map(size => [size, false] as const),
+    ...tried.slice(-2).map(size => [size, true] as const),
+    ...(slide.props.size === 'dense' ? [['dense', false] as const] : []),
+  ]) {
+    if (size !== 'small' && size !== 'dense' && hasCrowdedTable(slide.body, columns.full, size)) continue
+    const width = columns.full / getFontSize(body, size)
+    const blocks = breaks ? slide.body.map(block => wrapWideFormula(block, width)) : slide.body
+    const scale = getFormulaScale(blocks, width)
+    const spare = ['normal', 'small', 'dense'].includes(size) ? 0 : SPARE_HEIGHT
+    if (
+      scale >= MIN_FORMULA_SCALE * WIDTH_SAFETY_FACTOR &&
+      measureBlocks(blocks, columns.full, body, size) + spare <= availableHeight
+    )
+      return setSlideSize(applyFormulaScale({ ...slide, body: blocks }, scale), size)
+  }
+  return undefined
+}
+
+/** Stacks one diagram or drawing with other blocks. Undefined if they don't fit, or for any other image. */
+export function tryFitDiagramStack(slide: Slide): Slide | undefined {
+  const [image, ...moreImages] = slide.body.filter(isImageBlock)
+  const data = image?.children[0].data
+  if (slide.layout !== 'stack' || moreImages.length > 0 || !data?.drawing || !data.height) return undefined
+
+  const others = slide.body.filter(block => block !== image)
+  const minHeight = data.svgDrawing ? data.height * MIN_DRAWING_SCALE : data.height
+  const room = getAvailableHeight(slide) - minHeight - gaps.block
+  const size = sizes
+    .slice(sizes.indexOf('large'))
+    .filter(name => getFormulaScale(others, columns.full / getFontSize(body, name)) === 1)
+    .find(name => measureBlocks(others, columns.full, body, name) <= room)
+  return size && setSlideSize(slide, size)
+}
+
+/** Stacks blocks that belong on one slide, with less space around them if necessary. Undefined if they don't fit. */
+export function keepInOneStack(slide: Slide, blocks: RootContent[]): Slide | undefined {
+  const stack: Slide = { ...slide, layout: 'stack', body: blocks, slots: [] }
+  return [stack, setSlideSize(stack, 'dense')].find(candidate => tryFitStack(candidate))
+}
+
+/**
+ * Fits stacked blocks by trying, in order: a smaller font, several slides, and shortened text with the full text in the
+ * notes. Figures are never dropped.
+ */
+export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Slide[] {
+  const whole = tryFitStack(slide)
+  if (whole) return [whole]
+  const end = findSplitIndex(slide)
+  const rest = slide.body.slice(end)
+  // "where n is …" is no slide of its own.
+  if (slide.body[end - 1]?.type === 'math' && rest.every(isParagraph) && /^\p{Ll}/u.test(toPlainText(rest))) {
+    const notes = sortByOrder([...slide.notes, ...excludeExcerpts(rest)])
+    return refit({ ...slide, body: slide.body.slice(0, end), notes })
+  }
+  if (end > 0) return splitSlide(slide, [slide.body.slice(0, end), rest]).flatMap(refit)
+  // What remains is one figure with its introduction, which may be a heading.
+  if (slide.body.some(({ type }) => type === 'heading'))
+    return refit({ ...slide, body: slide.body.map(headingToLabel) })
+  const width = columns.full / body.small
+  const isFormula = ({ type }: RootContent) => type === 'math'
+  const formulas = slide.body.filter(isFormula)
+  const availableHeight = getAvailableHeight(slide)
+  const { shown, moved } = condense(
+    slide.body.filter(block => !isFormula(block)).map(block => wrapWideFormula(block, width)),
+    context.language,
+    some =>
+      measureBlocks(some, columns.full, body, 'small') <=
+      (formulas.length > 0 ? availableHeight * MAX_TEXT_SHARE : availableHeight),
+  )
+  if (moved.some(isAuthorsChoice))
+    context.report.warn(
+      slide.source.first,
+      'text shortened on its slide; the full text is in presenter mode',
+      'text-shortened',
+    )
+  const blocks = sortByOrder([...formulas, ...shown])
+  const left = availableHeight - measureBlocks(shown, columns.full, body, 'small') - gaps.block * formulas.length
+  const scale = Math.min(
+    getFormulaScale(blocks, width),
+    formulas.length > 0 ? left / measureBlocks(formulas, columns.full, body, 'small') : 1,
+  )
+  return [
+    setSlideSize(
+      applyFormulaScale({ ...slide, body: blocks, notes: sortByOrder([...slide.notes, ...moved]) }, scale),
+      'small',
+    ),
+  ]
+}
+
+export function headingToLabel(block: RootContent): RootContent {
+  return block.type === 'heading' ? createParagraph([{ type: 'strong', children: block.children }], block) : block
+}
+
+/** Finds where to split a stack: fills the first slide, but keeps text with the figure it introduces. */
+function findSplitIndex(slide: Slide): number {
+  const ends = slide.body.flatMap((block, i) => (i > 0 && !introducesBlock(slide.body[i - 1]!, block) ? [i] : []))
+  // A list item that introduces a figure is parted from it only as a last resort.
+  const lastResort = slide.body.findIndex((_, i) => i > 0 && slide.body[i - 1]?.type === 'list')
+  return (
+    ends.findLast(end => tryFitStack({ ...slide, body: slide.body.slice(0, end) })) ??
+    ends[0] ??
+    Math.max(0, lastResort)
+  )
+}
+
+/** Whether a block introduces the next one, including a sentence that a formula completes. */
+function introducesBlock(block: RootContent, next: RootContent): boolean {
+  return (
+    block.type === 'heading' ||
+    isLeadIn(block) ||
+    isLabel(block) ||
+    block.data?.leads === true ||
+    (next.type === 'math' && isUnfinishedSentence(block))
+  )
+}
+
+/** Returns the common scale at which the widest formula fits on one line. `width` is in em. */
+function getFormulaScale(blocks: RootContent[], width: number): number {
+  return Math.min(
+    1,
+    ...blocks.map(block => (block.type === 'math' ? (WIDTH_SAFETY_FACTOR * width) / block.data.width : 1)),
+  )
+}
+
+function applyFormulaScale(slide: Slide, scale: number): Slide {
+  return scale < 1 ? { ...slide, props: { ...slide.props, formulaScale: Math.floor(scale * 100) / 100 } } : slide
+}
+
+/** Turns a far too wide formula into inline math, which KaTeX wraps after relations. Matrices are left unchanged. */
+function wrapWideFormula(block: RootContent, width: number): RootContent {
+  if (block.type !== 'math' || block.data.width * MIN_FORMULA_SCALE <= width || /\\begin\{|\\\\/.test(block.value))
+    return block
+  const formula: InlineMath = { ...block, type: 'inlineMath', value: `\\displaystyle ${block.value}` }
+  return createParagraph([formula] as PhrasingContent[], block)
+}

@@ -1,0 +1,125 @@
+/** Footnotes and image credits appear at the foot of the slide that has their mark. The lengths are those of footer.css. */
+import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import { createReporter } from '../../model/diagnostics.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { createParagraph } from '../../model/slide.ts'
+import { columns } from '../../text/measure/geometry.ts'
+import { measureInlineHeight } from '../../text/measure/heights.ts'
+import { sliceInline } from '../../text/prose/split-sentences.ts'
+import { replaceImagesWithAlt } from '../../transform/images/resolve-images.ts'
+import { createPublicFilter, findFootnoteNumbers } from '../../transform/public-content.ts'
+import { getRole } from '../layouts/registry.ts'
+import { truncateInline } from '../selection/key-sentence.ts'
+import { fitsOnOneSlide } from './fit-slide.ts'
+import { flattenToLine } from './flatten-to-line.ts'
+import { fitWithPinnedText } from './keep-pinned-text.ts'
+import { getSlideBlocks } from './merge-slides.ts'
+import { reuseFit } from './reuse-fit.ts'
+
+const TYPE = { size: 16, lineHeight: 21 }
+/** What the space around the footnotes takes from the body, in px. */
+const PADDING = 14
+const MAX_HEIGHT = PADDING + 5 * TYPE.lineHeight
+/** More footnotes than this share their lines. */
+const MAX_PARAGRAPHS = 4
+/** The lengths to which all of a slide's footnotes are cut, in turn, until they fit. */
+const LENGTH_CAPS = [Infinity, 500, 340, 220, 160, 105, 70, 40]
+
+type FootnoteTexts = ReadonlyMap<number, PhrasingContent[]>
+
+/** Returns each public footnote as one paragraph that starts with its number. */
+function collectTexts({ article, hidden }: TransformContext): FootnoteTexts {
+  const texts = new Map<number, PhrasingContent[]>()
+  if (!article.tree.children.some(({ data }) => data?.footnote)) return texts
+  for (const block of createPublicFilter(article, hidden).filterBlocks(article.tree.children)) {
+    const number = block.data?.footnote
+    if (number === undefined || block.data?.isUnreferenced) continue
+    const content = flattenToLine(replaceImagesWithAlt(block))
+    const start = texts.get(number)
+    const label: PhrasingContent = { type: 'strong', children: [createText(String(number))] }
+    const prefixLength = `[${number}] `.length
+    texts.set(
+      number,
+      start
+        ? [...start, createText(' '), ...content]
+        : [label, createText('\u00A0'), ...sliceInline(content, prefixLength, Infinity)],
+    )
+  }
+  return texts
+}
+
+function listFootnotes(slide: Slide, texts: FootnoteTexts): PhrasingContent[][] {
+  const blocks = getSlideBlocks(slide)
+  const numbers = new Set(texts.size > 0 ? [...slide.title, ...blocks].flatMap(findFootnoteNumbers) : [])
+  // A footnote can refer to another.
+  for (const number of numbers)
+    texts
+      .get(number)
+      ?.flatMap(findFootnoteNumbers)
+      .forEach(next => numbers.add(next))
+  const footnotes = [...numbers].sort((a, b) => a - b).map(number => texts.get(number))
+  return [...blocks.map(({ data }) => data?.credit), ...footnotes].filter(text => text !== undefined)
+}
+
+/** Returns undefined if there are too many to show even the start of each. */
+function layOutFootnotes(footnotes: PhrasingContent[][], maxHeight: number) {
+  for (const cap of LENGTH_CAPS) {
+    const cut = footnotes.map(text => truncateInline(text, cap))
+    const rows = cut.length > MAX_PARAGRAPHS ? [cut.flatMap(text => [createText(' · '), ...text]).slice(1)] : cut
+    const height = rows.reduce(
+      (sum, row) => sum + Math.round(measureInlineHeight(row, columns.full, TYPE.size, TYPE.lineHeight / TYPE.size)),
+      PADDING,
+    )
+    if (height <= maxHeight) return { paragraphs: rows.map((row): Paragraph => createParagraph(row)), height }
+  }
+  return undefined
+}
+
+/** Fits a fitted slide again. Returns undefined if the footnotes would cost it any of its content. */
+function refitAboveFootnotes(slide: Slide, { language }: { language: string }): Slide[] | undefined {
+  const { size, columns, codeSize, denseCode, formulaScale, ...props } = slide.props
+  const reset = { ...slide, props: size === 'dense' ? { ...props, size } : props }
+  if (slide.isVerbatim && !fitsOnOneSlide(reset, language)) return undefined
+  const report = createReporter('')
+  const parts = fitWithPinnedText(reset, { language, report })
+  return report.warnings.length === 0 ? parts : undefined
+}
+
+/**
+ * Makes room for footnotes, and splits a slide further if necessary. `slide: this` directives have their slides by now,
+ * so a footnote never changes what they hide.
+ */
+export function reserveFootnoteSpace(slides: Slide[], context: TransformContext): Slide[] {
+  const texts = collectTexts(context)
+  return slides.flatMap(slide => {
+    const footnotes = listFootnotes(slide, texts)
+    // Title slides and scenes need their whole height.
+    const hasFrame = ['content', 'question'].includes(getRole(slide)) && slide.slots.every(({ markup }) => !markup)
+    const isShown = !slide.directives?.some(({ hide, text }) => hide || text)
+    const footnoteHeight = footnotes.length > 0 && hasFrame && isShown && layOutFootnotes(footnotes, MAX_HEIGHT)?.height
+    const parts = footnoteHeight && reuseFit('footnotes', refitAboveFootnotes, { ...slide, footnoteHeight }, context)
+    return parts ? parts.map((part, at) => ({ ...part, directives: at === 0 ? slide.directives : [] })) : [slide]
+  })
+}
+
+/** Puts the footnotes in the space that was reserved for them, and reports those that it can't hold. */
+export function addFootnotes(slides: Slide[], context: TransformContext): Slide[] {
+  const texts = collectTexts(context)
+  // The first part of a split list has the footnotes of all parts, even of a hidden one.
+  const isHidden = ({ data }: RootContent) =>
+    data?.footnote !== undefined && !data.isUnreferenced && !data.private && !texts.has(data.footnote)
+  return slides.map(input => {
+    const slide = context.hidden.length > 0 ? { ...input, notes: input.notes.filter(block => !isHidden(block)) } : input
+    const footnotes = listFootnotes(slide, texts)
+    if (footnotes.length === 0) return slide
+    const { paragraphs = [], height } = layOutFootnotes(footnotes, slide.footnoteHeight ?? 0) ?? {}
+    const shown = toPlainText(paragraphs)
+    if (!footnotes.every(text => shown.includes(toPlainText(text)))) {
+      const message = "a footnote or credit doesn't fit on its slide; the full text is in presenter mode"
+      context.report.notify(slide.source.first, message, 'text-shortened')
+    }
+    return height ? { ...slide, footnotes: paragraphs, props: { ...slide.props, footnoteHeight: height } } : slide
+  })
+}

@@ -1,0 +1,111 @@
+import type { Heading, RootContent } from 'mdast'
+import type { SlideConfig } from '../../model/deck-config.ts'
+import type { Section } from '../../model/section.ts'
+import type { Slide } from '../../model/slide.ts'
+import type { FitContext } from './context.ts'
+import { isImageBlock } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { body, columns } from '../../text/measure/geometry.ts'
+import { measureBlocks } from '../../text/measure/heights.ts'
+import { isPanorama } from '../layouts/conditions.ts'
+import { tryFitStack } from './fit-stacked-blocks.ts'
+import { getSlideBlocks, joinSlides, rejoinLists } from './merge-slides.ts'
+import { shortenToSentences } from './shorten-text.ts'
+import { getAvailableHeight } from './title.ts'
+
+/** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
+export function mergeSections(slides: Slide[], sections: Section[], context: FitContext): Slide[] {
+  const { report } = context
+  return sections.reduce((all, section, i) => {
+    if (section.together === undefined) return all
+    const next = sections[i + 1]
+    const [current, others] = [section, next].map(of => (of ? findSectionSlides(all, of.id) : [])) as [Slide[], Slide[]]
+    const warnAndSkip = (reason: string) => {
+      report.warn(section.together!, `slide: together ${reason}`, 'directive-not-applied')
+      return all
+    }
+    if (!next) return warnAndSkip('needs another heading after this one. Remove the directive')
+    if (next.id === section.id || current.length === 0 || others.length === 0)
+      return warnAndSkip('has nothing to merge: it is before a break or next to an empty section. Remove the directive')
+    if ([...current, ...others].some(({ slots }) => slots.some(({ markup }) => markup)))
+      return warnAndSkip("can't merge a scene or a diagram from the deck config. Remove the directive")
+    const merged = mergeSlides([...current, ...others], section.together, context)
+    if (!merged) {
+      return warnAndSkip(
+        `can't fit "${toPlainText(next.title)}" on this slide. Shorten either slide, or remove the directive`,
+      )
+    }
+    return all.flatMap(slide =>
+      slide === current[0]
+        ? [{ ...merged, mergedIds: [...(current[0]!.mergedIds ?? []), next.id] }]
+        : current.includes(slide) || others.includes(slide)
+          ? []
+          : [slide],
+    )
+  }, slides)
+}
+
+/** Returns a heading's slides, those of its items, or the slide it was already merged into. */
+function findSectionSlides(slides: Slide[], id: string): Slide[] {
+  return slides.filter(slide => slide.id === id || slide.id.startsWith(`${id}/`) || slide.mergedIds?.includes(id))
+}
+
+/** Merges slides for the directive on a line, with one sentence per paragraph if necessary. Undefined if they don't fit. */
+export function mergeSlides(slides: Slide[], line: number, { language, report }: FitContext): Slide | undefined {
+  const whole = stackSlides(slides)
+  const merged = whole ?? stackSlides(slides.map(slide => shortenToSentences(slide, language)))
+  if (merged && !whole)
+    report.notify(line, 'slide: together has room for only one sentence of each paragraph', 'text-shortened')
+  return merged
+}
+
+/** Puts the text next to the image if there is one, otherwise under the slides' titles. */
+function stackSlides(slides: Slide[]): Slide | undefined {
+  const [first, ...rest] = slides as [Slide, ...Slide[]]
+  const blocks = slides.flatMap((slide): RootContent[] => {
+    const isNamed = slide !== first && toPlainText(slide.title) !== toPlainText(first.title)
+    const heading: Heading = { type: 'heading', depth: 2, children: slide.title, position: slide.title[0]?.position }
+    return [...(isNamed ? [heading] : []), ...getSlideBlocks(slide)]
+  })
+  const images = blocks.filter(isImageBlock)
+  const content = rejoinLists(blocks.filter(block => !isImageBlock(block)))
+  const whole = rest.reduce(
+    (merged, slide) => joinSlides(merged, slide, { config: mergeSlideConfigs(merged.config, slide.config) }),
+    first,
+  )
+  const [image] = images
+  if (!image) {
+    return (
+      tryFitStack({ ...whole, layout: 'stack', body: content, slots: [] }) && {
+        ...whole,
+        layout: 'stack',
+        body: content,
+        slots: [],
+      }
+    )
+  }
+  const beside: Slide = {
+    ...whole,
+    layout: 'picture-text',
+    body: content,
+    slots: [{ name: 'picture', nodes: [image] }],
+  }
+  const fits =
+    images.length === 1 &&
+    !isPanorama(image) &&
+    measureBlocks(content, columns.text, body, 'small') <= getAvailableHeight(beside)
+  return fits ? beside : undefined
+}
+
+/** Adds up the minutes and joins the questions. */
+function mergeSlideConfigs(a: SlideConfig, b: SlideConfig): SlideConfig {
+  const minutes =
+    a.minutes === undefined && b.minutes === undefined ? {} : { minutes: (a.minutes ?? 0) + (b.minutes ?? 0) }
+  const ask = Object.fromEntries(
+    Object.entries({ ...b.ask, ...a.ask }).map(([language, content]) => [
+      language,
+      a.ask?.[language] && b.ask?.[language] ? `${content} ${b.ask[language]}` : content,
+    ]),
+  )
+  return { ...a, ...minutes, ...(a.ask || b.ask ? { ask } : {}), ...(a.short || b.short ? { short: true } : {}) }
+}

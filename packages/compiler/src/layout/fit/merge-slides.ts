@@ -1,0 +1,189 @@
+import type { RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import { isImageBlock, isLabel } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
+import { body, columns } from '../../text/measure/geometry.ts'
+import { measureBlocks } from '../../text/measure/heights.ts'
+import { isPanorama } from '../layouts/conditions.ts'
+import { parseContent } from '../layouts/content.ts'
+import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
+import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
+import { hasKeySentences, isProse } from '../selection/excerpts.ts'
+import { getSlideSpace } from './arrange-slide.ts'
+import { tryFitStack } from './fit-stacked-blocks.ts'
+import { getAvailableHeight } from './title.ts'
+
+/** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
+const MAX_TEXT_LENGTH = 480
+const MAX_TEXT_LENGTH_BESIDE_IMAGE = 240
+
+/** Puts a section on one slide if it fits there without a gap in its text. Otherwise merges only related slides. */
+export function mergeSlides(slides: Slide[]): Slide[] {
+  const related = mergeWith(slides, mergeRelated)
+  const whole = mergeWith(related, (a, b) =>
+    isUnbroken(a, b) ? (mergeBesideImage(a, b) ?? mergeIntoStack(a, b)) : undefined,
+  )
+  if (whole.length <= 1) return whole
+  return mergeWith(related, (a, b) => {
+    // A bold label starts a new slide, as a heading does.
+    if (startsWithLabel(b)) return undefined
+    if ([a, b].every(hasCodeOrFormula) || [a, b].every(hasOnlyKeySentences) || continuesList(a, b))
+      return mergeIntoStack(a, b)
+    return isUnbroken(a, b) ? mergeBesideImage(a, b) : undefined
+  })
+}
+
+/** Whether no text between two slides is left to the notes. */
+function isUnbroken(a: Slide, b: Slide): boolean {
+  const getOrders = (blocks: RootContent[]) => blocks.map(({ data }) => data?.order ?? 0)
+  const [end, start] = [Math.max(...getOrders(getSlideBlocks(a))), Math.min(...getOrders(getSlideBlocks(b)))]
+  return !getOrders([...a.notes, ...b.notes].filter(isProse)).some(order => order >= end && order <= start)
+}
+
+/** Whether two slides have parts of one list, which a figure in an item interrupted. */
+function continuesList(a: Slide, b: Slide): boolean {
+  return a.body.some(({ data }) => data?.of && b.body.some(block => block.data?.of === data.of))
+}
+
+function hasCodeOrFormula(slide: Slide): boolean {
+  return getSlideBlocks(slide).some(({ type }) => type === 'code' || type === 'math')
+}
+
+function hasOnlyKeySentences(slide: Slide): boolean {
+  return getSlideBlocks(slide).every(block => isProse(block) && hasKeySentences(block))
+}
+
+function startsWithLabel(slide: Slide): boolean {
+  const [first] = getSlideBlocks(slide)
+  return first !== undefined && isLabel(first)
+}
+
+function mergeWith(slides: Slide[], join: (a: Slide, b: Slide) => Slide | undefined): Slide[] {
+  const out: Slide[] = []
+  for (const slide of slides) {
+    const last = out.at(-1)
+    const merged = last && join(last, slide)
+    if (merged) out[out.length - 1] = merged
+    else out.push(slide)
+  }
+  return out
+}
+
+/** Always merges a list item with its code or table. Merges pros with cons, and a command with its output, if they fit. */
+function mergeRelated(a: Slide, b: Slide): Slide | undefined {
+  const blocks = [a, b].flatMap(getSlideBlocks)
+  if (isProsAndCons(blocks) && isMergeable(a) && isMergeable(b)) {
+    const joined = placeBlocks(joinSlides(a, b, {}), blocks)
+    const fits = arrangeProsAndCons(parseContent(blocks), getSlideSpace(joined, 'en')) ?? tryFitStack(joined)
+    // Split again, the second list would have the first one's label as its title.
+    return fits && joined
+  }
+  const [before, after] = [getSlideBlocks(a).at(-1), getSlideBlocks(b)[0]]
+  if (before?.data?.leads && isMergeable(a) && isMergeable(b) && (after?.type === 'code' || after?.type === 'table'))
+    return joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
+  const isOutput =
+    before?.type === 'code' &&
+    after?.type === 'code' &&
+    getLanguageDisplayName(before.lang ?? '') !== undefined &&
+    getLanguageDisplayName(after.lang ?? '') === undefined
+  return isOutput && after.data?.order === (before.data?.order ?? 0) + 1 ? mergeIntoStack(a, b) : undefined
+}
+
+function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
+  if (![a, b].every(isMergeable)) return undefined
+  const blocks = rejoinLists([...getSlideBlocks(a), ...getSlideBlocks(b)])
+  if (getTextLength(blocks) > MAX_TEXT_LENGTH) return undefined
+  const merged = joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
+  if (!tryFitStack({ ...merged, isPart: true }, 'normal')) return undefined
+  return merged
+}
+
+/** Adds a slide's content to the previous slide, where it appears on a click. Returns undefined if it doesn't fit. */
+export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
+  const [first, ...rest] = getSlideBlocks(b)
+  if (!first || !isMergeable(b)) return undefined
+  const step = [{ ...first, data: { ...first.data, startsClick: true } } as RootContent, ...rest]
+  if (isImageSlide(a)) return mergeBesideImage(a, { ...b, body: step })
+  const merged = joinSlides(a, b, { layout: 'stack', body: [...getSlideBlocks(a), ...step], slots: [] })
+  return isMergeable(a) && tryFitStack({ ...merged, isPart: true }, 'normal') ? merged : undefined
+}
+
+function isMergeable({ layout, config, slots, props }: Slide): boolean {
+  return (
+    LAYOUTS[layout].canMerge === true &&
+    !config.layout &&
+    slots.every(({ markup }) => !markup) &&
+    Object.keys(props).length === 0
+  )
+}
+
+/** Joins two slides, keeping the notes of both. */
+export function joinSlides(a: Slide, b: Slide, part: Partial<Slide>): Slide {
+  return {
+    ...a,
+    ...part,
+    source: { first: a.source.first, last: Math.max(a.source.last, b.source.last) },
+    notes: [...a.notes, ...b.notes],
+  }
+}
+
+/** Rejoins lists that were interrupted by another block. */
+export function rejoinLists(blocks: RootContent[]): RootContent[] {
+  return blocks.reduce<RootContent[]>((out, block) => {
+    const last = out.at(-1)
+    const isContinued =
+      last?.type === 'list' &&
+      block.type === 'list' &&
+      last.position &&
+      block.position &&
+      !block.data?.startsClick &&
+      (last.ordered && block.ordered
+        ? block.start === (last.start ?? 1) + last.children.length
+        : last.data?.of !== undefined && last.data.of === block.data?.of)
+    return isContinued
+      ? [...out.slice(0, -1), { ...last, children: [...last.children, ...block.children] }]
+      : [...out, block]
+  }, [])
+}
+
+/** Returns the blocks of the body and all slots. */
+export function getSlideBlocks({ body, slots }: Slide): RootContent[] {
+  return [...body, ...slots.flatMap(({ nodes }) => nodes)]
+}
+
+/** Places the text before or after an image beside it. */
+function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
+  const [textSlide, imageSlide] = isImageSlide(a) ? [b, a] : [a, b]
+  if (
+    !isImageSlide(imageSlide) ||
+    !isMergeable(textSlide) ||
+    textSlide.slots.length > 0 ||
+    !textSlide.body.every(({ type }) => ['paragraph', 'list', 'blockquote'].includes(type)) ||
+    imageSlide.config.picture ||
+    imageSlide.props.gallery
+  ) {
+    return undefined
+  }
+  const [figure] = imageSlide.slots[0]?.nodes ?? []
+  if (figure && isImageBlock(figure) && isPanorama(figure)) return undefined
+  const merged = joinSlides(a, b, {
+    layout: 'picture-text',
+    body: rejoinLists([...a.body, ...b.body]),
+    slots: imageSlide.slots,
+  })
+  const fits =
+    getTextLength(merged.body) <= MAX_TEXT_LENGTH_BESIDE_IMAGE &&
+    measureBlocks(merged.body, columns.text, body, 'normal') <= getAvailableHeight({ ...merged, isPart: true })
+  return fits ? merged : undefined
+}
+
+function isImageSlide({ layout, slots, config }: Slide): boolean {
+  return LAYOUTS[layout].slot === 'picture' && slots.every(({ markup }) => !markup) && !config.layout
+}
+
+function getTextLength(blocks: RootContent[]): number {
+  return blocks
+    .filter(({ type }) => type !== 'code' && type !== 'table' && type !== 'math')
+    .reduce((sum, block) => sum + toPlainText(block).length, 0)
+}

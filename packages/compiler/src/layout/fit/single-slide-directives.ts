@@ -1,0 +1,137 @@
+/** `slide: this` directives, which target one slide and leave the rest of the deck unchanged. */
+import type { Reporter } from '../../model/diagnostics.ts'
+import type { PositionedDirective } from '../../model/directive.ts'
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { getRole } from '../layouts/registry.ts'
+import { mergeSlides } from './merge-on-request.ts'
+import { convertSlideToNotes } from './trim-to-duration.ts'
+
+export function isBoundary(slide: Slide): boolean {
+  return ['cover', 'ending'].includes(getRole(slide))
+}
+
+/**
+ * Returns the index of the targeted slide, or -1: the last slide that starts at or before the directive (the first, if
+ * several start together), or its nth continuation.
+ */
+function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
+  const starts = slides.map(slide => (isBoundary(slide) || slide.source.first > line ? 0 : slide.source.first))
+  const latest = Math.max(...starts)
+  const first = latest === 0 ? -1 : starts.indexOf(latest)
+  const at = first + nthSlide - 1
+  // The content may have been shortened since, and now need fewer slides.
+  return at === first || (slides[at]?.split && slides[at].split.line === slides[first]?.split?.line) ? at : -1
+}
+
+/** Applies `slide: this, together`. Warns if the two slides don't fit on one. */
+export function mergeWithNextSlide(slides: Slide[], { article, language, report }: TransformContext): Slide[] {
+  return article.slideDirectives
+    .filter(({ together }) => together)
+    .reduce((all, directive) => {
+      const { line } = directive
+      const at = findTargetSlide(all, directive)
+      const [slide, next] = [all[at], all[at + 1]]
+      if (!slide || !next || getRole(next) === 'ending') {
+        report.warn(line, 'slide: this, together has no slide after it. Remove the directive', 'directive-not-applied')
+        return all
+      }
+      const merged =
+        [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) &&
+        mergeSlides([slide, next], line, { language, report })
+      if (!merged) {
+        report.warn(
+          line,
+          `slide: this, together can't fit "${toPlainText(next.title)}" on this slide. ` +
+            'Shorten either slide, or remove the directive',
+          'directive-not-applied',
+        )
+        return all
+      }
+      return all.toSpliced(at, 2, { ...merged, mergedIds: [...(slide.mergedIds ?? []), next.id] })
+    }, slides)
+}
+
+/** Attaches each directive to the slide that it targets. */
+export function attachSlideDirectives(slides: Slide[], { article }: TransformContext): Slide[] {
+  const targets = article.slideDirectives.map(directive => findTargetSlide(slides, directive))
+  return slides.map((slide, slideIndex) => ({
+    ...slide,
+    directives: article.slideDirectives.filter((_, index) => targets[index] === slideIndex),
+  }))
+}
+
+export function findHideDirective({ directives }: Slide): PositionedDirective | undefined {
+  return directives?.find(({ hide }) => hide)
+}
+
+function reportUnmatched({ line, nthSlide = 1, hide, text }: PositionedDirective, report: Reporter): void {
+  // A figure may need fewer slides than in an earlier release, which loses nothing.
+  const log = nthSlide > 1 && !hide && !text ? report.notify : report.warn
+  const name = nthSlide > 1 ? `this ${nthSlide}` : 'this'
+  log(line, `slide: ${name} matches no slide. Move it above the slide’s text, or remove it`, 'directive-not-applied')
+}
+
+/** Records the lines that `slide: this, hide` hides, and reports the directives that are left without a target. */
+export function markHiddenSlides(
+  input: Slide[],
+  { article, report, hideDirectives, hidden }: TransformContext,
+): Slide[] {
+  const { slides, extents } = hideDirectives?.apply(input, article) ?? { slides: input, extents: [] }
+  hidden.push(
+    ...extents.map(({ first, last }) => ({ first, last })),
+    ...slides.filter(findHideDirective).map(({ source }) => source),
+  )
+
+  const applied = new Set([
+    ...slides.flatMap(slide => slide.directives ?? []),
+    ...extents.map(extent => extent.directive),
+  ])
+  for (const directive of article.slideDirectives) {
+    if (!applied.has(directive)) reportUnmatched(directive, report)
+  }
+
+  return slides
+}
+
+/** Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes. */
+export function removeExcludedSlides(slides: Slide[]): Slide[] {
+  return slides.reduce<Slide[]>((out, slide) => {
+    const before = out.at(-1)
+    if (findHideDirective(slide)) return out
+    if (before && slide.directives?.some(({ text }) => text))
+      return [...out.slice(0, -1), { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }]
+    return [...out, slide]
+  }, [])
+}
+
+const RE_PART = / \(\d+\/\d+\)$/
+
+/** Applies titles, questions and options. If a renamed slide was split, its later parts are renamed too. */
+export function applySlideDirectives(slides: Slide[], language: string): Slide[] {
+  const getPartKey = ({ id, title, split }: Slide) =>
+    `${id}\n${split?.line}\n${toPlainText(title).replace(RE_PART, '')}`
+  const names = slides.map(getPartKey)
+  return slides.map((slide, i) => {
+    const parts = slides.filter((_, at) => names[at] === names[i])
+    const sharedTitle = getDirectiveTitle(parts[0]!)
+    const title = getDirectiveTitle(slide) ?? sharedTitle
+    const part = title === sharedTitle && parts.length > 1 ? ` (${parts.indexOf(slide) + 1}/${parts.length})` : ''
+    const config = Object.assign(
+      {},
+      slide.config,
+      ...(slide.directives ?? []).map(({ config }) => config),
+    ) as Slide['config']
+    const question = slide.directives?.findLast(({ question }) => question !== undefined)?.question
+    return {
+      ...slide,
+      ...(title === undefined ? {} : { title: [createText(`${title}${part}`)] }),
+      config: question === undefined ? config : { ...config, ask: { [language]: question } },
+    }
+  })
+}
+
+function getDirectiveTitle({ directives: own = [] }: Slide): string | undefined {
+  return own.findLast(({ title }) => title !== undefined)?.title
+}

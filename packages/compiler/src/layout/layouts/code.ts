@@ -1,0 +1,63 @@
+import type { Code } from 'mdast'
+import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { getCodeFileName } from '../../text/code/file-name.ts'
+import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
+import { code as codeType, columns } from '../../text/measure/geometry.ts'
+import { countCodeColumns } from '../../text/measure/text-metrics.ts'
+import { findSideTitleSize, getFigureHeight, measureClosing } from './measure.ts'
+
+/** The height that the bar with the file name adds. */
+const FILE_BAR_HEIGHT = 38
+
+export function measureFileBar(code: Code): number {
+  return getCodeFileName(code) ? FILE_BAR_HEIGHT : 0
+}
+
+/** Matches a run of blank lines too long for a slide. */
+export const RE_BLANK_RUN = /(?:^|\n)(?:[ \t]*\n){8,}/g
+
+/** The parts of split code stay alike, and runs of blank lines have to be collapsed first. */
+function findWholeCode({ figure }: SlideContent): Code | undefined {
+  return figure?.type === 'code' && !figure.data?.part && figure.value.search(RE_BLANK_RUN) < 0 ? figure : undefined
+}
+
+/** Finds the largest size at which the code fits without wrapping a line. */
+function findSize({ value }: Code, sizes: number[], width: number, height: number, leading = codeType.lineHeight) {
+  const lines = value.split('\n')
+  const tall = sizes.filter(size => lines.length * size * leading <= height)
+  return tall.find(size => lines.every(line => countCodeColumns(line) * size * 0.6 <= width))
+}
+
+const TERMINAL = { x: 28, y: 16, leading: 1.5 }
+
+export function arrangeTerminal(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const code = findWholeCode(content)
+  const isSession = code && ['console', 'shellsession'].includes(resolveCodeLanguage(code.lang ?? '') ?? '')
+  if (!code || !(space.isRequested || (isSession && !getCodeFileName(code)))) return undefined
+  const height = getFigureHeight(content, space) - 2 * TERMINAL.y
+  const size = findSize(code, [28, 25, 22, 20, 18], columns.full - 2 * TERMINAL.x, height, TERMINAL.leading)
+  return size ? { sizes: { code: size } } : undefined
+}
+
+const TALL = { title: 252, width: 576, height: 490 }
+/** At this size, code is legible enough below a title. */
+const FULL_WIDTH_SIZE = 18
+
+/** Long, narrow code beside its title, where it has the slide's full height. */
+export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const code = findWholeCode(content)
+  if (!code) return undefined
+  const bar = measureFileBar(code)
+  const height = TALL.height - space.footnoteHeight - bar - measureClosing(content.closing, TALL.width)
+  const size = findSize(code, [25, 22, 20, 18, 16], TALL.width, height)
+  if (!size) return undefined
+  const fitsBelow = findSize(
+    code,
+    [Math.min(size, FULL_WIDTH_SIZE)],
+    columns.full,
+    getFigureHeight(content, space) - bar,
+  )
+  const title = fitsBelow && !space.isRequested ? undefined : findSideTitleSize(content, space, TALL.title, [38, 32])
+  const codeFile = getCodeFileName(code)
+  return title ? { sizes: { title, code: size }, props: codeFile ? { codeFile } : {} } : undefined
+}

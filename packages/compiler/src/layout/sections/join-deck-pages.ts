@@ -1,0 +1,244 @@
+/** In Marp and Slidev, a slide is everything between two rules, however many headings it has. */
+import type { Heading, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Article } from '../../model/article.ts'
+import type { DeckEntry } from '../../model/deck-config.ts'
+import type { PositionedDirective } from '../../model/directive.ts'
+import type { Slide } from '../../model/slide.ts'
+import GithubSlugger, { slug } from 'github-slugger'
+import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
+import { getIllustrationKey } from '../../model/illustration-types.ts'
+import { getRules } from '../../model/layout-rules.ts'
+import { isMediaFile } from '../../model/media.ts'
+import { createText, getEndLine, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { overlaps } from '../../model/slide.ts'
+import { SLOT_MARKER } from '../../parse/dialects/slidev-pages.ts'
+import { countWords } from '../../text/prose/terms.ts'
+import { createUniqueSlug, getAlternativeSlugs, getSlugText, parseHeading } from './build-structure.ts'
+import { assignColumns } from './slidev-columns.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** The heading is the cover's title. */
+    isTitle?: boolean
+    /** The IDs of the headings on the page that became the cover. */
+    coverIds?: string[]
+    /** The ID of the heading that this label was. */
+    formerId?: string
+  }
+}
+
+interface Page {
+  rule?: RootContent
+  blocks: RootContent[]
+}
+
+/** In characters. */
+const MAX_SUBTITLE_LENGTH = 160
+/** A page with more than this is a part of an article. */
+const PAGE_LIMITS = { headings: 4, proseWords: 150 }
+const RE_FINAL_RULE = /\n {0,3}([-*_])\1{2,}\s*$/
+
+const getOffset = (block: RootContent | undefined) => block?.position?.start.offset
+
+function splitIntoPages({ meta, tree, text }: Article): Page[] {
+  const pages: Page[] = [{ blocks: [] }]
+  for (const [index, block] of tree.children.entries()) {
+    // A page's image is written above its heading.
+    const next = tree.children[index + 1]
+    const image = next && isImageBlock(next) && getRules(tree).readsSlidevPages ? next : undefined
+    const offset = Math.min(getOffset(block) ?? 0, getOffset(image) ?? Infinity)
+    // A hidden section takes the rule at its end with it.
+    const lostRule = block.type === 'heading' && RE_FINAL_RULE.test(text.slice(Math.max(0, offset - 40), offset))
+    const isSeparator =
+      block.type === 'thematicBreak' && (meta.tool === 'marp' || text.startsWith('---', getOffset(block)))
+    if (isSeparator) pages.push({ rule: block, blocks: [] })
+    else if (lostRule && pages.at(-1)!.blocks.length > 0) pages.push({ blocks: [block] })
+    else pages.at(-1)!.blocks.push(block)
+  }
+  return pages
+}
+
+function looksLikeSlide({ blocks }: Page): boolean {
+  const [title, ...others] = blocks.filter(block => block.type === 'heading')
+  const hasOneTitle = others.every(({ depth, data }) => depth > title!.depth || data?.side)
+  const prose = toPlainText(blocks.filter(({ type }) => type === 'paragraph'))
+
+  return hasOneTitle && others.length < PAGE_LIMITS.headings && countWords(prose) <= PAGE_LIMITS.proseWords
+}
+
+function listStarts(pages: Page[]): number[] {
+  return pages.map(({ rule, blocks }, index) => (index === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
+}
+
+/** Numbers repeated headings as the reading view does, before some of them become labels. */
+function pinHeadingIds(article: Article): Article {
+  const slugger = new GithubSlugger()
+  const children = article.tree.children.map((block): RootContent => {
+    if (block.type !== 'heading' || getId(block) === '') return block
+
+    const slugText = createUniqueSlug(slugger, getSlugText(block), parseHeading(block).id)
+    return slugText === getId(block) ? block : { ...block, data: { ...block.data, slugText } }
+  })
+  return { ...article, tree: { ...article.tree, children } }
+}
+
+/** Returns no pages for an article, which can have Slidev's settings and a few rules too. */
+function listSlidevPages(article: Article): Page[] {
+  const { meta, text, tree } = article
+  const hasSyntax = meta.tool === 'slidev' || text.includes(SLOT_MARKER)
+  if (!hasSyntax || meta.extends || !getRules(tree).readsSlidevPages) return []
+
+  const plainPages = splitIntoPages(pinHeadingIds(article))
+  const starts = listStarts(plainPages)
+  const pages = plainPages.map(({ rule, blocks }, index) => ({
+    rule,
+    blocks: assignColumns(blocks, text.slice(starts[index], starts[index + 1]), starts[index]!),
+  }))
+
+  return pages.filter(looksLikeSlide).length > pages.length / 2 ? pages : []
+}
+
+/** Whether a directive needs the heading above it, or the next one, to stay a heading. */
+function needsHeadings({ skip, text, end, together, title, config }: PositionedDirective): boolean {
+  return Boolean(skip || text || end || together || title || config.layout || getIllustrationKey(config))
+}
+
+function getId(heading: Heading): string {
+  return parseHeading(heading).id ?? slug(getSlugText(heading))
+}
+
+function toLabel(heading: Heading): Paragraph {
+  const id = getId(heading)
+  const { title } = parseHeading(heading)
+  const alternatives = getAlternativeSlugs(toPlainText(title))
+
+  return {
+    type: 'paragraph',
+    children: [{ type: 'strong', children: title }],
+    position: heading.position,
+    data: { ...heading.data, formerId: id, anchors: [id, ...alternatives, ...(heading.data?.anchors ?? [])] },
+  }
+}
+
+/** Marp keeps the line breaks of a paragraph. */
+function keepLineBreaks(block: RootContent): RootContent {
+  if (block.type !== 'paragraph' || block.children.some(({ type }) => type === 'image')) return block
+  const children = block.children.flatMap((node): PhrasingContent[] =>
+    node.type === 'text' && node.value.includes('\n')
+      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part, node)))
+      : [node],
+  )
+  return { ...block, children }
+}
+
+/** Two columns under equal headings have no title above them, so both headings make it. */
+function addColumnsTitle(blocks: RootContent[], isConfigured: (id: string) => boolean): RootContent[] {
+  const [left] = blocks
+  const right = blocks.find(({ data }) => data?.side?.at === 1)
+  if (left?.type !== 'heading' || right?.type !== 'heading') return blocks
+  if (left.data?.side?.at !== 0 || left.depth !== right.depth || isConfigured(getId(right))) return blocks
+
+  const id = createText(` {#${getId(left)}}`)
+  const children = [...parseHeading(left).title, createText(' · '), ...parseHeading(right).title, id]
+  return [{ ...left, children }, { ...toLabel(left), data: left.data }, ...blocks.slice(1)]
+}
+
+/** Puts the first heading first, and turns the others into labels. */
+function joinHeadings(blocks: RootContent[], isConfigured: (id: string) => boolean): RootContent[] {
+  const title = blocks.find(block => block.type === 'heading')
+  const rest = blocks
+    .filter(block => block !== title)
+    .map(block => (block.type === 'heading' && !isConfigured(getId(block)) ? toLabel(block) : block))
+  return title ? [title, ...rest] : rest
+}
+
+/** A subtitle is a string, so it can't keep a formula, a footnote or a link's target. */
+function isPlainText(node: Nodes): boolean {
+  if (node.type === 'link') return node.url.endsWith(toPlainText(node))
+  if (['image', 'inlineMath', 'footnoteReference'].includes(node.type)) return false
+  return !('children' in node) || node.children.every(isPlainText)
+}
+
+function listLines({ children }: Paragraph): string[] {
+  const lines: PhrasingContent[][] = [[]]
+  for (const node of children) {
+    if (node.type === 'break') lines.push([])
+    else lines.at(-1)!.push(node)
+  }
+  return lines.map(line => toPlainText(line)).filter(Boolean)
+}
+
+/** Returns the cover's front matter, if a page has only the title, a few short lines and at most one image. */
+function readCover([heading, ...blocks]: RootContent[], { meta }: Article): Article['meta'] | undefined {
+  if (heading?.type !== 'heading' || blocks.some(isNotesOnly)) return undefined
+  const title = toPlainText(parseHeading(heading).title)
+  const image = blocks.find(isImageBlock)?.children[0]
+  const rest = blocks.filter(block => block !== blocks.find(isImageBlock))
+  const paragraphs = rest.filter((block): block is Paragraph => block.type === 'paragraph' && isPlainText(block))
+  const subtitle = paragraphs.flatMap(listLines).join(' · ')
+  const isTaken = (meta.title ?? title) !== title || (subtitle !== '' && meta.subtitle !== meta.description)
+  if (isTaken || paragraphs.length < rest.length || subtitle.length > MAX_SUBTITLE_LENGTH) return undefined
+  if (image && (image.data?.drawing || isMediaFile(image.url))) return undefined
+  return {
+    ...meta,
+    subtitle: subtitle || meta.subtitle,
+    ...(image && {
+      image: image.url,
+      coverImage: { width: 0, height: 0, ...image.data, url: image.url, drawing: undefined },
+    }),
+  }
+}
+
+/**
+ * Makes one section of each page of a Marp or Slidev deck, and the cover of its first page.
+ * @param article any normalized article
+ * @param hidden the lines that `slide: this, hide` covers
+ * @param config slide options by heading ID
+ */
+export function joinDeckPages(article: Article, hidden: Slide['source'][], config: DeckEntry['slides'] = {}): Article {
+  const isMarp = article.meta.tool === 'marp'
+  const pages = isMarp ? splitIntoPages(article) : listSlidevPages(article)
+  if (pages.length < 2) return article
+  const starts = listStarts(pages)
+  const directives = [...article.directives]
+  const isHidden = (block: RootContent) =>
+    hidden.some(range => overlaps(range, { first: getStartLine(block, article), last: getEndLine(block, article) }))
+  // A list item that has a config entry keeps its own slide.
+  const itemKeys = isMarp ? [] : Object.keys(config).filter(key => key.includes('/'))
+  const density = itemKeys.length > 0 ? 'reading' : 'slides'
+  const isConfigured = (id: string) => Object.hasOwn(config, id) || itemKeys.some(key => key.startsWith(`${id}/`))
+
+  let meta = article.meta
+  const children = pages.flatMap(({ rule, blocks }, at): RootContent[] => {
+    const start = starts[at]!
+    const isInside = ({ offset }: PositionedDirective) => offset >= start && offset < (starts[at + 1] ?? Infinity)
+    const own = article.directives.filter(isInside)
+    const lines = isMarp ? blocks.map(keepLineBreaks) : blocks
+    // The first heading would name the rest of the page, even if its own slide is hidden.
+    const hasHiddenSlide =
+      blocks.some(isHidden) || article.slideDirectives.some(directive => directive.hide && isInside(directive))
+    const keepsHeadings =
+      own.some(needsHeadings) || (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages)
+    const joined = keepsHeadings
+      ? lines
+      : joinHeadings(isMarp ? lines : addColumnsTitle(lines, isConfigured), isConfigured)
+    if (rule && joined[0]?.type !== 'heading' && !own.some(({ offset }) => offset === start))
+      directives.push({ break: true, config: {}, line: getStartLine(rule, article), offset: start })
+    if (at > 0 || own.some(needsHeadings) || article.slideDirectives.some(isInside)) return joined
+    // The next page continues this one's section.
+    if (!isMarp && !pages[1]!.blocks.some(({ type }) => type === 'heading')) return joined
+    const ids = blocks.filter(block => block.type === 'heading').map(getId)
+    if (!isMarp && ids.some(isConfigured)) return joined
+    const last = Math.max(...blocks.map(block => getEndLine(block, article)))
+    const cover = hidden.some(range => overlaps(range, { first: 1, last })) ? undefined : readCover(joined, article)
+    if (!cover) return joined
+    meta = cover
+    return [{ ...joined[0], data: { ...joined[0]?.data, isTitle: true, coverIds: ids } } as Heading]
+  })
+  return {
+    ...article,
+    meta: { ...meta, density: meta.density ?? density },
+    directives: directives.sort((a, b) => a.offset - b.offset),
+    tree: { ...article.tree, children },
+  }
+}

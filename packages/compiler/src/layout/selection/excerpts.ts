@@ -1,0 +1,104 @@
+/** Divides paragraphs between a slide and its notes. */
+import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { SlideConfig } from '../../model/deck-config.ts'
+import type { Sentence } from '../../text/prose/split-sentences.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
+import { getBlockKind, isLabel } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
+import { findBoldSentence, isShort, selectKeySentences } from './key-sentence.ts'
+import { selectOpening } from './passages.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
+    isPinned?: boolean
+  }
+  interface ParagraphData {
+    /** What its slide shows of it: a range of its flat text, or nothing. */
+    selection?: Sentence | false
+    /** Leads to a figure, so it is shortened from its start. */
+    leadsToFigure?: boolean
+  }
+}
+
+/** Content divided between a slide and its notes. */
+export interface ContentSplit {
+  shown: RootContent[]
+  notes: RootContent[]
+}
+
+export function isProse(block: RootContent | undefined): block is Paragraph {
+  return block !== undefined && isParagraph(block) && getBlockKind(block) === 'prose'
+}
+
+/** Whether the article asks for all its text on the slides. */
+export function isReading({ article }: SlideContext): boolean {
+  return article.meta.density !== undefined
+}
+
+export function hasKeySentences({ data }: Paragraph): boolean {
+  return data?.keys !== undefined
+}
+
+/**
+ * Returns the text shown with a figure, and the rest for the notes. If `groupBlocks` selected nothing, as for an
+ * illustration, that is the paragraphs that the author marked, or else the first.
+ */
+export function selectLead(blocks: RootContent[], context: SlideContext, config: SlideConfig = {}): ContentSplit {
+  if (config.lead === false) return { shown: [], notes: blocks }
+  const prose = blocks.filter(isProse)
+  const first = prose.find(hasKeySentences) ?? prose[0]
+  const leading = prose.filter(
+    block =>
+      isReading(context) ||
+      block.data?.selection !== undefined ||
+      block === first ||
+      hasKeySentences(block) ||
+      block.data?.paused,
+  )
+  const { shown, notes } = excerptParagraphs(leading, context)
+  const taken = new Set<RootContent>(leading)
+  return { shown, notes: sortByOrder([...notes, ...blocks.filter(block => !taken.has(block))]) }
+}
+
+/** Shows each paragraph's selection. One that isn't shown in full is also in the notes. */
+export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext): ContentSplit {
+  if (isReading(context)) {
+    const shown = paragraphs.map(block => ({
+      ...block,
+      data: { ...block.data, isPinned: !isLabel(block), leadsToFigure: false },
+    }))
+    return { shown, notes: [] }
+  }
+  const split: ContentSplit = { shown: [], notes: [] }
+  for (const block of paragraphs) {
+    const children = selectContent(block, context.language)
+    const isWhole = children !== undefined && toPlainText(children) === toPlainText(block)
+    if (!isWhole) split.notes.push(block)
+    if (!children) continue
+    const shown = isWhole ? block : createParagraph(children, block, true)
+    const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { leadsToFigure: block.data?.leadsToFigure }
+    split.shown.push({ ...shown, data: { ...shown.data, ...marks } })
+  }
+  return split
+}
+
+function selectContent(block: Paragraph, language: string): PhrasingContent[] | undefined {
+  const { children, data: { keys, selection } = {} } = block
+  if (keys) return selectKeySentences(children, language, keys)
+  if (selection !== undefined) return selection ? sliceRange(children, selection) : undefined
+  if (isShort(children)) return children
+  const opening = selectOpening(block, language)
+  const range = findBoldSentence(block, language) ?? (opening && { start: 0, end: opening.last.end })
+  return range && sliceRange(children, range)
+}
+
+function sliceRange(children: PhrasingContent[], { start, end }: Sentence): PhrasingContent[] {
+  return start === 0 && end >= flattenInline(children).trimEnd().length ? children : sliceInline(children, start, end)
+}
+
+export function excludeExcerpts(blocks: RootContent[]): RootContent[] {
+  return blocks.filter(block => !block.data?.excerpt)
+}

@@ -1,0 +1,76 @@
+import type { Paragraph, PhrasingContent } from 'mdast'
+import type { Sentence } from '../../text/prose/split-sentences.ts'
+import { createText, mergeTextNodes } from '../../model/nodes.ts'
+import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
+import { countWords } from '../../text/prose/terms.ts'
+import { clauseStarters } from '../../text/word-lists/clauses.ts'
+import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
+import { listSentences } from './passages.ts'
+
+/** Longest sentence shown in full, in characters. */
+export const KEY_SENTENCE_CAP = 300
+
+/** Fewer bold words are a run-in heading, not a sentence. */
+const MIN_BOLD_WORDS = 5
+
+/** Whether a paragraph can be read at a glance. */
+export function isShort(children: PhrasingContent[]): boolean {
+  return flattenInline(children).length <= 140
+}
+
+/** Returns the sentences that start at the `marked` offsets of the flat text, or undefined if no text follows a mark. */
+export function selectKeySentences(
+  children: PhrasingContent[],
+  language: string,
+  marked: number[],
+): PhrasingContent[] | undefined {
+  const sentences = splitSentences(flattenInline(children), language).flatMap(({ start, end }, i, all) => {
+    const mark = marked.find(at => at < end && at >= (all[i - 1]?.end ?? 0))
+    return mark === undefined ? [] : [sliceInline(children, Math.max(start, mark), end)]
+  })
+  if (sentences.length === 0) return undefined
+  return sentences.reduce((all, sentence) => mergeTextNodes([...all, ...getSentenceSeparator(all), ...sentence]))
+}
+
+/** Chinese and Japanese full stops include their own spacing. */
+function getSentenceSeparator(sentence: PhrasingContent[]): PhrasingContent[] {
+  return /[。！？]$/.test(flattenInline(sentence)) ? [] : [createText(' ')]
+}
+
+/** Returns the range of the first bold text that consists of whole sentences. */
+export function findBoldSentence(block: Paragraph, language: string): Sentence | undefined {
+  const sentences = listSentences(block, language)
+  let start = 0
+  for (const node of block.children) {
+    const text = flattenInline([node])
+    const end = start + text.trimEnd().length
+    const opensSentence = node.type === 'strong' && sentences.some(sentence => sentence.start === start)
+    // The full stop may follow the bold text.
+    const last = opensSentence && sentences.find(sentence => sentence.end === end || sentence.end === end + 1)
+    if (last && countWords(text) >= MIN_BOLD_WORDS) return { start, end: last.end }
+    start += text.length
+  }
+  return undefined
+}
+
+/** Good truncation points: before a bracket, after a comma, and before a conjunction. */
+const RE_PAUSE = new RegExp(`\\s\\(|[,;]\\s|\\s[:–—]\\s|\\s(?=${buildWordPattern(clauseStarters)}\\s)`, 'gi')
+
+/** Truncates at a word boundary (at a character in scripts without spaces) and adds an ellipsis. */
+export function truncateInline(children: PhrasingContent[], cap: number): PhrasingContent[] {
+  const flat = flattenInline(children)
+  if (flat.length <= cap) return children
+  let end = findTruncationPoint(flat.slice(0, cap - 1), cap)
+  if (/[\uD800-\uDBFF]/.test(flat[end - 1] ?? '')) end--
+  return [...sliceInline(children, 0, end), createText('…')]
+}
+
+/** Prefers to cut before an unclosed bracket, then at a clause, then at a space, unless that loses too much. */
+function findTruncationPoint(prefix: string, cap: number): number {
+  const bracket = prefix.lastIndexOf('(') > prefix.lastIndexOf(')') ? prefix.lastIndexOf(' (') : -1
+  if (bracket > cap * 0.4) return bracket
+  const clause = Math.max(...[...prefix.matchAll(RE_PAUSE)].map(({ index }) => index), -1)
+  if (clause > cap * 0.5) return clause
+  const space = prefix.lastIndexOf(' ')
+  return space > cap * 0.6 ? space : cap - 1
+}

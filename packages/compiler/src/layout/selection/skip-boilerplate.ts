@@ -1,0 +1,102 @@
+/** Finds text that is about the article rather than its subject. It stays in the notes and the reading view. */
+import type { Paragraph, RootContent } from 'mdast'
+import type { Section } from '../../model/section.ts'
+import { isImageBlock, isItalic, isNavigation, isNotesOnly } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { isParagraph } from '../../model/slide.ts'
+import { countWords } from '../../text/prose/terms.ts'
+import { isProse } from './excerpts.ts'
+
+const RE_BYLINE = /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)(.+)$/iu
+/** Two to four words that start and end with a capital letter, or a name in a script without case. */
+const NAME = String.raw`\p{Lu}[\p{L}.'’-]*(?: [\p{L}.'’-]+){0,2} \p{Lu}[\p{L}'’-]+|\p{Lo}{2,}`
+const RE_NAME = new RegExp(`^(?:${NAME})$`, 'u')
+const RE_BIOGRAPHY = new RegExp(`^(?:${NAME}) is (?:an?|the) `, 'u')
+const RE_BIOGRAPHY_HEADING = /^about (?:me|the authors?)$/i
+const RE_AUTHOR_HEADING = /^about$|\b(?:authors?|auteure?s?|autor(?:en|es|in)?|bio(?:graphy)?)\b/i
+const RE_REPUBLISHED =
+  /\b(?:this|the) (?:blog )?(?:post|article|piece)\b.{1,20}\b(?:(?:first|originally) (?:appeared|published|posted)|cross-?posted|republished)|^\W*(?:originally (?:appeared|published|posted)|cross-?posted|republished) (?:on|at|in|from|by)\b/i
+/** Bylines and republication notes are among this many blocks at the start or the end of an article. */
+const EDGE_BLOCKS = 3
+const MAX_NOTE_WORDS = 50
+
+export function skipBlock(block: RootContent): RootContent {
+  return { ...block, data: { ...block.data, skipped: true } } as RootContent
+}
+
+/** Moves bare anchors, navigation and missing-image placeholders to the notes, unless there is nothing else. */
+export function skipEmptyBlocks(blocks: RootContent[]): RootContent[] {
+  const isEmpty = (block: RootContent) =>
+    block.data?.missing ||
+    isNavigation(block) ||
+    (isParagraph(block) && toPlainText(block) === '' && !isImageBlock(block))
+  return blocks.every(isEmpty) ? blocks : blocks.map(block => (isEmpty(block) ? skipBlock(block) : block))
+}
+
+/** Returns the names in "Authors: Ann Lee (Example Corp), Bo Chen", or none if the text is anything else. */
+function parseByline(block: Paragraph): string[] {
+  const [, content = ''] = RE_BYLINE.exec(toPlainText(block)) ?? []
+  const names = content
+    .replace(/\([^()]*\)|（[^（）]*）/g, '')
+    .split(/[,;&、，]|\s(?:and|et|und|y)\s/)
+    .map(name => name.trim())
+    .filter(Boolean)
+  return names.every(name => RE_NAME.test(name)) ? names : []
+}
+
+function isRepublicationNote(block: RootContent): boolean {
+  const text = toPlainText(block)
+  return (
+    ['paragraph', 'blockquote'].includes(block.type) && countWords(text) <= MAX_NOTE_WORDS && RE_REPUBLISHED.test(text)
+  )
+}
+
+/** A closing paragraph that starts with an author's name, or in italics with "Ann Lee is a …". */
+function isBiography(block: RootContent, authors: string[]): boolean {
+  if (!isProse(block)) return false
+  const text = toPlainText(block)
+  return (
+    authors.some(name => name.includes(' ') && text.startsWith(`${name} `)) ||
+    (isItalic(block) && RE_BIOGRAPHY.test(text))
+  )
+}
+
+/** Whether a block is all that its heading has, so that skipping it would drop a topic. */
+function isWholeTopic(block: RootContent, sections: Section[], authors: string[]): boolean {
+  return sections.some(({ title, level, blocks, isContinued }) => {
+    if (level === 0 || isContinued || !blocks.includes(block)) return false
+    const heading = toPlainText(title)
+    const isAboutAuthor = RE_AUTHOR_HEADING.test(heading) || authors.includes(heading)
+    return !isAboutAuthor && blocks.every(other => isNotesOnly(other) || isBiography(other, authors))
+  })
+}
+
+/**
+ * Keeps bylines, biographies and republication notes off the slides, and returns the byline's names.
+ * @param sections all sections of the article
+ * @param declaredAuthors the authors in the front matter
+ * @param isKept whether a directive decides about a block
+ */
+export function skipBoilerplate(
+  sections: Section[],
+  declaredAuthors: string[],
+  isKept: (block: RootContent) => boolean,
+): { sections: Section[]; authors: string[] } {
+  const blocks = sections.flatMap(({ blocks }) => blocks).filter(block => !isNotesOnly(block))
+  const [opening, closing] = [blocks.slice(0, EDGE_BLOCKS), blocks.slice(1).slice(-EDGE_BLOCKS)]
+  const byline = opening.filter(isProse).find(block => !isKept(block) && parseByline(block).length > 0)
+  const names = byline ? parseByline(byline) : []
+  const authors = [...new Set([...declaredAuthors, ...names])]
+  const skipped = new Set([
+    byline,
+    ...[...opening, ...closing].filter(isRepublicationNote),
+    ...closing.filter(block => isBiography(block, authors) && !isWholeTopic(block, sections, authors)),
+    // In a talk, "About me" near the start is a slide.
+    ...sections
+      .slice(1)
+      .slice(-1)
+      .flatMap(({ title, blocks }) => (RE_BIOGRAPHY_HEADING.test(toPlainText(title)) ? blocks : [])),
+  ])
+  const skip = (block: RootContent) => (skipped.has(block) && !isKept(block) ? skipBlock(block) : block)
+  return { sections: sections.map(section => ({ ...section, blocks: section.blocks.map(skip) })), authors }
+}

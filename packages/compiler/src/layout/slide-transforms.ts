@@ -1,0 +1,52 @@
+import type { Slide } from '../model/slide.ts'
+import type { TransformContext } from './transform-context.ts'
+import { inheritClocks } from '../transform/adaptation/adapt-article.ts'
+import { applyLayouts } from './fit/apply-layouts.ts'
+import { finalizeSlides, splitToFit } from './fit/fit-slides.ts'
+import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
+import { attachSlideDirectives, markHiddenSlides, mergeWithNextSlide } from './fit/single-slide-directives.ts'
+import { insertCustomSlides } from './slides/custom-slides.ts'
+import { addDrawingCues } from './slides/drawing-captions.ts'
+import { addItemClicks } from './slides/incremental-list-clicks.ts'
+import { addBlockClicks } from './slides/pauses.ts'
+import { resolveLinks } from './slides/resolve-links.ts'
+import { assignRouteAliases } from './slides/route-aliases.ts'
+import { selectShortVersion } from './slides/timing.ts'
+import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
+import { endWithTakeaways } from './title-slides/ending.ts'
+
+type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
+
+/** The steps that decide which slide a `slide: this` targets. */
+export const SPLIT_TRANSFORMS: readonly SlideTransform[] = [
+  endWithTakeaways,
+  mergeWithNextSlide,
+  splitToFit,
+  attachSlideDirectives,
+]
+
+/** The steps from draft slides to final slides, in order. */
+export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
+  ...SPLIT_TRANSFORMS,
+  markHiddenSlides,
+  reserveFootnoteSpace,
+  finalizeSlides,
+  applyLayouts,
+  addFootnotes,
+  addItemClicks,
+  addBlockClicks,
+  addDrawingCues,
+  inheritClocks,
+  selectShortVersion,
+  insertCustomSlides,
+  addKickers,
+  assignRouteAliases,
+  arrangeTitleSlides,
+  resolveLinks,
+]
+
+/** Shows the section names above the title instead of in the footer. */
+function addKickers(slides: Slide[], { options }: TransformContext): Slide[] {
+  if (options.deckConfig?.bareHeadings !== 'kicker') return slides
+  return slides.map(slide => ({ ...slide, props: { ...slide.props, kicker: true } }))
+}

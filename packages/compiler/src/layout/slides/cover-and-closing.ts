@@ -1,0 +1,117 @@
+import type { PhrasingContent, RootContent } from 'mdast'
+import type { Article } from '../../model/article.ts'
+import type { DeckEntry, Json, SlideConfig } from '../../model/deck-config.ts'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { Slide } from '../../model/slide.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
+import { getBlockKind } from '../../model/blocks.ts'
+import { findLabel } from '../../model/generated-labels.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { emphasizeTitle } from '../../parse/frontmatter/inline-markup.ts'
+import { measureBlocks } from '../../text/measure/heights.ts'
+import { LAYOUTS } from '../layouts/registry.ts'
+import { readCaptionCues, readCaptions } from './captions.ts'
+import { findCaptionList } from './find-captions.ts'
+import { toNoteBlock } from './normalize-blocks.ts'
+
+/** Creates the first slide from the frontmatter. */
+export function createCoverSlide(
+  article: Article,
+  structure: ArticleStructure,
+  deckConfig: DeckEntry | undefined,
+  illustrations: ReadonlyMap<string, Illustration>,
+): Slide {
+  const { meta } = article
+  const props: { [key: string]: Json } = {}
+  if (meta.subtitle) props.subtitle = meta.subtitle
+  if (meta.authors.length > 0) props.authors = meta.authors
+  if (meta.date) props.date = meta.date
+  if (meta.updated && meta.updated !== meta.date) props.updated = meta.updated
+  if (meta.draft) props.draft = true
+  const title =
+    structure.ends.cover.title === undefined
+      ? (emphasizeTitle(structure.title, meta.markedTitle) ?? structure.heading ?? [createText(structure.title)])
+      : [createText(structure.ends.cover.title)]
+  return {
+    ...createBoundarySlide(
+      'cover',
+      title,
+      { first: 1, last: Math.max(1, article.bodyLine - 1) },
+      structure,
+      deckConfig,
+      illustrations,
+    ),
+    props,
+  }
+}
+
+/** The closing slide: the last one, unless an appendix follows. */
+export function createClosingSlide(
+  article: Article,
+  structure: ArticleStructure,
+  language: string,
+  deckConfig: DeckEntry | undefined,
+  illustrations: ReadonlyMap<string, Illustration>,
+): Slide {
+  const title = structure.ends.end.title ?? findLabel('closing-title', language) ?? structure.title
+  const slide = createBoundarySlide(
+    'end',
+    [createText(title)],
+    { first: article.lines, last: article.lines },
+    structure,
+    deckConfig,
+    illustrations,
+  )
+  // An illustration leaves no room for text.
+  const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(structure.closingBlocks)
+  const captions = findCaptionList(structure.closingBlocks, illustrations.get('end'), article)
+  const blocks = structure.closingBlocks.filter(block => block !== captions).map(toNoteBlock)
+  if (captions) {
+    slide.props.captions = readCaptions(captions)
+    slide.cues = readCaptionCues(captions, illustrations.get('end')?.replacedCaptions)
+  }
+  return { ...slide, body: blocks.slice(0, count), notes: blocks.slice(count) }
+}
+
+/** Counts the leading paragraphs that fit below the closing slide's title. */
+function countClosingParagraphs(blocks: RootContent[]): number {
+  const { width, height, type } = LAYOUTS.end.getTextBox!({ height: 0, titleLines: 1 })
+  const firstLeftOut = blocks.findIndex(
+    (block, at) =>
+      block.type !== 'paragraph' ||
+      getBlockKind(block) !== 'prose' ||
+      toPlainText(block) === '' ||
+      measureBlocks(blocks.slice(0, at + 1), width, type, 'normal') > height,
+  )
+  return firstLeftOut < 0 ? blocks.length : firstLeftOut
+}
+
+function createBoundarySlide(
+  id: 'cover' | 'end',
+  title: PhrasingContent[],
+  source: Slide['source'],
+  structure: ArticleStructure,
+  deckConfig: DeckEntry | undefined,
+  illustrations: ReadonlyMap<string, Illustration>,
+): Slide {
+  const config: SlideConfig = {
+    ...(deckConfig?.slides && Object.hasOwn(deckConfig.slides, id) ? deckConfig.slides[id]! : {}),
+    ...structure.ends[id].config,
+  }
+  const illustration = illustrations.get(id)
+  return {
+    layout: id,
+    title,
+    section: [],
+    id,
+    alias: id,
+    source,
+    body: [],
+    slots: illustration ? [{ name: 'picture', nodes: [], markup: illustration.markup }] : [],
+    notes: [],
+    // Diagrams and `wide` illustrations appear below the title. Any other illustration fills the slide.
+    props: config.diagram === undefined && !config.wide ? {} : { framed: true },
+    config,
+    cues: illustration?.cues ?? [],
+  }
+}

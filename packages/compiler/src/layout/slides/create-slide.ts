@@ -1,0 +1,85 @@
+import type { RootContent } from 'mdast'
+import type { Article } from '../../model/article.ts'
+import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { Section } from '../../model/section.ts'
+import type { Slide } from '../../model/slide.ts'
+import { isNotesOnly } from '../../model/blocks.ts'
+import { getIllustrationKey } from '../../model/illustration-types.ts'
+import { getEndLine, getStartLine } from '../../model/nodes.ts'
+
+/** Slides are reused while this and their section are unchanged, so it holds no more than they need. */
+export interface SlideContext {
+  article: Pick<Article, 'bodyLine' | 'slideDirectives' | 'report'> & {
+    meta: Pick<Article['meta'], 'title' | 'description' | 'density'>
+  }
+  language: string
+  deckConfig: Pick<DeckEntry, 'slides' | 'bareHeadings'> | undefined
+  /** Rendered diagrams, scenes and components, by key. */
+  illustrations: ReadonlyMap<string, Illustration>
+  rules: LayoutRules
+  /** The lines that `slide: this, hide` covers. */
+  hiddenLines?: Slide['source'][]
+}
+
+/** The context of all sections. */
+export interface DeckContext extends SlideContext {
+  article: Article
+  deckConfig: DeckEntry | undefined
+}
+
+/** Lines of the article. */
+export interface LineSpan {
+  firstLine: number
+  lastLine: number
+}
+
+/** Returns the lines that blocks cover, or the section's lines if they have no position. */
+export function getLineSpan(blocks: RootContent[], section: Section, { article }: SlideContext): LineSpan {
+  const placed = blocks.filter(block => block.position && !isNotesOnly(block))
+  if (placed.length === 0) return section
+  return {
+    firstLine: Math.min(...placed.map(block => getStartLine(block, article))),
+    lastLine: Math.max(...placed.map(block => getEndLine(block, article))),
+  }
+}
+
+export function getSlideConfig({ deckConfig }: SlideContext, id: string): SlideConfig {
+  const slides = deckConfig?.slides
+  return slides && Object.hasOwn(slides, id) ? slides[id]! : {}
+}
+
+/**
+ * Merges the deck config with the section's directives, which take precedence. After a break, only `actor` is inherited
+ * from the deck config.
+ */
+export function resolveSectionConfig(section: Section, context: SlideContext): SlideConfig {
+  const { actor, ...config } = getSlideConfig(context, section.id)
+  return { ...(section.isContinued ? {} : config), ...(actor ? { actor } : {}), ...section.config }
+}
+
+/** Returns the scene or exercise that a directive names, or else the deck config's illustration for the heading. */
+export function findIllustration(section: Section, { illustrations }: SlideContext): Illustration | undefined {
+  const key = getIllustrationKey(section.config)
+  return key !== undefined ? illustrations.get(key) : section.isContinued ? undefined : illustrations.get(section.id)
+}
+
+/** Creates a slide. Fields missing from `part` default to the section's. */
+export function createSlide(section: Section, config: SlideConfig, part: Partial<Slide>, span: LineSpan): Slide {
+  return {
+    layout: 'statement',
+    title: section.title,
+    section: section.above,
+    id: section.id,
+    alias: part.id ?? section.id,
+    source: { first: span.firstLine, last: span.lastLine },
+    body: [],
+    slots: [],
+    notes: [],
+    props: {},
+    config,
+    cues: [],
+    ...part,
+  }
+}

@@ -1,0 +1,42 @@
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import { getRole } from '../layouts/registry.ts'
+
+/** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
+export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
+  if (options.short) return slides
+  return article.directives.reduce((all, { file, line }) => {
+    const found = file === undefined ? undefined : options.findSlide?.(file)
+    if (file === undefined || !found) return all
+    if ('problem' in found) {
+      report.warn(line, `slide: file ${file} ${found.problem}`, 'custom-slide')
+      return all
+    }
+    const at = all.findLastIndex(({ layout, source }) => getRole({ layout }) !== 'ending' && source.first <= line)
+    const name = file
+      .split('/')
+      .at(-1)!
+      .replace(/\.slide\.md$/, '')
+    const { section } = all[at]!
+    const customSlides = found.slides.map(({ src, title = name }, i): Slide => {
+      const id = i === 0 ? name : `${name}-${i + 1}`
+      return {
+        layout: 'statement',
+        title: [{ type: 'text', value: title }],
+        section,
+        id,
+        alias: id,
+        source: { first: line, last: line },
+        body: [],
+        slots: [],
+        notes: [],
+        props: {},
+        config: {},
+        cues: [],
+        file: src,
+        publishedFiles: found.files,
+      }
+    })
+    return all.toSpliced(at + 1, 0, ...customSlides)
+  }, slides)
+}

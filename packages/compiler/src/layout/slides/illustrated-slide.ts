@@ -1,0 +1,73 @@
+import type { List, Paragraph, RootContent } from 'mdast'
+import type { SlideConfig } from '../../model/deck-config.ts'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { Section } from '../../model/section.ts'
+import type { Slide } from '../../model/slide.ts'
+import type { LineSpan, SlideContext } from './create-slide.ts'
+import { getBlockKind } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { createParagraph, sortByOrder } from '../../model/slide.ts'
+import { isChoiceList } from '../layouts/conditions.ts'
+import { getRole } from '../layouts/registry.ts'
+import { excludeExcerpts, selectLead } from '../selection/excerpts.ts'
+import { readCaptionCues, readCaptions } from './captions.ts'
+import { createSlide } from './create-slide.ts'
+import { findCaptionList } from './find-captions.ts'
+
+/** Creates a slide that shows its section's illustration. */
+export function createIllustratedSlide(
+  section: Section,
+  config: SlideConfig,
+  all: RootContent[],
+  illustration: Illustration,
+  context: SlideContext,
+  span: LineSpan,
+): Slide {
+  for (const { line, message, code, isNotice } of illustration.diagnostics ?? [])
+    context.article.report[isNotice ? 'notify' : 'warn'](line, message, code)
+  const captions = findCaptionList(all, illustration, context.article)
+  const blocks = all.filter(block => block !== captions)
+  const cues = blocks.find(
+    (block): block is List => block.type === 'list' && block.children.length === config.steps?.length,
+  )
+  const ownCues = cues ? ['', ...cues.children.map(item => toPlainText(item))] : undefined
+  const captionCues =
+    captions &&
+    (ownCues ?? readCaptionCues(captions, illustration.replacedCaptions).slice(0, illustration.captionCounts?.[0]))
+  // A question's choices appear below the illustration.
+  const choices = getRole(config) === 'question' ? blocks.filter(isChoiceList) : []
+  const lead = selectLead(
+    blocks.filter(block => getBlockKind(block) !== 'picture' && block !== cues && !choices.includes(block)),
+    context,
+  )
+  const replaced = blocks.filter(block => getBlockKind(block) === 'picture')
+  const beside = config.wide === false && !illustration.wide && lead.shown.length > 0
+  const hidesText = config.lead === false || illustration.speaks
+  return createSlide(
+    section,
+    config,
+    {
+      layout: config.layout ?? (beside ? 'picture-text' : 'picture'),
+      body: [...(hidesText ? [] : lead.shown), ...choices],
+      slots: [{ name: 'picture', nodes: [], markup: illustration.markup }],
+      notes: sortByOrder([
+        ...lead.notes,
+        ...(hidesText ? excludeExcerpts(lead.shown) : []),
+        ...replaced.map(toAltText),
+      ]),
+      cues: captionCues ?? illustration.cues ?? ownCues ?? [],
+      props: {
+        ...illustration.props,
+        ...(config.lead === 'below' && { captioned: true }),
+        ...(captions && { captions: readCaptions(captions) }),
+      },
+    },
+    span,
+  )
+}
+
+/** Converts an image that the illustration replaces to text for the notes. */
+function toAltText(block: RootContent): RootContent {
+  const [image] = (block as Paragraph).children
+  return createParagraph([{ type: 'text', value: image?.type === 'image' ? image.alt || image.url : '' }], block)
+}

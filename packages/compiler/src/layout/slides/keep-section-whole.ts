@@ -1,0 +1,65 @@
+/** With `density: slides`, the author has decided where slides start, so a section is split only if it is too tall. */
+import type { RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import type { SlideContext } from './create-slide.ts'
+import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
+import { fitsBeside } from '../fit/fit-comparison.ts'
+import { fitsOnOneSlide } from '../fit/fit-slide.ts'
+import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
+import { getAvailableHeight } from '../fit/title.ts'
+import { parseContent, toCaptionedFigure } from '../layouts/content.ts'
+import { measureCaption, measureClosing } from '../layouts/measure.ts'
+import { placeBlocks } from '../layouts/registry.ts'
+
+/** In px. The labels of a smaller plot can't be read. */
+const MIN_IMAGE_HEIGHT = 220
+
+/** Puts the text before and after in a caption and a closing line, and the blocks between them beside the image. */
+function placeBesideImage(slide: Slide, blocks: RootContent[]): Slide | undefined {
+  const { lead, figures, closing } = parseContent(blocks)
+  const [images, others] = [figures.filter(isImageBlock), figures.filter(block => !isImageBlock(block))]
+  // A column can't appear on a click.
+  if (images.length > 1 || others.length === 0 || figures.some(({ data }) => data?.startsClick)) return undefined
+  if (others.some(({ type }) => type === 'table')) return undefined
+  // A single bullet is a caption, which leaves a wide image the whole width.
+  const [first] = figures
+  if (first?.type === 'list' && first.children.length === 1 && closing.length === 0) {
+    const captioned = toCaptionedFigure(blocks.with(lead.length, { ...first, data: { ...first.data, leads: true } }))
+    if (parseContent(captioned).figure) return placeBlocks(slide, captioned)
+  }
+  const beside: Slide = {
+    ...slide,
+    layout: 'comparison',
+    body: [...lead, ...closing],
+    slots: [
+      { name: 'left', nodes: others },
+      { name: 'right', nodes: images },
+    ],
+    props: closing.length > 0 ? { closing: closing.length } : {},
+  }
+  const rest = { ...beside, body: lead, slots: beside.slots.slice(0, 1), reservedHeight: measureClosing(closing) }
+  const hasRoom = getAvailableHeight(rest) - measureCaption(lead) >= MIN_IMAGE_HEIGHT
+  return hasRoom && fitsBeside(rest, true) ? beside : undefined
+}
+
+/**
+ * Returns one slide with all of a section's blocks, or undefined if they don't fit.
+ * @param empty the section's slide, without content
+ * @param blocks the section's blocks
+ * @param context the article
+ */
+export function keepSectionWhole(empty: Slide, blocks: RootContent[], context: SlideContext): Slide | undefined {
+  const { first, last } = empty.source
+  const isTargeted = context.article.slideDirectives.some(({ line }) => line >= first && line <= last)
+  if (isTargeted || blocks.some(({ data }) => data?.follows && data.follows !== 'pause')) return undefined
+  const slide = { ...empty, notes: blocks.filter(isNotesOnly) }
+  const shown = blocks
+    .filter(block => !isNotesOnly(block))
+    .map((block, at) => {
+      const startsClick = at > 0 && block.data?.follows === 'pause'
+      return { ...block, data: { ...block.data, startsClick, isPinned: true } } as RootContent
+    })
+  if (!shown.some(isImageBlock)) return keepInOneStack(slide, shown)
+  const beside = placeBesideImage(slide, shown)
+  return beside && fitsOnOneSlide(beside, context.language) ? beside : undefined
+}

@@ -1,0 +1,37 @@
+import type { Nodes } from 'mdast'
+import type { PublicFilter } from '../../transform/public-content.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
+import { toExternalUrl } from './resolve-links.ts'
+
+/** Where a link from another article leads, by anchor: the route of a slide, and the ID of a passage. */
+export type LinkTargets = Map<string, { slide: string; passage: string }>
+
+/** Maps the anchors of an article's public sections to their passages in the reading view. */
+export function mapAnchorsToPassages(
+  { sections, coverAnchors }: Pick<ArticleStructure, 'sections' | 'coverAnchors'>,
+  filter: PublicFilter,
+): Map<string, string> {
+  return new Map([
+    ...coverAnchors.map(anchor => [anchor, 'top'] as const),
+    ...sections
+      .filter(
+        ({ blocks, hasChildren, firstLine }) =>
+          hasChildren || (blocks.length > 0 ? filter.filterBlocks(blocks).length > 0 : filter.isVisible(firstLine)),
+      )
+      .flatMap(({ id, anchors }) => [id, ...anchors].map(anchor => [anchor, id] as const)),
+  ])
+}
+
+/** Adds each anchor's slide. Without one, a link opens the cover. */
+export function mapLinkTargets(
+  passages: ReadonlyMap<string, string>,
+  findSlide: (passage: string) => string | undefined,
+): LinkTargets {
+  return new Map([...passages].map(([anchor, passage]) => [anchor, { slide: findSlide(passage) ?? '', passage }]))
+}
+
+/** Lists the links that lead neither to the web nor to an anchor of the article. */
+export function listRelativeLinks(node: Nodes): string[] {
+  const inner = 'children' in node ? (node.children as Nodes[]).flatMap(listRelativeLinks) : []
+  return node.type === 'link' && /^[^#]/.test(node.url) && !toExternalUrl(node.url) ? [node.url, ...inner] : inner
+}

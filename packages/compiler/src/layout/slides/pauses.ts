@@ -1,0 +1,68 @@
+/** Reveals the content after `slide: pause`, or a solution, on a click. */
+import type { RootContent } from 'mdast'
+import type { PositionedDirective } from '../../model/directive.ts'
+import type { Slide } from '../../model/slide.ts'
+import { isNotesOnly } from '../../model/blocks.ts'
+import { mergeAfterPause } from '../fit/merge-slides.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
+    follows?: 'pause' | 'solution' | 'break'
+    /** Appears on a click, together with the blocks after it. */
+    startsClick?: boolean
+  }
+}
+
+/** Blocks that appear together. */
+interface Step {
+  blocks: RootContent[]
+  follows?: 'pause' | 'solution' | 'break'
+}
+
+/** Notes never start a step. One HTML block can yield several marked blocks, which stay together. */
+function splitIntoSteps(blocks: RootContent[]): Step[] {
+  const steps: Step[] = [{ blocks: [] }]
+  let pending: Step['follows']
+  for (const [i, block] of blocks.entries()) {
+    const previous = blocks[i - 1]
+    const isSameSource = previous?.data?.follows && previous.position?.start.offset === block.position?.start.offset
+    if (!isSameSource) pending = block.data?.follows ?? pending
+    if (!isNotesOnly(block)) {
+      if (pending && !steps.at(-1)!.blocks.every(isNotesOnly)) steps.push({ blocks: [], follows: pending })
+      pending = undefined
+    }
+    steps.at(-1)!.blocks.push(block)
+  }
+  return steps
+}
+
+/**
+ * Builds the slides of each step. A step joins the previous slide if it fits there and no `slide: this` directive
+ * targets it.
+ */
+export function buildSlidesWithPauses(
+  blocks: RootContent[],
+  directives: PositionedDirective[],
+  buildSlides: (blocks: RootContent[]) => Slide[],
+): Slide[] {
+  const isTargeted = ({ source }: Slide) => directives.some(({ line }) => line >= source.first && line <= source.last)
+  const slides: Slide[] = []
+  for (const step of splitIntoSteps(blocks)) {
+    const [first, ...rest] = buildSlides(step.blocks)
+    if (!first) continue
+    const last = slides.at(-1)
+    const merged = last && step.follows === 'pause' && !isTargeted(first) && mergeAfterPause(last, first)
+    if (merged) slides.pop()
+    slides.push(merged || first, ...rest)
+  }
+  return slides
+}
+
+/** Lists the indexes of the body blocks at which a click starts, for the layout. */
+export function addBlockClicks(slides: Slide[]): Slide[] {
+  return slides.map(slide => {
+    const blockClicks = slide.body.flatMap(({ data }, index) => (data?.startsClick ? [index] : []))
+    return blockClicks.length > 0 ? { ...slide, props: { ...slide.props, blockClicks } } : slide
+  })
+}

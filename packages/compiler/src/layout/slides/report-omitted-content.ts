@@ -1,0 +1,78 @@
+/** The last safeguard: public content that is on no slide gets a warning, unless a documented rule leaves it out. */
+import type { Image, Nodes } from 'mdast'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { Section } from '../../model/section.ts'
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import { isNotesOnly } from '../../model/blocks.ts'
+import { getIllustrationKey } from '../../model/illustration-types.ts'
+import { getStartLine, toPlainText } from '../../model/nodes.ts'
+import { overlaps } from '../../model/slide.ts'
+import { getSlideBlocks } from '../fit/merge-slides.ts'
+
+function findImages(node: Nodes): Image[] {
+  if (node.type === 'image') return [node]
+  return 'children' in node && !node.data?.skipped ? node.children.flatMap(findImages) : []
+}
+
+/** The same file can be in the article twice. */
+function getImageKey({ url, position }: Image): string {
+  return `${position?.start.line} ${url}`
+}
+
+/** Whether the author or a rule keeps all of a section's content off the slides. */
+function isSkipped({ blocks, isEmptied }: Section): boolean {
+  return isEmptied === true || (blocks.length > 0 && blocks.every(({ data }) => data?.skipped || data?.isUnreferenced))
+}
+
+/**
+ * @param finalSlides the deck's slides
+ * @param drafts the slides before they were fitted
+ * @param illustrations the rendered scenes and exercises, and the deck config's illustrations
+ * @param context the deck
+ */
+export function reportOmittedContent(
+  finalSlides: Slide[],
+  drafts: Slide[],
+  illustrations: ReadonlyMap<string, Illustration>,
+  context: TransformContext,
+): void {
+  const { article, structure, hidden, report, options } = context
+  // `--short`, `--minutes` and `slide: this, text` remove slides on request.
+  const isTrimmed = options.short || options.minutes !== undefined || article.slideDirectives.some(({ text }) => text)
+  const slides = isTrimmed ? [...finalSlides, ...drafts] : finalSlides
+  const isHidden = (first: number, last = first) => hidden.some(range => overlaps(range, { first, last }))
+  const warn = (line: number, what: string, fix: string) =>
+    report.warn(line, `this ${what} is on no slide. ${fix}`, 'content-omitted')
+  const ids = new Set(slides.flatMap(({ id, mergedIds = [] }) => [id, id.split('/')[0], ...mergedIds]))
+  const images = new Set(slides.flatMap(getSlideBlocks).flatMap(findImages).map(getImageKey))
+  const markups = new Set(slides.flatMap(({ slots }) => slots.map(({ markup }) => markup)))
+  const closingLine = article.directives.find(({ end }) => end)?.line ?? Infinity
+
+  for (const section of structure.sections) {
+    const { id, level, firstLine, lastLine, hasChildren, blocks } = section
+    // The title is on the cover, and a heading with subsections is in their footer.
+    const needsSlide = level > 0 && !hasChildren && !isSkipped(section) && !isHidden(firstLine, lastLine)
+    if (needsSlide && !ids.has(id)) warn(firstLine, `heading, “${toPlainText(section.title)}”,`, 'Add text below it')
+    // The deck config's illustration replaces a section's images.
+    if (illustrations.has(id)) continue
+    for (const image of blocks.filter(block => !isNotesOnly(block)).flatMap(findImages)) {
+      const line = getStartLine(image, article)
+      if (!images.has(getImageKey(image)) && !isHidden(line))
+        warn(line, image.data?.drawing ? 'diagram' : 'image', 'Move it below a heading of its own')
+    }
+  }
+
+  const { coverImage } = article.meta
+  if (coverImage && !slides[0]?.slots.length) warn(article.bodyLine, 'image', 'Shorten the text beside it')
+
+  for (const { config, line } of article.directives) {
+    const illustration = illustrations.get(getIllustrationKey(config) ?? '')
+    const kind = config.task === undefined ? 'scene' : 'exercise'
+    const isAfterEnd = line >= closingLine && line < (structure.appendix ?? Infinity)
+    const section = structure.sections.findLast(({ firstLine }) => firstLine <= line)
+    const isExcluded = section && !isAfterEnd && isHidden(section.firstLine, Math.max(line, section.lastLine))
+    if (illustration && !markups.has(illustration.markup) && !isExcluded)
+      warn(line, kind, 'Move it below a heading of its own')
+  }
+}

@@ -1,0 +1,41 @@
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import type { SlideTiming } from './running-times.ts'
+import { getRole, LAYOUTS } from '../layouts/registry.ts'
+import { listTimings, roundToHalf } from './running-times.ts'
+
+/** Whether a slide follows the closing slide, and is shown only on request. */
+export function isInAppendix(slides: Slide[], at: number): boolean {
+  return slides.slice(0, at).some(slide => getRole(slide) === 'ending')
+}
+
+/** Total speaking time without the appendix, rounded to half a minute. */
+export function getTotalMinutes(slides: Slide[]): number {
+  return roundToHalf(
+    slides.reduce((sum, slide, at) => sum + (isInAppendix(slides, at) ? 0 : getSlideMinutes(slide)), 0),
+  )
+}
+
+/** Returns undefined for every slide if none has `minutes`. */
+export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
+  if (slides.every(({ config }) => config.minutes === undefined)) return slides.map(() => undefined)
+  return listTimings(slides.map(slide => ({ minutes: getSlideMinutes(slide), isEnding: getRole(slide) === 'ending' })))
+}
+
+export function getSlideMinutes({ config, layout }: Slide): number {
+  return config.minutes ?? LAYOUTS[layout].minutes ?? 1
+}
+
+/** With `short`, keeps the slides marked so, their section slides, the cover and the closing slide. */
+export function selectShortVersion(slides: Slide[], { options }: TransformContext): Slide[] {
+  if (!options.short) return slides
+  const isKept = (slide: Slide): boolean =>
+    slide.config.short === true || getRole(slide) === 'cover' || getRole(slide) === 'ending'
+  const isNeeded = (slide: Slide, i: number): boolean => {
+    if (getRole(slide) !== 'divider') return false
+    const depth = slide.section.length
+    const end = slides.findIndex((next, at) => at > i && getRole(next) === 'divider' && next.section.length <= depth)
+    return slides.slice(i + 1, end < 0 ? undefined : end).some(next => next.config.short === true)
+  }
+  return slides.filter((slide, i) => isKept(slide) || isNeeded(slide, i))
+}

@@ -1,0 +1,51 @@
+import type { Root, RootContent } from 'mdast'
+import type { Leak } from '../output/privacy/find-file-leaks.ts'
+import type { Citations } from '../parse/citations/citations.ts'
+import type { ArticleMeta } from '../parse/frontmatter/frontmatter.ts'
+import type { SourceFormula } from '../parse/markdown/extract-formulas.ts'
+import type { Macros } from '../text/math/render-formula.ts'
+import type { Reporter } from './diagnostics.ts'
+import type { PositionedDirective } from './directive.ts'
+
+/** A parsed article: its frontmatter, and its Markdown as a syntax tree with the line numbers preserved. */
+export interface Article {
+  /** The file name as the caller gave it. Used in diagnostics and in each slide's `source`. */
+  file: string
+  meta: ArticleMeta
+  tree: Root
+  /** The Markdown that was parsed, without formulas and template tags. */
+  text: string
+  /** The line on which the Markdown starts in the file. */
+  bodyLine: number
+  /** Number of lines of the file. */
+  lines: number
+  report: Reporter
+  /** The formulas that placeholders in the Markdown refer to. */
+  formulas: SourceFormula[]
+  /** The macros that hidden text defines. */
+  hiddenMacros: Macros
+  /** Attempts to hide text, for the last check. Their lines are those of `file`, even in a joined article. */
+  nearMisses: Leak[]
+  /** Undefined without a bibliography. */
+  citations?: Citations
+  /** The data URLs that names in raw HTML refer to. */
+  embeddedImages: string[]
+  /** The `slide:` directives that apply to sections, in source order. */
+  directives: PositionedDirective[]
+  /** The `slide: this` directives. `line` is that of the content on the targeted slide. */
+  slideDirectives: PositionedDirective[]
+  /** Speaker notes and answers, with their source positions. They are never part of `tree`. */
+  speakerNotes: RootContent[]
+  /** Set if the article was joined from several files, which renumbers its lines. */
+  locateLine?: (line: number) => SourceLocation
+}
+
+export interface SourceLocation {
+  file: string
+  line: number
+}
+
+/** Returns the file and line that a line of an article comes from. */
+export function locateLine(article: Article, line: number): SourceLocation {
+  return article.locateLine?.(line) ?? { file: article.file, line }
+}

@@ -1,0 +1,72 @@
+import type { PublishedFileKind } from '../output/privacy/find-file-leaks.ts'
+import type { ArticleDefaults } from '../parse/frontmatter/apply-defaults.ts'
+import type { TextLookup } from '../parse/includes/parse-include.ts'
+import type { BaseArticle } from '../transform/adaptation/adapt-article.ts'
+import type { RenderedDiagrams } from '../transform/images/replace-diagrams.ts'
+import type { Article } from './article.ts'
+import type { FontLookup } from './branding.ts'
+import type { DeckEntry, Json } from './deck-config.ts'
+import type { Illustration } from './illustration-types.ts'
+import type { ImageLookup } from './image-lookup.ts'
+
+/** A file that is published as it was written. Its hidden slides are blank lines in `text`. */
+export interface PublishedFile {
+  /** The name to use in diagnostics. */
+  file: string
+  text: string
+  kind: PublishedFileKind
+}
+
+/** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */
+export type SlideLookup = (
+  path: string,
+) => { slides: { src: string; title?: string }[]; files?: PublishedFile[] } | { problem: string }
+
+/** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
+export type LinkLookup = (url: string) => { href?: string } | undefined
+
+export interface DownloadLink {
+  /** Relative to the deck. */
+  href: string
+  /** The name under which a browser saves the file. */
+  name: string
+}
+
+/** Resolves a link to a file. Returns undefined if `downloads` doesn't list it, and no `link` if it isn't published. */
+export type DownloadLookup = (url: string, isPublic: boolean) => { link?: DownloadLink } | undefined
+
+export interface CompileOptions {
+  /** The article's name in diagnostics and in each slide's `source`. */
+  file: string
+  /** Fallback language code. The deck config and the frontmatter take precedence. */
+  language?: string
+  deckConfig?: DeckEntry
+  /** The result of `readArticle` with these options, if the caller has it. It can be compiled only once. */
+  parsed?: Article
+  /** The article that `extends:` names. Pass its config as `deckConfig`. */
+  base?: BaseArticle
+  /** Slidev headmatter that overrides the compiler's defaults. */
+  headmatter?: { [key: string]: Json }
+  /** By slide key of the deck config. */
+  illustrations?: ReadonlyMap<string, Illustration>
+  /** Resolves local images. Without it, images are replaced by their alt text. */
+  findImage?: ImageLookup
+  /** Resolves a custom font file. Without it, only system fonts are available. */
+  findFont?: FontLookup
+  /** Loads included files. Without it, nothing is included. */
+  findText?: TextLookup
+  /** Loads hand-written slides. Without it, none are inserted. */
+  findSlide?: SlideLookup
+  /** Resolves links to other lessons of a course. Without it, only their text is kept. */
+  findLink?: LinkLookup
+  /** Publishes the files that `downloads` lists. Without it, only the text of their links is kept. */
+  findDownload?: DownloadLookup
+  /** What the front matter leaves out. The first that has a value wins. */
+  defaults?: readonly ArticleDefaults[]
+  /** Rendered Mermaid diagrams. Without them, the source is shown as code. */
+  diagrams?: RenderedDiagrams
+  /** Keeps only the slides marked `short`. */
+  short?: boolean
+  /** Target duration. Slides that don't fit are moved to the notes. */
+  minutes?: number
+}

@@ -1,0 +1,119 @@
+import type { Nodes, Parent, PhrasingContent, Text } from 'mdast'
+import { inheritRules } from './layout-rules.ts'
+import { toSubscript, toSuperscript } from './superscripts-and-subscripts.ts'
+
+/** A superscript or subscript, as in 10⁹ or H₂O. */
+export interface ScriptNode extends Parent {
+  type: 'superscript' | 'subscript'
+  children: PhrasingContent[]
+}
+
+/** Text with a reading above it, such as furigana. */
+export interface RubyNode extends Parent {
+  type: 'ruby'
+  reading: string
+  children: PhrasingContent[]
+}
+
+declare module 'mdast' {
+  interface PhrasingContentMap {
+    ruby: RubyNode
+    superscript: ScriptNode
+  }
+  interface RootContentMap {
+    ruby: RubyNode
+    superscript: ScriptNode
+  }
+}
+
+/** The first line of a node in the article's file. */
+export function getStartLine(node: Nodes, { bodyLine }: { bodyLine: number }): number {
+  return (node.position?.start.line ?? 1) + bodyLine - 1
+}
+
+/** The last line of a node in the article's file. */
+export function getEndLine(node: Nodes, { bodyLine }: { bodyLine: number }): number {
+  return (node.position?.end.line ?? 1) + bodyLine - 1
+}
+
+/** Returns a node's visible text, with breakable white space collapsed. Images contribute their alt text. */
+export function toPlainText(node: Nodes | Nodes[]): string {
+  return collectText(node)
+    .replace(/[ \t\n\f\r]+/g, ' ')
+    .replace(/^ | $/g, '')
+}
+
+const RE_VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}\p{Cc}\p{Cf}\p{Cs}]/u
+
+/** Whether a text contains more than white space, byte order marks, joiners and control characters. */
+export function hasVisibleText(text: string): boolean {
+  return RE_VISIBLE.test(text)
+}
+
+function collectText(node: Nodes | Nodes[]): string {
+  if (Array.isArray(node)) return node.map(collectText).join('')
+  if (node.type === 'inlineMath' || node.type === 'math') return node.data.words
+  if ('value' in node) return node.type === 'html' ? '' : node.value
+  if (node.type === 'break') return ' '
+  if (node.type === 'image' || node.type === 'imageReference') return node.alt ?? ''
+  if (node.type === 'footnoteReference') return ''
+  if (node.type === 'ruby') return `${collectText(node.children)}(${node.reading})`
+  if (node.type === 'superscript' || node.type === 'subscript')
+    return (node.type === 'superscript' ? toSuperscript : toSubscript)(collectText(node.children))
+  if (!('children' in node)) return ''
+  const between = isInline(node.children as Nodes[]) ? '' : ' '
+  return (node.children as Nodes[]).map(collectText).join(between)
+}
+
+const INLINE = new Set([
+  'text',
+  'emphasis',
+  'strong',
+  'delete',
+  'inlineCode',
+  'break',
+  'link',
+  'image',
+  'html',
+  'linkReference',
+  'imageReference',
+  'footnoteReference',
+  'inlineMath',
+  'superscript',
+  'subscript',
+  'ruby',
+])
+
+function isInline(children: Nodes[]): boolean {
+  return children.every(child => INLINE.has(child.type))
+}
+
+export function isPhrasing(node: Nodes): node is PhrasingContent {
+  return INLINE.has(node.type)
+}
+
+/** Copies blocks, giving them and all their descendants the same position. */
+export function setPosition<T extends Nodes>(blocks: T[], position: Nodes['position']): T[] {
+  return blocks.map(node => ({
+    ...node,
+    position,
+    ...('children' in node ? { children: setPosition(node.children as Nodes[], position) } : {}),
+  }))
+}
+
+/** Pass the node that the text comes from, if any, so that it is measured by the same rules. */
+export function createText(value: string, from?: Pick<Nodes, 'data'>): Text {
+  return inheritRules<Text>({ type: 'text', value }, from)
+}
+
+/** Merges adjacent text nodes and removes empty ones. */
+export function mergeTextNodes(children: PhrasingContent[]): PhrasingContent[] {
+  const joined: PhrasingContent[] = []
+  for (const child of children) {
+    const last = joined.at(-1)
+    if (child.type === 'text' && last?.type === 'text')
+      joined[joined.length - 1] = inheritRules({ ...last, value: last.value + child.value }, child)
+    else if (child.type !== 'text' || child.value !== '') joined.push(child)
+  }
+  return joined
+}

@@ -1,0 +1,125 @@
+import type { BlockContent, DefinitionContent, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Position } from 'unist'
+import type { PublishedFile } from './compile-options.ts'
+import type { Json, LayoutName, SlideConfig } from './deck-config.ts'
+import type { PositionedDirective } from './directive.ts'
+import { inheritRules } from './layout-rules.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** The block's index in source order. Notes are sorted by it. */
+    order?: number
+    /** Duplicated content: an excerpt of a block that is complete in the notes, or a repeated table header. */
+    excerpt?: boolean
+  }
+}
+
+/** A named slot of a layout. */
+export interface Slot {
+  name: 'picture' | 'left' | 'right'
+  nodes: RootContent[]
+  /** Trusted, unescaped markup: a diagram, a scene or a component. */
+  markup?: string
+}
+
+/** A slide before serialization. */
+export interface Slide {
+  layout: LayoutName
+  title: PhrasingContent[]
+  /** Ancestor headings, outermost first. */
+  section: string[]
+  /** Its key in the deck config and in links. */
+  id: string
+  /** Ids of the sections merged into it. */
+  mergedIds?: string[]
+  /** Its route alias, unique in the deck. */
+  alias: string
+  /** Lines of the article that it comes from. `file` is set if that is the base article. */
+  source: { first: number; last: number; file?: string }
+  /** Usually a lead paragraph and a figure. */
+  body: RootContent[]
+  slots: Slot[]
+  /** Speaker notes, in source order. */
+  notes: RootContent[]
+  /** Extra frontmatter. */
+  props: { [key: string]: Json }
+  config: SlideConfig
+  /** An illustration's speaker cues, one per click. */
+  cues: string[]
+  /** The path of a hand-written slide, relative to the deck. */
+  file?: string
+  /** The sources of a hand-written slide, for the last check. */
+  publishedFiles?: PublishedFile[]
+  /** Its part key before it was retitled. Route aliases are numbered by this key. */
+  originalKey?: string
+  /** Its text follows the figure in the source, so it doesn't introduce it. */
+  hasTextAfterFigure?: boolean
+  /** Its 1-based index among the slides that one slide was split into, and the line on which the first starts. */
+  split?: { nth: number; line: number }
+  /** The `slide: this` directives that target it. */
+  directives?: PositionedDirective[]
+  /** One of several slides under its heading, so its title gets a part number. */
+  isPart?: boolean
+  /** Shared by the slides that each show one item of the same list. */
+  listKey?: string
+  /** Shown as written: never split or shortened, even if it doesn't fit. */
+  isVerbatim?: boolean
+  /** A layout can show its content whole, which `applyLayouts` does once its title is final. */
+  isArranged?: boolean
+  /** Height in px that its closing line takes from the body, while the rest is fitted. */
+  reservedHeight?: number
+  /** Footnotes and image credits, at the foot of the slide. */
+  footnotes?: RootContent[]
+  /** Height in px that they may take from the body. */
+  footnoteHeight?: number
+}
+
+/** Creates a paragraph with the position and order of `from`. */
+export function createParagraph(children: PhrasingContent[], from?: RootContent, excerpt = false): Paragraph {
+  const data = { order: from?.data?.order, ...(excerpt && { excerpt }) }
+  return inheritRules<Paragraph>({ type: 'paragraph', children, position: from?.position, data }, from)
+}
+
+export function overlaps(a: Slide['source'], b: Slide['source']): boolean {
+  return a.first <= b.last && b.first <= a.last
+}
+
+export function isParagraph(block: RootContent): block is Paragraph {
+  return block.type === 'paragraph'
+}
+
+/** Sorts blocks into source order. */
+export function sortByOrder<T extends RootContent>(blocks: T[]): T[] {
+  return blocks.toSorted((a, b) => (a.data?.order ?? 0) - (b.data?.order ?? 0))
+}
+
+/** Returns the number of file lines before the Markdown body, to convert block positions to file lines. */
+export function getLineOffsetOfBody({ body, slots, notes, source }: Slide): number {
+  const positions = getPositions([...body, ...slots.flatMap(({ nodes }) => nodes), ...notes])
+  return positions.length > 0 ? source.first - Math.min(...positions.map(({ start }) => start.line)) : 0
+}
+
+export function getPositions(blocks: RootContent[]): Position[] {
+  return blocks
+    .flatMap(block => (block.type === 'list' && !block.position ? block.children : [block]))
+    .flatMap(({ position, data }) => (position && !data?.footnote && !data?.isSpeakerNote ? [position] : []))
+}
+
+/** Splits a slide into one slide per body. The first keeps the notes. */
+export function splitSlide(slide: Slide, bodies: RootContent[][]): Slide[] {
+  const above = getLineOffsetOfBody(slide)
+  return bodies.map((body, i): Slide => {
+    const positions = getPositions(body)
+    const source =
+      positions.length > 0
+        ? {
+            first: Math.min(...positions.map(({ start }) => start.line)) + above,
+            last: Math.max(...positions.map(({ end }) => end.line)) + above,
+          }
+        : slide.source
+    return { ...slide, body, source, notes: i === 0 ? slide.notes : [] }
+  })
+}
+
+/** A block that can appear in a quote or a list item. */
+export type FlowBlock = BlockContent | DefinitionContent

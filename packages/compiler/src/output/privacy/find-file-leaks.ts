@@ -1,0 +1,69 @@
+/** Checks the files that are published without Podium's markers being applied to them. */
+import type { FoundImage } from '../../model/image-lookup.ts'
+import type { CodeSpans } from '../../parse/privacy/code-spans.ts'
+import type { Span } from '../../parse/privacy/source-ranges.ts'
+import { createLineLookup } from '../../parse/dialects/shared/collected-content.ts'
+import { findCodeSpans } from '../../parse/privacy/code-spans.ts'
+import { findComments } from '../../parse/privacy/find-comments.ts'
+import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
+import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
+import { maskSpans } from '../../parse/privacy/source-ranges.ts'
+
+/** A marker that leaves text public. The message never quotes that text. */
+export interface Leak {
+  /** 1-based. */
+  line: number
+  message: string
+}
+
+declare module '../images/image-lookup.ts' {
+  interface FoundDrawing {
+    leaks?: Leak[]
+  }
+}
+
+const FIXES = {
+  'custom slide': 'Remove the text, or hide its slide with hide: true',
+  'drawing': 'Remove the elements, or put them inside one comment',
+  'code snippet': 'Remove the lines from the file',
+}
+
+export type PublishedFileKind = keyof typeof FIXES
+
+/** Returns the text in which markers are hidden themselves, or are examples. */
+function findIgnoredSpans(text: string, { blocks, inline }: CodeSpans): Span[] {
+  const read = ({ start, end }: Span) => text.slice(start, end)
+  const withoutBlocks = maskSpans(text, blocks)
+  const { html } = findComments(maskSpans(withoutBlocks, inline), withoutBlocks)
+
+  return [
+    ...inline,
+    ...blocks.filter(block => isMarkdownLanguage(read(block).replace(/^\s*[`~]+/, ''))),
+    ...html.filter(comment => !isHidingDirective(read(comment).replace(/^\P{L}+/u, ''))),
+  ]
+}
+
+export function findFileLeaks(text: string, kind: PublishedFileKind): Leak[] {
+  const code = kind === 'custom slide' ? findCodeSpans(text) : { blocks: [], inline: [] }
+  const isMarkup = kind !== 'code snippet'
+  const markers = findMarkers(isMarkup ? maskSpans(text, findIgnoredSpans(text, code)) : text)
+  const arrows = isMarkup ? findStrayArrows(text, code) : []
+
+  const lineAt = createLineLookup(text)
+  const createLeak = (offset: number, message: string): Leak => ({ line: lineAt(offset) + 1, message })
+  const arrowMessage =
+    'the comment above ends at an earlier arrow, so the text up to this --> is public. Remove that text'
+
+  return [
+    ...markers
+      .filter(({ isExempt }) => !isExempt)
+      .map(({ offset, name }) => createLeak(offset, `${name} hides nothing in a ${kind}. ${FIXES[kind]}`)),
+    ...arrows.filter(({ isPaired }) => !isPaired).map(({ offset }) => createLeak(offset, arrowMessage)),
+  ]
+}
+
+/** Checks a drawing's source, whose comments the compiled drawing lacks. It is reported only if an output shows it. */
+export function attachDrawingLeaks(image: FoundImage, source: string): FoundImage {
+  const leaks = findFileLeaks(source, 'drawing')
+  return image.drawing && leaks.length > 0 ? { ...image, drawing: { ...image.drawing, leaks } } : image
+}

@@ -1,0 +1,140 @@
+/** The last check of what is about to be published. No message quotes the content concerned. */
+import type { Nodes, RootContent } from 'mdast'
+import type { Article } from '../../model/article.ts'
+import type { PublishedFile } from '../../model/compile-options.ts'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { FoundDrawing } from '../../model/image-lookup.ts'
+import type { PublicFilter } from '../../transform/public-content.ts'
+import type { ArticleSources } from './report-leftover-markers.ts'
+import { slug } from 'github-slugger'
+import { getIllustrationKey } from '../../model/illustration-types.ts'
+import { getStartLine, toPlainText } from '../../model/nodes.ts'
+import { findNodes } from '../../text/prose/words.ts'
+import { parseHeading } from '../../layout/sections/build-structure.ts'
+import { privateTitles } from '../../text/word-lists/privacy.ts'
+import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
+import { findFileLeaks } from './find-file-leaks.ts'
+import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
+import { listPublishedText } from './list-published-text.ts'
+import { reportLeftoverMarkers } from './report-leftover-markers.ts'
+
+const RE_PRIVATE_TITLE = new RegExp(
+  `^(?:\\p{L}+: )?\\P{L}{0,9}${buildWordPattern(privateTitles)}(?:\\s?[:(].*|\\P{L}{0,9})$`,
+  'iu',
+)
+const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
+
+interface ExposureOptions extends ArticleSources {
+  filter: PublicFilter
+  /** A scene's markup has only the part of its input that is published. */
+  illustrations?: ReadonlyMap<string, Illustration> | undefined
+  /** The deck's custom slides, and their code snippets. */
+  files?: PublishedFile[]
+  /** The drawings that are in no block, such as the cover's. */
+  drawings?: FoundDrawing[]
+}
+
+/** Warns about public content that looks private, and about the markers that were meant to hide it. */
+export function reportExposedContent(article: Article, options: ExposureOptions): void {
+  const { filter, files = [], drawings = [] } = options
+  const { report } = article
+  const blocks = filter.filterBlocks(article.tree.children)
+
+  for (const { line, message } of article.nearMisses) report.warn(line, message, 'not-hidden', article.file)
+  reportLeftoverMarkers(listPublishedText(blocks, article, filter), article, options)
+  reportIgnoredHide(blocks, article)
+  reportPrivateLookingText(blocks, article, options)
+
+  for (const { file, text, kind } of files) {
+    for (const { line, message } of findFileLeaks(text, kind)) report.warn(line, message, 'not-hidden', file)
+  }
+
+  const shown = blocks.flatMap(block => findNodes(block, 'image')).flatMap(({ data }) => data?.svgDrawing ?? [])
+  for (const { file, lineOffset = 0, leaks = [] } of new Set([...drawings, ...shown])) {
+    for (const { line, message } of leaks) report.warn(line + lineOffset, message, 'not-hidden', file)
+  }
+}
+
+/** Warns about keys, solutions, and titles such as "Instructor notes". */
+function reportPrivateLookingText(
+  blocks: RootContent[],
+  article: Article,
+  { filter, illustrations }: ExposureOptions,
+): void {
+  const { report, meta } = article
+  const warnAboutKey = (line: number) => report.warn(line, `this ${SECRET_WARNING}`, 'possible-secret')
+
+  function visit(node: Nodes, parentLine: number): void {
+    const line = node.position ? getStartLine(node, article) : parentLine
+    const text = 'value' in node ? node.value : 'url' in node && !node.url.startsWith('data:') ? node.url : ''
+    const getLine = (offset: number) => {
+      const lines = (node.position?.end.line ?? 0) - (node.position?.start.line ?? 0)
+      const fence = node.type === 'code' && lines >= text.split('\n').length ? 1 : 0
+      return line + Math.min(lines, fence + text.slice(0, offset).split('\n').length - 1)
+    }
+    const [secret] = findSecrets(text)
+    if (secret !== undefined) warnAboutKey(getLine(secret))
+    const solution = node.type === 'code' ? text.search(RE_SOLUTION_MARKER) : -1
+    if (solution >= 0)
+      report.warn(
+        getLine(solution),
+        'this solution is public: its markers work only in notebooks. Remove it',
+        'not-hidden',
+      )
+    if ('children' in node) node.children.forEach(child => visit(child, line))
+  }
+
+  if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) warnAboutKey(1)
+  for (const { code = '', config, line } of article.directives) {
+    const markup = illustrations?.get(getIllustrationKey(config) ?? '')?.markup
+    const [secret] = findSecrets(code || (markup ?? JSON.stringify(config.input ?? '')))
+    if (secret !== undefined && filter.isVisible(line))
+      warnAboutKey(code ? line + code.slice(0, secret).split('\n').length : line)
+  }
+  blocks.forEach((block, at) => {
+    const line = getStartLine(block, article)
+    visit(block, line)
+    if (isPrivateTitle(block, blocks[at + 1])) {
+      report.warn(
+        line,
+        'the text below this title is public. To make it speaker notes, start it with "Speaker notes:"',
+        'not-hidden',
+      )
+    }
+  })
+}
+
+/** Warns about each public section that `hide:` names. */
+function reportIgnoredHide(blocks: RootContent[], article: Article): void {
+  const { ignoredHide } = article.meta
+  if (!ignoredHide) return
+
+  const names = new Set(ignoredHide.names.map(name => slug(name)))
+  for (const heading of blocks.filter(block => block.type === 'heading')) {
+    const { title, id } = parseHeading(heading)
+    if (![toPlainText(title), id, heading.data?.slugText].some(name => name && names.has(slug(name)))) continue
+
+    article.report.warn(
+      ignoredHide.line,
+      `front matter: hide works only with extends, so the section on line ${getStartLine(heading, article)} is public. ` +
+        'Write <!-- slide: hide --> below its heading',
+      'not-hidden',
+    )
+  }
+}
+
+/** Whether a heading or a paragraph's first line announces private text, and public text follows. */
+function isPrivateTitle(block: RootContent, next: RootContent | undefined): boolean {
+  if (block.type === 'blockquote')
+    return block.children.some((child, at) => isPrivateTitle(child, block.children[at + 1]))
+  if (block.type !== 'heading' && block.type !== 'paragraph') return false
+  const [first, ...rest] = block.children
+  const isRunIn = block.type === 'paragraph' && first?.type === 'strong' && /^(?:break|text)$/.test(rest[0]?.type ?? '')
+  const firstLine = first?.type === 'text' && /^(.*)\n/.exec(first.value)?.[1]
+  if (firstLine) return RE_PRIVATE_TITLE.test(firstLine.trim())
+  const title = toPlainText(isRunIn ? first : block).trim()
+  // A bold phrase can also be the subject of a sentence.
+  if (isRunIn && rest[0]?.type === 'text' && !title.endsWith(':') && !/^\s?[:\n]/.test(rest[0].value)) return false
+  const isLast = !next || (next.type === 'heading' && (block.type !== 'heading' || next.depth <= block.depth))
+  return RE_PRIVATE_TITLE.test(title) && (isRunIn || !isLast || (block.type === 'paragraph' && /:\s*\S/.test(title)))
+}

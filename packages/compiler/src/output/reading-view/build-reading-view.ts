@@ -1,0 +1,357 @@
+import type { Code, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { BaseArticle } from '../../transform/adaptation/adapt-article.ts'
+import type { Article } from '../../model/article.ts'
+import type { CompileOptions } from '../../model/compile-options.ts'
+import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
+import type { PositionedDirective } from '../../model/directive.ts'
+import type { ArticleMeta } from '../../parse/frontmatter/frontmatter.ts'
+import type { ImageLookup } from '../../model/image-lookup.ts'
+import type { RenderedDiagrams } from '../../transform/images/replace-diagrams.ts'
+import type { TextLookup } from '../../parse/includes/parse-include.ts'
+import type { PublicFilter } from '../../transform/public-content.ts'
+import type { SceneScript } from '../../transform/scene-blocks/parse-scene-block.ts'
+import type { Section } from '../../model/section.ts'
+import type { ReadingFigure } from './find-pictures.ts'
+import type { OutlinePassage } from '../../model/outline-passage.ts'
+import type { HtmlRenderOptions } from './render-html.ts'
+import { adaptArticle } from '../../transform/adaptation/adapt-article.ts'
+import { decodeUrl } from '../../model/decode-url.ts'
+import { normalizeArticle } from '../../transform/normalize-article.ts'
+import { readArticle } from '../../parse/read-article.ts'
+import { compile } from '../../compile.ts'
+import { getRole } from '../../layout/layouts/registry.ts'
+import { isChoiceList } from '../../layout/layouts/conditions.ts'
+import { isLeadIn } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { createPublicFilter } from '../../transform/public-content.ts'
+import { joinCjkLines } from '../../transform/join-cjk-lines.ts'
+import { SCENE_BLOCK } from '../../transform/scene-blocks/parse-scene-block.ts'
+import { splitIntoSections } from '../../layout/sections/build-structure.ts'
+import { getTranslation } from '../slidev/speaker-notes.ts'
+import { findFigures, findOwnCaptions, hasOwnPicture } from './find-pictures.ts'
+import { countBlocksAbove, getOutlinePassageId } from '../../model/outline-passage.ts'
+import { renderHtml } from './render-html.ts'
+
+export const PICTURE_POSITION = '<!-- picture -->'
+
+const MAX_LEVEL = 6
+const RE_QUESTION_MARK = /[?？؟]/
+
+/** One section of the reading view. Fields that end in `Html` contain markup with escaped article text. */
+export interface ReadingPassage {
+  /** Unique on the page. */
+  id: string
+  /** `chapter`: a top-level heading. `name`: a heading that only groups subsections. */
+  kind: 'chapter' | 'name' | 'topic'
+  /** 2 to 6, one for each level that the article uses. */
+  level: number
+  title: string
+  titleHtml: string
+  /** Its heading isn't shown, because it would repeat one above. */
+  isUntitled?: true
+  /** The ID of the section that it continues, below an outline's slide. */
+  continues?: string
+  /** It shows an outline's slide, and isn't part of the article. */
+  isFromOutline?: true
+  /** The first sentence, if it is bold. */
+  leadHtml: string
+  /** Has {@link PICTURE_POSITION} if its own picture belongs inside the text. */
+  bodyHtml: string
+  /** The captions of its illustration. */
+  captions?: string[]
+  figures?: ReadingFigure[]
+  /** A question to think about. */
+  question?: string
+  /** Answers to choose from. */
+  choices: string[]
+  /** Whether each choice is correct, if the article has the answer. */
+  answerKey?: boolean[]
+  answerHtml: string
+  /** Options from the deck config and from directives. */
+  config: SlideConfig
+}
+
+export interface ReadingView {
+  title: string
+  language: string
+  meta: ArticleMeta
+  passages: ReadingPassage[]
+  /** Word count. */
+  words: number
+}
+
+export interface ReadingOptions
+  extends Omit<HtmlRenderOptions, 'resolveAnchor'>, Pick<CompileOptions, 'findFont' | 'defaults'> {
+  /** The article's name in diagnostics. */
+  file: string
+  language?: string
+  deckConfig?: DeckEntry
+  base?: BaseArticle
+  findImage?: ImageLookup
+  findText?: TextLookup
+  diagrams?: RenderedDiagrams
+  /** The pictures and quizzes of an outline that cites the article. */
+  outlinePassages?: readonly OutlinePassage[]
+}
+
+/**
+ * Converts all public content of an article to passages, in source order.
+ * @throws {ArticleError} for an article that can't be read
+ */
+export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
+  const {
+    file,
+    deckConfig,
+    base,
+    findImage,
+    findText,
+    findFont,
+    defaults,
+    diagrams = new Map(),
+    outlinePassages = [],
+    language: fallbackLanguage,
+    ...means
+  } = options
+  const original = readArticle(source, file, findText, deckConfig?.slides)
+  const language = deckConfig?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
+  const adapted = adaptArticle(normalizeArticle(original, { language, findImage, diagrams }), language, options)
+  const article = joinCjkLines(adapted.article, language)
+  const { title, sections, coverAnchors } = splitIntoSections(article)
+  const ids = new Map([
+    ...coverAnchors.map(anchor => [anchor, 'top'] as const),
+    ...sections.flatMap(({ id, anchors }) => anchors.map(anchor => [anchor, id] as const)),
+  ])
+  const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()
+  // The extent of a hidden slide is only known after compiling the deck.
+  const hidden = article.slideDirectives.some(({ hide }) => hide)
+    ? compile(source, {
+        file,
+        language: fallbackLanguage,
+        deckConfig,
+        base,
+        findImage,
+        findText,
+        findFont,
+        defaults,
+        diagrams,
+      }).hidden
+    : []
+  const context: ReadingContext = {
+    article,
+    ...createPublicFilter(article, hidden),
+    language,
+    deckConfig: adapted.deckConfig,
+    levels,
+    outlinePassages,
+    means: {
+      ...means,
+      resolveAnchor: anchor => ids.get(decodeUrl(anchor)) ?? ids.get(decodeUrl(anchor).toLowerCase()),
+    },
+  }
+  const passages = sections.flatMap((section, at) =>
+    buildPassages(section, sections[at + 1]?.firstLine ?? Infinity, context),
+  )
+  return {
+    title,
+    language,
+    meta: article.meta,
+    passages: removeRepeatedScenes(passages),
+    words: toPlainText(sections.flatMap(({ blocks }) => blocks)).split(/\s+/).length,
+  }
+}
+
+interface ReadingContext extends PublicFilter {
+  article: Article
+  language: string
+  deckConfig?: DeckEntry
+  levels: number[]
+  outlinePassages: readonly OutlinePassage[]
+  means: HtmlRenderOptions
+}
+
+/** Returns the section's passage, and a second one for content after `slide: end`. */
+function buildPassages(section: Section, end: number, context: ReadingContext): ReadingPassage[] {
+  const directives = context.article.directives
+    .filter(({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end)
+    .filter(directive => directive.end || context.isVisible(directive.line))
+  const blocks = context.filterBlocks(section.blocks)
+  // A private section's heading is removed too.
+  const isRemoved = section.blocks.length > 0 || !context.isVisible(section.firstLine)
+  if (blocks.length === 0 && isRemoved && !section.hasChildren) return []
+  const closing = directives.findIndex(directive => directive.end)
+  const inserted = context.outlinePassages.filter(({ after }) => after.sectionId === section.id)
+  if (closing < 0) return insertOutlinePassages(section, blocks, directives, inserted, context)
+  const { offset, line, title } = directives[closing]!
+  const isBefore = (block: RootContent) => (block.position?.start.offset ?? 0) < offset
+  const last = blocks.filter(block => !isBefore(block))
+  const words = title ?? context.article.meta.title ?? ''
+  const after = { ...section, id: 'end', hasChildren: false, title: [{ type: 'text' as const, value: words }] }
+  const late = inserted.filter(passage => last.length > 0 && passage.after.line > line)
+  const early = inserted.filter(passage => !late.includes(passage))
+  return [
+    ...insertOutlinePassages(section, blocks.filter(isBefore), directives.slice(0, closing), early, context),
+    ...(last.length > 0 ? insertOutlinePassages(after, last, directives.slice(closing + 1), late, context) : []),
+  ]
+}
+
+/** Returns a section's passage, split where an outline's passages go. */
+function insertOutlinePassages(
+  section: Section,
+  blocks: RootContent[],
+  directives: PositionedDirective[],
+  inserted: OutlinePassage[],
+  context: ReadingContext,
+): ReadingPassage[] {
+  const whole = buildPassage(section, blocks, directives, context)
+  if (inserted.length === 0) return [whole]
+
+  // The article's own picture, question or exercise is laid out with all of its text.
+  const { config, question, answerHtml, choices } = whole
+  const staysWhole = hasOwnPicture(config) || Boolean(config.task || question || answerHtml) || choices.length > 0
+  const places = inserted
+    .map(passage => ({
+      passage,
+      index: staysWhole ? blocks.length : countBlocksAbove(blocks, passage, context.article.bodyLine),
+    }))
+    .sort((a, b) => a.index - b.index)
+  const level = section.level === 0 ? whole.level : Math.min(MAX_LEVEL, whole.level + 1)
+
+  const passages = [buildPassage(section, blocks.slice(0, places[0]!.index), directives, context)]
+  for (const [position, { passage, index }] of places.entries()) {
+    const rest = blocks.slice(index, places[position + 1]?.index)
+    passages.push(buildOutlinePassage(passage, level, context))
+    if (rest.length > 0) passages.push(buildContinuation(whole, index, rest, context))
+  }
+  return passages
+}
+
+function buildOutlinePassage(
+  { alias, title, blocks, answer, config }: OutlinePassage,
+  level: number,
+  context: ReadingContext,
+): ReadingPassage {
+  const heading = { id: getOutlinePassageId(alias), level: 0, title, hasChildren: false }
+  const passage = buildPassage(heading, blocks, [{ config, line: 0, offset: Infinity }], context)
+  return { ...passage, level, answerHtml: renderHtml(answer, context.means), isFromOutline: true }
+}
+
+/** The text of a section below an outline's passage. It has the deepest level, which no table of contents lists. */
+function buildContinuation(
+  { id: sectionId, title, titleHtml }: ReadingPassage,
+  firstBlock: number,
+  blocks: RootContent[],
+  { means }: ReadingContext,
+): ReadingPassage {
+  const id = `${sectionId}~part-${firstBlock}`
+  const { blocks: text, figures } = findFigures(blocks, id, {}, means.hasSteps)
+  return {
+    id,
+    kind: 'topic',
+    level: MAX_LEVEL,
+    title,
+    titleHtml,
+    isUntitled: true,
+    continues: sectionId,
+    leadHtml: '',
+    bodyHtml: renderHtml(text, means),
+    figures,
+    choices: [],
+    answerHtml: '',
+    config: {},
+  }
+}
+
+/** Drops an outline's scene if the article or an earlier slide has it. Unlike an image, it is in no block. */
+function removeRepeatedScenes(passages: ReadingPassage[]): ReadingPassage[] {
+  const getKey = ({ config }: ReadingPassage) =>
+    JSON.stringify([config.scene, config.input, config.layout === 'question'])
+  const isShownElsewhere = (passage: ReadingPassage, index: number) =>
+    passages.some((other, position) => (position < index || !other.isFromOutline) && getKey(other) === getKey(passage))
+
+  return passages.filter(
+    (passage, index) => !(passage.isFromOutline && passage.config.scene && isShownElsewhere(passage, index)),
+  )
+}
+
+/** A quiz's own list comes first, because another may precede it. Captions aren't choices, and may have cues. */
+function findChoices(blocks: RootContent[]): List | undefined {
+  const lists = blocks.filter((block): block is List => block.type === 'list' && !block.data?.isCaptions)
+  return lists.find(({ data }) => data?.answerKey) ?? lists.find(list => isChoiceList(list))
+}
+
+function buildPassage(
+  { id, level, title, hasChildren }: Pick<Section, 'id' | 'level' | 'title' | 'hasChildren'>,
+  blocks: RootContent[],
+  directives: PositionedDirective[],
+  { language, deckConfig: deck, levels, means }: ReadingContext,
+): ReadingPassage {
+  const config: SlideConfig = {
+    ...(deck?.slides && Object.hasOwn(deck.slides, id) ? deck.slides[id]! : {}),
+    ...(Object.assign({}, ...directives.map(directive => directive.config)) as SlideConfig),
+  }
+  const choices = getRole(config) === 'question' ? findChoices(blocks) : undefined
+  const { blocks: captioned, captions } = findOwnCaptions(
+    blocks.filter(block => block !== choices),
+    config,
+  )
+  const { blocks: text, figures } = findFigures(captioned, id, config, means.hasSteps)
+
+  const scene = directives.findLast(directive => directive.config.scene === SCENE_BLOCK)
+  const split = scene ? countBlocksBefore(text, scene.offset) : countOpeningBlocks(text, toPlainText(title), config)
+  const { lead, rest } = splitLead(text.slice(0, split))
+  const above = renderHtml(scene ? [...rest, listCommands(scene.config)] : rest, means)
+
+  const answer = directives.flatMap(({ notes = [] }) => notes).filter(({ data }) => data?.answer)
+  return {
+    id,
+    kind: level === (levels[0] ?? 0) && level > 0 ? 'chapter' : blocks.length === 0 && hasChildren ? 'name' : 'topic',
+    level: Math.min(MAX_LEVEL, 2 + Math.max(0, levels.indexOf(level))),
+    title: toPlainText(title),
+    titleHtml: renderInlineHtml(title, means),
+    leadHtml: lead ? renderHtml([lead], means) : '',
+    bodyHtml: split === undefined ? above : above + PICTURE_POSITION + renderHtml(text.slice(split), means),
+    question:
+      directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
+    captions,
+    figures,
+    choices: choices?.children.map(item => toPlainText(item)) ?? [],
+    answerKey: choices?.data?.answerKey,
+    answerHtml: renderHtml(answer, means),
+    config,
+  }
+}
+
+function countBlocksBefore(blocks: RootContent[], offset: number): number {
+  const index = blocks.findIndex(({ position, data }) => !data?.footnote && (position?.start.offset ?? 0) > offset)
+  return index < 0 ? blocks.length : index
+}
+
+/** A picture follows the opening paragraph, unless that answers the title or introduces the next block. */
+function countOpeningBlocks([first]: RootContent[], title: string, config: SlideConfig): number | undefined {
+  const isAsking = getRole(config) === 'question' || RE_QUESTION_MARK.test(title)
+  return hasOwnPicture(config) && !isAsking && first?.type === 'paragraph' && !isLeadIn(first) ? 1 : undefined
+}
+
+/** A scene's commands as a terminal session, starting with those that prepare its cluster. */
+function listCommands({ input }: SlideConfig): Code {
+  const { begin, commands } = input as unknown as SceneScript
+  const groups = [begin, commands].map(group => group.map(({ text }) => `$ ${text}`).join('\n'))
+  return { type: 'code', lang: 'console', value: groups.filter(Boolean).join('\n\n') }
+}
+
+/** Splits off the bold sentence that opens a passage. */
+function splitLead(blocks: RootContent[]): { lead?: Paragraph; rest: RootContent[] } {
+  const [first, ...others] = blocks
+  if (first?.type !== 'paragraph' || first.children[0]?.type !== 'strong') return { rest: blocks }
+  const [strong, ...words] = first.children
+  const [next, ...more] = words
+  const left: PhrasingContent[] = next?.type === 'text' ? [{ ...next, value: next.value.trimStart() }, ...more] : words
+  return {
+    lead: { ...first, children: strong.children },
+    rest: toPlainText(left as RootContent[]) === '' ? others : [{ ...first, children: left }, ...others],
+  }
+}
+
+function renderInlineHtml(children: PhrasingContent[], means: HtmlRenderOptions): string {
+  return renderHtml([{ type: 'paragraph', children }], means).replace(/^<p>|<\/p>$/g, '')
+}

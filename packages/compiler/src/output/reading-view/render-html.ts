@@ -1,0 +1,150 @@
+import type { ElementContent, Properties } from 'hast'
+import type { Code, Image, List, Nodes, Paragraph, RootContent, Table } from 'mdast'
+import type { State } from 'mdast-util-to-hast'
+import type { DownloadLink } from '../../model/compile-options.ts'
+import type { SpanningCell } from '../../model/merged-cells.ts'
+import type { RubyNode, ScriptNode } from '../../model/nodes.ts'
+import type { InlineMath, Math } from '../../transform/restore-formulas.ts'
+import { toHtml } from 'hast-util-to-html'
+import katex from 'katex'
+import { defaultHandlers, toHast } from 'mdast-util-to-hast'
+import { describeDrawing } from '../describe-drawing.ts'
+import { isMediaFile } from '../../model/media.ts'
+import { hasOwnMarkers } from '../../model/list-markers.ts'
+import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
+import { toDownloadNode } from '../../layout/slides/download-links.ts'
+import { toExternalUrl } from '../../layout/slides/resolve-links.ts'
+
+export interface HtmlRenderOptions {
+  /** Returns a complete highlighted HTML element. Without it, code is plain. */
+  highlight?: (code: string, language: string) => string
+  /** Returns the SVG of a rendered diagram by name, or one for each state of a drawing. */
+  drawing?: (name: string) => string | string[] | undefined
+  /** Whether a diagram or a drawing has steps. The caller then shows it: see `ReadingPassage.figures`. */
+  hasSteps?: (name: string) => boolean
+  /** The URL of each link to another lesson, relative to the deck. */
+  lessonLinks?: Record<string, string>
+  /** The published files, by the URL in the article. */
+  downloads?: Record<string, DownloadLink>
+  /** Returns the page id for an anchor of the article, if there is one. */
+  resolveAnchor: (anchor: string) => string | undefined
+}
+
+type RawNode = ElementContent & { type: 'raw' }
+const createRawNode = (value: string) => ({ type: 'raw', value }) as unknown as RawNode
+
+/** Renders MathML, which needs no style sheet or fonts. */
+function renderFormula(tex: string, isDisplay: boolean): RawNode {
+  return createRawNode(
+    katex.renderToString(tex, { output: 'mathml', displayMode: isDisplay, throwOnError: false, strict: false }),
+  )
+}
+
+function createElement(tagName: string, properties: Properties, children: ElementContent[]): ElementContent {
+  return { type: 'element', tagName, properties, children }
+}
+
+function renderRuby(state: State, node: RubyNode): ElementContent {
+  const wrap = (tagName: string, value: string) => createElement(tagName, {}, [{ type: 'text', value }])
+  return createElement('ruby', {}, [...state.all(node), wrap('rp', '('), wrap('rt', node.reading), wrap('rp', ')')])
+}
+
+function renderMergedTable(state: State, table: Table): ElementContent {
+  const renderRow = (row: SpanningCell[], tagName: string) =>
+    createElement(
+      'tr',
+      {},
+      row.map(({ cell, attributes }) => createElement(tagName, attributes, state.all(cell))),
+    )
+  const { head, body } = joinMergedCells(table)
+  return createElement('table', {}, [
+    createElement(
+      'thead',
+      {},
+      head.map(row => renderRow(row, 'th')),
+    ),
+    createElement(
+      'tbody',
+      {},
+      body.map(row => renderRow(row, 'td')),
+    ),
+  ])
+}
+
+function renderDrawingStates(states: string[], alt: string): ElementContent[] {
+  return states.map((svg, index) => {
+    const ariaLabel = states.length > 1 ? `${alt} (${index + 1}/${states.length})` : alt
+    const image = createElement('span', { role: 'img', ariaLabel }, [createRawNode(svg)])
+    return createElement('span', { className: ['drawing'], tabIndex: 0 }, [image])
+  })
+}
+
+function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementContent | ElementContent[] {
+  const drawn = node.data?.drawing && drawing?.(node.data.drawing)
+  if (Array.isArray(drawn)) return renderDrawingStates(drawn, describeDrawing(node))
+  if (drawn) return createElement('span', { className: ['drawing'], tabIndex: 0 }, [createRawNode(drawn)])
+  const size = {
+    width: node.data?.width && Math.round(node.data.width),
+    height: node.data?.height && Math.round(node.data.height),
+  }
+  if (isMediaFile(node.url)) {
+    return createElement(
+      'video',
+      { src: node.url, ariaLabel: node.alt ?? '', controls: true, playsInline: true, preload: 'metadata', ...size },
+      [],
+    )
+  }
+  const className = node.data?.hasLightInk ? ['light-ink'] : undefined
+  return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, className }, [])
+}
+
+/** Renders blocks as HTML. Text is escaped: the only markup is what the Markdown structure produces. */
+export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOptions): string {
+  const handlers = {
+    inlineMath: (_: State, { data }: InlineMath) => renderFormula(data.tex, false),
+    math: (_: State, { data }: Math) => createElement('p', {}, [renderFormula(data.tex, true)]),
+    superscript: (state: State, node: ScriptNode) => createElement('sup', {}, state.all(node)),
+    subscript: (state: State, node: ScriptNode) => createElement('sub', {}, state.all(node)),
+    ruby: renderRuby,
+    paragraph: (state: State, node: Paragraph) =>
+      node.data?.marker ? createRawNode(node.data.marker) : defaultHandlers.paragraph(state, node),
+    image: (_: State, node: Image) => renderImage(node, options),
+    code: (_: State, { value, lang, data }: Code) =>
+      data?.drawn
+        ? undefined
+        : options.highlight
+          ? createRawNode(options.highlight(value, (lang ?? '').toLowerCase()))
+          : createElement('pre', {}, [createElement('code', {}, [{ type: 'text', value }])]),
+    list(state: State, node: List) {
+      const list = defaultHandlers.list(state, node)
+      if (node.data?.isCaptions) list.properties.className = ['captions']
+      return hasOwnMarkers(node) ? { ...list, properties: { style: 'list-style: none' } } : list
+    },
+    // A wide table scrolls by touch or keyboard.
+    table: (state: State, node: Table) =>
+      createElement('div', { className: ['wide-table'], tabIndex: 0 }, [
+        hasMergedCells(node) ? renderMergedTable(state, node) : defaultHandlers.table(state, node),
+      ]),
+    footnoteReference: (_: State, { label, identifier }: { label?: string | null; identifier: string }) =>
+      createElement('sup', {}, [{ type: 'text', value: label ?? identifier }]),
+  }
+  const tree = toHast(
+    { type: 'root', children: blocks.flatMap(block => resolveLinks(block, options)) as RootContent[] },
+    { handlers: handlers as never },
+  )
+  return toHtml(tree, { allowDangerousHtml: true })
+}
+
+/** Keeps links to page anchors, lessons and the web. Other links are replaced by their text. */
+function resolveLinks(node: Nodes, options: HtmlRenderOptions): Nodes[] {
+  if (!('children' in node)) return [node]
+  const children = (node.children as Nodes[]).flatMap(child => resolveLinks(child, options))
+  if (node.type !== 'link') return [{ ...node, children } as Nodes]
+  const id = node.url.startsWith('#') ? options.resolveAnchor(node.url.slice(1)) : undefined
+  const { lessonLinks = {}, downloads = {} } = options
+  const download = Object.hasOwn(downloads, node.url) ? downloads[node.url] : undefined
+  if (download) return [{ ...toDownloadNode(node, download), url: `../${download.href}`, children } as Nodes]
+  const lesson = Object.hasOwn(lessonLinks, node.url) ? `../${lessonLinks[node.url]}` : undefined
+  const url = id === undefined ? (lesson ?? toExternalUrl(node.url)) : `#${id}`
+  return url ? [{ ...node, url, children } as Nodes] : children
+}

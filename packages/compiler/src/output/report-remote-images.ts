@@ -1,0 +1,73 @@
+import type { Nodes, RootContent } from 'mdast'
+import type { Article } from '../model/article.ts'
+import type { PublicFilter } from '../transform/public-content.ts'
+import type { ImageLookup, RemoteImage } from '../model/image-lookup.ts'
+import { locateLine } from '../model/article.ts'
+import { getStartLine } from '../model/nodes.ts'
+import { isMediaFile } from '../model/media.ts'
+import { isRemoteUrl, normalizeRemoteUrl } from '../model/remote-url.ts'
+import { truncateUrl } from '../transform/images/resolve-images.ts'
+
+function findPlaceholders(node: Nodes): { node: Nodes; url: string }[] {
+  if (node.data?.remoteImages) return node.data.remoteImages.map(url => ({ node, url }))
+  return 'children' in node ? node.children.flatMap(findPlaceholders) : []
+}
+
+function listBlocksBelow(heading: RootContent, blocks: RootContent[]): RootContent[] {
+  if (heading.type !== 'heading') return []
+  const rest = blocks.slice(blocks.indexOf(heading) + 1)
+  const end = rest.findIndex(block => block.type === 'heading' && block.depth <= heading.depth)
+  return end < 0 ? rest : rest.slice(0, end)
+}
+
+function reportImage(article: Article, node: Nodes, url: string): RemoteImage[] {
+  const line = getStartLine(node, article)
+  const image = { url, ...locateLine(article, line) }
+  const localMatch = node.type === 'image' ? node.data?.localMatch : undefined
+  if (!localMatch) {
+    const fix = 'run with --download-images, or save it beside the article'
+    article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')
+    return [image]
+  }
+
+  const canDownload = !isMediaFile(localMatch)
+  const fix = canDownload ? 'run with --download-images' : 'save the right one beside the article'
+  const problem = `remote image ${truncateUrl(url)} is replaced by the local file ${localMatch}, which has a similar path`
+  article.report.notify(line, `${problem}. If that is the same file, use its path. Otherwise, ${fix}`, 'remote-image')
+  return canDownload ? [{ ...image, localMatch }] : []
+}
+
+/** Reports the public remote images that have no copy, and returns them. */
+export function reportRemoteImages(article: Article, { filterBlocks, isVisible }: PublicFilter): RemoteImage[] {
+  const { children } = article.tree
+  // The filter keeps the heading of a section whose slides are all hidden, but no output shows it.
+  const blocks = children.filter(block => {
+    const content = findPlaceholders(block).length > 0 ? listBlocksBelow(block, children) : []
+    return content.length === 0 || filterBlocks(content).length > 0
+  })
+  const answers = article.directives
+    .filter(({ line }) => isVisible(line))
+    .flatMap(({ notes = [] }) => notes.filter(({ data }) => data?.answer))
+
+  return [...filterBlocks(blocks), ...answers]
+    .flatMap(findPlaceholders)
+    .flatMap(({ node, url }) => reportImage(article, node, url))
+}
+
+/** Wraps the lookup of the cover's image and the logo, to collect those that are remote and have no copy. */
+export function trackFrontMatterImages(
+  { file, meta }: Article,
+  findImage?: ImageLookup,
+): { find?: ImageLookup; missing: RemoteImage[] } {
+  const missing: RemoteImage[] = []
+  if (!findImage) return { missing }
+
+  const logo = meta.look?.logo
+  const find: ImageLookup = url => {
+    const found = findImage(url)
+    const line = url === logo?.address ? logo.line : 1
+    if ('problem' in found && isRemoteUrl(url)) missing.push({ url: normalizeRemoteUrl(url), file, line })
+    return found
+  }
+  return { find, missing }
+}

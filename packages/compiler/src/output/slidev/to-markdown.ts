@@ -1,0 +1,305 @@
+import type {
+  Code,
+  Emphasis,
+  Heading,
+  Image,
+  InlineCode,
+  Link,
+  List,
+  ListItem,
+  Parents,
+  PhrasingContent,
+  RootContent,
+  Strong,
+  Table,
+  Text,
+} from 'mdast'
+import type { Handle, Info, Join, State } from 'mdast-util-to-markdown'
+import type { SpanningCell } from '../../model/merged-cells.ts'
+import type { RubyNode, ScriptNode } from '../../model/nodes.ts'
+import type { InlineMath, Math } from '../../transform/restore-formulas.ts'
+import type { TextTarget } from './escape.ts'
+import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
+import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
+import { readCaptions } from '../../layout/slides/captions.ts'
+import { describeDrawing } from '../describe-drawing.ts'
+import { isAudioFile, isMediaFile } from '../../model/media.ts'
+import { getItemMarker, hasOwnMarkers, separateNestedList } from '../../model/list-markers.ts'
+import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { escapeHtml, escapeText } from './escape.ts'
+
+/** Created lazily, once the handlers below are initialized. */
+const optionsByTarget = { slide: createLazyOptions('slide'), notes: createLazyOptions('notes') }
+
+/** Serializes blocks to Markdown with all text escaped. */
+export function serializeBlocks(blocks: RootContent[], target: TextTarget): string {
+  if (blocks.length === 0) return ''
+  return toMarkdown({ type: 'root', children: blocks }, optionsByTarget[target]()).trim()
+}
+
+/** Serializes inline content to one line. */
+export function serializeInline(children: PhrasingContent[], target: TextTarget): string {
+  return serializeBlocks([{ type: 'paragraph', children }], target)
+}
+
+function createLazyOptions(target: TextTarget) {
+  let options: ReturnType<typeof createOptions> | undefined
+  return () => (options ??= createOptions(target))
+}
+
+function createOptions(target: TextTarget) {
+  return {
+    bullet: '-',
+    bulletOther: '*',
+    bulletOrdered: '.',
+    listItemIndent: 'one',
+    fences: true,
+    rule: '*',
+    setext: false,
+    tightDefinitions: true,
+    join: [separateNestedList] as Join[],
+    handlers: {
+      text: createTextHandler(target),
+      emphasis: createEmphasisHandler('*', 'em'),
+      strong: createEmphasisHandler('**', 'strong'),
+      delete: createEmphasisHandler('~~', 'del'),
+      inlineCode: createInlineCodeHandler(target),
+      break: () => '<br>',
+      ...(target === 'slide' && { list: serializeList }),
+      heading: serializeHeading,
+      link: serializeLink,
+      image: serializeImage,
+      inlineMath: serializeInlineMath,
+      math: ({ value }: Math) => `$$ ${escapeTex(value)} $$`,
+      code: createCodeHandler(target),
+      table: (node: Table, parent: Parents | undefined, state: State, info: Info) =>
+        target === 'slide' && hasMergedCells(node)
+          ? serializeMergedTable(node)
+          : serializeTable(node, parent, state, info),
+      ruby: createRubyHandler(target),
+      superscript: createScriptHandler('sup'),
+      subscript: createScriptHandler('sub'),
+      footnoteReference: (node: { label?: string | null; identifier: string }) =>
+        `<sup class="footnote">${escapeHtml(node.label ?? node.identifier)}</sup>`,
+    } as unknown as Record<string, Handle>,
+  } as const
+}
+
+function wrapMarker(item: ListItem): ListItem {
+  const marker = getItemMarker(item)
+  const [head, ...blocks] = item.children
+  const [first, ...rest] = head?.type === 'paragraph' ? head.children : []
+  if (!marker || first?.type !== 'text') return item
+  const children: PhrasingContent[] = [
+    { type: 'html', value: `<span class="list-marker">${marker.replace('(', '&#40;')}</span>` },
+    { type: 'text', value: first.value.slice(marker.length) },
+    ...rest,
+  ]
+  return { ...item, children: [{ type: 'paragraph', children }, ...blocks] }
+}
+
+/** Marks up letters and Roman numerals, so that they take the place of the bullets. */
+function serializeList(node: List, parent: Parents | undefined, state: State, info: Info): string {
+  const list = hasOwnMarkers(node) ? { ...node, children: node.children.map(wrapMarker) } : node
+  return defaultHandlers.list(list, parent, state, info)
+}
+
+/** Always on one line: a multi-line heading would be underlined with dashes, which end a slide. */
+function serializeHeading(node: Heading, _: Parents | undefined, state: State, info: Info): string {
+  const content = state.containerPhrasing(node, { ...info, before: '# ', after: '\n' })
+  return `${'#'.repeat(node.depth)} ${content.replaceAll(/\n */g, ' ')}`.trimEnd()
+}
+
+function createTextHandler(target: TextTarget): Handle {
+  return (node: Text, parent: Parents | undefined, { stack }: State, info: Info) => {
+    const start = parent?.type === 'paragraph' && parent.children[0] === node
+    const opens = start && (info.before === '\n' || info.before === '' || info.before === '\n\n')
+    const content = escapeText(node.value, target, opens || (start && !/\S/.test(info.before)))
+    // In a list, "(c) 1492" is a choice, not a copyright notice.
+    return stack.includes('listItem') ? content.replace(/^\((?=c\))/i, '\\(') : content
+  }
+}
+
+/** Escapes anything that would end the formula, the notes or the slide early. */
+function escapeTex(tex: string): string {
+  let isOpen = false
+  return tex
+    .replace(/(?<!\\)\$/g, () => {
+      isOpen = !isOpen
+      return isOpen ? '\\(' : '\\)'
+    })
+    .replace(/-(?=->|-{2})|<(?=!--)/g, '$&{}')
+}
+
+const RE_UNESCAPED_BAR = /(?<!\\)\|/
+const RE_JOINS_FORMULA = /^[\p{L}\p{N}$]/u
+
+function serializeInlineMath({ value }: InlineMath, _: Parents | undefined, { stack }: State, { after }: Info): string {
+  // The table parser removes one backslash before each bar, so a formula whose author escaped them needs no more.
+  const splitsCell = stack.includes('tableCell') && RE_UNESCAPED_BAR.test(value)
+  const tex = escapeTex(splitsCell ? value.replaceAll('|', '\\|') : value)
+
+  return `$${tex}$${RE_JOINS_FORMULA.test(after) ? '<span></span>' : ''}`
+}
+
+const RE_WORD_EDGE = /^[\p{L}\p{N}](?:.*[\p{L}\p{N}])?$/su
+
+/** Uses `*…*` where that is unambiguous, otherwise the HTML element. */
+function createEmphasisHandler(delimiter: string, element: string): Handle {
+  return (node: Emphasis | Strong, _: Parents | undefined, state: State, info: Info) => {
+    const inner = state.containerPhrasing(node, { ...info, before: 'x', after: 'x' })
+    const { hName, hProperties } = node.data ?? {}
+    if (hName) return `<${hName}${hProperties?.style ? ` style="${hProperties.style}"` : ''}>${inner}</${hName}>`
+    const before = info.before.at(-1) ?? ' '
+    const after = info.after[0] ?? ' '
+    const isUnambiguous = RE_WORD_EDGE.test(inner) && /[\s(«“"]/.test(before) && /[\s).,;:!?»”"]/.test(after)
+    return isUnambiguous && toPlainText(node) !== ''
+      ? `${delimiter}${inner}${delimiter}`
+      : `<${element}>${inner}</${element}>`
+  }
+}
+
+function createScriptHandler(element: string): Handle {
+  return (node: ScriptNode, _: Parents | undefined, state: State, info: Info) => {
+    const content = state.containerPhrasing(node as unknown as Strong, { ...info, before: 'x', after: 'x' })
+    return `<${element}>${content}</${element}>`
+  }
+}
+
+/** Notes are also exported as plain text, so their readings are in parentheses. */
+function createRubyHandler(target: TextTarget): Handle {
+  return (node: RubyNode, _: Parents | undefined, state: State, info: Info) => {
+    const base = state.containerPhrasing(node as unknown as Strong, { ...info, before: 'x', after: 'x' })
+    return target === 'slide'
+      ? `<ruby>${base}<rp>(</rp><rt>${escapeText(node.reading, target, false)}</rt><rp>)</rp></ruby>`
+      : `${base}\\(${escapeText(node.reading, target, false)})`
+  }
+}
+
+function createInlineCodeHandler(target: TextTarget): Handle {
+  return (node: InlineCode) => {
+    const value = node.value.replace(/\n/g, ' ')
+    // eslint-disable-next-line no-control-regex
+    if (/<!--|-->|\[click|[`|\u0000-\u001F]|^\s|\s$|<Tweet|<BlueSky|^$|\]\(|\{monaco|url\(|\$.*\$/i.test(value))
+      return `<code${target === 'slide' ? ' v-pre' : ''}>${escapeHtml(value)}</code>`
+    return `\`${value}\``
+  }
+}
+
+const RE_PLAIN_URL = /^https?:\/\/[\w.\-/%?=#+;,]+$/
+
+function serializeLink(node: Link, _: Parents | undefined, state: State, info: Info): string {
+  if (RE_PLAIN_URL.test(node.url) && toPlainText(node) === node.url) return `<${node.url}>`
+  // A trailing `[click` would form a Slidev click marker with the link's closing bracket.
+  const inner = state
+    .containerPhrasing(node, { ...info, before: '[', after: ']' })
+    .replace(/\\?\[(?=click(?::[^[\]]*)?$)/i, '&#91;')
+  const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char =>
+    encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
+  )
+  const download = node.data?.hProperties?.download
+  if (download) return `<a href="${url}" download="${escapeHtml(String(download))}">${inner}</a>`
+  // Slidev would take a link to another lesson for a route of this deck.
+  return url.startsWith('../') ? `<a href="${url}">${inner}</a>` : `[${inner}](${url})`
+}
+
+function serializeDrawing(node: Image): string {
+  const { drawing, captionList } = node.data!
+  const captions = captionList ? ` captions="${readCaptions(captionList).map(escapeHtml).join('&#10;')}"` : ''
+  return `<Diagram name="${drawing}" alt="${escapeHtml(describeDrawing(node))}"${captions} />`
+}
+
+function serializeImage(node: Image): string {
+  if (node.data?.svgDrawing) return serializeDrawing(node)
+  if (node.data?.drawing) return `<Diagram name="${node.data.drawing}" />`
+  const size =
+    node.data?.width && node.data.height
+      ? ` width="${Math.round(node.data.width)}" height="${Math.round(node.data.height)}"`
+      : ''
+  if (isMediaFile(node.url)) {
+    return `<video src="${escapeAttribute(node.url)}" aria-label="${escapeHtml(node.alt ?? '')}"${size} ${
+      isAudioFile(node.url) ? 'class="audio" ' : ''
+    }controls playsinline preload="metadata"></video>`
+  }
+  const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
+  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}>`
+}
+
+/** Escapes only quotes, braces and HTML syntax, so that file names stay intact. */
+function escapeAttribute(value: string): string {
+  return value.replace(/[&<>"'`{}]/g, char => `&#${char.codePointAt(0)};`)
+}
+
+/** Code whose mere text would enable a Slidev feature. */
+const RE_TRIGGER = /<Tweet\b|<BlueSky\b|^```mermaid|\{monaco/m
+
+function createCodeHandler(target: TextTarget): Handle {
+  return (node: Code) => {
+    // eslint-disable-next-line no-control-regex
+    const value = node.value.replace(/[\u0000-\u0008\v\f\u000E-\u001F\u007F]/g, '')
+    if (node.data?.drawn)
+      return `<details><summary>Mermaid</summary><pre><code>${escapeHtml(value)}</code></pre></details>`
+    if (target === 'notes' || RE_TRIGGER.test(value) || hasOpenComment(value))
+      return `<pre${target === 'slide' ? ' class="slidev-code plain" v-pre' : ''}><code>${escapeHtml(value)}</code></pre>`
+    const longest = Math.max(2, ...[...value.matchAll(/`+/g)].map(([run]) => run.length))
+    const fence = '`'.repeat(longest + 1)
+    return `${fence}${formatFenceInfo(node)}\n${value}\n${fence}`
+  }
+}
+
+function hasOpenComment(code: string): boolean {
+  return /<!--/.test(code.replace(/<!--[\s\S]*?-->/g, ''))
+}
+
+/** A diagram that wasn't rendered is shown as text. Slidev would otherwise render it in the browser or on a server. */
+const DIAGRAM_LANGUAGES = new Set(['mermaid', 'mmd'])
+
+/** Line highlighting after the language: `{3}`, `{1,4-6}`, or per click, `{1|4-6}`. */
+const RE_HIGHLIGHTED_LINES = /\{(\d[\d,|\- ]*(?:\|all)?)\}/
+
+function formatFenceInfo(node: Code): string {
+  // Shiki's other name for plain text, which setup/shiki.ts styles as a cell's output.
+  if (node.meta === 'output' && node.lang === 'text') return 'txt'
+  const language = resolveCodeLanguage(`${node.lang ?? ''} ${node.meta ?? ''}`) ?? 'text'
+  const known = DIAGRAM_LANGUAGES.has(language) ? 'text' : language
+  const highlighted = node.data?.excerpt
+    ? undefined
+    : RE_HIGHLIGHTED_LINES.exec(`${node.lang ?? ''} ${node.meta ?? ''}`)?.[1]
+  return node.data?.startLine
+    ? `${known} {*}{lines:true,startLine:${node.data.startLine}}`
+    : highlighted
+      ? `${known} {${highlighted}}`
+      : known
+}
+
+/** Markdown tables can't merge cells. Inside HTML, Markdown is parsed only between blank lines. */
+function serializeMergedTable(table: Table): string {
+  const serializeCell = ({ cell, attributes }: SpanningCell, tag: string) => {
+    const list = Object.entries(attributes).map(([name, value]) => ` ${name}="${value}"`)
+    return `<${tag}${list.join('')}>\n\n${serializeInline(cell.children, 'slide')}\n\n</${tag}>`
+  }
+  const serializeRows = (rows: SpanningCell[][], tag: string) =>
+    rows.map(row => `<tr>${row.map(cell => serializeCell(cell, tag)).join('')}</tr>`).join('')
+  const { head, body } = joinMergedCells(table)
+  return `<table><thead>${serializeRows(head, 'th')}</thead><tbody>${serializeRows(body, 'td')}</tbody></table>`
+}
+
+function serializeTable(node: Table, _: Parents | undefined, state: State, info: Info): string {
+  const width = Math.max(...node.children.map(row => row.children.length))
+  const exit = state.enter('tableCell')
+  const lines = node.children.map(row => {
+    const cells = Array.from({ length: width }, (_, i) => {
+      const cell = row.children[i]
+      return cell ? state.containerPhrasing(cell, { ...info, before: ' ', after: ' ' }) : ''
+    })
+    return `| ${cells.join(' | ')} |`
+  })
+  exit()
+
+  const delimiters = Array.from({ length: width }, (_, i) => {
+    const align = node.align?.[i]
+    return align === 'center' ? ':---:' : align === 'right' ? '---:' : align === 'left' ? ':---' : '---'
+  })
+  return [lines[0], `| ${delimiters.join(' | ')} |`, ...lines.slice(1)].join('\n')
+}

@@ -1,0 +1,80 @@
+import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { CodeLineTest, CodeLookup, InlineMatch, PrivateIds } from './dialect.ts'
+import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
+import { createCodeLookup, createNonTextLookup } from '../markdown/find-code-regions.ts'
+import { parseCached } from '../markdown/parse.ts'
+import { findTitlesById } from './quarto.ts'
+import { dialects } from './registry.ts'
+import { applyEdits, createLineLookup } from './shared/collected-content.ts'
+
+/**
+ * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
+ */
+export function rewriteBlocks(text: string, privateIds: PrivateIds, rules: LayoutRules): string {
+  return dialects
+    .flatMap(({ blocks = [] }) => blocks)
+    .reduce((text, { detect, rewrite }) => {
+      const isDetected = typeof detect === 'function' ? detect(text) : detect.test(text)
+      return isDetected ? rewrite(text, createCodeLineTest(text), privateIds, rules) : text
+    }, text)
+}
+
+/** Removes component and template tags, keeping their content. */
+export function rewriteTags(text: string, collected: CollectedContent): string {
+  const codeAt: CodeLookup = createCodeLookup(parseCached(text))
+  return applyEdits(
+    text,
+    dialects.flatMap(({ tags }) => tags?.(text, codeAt, collected) ?? []),
+  )
+}
+
+/** Creates a test for whether a zero-based line is inside code. Parses the text on first use. */
+export function createCodeLineTest(text: string): CodeLineTest {
+  let cached: { starts: number[]; codeAt: CodeLookup } | undefined
+  return line => {
+    cached ??= {
+      starts: [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)],
+      codeAt: createCodeLookup(parseCached(text)),
+    }
+    const start = cached.starts[line]!
+    return cached.codeAt(start + /^\s*/.exec(text.slice(start, start + 200))![0].length) !== undefined
+  }
+}
+
+const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
+
+/**
+ * Rewrites inline syntax such as wikilinks, highlights, footnotes, superscripts and subscripts. Skips code, URLs and
+ * HTML.
+ */
+export function rewriteInline(text: string, collected: CollectedContent, privateIds: PrivateIds): string {
+  const found = inlineRules.flatMap(({ pattern, replace }) =>
+    [...text.matchAll(pattern)].map(match => ({ match, replace })),
+  )
+  if (found.length === 0) return text
+  const regionAt = createNonTextLookup(parseCached(text), text)
+  const lineAt = createLineLookup(text)
+  let cached: Map<string, string> | undefined
+  const context: Omit<InlineMatch, 'match'> = {
+    text,
+    collected,
+    lineAt,
+    getTitles: () => (cached ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
+  }
+  return applyEdits(
+    text,
+    found.flatMap(({ match, replace }): TextEdit[] => {
+      const start = match.index
+      const end = start + match[0].length
+      const result = regionAt(start) === undefined ? replace({ match, ...context }) : undefined
+      if (result === undefined) return []
+      if (typeof result === 'string') return [{ start, end, replacement: result }]
+      return 'start' in result
+        ? [result]
+        : [
+            { start, end: start + result.delimiterLength, replacement: result.opens },
+            { start: end - result.delimiterLength, end, replacement: result.closes },
+          ]
+    }),
+  )
+}

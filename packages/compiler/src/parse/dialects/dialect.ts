@@ -1,0 +1,71 @@
+import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
+
+/** Returns the end of the code containing an offset, or undefined outside code. */
+export type CodeLookup = (offset: number) => number | undefined
+/** Whether a zero-based line is inside code. */
+export type CodeLineTest = (line: number) => boolean
+/** The IDs of the headings whose titles a cross-reference must not show. */
+export type PrivateIds = ReadonlySet<string>
+
+/** A tool's Markdown extensions and how to convert them to standard Markdown. Every rule must preserve line numbers. */
+export interface Dialect {
+  /** Rewrites for whole documents and multi-line blocks. Each runs only if `detect` matches. */
+  blocks?: {
+    detect: RegExp | ((text: string) => boolean)
+    rewrite: (text: string, isCode: CodeLineTest, privateIds: PrivateIds, rules: LayoutRules) => string
+  }[]
+  /** Edits for tags that wrap content, over any number of lines. */
+  tags?: (text: string, codeAt: CodeLookup, collected: CollectedContent) => TextEdit[]
+  /** Rewrites one line. Returns undefined if the line is not this dialect's syntax. */
+  line?: (line: LineContext) => string | undefined
+  /** Rules for inline syntax. */
+  inline?: InlineRule[]
+}
+
+/** A line outside code. */
+export interface LineContext {
+  line: string
+  at: number
+  /** All lines. A rule may modify those that belong to its construct. */
+  lines: string[]
+  /** Collects outdented lines, which no longer count as indented code. */
+  outdented: Set<number>
+  collected: CollectedContent
+}
+
+/**
+ * A pattern and its replacement: Markdown for the whole match, new delimiters, or an edit to another range. Returning
+ * undefined leaves the text unchanged.
+ */
+export interface InlineRule {
+  pattern: RegExp
+  replace: (found: InlineMatch) => string | DelimiterReplacement | TextEdit | undefined
+}
+
+export interface InlineMatch {
+  match: RegExpMatchArray & { index: number }
+  text: string
+  collected: CollectedContent
+  lineAt: (offset: number) => number
+  /** Returns the titles of public headings by explicit ID. */
+  getTitles: () => Map<string, string>
+}
+
+/** Replaces the delimiters at both ends of a match. */
+export interface DelimiterReplacement {
+  delimiterLength: number
+  opens: string
+  closes: string
+}
+
+/** Replaces a pair of delimiters with an HTML element's tags. */
+export function wrapInElement(name: string, delimiterLength: number): DelimiterReplacement {
+  return { delimiterLength, opens: `<${name}>`, closes: `</${name}>` }
+}
+
+/** Whether the match is on a heading line. */
+export function isInHeading({ match: { index }, text }: InlineMatch): boolean {
+  const start = text.lastIndexOf('\n', index - 1) + 1
+  return /^#{1,6}[ \t]/.test(text.slice(start, start + 8))
+}

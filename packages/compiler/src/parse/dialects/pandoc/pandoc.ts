@@ -1,0 +1,65 @@
+import type { Dialect } from '../dialect.ts'
+import { PAUSE_SENTINEL } from '../../../model/sentinel-characters.ts'
+import { isInHeading } from '../dialect.ts'
+import { parseInlineFootnote } from '../shared/inline-footnotes.ts'
+import { convertDefinitionLists, RE_DEFINITIONS } from './definition-lists.ts'
+import { convertGridTables, RE_GRID_TABLE } from './grid-tables.ts'
+import { convertRawFences, RE_RAW_FENCE } from './raw-fences.ts'
+import { convertSimpleTables, RE_SIMPLE_TABLE } from './simple-tables.ts'
+
+/** Auto-numbered list items: `(@)` and `#.`. */
+const RE_NUMBER = /^([ \t]*)(?:\(@[\w-]*\)|#\.)[ \t]+(?=\S)/
+/** A line of a line block. */
+const RE_LINE = /^\| ([^|]+)$/
+const RE_PAUSE = /^[ \t]*\. \. \.[ \t]*$/
+/** The start of any block other than a paragraph. */
+const RE_BLOCK = /^[ \t]*(?:[-*+][ \t]|\d+[.)][ \t]|[#>|<]|[:`~]{3}|!\[|\$\$)/
+
+/** Pandoc Markdown, also used by R Markdown and Quarto. Its speaker notes are handled in `speaker/`. */
+export const pandoc: Dialect = {
+  blocks: [
+    { detect: RE_RAW_FENCE, rewrite: convertRawFences },
+    { detect: RE_GRID_TABLE, rewrite: convertGridTables },
+    { detect: RE_SIMPLE_TABLE, rewrite: convertSimpleTables },
+    { detect: RE_DEFINITIONS, rewrite: convertDefinitionLists },
+  ],
+  line({ line, lines, at }) {
+    const next = lines[at + 1] ?? ''
+    const [number, indent = ''] = RE_NUMBER.exec(line) ?? []
+    if (number !== undefined) return `${indent}1. ${line.slice(number.length)}`
+    const [, content] = RE_LINE.exec(line) ?? []
+    if (content !== undefined && !/^\|[ :-]+\|/.test(next)) return `${content}${RE_LINE.test(next) ? '\\' : ''}`
+    if (!RE_PAUSE.test(line)) return undefined
+    const below = lines.findIndex((next, i) => i > at && next.trim() !== '')
+    if (below > 0 && !RE_BLOCK.test(lines[below]!)) lines[below] = `${PAUSE_SENTINEL}${lines[below]!.trimStart()}`
+    return ''
+  },
+  inline: [
+    {
+      pattern: /\^\[/g,
+      replace: ({ match, text, collected }) => parseInlineFootnote(text, match.index, collected),
+    },
+    {
+      pattern: /(?<=[\p{Script=Latin}\p{Script=Greek})^])~([\p{L}\p{N}+\-=()]{1,12})~(?!~)/gu,
+      replace: ({ match }) => `<sub>${match[1]}</sub>`,
+    },
+    {
+      pattern: /(?<=[\p{L}\p{N})~])\^([^\s^]{1,16})\^(?![\p{L}\p{N}([^])/gu,
+      replace: ({ match }) => (isBalanced(match[1]!) ? `<sup>${match[1]}</sup>` : undefined),
+    },
+    // Attributes of spans, links, images, headings and inline code.
+    { pattern: /(?<![\]!\\])\[([^[\]\n]+)\]\{[.#:][^{}\n]*\}/g, replace: ({ match }) => match[1] },
+    { pattern: /(?<=\]\([^()\s]*\))\{[^{}\n]*\}/g, replace: () => '' },
+    {
+      pattern: /\{(?:-|[. ][^{}\n]*|[^{}#=\n]*=[^{}\n]*)\}(?=[ \t]*$)/gm,
+      replace: found =>
+        isInHeading(found) ? (/#[\w:.-]+/.exec(found.match[0])?.[0].replace(/^.*$/, '{$&}') ?? '') : undefined,
+    },
+    { pattern: /(?<=`)\{[.=#][^{}\n]*\}/g, replace: () => '' },
+  ],
+}
+
+function isBalanced(content: string): boolean {
+  let depth = 0
+  return [...content].every(char => (depth += char === '(' ? 1 : char === ')' ? -1 : 0) >= 0) && depth === 0
+}

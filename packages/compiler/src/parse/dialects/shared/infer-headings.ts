@@ -1,0 +1,117 @@
+import type { Heading, Paragraph, RootContent, Text } from 'mdast'
+import { toPlainText } from '../../../model/nodes.ts'
+import { isPlainTextFormula } from '../../../text/math/plain-text-formula.ts'
+
+const MAX_HEADING_LENGTH = 60
+const RE_SENTENCE = /[.!:;,…。！：][\])"'”»]?$/u
+
+function isHeadingText(line: string): boolean {
+  return (
+    line.length <= MAX_HEADING_LENGTH && !line.includes('\n') && !RE_SENTENCE.test(line) && !isPlainTextFormula(line)
+  )
+}
+
+/** A single line, plain or fully bold, that is not a sentence. */
+function isHeadingCandidate(block: RootContent | undefined): block is Paragraph {
+  return (
+    block?.type === 'paragraph' &&
+    block.children.length === 1 &&
+    ['text', 'strong'].includes(block.children[0]!.type) &&
+    isHeadingText(toPlainText(block))
+  )
+}
+
+/** `1. Where it comes from` above a paragraph parses as a list, but is meant as a heading. */
+function unwrapNumberedHeading(block: RootContent, next: RootContent | undefined): RootContent {
+  if (block.type !== 'list' || !block.ordered || block.children.length > 1 || next?.type !== 'paragraph') return block
+  const [line, ...others] = block.children[0]!.children
+  return others.length === 0 && isHeadingCandidate(line) ? line : block
+}
+
+/** Splits off a paragraph's first line if it ends early, which shows that the break is deliberate. */
+function splitFirstLine(block: RootContent): RootContent[] {
+  const [first, ...rest] = block.type === 'paragraph' ? block.children : []
+  if (first?.type !== 'text' || !block.position) return [block]
+  const [line, next = '', ...others] = first.value.split('\n') as [string, ...string[]]
+  const [word] = next.split(' ')
+  const fullest = Math.max(...[next, ...others].map(({ length }) => length))
+  if (!isHeadingText(line) || !word || line.length + 1 + word.length > fullest) return [block]
+  const { start, end } = block.position
+  const [ends, begins] = [line.length, line.length + 1].map(length => start.offset! + length)
+  const above = { start, end: { line: start.line, column: start.column + line.length, offset: ends } }
+  const below = { start: { line: start.line + 1, column: 1, offset: begins }, end }
+  const createText = (value: string, position: Text['position']): Text => ({ type: 'text', value, position })
+  return [
+    { type: 'paragraph', children: [createText(line, above)], position: above },
+    {
+      type: 'paragraph',
+      children: [createText([next, ...others].join('\n'), { ...below, end: first.position?.end ?? end }), ...rest],
+      position: below,
+    },
+  ]
+}
+
+/** Maps each content block to the next, skipping directives and speaker notes. */
+function mapNextBlocks(blocks: RootContent[]): Map<RootContent, RootContent | undefined> {
+  const contentBlocks = blocks.filter(({ type }) => type !== 'html')
+  return new Map(contentBlocks.map((block, at) => [block, contentBlocks[at + 1]]))
+}
+
+const isBold = (block: RootContent) => isHeadingCandidate(block) && block.children[0]!.type === 'strong'
+
+/** Drops the bold, since headings are already bold. */
+function toHeading(line: Paragraph, depth: Heading['depth']): Heading {
+  const { children, ...rest } = line
+  const [only] = children
+  return { ...rest, type: 'heading', depth, children: only?.type === 'strong' ? only.children : children }
+}
+
+/** If the title is the only heading, as in many Word files, two or more bold lines become section headings. */
+function inferBoldHeadings(blocks: RootContent[]): RootContent[] {
+  const next = mapNextBlocks(blocks)
+  const isHeading = (block: RootContent): block is Paragraph => {
+    const following = next.get(block)
+    return isBold(block) && !!following && following.type !== 'thematicBreak' && !isHeadingCandidate(following)
+  }
+  const count = blocks.filter(isHeading).length
+  return count < 2 ? blocks : blocks.map(block => (isHeading(block) ? toHeading(block, 2) : block))
+}
+
+/**
+ * Infers headings for text without Markdown headings, from short plain or bold lines above other content. Such a line
+ * at the very start is the title.
+ * @param input the article's blocks
+ * @param hasTitle whether the front matter has a title
+ */
+export function inferHeadings(input: RootContent[], hasTitle: boolean): RootContent[] {
+  const headings = input.filter(({ type }) => type === 'heading') as Heading[]
+  if (headings.length === 1 && headings[0]!.depth === 1) return inferBoldHeadings(input)
+  if (headings.length > 0) return input
+  const below = mapNextBlocks(input)
+  const blocks = input.flatMap(block => splitFirstLine(unwrapNumberedHeading(block, below.get(block))))
+  const next = mapNextBlocks(blocks)
+  const contentBlocks = [...next.keys()]
+  const isAboveText = (block: RootContent | undefined) => {
+    const following = block && next.get(block)
+    return (
+      isHeadingCandidate(block) && !!following && following.type !== 'thematicBreak' && !isHeadingCandidate(following)
+    )
+  }
+  const title =
+    !hasTitle && isHeadingCandidate(contentBlocks[0]) && contentBlocks.length > 1 ? contentBlocks[0] : undefined
+  // Two consecutive lines are a section and its first subsection. More are a list or a poem.
+  const isFree = (block: RootContent | undefined) => block === title || !isHeadingCandidate(block)
+  const parts = new Set(
+    contentBlocks.filter(
+      (block, at) => !isFree(block) && isAboveText(next.get(block)) && isFree(contentBlocks[at - 1]),
+    ),
+  )
+  const depths = new Map(
+    contentBlocks.flatMap((block, at): [RootContent, Heading['depth']][] => {
+      if (block === title) return [[block, 1]]
+      if (parts.has(block)) return [[block, 2]]
+      return isAboveText(block) ? [[block, parts.has(contentBlocks[at - 1]!) ? 3 : 2]] : []
+    }),
+  )
+  return blocks.map(block => (depths.has(block) ? toHeading(block as Paragraph, depths.get(block)!) : block))
+}

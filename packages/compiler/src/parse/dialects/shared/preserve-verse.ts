@@ -1,0 +1,54 @@
+import type { Blockquote, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
+import { toPlainText } from '../../../model/nodes.ts'
+
+const MIN_STANZA_LINES = 3
+/** Assumed minimum wrap width, in characters. */
+const DEFAULT_LINE_WIDTH = 60
+const RE_BEGINS = /^[^\p{L}\p{N}]*\p{Lu}/u
+
+/** A field such as `To: all`, in a letter header or a list of values. */
+const RE_FIELD = /^[^\s:]+(?: [^\s:]+)?:\s/
+
+/** Splits a paragraph at soft and hard line breaks. */
+function splitLines({ children }: Paragraph): PhrasingContent[][] {
+  const lines: PhrasingContent[][] = [[]]
+  for (const child of children) {
+    if (child.type === 'break') {
+      lines.push([])
+      continue
+    }
+    const [first = '', ...others] = child.type === 'text' ? child.value.split('\n') : []
+    lines.at(-1)!.push(child.type === 'text' ? { ...child, value: first } : child)
+    lines.push(...others.map(value => [{ type: 'text', value } satisfies Text]))
+  }
+  const isEmpty = (node: PhrasingContent) => node.type === 'text' && node.value === ''
+  return lines.map(line => line.filter(node => !isEmpty(node))).filter(line => line.length > 0)
+}
+
+/** Whether the breaks are deliberate: each line is capitalized, and the next word would have fitted on it. */
+function isVerse(lines: string[], lineWidth: number): boolean {
+  return (
+    lines.length >= MIN_STANZA_LINES &&
+    lines.every(line => RE_BEGINS.test(line) && line.length <= DEFAULT_LINE_WIDTH) &&
+    !lines.every(line => RE_FIELD.test(line)) &&
+    lines.slice(1).every((line, at) => lines[at]!.length + 1 + line.split(' ')[0]!.length <= lineWidth)
+  )
+}
+
+/** Preserves the line breaks of poems by turning each stanza into a blockquote. */
+export function preserveVerse(blocks: RootContent[], text: string): RootContent[] {
+  const lineWidth = Math.max(DEFAULT_LINE_WIDTH, ...text.split('\n').map(({ length }) => length))
+  return blocks.map(block => {
+    const lines = block.type === 'paragraph' ? splitLines(block) : []
+    if (
+      block.type !== 'paragraph' ||
+      !isVerse(
+        lines.map(line => toPlainText(line)),
+        lineWidth,
+      )
+    )
+      return block
+    const children = lines.flatMap((line, at) => (at === 0 ? line : [{ type: 'break' } as const, ...line]))
+    return { type: 'blockquote', position: block.position, children: [{ ...block, children }] } satisfies Blockquote
+  })
+}

@@ -1,0 +1,112 @@
+import type { Directive } from '../../model/directive.ts'
+import type { ValueParser } from './value-parsers.ts'
+import { SELECTABLE_LAYOUTS } from '../../layout/layouts/registry.ts'
+import {
+  createChoiceParser,
+  parseCount,
+  parseData,
+  parseFlag,
+  parseId,
+  parseMinutes,
+  parseName,
+  parseOnly,
+  parseOptionalText,
+  parseRecording,
+  parseText,
+} from './value-parsers.ts'
+
+interface DirectiveOptions<T> {
+  value: ValueParser<T>
+  /** `slide`: can follow `this` to target one slide. `section`: always applies up to the next heading or break. */
+  scope: 'slide' | 'section'
+  /** Returns the fields that the directive sets. Those under `config` are the slide options of deck.config.ts. */
+  set: (value: T) => Partial<Directive>
+}
+
+interface DirectiveDefinition {
+  scope: 'slide' | 'section'
+  /** Parses the text after the directive's name. Returns either `problem` or `apply`. */
+  parse: (text: string) => { length: number; problem?: string; apply?: (target: Directive) => void }
+}
+
+function defineDirective<T>({ value: parseValue, scope, set }: DirectiveOptions<T>): DirectiveDefinition {
+  return {
+    scope,
+    parse(text) {
+      const parsed = parseValue(text)
+      if ('problem' in parsed) return parsed
+      const fields = set(parsed.value)
+      return {
+        length: parsed.length,
+        apply: target => Object.assign(target, fields, { config: { ...target.config, ...fields.config } }),
+      }
+    },
+  }
+}
+
+const parseLayout = createChoiceParser(SELECTABLE_LAYOUTS)
+const parseImagePlacement = createChoiceParser(['beside', 'alone'])
+
+/** Names from earlier releases, which still work. */
+export const DIRECTIVE_ALIASES: ReadonlyMap<string, string> = new Map([
+  ['story', 'recording'],
+  ['task', 'exercise'],
+])
+
+/** Everything that can follow `slide:` in a comment. Warnings list the names in this order. */
+export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
+  Object.entries({
+    this: defineDirective({ value: parseCount, scope: 'slide', set: nthSlide => ({ nthSlide }) }),
+    break: defineDirective({
+      value: parseOptionalText,
+      scope: 'section',
+      set: title => ({ break: true, ...(title !== undefined && { title }) }),
+    }),
+    end: defineDirective({
+      value: parseOptionalText,
+      scope: 'section',
+      set: title => ({ end: true, ...(title !== undefined && { title }) }),
+    }),
+    pause: defineDirective({ value: parseFlag, scope: 'section', set: pause => ({ pause }) }),
+    key: defineDirective({ value: parseFlag, scope: 'section', set: key => ({ key }) }),
+    captions: defineDirective({ value: parseFlag, scope: 'section', set: captions => ({ captions }) }),
+    hide: defineDirective({
+      value: parseOnly,
+      scope: 'slide',
+      set: isExact => ({ hide: true, ...(isExact && { isExact }) }),
+    }),
+    skip: defineDirective({ value: parseFlag, scope: 'section', set: skip => ({ skip }) }),
+    text: defineDirective({ value: parseFlag, scope: 'slide', set: text => ({ text }) }),
+    together: defineDirective({ value: parseFlag, scope: 'slide', set: together => ({ together }) }),
+    title: defineDirective({ value: parseText, scope: 'slide', set: title => ({ title }) }),
+    question: defineDirective({ value: parseText, scope: 'slide', set: question => ({ question }) }),
+    file: defineDirective({ value: parseText, scope: 'section', set: file => ({ file }) }),
+    after: defineDirective({ value: parseId, scope: 'section', set: after => ({ after }) }),
+    minutes: defineDirective({ value: parseMinutes, scope: 'slide', set: minutes => ({ config: { minutes } }) }),
+    short: defineDirective({ value: parseFlag, scope: 'slide', set: short => ({ config: { short } }) }),
+    night: defineDirective({ value: parseFlag, scope: 'slide', set: night => ({ config: { night } }) }),
+    incremental: defineDirective({
+      value: parseFlag,
+      scope: 'slide',
+      set: incremental => ({ config: { incremental } }),
+    }),
+    layout: defineDirective({
+      value: parseLayout,
+      scope: 'section',
+      set: layout => ({ config: { layout } }),
+    }),
+    picture: defineDirective({
+      value: parseImagePlacement,
+      scope: 'section',
+      set: picture => ({ config: { picture } }),
+    }),
+    scene: defineDirective({ value: parseName, scope: 'section', set: scene => ({ config: { scene } }) }),
+    input: defineDirective({ value: parseData, scope: 'section', set: input => ({ config: { input } }) }),
+    recording: defineDirective({
+      value: parseRecording,
+      scope: 'section',
+      set: input => ({ config: { scene: 'cluster-story', input } }),
+    }),
+    exercise: defineDirective({ value: parseName, scope: 'section', set: task => ({ config: { task } }) }),
+  }),
+)

@@ -1,0 +1,57 @@
+import type { Directive } from '../../model/directive.ts'
+import { closestMatch } from 'leven'
+import { DIRECTIVE_ALIASES, DIRECTIVES } from './definitions.ts'
+
+/** Each problem includes a suggested fix. */
+export interface ParsedDirective {
+  directive: Directive
+  problems: string[]
+}
+
+const DIRECTIVE_NAMES = [...DIRECTIVES.keys()]
+const RE_NAME = /^[\s,]*([a-z][\w-]*)[ \t]*[:=]?[ \t]*/i
+const RE_REST = /[^\s,][^\n,]*/
+const RE_RANGE_END = /^hide\s+(?:end|stop)$/i
+
+/**
+ * Parses the text after `slide:` in a comment: directives and their values, separated by commas or line breaks.
+ * A text value runs to the end of the comment, so it must come last.
+ */
+export function parseDirective(text: string): ParsedDirective {
+  const directive: Directive = { config: {} }
+  const problems: string[] = []
+  let rest = text.trim()
+  if (RE_RANGE_END.test(rest)) directive.isRangeEnd = true
+  if (rest === '') problems.push(`missing directive. Valid directives: ${DIRECTIVE_NAMES.join(', ')}`)
+  while (rest !== '') {
+    const match = RE_NAME.exec(rest)
+    const name = match?.[1]?.toLowerCase() ?? ''
+    const definition = DIRECTIVES.get(DIRECTIVE_ALIASES.get(name) ?? name)
+    if (!match || !definition) {
+      problems.push(describeUnknownDirective(match?.[1] ?? RE_REST.exec(rest)?.[0] ?? rest))
+      break
+    }
+    const { length, problem, apply } = definition.parse(rest.slice(match[0].length))
+    if (name === 'input') {
+      const start = text.trimEnd().length - rest.length + match[0].length
+      const lineOffset = text.slice(0, start).split('\n').length - 1
+      directive.inputSource = { text: text.slice(start, start + length), lineOffset }
+    }
+    rest = rest.slice(match[0].length + length).replace(/^[\s,]+/, '')
+    if (problem) problems.push(`${name} ${problem}`)
+    else if (directive.nthSlide && definition.scope !== 'slide')
+      problems.push(`"this" can't be used with ${name}, which applies up to the next heading or break. Remove "this"`)
+    else apply?.(directive)
+  }
+  if (directive.config.input !== undefined && directive.config.scene === undefined)
+    problems.push('input needs a scene. Add scene NAME before it')
+  return { directive, problems }
+}
+
+function describeUnknownDirective(name: string): string {
+  if (/^(?:hide[_-]?)?(?:start|begin|stop|end)$/i.test(name))
+    return `unknown directive "${name}". To hide a range, write exactly <!-- slide: hide start --> and <!-- slide: hide end -->`
+  const suggestion = closestMatch(name.toLowerCase(), DIRECTIVE_NAMES, { maxDistance: 2 })
+  const hint = suggestion ? `Did you mean "${suggestion}"?` : `Valid directives: ${DIRECTIVE_NAMES.join(', ')}`
+  return `unknown directive "${name}". ${hint}`
+}

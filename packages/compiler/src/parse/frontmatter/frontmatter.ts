@@ -1,0 +1,149 @@
+import type { ArticleMeta } from '../../model/article-meta.ts'
+import type { FrontmatterBlock } from './find-frontmatter.ts'
+import { parse as parseToml, TomlError } from 'smol-toml'
+import { isMap, LineCounter, parseDocument } from 'yaml'
+import { ArticleError } from '../../model/diagnostics.ts'
+import { applyEdits } from '../dialects/shared/collected-content.ts'
+import { findRangeMarkers } from '../privacy/range-markers.ts'
+import { explainTomlError, explainYamlError } from './error-hints.ts'
+import { findFrontmatter } from './find-frontmatter.ts'
+import { normalizeKeySpaces } from './normalize-spaces.ts'
+import { quoteValues } from './quote-values.ts'
+import { readMeta } from './read-meta.ts'
+
+export type { ArticleMeta } from '../../model/article-meta.ts'
+
+/** `bodyLine` is the 1-based line on which `body` starts in the file. */
+export interface SplitArticle {
+  meta: ArticleMeta
+  body: string
+  bodyLine: number
+  /** The frontmatter's source. */
+  raw?: string
+  /** All of its keys, as written. */
+  data?: Record<string, unknown>
+}
+
+/**
+ * Splits off the frontmatter. Supports TOML between `+++` (also after white space or without the opening fence), YAML
+ * between `---` (also below the title), Pandoc title blocks and unfenced `key: value` lines.
+ * @throws {ArticleError} for an unclosed fence, invalid syntax or a value of the wrong type
+ */
+export function splitFrontMatter(source: string, file: string): SplitArticle {
+  const lines = source.split('\n')
+  const written = findFrontmatter(lines, file)
+  if (!written) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
+  const fence = { ...written, raw: removeClosedRanges(written.raw) }
+  const read = fence.kind === 'TOML' ? { data: readToml(fence, file), quoted: [] } : readYaml(fence, file)
+  if (!read) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
+  const meta = readMeta(read.data, fence, file)
+  meta.refused?.unshift(
+    ...read.quoted.map(line => ({
+      line,
+      message: 'front matter: this value is not valid YAML and was read as plain text. Put it in quotes',
+    })),
+  )
+  if (findRangeMarkers(lines.slice(0, fence.bodyLine - 1).join('\n')).ranges.some(({ unclosed }) => unclosed)) {
+    meta.refused?.push({
+      line: fence.firstLine,
+      message:
+        'front matter: a hidden range crosses its edge, so some text stays public. Put both markers inside it, or below it',
+    })
+  }
+  fence.unread?.forEach(at => (lines[at] = ''))
+  return {
+    meta,
+    raw: fence.raw,
+    data: read.data,
+    ...(fence.opens === undefined
+      ? { body: lines.slice(fence.bodyLine - 1).join('\n'), bodyLine: fence.bodyLine }
+      : {
+          body: lines.map((line, i) => (i >= fence.opens! - 1 && i < fence.bodyLine - 1 ? '' : line)).join('\n'),
+          bodyLine: 1,
+        }),
+  }
+}
+
+function removeClosedRanges(raw: string): string {
+  const closed = findRangeMarkers(raw).ranges.filter(({ unclosed }) => !unclosed)
+  return applyEdits(
+    raw,
+    closed.map(range => ({ ...range, replacement: '' })),
+  )
+}
+
+function readToml(fence: FrontmatterBlock, file: string): Record<string, unknown> {
+  try {
+    return parseToml(fence.raw)
+  } catch (error) {
+    const line = error instanceof TomlError ? error.line : 1
+    throw new ArticleError(
+      file,
+      fence.firstLine + line - 1,
+      `invalid TOML front matter: ${explainTomlError(fence.raw.split('\n')[line - 1] ?? '', getErrorSummary(error))}`,
+    )
+  }
+}
+
+/** An unquoted colour, which YAML would read as a comment. */
+const RE_COLOUR = /^(colou?r:[ \t]+)(#[\da-f]{3,6})[ \t]*$/gim
+
+/** A template placeholder, which YAML would read as a mapping. */
+const RE_TEMPLATE_VALUE = /^([\w-]+:[ \t]+)(\{\{[^{}"\n]*\}\})[ \t]*$/gm
+
+interface ParsedYaml {
+  data: Record<string, unknown>
+  /** Lines whose values had to be quoted. */
+  quoted: number[]
+}
+
+function readYaml(rawFence: FrontmatterBlock, file: string): ParsedYaml | undefined {
+  const fence = {
+    ...rawFence,
+    raw: normalizeKeySpaces(rawFence.raw).replace(RE_COLOUR, '$1"$2"').replace(RE_TEMPLATE_VALUE, '$1"$2"'),
+  }
+  const lineCounter = new LineCounter()
+  const options = { prettyErrors: false, logLevel: 'silent' } as const
+  const strict = parseDocument(fence.raw, { ...options, lineCounter })
+  const lenient = strict.errors.length > 0 ? parseDocument(indentQuoted(fence.raw), options) : strict
+  const repaired = lenient.errors.length > 0 ? quoteValues(fence.raw) : undefined
+  const quoted = repaired && parseDocument(repaired.raw, { ...options, uniqueKeys: false })
+  const document = lenient.errors.length === 0 ? lenient : quoted?.errors.length === 0 ? quoted : strict
+  const error = document.errors[0]
+  if (error) {
+    const { line } = lineCounter.linePos(error.pos[0])
+    throw new ArticleError(
+      file,
+      fence.firstLine + Math.max(line, 1) - 1,
+      `invalid YAML front matter: ${explainYamlError(getErrorSummary(error))}`,
+    )
+  }
+  if (document.contents === null) return { data: {}, quoted: [] }
+  if (!isMap(document.contents)) return undefined
+  try {
+    return {
+      data: document.toJS({ maxAliasCount: 100 }) as Record<string, unknown>,
+      quoted: document === quoted ? repaired!.lines.map(line => fence.firstLine + line) : [],
+    }
+  } catch (error) {
+    throw new ArticleError(file, fence.firstLine, `invalid YAML front matter: ${getErrorSummary(error)}`)
+  }
+}
+
+/** Indents the continuation lines of quoted strings. Site generators accept them unindented, but YAML doesn't. */
+function indentQuoted(raw: string): string {
+  let isOpen = false
+  return raw
+    .split('\n')
+    .map(line => {
+      const wasOpen = isOpen
+      isOpen = wasOpen ? !/(?<!\\)"\s*$/.test(line) : /^[\w-]+:\s*"(?:[^"\\]|\\.)*$/.test(line)
+      return wasOpen ? ` ${line}` : line
+    })
+    .join('\n')
+}
+
+function getErrorSummary(error: unknown): string {
+  const [line = ''] = (error instanceof Error ? error.message : String(error)).split('\n')
+  return line.replace(/^Invalid TOML document: /, '').trim()
+}

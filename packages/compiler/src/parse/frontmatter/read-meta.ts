@@ -1,0 +1,189 @@
+import type { ArticleMeta } from '../../model/article-meta.ts'
+import type { FrontmatterFields } from './fields.ts'
+import type { FrontmatterBlock } from './find-frontmatter.ts'
+import { parseLanguageTag } from '../../text/prose/language-tag.ts'
+import { readInlineReferences } from '../citations/inline-references.ts'
+import { parseAuthorNames } from './author-names.ts'
+import { parseDate } from './dates.ts'
+import { listHideNames, readExtends } from './extends.ts'
+import { createTypeError, createWarning, findKeyLine, readIfText, readNames, readText } from './fields.ts'
+import { parseFooter, parseTitle } from './inline-markup.ts'
+import { normalizeKeys } from './normalize-keys.ts'
+import { readBranding } from './read-branding.ts'
+import { readDeckSettings } from './slidev-headmatter.ts'
+
+/** Returns the properties that its keys set, with any warnings in `refused`. */
+type FieldReader = (fields: FrontmatterFields) => Partial<ArticleMeta>
+
+/** In the order of their diagnostics. List a new key in normalize-keys.ts too. */
+const FIELD_READERS: FieldReader[] = [
+  readBranding,
+  readSite,
+  readDraft,
+  readPublished,
+  readIncremental,
+  readDensity,
+  readAdaptation,
+  readToolSettings,
+  readFooter,
+  readImage,
+  readBibliography,
+  readDownloads,
+  readTitles,
+  createDateReader('date'),
+  createDateReader('updated'),
+  readAuthors,
+  readTags,
+  readLanguage,
+]
+
+const RE_SITE_URL = /^https?:\/\/[^\s"<>]+$/
+const RE_TRAILING_SLASHES = /\/*$/
+const RE_YES = /^(?:true|yes)$/i
+const RE_NO = /^(?:false|no)$/i
+const RE_UNPUBLISHED = /^(?:false|no|off)$/i
+
+/**
+ * Validates parsed front matter.
+ * @throws {ArticleError} for a value of the wrong type, unless a warning is enough
+ */
+export function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, file: string): ArticleMeta {
+  const { data, renamed } = normalizeKeys(written)
+  const parts = FIELD_READERS.map(read => read({ data, renamed, fence, file }))
+
+  const meta: ArticleMeta = { authors: [], tags: [], draft: false }
+  Object.assign(meta, ...parts)
+  if (renamed.length > 0) meta.hasNormalizedKeys = true
+
+  return { ...meta, refused: parts.flatMap(part => part.refused ?? []) }
+}
+
+function rejectField(fields: FrontmatterFields, key: string, fix: string): Partial<ArticleMeta> {
+  return { refused: [createWarning(fields, key, `is left out: ${fix}`)] }
+}
+
+function readSite(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const site = readText(fields, 'site')
+  if (!site) return {}
+  if (RE_SITE_URL.test(site)) return { site: site.replace(RE_TRAILING_SLASHES, '/') }
+
+  return rejectField(fields, 'site', 'use the URL of the site, such as https://example.org/talks/')
+}
+
+function readDraft(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const draft = fields.data.draft ?? false
+  if (typeof draft === 'boolean') return { draft }
+  if (typeof draft === 'string' && RE_YES.test(draft)) return { draft: true }
+  if (typeof draft === 'string' && RE_NO.test(draft)) return { draft: false }
+
+  throw createTypeError(fields, 'draft', 'true or false')
+}
+
+function readPublished(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const { published } = fields.data
+  const isUnpublished = published === false || (typeof published === 'string' && RE_UNPUBLISHED.test(published))
+  return isUnpublished ? { published: false } : {}
+}
+
+function readIncremental(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const incremental = fields.data.incremental ?? false
+  if (incremental === false) return {}
+  if (incremental === true) return { incremental }
+
+  return rejectField(fields, 'incremental', 'use true to reveal list items one click at a time')
+}
+
+function readDensity(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const density = fields.data.density ?? 'talk'
+  if (density === 'talk') return {}
+  if (density === 'reading' || density === 'slides') return { density }
+
+  return rejectField(fields, 'density', 'use talk, reading or slides')
+}
+
+function readAdaptation(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const adaptation = readExtends(fields.data, fields.fence, key => findKeyLine(fields, key))
+  const names = listHideNames(fields.data.hide)
+  if (adaptation.extends || names.length === 0) return adaptation
+
+  return { ...adaptation, ignoredHide: { line: findKeyLine(fields, 'hide'), names } }
+}
+
+function readToolSettings(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const { tool, headmatter, ignored } = readDeckSettings(fields.data)
+  // With `extends:`, `hide:` is Podium's key instead of Slidev's.
+  const refused = ignored
+    .filter(({ key }) => key !== 'hide' || !readAdaptation(fields).extends)
+    .map(({ key, reason }) => createWarning(fields, key, `has no effect. ${reason}`))
+
+  const settings: Partial<ArticleMeta> = { refused }
+  if (tool) settings.tool = tool
+  if (Object.keys(headmatter).length > 0) settings.headmatter = headmatter
+  return settings
+}
+
+function readFooter(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const footer = parseFooter(readIfText(fields, 'footer'))
+  return footer ? { footer } : {}
+}
+
+function readImage(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const image = readIfText(fields, 'image')
+  return image ? { image } : {}
+}
+
+function readBibliography(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const { data } = fields
+  const files = [data.bibliography].flat().filter((file): file is string => typeof file === 'string' && file !== '')
+  const items = readInlineReferences(data.references)
+  if (files.length === 0 && items.length === 0) return {}
+
+  const isListed = data['suppress-bibliography'] !== true
+  return { bibliography: { files, items, line: findKeyLine(fields, 'bibliography'), isListed } }
+}
+
+function readDownloads(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const files = fields.data.downloads
+  return isPathList(files) ? { downloads: { files, line: findKeyLine(fields, 'downloads') } } : {}
+}
+
+/** MyST's `downloads` is a list of objects. */
+function isPathList(value: unknown): value is string[] {
+  return Array.isArray(value) && value.length > 0 && value.every(item => typeof item === 'string')
+}
+
+function readTitles(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const titles = parseTitle(readText(fields, 'title'))
+  const description = readText(fields, 'description')
+  const subtitle = parseTitle(readIfText(fields, 'subtitle')).title || description
+  return { ...titles, subtitle, description }
+}
+
+function createDateReader(key: 'date' | 'updated'): FieldReader {
+  return fields => {
+    const value = fields.data[key] ?? ''
+    const date = toIsoDate(value)
+    if (value === '' || date !== undefined) return { [key]: date }
+
+    // Unlike with `createWarning`, the key's letter case doesn't make this a notice.
+    const message = `front matter: ${key} is left out: the date is ambiguous or invalid, so write it as 2026-11-22`
+    return { [key]: undefined, refused: [{ line: findKeyLine(fields, key), message }] }
+  }
+}
+
+function toIsoDate(value: unknown): string | undefined {
+  if (typeof value === 'string' && value !== '') return parseDate(value)
+  return value instanceof Date && !Number.isNaN(value.valueOf()) ? value.toISOString().slice(0, 10) : undefined
+}
+
+function readAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
+  return { authors: parseAuthorNames(readNames(fields, 'authors', fields.data.author)) }
+}
+
+function readTags(fields: FrontmatterFields): Partial<ArticleMeta> {
+  return { tags: readNames(fields, 'tags') }
+}
+
+function readLanguage(fields: FrontmatterFields): Partial<ArticleMeta> {
+  return { language: parseLanguageTag(readText(fields, 'language') ?? readText(fields, 'lang') ?? '') }
+}

@@ -1,0 +1,48 @@
+import type { Html, Nodes, Root, RootContent } from 'mdast'
+import type { Point } from 'unist'
+import { createText } from '../../model/nodes.ts'
+
+declare module 'mdast' {
+  interface HtmlData {
+    /** A speaker note's content. It isn't stored in `children`, so tree transforms can't reach it. */
+    note?: RootContent[]
+  }
+}
+
+/** Creates the empty comment that holds a note's place in the tree until directives are extracted. */
+export function createNoteNode({ children }: Root, start: Point): Html {
+  return {
+    type: 'html',
+    value: '<!-- -->',
+    position: { start, end: start },
+    data: { note: children.map(simplifyNote) },
+  }
+}
+
+/** Turns images and diagrams into text so that their files aren't published, and headings into bold paragraphs. */
+function simplifyNote<T extends Nodes>(node: T): T {
+  if (node.type === 'image' || node.type === 'imageReference') return createText(node.alt ?? '') as Nodes as T
+  if (node.type === 'code') return { ...node, lang: null }
+  if (node.type === 'heading') {
+    const bold = { type: 'strong', children: node.children.map(simplifyNote) } as const
+    const children = node.children.length > 0 ? [bold] : []
+    return { type: 'paragraph', children, position: node.position } as Nodes as T
+  }
+  return 'children' in node ? { ...node, children: (node.children as Nodes[]).map(simplifyNote) } : node
+}
+
+/** Inserts notes between blocks by source position. */
+export function insertNoteNodes(visibleBlocks: RootContent[], notes: Html[]): RootContent[] {
+  const getOffset = ({ position }: RootContent) => position?.start.offset ?? -1
+  const pending = [...notes]
+  const blocks = visibleBlocks.flatMap(block => {
+    const next = pending.findIndex(note => getOffset(note) >= getOffset(block))
+    return [...pending.splice(0, next < 0 ? pending.length : next), block]
+  })
+  return [...blocks, ...pending]
+}
+
+/** Flags blocks as an answer, which the presenter sees and readers can reveal. */
+export function markAsAnswer(blocks: RootContent[]): RootContent[] {
+  return blocks.map((block, at) => ({ ...block, data: { ...block.data, answer: true, goesOn: at > 0 } }) as RootContent)
+}

@@ -1,0 +1,202 @@
+import type { Nodes } from 'hast'
+import type { SourceFormula } from '../../parse/markdown/extract-formulas.ts'
+import { raw } from 'hast-util-raw'
+import katex from 'katex'
+import { parenthesize, toSubscript, toSuperscript } from '../../model/superscripts-and-subscripts.ts'
+import { measureFormula } from './measure-formula.ts'
+import 'katex/contrib/mhchem'
+
+/** A formula that KaTeX can render. */
+export interface RenderedFormula {
+  /** TeX on one line, as Slidev passes it to KaTeX. */
+  tex: string
+  /** A plain-text version, for places such as a list of slide titles. */
+  words: string
+  /** In em of the surrounding text. */
+  width: number
+  height: number
+}
+
+/** An undefined macro, and whether its meaning comes from a convention. Otherwise its name is shown. */
+export interface GuessedMacro {
+  name: string
+  isConventional: boolean
+}
+
+type GuessedFormula = RenderedFormula & { guesses: GuessedMacro[] }
+
+/** The article's macro definitions by name: `\newcommand{\R}{\mathbb{R}}` is stored under `\R`. */
+export type Macros = Map<string, string>
+
+const RE_DEFINITION =
+  /\\(?:re)?newcommand\*?\s*\{?(\\?[a-z]+)\}?(?:\[\d\])?\s*|\\(?:g|x)?def\s*(\\[a-z]+)(?:#\d)*\s*|\\DeclareMathOperator\*?\s*\{?(\\[a-z]+)\}?\s*/gi
+/** Replacements for LaTeX syntax that KaTeX doesn't support. */
+const KATEX_REPLACEMENTS: [RegExp, string][] = [
+  [/(?<!\\)%.*$/gm, ''],
+  [/\\(?:label|vspace)\s*\{[^}]*\}|\\(?:nonumber|notag)\b/g, ''],
+  [/\\(?:eq)?ref\s*\{([^}]*)\}/g, '(\\text{$1})'],
+  [/\\(?:mathds|mathbbm|Bbb)\b/g, '\\mathbb'],
+  [/\\begin\{eqnarray\*?\}/g, '\\begin{array}{rcl}'],
+  [/\\end\{eqnarray\*?\}/g, '\\end{array}'],
+  [/\\begin\{(?:displaymath|math)\}|\\end\{(?:displaymath|math)\}/g, ''],
+  [/\\begin\{(?:multline|flalign)(\*?)\}/g, '\\begin{gather$1}'],
+  [/\\end\{(?:multline|flalign)(\*?)\}/g, '\\end{gather$1}'],
+  [/&lt;/g, '<'],
+  [/&gt;/g, '>'],
+  [/&amp;/g, '&'],
+  [/\s+/g, ' '],
+]
+/** Numbered environments, which must be replaced in inline math. */
+const RE_NUMBERED = /\\(begin|end)\{(align|gather|alignat)\*?\}/g
+
+/** Macros that many articles use but define elsewhere on their site. */
+const COMMON_MACROS: Record<string, string> = {
+  '\\E': '\\mathbb{E}',
+  '\\Ind': '\\mathbb{1}',
+  '\\Var': '\\operatorname{Var}',
+  '\\Cov': '\\operatorname{Cov}',
+  '\\e': '\\epsilon',
+  '\\eps': '\\varepsilon',
+  '\\half': '\\tfrac{1}{2}',
+  '\\norm': '\\lVert#1\\rVert',
+  '\\abs': '\\lvert#1\\rvert',
+  '\\set': '\\{#1\\}',
+}
+
+/** Operators that KaTeX lacks, and whose name is all there is to show. */
+const OPERATORS = new Set(
+  `adj arccosh arcsinh arctanh aut card corr cov csch curl diag diam dom end erf erfc grad id im lcm logit ord poly polylog
+  prox rank relu rot sech sgn sigmoid sign sinc softmax span std supp tr trace var vol`.split(/\s+/),
+)
+
+const cache = new Map<string, RenderedFormula | { unknown?: string }>()
+
+/** Moves the macro definitions in a formula to `macros`. */
+export function extractMacros(tex: string, macros: Macros): string {
+  let out = ''
+  let from = 0
+  for (const match of tex.matchAll(RE_DEFINITION)) {
+    const name = `\\${(match[1] ?? match[2] ?? match[3]!).replace('\\', '')}`
+    const start = match.index + match[0].length
+    const end = findGroupEnd(tex, start)
+    if (match.index < from || end === undefined) continue
+    const count = Number(/\[(\d)\]|#(\d)$/.exec(match[0].trimEnd())?.slice(1).find(Boolean) ?? 0)
+    macros.set(
+      name,
+      formatDefinition(name, match[3] ? `{\\operatorname${tex.slice(start, end)}}` : tex.slice(start, end), count),
+    )
+    out += tex.slice(from, match.index)
+    from = end
+  }
+  return out + tex.slice(from)
+}
+
+/** Uses `\def`, which overrides KaTeX's built-in commands. */
+function formatDefinition(name: string, expansion: string, parameters = 0): string {
+  return `\\def${name}${Array.from({ length: parameters }, (_, i) => `#${i + 1}`).join('')}${expansion}`
+}
+
+function findGroupEnd(tex: string, start: number): number | undefined {
+  let depth = 0
+  for (let at = start; at < tex.length; at++) {
+    if (tex[at] === '\\') at++
+    else if (tex[at] === '{') depth++
+    else if (tex[at] === '}' && --depth === 0) return at + 1
+  }
+  return undefined
+}
+
+/** Renders a formula with the macros it needs. Returns undefined if KaTeX rejects it. */
+export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros: Macros): GuessedFormula | undefined {
+  const plain = KATEX_REPLACEMENTS.reduce((text, [from, to]) => text.replace(from, to), tex).trim()
+  // Doubled backslashes in the delimiters mean that the content is Markdown-escaped too.
+  const unescaped = plain.replace(/\\([\\`*_{}[\]()#+.!|&<>~-])/g, '$1')
+  const variants = /^\\\\[([]/.test(source) ? [unescaped, plain] : [plain, unescaped]
+  for (const variant of variants.flatMap(text => [
+    text,
+    text.replace(RE_NUMBERED, (_, side, name) => `\\${side}{${name}ed}`),
+  ])) {
+    const rendered = renderWithFallbackMacros(variant, isDisplay, macros)
+    if (rendered) return rendered
+  }
+  return undefined
+}
+
+/** Renders TeX, showing undefined commands by name. */
+function renderWithFallbackMacros(tex: string, isDisplay: boolean, macros: Macros): GuessedFormula | undefined {
+  const all: Macros = new Map(macros)
+  const guesses: GuessedMacro[] = []
+  for (let i = 0; i < 12; i++) {
+    const rendered = typeset(`${collectDefinitions(tex, all)}${tex}`, isDisplay)
+    if ('tex' in rendered) return { ...rendered, guesses }
+
+    const name = rendered.unknown
+    if (name === undefined || all.has(name)) return undefined
+
+    const convention = findConvention(name)
+    const meaning = convention ?? `\\operatorname{${name.slice(1)}}`
+    all.set(name, formatDefinition(name, `{${meaning}}`, meaning.includes('#1') ? 1 : 0))
+    if (!OPERATORS.has(name.slice(1).toLowerCase())) guesses.push({ name, isConventional: convention !== undefined })
+  }
+  return undefined
+}
+
+function findConvention(command: string): string | undefined {
+  const [, bold] = /^\\(?:bf|vec|mb|bm)([a-z])$/i.exec(command) ?? []
+  return COMMON_MACROS[command] ?? (bold && `\\mathbf{${bold}}`)
+}
+
+function collectDefinitions(tex: string, macros: Macros): string {
+  const needed = new Set<string>()
+  const visited = new Set<string>()
+  const addDefinitions = (text: string) => {
+    for (const [name] of text.matchAll(/\\[a-z]+/gi)) {
+      const definition = macros.get(name)
+      if (definition === undefined || visited.has(name)) continue
+      visited.add(name)
+      addDefinitions(definition.replace(name, ''))
+      needed.add(definition)
+    }
+  }
+  addDefinitions(tex)
+  return [...needed].join('')
+}
+
+/** Runs KaTeX with Slidev's settings. */
+function typeset(tex: string, displayMode: boolean): RenderedFormula | { unknown?: string } {
+  const key = `${displayMode} ${tex}`
+  if (!cache.has(key)) {
+    try {
+      const markup = katex.renderToString(tex, { displayMode, strict: false, output: 'mathml' })
+      const mathml = raw({ type: 'root', children: [{ type: 'raw', value: markup }] } as unknown as Nodes)
+      const words = convertMathmlToText(mathml).replace(/\s+/g, ' ').trim()
+      cache.set(key, { tex, words, ...measureFormula(tex, displayMode) })
+    } catch (error) {
+      cache.set(key, {
+        unknown: /^Undefined control sequence: (\\[a-z]+)/i.exec((error as katex.ParseError).rawMessage ?? '')?.[1],
+      })
+    }
+  }
+  return cache.get(key)!
+}
+
+/** Converts MathML to plain text: x², a/b. */
+function convertMathmlToText(node: Nodes): string {
+  if (node.type === 'text') return node.value
+  if (!('children' in node) || (node.type === 'element' && node.tagName === 'annotation')) return ''
+  const [base = '', first = '', second = ''] = node.children.map(child => convertMathmlToText(child as Nodes))
+  switch (node.type === 'element' ? node.tagName : '') {
+    case 'mfrac':
+      return `${parenthesize(base)}/${parenthesize(first)}`
+    case 'msqrt':
+      return `√${parenthesize(node.children.map(child => convertMathmlToText(child as Nodes)).join(''))}`
+    case 'msup':
+      return base + toSuperscript(first)
+    case 'msub':
+      return base + toSubscript(first)
+    case 'msubsup':
+      return base + toSubscript(first) + toSuperscript(second)
+    default:
+      return node.children.map(child => convertMathmlToText(child as Nodes)).join('')
+  }
+}

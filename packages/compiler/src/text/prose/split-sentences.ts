@@ -1,0 +1,149 @@
+import type { Nodes, PhrasingContent } from 'mdast'
+import { createText, mergeTextNodes } from '../../model/nodes.ts'
+
+/**
+ * A sentence as a range of a paragraph's flat text (`flattenInline`). The end is exclusive and whitespace is trimmed.
+ */
+export interface Sentence {
+  start: number
+  end: number
+}
+
+/** English and French abbreviations that don't end a sentence, in lowercase and without the final full stop. */
+const ABBREVIATIONS = new Set([
+  'm',
+  'mm',
+  'mme',
+  'mmes',
+  'mlle',
+  'mr',
+  'mrs',
+  'ms',
+  'dr',
+  'pr',
+  'prof',
+  'st',
+  'ste',
+  'jr',
+  'sr',
+  'cf',
+  'p',
+  'pp',
+  'vs',
+  'fig',
+  'art',
+  'chap',
+  'vol',
+  'no',
+  'n',
+  'env',
+  'approx',
+  'ca',
+  'i.e',
+  'e.g',
+  'p. ex',
+  'p.ex',
+  'ex',
+  'c.-à-d',
+  'n. b',
+  'n.b',
+  'av',
+  'apr',
+  'resp',
+  'min',
+  'max',
+  'éd',
+  'ed',
+  'eds',
+  'inc',
+  'ltd',
+  'al',
+])
+const RE_LAST_WORD = /([\p{L}\p{N}.-]+)\.\s*$/u
+const RE_INITIAL = /(?:^|[\s.(])\p{Lu}\.\s*$/u
+const RE_CLOSING = /^[\s»”’")\]]*$/
+const RE_CONTINUATION = /^[\s»”’")\]]*[\p{Ll}\p{N}§,;:)»]/u
+const RE_OPEN_GUILLEMETS = /«[^»]*$/
+
+/**
+ * Splits flat text into sentences. Doesn't split after abbreviations or initials, inside « … », or before a lowercase
+ * word. Supports the terminators of other scripts.
+ */
+export function splitSentences(flat: string, language: string): Sentence[] {
+  const sentences: Sentence[] = []
+  for (const { index, segment } of getSegmenter(language).segment(flat)) {
+    const last = sentences.at(-1)
+    if (last && continuesSentence(flat.slice(last.start, index), segment)) last.end = index + segment.length
+    else sentences.push({ start: index, end: index + segment.length })
+  }
+  return sentences
+    .map(({ start, end }) => {
+      const raw = flat.slice(start, end)
+      return { start: start + raw.length - raw.trimStart().length, end: start + raw.trimEnd().length }
+    })
+    .filter(({ start, end }) => end > start)
+}
+
+const segmenters = new Map<string, Intl.Segmenter>()
+
+function getSegmenter(language: string): Intl.Segmenter {
+  const cached = segmenters.get(language)
+  if (cached) return cached
+  const segmenter = new Intl.Segmenter([language, 'en'], { granularity: 'sentence' })
+  segmenters.set(language, segmenter)
+  return segmenter
+}
+
+function continuesSentence(before: string, next: string): boolean {
+  if (before.endsWith('\n')) return false
+  if (RE_CLOSING.test(next)) return true
+  if (RE_OPEN_GUILLEMETS.test(before.slice(-400))) return true
+  const tail = before.slice(-40)
+  // "Hello world!" can appear in the middle of a sentence.
+  if (!/\.\s*$/.test(tail)) return RE_CONTINUATION.test(next) && /[!?…]\s*$|[.!?…][»”’"')\]]+\s*$/.test(tail)
+  if (RE_INITIAL.test(tail)) return true
+  const word = RE_LAST_WORD.exec(tail)?.[1]?.toLowerCase() ?? ''
+  return ABBREVIATIONS.has(word) || (word === 'etc' && /^[\s)]*[\p{Ll},;)]/u.test(next)) || RE_CONTINUATION.test(next)
+}
+
+/** Returns the text whose offsets `sliceInline` takes. Code is masked with x's, so that it can't end a sentence. */
+export function flattenInline(children: PhrasingContent[]): string {
+  return children.map(flattenNode).join('')
+}
+
+function flattenNode(node: Nodes): string {
+  if (node.type === 'text') return node.value.replace(/\s/g, ' ')
+  if (node.type === 'inlineCode') return 'x'.repeat(node.value.length)
+  if (node.type === 'inlineMath') return 'x'.repeat(Math.max(1, node.data.words.length))
+  if (node.type === 'break') return '\n'
+  if (node.type === 'footnoteReference') return ''
+  return 'children' in node ? (node.children as Nodes[]).map(flattenNode).join('') : ''
+}
+
+/** Returns the inline content between two offsets of its flat text. */
+export function sliceInline(children: PhrasingContent[], start: number, end: number): PhrasingContent[] {
+  const out: PhrasingContent[] = []
+  let at = 0
+  for (const child of children) {
+    const length = flattenNode(child).length
+    const from = Math.max(start - at, 0)
+    const to = Math.min(end - at, length)
+    at += length
+    if (to <= from && !(length === 0 && at > start && at <= end)) continue
+    if (child.type === 'text') out.push(createText(child.value.slice(from, to), child))
+    // A reading belongs to its whole text.
+    else if ('children' in child && child.type !== 'ruby')
+      out.push({ ...child, children: sliceInline(child.children as PhrasingContent[], from, to) } as PhrasingContent)
+    else out.push(child)
+  }
+  return out
+}
+
+/** Capitalizes the first letter. */
+export function capitalizeInline([first, ...rest]: PhrasingContent[]): PhrasingContent[] {
+  if (first?.type === 'emphasis' || first?.type === 'strong')
+    return [{ ...first, children: capitalizeInline(first.children) }, ...rest]
+  if (first?.type !== 'text') return first ? [first, ...rest] : []
+  const trimmed = first.value.trimStart()
+  return mergeTextNodes([{ ...first, value: trimmed.charAt(0).toUpperCase() + trimmed.slice(1) }, ...rest])
+}

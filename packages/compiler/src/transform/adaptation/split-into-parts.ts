@@ -1,0 +1,135 @@
+/** Cuts a normalized article at its headings, and joins parts of several articles into one. */
+import type { Heading, Nodes, RootContent } from 'mdast'
+import type { Point } from 'unist'
+import type { Article, SourceLocation } from '../../model/article.ts'
+import type { Reporter } from '../../model/diagnostics.ts'
+import type { PositionedDirective } from '../../model/directive.ts'
+
+/** A heading and everything up to the next one. */
+export interface Part {
+  article: Article
+  /** The part before the first heading has none. */
+  heading?: Heading
+  /** Its heading level in the joined article. */
+  depth: number
+  blocks: RootContent[]
+  directives: PositionedDirective[]
+  slideDirectives: PositionedDirective[]
+  /** Its extent in `article.text`. `end` is the start of the next part. */
+  start: Place
+  end: Place
+}
+
+type Place = Required<Pick<Point, 'line' | 'offset'>>
+
+const findPart = (parts: Part[], line: number) => parts.findLast(({ start }) => start.line <= line) ?? parts[0]!
+
+/** The first part is what precedes the first heading. The headings of an included file share a line, and so a part. */
+export function splitIntoParts(article: Article): Part[] {
+  const end = { line: article.text.split('\n').length + 1, offset: article.text.length }
+  const createPart = (start: Place, heading?: Heading): Part => ({
+    article,
+    heading,
+    depth: heading?.depth ?? 0,
+    blocks: [],
+    directives: [],
+    slideDirectives: [],
+    start,
+    end,
+  })
+  let part = createPart({ line: 1, offset: 0 })
+  const parts = [part]
+  for (const block of article.tree.children) {
+    const { line = 0, offset = 0 } = block.position?.start ?? {}
+    if (block.type === 'heading' && (!part.heading || line > part.start.line)) {
+      part.end = { line: Math.max(line, part.start.line), offset: Math.max(offset, part.start.offset) }
+      parts.push((part = createPart(part.end, block)))
+    } else {
+      part.blocks.push(block)
+    }
+  }
+  for (const key of ['directives', 'slideDirectives'] as const) {
+    for (const directive of article[key]) findPart(parts, directive.line - article.bodyLine + 1)[key].push(directive)
+  }
+  return parts
+}
+
+/**
+ * Joins parts in the given order. The compiler relies on ascending positions, so all are renumbered, and
+ * `locateLine` leads back to the original files.
+ * The result has the front matter and the reporter of `own`.
+ */
+export function joinParts(parts: Part[], own: Article): Article {
+  const starts = new Map<Part, Place>()
+  let [line, text] = [1, '']
+  for (const part of parts) {
+    starts.set(part, { line, offset: text.length })
+    line += part.end.line - part.start.line
+    text += part.article.text.slice(part.start.offset, part.end.offset)
+  }
+  const getShift = (part: Part): Place => {
+    const { line, offset } = starts.get(part)!
+    return { line: line - part.start.line, offset: offset - part.start.offset }
+  }
+  const inSourceOrder = parts.toSorted((a, b) => a.start.line - b.start.line)
+  const ownParts = inSourceOrder.filter(({ article }) => article === own)
+
+  function moveNode<T extends Nodes>(node: T, part: Part): T {
+    const { position } = node
+    const moved = 'children' in node ? { children: (node.children as Nodes[]).map(child => moveNode(child, part)) } : {}
+    if (!position) return { ...node, ...moved }
+    // A footnote is shown in one part, and may be defined in another.
+    const isElsewhere = position.start.line < part.start.line || position.start.line >= part.end.line
+    const shift = getShift(isElsewhere && part.article === own ? findPart(ownParts, position.start.line) : part)
+    const move = ({ line, column, offset = 0 }: Point) => ({
+      line: line + shift.line,
+      column,
+      offset: offset + shift.offset,
+    })
+    return { ...node, ...moved, position: { start: move(position.start), end: move(position.end) } }
+  }
+  const moveDirectives = (key: 'directives' | 'slideDirectives') =>
+    parts.flatMap(part =>
+      part[key].map(directive => ({
+        ...directive,
+        line: directive.line + getShift(part).line + own.bodyLine - part.article.bodyLine,
+        offset: directive.offset + getShift(part).offset,
+        ...(directive.notes && { notes: directive.notes.map(note => moveNode(note, part)) }),
+      })),
+    )
+  const children = parts.flatMap(part => {
+    const { heading, depth, blocks } = part
+    const getDepth = (inner: Heading) => Math.min(6, depth + Math.max(0, inner.depth - (heading?.depth ?? 0)))
+    return [...(heading ? [heading] : []), ...blocks]
+      .map(block => (block.type === 'heading' ? ({ ...block, depth: getDepth(block) } as Heading) : block))
+      .map(block => moveNode(block, part))
+  })
+
+  function locateLine(joinedLine: number): SourceLocation {
+    const inBody = joinedLine - own.bodyLine + 1
+    const part = parts.findLast(each => starts.get(each)!.line <= inBody)
+    if (!part) return { file: own.file, line: joinedLine }
+    const { file, bodyLine, lines } = part.article
+    return { file, line: Math.min(lines, inBody - getShift(part).line + bodyLine - 1) }
+  }
+  const reportTo =
+    (method: 'warn' | 'notify'): Reporter['warn'] =>
+    (joinedLine, message, code, otherFile) => {
+      if (otherFile) return own.report[method](joinedLine, message, code, otherFile)
+
+      const { file, line } = locateLine(joinedLine)
+      if (file === own.file) own.report[method](line, message, code)
+      // The author can't act on a notice about the base article.
+      else if (method === 'warn') own.report.warnings.push({ code, file, line, message })
+    }
+  return {
+    ...own,
+    text,
+    tree: { type: 'root', children },
+    lines: line + own.bodyLine - 2,
+    directives: moveDirectives('directives'),
+    slideDirectives: moveDirectives('slideDirectives'),
+    report: { ...own.report, warn: reportTo('warn'), notify: reportTo('notify') },
+    locateLine,
+  }
+}

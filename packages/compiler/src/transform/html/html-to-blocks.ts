@@ -1,0 +1,156 @@
+/** Converts blocks that contain HTML to Markdown nodes. */
+import type { Element, Text } from 'hast'
+import type { State } from 'hast-util-to-mdast'
+import type { FootnoteReference, List, Nodes, Paragraph, PhrasingContent, Root, RootContent } from 'mdast'
+import type { ScriptNode } from '../../model/nodes.ts'
+import { raw } from 'hast-util-raw'
+import { defaultSchema, sanitize } from 'hast-util-sanitize'
+import { defaultHandlers, toMdast } from 'hast-util-to-mdast'
+import { toHast } from 'mdast-util-to-hast'
+import { formatOrdinal } from '../../model/list-markers.ts'
+import { createText, isPhrasing, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
+import { convertRuby, convertRubyText } from './convert-ruby.ts'
+import { convertTable, convertTableCell } from './convert-table.ts'
+import { ALLOWED_ELEMENTS } from './sanitize-html.ts'
+import { convertColouredText, markColouredText } from './text-colours.ts'
+
+const schema = {
+  ...defaultSchema,
+  tagNames: [...ALLOWED_ELEMENTS],
+  attributes: { ...defaultSchema.attributes, ol: [...(defaultSchema.attributes?.ol ?? []), 'type'] },
+  // An image on the author's disk is reported as missing, by its name. A drive letter looks like a protocol.
+  protocols: { ...defaultSchema.protocols, src: ['http', 'https', 'file', ...'CDEFGHcdefgh'] },
+  clobberPrefix: '',
+  strip: ['script', 'style', 'template'],
+}
+
+/** Round-trips blocks through sanitized HTML. Only what Markdown can express survives. */
+export function toBlocks(blocks: RootContent[]): RootContent[] {
+  if (blocks.length === 0) return []
+  const hast = toHast(
+    { type: 'root', children: blocks },
+    { allowDangerousHtml: true, handlers: { footnoteReference: encodeFootnoteReference } },
+  )
+  const safe = sanitize(markColouredText(raw(hast)), schema)
+  const mdast = toMdast(safe, {
+    nodeHandlers: { comment: () => undefined },
+    handlers: {
+      sup: convertScript,
+      sub: convertScript,
+      figcaption: convertCaption,
+      u: convertMark,
+      mark: convertMark,
+      font: convertColouredText,
+      ol: convertOrderedList,
+      table: convertTable,
+      th: convertTableCell,
+      td: convertTableCell,
+      ruby: convertRuby,
+      rt: convertRubyText,
+      rp: () => undefined,
+    },
+  }) as Root
+  return fixContentModel(mdast).children.map(node =>
+    isPhrasing(node) ? ({ type: 'paragraph', children: [node] } as Paragraph) : node,
+  )
+}
+
+declare module 'mdast' {
+  interface EmphasisData {
+    /** Carries `<sup>` or `<sub>`, which Markdown lacks, through the conversion as an emphasis node. */
+    script?: ScriptNode['type']
+  }
+}
+
+/** Underlines and highlights are emphasis nodes that keep their element. */
+function convertMark(state: State, element: Element): Nodes {
+  return { type: 'emphasis', children: state.all(element) as PhrasingContent[], data: { hName: element.tagName } }
+}
+
+/** Writes the letters or numerals of `<ol type="a">` into its items. */
+function convertOrderedList(state: State, element: Element): List {
+  const list = defaultHandlers.ol(state, element)
+  const type = String(element.properties.type)
+  if (!/^[ai]$/i.test(type)) return list
+  list.children.forEach(({ children }, index) => {
+    const marker = createText(`${formatOrdinal((list.start ?? 1) + index, type)}. `)
+    if (children[0]?.type === 'paragraph') children[0].children.unshift(marker)
+    else children.unshift({ type: 'paragraph', children: [marker] })
+  })
+  return { ...list, ordered: false, start: undefined }
+}
+
+function convertCaption(state: State, element: Element): Paragraph {
+  return { type: 'paragraph', children: state.all(element).flatMap(toPhrasing), data: { caption: true } }
+}
+
+/** In characters. Longer text in `<sup>` or `<sub>` is only small print. */
+const MAX_SCRIPT_LENGTH = 24
+
+/** Preserves superscripts and subscripts: flattening 10⁹ would change the number. */
+function convertScript(state: State, element: Element): Nodes[] {
+  const children = state.all(element) as PhrasingContent[]
+  const content = toPlainText(children)
+  const isSmallPrint = content.length > MAX_SCRIPT_LENGTH || /\p{L}{2,}\s+\p{L}{2,}/u.test(content)
+  return isSmallPrint || content === ''
+    ? children
+    : [{ type: 'emphasis', children, data: { script: element.tagName === 'sup' ? 'superscript' : 'subscript' } }]
+}
+
+/** Protects a footnote reference, which the HTML conversion would turn into a link. */
+const FOOTNOTE_SENTINEL = { open: '\uFDD9', close: '\uFDDA' }
+const RE_FOOTNOTE = new RegExp(`${FOOTNOTE_SENTINEL.open}([^${FOOTNOTE_SENTINEL.close}]*)${FOOTNOTE_SENTINEL.close}`)
+
+function encodeFootnoteReference(_: unknown, { label, identifier }: FootnoteReference): Text {
+  return { type: 'text', value: `${FOOTNOTE_SENTINEL.open}${label ?? identifier}${FOOTNOTE_SENTINEL.close}` }
+}
+
+function decodeFootnoteReferences(content: string): PhrasingContent[] {
+  return content
+    .split(RE_FOOTNOTE)
+    .flatMap((part, i): PhrasingContent[] =>
+      i % 2 === 1
+        ? [{ type: 'footnoteReference', identifier: part, label: part }]
+        : part === ''
+          ? []
+          : [createText(part)],
+    )
+}
+
+const PHRASING_PARENTS = new Set([
+  'paragraph',
+  'heading',
+  'tableCell',
+  'emphasis',
+  'strong',
+  'delete',
+  'link',
+  'superscript',
+  'subscript',
+])
+
+/** Flattens blocks that HTML nests where Markdown allows only phrasing content. Code blocks become inline code. */
+function fixContentModel<T extends Nodes>(node: T): T {
+  if (!('children' in node)) return node
+  const children: Nodes[] = (node.children as Nodes[]).flatMap((child): Nodes[] =>
+    child.type === 'text' ? decodeFootnoteReferences(child.value) : [fixContentModel(child)],
+  )
+  if (node.type === 'emphasis' && node.data?.reading)
+    return {
+      type: 'ruby',
+      reading: node.data.reading,
+      children: mergeTextNodes(children.flatMap(toPhrasing)),
+    } as Nodes as T
+  if (node.type === 'emphasis' && node.data?.script)
+    return { type: node.data.script, children: mergeTextNodes(children.flatMap(toPhrasing)) } as Nodes as T
+  return {
+    ...node,
+    children: PHRASING_PARENTS.has(node.type) ? mergeTextNodes(children.flatMap(toPhrasing)) : children,
+  } as T
+}
+
+function toPhrasing(node: Nodes): PhrasingContent[] {
+  if (isPhrasing(node)) return [node]
+  if (node.type === 'code') return [{ type: 'inlineCode', value: node.value }]
+  return 'children' in node ? [...(node.children as Nodes[]).flatMap(toPhrasing), createText(' ')] : []
+}

@@ -1,0 +1,61 @@
+/** Releases read the placeholder in `## cp <source>` as HTML. URLs, links and deck configs rely on the ID, `cp`. */
+import type { Heading, PhrasingContent, Root, RootContent } from 'mdast'
+import type { Article } from '../model/article.ts'
+import { getSlugText } from '../layout/sections/build-structure.ts'
+import { createReporter } from '../model/diagnostics.ts'
+import { parseMarkdown } from '../parse/markdown/parse.ts'
+import { ALLOWED_ELEMENTS, RE_TAG } from './html/sanitize-html.ts'
+
+declare module 'mdast' {
+  interface Data {
+    /** A heading's content with its placeholders as HTML, until the article is normalized. */
+    unescaped?: PhrasingContent[]
+  }
+}
+
+/** Removes the placeholders that releases lost. */
+export function removePlaceholders(text: string): string {
+  return text.replace(RE_TAG, (tag, name: string) => (ALLOWED_ELEMENTS.has(name.toLowerCase()) ? '' : tag))
+}
+
+function listHeadings({ children }: Root): Heading[] {
+  return children.filter(block => block.type === 'heading')
+}
+
+function countTags({ children }: { children: PhrasingContent[] }): number {
+  return children.reduce((sum, node) => sum + ('children' in node ? countTags(node) : Number(node.type === 'html')), 0)
+}
+
+/** Marks the headings that have placeholders. `markdown` is the tree's source before they were escaped. */
+export function markEscapedHeadings(tree: Root, markdown: string): Root {
+  const originals = new Map(listHeadings(parseMarkdown(markdown)).map(node => [node.position?.start.line, node]))
+
+  const children = tree.children.map((block): RootContent => {
+    const original = originals.get(block.position?.start.line)
+    if (block.type !== 'heading' || !original || countTags(original) === countTags(block)) return block
+    return { ...block, data: { ...block.data, unescaped: original.children } }
+  })
+  return { ...tree, children }
+}
+
+function unescapeHeading(block: RootContent): RootContent {
+  return block.type === 'heading' && block.data?.unescaped ? { ...block, children: block.data.unescaped } : block
+}
+
+/** Gives each marked heading its released ID. `resolve` converts an article's references, HTML and formulas. */
+export function keepHeadingIds(article: Article, resolve: (article: Article) => Article): Article {
+  const { tree, file } = article
+  if (!tree.children.some(({ data }) => data?.unescaped)) return article
+
+  const releasedTree = { ...tree, children: tree.children.map(unescapeHeading) }
+  const released = resolve({ ...article, tree: releasedTree, report: createReporter(file) })
+  const texts = new Map(listHeadings(released.tree).map(heading => [heading.data?.unescaped, getSlugText(heading)]))
+
+  const children = tree.children.map((block): RootContent => {
+    if (block.type !== 'heading' || !block.data?.unescaped) return block
+
+    const { unescaped, ...data } = block.data
+    return { ...block, data: { ...data, slugText: texts.get(unescaped) } }
+  })
+  return { ...article, tree: { ...tree, children } }
+}

@@ -1,0 +1,158 @@
+import type { Literal, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Article } from '../model/article.ts'
+import type { SourceFormula } from '../parse/markdown/extract-formulas.ts'
+import type { GuessedMacro, Macros, RenderedFormula } from '../text/math/render-formula.ts'
+import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
+import { CLOSE, FILLER, OPEN } from '../parse/markdown/extract-formulas.ts'
+import { parseMarkdown } from '../parse/markdown/parse.ts'
+import { extractMacros, renderFormula } from '../text/math/render-formula.ts'
+
+/** An inline formula; `value` is its TeX. Node names follow mdast-util-math. */
+export interface InlineMath extends Literal {
+  type: 'inlineMath'
+  data: RenderedFormula & Literal['data']
+}
+/** A display formula. */
+export interface Math extends Literal {
+  type: 'math'
+  data: RenderedFormula & Literal['data']
+}
+
+declare module 'mdast' {
+  interface PhrasingContentMap {
+    inlineMath: InlineMath
+  }
+  interface RootContentMap {
+    inlineMath: InlineMath
+    math: Math
+  }
+  interface BlockContentMap {
+    math: Math
+  }
+}
+
+const RE_PLACEHOLDER = new RegExp(`${OPEN}(\\d+)${CLOSE}(?:\\s*${FILLER})*`, 'g')
+
+/** Replaces placeholders in the tree with math nodes. Formulas that KaTeX rejects become code, with a warning. */
+export function restoreFormulas(article: Article): Article {
+  const { formulas } = article
+  if (formulas.length === 0) return article
+  // A public definition replaces a hidden one.
+  const macros: Macros = new Map(article.hiddenMacros)
+  const bare = formulas.map(formula => ({ ...formula, tex: extractMacros(formula.tex, macros) }))
+
+  const reported = new Set<string>()
+  const reportGuess = ({ name, isConventional }: GuessedMacro, node: Nodes) => {
+    if (reported.has(name)) return
+    reported.add(name)
+
+    const effect = isConventional ? 'it gets its usual meaning' : 'only its name is shown'
+    const message = `the macro ${name} isn't defined, so ${effect}. Define it in a formula: $\\newcommand{${name}}{…}$`
+    article.report[isConventional ? 'notify' : 'warn'](getStartLine(node, article), message, 'invalid-formula')
+  }
+
+  const renderPlaceholder = (formula: SourceFormula, node: Nodes): Nodes[] => {
+    if (formula.tex.trim() === '') return []
+    const result = renderFormula(formula, macros)
+    if (result) {
+      const { guesses, ...rendered } = result
+      for (const guess of guesses) reportGuess(guess, node)
+      return [
+        {
+          type: 'inlineMath',
+          value: rendered.tex,
+          data: { ...rendered, isDisplay: formula.isDisplay },
+          position: node.position,
+        } as InlineMath,
+      ]
+    }
+    if (!/\\[a-z]/i.test(formula.tex)) return parseAsInlineMarkdown(formula.source)
+    article.report.warn(
+      getStartLine(node, article),
+      `KaTeX can't render the formula ${truncateTex(formula.tex)}, so it is shown as code. Check its syntax`,
+      'invalid-formula',
+    )
+    return [{ type: 'inlineCode', value: formula.tex.replace(/\s+/g, ' ').trim(), position: node.position }]
+  }
+
+  const restoreText = (value: string, node: Nodes): Nodes[] => {
+    const out: Nodes[] = []
+    let from = 0
+    for (const match of value.matchAll(RE_PLACEHOLDER)) {
+      out.push(createText(value.slice(from, match.index)), ...renderPlaceholder(bare[Number(match[1])]!, node))
+      from = match.index + match[0].length
+    }
+    return from === 0 ? [node] : [...out, createText(value.slice(from))]
+  }
+
+  const restoreNode = (node: Nodes, isTop: boolean): Nodes[] => {
+    if (node.type === 'text') return restoreText(node.value, node)
+    const restored = restoreSourceText(node, formulas, macros)
+    if (!('children' in restored)) return [restored]
+    const children = (restored.children as Nodes[]).flatMap(child => restoreNode(child, false))
+    const whole = { ...restored, children: mergeTextNodes(children as PhrasingContent[]) } as Nodes
+    return isTop && whole.type === 'paragraph' ? splitAtDisplays(whole) : [whole]
+  }
+
+  const children = article.tree.children.flatMap(block => restoreNode(block, true)) as RootContent[]
+  return { ...article, tree: { ...article.tree, children } }
+}
+
+/** Parses a false positive as Markdown. Tags become text, because HTML has already been sanitized. */
+function parseAsInlineMarkdown(source: string): PhrasingContent[] {
+  const [only] = parseMarkdown(source).children
+  return only?.type === 'paragraph' ? only.children.map(convertHtmlToText) : [createText(source)]
+}
+
+function convertHtmlToText<T extends Nodes>(node: T): T {
+  if (node.type === 'html') return createText(node.value) as T
+  return 'children' in node ? { ...node, children: (node.children as Nodes[]).map(convertHtmlToText) } : node
+}
+
+export function restoreFormulaSource(text: string, formulas: SourceFormula[]): string {
+  return text.replace(RE_PLACEHOLDER, (placeholder, index) => formulas[Number(index)]?.source ?? placeholder)
+}
+
+/** Restores the original text in code, URLs and alt text, which can't contain formulas. */
+function restoreSourceText(node: Nodes, formulas: SourceFormula[], macros: Macros): Nodes {
+  const toSource = <T>(value: T): T =>
+    typeof value === 'string' ? (restoreFormulaSource(value, formulas) as T) : value
+  const toPlainText = (value: string | null | undefined) =>
+    value?.replace(
+      RE_PLACEHOLDER,
+      (_, i) => renderFormula(formulas[Number(i)]!, macros)?.words ?? formulas[Number(i)]!.source,
+    )
+  if (node.type === 'image')
+    return { ...node, url: toSource(node.url), alt: toPlainText(node.alt), title: toPlainText(node.title) }
+  if (node.type === 'link') return { ...node, url: toSource(node.url) }
+  return 'value' in node ? ({ ...node, value: toSource(node.value) } as Nodes) : node
+}
+
+/** Splits a paragraph at its display formulas. */
+function splitAtDisplays(block: Paragraph): RootContent[] {
+  const out: RootContent[] = []
+  let inlineNodes: PhrasingContent[] = []
+  const close = () => {
+    if (inlineNodes.some(child => child.type !== 'text' || /[\p{L}\p{N}]/u.test(child.value)))
+      out.push({ ...block, children: inlineNodes })
+    inlineNodes = []
+  }
+  for (const child of block.children) {
+    if (child.type !== 'inlineMath' || !(child.data as { isDisplay?: boolean }).isDisplay) {
+      inlineNodes.push(child)
+      continue
+    }
+    close()
+    // Inherit the paragraph's data, so that a formula stays in its footnote, answer or speaker note.
+    const { anchors, ...inheritedData } = block.data ?? {}
+    const data = { ...inheritedData, ...child.data }
+    out.push({ ...child, type: 'math', data, position: child.position ?? block.position } as Math)
+  }
+  close()
+  return out
+}
+
+function truncateTex(tex: string): string {
+  const line = tex.replace(/\s+/g, ' ').trim()
+  return line.length > 60 ? `${line.slice(0, 59)}…` : line
+}

@@ -16,7 +16,7 @@ export interface Leak {
   message: string
 }
 
-declare module '../images/image-lookup.ts' {
+declare module '../../model/image-lookup.ts' {
   interface FoundDrawing {
     leaks?: Leak[]
   }

@@ -7,6 +7,7 @@ import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
 import { ArticleError, compile } from '#compiler'
 import * as sceneApi from '#scene'
+import { SELECTABLE_LAYOUTS } from '../../packages/compiler/src/model/selectable-layouts.ts'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 
@@ -47,10 +48,12 @@ expectTypeOf(ArticleError).toExtend<typeof PublicApi.ArticleError>()
 
 it('ships current deck config types (update them with `npx vitest run public-api --update`)', async () => {
   const source = readFileSync(resolveProjectPath('packages/compiler/src/model/deck-config.ts'), 'utf8')
-  // Users' compilers can't follow imports of .ts files, so the imported type is inlined.
+  // Users' compilers can't follow imports of .ts files, so the imported types are inlined.
   const declarations = ts
     .transpileDeclaration(source, { compilerOptions: { newLine: ts.NewLineKind.LineFeed } })
     .outputText.replace(/^import type \{ Exercise \}.*/m, 'type Exercise = any;')
+    .replace(/^import type \{ SelectableLayout \}.*\n/m, '')
+    .replace('SelectableLayout', SELECTABLE_LAYOUTS.map(name => `'${name}'`).join(' | '))
   expect(declarations).not.toMatch(/^import /m)
   await expect(`// Generated from packages/compiler/src/model/deck-config.ts.\n${declarations}`).toMatchFileSnapshot(
     '../../bin/config.d.ts',

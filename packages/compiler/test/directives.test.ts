@@ -3,9 +3,9 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'
-import { SELECTABLE_LAYOUTS } from '../src/layout/layouts/registry.ts'
 import { getIllustrationKey } from '../src/model/illustration-types.ts'
 import { toPlainText } from '../src/model/nodes.ts'
+import { SELECTABLE_LAYOUTS } from '../src/model/selectable-layouts.ts'
 
 function compileDeck(markdown: string) {
   return compile(markdown, { file: 'a.md' })

@@ -1,43 +1,10 @@
 import type { Exercise } from './exercise-schema.ts'
+import type { SelectableLayout } from './selectable-layouts.ts'
 
 /** A JSON value, as passed to scenes and components. */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 
-export type LayoutName =
-  | 'cover'
-  | 'section'
-  | 'question'
-  | 'timeline'
-  | 'figure'
-  | 'figures'
-  | 'steps'
-  | 'step-rows'
-  | 'cards'
-  | 'pros-cons'
-  | 'short-list'
-  | 'long-list'
-  | 'links'
-  | 'bullets'
-  | 'terminal'
-  | 'tall-code'
-  | 'code'
-  | 'bars'
-  | 'table'
-  | 'quote'
-  | 'formula'
-  | 'photo'
-  | 'picture-text'
-  | 'picture'
-  | 'placeholder'
-  | 'statement'
-  | 'comparison'
-  | 'stack'
-  | 'plain-list'
-  | 'names'
-  | 'name'
-  | 'code-text'
-  | 'end'
-  | 'takeaways'
+export type LayoutName = SelectableLayout | 'cover' | 'placeholder' | 'comparison' | 'stack' | 'end' | 'takeaways'
 
 /** A text in one or more languages, keyed by language code. */
 export type LocalizedText = Record<string, string>

@@ -72,7 +72,7 @@ export interface LayoutDefinition {
   role?: LayoutRole
   /** Default speaking time. Defaults to 1. */
   minutes?: number
-  /** The content that suits it, in words. With this, `slide: layout` accepts the layout. */
+  /** The content that suits it, in words. Required for the `SELECTABLE_LAYOUTS`, except aliases. */
   needs?: string
   /** Another name for that layout. */
   aliasOf?: string

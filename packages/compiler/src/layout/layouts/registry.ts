@@ -1,5 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { LayoutName } from '../../model/deck-config.ts'
+import type { SelectableLayout } from '../../model/selectable-layouts.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TypeScale } from '../../text/measure/geometry.ts'
 import type { LayoutDefinition, LayoutRole, SlideContent, TextBox } from './definition.ts'
@@ -24,15 +25,16 @@ import { arrangeStatement } from './statement.ts'
 import { arrangeStepRows, arrangeSteps } from './steps.ts'
 import { arrangeTimeline } from './timeline.ts'
 
-function defineLayout(definition: LayoutDefinition): LayoutDefinition {
+/** A layout that authors can select says what it needs, or is an alias. No other layout does. */
+type Selectable = LayoutDefinition & ({ needs: string } | { aliasOf: string })
+type Automatic = LayoutDefinition & { needs?: never; aliasOf?: never }
+type LayoutTable = { [Name in LayoutName]: Name extends SelectableLayout ? Selectable : Automatic }
+
+function defineLayout<T extends LayoutDefinition>(definition: NoInfer<T>): T {
   return definition
 }
 
-function defineList(
-  needs: string,
-  arrange: LayoutDefinition['arrange'],
-  pick?: LayoutDefinition['pick'],
-): LayoutDefinition {
+function defineList(needs: string, arrange: LayoutDefinition['arrange'], pick?: LayoutDefinition['pick']): Selectable {
   return { needs, arrange, pick, hasList: true, hasCaption: true }
 }
 
@@ -44,7 +46,7 @@ export function getColumnBox({ height }: { height: number }): TextBox {
 }
 
 /** Every layout, in the order in which they are tried. Each needs a Vue component of the same name. */
-export const LAYOUTS: Record<LayoutName, LayoutDefinition> = {
+export const LAYOUTS: LayoutTable = {
   'cover': defineLayout({
     role: 'cover',
     fit: 'text',
@@ -197,8 +199,6 @@ export const LAYOUTS: Record<LayoutName, LayoutDefinition> = {
 }
 
 export const LAYOUT_NAMES = Object.keys(LAYOUTS) as LayoutName[]
-
-export const SELECTABLE_LAYOUTS = LAYOUT_NAMES.filter(name => LAYOUTS[name].needs ?? LAYOUTS[name].aliasOf)
 
 /** Returns the layout that a name stands for. */
 export function resolveLayout(name: LayoutName): LayoutName {

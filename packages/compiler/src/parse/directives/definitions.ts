@@ -1,6 +1,6 @@
 import type { Directive } from '../../model/directive.ts'
 import type { ValueParser } from './value-parsers.ts'
-import { SELECTABLE_LAYOUTS } from '../../layout/layouts/registry.ts'
+import { SELECTABLE_LAYOUTS } from '../../model/selectable-layouts.ts'
 import {
   createChoiceParser,
   parseCount,

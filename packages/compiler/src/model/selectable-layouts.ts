@@ -1,0 +1,33 @@
+/** The layouts that `slide: layout` accepts, in the order in which its warning lists them. */
+export const SELECTABLE_LAYOUTS = [
+  'section',
+  'question',
+  'timeline',
+  'figure',
+  'figures',
+  'steps',
+  'step-rows',
+  'cards',
+  'pros-cons',
+  'short-list',
+  'long-list',
+  'links',
+  'bullets',
+  'terminal',
+  'tall-code',
+  'code',
+  'bars',
+  'table',
+  'quote',
+  'formula',
+  'photo',
+  'picture-text',
+  'picture',
+  'statement',
+  'plain-list',
+  'names',
+  'name',
+  'code-text',
+] as const
+
+export type SelectableLayout = (typeof SELECTABLE_LAYOUTS)[number]

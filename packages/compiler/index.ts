@@ -28,6 +28,7 @@ export type {
 } from './src/model/image-lookup.ts'
 export type { OutlinePassage } from './src/model/outline-passage.ts'
 export { getOutlinePassageId } from './src/model/outline-passage.ts'
+export { SELECTABLE_LAYOUTS } from './src/model/selectable-layouts.ts'
 export type { Slide } from './src/model/slide.ts'
 export { attachDrawingLeaks } from './src/output/privacy/find-file-leaks.ts'
 export { findSecrets, SECRET_WARNING } from './src/output/privacy/find-secrets.ts'

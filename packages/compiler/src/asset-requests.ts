@@ -1,7 +1,7 @@
 import type { Article } from './model/article.ts'
+import type { TextLookup } from './model/compile-options.ts'
 import type { SlideConfig } from './model/deck-config.ts'
 import type { InputSource } from './model/directive.ts'
-import type { TextLookup } from './parse/includes/parse-include.ts'
 import { getIllustrationKey } from './model/illustration-types.ts'
 import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'

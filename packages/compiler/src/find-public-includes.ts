@@ -1,6 +1,6 @@
 import type { Nodes } from 'mdast'
+import type { TextLookup } from './model/compile-options.ts'
 import type { NamedFile } from './parse/includes/list-named-files.ts'
-import type { TextLookup } from './parse/includes/parse-include.ts'
 import { compileWithHooks } from './compile.ts'
 import { getStartLine } from './model/nodes.ts'
 import { listNamedFiles } from './parse/includes/list-named-files.ts'

@@ -1,5 +1,5 @@
+import type { TextLookup } from './model/compile-options.ts'
 import type { Exercise } from './model/exercise-schema.ts'
-import type { TextLookup } from './parse/includes/parse-include.ts'
 import { compileWithHooks } from './compile.ts'
 import { readArticle } from './parse/read-article.ts'
 import { extractDirectives } from './transform/directives/extract-directives.ts'

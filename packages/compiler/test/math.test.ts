@@ -1,4 +1,4 @@
-import type { Math as Formula, InlineMath } from '../src/transform/restore-formulas.ts'
+import type { Math as Formula, InlineMath } from '../src/model/mdast.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'

@@ -1,7 +1,6 @@
-import type { CslItem } from '../parse/citations/bibliography.ts'
-import type { Extends } from '../parse/frontmatter/extends.ts'
-import type { DeckSettings, DeckTool } from '../parse/frontmatter/slidev-headmatter.ts'
 import type { Branding } from './branding.ts'
+import type { CslItem } from './citations.ts'
+import type { Json } from './deck-config.ts'
 import type { FoundImage } from './image-lookup.ts'
 
 export interface FrontmatterWarning {
@@ -54,9 +53,23 @@ export interface ArticleMeta {
   /** The tool that the frontmatter appears to be written for. */
   tool?: DeckTool
   /** Slidev settings that take effect. */
-  headmatter?: DeckSettings['headmatter']
+  headmatter?: { [key: string]: Json }
   /** Warnings about unsupported or invalid keys. */
   refused?: FrontmatterWarning[]
   /** A key was written in another letter case. */
   hasNormalizedKeys?: true
 }
+
+/** Front matter that a course gives its lessons. */
+export type ArticleDefaults = Partial<Pick<ArticleMeta, 'authors' | 'footer' | 'look' | 'site'>>
+
+/** What `extends:` and `hide:` ask for. */
+export interface Extends {
+  name: string
+  line: number
+  /** The IDs of the sections to leave out. */
+  hide: { id: string; line: number }[]
+}
+
+/** A tool whose decks Podium reads as articles. */
+export type DeckTool = 'slidev' | 'marp'

@@ -1,10 +1,7 @@
 import type { Root, RootContent } from 'mdast'
-import type { Leak } from '../output/privacy/find-file-leaks.ts'
-import type { Citations } from '../parse/citations/citations.ts'
-import type { ArticleMeta } from '../parse/frontmatter/frontmatter.ts'
-import type { SourceFormula } from '../parse/markdown/extract-formulas.ts'
-import type { Macros } from '../text/math/render-formula.ts'
-import type { Reporter } from './diagnostics.ts'
+import type { ArticleMeta } from './article-meta.ts'
+import type { Citations } from './citations.ts'
+import type { Leak, Reporter } from './diagnostics.ts'
 import type { PositionedDirective } from './directive.ts'
 
 /** A parsed article: its frontmatter, and its Markdown as a syntax tree with the line numbers preserved. */
@@ -49,3 +46,16 @@ export interface SourceLocation {
 export function locateLine(article: Article, line: number): SourceLocation {
   return article.locateLine?.(line) ?? { file: article.file, line }
 }
+
+/** A formula as written in the article. */
+export interface SourceFormula {
+  /** The text between the delimiters. */
+  tex: string
+  /** Display math, as opposed to inline math. */
+  isDisplay: boolean
+  /** Source text including delimiters, restored if it turns out not to be a formula. */
+  source: string
+}
+
+/** The article's macro definitions by name: `\newcommand{\R}{\mathbb{R}}` is stored under `\R`. */
+export type Macros = Map<string, string>

@@ -21,21 +21,6 @@ const RE_NAME_END = /^\s*(?:[–—-]\s|:\s|\s[–—])\s*/
 const RE_PLAIN_NAME = /^(\S(?:.{0,38}\S)?)\s*(?:\s[–—-]\s+|(?<=\S)\s?:\s+)/
 const MAX_NAME_WORDS = 4
 
-declare module 'mdast' {
-  interface Data {
-    /** Appears in the notes only, not on a slide. */
-    skipped?: boolean
-    /** The caption of the image above it. */
-    caption?: boolean
-    /** A single-item list that introduces the blocks after it. */
-    leads?: boolean
-    /** The original list that this part was split from. */
-    of?: RootContent
-    /** For the presenter only: never published. */
-    private?: boolean
-  }
-}
-
 /** Whether a block goes to the notes regardless of its content: a footnote, or content that the author skipped. */
 export function isNotesOnly({ data }: RootContent): boolean {
   return data?.footnote !== undefined || data?.skipped === true
@@ -201,4 +186,9 @@ export function stripNameMarkup(name: PhrasingContent[]): PhrasingContent[] {
   return last?.type === 'text'
     ? [...content.slice(0, -1), { ...last, value: last.value.replace(/\s*:\s*$/, '') }]
     : content
+}
+
+/** A list that is a speaker note stays one. */
+export function isCaptionList(block: RootContent): block is List {
+  return block.type === 'list' && block.data?.isCaptions === true && !block.data.skipped
 }

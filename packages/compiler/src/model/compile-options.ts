@@ -1,8 +1,4 @@
-import type { PublishedFileKind } from '../output/privacy/find-file-leaks.ts'
-import type { ArticleDefaults } from '../parse/frontmatter/apply-defaults.ts'
-import type { TextLookup } from '../parse/includes/parse-include.ts'
-import type { BaseArticle } from '../transform/adaptation/adapt-article.ts'
-import type { RenderedDiagrams } from '../transform/images/replace-diagrams.ts'
+import type { ArticleDefaults } from './article-meta.ts'
 import type { Article } from './article.ts'
 import type { FontLookup } from './branding.ts'
 import type { DeckEntry, Json } from './deck-config.ts'
@@ -70,3 +66,31 @@ export interface CompileOptions {
   /** Target duration. Slides that don't fit are moved to the notes. */
   minutes?: number
 }
+
+export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'
+
+/** Loads a text file of the article's site. Returns undefined if it is missing or not allowed. */
+export type TextLookup = (address: string) => string | undefined
+
+/** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
+export interface BaseArticle {
+  source: string
+  /** Its name in diagnostics and in its slides' `source`. */
+  file: string
+  /** Loads the files that it includes. */
+  findText?: TextLookup
+}
+
+/** A rendered diagram, or one part of it. */
+export interface DrawnDiagram {
+  /** The key under which the deck looks it up. */
+  name: string
+  /** Size in px. */
+  width: number
+  height: number
+  /** The title from the diagram's source, if any. */
+  title: string
+}
+
+/** Rendered diagrams, keyed by their source as returned by {@link findDiagrams}. */
+export type RenderedDiagrams = ReadonlyMap<string, DrawnDiagram[]>

@@ -56,3 +56,10 @@ export function createReporter(articleFile: string): Reporter {
     }
   return { warnings, notices, warn: addTo(warnings), notify: addTo(notices) }
 }
+
+/** A marker that leaves text public. The message never quotes that text. */
+export interface Leak {
+  /** 1-based. */
+  line: number
+  message: string
+}

@@ -1,3 +1,5 @@
+import type { Leak } from './diagnostics.ts'
+
 /** The content of one `<text>` element. */
 export interface DrawingLabel {
   text: string
@@ -24,6 +26,8 @@ export interface FoundDrawing {
   lineOffset?: number
   labels: DrawingLabel[]
   clicks: number
+  /** Markers in its source that leave text public. */
+  leaks?: Leak[]
   /** Its size as an ordinary image. */
   statedSize?: { width: number; height: number }
   problems: DrawingProblem[]

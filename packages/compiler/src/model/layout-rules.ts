@@ -38,13 +38,6 @@ const ADDED_AFTER = {
 
 export type LayoutRules = Readonly<Record<keyof typeof ADDED_AFTER, boolean>>
 
-declare module 'mdast' {
-  interface Data {
-    /** The rules to lay this node out by, unless they are the current ones. */
-    rules?: LayoutRules
-  }
-}
-
 function createRules(releaseIndex: number): LayoutRules {
   const entries = Object.entries(ADDED_AFTER).map(([rule, release]) => [rule, RELEASES.indexOf(release) < releaseIndex])
   return Object.fromEntries(entries) as LayoutRules

@@ -1,12 +1,5 @@
 import type { Table, TableCell } from 'mdast'
 
-declare module 'mdast' {
-  interface TableCellData {
-    /** Shared by the copies of a merged cell. Each has the text, so a table can be split anywhere. */
-    mergeId?: number
-  }
-}
-
 /** A cell with the attributes of its `<th>` or `<td>`. */
 export interface SpanningCell {
   cell: TableCell

@@ -1,30 +1,6 @@
-import type { Nodes, Parent, PhrasingContent, Text } from 'mdast'
+import type { Nodes, PhrasingContent, Text } from 'mdast'
 import { inheritRules } from './layout-rules.ts'
 import { toSubscript, toSuperscript } from './superscripts-and-subscripts.ts'
-
-/** A superscript or subscript, as in 10⁹ or H₂O. */
-export interface ScriptNode extends Parent {
-  type: 'superscript' | 'subscript'
-  children: PhrasingContent[]
-}
-
-/** Text with a reading above it, such as furigana. */
-export interface RubyNode extends Parent {
-  type: 'ruby'
-  reading: string
-  children: PhrasingContent[]
-}
-
-declare module 'mdast' {
-  interface PhrasingContentMap {
-    ruby: RubyNode
-    superscript: ScriptNode
-  }
-  interface RootContentMap {
-    ruby: RubyNode
-    superscript: ScriptNode
-  }
-}
 
 /** The first line of a node in the article's file. */
 export function getStartLine(node: Nodes, { bodyLine }: { bodyLine: number }): number {

@@ -1,6 +1,6 @@
 import type { PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from './deck-config.ts'
-import { isCaptionList } from '../layout/slides/captions.ts'
+import { isCaptionList } from './blocks.ts'
 import { getStartLine } from './nodes.ts'
 
 /** A slide of an outline that the reading view shows, because the article lacks its picture or its quiz. */

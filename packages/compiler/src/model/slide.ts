@@ -5,15 +5,6 @@ import type { Json, LayoutName, SlideConfig } from './deck-config.ts'
 import type { PositionedDirective } from './directive.ts'
 import { inheritRules } from './layout-rules.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** The block's index in source order. Notes are sorted by it. */
-    order?: number
-    /** Duplicated content: an excerpt of a block that is complete in the notes, or a repeated table header. */
-    excerpt?: boolean
-  }
-}
-
 /** A named slot of a layout. */
 export interface Slot {
   name: 'picture' | 'left' | 'right'

@@ -1,5 +1,5 @@
-import type { FoundNumber } from '../text/prose/numbers.ts'
 /** Numbers on a slide that count or order things, and so needn't be written in the article. */
+import type { FoundNumber } from '../text/prose/numbers.ts'
 import type { CitableBlock } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
 import { findNumbers } from '../text/prose/numbers.ts'

@@ -6,13 +6,6 @@ import { createReporter } from '../model/diagnostics.ts'
 import { parseMarkdown } from '../parse/markdown/parse.ts'
 import { ALLOWED_ELEMENTS, RE_TAG } from './html/sanitize-html.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** A heading's content with its placeholders as HTML, until the article is normalized. */
-    unescaped?: PhrasingContent[]
-  }
-}
-
 /** Removes the placeholders that releases lost. */
 export function removePlaceholders(text: string): string {
   return text.replace(RE_TAG, (tag, name: string) => (ALLOWED_ELEMENTS.has(name.toLowerCase()) ? '' : tag))

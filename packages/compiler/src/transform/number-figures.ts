@@ -4,16 +4,8 @@ import type { Article } from '../model/article.ts'
 import { isCaption, isImageBlock } from '../model/blocks.ts'
 import { formatLabel } from '../model/generated-labels.ts'
 import { createText } from '../model/nodes.ts'
-import { FIGURE_ID, FIGURE_REFERENCE, humanizeId, ID_END } from '../parse/dialects/quarto.ts'
-
-declare module 'mdast' {
-  interface Data {
-    /** A figure's number or caption, which the source doesn't have. */
-    isFigureLabel?: boolean
-    /** The figure that this text refers to. */
-    figureId?: string
-  }
-}
+import { FIGURE_ID, FIGURE_REFERENCE, ID_END } from '../model/sentinel-characters.ts'
+import { humanizeId } from '../parse/dialects/quarto.ts'
 
 const RE_ID = new RegExp(`${FIGURE_ID}([^${ID_END}]*)${ID_END}`, 'g')
 const RE_REFERENCE = new RegExp(`${FIGURE_REFERENCE}([^${ID_END}]*)${ID_END}`, 'g')

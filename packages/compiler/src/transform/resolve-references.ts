@@ -3,15 +3,6 @@ import type { Article } from '../model/article.ts'
 import { definitions } from 'mdast-util-definitions'
 import { createText } from '../model/nodes.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** The number of the footnote that this block belongs to. It goes to the notes. */
-    footnote?: number
-    /** Nothing refers to this footnote, so its number isn't its own. */
-    isUnreferenced?: boolean
-  }
-}
-
 /**
  * Inlines reference links and images, removes definitions, and moves each footnote after the first block that refers to
  * it.

@@ -1,37 +1,13 @@
-import type { Literal, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../model/article.ts'
-import type { SourceFormula } from '../parse/markdown/extract-formulas.ts'
-import type { GuessedMacro, Macros, RenderedFormula } from '../text/math/render-formula.ts'
+import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Article, Macros, SourceFormula } from '../model/article.ts'
+import type { InlineMath, Math } from '../model/mdast.ts'
+import type { GuessedMacro } from '../text/math/render-formula.ts'
 import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
-import { CLOSE, FILLER, OPEN } from '../parse/markdown/extract-formulas.ts'
+import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../model/sentinel-characters.ts'
 import { parseMarkdown } from '../parse/markdown/parse.ts'
 import { extractMacros, renderFormula } from '../text/math/render-formula.ts'
 
-/** An inline formula; `value` is its TeX. Node names follow mdast-util-math. */
-export interface InlineMath extends Literal {
-  type: 'inlineMath'
-  data: RenderedFormula & Literal['data']
-}
-/** A display formula. */
-export interface Math extends Literal {
-  type: 'math'
-  data: RenderedFormula & Literal['data']
-}
-
-declare module 'mdast' {
-  interface PhrasingContentMap {
-    inlineMath: InlineMath
-  }
-  interface RootContentMap {
-    inlineMath: InlineMath
-    math: Math
-  }
-  interface BlockContentMap {
-    math: Math
-  }
-}
-
-const RE_PLACEHOLDER = new RegExp(`${OPEN}(\\d+)${CLOSE}(?:\\s*${FILLER})*`, 'g')
+const RE_PLACEHOLDER = new RegExp(`${FORMULA_START}(\\d+)${FORMULA_END}(?:\\s*${FORMULA_LINE})*`, 'g')
 
 /** Replaces placeholders in the tree with math nodes. Formulas that KaTeX rejects become code, with a warning. */
 export function restoreFormulas(article: Article): Article {

@@ -31,15 +31,6 @@ import { getAvailableHeight } from './title.ts'
 /** Font size cap in px for split code, so that its parts look alike. */
 const MAX_PART_FONT_SIZE = 20
 
-declare module 'mdast' {
-  interface CodeData {
-    /** Number of the first line, when lines are numbered. */
-    startLine?: number
-    /** The line range of this part within the full code block. */
-    part?: { first: number; last: number }
-  }
-}
-
 /** Fits code by trying, in order: a smaller font, and splitting it with line numbers. */
 export function fitCode(slide: Slide, context: FitContext): Slide[] {
   const code = slide.body.find((block): block is Code => block.type === 'code')

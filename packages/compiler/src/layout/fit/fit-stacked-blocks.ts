@@ -1,7 +1,7 @@
 import type { PhrasingContent, RootContent } from 'mdast'
+import type { InlineMath } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
-import type { InlineMath } from '../../transform/restore-formulas.ts'
 import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'

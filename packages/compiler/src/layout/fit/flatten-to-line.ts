@@ -1,5 +1,5 @@
 import type { Code, List, Nodes, PhrasingContent } from 'mdast'
-import type { Math } from '../../transform/restore-formulas.ts'
+import type { Math } from '../../model/mdast.ts'
 import { createText } from '../../model/nodes.ts'
 import { renderFormula } from '../../text/math/render-formula.ts'
 

@@ -5,13 +5,6 @@ import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** The single-item list that this caption stands for. */
-    listItem?: List
-  }
-}
-
 /** Whether a block is running text, as opposed to an image or its placeholder. */
 export function isText(block: RootContent): block is Paragraph {
   return block.type === 'paragraph' && !isImageBlock(block) && !block.data?.missing

@@ -11,13 +11,6 @@ import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } fro
 import { isParagraph } from '../../model/slide.ts'
 import { applyDirectives } from './apply-directives.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** Replaces a heading's text as the source of its ID. */
-    slugText?: string
-  }
-}
-
 /** An article as its sections, in reading order, before directives are applied. */
 export interface RawStructure {
   title: string

@@ -10,22 +10,11 @@ import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText, getEndLine, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 import { overlaps } from '../../model/slide.ts'
-import { SLOT_MARKER } from '../../parse/dialects/slidev-pages.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { createUniqueSlug, getAlternativeSlugs, getSlugText, parseHeading } from './build-structure.ts'
 import { assignColumns } from './slidev-columns.ts'
-
-declare module 'mdast' {
-  interface Data {
-    /** The heading is the cover's title. */
-    isTitle?: boolean
-    /** The IDs of the headings on the page that became the cover. */
-    coverIds?: string[]
-    /** The ID of the heading that this label was. */
-    formerId?: string
-  }
-}
 
 interface Page {
   rule?: RootContent

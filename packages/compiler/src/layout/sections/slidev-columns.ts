@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import { SLOT_MARKER } from '../../parse/dialects/slidev-pages.ts'
+import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 
 const RE_SLOT = new RegExp(`${SLOT_MARKER}([\\w.-]+?)-->`, 'g')
 

@@ -1,7 +1,7 @@
 /** Divides paragraphs between a slide and its notes. */
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
-import type { Sentence } from '../../text/prose/split-sentences.ts'
+import type { Sentence } from '../../model/mdast.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { getBlockKind, isLabel } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
@@ -9,19 +9,6 @@ import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { findBoldSentence, isShort, selectKeySentences } from './key-sentence.ts'
 import { selectOpening } from './passages.ts'
-
-declare module 'mdast' {
-  interface Data {
-    /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
-    isPinned?: boolean
-  }
-  interface ParagraphData {
-    /** What its slide shows of it: a range of its flat text, or nothing. */
-    selection?: Sentence | false
-    /** Leads to a figure, so it is shortened from its start. */
-    leadsToFigure?: boolean
-  }
-}
 
 /** Content divided between a slide and its notes. */
 export interface ContentSplit {

@@ -1,5 +1,5 @@
 import type { Paragraph, PhrasingContent } from 'mdast'
-import type { Sentence } from '../../text/prose/split-sentences.ts'
+import type { Sentence } from '../../model/mdast.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'

@@ -1,6 +1,6 @@
 /** A slide shows consecutive sentences only. Joining distant ones can state something that the author didn't. */
 import type { Paragraph, PhrasingContent } from 'mdast'
-import type { Sentence } from '../../text/prose/split-sentences.ts'
+import type { Sentence } from '../../model/mdast.ts'
 import type { TermWeights } from '../../text/prose/terms.ts'
 import { findLinks } from '../../model/blocks.ts'
 import { getRules } from '../../model/layout-rules.ts'

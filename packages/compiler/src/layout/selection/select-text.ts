@@ -1,7 +1,7 @@
 /** Decides which sentences of a section are on its slides. Each paragraph belongs to one slide. */
 import type { Paragraph, RootContent } from 'mdast'
+import type { Sentence } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
-import type { Sentence } from '../../text/prose/split-sentences.ts'
 import type { TermWeights } from '../../text/prose/terms.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import type { Passage } from './passages.ts'

@@ -9,6 +9,7 @@ import type { BlockGroup } from './group-blocks.ts'
 import {
   findLinks,
   getBlockKind,
+  isCaptionList,
   isFurtherReading,
   isImageBlock,
   isLeadIn,
@@ -35,7 +36,6 @@ import { skipDuplicateCode } from '../selection/skip-language-variants.ts'
 import { applyActivityTitles, markActivityHeadings } from './activity-headings.ts'
 import { buildSlidesWithNotes } from './attach-speaker-notes.ts'
 import { breakAtHiddenText } from './break-at-hidden-text.ts'
-import { isCaptionList } from './captions.ts'
 import { createSlide, findIllustration, getLineSpan, getSlideConfig, resolveSectionConfig } from './create-slide.ts'
 import { hasExercise } from './detect-exercise.ts'
 import { attachDrawingCaptions } from './drawing-captions.ts'

@@ -1,15 +1,8 @@
 import type { List, ListItem, RootContent } from 'mdast'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { SourceBlock } from '../../parse/privacy/source-block.ts'
-import { isImageBlock } from '../../model/blocks.ts'
+import { isCaptionList, isImageBlock } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-
-declare module 'mdast' {
-  interface ListData {
-    /** Follows `slide: captions`. */
-    isCaptions?: boolean
-  }
-}
 
 /** Marks the list that follows each `slide: captions`. */
 export function markCaptionLists(blocks: SourceBlock[], report: Reporter): void {
@@ -21,11 +14,6 @@ export function markCaptionLists(blocks: SourceBlock[], report: Reporter): void 
     if (list?.type === 'list') nodes![0] = { ...list, data: { ...list.data, isCaptions: true } }
     else report.warn(directive.line, 'slide: captions needs a list right below it', 'directive-not-applied')
   })
-}
-
-/** A list that is a speaker note stays one. */
-export function isCaptionList(block: RootContent): block is List {
-  return block.type === 'list' && block.data?.isCaptions === true && !block.data.skipped
 }
 
 /** Returns the caption list right below a block, if the block is a drawing. */

@@ -9,13 +9,6 @@ import { getSlideBlocks } from '../fit/merge-slides.ts'
 import { findDrawingCaptions, readCaptionCues } from './captions.ts'
 import { checkCaptionCount } from './find-captions.ts'
 
-declare module 'mdast' {
-  interface ImageData {
-    /** A drawing's opening caption, and one for each click. */
-    captionList?: List
-  }
-}
-
 function isHidden(block: RootContent, { article, hiddenLines = [] }: SlideContext): boolean {
   const lines = { first: getStartLine(block, article), last: getEndLine(block, article) }
   return hiddenLines.some(extent => overlaps(extent, lines))

@@ -1,8 +1,8 @@
 import type { List, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
+import { isCaptionList } from '../../model/blocks.ts'
 import { getStartLine } from '../../model/nodes.ts'
-import { isCaptionList } from './captions.ts'
 
 /** Returns the list that captions a slide's illustration. Warns about one that can't, or that has the wrong length. */
 export function findCaptionList(

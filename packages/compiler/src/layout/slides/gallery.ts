@@ -6,13 +6,6 @@ import { createText, toPlainText } from '../../model/nodes.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { countLines, toTextRuns, weights } from '../../text/measure/text-metrics.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** Identifies the paragraph in which this image is next to others. */
-    imageRow?: symbol
-  }
-}
-
 /** One of several images that are shown side by side. */
 export interface GalleryItem {
   image: ImageBlock

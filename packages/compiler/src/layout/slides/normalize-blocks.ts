@@ -7,17 +7,6 @@ import { replaceImagesWithAlt } from '../../transform/images/resolve-images.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
 import { canShareSlide, splitIntoGalleries } from './gallery.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** The text that followed the next images in their paragraph. */
-    describesNext?: boolean
-    /** The image has its own caption, so no other text is taken for one. */
-    hasCaption?: boolean
-    /** The image's source or author, for the foot of its slide. */
-    credit?: PhrasingContent[]
-  }
-}
-
 /**
  * Normalizes a section's blocks for slides: images get their own block, quotes with more than prose are unwrapped,
  * lists are split at items with code or tables, and thematic breaks and empty paragraphs are dropped.

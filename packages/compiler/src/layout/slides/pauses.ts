@@ -5,15 +5,6 @@ import type { Slide } from '../../model/slide.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { mergeAfterPause } from '../fit/merge-slides.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
-    follows?: 'pause' | 'solution' | 'break'
-    /** Appears on a click, together with the blocks after it. */
-    startsClick?: boolean
-  }
-}
-
 /** Blocks that appear together. */
 interface Step {
   blocks: RootContent[]

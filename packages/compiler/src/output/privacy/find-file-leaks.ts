@@ -1,4 +1,6 @@
 /** Checks the files that are published without Podium's markers being applied to them. */
+import type { PublishedFileKind } from '../../model/compile-options.ts'
+import type { Leak } from '../../model/diagnostics.ts'
 import type { FoundImage } from '../../model/image-lookup.ts'
 import type { CodeSpans } from '../../parse/privacy/code-spans.ts'
 import type { Span } from '../../parse/privacy/source-ranges.ts'
@@ -9,26 +11,11 @@ import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
 import { maskSpans } from '../../parse/privacy/source-ranges.ts'
 
-/** A marker that leaves text public. The message never quotes that text. */
-export interface Leak {
-  /** 1-based. */
-  line: number
-  message: string
-}
-
-declare module '../../model/image-lookup.ts' {
-  interface FoundDrawing {
-    leaks?: Leak[]
-  }
-}
-
-const FIXES = {
+const FIXES: Record<PublishedFileKind, string> = {
   'custom slide': 'Remove the text, or hide its slide with hide: true',
   'drawing': 'Remove the elements, or put them inside one comment',
   'code snippet': 'Remove the lines from the file',
 }
-
-export type PublishedFileKind = keyof typeof FIXES
 
 /** Returns the text in which markers are hidden themselves, or are examples. */
 function findIgnoredSpans(text: string, { blocks, inline }: CodeSpans): Span[] {

@@ -2,8 +2,8 @@
  * Reports the markers and the ends of comments that are left in the published text. That text decides whether there is
  * a problem, whatever step caused it. The source only adds the exact line, and shows what is escaped on purpose.
  */
+import type { TextLookup } from '../../model/compile-options.ts'
 import type { Article } from '../../model/article.ts'
-import type { TextLookup } from '../../parse/includes/parse-include.ts'
 import type { Marker } from '../../parse/privacy/find-markers.ts'
 import type { StrayArrow } from '../../parse/privacy/find-stray-arrows.ts'
 import type { PublishedText } from './list-published-text.ts'

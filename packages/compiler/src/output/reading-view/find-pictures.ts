@@ -1,8 +1,8 @@
 import type { List, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
-import { findDrawingCaptions, isCaptionList, readCaptions, removeCues } from '../../layout/slides/captions.ts'
+import { findDrawingCaptions, readCaptions, removeCues } from '../../layout/slides/captions.ts'
 import { describeDrawing } from '../describe-drawing.ts'
-import { isImageBlock } from '../../model/blocks.ts'
+import { isImageBlock, isCaptionList } from '../../model/blocks.ts'
 
 /** A diagram or a drawing with steps, in a passage's text. */
 export interface ReadingFigure {
@@ -14,13 +14,6 @@ export interface ReadingFigure {
   position: string
   altText: string
   captions?: string[]
-}
-
-declare module 'mdast' {
-  interface ParagraphData {
-    /** Markup that is rendered instead of the paragraph. */
-    marker?: string
-  }
 }
 
 export function hasOwnPicture({ component, diagram, scene }: SlideConfig): boolean {

@@ -1,5 +1,5 @@
+import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { Json } from '../../model/deck-config.ts'
-import type { ArticleMeta } from '../../parse/frontmatter/frontmatter.ts'
 import { escapeTitle } from './escape.ts'
 
 /**

@@ -1,3 +1,4 @@
+import type { ScriptNode, RubyNode, InlineMath, Math } from '../../model/mdast.ts'
 import type {
   Code,
   Emphasis,
@@ -16,8 +17,6 @@ import type {
 } from 'mdast'
 import type { Handle, Info, Join, State } from 'mdast-util-to-markdown'
 import type { SpanningCell } from '../../model/merged-cells.ts'
-import type { RubyNode, ScriptNode } from '../../model/nodes.ts'
-import type { InlineMath, Math } from '../../transform/restore-formulas.ts'
 import type { TextTarget } from './escape.ts'
 import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
 import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'

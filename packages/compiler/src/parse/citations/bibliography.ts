@@ -1,36 +1,7 @@
-/// <reference path="./citation-js.d.ts" />
 /** Reads BibTeX and BibLaTeX files with Citation.js. Only cited entries are parsed, so a broken one affects no other. */
 import type { plugins } from '@citation-js/core'
-
-export interface CslName {
-  'family'?: string
-  'given'?: string
-  'literal'?: string
-  'non-dropping-particle'?: string
-  'dropping-particle'?: string
-}
-
-/** The fields of CSL-JSON that references show. Titles may contain HTML tags. */
-export interface CslItem {
-  'id': string
-  'author'?: CslName[]
-  'editor'?: CslName[]
-  'issued'?: { 'date-parts'?: number[][]; 'literal'?: string }
-  'title'?: string
-  'container-title'?: string
-  'publisher'?: string
-  'volume'?: string | number
-  'issue'?: string | number
-  'page'?: string
-  'DOI'?: string
-  'URL'?: string
-}
-
-export interface Bibliography {
-  keys: string[]
-  /** Returns undefined for an unknown key, and the problem for an entry that can't be parsed. */
-  find: (key: string) => CslItem | { problem: string } | undefined
-}
+/// <reference path="./citation-js.d.ts" />
+import type { Bibliography } from '../../model/citations.ts'
 
 let parser: typeof plugins | undefined
 

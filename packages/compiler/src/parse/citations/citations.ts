@@ -2,27 +2,17 @@
  * Citations are found in the Markdown, where `\@name` can still be told from `@name`, and become placeholders. They are
  * formatted once hidden content is gone, so that only public text decides what the references list.
  */
+import type { ArticleMeta } from '../../model/article-meta.ts'
+import type { Bibliography, Citations } from '../../model/citations.ts'
+import type { TextLookup } from '../../model/compile-options.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
-import type { ArticleMeta } from '../frontmatter/frontmatter.ts'
-import type { TextLookup } from '../includes/parse-include.ts'
-import type { Bibliography } from './bibliography.ts'
+import { CITATION_END, CITATION_START } from '../../model/sentinel-characters.ts'
 import { createBibliography } from './bibliography.ts'
 
-export interface Citations {
-  /** Reads the files on first use. Undefined if none can be read. */
-  getBibliography: () => Bibliography | undefined
-  /** What the placeholders refer to. */
-  uses: { key: string; part: 'author' | 'year' }[]
-  /** The article marks where the references go. */
-  hasListPlaceholder: boolean
-}
-
-/** Stands for the list of references. */
-export const REFERENCES_PLACEHOLDER = '\uFDE2'
-export const RE_CITATION_PLACEHOLDER: RegExp = /\uFDE0(\d+)\uFDE1/g
+export const RE_CITATION_PLACEHOLDER: RegExp = new RegExp(`${CITATION_START}(\\d+)${CITATION_END}`, 'g')
 
 export function createPlaceholder({ uses }: Citations, use: Citations['uses'][number]): string {
-  return `\uFDE0${uses.push(use) - 1}\uFDE1`
+  return `${CITATION_START}${uses.push(use) - 1}${CITATION_END}`
 }
 
 /** Returns undefined for an article without a bibliography. */

@@ -1,5 +1,5 @@
 /** Pandoc's `references` key, which holds a bibliography as CSL YAML. */
-import type { CslItem, CslName } from './bibliography.ts'
+import type { CslItem, CslName } from '../../model/citations.ts'
 import { isObject } from '../../model/is-object.ts'
 
 function readText(value: unknown): string | undefined {

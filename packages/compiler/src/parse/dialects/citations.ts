@@ -1,7 +1,8 @@
 /** Pandoc's and natbib's citations, in an article that has a bibliography. */
 import type { Dialect, InlineMatch } from './dialect.ts'
 import { closestMatch } from 'leven'
-import { createPlaceholder, REFERENCES_PLACEHOLDER } from '../citations/citations.ts'
+import { REFERENCES_PLACEHOLDER } from '../../model/sentinel-characters.ts'
+import { createPlaceholder } from '../citations/citations.ts'
 import { RE_CROSS_REFERENCE } from './quarto.ts'
 
 /** Punctuation belongs to a key only if a letter or digit follows. */

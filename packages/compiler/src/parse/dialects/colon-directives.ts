@@ -1,6 +1,7 @@
 import type { Dialect, LineContext } from './dialect.ts'
+import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
 import { isLastPane } from './shared/find-container-lines.ts'
-import { formatPaneStart, formatTitleLine, PANE_START, PANES_END } from './shared/pane-markers.ts'
+import { formatPaneStart, formatTitleLine } from './shared/pane-markers.ts'
 import { getTagTitle, parseTagArguments } from './shared/tag-arguments.ts'
 import { convertTagToMarkdown } from './site-templates.ts'
 

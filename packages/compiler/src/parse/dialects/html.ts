@@ -1,5 +1,6 @@
 import type { Dialect } from './dialect.ts'
-import { formatPaneStart, formatTitleLine, PANE_START, PANES_END } from './shared/pane-markers.ts'
+import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
+import { formatPaneStart, formatTitleLine } from './shared/pane-markers.ts'
 import { convertSidenotes } from './shared/sidenotes.ts'
 import { isExpandPrompt } from './shared/tag-arguments.ts'
 

@@ -1,11 +1,12 @@
 import type { Dialect } from './dialect.ts'
 import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
 import { defaultSchema } from 'hast-util-sanitize'
+import { PANES_END } from '../../model/sentinel-characters.ts'
 import { createCodeLookup } from '../markdown/find-code-regions.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { collectInclude, createLineLookup } from './shared/collected-content.ts'
 import { outdentComponentContent, RE_INDENTED_COMPONENT } from './shared/indented-components.ts'
-import { formatBoldTitle, formatPaneStart, PANES_END } from './shared/pane-markers.ts'
+import { formatBoldTitle, formatPaneStart } from './shared/pane-markers.ts'
 import { describePodiumTag } from './shared/podium-tags.ts'
 import {
   getTabNames,

@@ -1,6 +1,7 @@
 import type { Dialect, LineContext } from './dialect.ts'
+import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
 import { isInHeading } from './dialect.ts'
-import { formatPaneStart, formatTitleLine, PANE_START, PANES_END } from './shared/pane-markers.ts'
+import { formatPaneStart, formatTitleLine } from './shared/pane-markers.ts'
 
 /** `!!! note "Title"` or `=== "Tab"`, followed by indented content. */
 const RE_INDENTED = /^([ \t]*)(!!!|\?\?\?\+?|===[!+]?)(?![=!?])(.*)$/

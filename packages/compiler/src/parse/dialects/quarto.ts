@@ -1,13 +1,9 @@
 import type { Dialect } from './dialect.ts'
+import { FIGURE_ID, FIGURE_REFERENCE, ID_END } from '../../model/sentinel-characters.ts'
 /** Cross-reference prefixes of Quarto and pandoc-crossref: `fig-map`, `sec:intro`. */
 const KIND = '(?:fig|tbl|tab|sec|eq|lst|thm|lem|def|exm|exr|prp|cor)[-:]'
 const LABEL = `${KIND}[\\w:-]*\\w`
 export const RE_CROSS_REFERENCE: RegExp = new RegExp(`^${KIND}`)
-
-/** Sentinels around a figure's ID, at the end of its alt text and in a reference. `numberFigures` replaces them. */
-export const FIGURE_ID = '\uFDE3'
-export const FIGURE_REFERENCE = '\uFDE4'
-export const ID_END = '\uFDE5'
 
 /** `fig-queue-length` → `queue length` */
 export function humanizeId(id: string): string {

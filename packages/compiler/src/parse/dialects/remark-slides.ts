@@ -1,7 +1,8 @@
 import type { Dialect } from './dialect.ts'
 import type { TextEdit } from './shared/collected-content.ts'
+import { PANES_END } from '../../model/sentinel-characters.ts'
 import { applyEdits, createLineLookup } from './shared/collected-content.ts'
-import { formatPaneStart, PANES_END } from './shared/pane-markers.ts'
+import { formatPaneStart } from './shared/pane-markers.ts'
 import { isAloneOnLine } from './shared/template-tags.ts'
 
 /**

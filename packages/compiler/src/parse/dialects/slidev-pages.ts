@@ -1,11 +1,9 @@
 /** Reads the front matter and the slots of a Slidev deck's pages, once private text is gone. */
 import type { ClassifiedSource } from '../privacy/classify.ts'
+import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
 import { createCodeLineTest } from './apply-dialect-rules.ts'
 import { RE_FRONTMATTER_KEY } from './slidev.ts'
-
-/** Starts a comment that has a slot's name. A page with front matter opens the slot `default`. */
-export const SLOT_MARKER = '<!--\uFDDD'
 
 const RE_SEPARATOR = /^---\s*$/
 const RE_ENTRY = /^([a-z][\w-]*)[ \t]*:(?:[ \t](.*))?$/i

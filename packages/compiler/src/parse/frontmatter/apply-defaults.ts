@@ -1,7 +1,4 @@
-import type { ArticleMeta } from './frontmatter.ts'
-
-/** Front matter that a course gives its lessons. */
-export type ArticleDefaults = Partial<Pick<ArticleMeta, 'authors' | 'footer' | 'look' | 'site'>>
+import type { ArticleDefaults, ArticleMeta } from '../../model/article-meta.ts'
 
 /** Fills in what an article's front matter leaves out. */
 export function applyDefaults(meta: ArticleMeta, { authors = [], footer, look, site }: ArticleDefaults): ArticleMeta {

@@ -1,16 +1,9 @@
+import type { Extends } from '../../model/article-meta.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { closestMatch } from 'leven'
 
 /** Site generators have an `extends` key too, so any other value is ignored. */
 const BASE_NAMES = ['kubernetes']
-
-/** What `extends:` and `hide:` ask for. */
-export interface Extends {
-  name: string
-  line: number
-  /** The IDs of the sections to leave out. */
-  hide: { id: string; line: number }[]
-}
 
 /** The parts of a page that Material for MkDocs hides with the same key. */
 const MKDOCS_PARTS = new Set(['navigation', 'toc', 'footer', 'path', 'tags', 'feedback'])

@@ -11,8 +11,6 @@ import { normalizeKeySpaces } from './normalize-spaces.ts'
 import { quoteValues } from './quote-values.ts'
 import { readMeta } from './read-meta.ts'
 
-export type { ArticleMeta } from '../../model/article-meta.ts'
-
 /** `bodyLine` is the 1-based line on which `body` starts in the file. */
 export interface SplitArticle {
   meta: ArticleMeta

@@ -1,7 +1,5 @@
+import type { DeckTool } from '../../model/article-meta.ts'
 import type { Json } from '../../model/deck-config.ts'
-
-/** A tool whose decks Podium reads as articles. */
-export type DeckTool = 'slidev' | 'marp'
 
 export interface DeckSettings {
   /** The tool that the frontmatter appears to be written for. */

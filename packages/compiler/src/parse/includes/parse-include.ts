@@ -14,22 +14,12 @@ export interface Include {
   line: number
 }
 
-/** Loads a text file of the article's site. Returns undefined if it is missing or not allowed. */
-export type TextLookup = (address: string) => string | undefined
-
 /** Keys and credentials are never read, wherever they are. */
 export function isSecretFile(path: string): boolean {
   return /\.(?:pem|key|p12|pfx|jks|keystore|kdbx|asc|gpg)$|(?:^|[/\\])(?:id_\w+|kubeconfig|credentials?|secrets?)(?:\.\w+)?$/i.test(
     path,
   )
 }
-
-/**
- * Delimit the index of an include in the Markdown. On its own line the placeholder is wrapped in a comment, so it can't
- * merge with adjacent blocks.
- */
-export const INCLUDE_START = '\uFDD5'
-export const INCLUDE_END = '\uFDD6'
 
 const PATH = '(?<address>[^\\s"\'<>{}()[\\]:#]+\\.\\w+)'
 /** Whole-line include syntaxes. Each captures the path, and optionally a part and a language. */

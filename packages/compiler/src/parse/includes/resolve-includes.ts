@@ -1,22 +1,13 @@
 import type { Code, Nodes, RootContent } from 'mdast'
+import type { TextLookup } from '../../model/compile-options.ts'
+import type { IncludeOrigin } from '../../model/mdast.ts'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
-import type { Include, RegionLine, TextLookup } from './parse-include.ts'
+import type { Include, RegionLine } from './parse-include.ts'
 import { createText, getEndLine, getStartLine, setPosition } from '../../model/nodes.ts'
+import { INCLUDE_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
 import { balanceRangeMarkers } from '../privacy/range-markers.ts'
-import { extractRegion, getFileLanguage, INCLUDE_END, INCLUDE_START, parseInclude } from './parse-include.ts'
-
-declare module 'mdast' {
-  interface Data {
-    /** The includes that the node's content comes from, outermost first. */
-    includes?: IncludeOrigin[]
-  }
-}
-
-interface IncludeOrigin extends Pick<Include, 'address' | 'line'> {
-  /** The block's lines in the included file, from 1. */
-  range?: { first: number; last: number }
-}
+import { extractRegion, getFileLanguage, parseInclude } from './parse-include.ts'
 
 /** The Markdown of an included file. */
 export interface IncludedText extends Pick<Include, 'address' | 'line'> {

@@ -1,17 +1,5 @@
-/** A formula as written in the article. */
-export interface SourceFormula {
-  /** The text between the delimiters. */
-  tex: string
-  /** Display math, as opposed to inline math. */
-  isDisplay: boolean
-  /** Source text including delimiters, restored if it turns out not to be a formula. */
-  source: string
-}
-
-/** A formula's placeholder is its index between `OPEN` and `CLOSE`, plus one `FILLER` per additional line. */
-export const OPEN = '\uFDD2'
-export const CLOSE = '\uFDD3'
-export const FILLER = '\uFDD4'
+import type { SourceFormula } from '../../model/article.ts'
+import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../../model/sentinel-characters.ts'
 
 /** The text with a placeholder for each formula, and the formulas by index. */
 export interface ExtractedFormulas {
@@ -87,7 +75,7 @@ export function extractFormulas(
     }
     const { source } = found
     const lines = source.split('\n').length - 1
-    out += `${text.slice(from, at)}${OPEN}${first + formulas.length}${CLOSE}${`\n${FILLER}`.repeat(lines)}`
+    out += `${text.slice(from, at)}${FORMULA_START}${first + formulas.length}${FORMULA_END}${`\n${FORMULA_LINE}`.repeat(lines)}`
     formulas.push(found)
     at += source.length
     from = at

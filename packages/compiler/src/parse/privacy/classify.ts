@@ -1,14 +1,14 @@
-import type { Nodes } from 'mdast'
-import type { DiagnosticCode } from '../../model/diagnostic-codes.ts'
 /**
  * The first step of reading an article or an included file: splits the source into public text and speaker notes, and
  * drops hidden content. Markers that need the section structure are applied to the parsed blocks, in `visibility.ts`.
  * The rules are in docs/guide/private-content.md.
  */
+import type { Nodes } from 'mdast'
+import type { DeckTool } from '../../model/article-meta.ts'
+import type { DiagnosticCode } from '../../model/diagnostic-codes.ts'
+import type { Leak } from '../../model/diagnostics.ts'
 import type { LayoutRules } from '../../model/layout-rules.ts'
-import type { Leak } from '../../output/privacy/find-file-leaks.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
-import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
 import type { SourceLayers } from './near-misses.ts'
 import type { HiddenSpan, SourceWarning, Span } from './source-ranges.ts'

@@ -1,4 +1,4 @@
-import type { Macros } from '../../text/math/render-formula.ts'
+import type { Macros } from '../../model/article.ts'
 import { extractMacros } from '../../text/math/render-formula.ts'
 import { extractFormulas } from '../markdown/extract-formulas.ts'
 import { findCodeSpans } from './code-spans.ts'

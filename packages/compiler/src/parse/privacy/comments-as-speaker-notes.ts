@@ -1,5 +1,5 @@
 /** In a Slidev or Marp deck, a comment is a speaker note. Anywhere else it is hidden, so detection is strict. */
-import type { DeckTool } from '../frontmatter/slidev-headmatter.ts'
+import type { DeckTool } from '../../model/article-meta.ts'
 import type { Span } from './source-ranges.ts'
 import { findCodeSpans } from './code-spans.ts'
 import { findComments } from './find-comments.ts'

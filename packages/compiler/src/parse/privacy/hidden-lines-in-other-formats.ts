@@ -1,5 +1,5 @@
-import { createCodeLineTest } from '../dialects/apply-dialect-rules.ts'
 /** Hidden content whose markers don't survive the conversion of other formats to Markdown. */
+import { createCodeLineTest } from '../dialects/apply-dialect-rules.ts'
 import { visitFences } from '../dialects/shared/fences.ts'
 
 type LineRange = [first: number, end: number]

@@ -1,6 +1,6 @@
 /** Attempts to hide something that hide nothing, and leave no trace in the output. So they are found in the source. */
 import type { Article } from '../../model/article.ts'
-import type { Leak } from '../../output/privacy/find-file-leaks.ts'
+import type { Leak } from '../../model/diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
 import type { Span } from './source-ranges.ts'
 import { hidingWords, privateTitles } from '../../text/word-lists/privacy.ts'

@@ -2,13 +2,6 @@ import type { Html, Nodes, Root, RootContent } from 'mdast'
 import type { Point } from 'unist'
 import { createText } from '../../model/nodes.ts'
 
-declare module 'mdast' {
-  interface HtmlData {
-    /** A speaker note's content. It isn't stored in `children`, so tree transforms can't reach it. */
-    note?: RootContent[]
-  }
-}
-
 /** Creates the empty comment that holds a note's place in the tree until directives are extracted. */
 export function createNoteNode({ children }: Root, start: Point): Html {
   return {

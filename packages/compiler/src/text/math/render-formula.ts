@@ -1,21 +1,11 @@
 import type { Nodes } from 'hast'
-import type { SourceFormula } from '../../parse/markdown/extract-formulas.ts'
+import type { Macros, SourceFormula } from '../../model/article.ts'
+import type { RenderedFormula } from '../../model/mdast.ts'
 import { raw } from 'hast-util-raw'
 import katex from 'katex'
 import { parenthesize, toSubscript, toSuperscript } from '../../model/superscripts-and-subscripts.ts'
 import { measureFormula } from './measure-formula.ts'
 import 'katex/contrib/mhchem'
-
-/** A formula that KaTeX can render. */
-export interface RenderedFormula {
-  /** TeX on one line, as Slidev passes it to KaTeX. */
-  tex: string
-  /** A plain-text version, for places such as a list of slide titles. */
-  words: string
-  /** In em of the surrounding text. */
-  width: number
-  height: number
-}
 
 /** An undefined macro, and whether its meaning comes from a convention. Otherwise its name is shown. */
 export interface GuessedMacro {
@@ -24,9 +14,6 @@ export interface GuessedMacro {
 }
 
 type GuessedFormula = RenderedFormula & { guesses: GuessedMacro[] }
-
-/** The article's macro definitions by name: `\newcommand{\R}{\mathbb{R}}` is stored under `\R`. */
-export type Macros = Map<string, string>
 
 const RE_DEFINITION =
   /\\(?:re)?newcommand\*?\s*\{?(\\?[a-z]+)\}?(?:\[\d\])?\s*|\\(?:g|x)?def\s*(\\[a-z]+)(?:#\d)*\s*|\\DeclareMathOperator\*?\s*\{?(\\[a-z]+)\}?\s*/gi

@@ -1,5 +1,5 @@
 import type { List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Table } from 'mdast'
-import type { InlineMath } from '../../transform/restore-formulas.ts'
+import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
 import { getRules } from '../../model/layout-rules.ts'

@@ -1,13 +1,6 @@
 import type { Nodes, PhrasingContent } from 'mdast'
+import type { Sentence } from '../../model/mdast.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
-
-/**
- * A sentence as a range of a paragraph's flat text (`flattenInline`). The end is exclusive and whitespace is trimmed.
- */
-export interface Sentence {
-  start: number
-  end: number
-}
 
 /** English and French abbreviations that don't end a sentence, in lowercase and without the final full stop. */
 const ABBREVIATIONS = new Set([

@@ -4,10 +4,10 @@
  */
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
+import type { BaseArticle } from '../../model/compile-options.ts'
 import type { DeckEntry } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
 import type { Slide } from '../../model/slide.ts'
-import type { TextLookup } from '../../parse/includes/parse-include.ts'
 import type { Part } from './split-into-parts.ts'
 import GithubSlugger from 'github-slugger'
 import { closestMatch } from 'leven'
@@ -17,15 +17,6 @@ import { createText, getStartLine } from '../../model/nodes.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../normalize-article.ts'
 import { joinParts, splitIntoParts } from './split-into-parts.ts'
-
-/** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
-export interface BaseArticle {
-  source: string
-  /** Its name in diagnostics and in its slides' `source`. */
-  file: string
-  /** Loads the files that it includes. */
-  findText?: TextLookup
-}
 
 interface AdaptOptions {
   base?: BaseArticle

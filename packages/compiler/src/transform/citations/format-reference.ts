@@ -1,6 +1,6 @@
 /** One author–year style, close to Harvard. Non-breaking spaces keep abbreviations from ending a sentence. */
 import type { PhrasingContent } from 'mdast'
-import type { CslItem, CslName } from '../../parse/citations/bibliography.ts'
+import type { CslItem, CslName } from '../../model/citations.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 

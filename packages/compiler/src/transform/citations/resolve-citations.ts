@@ -1,9 +1,10 @@
 import type { Heading, List, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { CslItem } from '../../parse/citations/bibliography.ts'
+import type { CslItem } from '../../model/citations.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { createText, setPosition, toPlainText } from '../../model/nodes.ts'
-import { RE_CITATION_PLACEHOLDER, REFERENCES_PLACEHOLDER } from '../../parse/citations/citations.ts'
+import { REFERENCES_PLACEHOLDER } from '../../model/sentinel-characters.ts'
+import { RE_CITATION_PLACEHOLDER } from '../../parse/citations/citations.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { formatAuthors, formatReference, formatYear } from './format-reference.ts'
 

@@ -17,17 +17,6 @@ import { resolveReferences } from '../resolve-references.ts'
 import { expandSceneBlocks } from '../scene-blocks/expand-scene-blocks.ts'
 import { expandExercises } from './expand-exercises.ts'
 
-declare module 'mdast' {
-  interface Data {
-    /** Comes from a `note:` or `answer:` comment. Shown to the presenter after the article's text. */
-    isSpeakerNote?: boolean
-    /** Comes from an `answer:` comment, which readers see too. */
-    answer?: boolean
-    /** Continues the previous answer block. */
-    goesOn?: boolean
-  }
-}
-
 /** `collectAssetRequests` and `compile` both need the result. */
 const results = new WeakMap<Article, Article>()
 

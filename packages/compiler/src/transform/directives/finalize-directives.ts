@@ -6,15 +6,6 @@ import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { INLINE_DIRECTIVE_GUARD, KEY_SENTENCE, PAUSE_SENTINEL } from '../../model/sentinel-characters.ts'
 import { flattenInline } from '../../text/prose/split-sentences.ts'
 
-declare module 'mdast' {
-  interface ParagraphData {
-    /** Offsets, in the paragraph's flat text, of the sentences that the author marked with `slide: key`. */
-    keys?: number[]
-    /** Follows a pause, on the same slide as the previous block. */
-    paused?: boolean
-  }
-}
-
 /**
  * Runs after all tree transforms: converts key sentence sentinels to paragraph data, and merges speaker notes into the
  * directive list.

@@ -13,12 +13,6 @@ const RE_COMMENT = /^<!--[\s\S]*-->$/
 const RE_ID = /\s(?:id|name)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/i
 
 /** Nodes keep the ids of HTML anchors (`<a id="x"></a>`) so that links can be resolved to their slide. */
-declare module 'mdast' {
-  interface Data {
-    anchors?: string[]
-  }
-}
-
 /**
  * Converts raw HTML to Markdown. Unknown tags (`Vec<String>`, `<your-token>`) become literal text. Scripts, styles and
  * the like are dropped with a warning, comments silently. Works block by block, so an unclosed tag can't swallow what

@@ -3,13 +3,6 @@ import type { State } from 'hast-util-to-mdast'
 import type { Nodes, PhrasingContent } from 'mdast'
 import { createText, toPlainText } from '../../model/nodes.ts'
 
-declare module 'mdast' {
-  interface EmphasisData {
-    /** Carries `<ruby>`, which Markdown lacks, through the conversion as an emphasis node. */
-    reading?: string
-  }
-}
-
 /** Formulas and footnotes are still placeholders, which are restored only in text nodes. */
 const RE_PLACEHOLDER = /\p{Noncharacter_Code_Point}/u
 

@@ -2,13 +2,13 @@
 import type { Element, Text } from 'hast'
 import type { State } from 'hast-util-to-mdast'
 import type { FootnoteReference, List, Nodes, Paragraph, PhrasingContent, Root, RootContent } from 'mdast'
-import type { ScriptNode } from '../../model/nodes.ts'
 import { raw } from 'hast-util-raw'
 import { defaultSchema, sanitize } from 'hast-util-sanitize'
 import { defaultHandlers, toMdast } from 'hast-util-to-mdast'
 import { toHast } from 'mdast-util-to-hast'
 import { formatOrdinal } from '../../model/list-markers.ts'
 import { createText, isPhrasing, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
+import { FOOTNOTE_END, FOOTNOTE_START } from '../../model/sentinel-characters.ts'
 import { convertRuby, convertRubyText } from './convert-ruby.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
 import { ALLOWED_ELEMENTS } from './sanitize-html.ts'
@@ -55,13 +55,6 @@ export function toBlocks(blocks: RootContent[]): RootContent[] {
   )
 }
 
-declare module 'mdast' {
-  interface EmphasisData {
-    /** Carries `<sup>` or `<sub>`, which Markdown lacks, through the conversion as an emphasis node. */
-    script?: ScriptNode['type']
-  }
-}
-
 /** Underlines and highlights are emphasis nodes that keep their element. */
 function convertMark(state: State, element: Element): Nodes {
   return { type: 'emphasis', children: state.all(element) as PhrasingContent[], data: { hName: element.tagName } }
@@ -97,12 +90,10 @@ function convertScript(state: State, element: Element): Nodes[] {
     : [{ type: 'emphasis', children, data: { script: element.tagName === 'sup' ? 'superscript' : 'subscript' } }]
 }
 
-/** Protects a footnote reference, which the HTML conversion would turn into a link. */
-const FOOTNOTE_SENTINEL = { open: '\uFDD9', close: '\uFDDA' }
-const RE_FOOTNOTE = new RegExp(`${FOOTNOTE_SENTINEL.open}([^${FOOTNOTE_SENTINEL.close}]*)${FOOTNOTE_SENTINEL.close}`)
+const RE_FOOTNOTE = new RegExp(`${FOOTNOTE_START}([^${FOOTNOTE_END}]*)${FOOTNOTE_END}`)
 
 function encodeFootnoteReference(_: unknown, { label, identifier }: FootnoteReference): Text {
-  return { type: 'text', value: `${FOOTNOTE_SENTINEL.open}${label ?? identifier}${FOOTNOTE_SENTINEL.close}` }
+  return { type: 'text', value: `${FOOTNOTE_START}${label ?? identifier}${FOOTNOTE_END}` }
 }
 
 function decodeFootnoteReferences(content: string): PhrasingContent[] {

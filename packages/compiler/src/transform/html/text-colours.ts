@@ -2,7 +2,7 @@
 import type { Element, ElementContent, Nodes as HastNodes } from 'hast'
 import type { State } from 'hast-util-to-mdast'
 import type { Nodes, PhrasingContent } from 'mdast'
-import { CLOSE, OPEN } from '../../parse/markdown/extract-formulas.ts'
+import { FORMULA_END, FORMULA_START } from '../../model/sentinel-characters.ts'
 
 /** Each has a `--text-…` design token. `names` matches CSS colour names; `maxHue` is in degrees. */
 const THEME_COLOURS = [
@@ -19,7 +19,7 @@ const RE_DEFAULT_COLOUR = /^(?:black|white|initial|unset|revert|inherit|currentc
 const RE_COLOUR_DECLARATION = /(?:^|;)\s*color\s*:([^;!]*)/i
 /** A display formula must remain a direct child of its paragraph. */
 const RE_FORMULA = new RegExp(
-  `(${OPEN}\\d+${CLOSE}[\\s\\p{Noncharacter_Code_Point}]*?(?=${OPEN}|[^\\s\\p{Noncharacter_Code_Point}]|$))`,
+  `(${FORMULA_START}\\d+${FORMULA_END}[\\s\\p{Noncharacter_Code_Point}]*?(?=${FORMULA_START}|[^\\s\\p{Noncharacter_Code_Point}]|$))`,
   'u',
 )
 

@@ -1,36 +1,10 @@
 import type { Code, Image, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
+import type { DrawnDiagram, RenderedDiagrams } from '../../model/compile-options.ts'
 import { getStartLine } from '../../model/nodes.ts'
 import { hasOutlineName } from '../../outline/read-outline.ts'
 import { appendDiagramContext, findDiagramSeries, splitDiagramContext } from './diagram-context.ts'
 import { measureDiagramRoom } from './diagram-room.ts'
-
-/** A rendered diagram, or one part of it. */
-export interface DrawnDiagram {
-  /** The key under which the deck looks it up. */
-  name: string
-  /** Size in px. */
-  width: number
-  height: number
-  /** The title from the diagram's source, if any. */
-  title: string
-}
-
-/** Rendered diagrams, keyed by their source as returned by {@link findDiagrams}. */
-export type RenderedDiagrams = ReadonlyMap<string, DrawnDiagram[]>
-
-declare module 'mdast' {
-  interface ImageData {
-    /** Name of a rendered diagram, used instead of a file. */
-    drawing?: string
-  }
-  interface CodeData {
-    /** Set on the source of a diagram that was rendered. */
-    drawn?: boolean
-    /** It was rendered as several images. */
-    isSplit?: boolean
-  }
-}
 
 /** Returns each Mermaid block's source, with its context. */
 function listDiagrams(article: Article): Map<Nodes, string> {

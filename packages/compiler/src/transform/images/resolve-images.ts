@@ -1,7 +1,7 @@
 import type { Heading, Image, Link, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { ImageBlock } from '../../model/blocks.ts'
-import type { FoundDrawing, FoundImage, ImageLookup } from '../../model/image-lookup.ts'
+import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
 import type { LayoutRules } from '../../model/layout-rules.ts'
 import { getSlugText } from '../../layout/sections/build-structure.ts'
 import { isShort } from '../../layout/selection/key-sentence.ts'
@@ -16,26 +16,6 @@ import { LOCAL_PATH } from '../../parse/dialects/local-images.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
 import { isBadge } from './badges.ts'
 import { removeDarkVariants } from './dark-variants.ts'
-
-declare module 'mdast' {
-  interface ImageData {
-    width?: number
-    height?: number
-    hasLightInk?: boolean
-    /** Set on a detail of an image: the URL of the whole one. */
-    wholeUrl?: string
-    svgDrawing?: FoundDrawing
-    isDownloaded?: boolean
-    /** The path of the local file that is shown in place of a remote image. */
-    localMatch?: string
-  }
-  interface Data {
-    /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
-    missing?: boolean
-    /** The URLs of the images that this link or local match stands for until they are downloaded. */
-    remoteImages?: string[]
-  }
-}
 
 export const RE_CROP = /#xywh=.*/
 

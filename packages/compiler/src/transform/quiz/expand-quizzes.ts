@@ -10,23 +10,6 @@ import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { hasEndBetween } from '../directives/has-end-between.ts'
 import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER, RE_LETTERS } from './patterns.ts'
 
-declare module 'mdast' {
-  interface HeadingData {
-    /** Generated for a quiz or an exercise. */
-    isActivity?: boolean
-  }
-  interface ParagraphData {
-    /** A quiz's question, on a slide that has another title. */
-    isPrompt?: boolean
-  }
-  interface ListData {
-    /** Whether each of a quiz's choices is correct. */
-    answerKey?: boolean[]
-    /** Only a question above it and a single tick make it a quiz. */
-    isChecklist?: boolean
-  }
-}
-
 /** A multiple-choice question. */
 interface QuizQuestion {
   prompt: Paragraph

@@ -1,3 +1,5 @@
+import { COMMENT_LINE, COMMENT_START } from '../../../model/sentinel-characters.ts'
+
 /** A non-blank line. */
 export interface PdfRow {
   /** The text without comments, with whitespace collapsed. */
@@ -21,14 +23,12 @@ export function splitAtComments(text: string): string[] {
   }
 }
 
-/** Placeholders for a comment's first line and for each further line. */
-const [COMMENT, MORE] = ['\uFDD0', '\uFDD1']
-const RE_PLACEHOLDERS = new RegExp(`[${COMMENT}${MORE}]`, 'g')
+const RE_PLACEHOLDERS = new RegExp(`[${COMMENT_START}${COMMENT_LINE}]`, 'g')
 
 /** Returns the non-blank lines, ignoring comments such as directives. */
 export function parsePdfRows(text: string): PdfRow[] {
   const bare = splitAtComments(text).map((part, i) =>
-    i % 2 === 0 ? part : COMMENT + part.replace(/[^\n]/g, '').replaceAll('\n', `\n${MORE}`),
+    i % 2 === 0 ? part : COMMENT_START + part.replace(/[^\n]/g, '').replaceAll('\n', `\n${COMMENT_LINE}`),
   )
   let isPage = false
   let empty = 0
@@ -40,7 +40,7 @@ export function parsePdfRows(text: string): PdfRow[] {
       isPage ||= line.includes('\f')
       if (content === '') {
         // A directive on its own line comes with one blank line, which doesn't count.
-        empty += line.includes(COMMENT) ? -1 : line.includes(MORE) ? 0 : 1
+        empty += line.includes(COMMENT_START) ? -1 : line.includes(COMMENT_LINE) ? 0 : 1
         return []
       }
       const row: PdfRow = { text: content, at, above: isPage ? 'page' : empty > 0 ? 'gap' : 'line' }

@@ -1,13 +1,6 @@
 import type { Paragraph, RootContent } from 'mdast'
 import { createText } from '../../../model/nodes.ts'
-import { PANE_START, PANES_END } from './pane-markers.ts'
-
-declare module 'mdast' {
-  interface Data {
-    /** The group of tabs or columns that a block is in, and the index of its pane. */
-    side?: { group: number; at: number }
-  }
-}
+import { PANE_START, PANES_END } from '../../../model/sentinel-characters.ts'
 
 const RE_PANE_MARKER = new RegExp(`^<!--${PANE_START}([\\s\\S]*)-->$`)
 

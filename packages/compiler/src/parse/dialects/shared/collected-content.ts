@@ -1,6 +1,6 @@
-import type { Citations } from '../../citations/citations.ts'
+import type { Citations } from '../../../model/citations.ts'
 import type { Include } from '../../includes/parse-include.ts'
-import { INCLUDE_END, INCLUDE_START } from '../../includes/parse-include.ts'
+import { INCLUDE_END, INCLUDE_START } from '../../../model/sentinel-characters.ts'
 
 /** Content that dialect rules take out of the text for later steps. */
 export interface CollectedContent {

@@ -1,7 +1,4 @@
-/** Marks the start of a pane: a tab, column or card. The pane's title follows. */
-export const PANE_START = '\uFDD7'
-/** Marks the end of a group of panes. */
-export const PANES_END = '<!--\uFDD8-->'
+import { PANE_START } from '../../../model/sentinel-characters.ts'
 
 /** Formats the marker as a comment, so that it can't merge with the next line. */
 export function formatPaneStart(title: string): string {

@@ -1,13 +1,6 @@
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import { toPlainText } from '../../../model/nodes.ts'
 
-declare module 'mdast' {
-  interface ParagraphData {
-    /** The ID of the table that this caption belongs to: `tbl-ponds`. */
-    tableId?: string
-  }
-}
-
 /** A caption prefix: Pandoc's colon, optionally after the word "Table". */
 const RE_OPENING = /^(?:(?:table|tableau|tabelle|tabla|tabella|tabel)\s?)?:\s+/i
 /** A numbered prefix stays part of the caption. */

@@ -1,5 +1,6 @@
 import type { Html, RootContent } from 'mdast'
-import { formatPaneStart, PANES_END } from './pane-markers.ts'
+import { PANES_END } from '../../../model/sentinel-characters.ts'
+import { formatPaneStart } from './pane-markers.ts'
 
 const RE_OPENING = /<table\b/gi
 const RE_CLOSING = /<\/table\s*>/gi

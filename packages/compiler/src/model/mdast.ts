@@ -1,0 +1,219 @@
+/** The node types and fields that the compiler adds to mdast. */
+import type { Literal, Parent, PhrasingContent } from 'mdast'
+import type { FoundDrawing } from './image-lookup.ts'
+import type { LayoutRules } from './layout-rules.ts'
+
+/** A superscript or subscript, as in 10⁹ or H₂O. */
+export interface ScriptNode extends Parent {
+  type: 'superscript' | 'subscript'
+  children: PhrasingContent[]
+}
+
+/** Text with a reading above it, such as furigana. */
+export interface RubyNode extends Parent {
+  type: 'ruby'
+  reading: string
+  children: PhrasingContent[]
+}
+
+/** A formula that KaTeX can render. */
+export interface RenderedFormula {
+  /** TeX on one line, as Slidev passes it to KaTeX. */
+  tex: string
+  /** A plain-text version, for places such as a list of slide titles. */
+  words: string
+  /** In em of the surrounding text. */
+  width: number
+  height: number
+}
+
+/** An inline formula; `value` is its TeX. Node names follow mdast-util-math. */
+export interface InlineMath extends Literal {
+  type: 'inlineMath'
+  data: RenderedFormula & Literal['data']
+}
+
+/** A display formula. */
+export interface Math extends Literal {
+  type: 'math'
+  data: RenderedFormula & Literal['data']
+}
+
+/**
+ * A sentence as a range of a paragraph's flat text (`flattenInline`). The end is exclusive and whitespace is trimmed.
+ */
+export interface Sentence {
+  start: number
+  end: number
+}
+
+export interface IncludeOrigin {
+  /** The included file. */
+  address: string
+  /** The line of the include, from 0. */
+  line: number
+  /** The block's lines in the included file, from 1. */
+  range?: { first: number; last: number }
+}
+
+declare module 'mdast' {
+  interface BlockContentMap {
+    math: Math
+  }
+
+  interface PhrasingContentMap {
+    ruby: RubyNode
+    superscript: ScriptNode
+    inlineMath: InlineMath
+  }
+
+  interface RootContentMap {
+    ruby: RubyNode
+    superscript: ScriptNode
+    inlineMath: InlineMath
+    math: Math
+  }
+
+  interface Data {
+    /** The block's index in source order. Notes are sorted by it. */
+    order?: number
+    /** Duplicated content: an excerpt of a block that is complete in the notes, or a repeated table header. */
+    excerpt?: boolean
+    /** Appears in the notes only, not on a slide. */
+    skipped?: boolean
+    /** The caption of the image above it. */
+    caption?: boolean
+    /** A single-item list that introduces the blocks after it. */
+    leads?: boolean
+    /** The original list that this part was split from. */
+    of?: RootContent
+    /** For the presenter only: never published. */
+    private?: boolean
+    /** The rules to lay this node out by, unless they are the current ones. */
+    rules?: LayoutRules
+    /** The group of tabs or columns that a block is in, and the index of its pane. */
+    side?: { group: number; at: number }
+    /** The includes that the node's content comes from, outermost first. */
+    includes?: IncludeOrigin[]
+    anchors?: string[]
+    /** A figure's number or caption, which the source doesn't have. */
+    isFigureLabel?: boolean
+    /** The figure that this text refers to. */
+    figureId?: string
+    /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
+    missing?: boolean
+    /** The URLs of the images that this link or local match stands for until they are downloaded. */
+    remoteImages?: string[]
+    /** The number of the footnote that this block belongs to. It goes to the notes. */
+    footnote?: number
+    /** Nothing refers to this footnote, so its number isn't its own. */
+    isUnreferenced?: boolean
+    /** A heading's content with its placeholders as HTML, until the article is normalized. */
+    unescaped?: PhrasingContent[]
+    /** Comes from a `note:` or `answer:` comment. Shown to the presenter after the article's text. */
+    isSpeakerNote?: boolean
+    /** Comes from an `answer:` comment, which readers see too. */
+    answer?: boolean
+    /** Continues the previous answer block. */
+    goesOn?: boolean
+    /** The single-item list that this caption stands for. */
+    listItem?: List
+    /** Replaces a heading's text as the source of its ID. */
+    slugText?: string
+    /** The heading is the cover's title. */
+    isTitle?: boolean
+    /** The IDs of the headings on the page that became the cover. */
+    coverIds?: string[]
+    /** The ID of the heading that this label was. */
+    formerId?: string
+    /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
+    follows?: 'pause' | 'solution' | 'break'
+    /** Appears on a click, together with the blocks after it. */
+    startsClick?: boolean
+    /** The text that followed the next images in their paragraph. */
+    describesNext?: boolean
+    /** The image has its own caption, so no other text is taken for one. */
+    hasCaption?: boolean
+    /** The image's source or author, for the foot of its slide. */
+    credit?: PhrasingContent[]
+    /** Identifies the paragraph in which this image is next to others. */
+    imageRow?: symbol
+    /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
+    isPinned?: boolean
+  }
+
+  interface CodeData {
+    /** Set on the source of a diagram that was rendered. */
+    drawn?: boolean
+    /** It was rendered as several images. */
+    isSplit?: boolean
+    /** Number of the first line, when lines are numbered. */
+    startLine?: number
+    /** The line range of this part within the full code block. */
+    part?: { first: number; last: number }
+  }
+
+  interface EmphasisData {
+    /** Carries `<sup>` or `<sub>`, which Markdown lacks, through the conversion as an emphasis node. */
+    script?: ScriptNode['type']
+    /** Carries `<ruby>`, which Markdown lacks, through the conversion as an emphasis node. */
+    reading?: string
+  }
+
+  interface HeadingData {
+    /** Generated for a quiz or an exercise. */
+    isActivity?: boolean
+  }
+
+  interface HtmlData {
+    /** A speaker note's content. It isn't stored in `children`, so tree transforms can't reach it. */
+    note?: RootContent[]
+  }
+
+  interface ImageData {
+    width?: number
+    height?: number
+    hasLightInk?: boolean
+    /** Set on a detail of an image: the URL of the whole one. */
+    wholeUrl?: string
+    svgDrawing?: FoundDrawing
+    isDownloaded?: boolean
+    /** The path of the local file that is shown in place of a remote image. */
+    localMatch?: string
+    /** Name of a rendered diagram, used instead of a file. */
+    drawing?: string
+    /** A drawing's opening caption, and one for each click. */
+    captionList?: List
+  }
+
+  interface ListData {
+    /** Whether each of a quiz's choices is correct. */
+    answerKey?: boolean[]
+    /** Only a question above it and a single tick make it a quiz. */
+    isChecklist?: boolean
+    /** Follows `slide: captions`. */
+    isCaptions?: boolean
+  }
+
+  interface ParagraphData {
+    /** The ID of the table that this caption belongs to: `tbl-ponds`. */
+    tableId?: string
+    /** Offsets, in the paragraph's flat text, of the sentences that the author marked with `slide: key`. */
+    keys?: number[]
+    /** Follows a pause, on the same slide as the previous block. */
+    paused?: boolean
+    /** A quiz's question, on a slide that has another title. */
+    isPrompt?: boolean
+    /** What its slide shows of it: a range of its flat text, or nothing. */
+    selection?: Sentence | false
+    /** Leads to a figure, so it is shortened from its start. */
+    leadsToFigure?: boolean
+    /** Markup that is rendered instead of the paragraph. */
+    marker?: string
+  }
+
+  interface TableCellData {
+    /** Shared by the copies of a merged cell. Each has the text, so a table can be split anywhere. */
+    mergeId?: number
+  }
+}

@@ -1,0 +1,65 @@
+/** Reads and rewrites syntax trees. Trees are cached and shared, so no pass mutates one. */
+import type { Nodes, Parents } from 'mdast'
+import { EXIT, visit } from 'unist-util-visit'
+
+type Tree = Nodes | readonly Nodes[]
+
+/** Returns the node or nodes that replace a node, or undefined to keep it. */
+type Rewriter = (node: Nodes, parent: Parents | undefined) => Nodes | Nodes[] | undefined
+
+interface Rewriters {
+  /** Runs before a node's children. A replacement is final: neither it nor its children are visited. */
+  enter?: Rewriter
+  /** Receives a node whose children are already rewritten. */
+  exit?: Rewriter
+}
+
+export function isParent(node: Nodes): node is Parents {
+  return 'children' in node
+}
+
+function toList(tree: Tree): readonly Nodes[] {
+  return 'type' in tree ? [tree] : tree
+}
+
+/** Lists the nodes of a type in source order, including the given ones. */
+export function findNodes<T extends Nodes['type']>(tree: Tree, type: T): (Nodes & { type: T })[] {
+  const found: Nodes[] = []
+  for (const root of toList(tree)) {
+    visit(root, node => {
+      if (node.type === type) found.push(node)
+    })
+  }
+  return found as (Nodes & { type: T })[]
+}
+
+/** Whether a node passes the test, including the given ones. */
+export function hasNode(tree: Tree, test: (node: Nodes) => boolean): boolean {
+  return toList(tree).some(root => {
+    let isFound = false
+    visit(root, node => {
+      isFound = test(node)
+      return isFound ? EXIT : undefined
+    })
+    return isFound
+  })
+}
+
+/**
+ * Returns a rewritten copy of a tree, or of a list of trees. The rewriters also receive the given nodes, so pass a list
+ * if they may remove or split one.
+ */
+export function rewriteTree<T extends Nodes>(tree: T, rewriters: Rewriters): T
+export function rewriteTree<T extends Nodes>(tree: readonly T[], rewriters: Rewriters): T[]
+export function rewriteTree(tree: Tree, { enter, exit }: Rewriters): Nodes | Nodes[] {
+  function rewriteNode(node: Nodes, parent?: Parents): Nodes | Nodes[] {
+    const replacement = enter?.(node, parent)
+    if (replacement) return replacement
+    if (!isParent(node)) return exit?.(node, parent) ?? node
+
+    const copy = { ...node, children: node.children.flatMap(child => rewriteNode(child, node)) } as Parents
+    return exit?.(copy, parent) ?? copy
+  }
+
+  return 'type' in tree ? rewriteNode(tree) : tree.flatMap(node => rewriteNode(node))
+}

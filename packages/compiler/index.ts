@@ -43,18 +43,14 @@ export type { ReadingOptions, ReadingPassage, ReadingView } from './src/output/r
 export { buildReadingView, PICTURE_POSITION } from './src/output/reading-view/build-reading-view.ts'
 export { serializeDeck } from './src/output/slidev/serialize-deck.ts'
 export { loadBibtexParser } from './src/parse/citations/bibliography.ts'
+export { decodeArticle, MAX_ARTICLE_BYTES } from './src/parse/decode-article.ts'
 export { parseDirective } from './src/parse/directives/parse-directive.ts'
 export { splitFrontMatter } from './src/parse/frontmatter/frontmatter.ts'
+export { hasPrivateText } from './src/parse/has-private-text.ts'
 export type { NamedFile } from './src/parse/includes/list-named-files.ts'
 export { listNamedFiles } from './src/parse/includes/list-named-files.ts'
 export { isSecretFile } from './src/parse/includes/parse-include.ts'
-export {
-  decodeArticle,
-  hasPrivateText,
-  MAX_ARTICLE_BYTES,
-  readArticle,
-  readArticleMeta,
-} from './src/parse/read-article.ts'
+export { readArticle, readArticleMeta } from './src/parse/read-article.ts'
 export { findPublicExercises } from './src/public-exercises.ts'
 export { countWords } from './src/text/prose/terms.ts'
 export type { ExerciseBlock } from './src/transform/directives/expand-exercises.ts'

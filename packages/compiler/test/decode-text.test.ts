@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import { expect, it, vi } from 'vitest'
+import { decodeArticle } from '../src/parse/decode-article.ts'
 import { decodeText } from '../src/parse/decode-text.ts'
-import { decodeArticle } from '../src/parse/read-article.ts'
 
 const text = '# L’été\n\nLes élèves ont payé 5 € : «\u00A0un cœur créé\u00A0».'
 const windows1252 = Buffer.from(text.replace('’', '\x92').replace('€', '\x80').replace('œ', '\x9C'), 'latin1')

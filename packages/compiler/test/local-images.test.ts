@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
-import { decodeArticle } from '../src/parse/read-article.ts'
+import { decodeArticle } from '../src/parse/decode-article.ts'
 
 const createSource = (fragment: string) => `# Frogs\n\n## Eggs\n\nFrogs lay eggs.\n\n${fragment}\n`
 

@@ -2,7 +2,9 @@
  * A pasted screenshot is a data URL of a megabyte or more. It counts as an image, not as text, and a short name takes
  * its place while the article is parsed.
  */
-import type { Nodes } from 'mdast'
+import type { RootContent } from 'mdast'
+import type { Article } from '../model/article.ts'
+import { rewriteTree } from '../model/tree.ts'
 
 /** As the target of an image, a link definition or a `src` attribute. Captures the image type and the data. */
 export const RE_EMBEDDED_IMAGE: RegExp =
@@ -21,12 +23,13 @@ export function restoreDataUrls(text: string, urls: readonly string[]): string {
 }
 
 /** Puts the data URLs back into a tree. Raw HTML keeps the names, because the sanitizer would drop the URLs. */
-export function restoreEmbeddedImages<T extends Nodes>(node: T, urls: readonly string[]): T {
-  if (urls.length === 0 || node.type === 'html') return node
-  return {
-    ...node,
-    ...('value' in node && { value: restoreDataUrls(node.value, urls) }),
-    ...('url' in node && { url: restoreDataUrls(node.url, urls) }),
-    ...('children' in node && { children: node.children.map(child => restoreEmbeddedImages(child, urls)) }),
-  }
+export function restoreEmbeddedImages(blocks: RootContent[], { embeddedImages: urls }: Article): RootContent[] {
+  if (urls.length === 0) return blocks
+
+  return rewriteTree(blocks, {
+    exit(node) {
+      if ('url' in node) return { ...node, url: restoreDataUrls(node.url, urls) }
+      return 'value' in node && node.type !== 'html' ? { ...node, value: restoreDataUrls(node.value, urls) } : node
+    },
+  })
 }

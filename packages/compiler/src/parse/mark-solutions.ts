@@ -1,17 +1,17 @@
 import type { RootContent } from 'mdast'
+import type { BodyContext } from './context.ts'
 import { solutionNouns } from '../text/word-lists/headings.ts'
 import { buildWordPattern } from '../text/word-lists/word-pattern.ts'
 
 const RE_SUMMARY = /<summary\b[^<>]*>(.{1,200}?)<\/summary>/i
 const RE_SOLUTION = new RegExp(`(?<!\\p{L})${buildWordPattern(solutionNouns)}(?!\\p{L})`, 'iu')
 
-/**
- * Marks the block at each `<summary>` that announces a solution, and the block after its `</details>`. `source` is the
- * text before dialect rewrites.
- */
-export function markSolutions(blocks: RootContent[], source: string): RootContent[] {
-  if (!/<summary/i.test(source)) return blocks
-  const lines = source.split('\n')
+/** Marks the block at each `<summary>` that announces a solution, and the block after its `</details>`. */
+export function markSolutions(blocks: RootContent[], { publicText }: BodyContext): RootContent[] {
+  // The dialects remove these tags, so they are read from the text before that.
+  if (!/<summary/i.test(publicText)) return blocks
+
+  const lines = publicText.split('\n')
   let previousEnd = 0
   let state: 'outside' | 'inside' | 'closed' = 'outside'
   return blocks.map(block => {

@@ -1,3 +1,4 @@
+import type { LineProblem } from './dialects/shared/collected-content.ts'
 import { createCodeLineTest } from './dialects/apply-dialect-rules.ts'
 import { LOCAL_PATH } from './dialects/local-images.ts'
 
@@ -21,7 +22,7 @@ const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [
 ]
 
 /** Returns one warning for each kind of unsupported markup, at its first zero-based line outside code. */
-export function findUnsupportedMarkup(source: string): { line: number; message: string }[] {
+export function findUnsupportedMarkup(source: string): LineProblem[] {
   const isCode = createCodeLineTest(source)
   const lines = source.split('\n').map(line => line.replace(/`[^`]*`/g, ''))
   return UNSUPPORTED_MARKUP.flatMap(([pattern, message]) => {

@@ -1,9 +1,8 @@
 /** Releases read the placeholder in `## cp <source>` as HTML. URLs, links and deck configs rely on the ID, `cp`. */
-import type { Heading, PhrasingContent, Root, RootContent } from 'mdast'
+import type { Heading, Root, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { getSlugText } from '../layout/sections/build-structure.ts'
 import { createReporter } from '../model/diagnostics.ts'
-import { parseMarkdown } from '../parse/markdown/parse.ts'
 import { ALLOWED_ELEMENTS, RE_TAG } from './html/sanitize-html.ts'
 
 /** Removes the placeholders that releases lost. */
@@ -13,22 +12,6 @@ export function removePlaceholders(text: string): string {
 
 function listHeadings({ children }: Root): Heading[] {
   return children.filter(block => block.type === 'heading')
-}
-
-function countTags({ children }: { children: PhrasingContent[] }): number {
-  return children.reduce((sum, node) => sum + ('children' in node ? countTags(node) : Number(node.type === 'html')), 0)
-}
-
-/** Marks the headings that have placeholders. `markdown` is the tree's source before they were escaped. */
-export function markEscapedHeadings(tree: Root, markdown: string): Root {
-  const originals = new Map(listHeadings(parseMarkdown(markdown)).map(node => [node.position?.start.line, node]))
-
-  const children = tree.children.map((block): RootContent => {
-    const original = originals.get(block.position?.start.line)
-    if (block.type !== 'heading' || !original || countTags(original) === countTags(block)) return block
-    return { ...block, data: { ...block.data, unescaped: original.children } }
-  })
-  return { ...tree, children }
 }
 
 function unescapeHeading(block: RootContent): RootContent {

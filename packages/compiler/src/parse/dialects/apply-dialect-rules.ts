@@ -1,6 +1,7 @@
 import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { BodyContext } from '../context.ts'
 import type { CodeLineTest, CodeLookup, InlineMatch, PrivateIds } from './dialect.ts'
-import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
+import type { TextEdit } from './shared/collected-content.ts'
 import { createCodeLookup, createNonTextLookup } from '../markdown/find-code-regions.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { findTitlesById } from './quarto.ts'
@@ -20,7 +21,7 @@ export function rewriteBlocks(text: string, privateIds: PrivateIds, rules: Layou
 }
 
 /** Removes component and template tags, keeping their content. */
-export function rewriteTags(text: string, collected: CollectedContent): string {
+export function rewriteTags(text: string, { collected }: BodyContext): string {
   const codeAt: CodeLookup = createCodeLookup(parseCached(text))
   return applyEdits(
     text,
@@ -47,7 +48,7 @@ const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
  * Rewrites inline syntax such as wikilinks, highlights, footnotes, superscripts and subscripts. Skips code, URLs and
  * HTML.
  */
-export function rewriteInline(text: string, collected: CollectedContent, privateIds: PrivateIds): string {
+export function rewriteInline(text: string, { collected, privateIds }: BodyContext): string {
   const found = inlineRules.flatMap(({ pattern, replace }) =>
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
@@ -77,4 +78,14 @@ export function rewriteInline(text: string, collected: CollectedContent, private
           ]
     }),
   )
+}
+
+/** Defines the footnotes that the rules collected, below the text. */
+export function appendInlineFootnotes(text: string, context: BodyContext): string {
+  let definitions = ''
+  // A footnote can contain dialect syntax, and so add footnotes to the list during the loop.
+  for (const [index, footnote] of context.collected.footnotes.entries())
+    definitions += `\n\n[^note-${index + 1}]: ${rewriteInline(footnote, context)}`
+
+  return text + definitions
 }

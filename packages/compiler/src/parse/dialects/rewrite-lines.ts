@@ -1,12 +1,9 @@
-import type { CollectedContent } from './shared/collected-content.ts'
+import type { BodyContext } from '../context.ts'
 import GithubSlugger from 'github-slugger'
 import { createCodeLineTest } from './apply-dialect-rules.ts'
 import { dialects } from './registry.ts'
 import { findContainerLines, MAX_CONTAINER_LINES } from './shared/find-container-lines.ts'
 import { formatTitleLine } from './shared/pane-markers.ts'
-
-/** Whether the deck config has an entry for a heading ID. */
-export type HasSlideConfig = (id: string) => boolean
 
 const RE_FENCE = /^\s*(`{3,}|~{3,})/
 /** A bold title alone on its line. */
@@ -15,13 +12,8 @@ const RE_TEXT_START = /^[ \t]{0,3}[\p{L}"“«]/u
 
 const rules = dialects.flatMap(({ line }) => line ?? [])
 
-/**
- * Applies every dialect's line rule, unwrapping admonitions and tabs.
- * @param text Markdown
- * @param collected receives footnotes, includes and unsupported tags
- * @param hasSlideConfig whether the deck config has an entry for a heading
- */
-export function rewriteLines(text: string, collected: CollectedContent, hasSlideConfig: HasSlideConfig): string {
+/** Applies every dialect's line rule, unwrapping admonitions and tabs. */
+export function rewriteLines(text: string, { collected, configuredIds }: BodyContext): string {
   const isCode = createCodeLineTest(text)
   const lines = text.split('\n')
   const out = [...lines]
@@ -48,7 +40,7 @@ export function rewriteLines(text: string, collected: CollectedContent, hasSlide
     const rewrittenLine = applyRules(i)
     out[i] =
       outdented.has(i) || containerLines.has(i)
-        ? demoteHeading(rewrittenLine, out.slice(i + 1, i + MAX_CONTAINER_LINES), hasSlideConfig)
+        ? demoteHeading(rewrittenLine, out.slice(i + 1, i + MAX_CONTAINER_LINES), configuredIds)
         : rewrittenLine
     // Join an admonition's title and text into one paragraph.
     const next =
@@ -64,7 +56,7 @@ export function rewriteLines(text: string, collected: CollectedContent, hasSlide
  * Turns a heading inside a container into bold text with an anchor: `## Why ten` → **Why ten**. A heading with an
  * explicit ID, a directive or a deck config entry keeps its own slide.
  */
-function demoteHeading(line: string, below: string[], hasSlideConfig: HasSlideConfig): string {
+function demoteHeading(line: string, below: string[], configuredIds: ReadonlySet<string>): string {
   const [, prefix, rawTitle] = /^([ \t>]*)#{1,6}[ \t](.*)$/.exec(line) ?? []
   const title = rawTitle?.trim().replace(/#+$/, '').trim()
   const end = below.findIndex(next => /^[ \t>]*(?:#{1,6}[ \t]|:{3,}[ \t]*$)/.test(next))
@@ -73,7 +65,7 @@ function demoteHeading(line: string, below: string[], hasSlideConfig: HasSlideCo
     .some(next => /<!--[ \t]*slide:(?![ \t]*(?:key|this)\b)/.test(next))
   if (!title || hasDirective || /\{ ?#[^{}]*\}$/.test(title)) return line
   const id = new GithubSlugger().slug(title.replace(/[*_`]/g, ''))
-  return hasSlideConfig(id)
+  return configuredIds.has(id)
     ? line
     : `${prefix}${formatTitleLine(title, below[0]).replace(/\\?$/, `<a id="${id}"></a>$&`)}`
 }

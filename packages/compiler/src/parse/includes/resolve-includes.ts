@@ -1,20 +1,18 @@
-import type { Code, Nodes, RootContent } from 'mdast'
-import type { TextLookup } from '../../model/compile-options.ts'
+import type { Code, Nodes, RootContent, Text } from 'mdast'
 import type { IncludeOrigin } from '../../model/mdast.ts'
+import type { BodyContext } from '../context.ts'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { Include, RegionLine } from './parse-include.ts'
 import { createText, getEndLine, getStartLine, setPosition } from '../../model/nodes.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
+import { rewriteTree } from '../../model/tree.ts'
+import { toArticleLine } from '../context.ts'
+import { splitFrontMatter } from '../frontmatter/frontmatter.ts'
+import { normalizeSource } from '../normalize-source.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
 import { balanceRangeMarkers } from '../privacy/range-markers.ts'
+import { reportTag } from '../report-problems.ts'
 import { extractRegion, getFileLanguage, parseInclude } from './parse-include.ts'
-
-/** The Markdown of an included file. */
-export interface IncludedText extends Pick<Include, 'address' | 'line'> {
-  markdown: string
-  /** Converts a line of `markdown` to one of the file. Both count from 1. */
-  toFileLine: (line: number) => number
-}
 
 const RE_PLACEHOLDER = new RegExp(`${INCLUDE_START}(\\d+)${INCLUDE_END}`, 'g')
 const RE_BLOCK_PLACEHOLDER = new RegExp(`^<!--${INCLUDE_START}(\\d+)${INCLUDE_END}-->$`)
@@ -24,15 +22,130 @@ const RE_IN_CODE = /^(?:\{\{#|;?-+8<|\{[!*])/
 const RE_EXAMPLE_LANGUAGE = /^(?:$|te?xt|plain|md|markdown|html)/i
 /** Maximum length of a file included inside a sentence, such as a version number. */
 const MAX_INLINE = 80
+/** Stops circular includes. */
+const MAX_INCLUDE_DEPTH = 3
 
-export interface IncludeContext {
-  inclusions: Include[]
-  findText: TextLookup
-  /** Parses an included Markdown file. Positions count from `bodyLine`. */
-  parseBlocks: (included: IncludedText) => { blocks: RootContent[]; bodyLine: number }
-  readPublicLines: PublicLinesReader
-  reportMissing: (inclusion: Include) => void
-  reportPrivate: (inclusion: Include) => void
+interface IncludeContext extends BodyContext {
+  readFileLines: PublicLinesReader
+}
+
+/** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
+export function resolveIncludes(blocks: RootContent[], body: BodyContext): RootContent[] {
+  const context: IncludeContext = { ...body, readFileLines: createPublicLinesReader(body) }
+  return rewriteTree(blocks, { enter: node => resolveNode(node, context) })
+}
+
+function resolveNode(node: Nodes, context: IncludeContext): Nodes[] | undefined {
+  if (node.type === 'code' && /\{\{#|-8<-|\{[!*]/.test(node.value)) return includeInCode(node, context)
+  if (node.type === 'text' && node.value.includes(INCLUDE_START)) return [includeInText(node, context)]
+
+  const index = node.type === 'html' ? RE_BLOCK_PLACEHOLDER.exec(node.value.trim())?.[1] : undefined
+  return index === undefined ? undefined : includeBlocks(context.collected.inclusions[Number(index)]!, node, context)
+}
+
+function includeBlocks(inclusion: Include, { position }: Nodes, context: IncludeContext): RootContent[] {
+  const lines = loadLines(inclusion, context)
+  if (lines === undefined) return []
+
+  const { address, part, lang } = inclusion
+  const content = joinLines(lines)
+  const isMarkdown = RE_MARKDOWN.test(address) && !lang
+  const markdown = isMarkdown && part ? balanceRangeMarkers(content) : content
+
+  // The lines of `markdown` and of the file count from 1.
+  const addedLines = markdown.slice(0, markdown.indexOf(content)).split('\n').length - 1
+  const toFileLine = (line: number) => (lines[Math.min(line - addedLines, lines.length) - 1]?.line ?? 0) + 1
+  const place = (node: RootContent, first: number, last: number): RootContent => {
+    const range = { first: toFileLine(first), last: toFileLine(last) }
+    return markIncluded(setPosition([node], position)[0]!, [{ ...inclusion, range }])
+  }
+  if (!isMarkdown)
+    return [place({ type: 'code', lang: lang ?? getFileLanguage(address), value: content }, 1, lines.length)]
+
+  const included = splitFrontMatter(markdown, context.file)
+  const { tree } = context.readBody(included.body, {
+    ...context,
+    depth: context.depth + 1,
+    bodyLine: toArticleLine(inclusion.line, context),
+    describeLine: line => `${address}:${toFileLine(line + included.bodyLine)}`,
+  })
+  return tree.children.map(block => place(block, getStartLine(block, included), getEndLine(block, included)))
+}
+
+function includeInText({ value }: Text, context: IncludeContext): Text {
+  const used: Include[] = []
+
+  const text = value.replace(RE_PLACEHOLDER, (_, index: string) => {
+    const inclusion = context.collected.inclusions[Number(index)]!
+    used.push(inclusion)
+
+    const content = loadText(inclusion, context).trim()
+    if (content.length <= MAX_INLINE && !content.includes('\n')) return content
+    reportMissing(inclusion, context)
+    return ''
+  })
+  return markIncluded(createText(text), used)
+}
+
+/**
+ * Handles a code block that contains include lines, as in mdBook and MkDocs. If the file is missing the block is
+ * dropped, unless it may be an example of the syntax.
+ */
+function includeInCode(node: Code, context: IncludeContext): Code[] {
+  const lines = node.value.split('\n').map((line, i) => {
+    const inclusion = parseInclude(line, (node.position?.start.line ?? 1) + i)
+    const found = inclusion && RE_IN_CODE.test(inclusion.tag) ? loadText(inclusion, context) : undefined
+    return { line, found, inclusion }
+  })
+  const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')
+  if (isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? '')) return []
+
+  const value = lines.map(({ line, found }) => found || line).join('\n')
+  const used = lines.flatMap(({ found, inclusion }) => (found && inclusion) || [])
+  return [markIncluded({ ...node, value }, used)]
+}
+
+/** Loads the requested part of a file, without the lines that are private in the whole file. */
+function loadLines(inclusion: Include, context: IncludeContext): RegionLine[] | undefined {
+  const { address, part } = inclusion
+  const source = context.depth < MAX_INCLUDE_DEPTH ? context.findText(address) : undefined
+  const lines = source === undefined ? undefined : extractRegion(source, part)
+  if (source === undefined || lines === undefined) {
+    reportMissing(inclusion, context)
+    return undefined
+  }
+
+  const isPartOfMarkdown = Boolean(part) && RE_MARKDOWN.test(address)
+  const exposed = new Set(isPartOfMarkdown ? findExposedLines(source, lines, context.readFileLines) : [])
+  if (exposed.size > 0) {
+    const fix = 'To publish it, move it out of the hidden text or note'
+    reportTag(inclusion, `leaves out text that is private in ${address}. ${fix}`, 'private-reference', context)
+  }
+
+  return lines.map(line => (exposed.has(line) ? { ...line, text: '' } : line))
+}
+
+function loadText(inclusion: Include, context: IncludeContext): string {
+  return joinLines(loadLines(inclusion, context) ?? [])
+}
+
+function reportMissing(inclusion: Include, context: BodyContext): void {
+  context.collected.hasMissingInclude = true
+
+  const problem = `is left out: can't read ${inclusion.address} in the article's folder or site. Check the path`
+  reportTag(inclusion, problem, 'include-not-found', context)
+}
+
+/** Reads each file once, however many of its parts a body includes. */
+function createPublicLinesReader(context: BodyContext): PublicLinesReader {
+  const results = new Map<string, string[]>()
+
+  return source => {
+    const lines =
+      results.get(source) ?? context.readPublicLines(normalizeSource(source), { ...context, tool: undefined })
+    results.set(source, lines)
+    return lines
+  }
 }
 
 function markIncluded<T extends Nodes>(node: T, inclusions: IncludeOrigin[]): T {
@@ -44,86 +157,4 @@ function markIncluded<T extends Nodes>(node: T, inclusions: IncludeOrigin[]): T 
 
 function joinLines(lines: RegionLine[]): string {
   return lines.map(({ text }) => text).join('\n')
-}
-
-/** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
-export function resolveIncludes(blocks: RootContent[], context: IncludeContext): RootContent[] {
-  const { inclusions, findText, parseBlocks, reportMissing: leaveOut } = context
-  const loadLines = (inclusion: Include): RegionLine[] | undefined => {
-    const found = findText(inclusion.address)
-    const part = found === undefined ? undefined : extractRegion(found, inclusion.part)
-    if (found === undefined || part === undefined) {
-      leaveOut(inclusion)
-      return undefined
-    }
-
-    const isPartOfMarkdown = Boolean(inclusion.part) && RE_MARKDOWN.test(inclusion.address)
-    const exposed = new Set(isPartOfMarkdown ? findExposedLines(found, part, context.readPublicLines) : [])
-    if (exposed.size > 0) context.reportPrivate(inclusion)
-
-    return part.map(line => (exposed.has(line) ? { ...line, text: '' } : line))
-  }
-  const loadText = (inclusion: Include): string => joinLines(loadLines(inclusion) ?? [])
-
-  const includeBlocks = (inclusion: Include, { position }: Nodes): RootContent[] => {
-    const lines = loadLines(inclusion)
-    if (lines === undefined) return []
-    const content = joinLines(lines)
-    const isMarkdown = RE_MARKDOWN.test(inclusion.address) && !inclusion.lang
-    const markdown = isMarkdown && inclusion.part ? balanceRangeMarkers(content) : content
-
-    const addedLines = markdown.slice(0, markdown.indexOf(content)).split('\n').length - 1
-    const toFileLine = (line: number) => (lines[Math.min(line - addedLines, lines.length) - 1]?.line ?? 0) + 1
-    const place = (node: RootContent, first: number, last: number): RootContent => {
-      const range = { first: toFileLine(first), last: toFileLine(last) }
-      return markIncluded(setPosition([node], position)[0]!, [{ ...inclusion, range }])
-    }
-
-    if (!isMarkdown) {
-      const code: Code = { type: 'code', lang: inclusion.lang ?? getFileLanguage(inclusion.address), value: content }
-      return [place(code, 1, lines.length)]
-    }
-    const parsed = parseBlocks({ ...inclusion, markdown, toFileLine })
-    return parsed.blocks.map(block => place(block, getStartLine(block, parsed), getEndLine(block, parsed)))
-  }
-
-  const includeInline = (_: string, number: string): string => {
-    const content = loadText(inclusions[Number(number)]!).trim()
-    if (content.length <= MAX_INLINE && !content.includes('\n')) return content
-    leaveOut(inclusions[Number(number)]!)
-    return ''
-  }
-
-  /**
-   * Handles a code block that contains include lines, as in mdBook and MkDocs. If the file is missing the block is
-   * dropped, unless it may be an example of the syntax.
-   */
-  const includeInCode = (node: Code): Code[] => {
-    const lines = node.value.split('\n').map((line, i) => {
-      const inclusion = parseInclude(line, (node.position?.start.line ?? 1) + i)
-      const found = inclusion && RE_IN_CODE.test(inclusion.tag) ? loadText(inclusion) : undefined
-      return { line, found, inclusion }
-    })
-    const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')
-    if (isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? '')) return []
-    const value = lines.map(({ line, found }) => found || line).join('\n')
-    const used = lines.flatMap(({ found, inclusion }) => (found && inclusion) || [])
-    return [markIncluded({ ...node, value }, used)]
-  }
-
-  const resolveNode = (node: Nodes): Nodes[] => {
-    if (node.type === 'html') {
-      const number = RE_BLOCK_PLACEHOLDER.exec(node.value.trim())?.[1]
-      return number === undefined ? [node] : includeBlocks(inclusions[Number(number)]!, node)
-    }
-    if (node.type === 'code') return /\{\{#|-8<-|\{[!*]/.test(node.value) ? includeInCode(node) : [node]
-    if (node.type === 'text' && node.value.includes(INCLUDE_START)) {
-      const used = [...node.value.matchAll(RE_PLACEHOLDER)].map(([, number]) => inclusions[Number(number)]!)
-      return [markIncluded(createText(node.value.replace(RE_PLACEHOLDER, includeInline)), used)]
-    }
-    return 'children' in node
-      ? [{ ...node, children: (node.children as Nodes[]).flatMap(resolveNode) } as Nodes]
-      : [node]
-  }
-  return blocks.flatMap(resolveNode) as RootContent[]
 }

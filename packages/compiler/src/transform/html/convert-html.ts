@@ -28,7 +28,7 @@ export function convertHtml(article: Article): Article {
   const canCollapse = (closed.has('svg') || closed.has('math')) && !article.slideDirectives.some(({ hide }) => hide)
   const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
   const children = tree.children.flatMap(block => convertBlock(block, article, closed))
-  return { ...article, tree: restoreEmbeddedImages({ ...article.tree, children }, article.embeddedImages) }
+  return { ...article, tree: { ...article.tree, children: restoreEmbeddedImages(children, article) } }
 }
 
 function convertBlock(block: RootContent, article: Article, closed: Set<string>): RootContent[] {

@@ -1,8 +1,9 @@
-import type { Nodes, Root, RootContent } from 'mdast'
+import type { Nodes, RootContent } from 'mdast'
 import { LINE_JOINER, RE_LINE_JOINERS } from '../../../model/sentinel-characters.ts'
+import { isParent, rewriteTree } from '../../../model/tree.ts'
 
 function startsWithPlaceholder(node: Nodes | undefined): boolean {
-  if (node && 'children' in node) return startsWithPlaceholder(node.children[0])
+  if (node && isParent(node)) return startsWithPlaceholder(node.children[0])
   return node?.type === 'text' && node.value.startsWith(LINE_JOINER)
 }
 
@@ -14,23 +15,20 @@ function isPlaceholderRow(node: Nodes): boolean {
 }
 
 /** Strips placeholders from every string field, since they may be in code, tags and image names too. */
-function stripPlaceholders<T extends Nodes>(node: T): T {
+function stripPlaceholders(node: Nodes): Nodes {
   const entries = Object.entries(node).map(([key, value]: [string, unknown]) => [
     key,
     typeof value === 'string' ? value.replace(RE_LINE_JOINERS, '') : value,
   ])
-  const children = 'children' in node && {
-    children: (node.children as Nodes[]).filter(child => !isPlaceholderRow(child)).map(stripPlaceholders),
-  }
-  return { ...Object.fromEntries(entries), ...children } as T
+  return Object.fromEntries(entries) as Nodes
 }
 
 /** Removes the placeholders that the PDF dialect and hidden text leave to preserve line numbers. */
-export function removeLinePlaceholders(tree: Root): Root {
-  const blocks = tree.children.flatMap((block): RootContent[] =>
+export function removeLinePlaceholders(blocks: RootContent[]): RootContent[] {
+  const unwrapped = blocks.flatMap((block): RootContent[] =>
     block.type === 'list' && startsWithPlaceholder(block)
       ? block.children.flatMap(({ children }) => children)
       : [block],
   )
-  return { ...tree, children: blocks.map(stripPlaceholders) }
+  return rewriteTree(unwrapped, { enter: node => (isPlaceholderRow(node) ? [] : undefined), exit: stripPlaceholders })
 }

@@ -2,19 +2,29 @@ import type { Citations } from '../../../model/citations.ts'
 import type { Include } from '../../includes/parse-include.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../../model/sentinel-characters.ts'
 
+/** A warning or a notice about a body. */
+export interface LineProblem {
+  /** Zero-based. */
+  line: number
+  message: string
+  isNotice?: boolean
+}
+
 /** Content that dialect rules take out of the text for later steps. */
 export interface CollectedContent {
   /** Texts of inline footnotes. */
   footnotes: string[]
   /** Included files. Each has a placeholder in the text. */
   inclusions: Include[]
+  /** Set once the includes are resolved. */
+  hasMissingInclude?: boolean
   /** Tags that only the site can render. */
   omittedTags: { tag: string; line: number }[]
   /** Warnings about Podium's own components. */
-  componentProblems: { line: number; message: string }[]
+  componentProblems: LineProblem[]
   /** Shared by the article and its included files. Undefined without a bibliography. */
   citations?: Citations
-  citationProblems: { line: number; message: string; isNotice: boolean }[]
+  citationProblems: LineProblem[]
 }
 
 export function createCollectedContent(citations?: Citations): CollectedContent {

@@ -1,4 +1,5 @@
 import type { Heading, Paragraph, RootContent, Text } from 'mdast'
+import type { Article } from '../../../model/article.ts'
 import { toPlainText } from '../../../model/nodes.ts'
 import { isPlainTextFormula } from '../../../text/math/plain-text-formula.ts'
 
@@ -80,10 +81,8 @@ function inferBoldHeadings(blocks: RootContent[]): RootContent[] {
 /**
  * Infers headings for text without Markdown headings, from short plain or bold lines above other content. Such a line
  * at the very start is the title.
- * @param input the article's blocks
- * @param hasTitle whether the front matter has a title
  */
-export function inferHeadings(input: RootContent[], hasTitle: boolean): RootContent[] {
+export function inferHeadings(input: RootContent[], { meta }: Article): RootContent[] {
   const headings = input.filter(({ type }) => type === 'heading') as Heading[]
   if (headings.length === 1 && headings[0]!.depth === 1) return inferBoldHeadings(input)
   if (headings.length > 0) return input
@@ -98,7 +97,9 @@ export function inferHeadings(input: RootContent[], hasTitle: boolean): RootCont
     )
   }
   const title =
-    !hasTitle && isHeadingCandidate(contentBlocks[0]) && contentBlocks.length > 1 ? contentBlocks[0] : undefined
+    meta.title === undefined && isHeadingCandidate(contentBlocks[0]) && contentBlocks.length > 1
+      ? contentBlocks[0]
+      : undefined
   // Two consecutive lines are a section and its first subsection. More are a list or a poem.
   const isFree = (block: RootContent | undefined) => block === title || !isHeadingCandidate(block)
   const parts = new Set(

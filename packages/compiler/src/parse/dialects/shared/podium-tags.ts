@@ -1,10 +1,5 @@
+import type { LineProblem } from './collected-content.ts'
 import type { TagArguments } from './tag-arguments.ts'
-
-export interface ComponentProblem {
-  /** Zero-based. */
-  line: number
-  message: string
-}
 
 const RE_TAG_START = /<(?=[a-z])/gi
 
@@ -58,10 +53,10 @@ export function describePodiumTag(name: string, args: TagArguments): string | un
 
 /** Drops the problems of tags in private text, which no slide would show anyway. */
 export function filterPublicProblems(
-  problems: ComponentProblem[],
+  problems: LineProblem[],
   body: string,
   readPublicLines: (markdown: string) => string[],
-): ComponentProblem[] {
+): LineProblem[] {
   if (problems.length === 0) return problems
 
   // A removed tag belongs to no block, so it is read as text.

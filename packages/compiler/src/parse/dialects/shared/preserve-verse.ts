@@ -1,4 +1,5 @@
 import type { Blockquote, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
+import type { Article } from '../../../model/article.ts'
 import { toPlainText } from '../../../model/nodes.ts'
 
 const MIN_STANZA_LINES = 3
@@ -36,19 +37,17 @@ function isVerse(lines: string[], lineWidth: number): boolean {
 }
 
 /** Preserves the line breaks of poems by turning each stanza into a blockquote. */
-export function preserveVerse(blocks: RootContent[], text: string): RootContent[] {
+export function preserveVerse(blocks: RootContent[], { text }: Article): RootContent[] {
   const lineWidth = Math.max(DEFAULT_LINE_WIDTH, ...text.split('\n').map(({ length }) => length))
+
   return blocks.map(block => {
-    const lines = block.type === 'paragraph' ? splitLines(block) : []
-    if (
-      block.type !== 'paragraph' ||
-      !isVerse(
-        lines.map(line => toPlainText(line)),
-        lineWidth,
-      )
-    )
-      return block
-    const children = lines.flatMap((line, at) => (at === 0 ? line : [{ type: 'break' } as const, ...line]))
+    if (block.type !== 'paragraph') return block
+
+    const lines = splitLines(block)
+    const texts = lines.map(line => toPlainText(line))
+    if (!isVerse(texts, lineWidth)) return block
+
+    const children = lines.flatMap((line, index) => (index === 0 ? line : [{ type: 'break' } as const, ...line]))
     return { type: 'blockquote', position: block.position, children: [{ ...block, children }] } satisfies Blockquote
   })
 }

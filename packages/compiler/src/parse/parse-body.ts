@@ -1,0 +1,129 @@
+import type { Root, RootContent } from 'mdast'
+import type { BodyContext, BodyReaders, ReadContext, TreeContext } from './context.ts'
+import type { PrivateIds } from './dialects/dialect.ts'
+import type { LineProblem } from './dialects/shared/collected-content.ts'
+import type { ClassifiedSource } from './privacy/classify.ts'
+import { guardInlineDirectives, replaceSentinels } from '../model/sentinel-characters.ts'
+import { toArticleLine } from './context.ts'
+import { appendInlineFootnotes, rewriteInline, rewriteTags } from './dialects/apply-dialect-rules.ts'
+import { removeLinePlaceholders } from './dialects/pdf/line-placeholders.ts'
+import { rewriteLines } from './dialects/rewrite-lines.ts'
+import { assignPanes } from './dialects/shared/assign-panes.ts'
+import { createCollectedContent } from './dialects/shared/collected-content.ts'
+import { markTableCaptions } from './dialects/shared/table-captions.ts'
+import { unwrapBlockTables } from './dialects/shared/unwrap-block-tables.ts'
+import { convertSlidevPages } from './dialects/slidev-pages.ts'
+import { normalizeMarkerSpaces } from './frontmatter/normalize-spaces.ts'
+import { resolveIncludes } from './includes/resolve-includes.ts'
+import { stripDanglingReferences } from './includes/strip-dangling-references.ts'
+import { markEscapedHeadings } from './mark-escaped-headings.ts'
+import { markSolutions } from './mark-solutions.ts'
+import { escapePlaceholders } from './markdown/escape-placeholders.ts'
+import { unwrapIndentedFences } from './markdown/fences-in-html.ts'
+import { parseMarkdown } from './markdown/parse.ts'
+import { stripCodeAnnotations } from './markdown/strip-code-annotations.ts'
+import { maskFormulas } from './mask-formulas.ts'
+import { classifySource, restoreCommentLines } from './privacy/classify.ts'
+import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
+import { removeOrphanedFootnotes } from './privacy/remove-orphaned-footnotes.ts'
+import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
+import { getLineOffsets } from './speaker-notes/line-index.ts'
+import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
+
+type TextPass = (text: string, context: BodyContext) => string
+type TreePass = (blocks: RootContent[], context: TreeContext) => RootContent[]
+
+/** Each keeps the line numbers. */
+const TEXT_PASSES: TextPass[] = [
+  rewriteTags,
+  rewriteLines,
+  restoreComments,
+  // The next two passes parse the text, and must find a paragraph that starts with a directive.
+  guardInlineDirectives,
+  // TeX looks like inline syntax, such as `^[` and `==`.
+  maskFormulas,
+  rewriteInline,
+  appendInlineFootnotes,
+  // An inline rule can put a directive at the start of a line.
+  guardInlineDirectives,
+]
+
+const TREE_PASSES: TreePass[] = [
+  unwrapFences,
+  stripAnnotations,
+  removeLinePlaceholders,
+  removePrivateFootnotes,
+  // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.
+  resolveIncludes,
+  stripDanglingReferences,
+  // It writes pane markers.
+  unwrapBlockTables,
+  assignPanes,
+  markTableCaptions,
+  markSolutions,
+  // Last, so that a note doesn't separate a table from its caption.
+  insertSpeakerNotes,
+]
+
+export interface ParsedBody {
+  text: string
+  tree: Root
+  classified: ClassifiedSource
+  componentProblems: LineProblem[]
+}
+
+/** Separates private content, converts other tools' syntax, parses the Markdown and resolves includes. */
+export function parseBody(source: string, options: ReadContext & BodyReaders, privateIds: PrivateIds): ParsedBody {
+  const { rules, isNote } = options
+  const isArticle = options.depth === 0 && !isNote
+  const tool = isArticle ? options.tool : undefined
+
+  const classified = classifySource(normalizeMarkerSpaces(replaceSentinels(source)), privateIds, isNote, tool, rules)
+  if (rules.usesV09Layout) collectHiddenMacros(classified.hiddenText, options.hiddenMacros)
+  collectNearMisses(classified.nearMisses, options)
+
+  const { text: publicText, warnings } =
+    isArticle && rules.readsSlidevPages ? convertSlidevPages(classified, tool === 'slidev') : classified
+  const collected = createCollectedContent(options.citations)
+  const context: BodyContext = { ...options, privateIds, classified, publicText, collected }
+
+  const markdown = TEXT_PASSES.reduce((text, pass) => pass(text, context), publicText)
+  const text = rules.keepsPlaceholders ? escapePlaceholders(markdown, source) : markdown
+  const tree = text === markdown ? parseMarkdown(text) : markEscapedHeadings(parseMarkdown(text), markdown)
+  reportTextProblems(warnings, context)
+
+  const treeContext: TreeContext = { ...context, text }
+  const children = TREE_PASSES.reduce((blocks, pass) => pass(blocks, treeContext), tree.children)
+  reportAmbiguousNotes(context)
+
+  return { text, tree: { ...tree, children }, classified, componentProblems: collected.componentProblems }
+}
+
+/** Parses each note as a body of its own. */
+function insertSpeakerNotes(blocks: RootContent[], context: TreeContext): RootContent[] {
+  const { notes } = context.classified
+  if (notes.length === 0) return blocks
+
+  const offsets = getLineOffsets(context.text.split('\n'))
+  const nodes = notes.map(({ text, line }) => {
+    const { tree } = context.readBody(text, { ...context, bodyLine: toArticleLine(line, context), isNote: true })
+    return createNoteNode(tree, { line: line + 1, column: 1, offset: offsets[line]! })
+  })
+  return insertNoteNodes(blocks, nodes)
+}
+
+function restoreComments(text: string, { classified }: BodyContext): string {
+  return restoreCommentLines(text, classified)
+}
+
+function unwrapFences(blocks: RootContent[], { text }: TreeContext): RootContent[] {
+  return blocks.map(block => unwrapIndentedFences(block, text))
+}
+
+function stripAnnotations(blocks: RootContent[], { hidesChunks }: TreeContext): RootContent[] {
+  return blocks.map(block => stripCodeAnnotations(block, hidesChunks))
+}
+
+function removePrivateFootnotes(blocks: RootContent[], { classified }: TreeContext): RootContent[] {
+  return removeOrphanedFootnotes(blocks, classified.privateFootnotes)
+}

@@ -1,0 +1,112 @@
+/** The warnings and notices of this stage. */
+import type { Code } from 'mdast'
+import type { Article } from '../model/article.ts'
+import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
+import type { BodyContext, ReadContext } from './context.ts'
+import type { LineProblem } from './dialects/shared/collected-content.ts'
+import type { ClassifiedSource } from './privacy/classify.ts'
+import { findNodes } from '../model/tree.ts'
+import { toArticleLine } from './context.ts'
+import { findUnsupportedMarkup } from './unsupported-markup.ts'
+
+const RE_HIDDEN_SLIDE = /<!--\s*slide:\s*this\W[^>]*\bhide\b/
+const HIDDEN_SLIDE_WARNING =
+  'slide: this, hide can hide the wrong slide in an included file: use slide: hide below a heading'
+const CARET_NOTICE =
+  'a paragraph that starts with ^ is a speaker note, as in Deckset. To publish it, write \\^ or put the ^ in backticks'
+
+export function reportProblem(problem: LineProblem, code: DiagnosticCode, context: ReadContext): void {
+  const { line, message, isNotice } = problem
+  context.report[isNotice ? 'notify' : 'warn'](toArticleLine(line, context), message, code)
+}
+
+export function reportProblems(problems: LineProblem[], code: DiagnosticCode, context: ReadContext): void {
+  for (const problem of problems) reportProblem(problem, code, context)
+}
+
+/** Reports a template tag or an include. Its message starts with the tag. */
+export function reportTag(
+  { tag, line }: { tag: string; line: number },
+  problem: string,
+  code: DiagnosticCode,
+  context: ReadContext,
+): void {
+  const text = tag.replace(/\s+/g, ' ').trim()
+  const excerpt = text.length > 80 ? `${text.slice(0, 79)}…` : text
+  reportProblem({ line, message: `${excerpt} ${problem}` }, code, context)
+}
+
+/** `targets` maps the ID of each private heading to its line. */
+export function reportPrivateTargets(targets: Map<string, number>, context: ReadContext): void {
+  for (const [id, line] of targets) {
+    const message = `section ${id} has private content, so cross-references show its ID instead of its title`
+    reportProblem({ line, message, isNotice: true }, 'private-reference', context)
+  }
+}
+
+/** Reports what was found before the Markdown was parsed. */
+export function reportTextProblems(warnings: ClassifiedSource['warnings'], context: BodyContext): void {
+  const { publicText, collected, depth } = context
+
+  for (const warning of warnings) reportProblem(warning, warning.code, context)
+  reportProblems(findUnsupportedMarkup(publicText), 'unsupported-markup', context)
+  reportProblems(collected.citationProblems, 'unknown-citation', context)
+
+  if (depth > 0 && RE_HIDDEN_SLIDE.test(publicText))
+    reportProblem({ line: 0, message: HIDDEN_SLIDE_WARNING }, 'ambiguous-hide', context)
+
+  const omission = 'is left out: only its site generator can render it. Replace it with Markdown'
+  for (const tag of collected.omittedTags) reportTag(tag, omission, 'template-tag-omitted', context)
+}
+
+/** In an article, "Note:" can address readers or the speaker, and a caret can be text. */
+export function reportAmbiguousNotes(context: BodyContext): void {
+  const { classified, bodyLine, isDeckset } = context
+
+  const [first, ...others] = classified.doubtful
+  if (first !== undefined) {
+    const lines = others.slice(0, 3).map(line => line + bodyLine)
+    const more = others.length === 0 ? '' : `, and on line ${lines.join(', ')}${others.length > 3 ? '…' : ''}`
+    const message = `“Note:” is public here${more}. For a speaker note, use <!-- note: … -->`
+    reportProblem({ line: first, message }, 'ambiguous-note', context)
+  }
+
+  for (const line of isDeckset ? [] : classified.doubtfulCarets) {
+    const message = addOrigin(CARET_NOTICE, line, context)
+    reportProblem({ line, message, isNotice: true }, 'ambiguous-note', context)
+  }
+}
+
+/** Keeps the attempts to hide text for the last check, which reports them. */
+export function collectNearMisses(misses: LineProblem[], context: ReadContext): void {
+  for (const { line, message } of misses)
+    context.nearMisses.push({ line: toArticleLine(line, context), message: addOrigin(message, line, context) })
+}
+
+/** Names the included file and its line, since the problem is reported at the include. */
+function addOrigin(message: string, line: number, { describeLine }: ReadContext): string {
+  return describeLine ? `in ${describeLine(line)}, ${message}` : message
+}
+
+export function reportFrontmatterValues({ meta, report }: Article): void {
+  for (const { line, message, isNotice } of meta.refused ?? [])
+    report[isNotice ? 'notify' : 'warn'](line, message, 'frontmatter-value')
+}
+
+/** An unclosed fence turns the rest of its container into code. */
+export function reportUnclosedFences({ tree, text, bodyLine, report }: Article): void {
+  const lines = text.split('\n')
+  const message = 'unclosed code block. Add ``` on a line after it'
+
+  for (const { position } of findNodes(tree, 'code')) {
+    if (position && isUnclosed(position, lines))
+      report.warn(position.start.line + bodyLine - 1, message, 'unclosed-code-block')
+  }
+}
+
+function isUnclosed({ start, end }: NonNullable<Code['position']>, lines: string[]): boolean {
+  const opening = /^(?:`{3,}|~{3,})/.exec(lines[start.line - 1]!.slice(start.column - 1))?.[0]
+  if (!opening) return false
+
+  return end.line <= start.line || !lines[end.line - 1]!.replace(/^[\s>]*/, '').startsWith(opening)
+}

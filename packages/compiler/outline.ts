@@ -1,3 +1,4 @@
+export { hasOutlineName, OUTLINE_SUFFIX } from './src/model/outline-name.ts'
 /** Outlines: slides in the author's own words, which cite an article and are checked against it. */
 export type { CitedArticle, CitedArticleOptions } from './src/outline/cited-article.ts'
 export { readCitedArticle } from './src/outline/cited-article.ts'
@@ -9,5 +10,5 @@ export { listOutlineImages } from './src/outline/list-outline-passages.ts'
 export type { SlideSummary } from './src/outline/list-slides.ts'
 export { listSlides } from './src/outline/list-slides.ts'
 export type { Outline } from './src/outline/read-outline.ts'
-export { hasCitations, hasOutlineName, OUTLINE_SUFFIX, readOutline } from './src/outline/read-outline.ts'
+export { hasCitations, readOutline } from './src/outline/read-outline.ts'
 export { reviewLines } from './src/outline/review.ts'

@@ -192,3 +192,8 @@ export function stripNameMarkup(name: PhrasingContent[]): PhrasingContent[] {
 export function isCaptionList(block: RootContent): block is List {
   return block.type === 'list' && block.data?.isCaptions === true && !block.data.skipped
 }
+
+/** Whether a block is running text, as opposed to an image or its placeholder. */
+export function isText(block: RootContent): block is Paragraph {
+  return block.type === 'paragraph' && !isImageBlock(block) && !block.data?.missing
+}

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { DrawingBlock } from './drawing-blocks.ts'
 import { ArticleError } from '../model/diagnostics.ts'
+import { hasOutlineName, OUTLINE_SUFFIX } from '../model/outline-name.ts'
 import { findCodeSpans } from '../parse/privacy/code-spans.ts'
 import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
 import { maskSpans } from '../parse/privacy/source-ranges.ts'
@@ -29,15 +30,9 @@ export interface Outline {
   notices: Diagnostic[]
 }
 
-export const OUTLINE_SUFFIX = '.outline.md'
-
 const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
 const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
 const RE_DELIMITER = /^(?:---|\+\+\+)\s*$/
-
-export function hasOutlineName(file: string): boolean {
-  return file.toLowerCase().endsWith(OUTLINE_SUFFIX)
-}
 
 /** Whether a text has citations, whatever its file's name. */
 export function hasCitations(text: string): boolean {

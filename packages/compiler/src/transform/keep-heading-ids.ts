@@ -1,8 +1,8 @@
 /** Releases read the placeholder in `## cp <source>` as HTML. URLs, links and deck configs rely on the ID, `cp`. */
 import type { Heading, Root, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import { getSlugText } from '../layout/sections/build-structure.ts'
 import { createReporter } from '../model/diagnostics.ts'
+import { getSlugText } from '../model/headings.ts'
 import { ALLOWED_ELEMENTS, RE_TAG } from './html/sanitize-html.ts'
 
 /** Removes the placeholders that releases lost. */

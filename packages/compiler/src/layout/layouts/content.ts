@@ -1,14 +1,9 @@
 import type { List, ListItem, Paragraph, RootContent } from 'mdast'
 import type { SlideContent } from './definition.ts'
-import { isImageBlock } from '../../model/blocks.ts'
+import { isText } from '../../model/blocks.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
-
-/** Whether a block is running text, as opposed to an image or its placeholder. */
-export function isText(block: RootContent): block is Paragraph {
-  return block.type === 'paragraph' && !isImageBlock(block) && !block.data?.missing
-}
 
 /** Divides blocks into the text before the figures, the figures and the text after them. */
 export function parseContent(blocks: RootContent[]): SlideContent {

@@ -6,6 +6,7 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
 import GithubSlugger, { slug } from 'github-slugger'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
+import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { isMediaFile } from '../../model/media.ts'
@@ -13,7 +14,7 @@ import { createText, getEndLine, getStartLine, toPlainText } from '../../model/n
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 import { overlaps } from '../../model/slide.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import { createUniqueSlug, getAlternativeSlugs, getSlugText, parseHeading } from './build-structure.ts'
+import { getAlternativeSlugs } from './build-structure.ts'
 import { assignColumns } from './slidev-columns.ts'
 
 interface Page {

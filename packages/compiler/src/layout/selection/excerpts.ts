@@ -6,8 +6,9 @@ import type { SlideContext } from '../slides/create-slide.ts'
 import { getBlockKind, isLabel } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { isShort } from '../../text/prose/is-short.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
-import { findBoldSentence, isShort, selectKeySentences } from './key-sentence.ts'
+import { findBoldSentence, selectKeySentences } from './key-sentence.ts'
 import { selectOpening } from './passages.ts'
 
 /** Content divided between a slide and its notes. */

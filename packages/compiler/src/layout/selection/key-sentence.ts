@@ -13,11 +13,6 @@ export const KEY_SENTENCE_CAP = 300
 /** Fewer bold words are a run-in heading, not a sentence. */
 const MIN_BOLD_WORDS = 5
 
-/** Whether a paragraph can be read at a glance. */
-export function isShort(children: PhrasingContent[]): boolean {
-  return flattenInline(children).length <= 140
-}
-
 /** Returns the sentences that start at the `marked` offsets of the flat text, or undefined if no text follows a mark. */
 export function selectKeySentences(
   children: PhrasingContent[],

@@ -7,9 +7,10 @@ import type { SlideContext } from '../slides/create-slide.ts'
 import type { Passage } from './passages.ts'
 import { isCaption, isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { isShort } from '../../text/prose/is-short.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { hasKeySentences, isProse } from './excerpts.ts'
-import { findBoldSentence, isShort } from './key-sentence.ts'
+import { findBoldSentence } from './key-sentence.ts'
 import {
   continuesSentence,
   HARD_MAX_WORDS,

@@ -1,4 +1,5 @@
 /** The last check of what is about to be published. No message quotes the content concerned. */
+import { parseHeading } from '../../model/headings.ts'
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { PublishedFile } from '../../model/compile-options.ts'
@@ -10,7 +11,6 @@ import { slug } from 'github-slugger'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { findNodes } from '../../text/prose/words.ts'
-import { parseHeading } from '../../layout/sections/build-structure.ts'
 import { privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { findFileLeaks } from './find-file-leaks.ts'

@@ -7,11 +7,10 @@ import type { Article } from '../../model/article.ts'
 import type { BaseArticle } from '../../model/compile-options.ts'
 import type { DeckEntry } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
-import type { Slide } from '../../model/slide.ts'
 import type { Part } from './split-into-parts.ts'
 import GithubSlugger from 'github-slugger'
 import { closestMatch } from 'leven'
-import { createUniqueSlug, getSlugText, parseHeading } from '../../layout/sections/build-structure.ts'
+import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
 import { readArticle } from '../../parse/read-article.ts'
@@ -255,18 +254,4 @@ export function adaptIllustrations(
     if (illustration && diagnostics) adapted.set(key, { ...illustration, diagnostics })
   }
   return adapted
-}
-
-/** Gives each inserted slide the time at which the previous slide ends, so that the footer's timeline has no gap. */
-export function inheritClocks(slides: Slide[], { article }: { article: Article }): Slide[] {
-  const { file, locateLine } = article
-  if (!locateLine) return slides
-  let clock: string | undefined
-  return slides.map(slide => {
-    const isInserted = locateLine(slide.source.first).file === file
-    if (isInserted && slide.config.clock === undefined)
-      return clock === undefined ? slide : { ...slide, config: { ...slide.config, clock } }
-    clock = [slide.config.clock].flat().at(-1)
-    return slide
-  })
 }

@@ -2,7 +2,6 @@ import type { Html, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { SourceBlock } from '../../parse/privacy/source-block.ts'
-import { markCaptionLists } from '../../layout/slides/captions.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { createText, getStartLine, setPosition } from '../../model/nodes.ts'
 import { KEY_SENTENCE } from '../../model/sentinel-characters.ts'
@@ -16,6 +15,7 @@ import { expandQuizzes } from '../quiz/expand-quizzes.ts'
 import { resolveReferences } from '../resolve-references.ts'
 import { expandSceneBlocks } from '../scene-blocks/expand-scene-blocks.ts'
 import { expandExercises } from './expand-exercises.ts'
+import { markCaptionLists } from './mark-caption-lists.ts'
 
 /** `collectAssetRequests` and `compile` both need the result. */
 const results = new WeakMap<Article, Article>()

@@ -2,7 +2,7 @@ import type { Code, Image, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { DrawnDiagram, RenderedDiagrams } from '../../model/compile-options.ts'
 import { getStartLine } from '../../model/nodes.ts'
-import { hasOutlineName } from '../../outline/read-outline.ts'
+import { hasOutlineName } from '../../model/outline-name.ts'
 import { appendDiagramContext, findDiagramSeries, splitDiagramContext } from './diagram-context.ts'
 import { measureDiagramRoom } from './diagram-room.ts'
 

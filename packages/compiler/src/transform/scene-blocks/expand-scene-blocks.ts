@@ -6,13 +6,8 @@ import type { SceneScript } from './parse-scene-block.ts'
 import { getBlockKind } from '../../model/blocks.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
-import {
-  describePrivateFile,
-  findCodeBlocks,
-  listFileArguments,
-  readCodeTitle,
-} from '../../output/privacy/scene-files.ts'
 import { hasEndBetween } from '../directives/has-end-between.ts'
+import { describePrivateFile, findCodeBlocks, listFileArguments, readCodeTitle } from './code-files.ts'
 import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-block.ts'
 
 /** A block without such a command is ordinary code, as it was in earlier releases. */

@@ -1,0 +1,29 @@
+import type { Code, Nodes } from 'mdast'
+
+/** A flag and its value: one shell word, with its quotes and escapes. */
+const RE_FILE_ARGUMENT =
+  /\s(?:(-f[ =]|-f(?![ =])|--filename[ =])|--from-(?:env-)?file[ =]) *((?:"[^"\n]*"|'[^'\n]*'|\\.|[^\s'"\\;|&()<>`])+)/g
+
+/** Lists the manifests after `-f`, and the files of a ConfigMap or Secret. */
+export function listFileArguments(command: string): string[] {
+  return [...command.matchAll(RE_FILE_ARGUMENT)].flatMap(([, isManifest, word = '']) =>
+    word
+      .replaceAll(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3')
+      .split(',')
+      .filter(name => !isManifest || /\.(?:ya?ml|json)$/i.test(name))
+      .map(name => (isManifest ? name : name.replace(/^[\w.-]+=/, '')).replace(/^\.\//, '')),
+  )
+}
+
+export function readCodeTitle({ meta }: Code): string | undefined {
+  const [, quoted, bare] = /\b(?:title|filename)=(?:["']([^"']*)["']|([^\s}]+))/.exec(meta ?? '') ?? []
+  return quoted ?? bare
+}
+
+export function findCodeBlocks(node: Nodes): Code[] {
+  return node.type === 'code' ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(findCodeBlocks) : []
+}
+
+export function describePrivateFile(name: string): string {
+  return `the scene would publish "${name}", which is private. Use slide: text for it`
+}

@@ -2,9 +2,9 @@ import type { Diagnostic } from '../model/diagnostics.ts'
 import type { DrawingBlock } from './drawing-blocks.ts'
 import { ArticleError } from '../model/diagnostics.ts'
 import { hasOutlineName, OUTLINE_SUFFIX } from '../model/outline-name.ts'
-import { findCodeSpans } from '../parse/privacy/code-spans.ts'
+import { findCodeSpans } from '../parse/scanner/find-code.ts'
 import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
-import { maskSpans } from '../parse/privacy/source-ranges.ts'
+import { maskSpans } from '../parse/scanner/spans.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */

@@ -2,7 +2,7 @@ import { createReadContext } from './context.ts'
 import { splitFrontMatter } from './frontmatter/frontmatter.ts'
 import { normalizeMarkerSpaces } from './frontmatter/normalize-spaces.ts'
 import { normalizeSource } from './normalize-source.ts'
-import { findInlineComments } from './privacy/find-comments.ts'
+import { findInlineComments } from './scanner/find-comments.ts'
 import { readPublicLines } from './read-body.ts'
 
 const RE_FRONTMATTER_COMMENT = /^[ \t]*#|\s#\s/m

@@ -13,7 +13,7 @@ import { replaceImagesWithAlt, resolveImages } from './images/resolve-images.ts'
 import { keepExcessCells } from './keep-excess-cells.ts'
 import { keepHeadingIds } from './keep-heading-ids.ts'
 import { numberFigures } from './number-figures.ts'
-import { resolveReferences } from './resolve-references.ts'
+import { resolveReferences } from '../parse/resolve-references.ts'
 import { restoreFormulas } from './restore-formulas.ts'
 
 interface NormalizeOptions {

@@ -2,14 +2,14 @@
 import type { PublishedFileKind } from '../../model/compile-options.ts'
 import type { Leak } from '../../model/diagnostics.ts'
 import type { FoundImage } from '../../model/image-lookup.ts'
-import type { CodeSpans } from '../../parse/privacy/code-spans.ts'
-import type { Span } from '../../parse/privacy/source-ranges.ts'
+import type { CodeSpans } from '../../parse/scanner/find-code.ts'
+import type { Span } from '../../parse/scanner/spans.ts'
 import { createLineLookup } from '../../parse/dialects/shared/collected-content.ts'
-import { findCodeSpans } from '../../parse/privacy/code-spans.ts'
-import { findComments } from '../../parse/privacy/find-comments.ts'
+import { findCodeSpans } from '../../parse/scanner/find-code.ts'
+import { findComments } from '../../parse/scanner/find-comments.ts'
 import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
-import { maskSpans } from '../../parse/privacy/source-ranges.ts'
+import { maskSpans } from '../../parse/scanner/spans.ts'
 
 const FIXES: Record<PublishedFileKind, string> = {
   'custom slide': 'Remove the text, or hide its slide with hide: true',

@@ -4,7 +4,7 @@ import type { PublicFilter } from '../../transform/public-content.ts'
 import { RE_MARKDOWN } from '../../parse/includes/resolve-includes.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
 import { isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
-import { MASK } from '../../parse/privacy/source-ranges.ts'
+import { MASK } from '../../parse/scanner/spans.ts'
 
 /** A paragraph, heading, table cell, formula or code block. */
 export interface PublishedText {

@@ -10,7 +10,7 @@ import type { PublishedText } from './list-published-text.ts'
 import { locateLine } from '../../model/article.ts'
 import { createLineLookup } from '../../parse/dialects/shared/collected-content.ts'
 import { extractEmbeddedImages } from '../../parse/embedded-images.ts'
-import { findCodeSpans } from '../../parse/privacy/code-spans.ts'
+import { findCodeSpans } from '../../parse/scanner/find-code.ts'
 import { findMarkers } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows, findUnopenedArrow } from '../../parse/privacy/find-stray-arrows.ts'
 

@@ -2,8 +2,8 @@
 import type { Nodes } from 'mdast'
 import { isElementName } from '../../transform/html/sanitize-html.ts'
 import { applyEdits } from '../dialects/shared/collected-content.ts'
-import { findParsedCode } from '../privacy/code-spans.ts'
-import { maskSpans } from '../privacy/source-ranges.ts'
+import { findParsedCode } from '../scanner/find-code.ts'
+import { maskSpans } from '../scanner/spans.ts'
 import { parseCached } from './parse.ts'
 
 interface Tag {

@@ -1,5 +1,5 @@
-import type { Comments } from './find-comments.ts'
-import type { SourceWarning } from './source-ranges.ts'
+import type { Comments } from '../scanner/find-comments.ts'
+import type { SourceWarning } from '../scanner/spans.ts'
 
 /** Warns about the comments that are never closed, or may not be meant as comments. */
 export function checkComments(text: string, comments: Comments): SourceWarning[] {

@@ -11,17 +11,17 @@ import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
 import type { SourceLayers } from './near-misses.ts'
-import type { HiddenSpan, SourceWarning, Span } from './source-ranges.ts'
+import type { HiddenSpan, SourceWarning, Span } from '../scanner/spans.ts'
 import { CURRENT_RULES } from '../../model/layout-rules.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
 import { checkComments } from './check-comments.ts'
-import { createCodeLookup, findCodeSpans } from './code-spans.ts'
+import { createCodeLookup, findCodeSpans } from '../scanner/find-code.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
-import { findComments, findInlineComments, findSubstitutions } from './find-comments.ts'
-import { findSplitComments } from './find-split-comments.ts'
+import { findComments, findInlineComments, findSubstitutions } from '../scanner/find-comments.ts'
+import { findSplitComments } from '../scanner/table-comments.ts'
 import {
   findHiddenDivs,
   findHiddenFences,
@@ -34,7 +34,7 @@ import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
 import { createHiddenLineTest, removeHiddenRanges } from './hidden-ranges.ts'
 import { findNearMisses } from './near-misses.ts'
 import { repairComments } from './repair-comments.ts'
-import { MASK, maskSpans, mergeSpans, removeSpans } from './source-ranges.ts'
+import { MASK, maskSpans, mergeSpans, removeSpans } from '../scanner/spans.ts'
 
 export interface ClassifiedSource extends ExtractedNotes {
   /** Labels of the footnotes that hidden content, comments or notes refer to. */

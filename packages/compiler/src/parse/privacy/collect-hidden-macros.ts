@@ -1,8 +1,8 @@
 import type { Macros } from '../../model/article.ts'
 import { extractMacros } from '../../text/math/render-formula.ts'
 import { extractFormulas } from '../markdown/extract-formulas.ts'
-import { findCodeSpans } from './code-spans.ts'
-import { maskSpans } from './source-ranges.ts'
+import { findCodeSpans } from '../scanner/find-code.ts'
+import { maskSpans } from '../scanner/spans.ts'
 
 const RE_ANY_DEFINITION = /\\(?:(?:new|renew|provide)command|[gx]?def|DeclareMathOperator)/
 /** Pandoc also accepts definitions outside a formula, as a paragraph of their own. */

@@ -1,9 +1,9 @@
 /** In a Slidev or Marp deck, a comment is a speaker note. Anywhere else it is hidden, so detection is strict. */
 import type { DeckTool } from '../../model/article-meta.ts'
-import type { Span } from './source-ranges.ts'
-import { findCodeSpans } from './code-spans.ts'
-import { findComments } from './find-comments.ts'
-import { maskSpans } from './source-ranges.ts'
+import type { Span } from '../scanner/spans.ts'
+import { findCodeSpans } from '../scanner/find-code.ts'
+import { findComments } from '../scanner/find-comments.ts'
+import { maskSpans } from '../scanner/spans.ts'
 
 /** Slidev's per-slide frontmatter, as dialects/slidev.ts has rewritten it. */
 const RE_SLIDE_FRONTMATTER = /^<!-- slide: break -->\n<!-- slide: \w+[ \t]*:/m

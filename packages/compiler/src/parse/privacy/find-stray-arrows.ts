@@ -1,6 +1,6 @@
 /** A comment ends at its first `-->`, so the one that its author meant as the end is left over in the public text. */
-import type { CodeSpans } from './code-spans.ts'
-import { createSearch, MASK, maskSpans, RE_NEXT_HEADING } from './source-ranges.ts'
+import type { CodeSpans } from '../scanner/find-code.ts'
+import { createSearch, MASK, maskSpans, RE_NEXT_HEADING } from '../scanner/spans.ts'
 
 export interface StrayArrow {
   offset: number

@@ -1,7 +1,7 @@
 /** Removes the text between `slide: hide start` and `slide: hide end`. Line numbers are preserved. */
 import type { Root } from 'mdast'
 import type { RangeMarkers } from './range-markers.ts'
-import type { SourceWarning, Span } from './source-ranges.ts'
+import type { SourceWarning, Span } from '../scanner/spans.ts'
 import { LINE_JOINER } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseCached } from '../markdown/parse.ts'
@@ -9,7 +9,7 @@ import { blankMarkers, findDependentNotes, findDependentSections, getSpan } from
 import { findRangeMarkers, RANGE_END, RANGE_START } from './range-markers.ts'
 import { findDefinitions } from './remove-orphaned-footnotes.ts'
 import { repairComments } from './repair-comments.ts'
-import { MASK, maskSpans, mergeSpans, RE_BLANK_LINE, removeSpans } from './source-ranges.ts'
+import { MASK, maskSpans, mergeSpans, RE_BLANK_LINE, removeSpans } from '../scanner/spans.ts'
 
 interface RemovedRanges {
   text: string

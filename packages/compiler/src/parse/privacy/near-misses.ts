@@ -2,7 +2,7 @@
 import type { Article } from '../../model/article.ts'
 import type { Leak } from '../../model/diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
-import type { Span } from './source-ranges.ts'
+import type { Span } from '../scanner/spans.ts'
 import { hidingWords, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'

@@ -1,13 +1,13 @@
 /** Private text outside a hidden range whose marker would stop working once the range is removed. */
 import type { Nodes, Root } from 'mdast'
-import type { Span } from './source-ranges.ts'
+import type { Span } from '../scanner/spans.ts'
 import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
 import { findNoteSpans } from '../speaker-notes/extract-notes.ts'
-import { createCodeLookup } from './code-spans.ts'
+import { createCodeLookup } from '../scanner/find-code.ts'
 import { RANGE_END, RANGE_START } from './range-markers.ts'
 import { getHeadingDepth } from './source-block.ts'
-import { removeSpans } from './source-ranges.ts'
+import { removeSpans } from '../scanner/spans.ts'
 import { findSection } from './visibility.ts'
 
 export function getSpan({ position }: Nodes): Span {

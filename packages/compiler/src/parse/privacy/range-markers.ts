@@ -1,8 +1,8 @@
-import type { HiddenSpan, Span } from './source-ranges.ts'
-import { findCodeSpans } from './code-spans.ts'
-import { findComments } from './find-comments.ts'
+import type { HiddenSpan, Span } from '../scanner/spans.ts'
+import { findCodeSpans } from '../scanner/find-code.ts'
+import { findComments } from '../scanner/find-comments.ts'
 import { repairComments } from './repair-comments.ts'
-import { maskSpans } from './source-ranges.ts'
+import { maskSpans } from '../scanner/spans.ts'
 
 export const RANGE_START = '<!-- slide: hide start -->'
 export const RANGE_END = '<!-- slide: hide end -->'

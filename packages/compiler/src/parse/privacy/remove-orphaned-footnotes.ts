@@ -1,5 +1,5 @@
 import type { Nodes, RootContent } from 'mdast'
-import { findFootnoteReferences } from '../../transform/resolve-references.ts'
+import { findFootnoteReferences } from '../resolve-references.ts'
 
 /** Removes the footnotes that only removed content refers to, directly or through other footnotes. */
 export function removeOrphanedFootnotes(blocks: RootContent[], removedReferences: string[]): RootContent[] {

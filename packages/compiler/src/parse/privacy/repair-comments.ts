@@ -1,8 +1,8 @@
 /** Repairs mistyped HTML comments that would publish what their author meant to hide. Line numbers are preserved. */
 import type { TextEdit } from '../dialects/shared/collected-content.ts'
 import { applyEdits } from '../dialects/shared/collected-content.ts'
-import { findCodeSpans } from './code-spans.ts'
-import { createSearch, maskSpans } from './source-ranges.ts'
+import { findCodeSpans } from '../scanner/find-code.ts'
+import { createSearch, maskSpans } from '../scanner/spans.ts'
 
 /** Autocorrection turns `--` into a dash, and Word turns `-->` into an arrow. */
 const RE_SMART_OPENING = /<![–—]/

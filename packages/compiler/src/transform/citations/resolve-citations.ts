@@ -5,7 +5,7 @@ import { formatLabel } from '../../model/generated-labels.ts'
 import { createText, setPosition, toPlainText } from '../../model/nodes.ts'
 import { REFERENCES_PLACEHOLDER } from '../../model/sentinel-characters.ts'
 import { RE_CITATION_PLACEHOLDER } from '../../parse/citations/citations.ts'
-import { findFootnoteReferences } from '../resolve-references.ts'
+import { findFootnoteReferences } from '../../parse/resolve-references.ts'
 import { formatAuthors, formatReference, formatYear } from './format-reference.ts'
 
 /** Applies a function to the text in a tree. `isHtml`: the result needs escaping. */

@@ -1,7 +1,7 @@
 import type { Nodes } from 'mdast'
-import type { Span } from './source-ranges.ts'
+import type { Span } from './spans.ts'
 import { parseCached } from '../markdown/parse.ts'
-import { getSpan } from './range-dependents.ts'
+import { getSpan } from '../privacy/range-dependents.ts'
 
 const RE_CELL_BREAK = /\n|(?<!\\)\|/
 /** A table about syntax can have the delimiter alone in a cell. */

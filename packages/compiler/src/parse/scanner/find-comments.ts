@@ -1,6 +1,6 @@
-import type { HiddenSpan, Span } from './source-ranges.ts'
-import { findCodeSpans } from './code-spans.ts'
-import { createSearch, maskSpans, RE_NEXT_HEADING } from './source-ranges.ts'
+import type { HiddenSpan, Span } from './spans.ts'
+import { findCodeSpans } from './find-code.ts'
+import { createSearch, maskSpans, RE_NEXT_HEADING } from './spans.ts'
 
 interface CommentSyntax {
   opening: RegExp

@@ -1,10 +1,10 @@
 import type { Nodes } from 'mdast'
-import type { Span } from './source-ranges.ts'
+import type { Span } from './spans.ts'
 import { visitFences } from '../dialects/shared/fences.ts'
 import { createRegionLookup } from '../markdown/find-code-regions.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { getLineOffsets } from '../speaker-notes/line-index.ts'
-import { createSearch, maskSpans, mergeSpans } from './source-ranges.ts'
+import { createSearch, maskSpans, mergeSpans } from './spans.ts'
 
 /** The parts of a text in which privacy markers are literal text. */
 export interface CodeSpans {

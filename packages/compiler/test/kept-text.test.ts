@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
-import { ALLOWED_ELEMENTS } from '../src/transform/html/sanitize-html.ts'
+import { ALLOWED_ELEMENTS } from '../src/text/html-elements.ts'
 import { getSectionMarkdown, getSectionText, getSectionWarnings } from './compile-section.ts'
 import { renderSlideContent } from './render-slide.ts'
 

@@ -2,8 +2,8 @@ import type { Diagnostic } from '../model/diagnostics.ts'
 import type { DrawingBlock } from './drawing-blocks.ts'
 import { ArticleError } from '../model/diagnostics.ts'
 import { hasOutlineName, OUTLINE_SUFFIX } from '../model/outline-name.ts'
-import { findCodeSpans } from '../parse/scanner/find-code.ts'
 import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
+import { findCode } from '../parse/scanner/find-code.ts'
 import { maskSpans } from '../parse/scanner/spans.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 
@@ -40,7 +40,7 @@ export function hasCitations(text: string): boolean {
 }
 
 function maskCode(text: string): string {
-  const { blocks, inline } = findCodeSpans(text)
+  const { blocks, inline } = findCode(text)
   return maskSpans(text, [...blocks, ...inline])
 }
 

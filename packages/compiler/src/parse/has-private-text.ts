@@ -2,8 +2,8 @@ import { createReadContext } from './context.ts'
 import { splitFrontMatter } from './frontmatter/frontmatter.ts'
 import { normalizeMarkerSpaces } from './frontmatter/normalize-spaces.ts'
 import { normalizeSource } from './normalize-source.ts'
-import { findInlineComments } from './scanner/find-comments.ts'
 import { readPublicLines } from './read-body.ts'
+import { findInlineComments } from './scanner/scan-source.ts'
 
 const RE_FRONTMATTER_COMMENT = /^[ \t]*#|\s#\s/m
 const RE_EXERCISE_FENCE = /(?:```|~~~)[ \t{.]*(?:exercise|task)\b/i

@@ -1,8 +1,7 @@
 import type { BodyContext } from './context.ts'
 import { stripPlaceholders } from '../model/sentinel-characters.ts'
 import { extractFormulas } from './markdown/extract-formulas.ts'
-import { createCodeLookup } from './markdown/find-code-regions.ts'
-import { parseCached } from './markdown/parse.ts'
+import { createCodeLookup } from './scanner/find-code.ts'
 
 /** Telling formulas from code takes an extra parse, which a text without these can skip. */
 const RE_FORMULA_START = /\$|\\[([]|\\begin\{/
@@ -11,7 +10,7 @@ const RE_FORMULA_START = /\$|\\[([]|\\begin\{/
 export function maskFormulas(text: string, { formulas }: BodyContext): string {
   if (!RE_FORMULA_START.test(text)) return text
 
-  const extracted = extractFormulas(text, createCodeLookup(parseCached(text)), formulas.length)
+  const extracted = extractFormulas(text, createCodeLookup(text, 'parsed'), formulas.length)
   for (const formula of extracted.formulas)
     formulas.push({ ...formula, tex: stripPlaceholders(formula.tex), source: stripPlaceholders(formula.source) })
 

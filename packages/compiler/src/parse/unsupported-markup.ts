@@ -1,6 +1,6 @@
 import type { LineProblem } from './dialects/shared/collected-content.ts'
-import { createCodeLineTest } from './dialects/apply-dialect-rules.ts'
 import { LOCAL_PATH } from './dialects/local-images.ts'
+import { createCodeLineTest } from './scanner/find-code.ts'
 
 /** Markup that slides can't reproduce, and the warning for it. */
 const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [

@@ -1,33 +1,9 @@
 import type { Nodes, Table, TableCell, TableRow } from 'mdast'
 import type { Article } from '../model/article.ts'
-import { getStartLine, hasVisibleText, toPlainText } from '../model/nodes.ts'
+import { getStartLine, hasVisibleText } from '../model/nodes.ts'
+import { removeTrailingComment } from '../parse/scanner/table-comments.ts'
 
 const RE_INVISIBLE_HTML = /^<(?:!--|\/|(?:a|br|span)[\s/>])/i
-/** A link definition used as a comment. */
-const RE_COMMENT_DEFINITION = /^(?:\[(?:\/\/|comment)\]:|\[[^\]]+\]:\s*(?:#|<>)\s)/i
-const RE_CLOSED_DEFINITION = /^\[[^("]*(?:\([^()]*\)|"[^"]*")$/
-
-function hasUnclosedComment(node: Nodes): boolean {
-  if (node.type === 'text') return node.value.includes('<!--')
-  return node.type === 'html' && node.value.lastIndexOf('<!--') > 0
-}
-
-/** Whether a cell has a comment that the parser reads as text. */
-function hasUnparsedComment({ children }: TableCell): boolean {
-  const [first] = children
-  return children.some(hasUnclosedComment) || (first?.type === 'text' && RE_COMMENT_DEFINITION.test(first.value))
-}
-
-/** GFM hides a comment after the last column, and so must we. */
-function removeTrailingComment(row: TableRow, columns: number): TableRow {
-  const start = row.children.findIndex((cell, index) => index >= columns && hasUnparsedComment(cell))
-  if (start < 0) return row
-
-  const rest = RE_CLOSED_DEFINITION.test(toPlainText(row.children[start]!.children))
-    ? row.children.slice(start + 1)
-    : []
-  return removeTrailingComment({ ...row, children: [...row.children.slice(0, start), ...rest] }, columns)
-}
 
 function hasContent({ children }: TableCell): boolean {
   return children.some(node =>

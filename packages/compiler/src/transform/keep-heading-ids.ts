@@ -3,7 +3,8 @@ import type { Heading, Root, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { createReporter } from '../model/diagnostics.ts'
 import { getSlugText } from '../model/headings.ts'
-import { ALLOWED_ELEMENTS, RE_TAG } from './html/sanitize-html.ts'
+import { ALLOWED_ELEMENTS } from '../text/html-elements.ts'
+import { RE_TAG } from './html/sanitize-html.ts'
 
 /** Removes the placeholders that releases lost. */
 export function removePlaceholders(text: string): string {

@@ -1,11 +1,11 @@
 /** Checks the files that are published without Podium's markers being applied to them. */
+import { createLineLookup } from '../../text/line-lookup.ts'
 import type { PublishedFileKind } from '../../model/compile-options.ts'
 import type { Leak } from '../../model/diagnostics.ts'
 import type { FoundImage } from '../../model/image-lookup.ts'
 import type { CodeSpans } from '../../parse/scanner/find-code.ts'
 import type { Span } from '../../parse/scanner/spans.ts'
-import { createLineLookup } from '../../parse/dialects/shared/collected-content.ts'
-import { findCodeSpans } from '../../parse/scanner/find-code.ts'
+import { findCode } from '../../parse/scanner/find-code.ts'
 import { findComments } from '../../parse/scanner/find-comments.ts'
 import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
@@ -31,7 +31,7 @@ function findIgnoredSpans(text: string, { blocks, inline }: CodeSpans): Span[] {
 }
 
 export function findFileLeaks(text: string, kind: PublishedFileKind): Leak[] {
-  const code = kind === 'custom slide' ? findCodeSpans(text) : { blocks: [], inline: [] }
+  const code = kind === 'custom slide' ? findCode(text) : { blocks: [], inline: [] }
   const isMarkup = kind !== 'code snippet'
   const markers = findMarkers(isMarkup ? maskSpans(text, findIgnoredSpans(text, code)) : text)
   const arrows = isMarkup ? findStrayArrows(text, code) : []

@@ -2,15 +2,15 @@
  * Reports the markers and the ends of comments that are left in the published text. That text decides whether there is
  * a problem, whatever step caused it. The source only adds the exact line, and shows what is escaped on purpose.
  */
+import { createLineLookup } from '../../text/line-lookup.ts'
 import type { TextLookup } from '../../model/compile-options.ts'
 import type { Article } from '../../model/article.ts'
 import type { Marker } from '../../parse/privacy/find-markers.ts'
 import type { StrayArrow } from '../../parse/privacy/find-stray-arrows.ts'
 import type { PublishedText } from './list-published-text.ts'
 import { locateLine } from '../../model/article.ts'
-import { createLineLookup } from '../../parse/dialects/shared/collected-content.ts'
 import { extractEmbeddedImages } from '../../parse/embedded-images.ts'
-import { findCodeSpans } from '../../parse/scanner/find-code.ts'
+import { findCode } from '../../parse/scanner/find-code.ts'
 import { findMarkers } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows, findUnopenedArrow } from '../../parse/privacy/find-stray-arrows.ts'
 
@@ -39,7 +39,7 @@ function indexSource(source: string): SourceIndex {
 
   return {
     markers: findMarkers(text).map(marker => ({ ...marker, line: lineAt(marker.offset) + 1 })),
-    arrows: findStrayArrows(text, findCodeSpans(text)).map(arrow => ({
+    arrows: findStrayArrows(text, findCode(text)).map(arrow => ({
       ...arrow,
       line: lineAt(arrow.offset) + 1,
       openingLine: lineAt(arrow.opening) + 1,

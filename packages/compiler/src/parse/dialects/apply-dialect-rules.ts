@@ -1,12 +1,12 @@
 import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { TextEdit } from '../../text/apply-edits.ts'
 import type { BodyContext } from '../context.ts'
-import type { CodeLineTest, CodeLookup, InlineMatch, PrivateIds } from './dialect.ts'
-import type { TextEdit } from './shared/collected-content.ts'
-import { createCodeLookup, createNonTextLookup } from '../markdown/find-code-regions.ts'
-import { parseCached } from '../markdown/parse.ts'
+import type { InlineMatch, PrivateIds } from './dialect.ts'
+import { applyEdits } from '../../text/apply-edits.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
+import { createCodeLineTest, createCodeLookup, createNonTextLookup } from '../scanner/find-code.ts'
 import { findTitlesById } from './quarto.ts'
 import { dialects } from './registry.ts'
-import { applyEdits, createLineLookup } from './shared/collected-content.ts'
 
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
@@ -22,24 +22,11 @@ export function rewriteBlocks(text: string, privateIds: PrivateIds, rules: Layou
 
 /** Removes component and template tags, keeping their content. */
 export function rewriteTags(text: string, { collected }: BodyContext): string {
-  const codeAt: CodeLookup = createCodeLookup(parseCached(text))
+  const codeAt = createCodeLookup(text, 'parsed')
   return applyEdits(
     text,
     dialects.flatMap(({ tags }) => tags?.(text, codeAt, collected) ?? []),
   )
-}
-
-/** Creates a test for whether a zero-based line is inside code. Parses the text on first use. */
-export function createCodeLineTest(text: string): CodeLineTest {
-  let cached: { starts: number[]; codeAt: CodeLookup } | undefined
-  return line => {
-    cached ??= {
-      starts: [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)],
-      codeAt: createCodeLookup(parseCached(text)),
-    }
-    const start = cached.starts[line]!
-    return cached.codeAt(start + /^\s*/.exec(text.slice(start, start + 200))![0].length) !== undefined
-  }
 }
 
 const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
@@ -53,7 +40,7 @@ export function rewriteInline(text: string, { collected, privateIds }: BodyConte
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
   if (found.length === 0) return text
-  const regionAt = createNonTextLookup(parseCached(text), text)
+  const regionAt = createNonTextLookup(text)
   const lineAt = createLineLookup(text)
   let cached: Map<string, string> | undefined
   const context: Omit<InlineMatch, 'match'> = {

@@ -1,10 +1,9 @@
 import type { LayoutRules } from '../../model/layout-rules.ts'
-import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
+import type { TextEdit } from '../../text/apply-edits.ts'
+import type { CodeLineTest } from '../scanner/find-code.ts'
+import type { SpanLookup } from '../scanner/spans.ts'
+import type { CollectedContent } from './shared/collected-content.ts'
 
-/** Returns the end of the code containing an offset, or undefined outside code. */
-export type CodeLookup = (offset: number) => number | undefined
-/** Whether a zero-based line is inside code. */
-export type CodeLineTest = (line: number) => boolean
 /** The IDs of the headings whose titles a cross-reference must not show. */
 export type PrivateIds = ReadonlySet<string>
 
@@ -16,7 +15,7 @@ export interface Dialect {
     rewrite: (text: string, isCode: CodeLineTest, privateIds: PrivateIds, rules: LayoutRules) => string
   }[]
   /** Edits for tags that wrap content, over any number of lines. */
-  tags?: (text: string, codeAt: CodeLookup, collected: CollectedContent) => TextEdit[]
+  tags?: (text: string, codeAt: SpanLookup, collected: CollectedContent) => TextEdit[]
   /** Rewrites one line. Returns undefined if the line is not this dialect's syntax. */
   line?: (line: LineContext) => string | undefined
   /** Rules for inline syntax. */

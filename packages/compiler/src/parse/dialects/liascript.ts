@@ -1,5 +1,5 @@
 import type { Dialect } from './dialect.ts'
-import { visitFences } from './shared/fences.ts'
+import { visitFences } from '../scanner/visit-fences.ts'
 
 /** Animation and text-to-speech markers. They are usually indented, so Markdown would parse them as code. */
 const RE_EFFECT = /^[ \t]*(?:\{\{\d+(?:-\d+)?\}\}|--\{\{\d+\}\}--)[ \t]*$/

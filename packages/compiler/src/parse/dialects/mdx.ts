@@ -1,10 +1,11 @@
+import type { TextEdit } from '../../text/apply-edits.ts'
 import type { Dialect } from './dialect.ts'
-import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
+import type { CollectedContent } from './shared/collected-content.ts'
 import { defaultSchema } from 'hast-util-sanitize'
 import { PANES_END } from '../../model/sentinel-characters.ts'
-import { createCodeLookup } from '../markdown/find-code-regions.ts'
-import { parseCached } from '../markdown/parse.ts'
-import { collectInclude, createLineLookup } from './shared/collected-content.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
+import { createCodeLookup } from '../scanner/find-code.ts'
+import { collectInclude } from './shared/collected-content.ts'
 import { outdentComponentContent, RE_INDENTED_COMPONENT } from './shared/indented-components.ts'
 import { formatBoldTitle, formatPaneStart } from './shared/pane-markers.ts'
 import { describePodiumTag } from './shared/podium-tags.ts'
@@ -150,7 +151,7 @@ function createCodeLookupWithoutTags(
   inCode: (offset: number) => number | undefined,
 ): (offset: number) => number | undefined {
   const bare = body.replace(RE_LONE_TAG, tag => ' '.repeat(tag.length))
-  const inBare = bare === body ? inCode : createCodeLookup(parseCached(bare))
+  const inBare = bare === body ? inCode : createCodeLookup(bare, 'parsed')
   return offset => (inBare(offset) === undefined ? undefined : inCode(offset))
 }
 

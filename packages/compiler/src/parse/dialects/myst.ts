@@ -1,10 +1,11 @@
 import type { List, ListItem } from 'mdast'
+import type { Fence } from '../scanner/visit-fences.ts'
 import type { Dialect, PrivateIds } from './dialect.ts'
-import type { Fence } from './shared/fences.ts'
 import { parseCached } from '../markdown/parse.ts'
+import { visitFences } from '../scanner/visit-fences.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
 import { formatCaptionedImage } from './shared/captioned-image.ts'
-import { formatContainerOpening, visitFences } from './shared/fences.ts'
+import { formatContainerOpening } from './shared/fences.ts'
 
 /** Detects MyST directives, as used by Jupyter Book and Sphinx: ```` ```{note} ````. */
 const RE_MYST = /^[ \t]*(?:`{3,}|~{3,}|:{3,})\{[a-z][\w:-]*\}/m

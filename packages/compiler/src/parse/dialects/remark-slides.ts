@@ -1,7 +1,8 @@
+import type { TextEdit } from '../../text/apply-edits.ts'
 import type { Dialect } from './dialect.ts'
-import type { TextEdit } from './shared/collected-content.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
-import { applyEdits, createLineLookup } from './shared/collected-content.ts'
+import { applyEdits } from '../../text/apply-edits.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { formatPaneStart } from './shared/pane-markers.ts'
 import { isAloneOnLine } from './shared/template-tags.ts'
 

@@ -1,6 +1,6 @@
 import type { BodyContext } from '../context.ts'
 import GithubSlugger from 'github-slugger'
-import { createCodeLineTest } from './apply-dialect-rules.ts'
+import { createCodeLineTest } from '../scanner/find-code.ts'
 import { dialects } from './registry.ts'
 import { findContainerLines, MAX_CONTAINER_LINES } from './shared/find-container-lines.ts'
 import { formatTitleLine } from './shared/pane-markers.ts'

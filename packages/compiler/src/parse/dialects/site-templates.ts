@@ -1,9 +1,11 @@
+import type { TextEdit } from '../../text/apply-edits.ts'
 import type { Dialect } from './dialect.ts'
-import type { CollectedContent, TextEdit } from './shared/collected-content.ts'
+import type { CollectedContent } from './shared/collected-content.ts'
 import type { ClosingTag, TemplateTag } from './shared/template-tags.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseInclude } from '../includes/parse-include.ts'
-import { collectFootnote, collectInclude, createLineLookup } from './shared/collected-content.ts'
+import { collectFootnote, collectInclude } from './shared/collected-content.ts'
 import { formatBoldTitle, formatPaneStart } from './shared/pane-markers.ts'
 import {
   getTabNames,

@@ -2,7 +2,7 @@
 import type { ClassifiedSource } from '../privacy/classify.ts'
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
-import { createCodeLineTest } from './apply-dialect-rules.ts'
+import { createCodeLineTest } from '../scanner/find-code.ts'
 import { RE_FRONTMATTER_KEY } from './slidev.ts'
 
 const RE_SEPARATOR = /^---\s*$/

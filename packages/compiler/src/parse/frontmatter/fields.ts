@@ -2,8 +2,8 @@ import type { FrontmatterWarning } from '../../model/article-meta.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { isObject } from '../../model/is-object.ts'
-import { findInlineComments } from '../scanner/find-comments.ts'
-import { removeSpans } from '../scanner/spans.ts'
+import { removeSpans } from '../privacy/remove-spans.ts'
+import { findInlineComments } from '../scanner/scan-source.ts'
 import { stripHtml } from './author-names.ts'
 
 /** Parsed front matter, with its source for diagnostics. */

@@ -1,4 +1,4 @@
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 
 export interface NamedFile {
   /** The path as written. */

@@ -1,9 +1,8 @@
 /** In `cp <source> <target>`, Markdown takes both words for HTML, and the first even names an element. */
 import type { Nodes } from 'mdast'
-import { isElementName } from '../../transform/html/sanitize-html.ts'
-import { applyEdits } from '../dialects/shared/collected-content.ts'
-import { findParsedCode } from '../scanner/find-code.ts'
-import { maskSpans } from '../scanner/spans.ts'
+import { applyEdits } from '../../text/apply-edits.ts'
+import { isElementName } from '../../text/html-elements.ts'
+import { maskCode } from '../scanner/find-code.ts'
 import { parseCached } from './parse.ts'
 
 interface Tag {
@@ -101,10 +100,7 @@ function opensContent(tag: Tag, previous: Tag | undefined, text: string, closedN
 export function escapePlaceholders(text: string, original = text): string {
   if (!RE_TAG_START.test(text)) return text
 
-  const { blocks, inline } = findParsedCode(text)
-  const withoutCode = maskSpans(maskSpans(text, blocks), inline)
-
-  const tags = listTags(parseCached(text), withoutCode)
+  const tags = listTags(parseCached(text), maskCode(text, 'markdown'))
   const unclosed = findUnclosedTags(tags)
   const closedNames = new Set([...original.matchAll(RE_END_TAG)].map(([, name = '']) => name.toLowerCase()))
   const placeholders: Tag[] = []

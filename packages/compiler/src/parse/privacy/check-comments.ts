@@ -1,5 +1,5 @@
+import type { DiagnosticCode } from '../../model/diagnostic-codes.ts'
 import type { Comments } from '../scanner/find-comments.ts'
-import type { SourceWarning } from '../scanner/spans.ts'
 
 /** Warns about the comments that are never closed, or may not be meant as comments. */
 export function checkComments(text: string, comments: Comments): SourceWarning[] {
@@ -39,4 +39,11 @@ function isOperatorPair(text: string, { start, end, unclosed }: Comments['hidden
     markers.every(({ left, right }) => /(?:^|\s)$/.test(left) && /^\p{L}/u.test(right)) ||
     (spansParagraphs && markers.every(({ left, right }) => /\S ?$/.test(left) && /^ ?\S/.test(right)))
   )
+}
+
+export interface SourceWarning {
+  offset: number
+  message: string
+  code: DiagnosticCode
+  isNotice?: boolean
 }

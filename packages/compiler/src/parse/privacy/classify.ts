@@ -9,19 +9,22 @@ import type { DiagnosticCode } from '../../model/diagnostic-codes.ts'
 import type { Leak } from '../../model/diagnostics.ts'
 import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { PrivateIds } from '../dialects/dialect.ts'
+import type { HiddenSpan, Span } from '../scanner/spans.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
+import type { SourceWarning } from './check-comments.ts'
 import type { SourceLayers } from './near-misses.ts'
-import type { HiddenSpan, SourceWarning, Span } from '../scanner/spans.ts'
 import { CURRENT_RULES } from '../../model/layout-rules.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
+import { createCodeLookup, findCode } from '../scanner/find-code.ts'
+import { findComments, findSubstitutions } from '../scanner/find-comments.ts'
+import { findInlineComments } from '../scanner/scan-source.ts'
+import { MASK, maskSpans, mergeSpans } from '../scanner/spans.ts'
+import { findSplitComments } from '../scanner/table-comments.ts'
 import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
 import { checkComments } from './check-comments.ts'
-import { createCodeLookup, findCodeSpans } from '../scanner/find-code.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
-import { findComments, findInlineComments, findSubstitutions } from '../scanner/find-comments.ts'
-import { findSplitComments } from '../scanner/table-comments.ts'
 import {
   findHiddenDivs,
   findHiddenFences,
@@ -33,8 +36,8 @@ import { findHiddenElements } from './hidden-elements.ts'
 import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
 import { createHiddenLineTest, removeHiddenRanges } from './hidden-ranges.ts'
 import { findNearMisses } from './near-misses.ts'
+import { removeSpans } from './remove-spans.ts'
 import { repairComments } from './repair-comments.ts'
-import { MASK, maskSpans, mergeSpans, removeSpans } from '../scanner/spans.ts'
 
 export interface ClassifiedSource extends ExtractedNotes {
   /** Labels of the footnotes that hidden content, comments or notes refer to. */
@@ -154,7 +157,7 @@ interface FoundSpans {
 }
 
 function findHiddenSpans(text: string, rules = CURRENT_RULES): FoundSpans {
-  const { blocks, inline } = findCodeSpans(text)
+  const { blocks, inline } = findCode(text)
   const withInlineCode = maskSpans(text, blocks)
   const withoutCode = maskSpans(withInlineCode, inline)
   const comments = findComments(withoutCode, withInlineCode)

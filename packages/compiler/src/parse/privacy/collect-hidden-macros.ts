@@ -1,7 +1,7 @@
 import type { Macros } from '../../model/article.ts'
 import { extractMacros } from '../../text/math/render-formula.ts'
 import { extractFormulas } from '../markdown/extract-formulas.ts'
-import { findCodeSpans } from '../scanner/find-code.ts'
+import { findCode } from '../scanner/find-code.ts'
 import { maskSpans } from '../scanner/spans.ts'
 
 const RE_ANY_DEFINITION = /\\(?:(?:new|renew|provide)command|[gx]?def|DeclareMathOperator)/
@@ -15,7 +15,7 @@ export function collectHiddenMacros(hiddenText: string, macros: Macros): void {
   if (!RE_ANY_DEFINITION.test(hiddenText)) return
 
   // Indented text is usually the content of a hidden element, so only fences count as code, apart from `math`.
-  const fences = findCodeSpans(hiddenText).blocks.filter(({ start }) =>
+  const fences = findCode(hiddenText).blocks.filter(({ start }) =>
     RE_CODE_FENCE.test(hiddenText.slice(start, start + 20)),
   )
   const { text, formulas } = extractFormulas(maskSpans(hiddenText, fences), () => undefined)

@@ -1,7 +1,7 @@
 /** In a Slidev or Marp deck, a comment is a speaker note. Anywhere else it is hidden, so detection is strict. */
 import type { DeckTool } from '../../model/article-meta.ts'
 import type { Span } from '../scanner/spans.ts'
-import { findCodeSpans } from '../scanner/find-code.ts'
+import { findCode } from '../scanner/find-code.ts'
 import { findComments } from '../scanner/find-comments.ts'
 import { maskSpans } from '../scanner/spans.ts'
 
@@ -26,7 +26,7 @@ const RE_MARP_DIRECTIVE = new RegExp(`^(?:<!--)?[ \\t]*_?(?:${MARP_DIRECTIVES.jo
  */
 export function markDeckComments(text: string, declared: DeckTool | undefined): string {
   if (!text.includes('<!--') || (!declared && !RE_SLIDE_FRONTMATTER.test(text))) return text
-  const { blocks, inline } = findCodeSpans(text)
+  const { blocks, inline } = findCode(text)
   const withInlineCode = maskSpans(text, blocks)
   const withoutCode = maskSpans(withInlineCode, inline)
   // An article can use Slidev's settings without being a deck.

@@ -1,7 +1,7 @@
 /** Content that Pandoc, Quarto or kramdown attributes hide. Every function takes a text with its code masked. */
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
-import { hasHidingAttribute } from './hiding-attributes.ts'
 import { createSearch, RE_NEXT_HEADING } from '../scanner/spans.ts'
+import { hasHidingAttribute } from './hiding-attributes.ts'
 
 const RE_DIV_FENCE = /^((?:[ \t>]|(?:[-*+]|\d+[.)])[ \t])*):{3,}(?!:)(.*)$/gm
 /** Microsoft Learn directives, which have no closing fence. */

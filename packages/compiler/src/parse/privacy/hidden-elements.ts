@@ -1,6 +1,6 @@
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
-import { hasHidingAttribute } from './hiding-attributes.ts'
 import { createSearch, RE_BLANK_LINE, RE_NEXT_HEADING } from '../scanner/spans.ts'
+import { hasHidingAttribute } from './hiding-attributes.ts'
 
 const RE_TAG = /<(\/?)([a-z][\w.-]*)(?=[\s/>])((?:"[^"]*"|'[^']*'|[^<>"'])*)>/gi
 const VOID_ELEMENTS = new Set(['img', 'br', 'hr', 'input', 'source', 'embed'])

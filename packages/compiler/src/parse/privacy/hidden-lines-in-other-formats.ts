@@ -1,6 +1,6 @@
 /** Hidden content whose markers don't survive the conversion of other formats to Markdown. */
-import { createCodeLineTest } from '../dialects/apply-dialect-rules.ts'
-import { visitFences } from '../dialects/shared/fences.ts'
+import { createCodeLineTest } from '../scanner/find-code.ts'
+import { visitFences } from '../scanner/visit-fences.ts'
 
 type LineRange = [first: number, end: number]
 

@@ -1,15 +1,17 @@
 /** Removes the text between `slide: hide start` and `slide: hide end`. Line numbers are preserved. */
 import type { Root } from 'mdast'
+import type { Span } from '../scanner/spans.ts'
+import type { SourceWarning } from './check-comments.ts'
 import type { RangeMarkers } from './range-markers.ts'
-import type { SourceWarning, Span } from '../scanner/spans.ts'
 import { LINE_JOINER } from '../../model/sentinel-characters.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseCached } from '../markdown/parse.ts'
-import { blankMarkers, findDependentNotes, findDependentSections, getSpan } from './range-dependents.ts'
+import { getSpan, MASK, maskSpans, mergeSpans, RE_BLANK_LINE } from '../scanner/spans.ts'
+import { blankMarkers, findDependentNotes, findDependentSections } from './range-dependents.ts'
 import { findRangeMarkers, RANGE_END, RANGE_START } from './range-markers.ts'
 import { findDefinitions } from './remove-orphaned-footnotes.ts'
+import { removeSpans } from './remove-spans.ts'
 import { repairComments } from './repair-comments.ts'
-import { MASK, maskSpans, mergeSpans, RE_BLANK_LINE, removeSpans } from '../scanner/spans.ts'
 
 interface RemovedRanges {
   text: string

@@ -1,11 +1,11 @@
 /** Attempts to hide something that hide nothing, and leave no trace in the output. So they are found in the source. */
 import type { Article } from '../../model/article.ts'
 import type { Leak } from '../../model/diagnostics.ts'
-import type { SourceBlock } from './source-block.ts'
 import type { Span } from '../scanner/spans.ts'
+import type { SourceBlock } from './source-block.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { hidingWords, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
 import { findMarkers, isHidingDirective } from './find-markers.ts'
 import { isBlank } from './source-block.ts'
 

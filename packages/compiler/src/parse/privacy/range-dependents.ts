@@ -1,18 +1,15 @@
 /** Private text outside a hidden range whose marker would stop working once the range is removed. */
-import type { Nodes, Root } from 'mdast'
+import type { Root } from 'mdast'
 import type { Span } from '../scanner/spans.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
-import { findNoteSpans } from '../speaker-notes/extract-notes.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
+import { getSpan } from '../scanner/spans.ts'
+import { findNoteSpans } from '../speaker-notes/extract-notes.ts'
 import { RANGE_END, RANGE_START } from './range-markers.ts'
+import { removeSpans } from './remove-spans.ts'
 import { getHeadingDepth } from './source-block.ts'
-import { removeSpans } from '../scanner/spans.ts'
 import { findSection } from './visibility.ts'
-
-export function getSpan({ position }: Nodes): Span {
-  return { start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 }
-}
 
 /** Replaces the range markers with spaces. */
 export function blankMarkers(text: string): string {

@@ -1,8 +1,8 @@
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
-import { findCodeSpans } from '../scanner/find-code.ts'
+import { findCode } from '../scanner/find-code.ts'
 import { findComments } from '../scanner/find-comments.ts'
-import { repairComments } from './repair-comments.ts'
 import { maskSpans } from '../scanner/spans.ts'
+import { repairComments } from './repair-comments.ts'
 
 export const RANGE_START = '<!-- slide: hide start -->'
 export const RANGE_END = '<!-- slide: hide end -->'
@@ -20,7 +20,7 @@ export function findRangeMarkers(text: string): RangeMarkers {
   const markers: RangeMarkers = { ranges: [], strayEnds: [], otherComments: [] }
   if (!text.includes('<!--')) return markers
 
-  const { blocks, inline } = findCodeSpans(text)
+  const { blocks, inline } = findCode(text)
   const withInlineCode = maskSpans(text, blocks)
   const open: HiddenSpan[] = []
 

@@ -1,7 +1,7 @@
 /** Repairs mistyped HTML comments that would publish what their author meant to hide. Line numbers are preserved. */
-import type { TextEdit } from '../dialects/shared/collected-content.ts'
-import { applyEdits } from '../dialects/shared/collected-content.ts'
-import { findCodeSpans } from '../scanner/find-code.ts'
+import type { TextEdit } from '../../text/apply-edits.ts'
+import { applyEdits } from '../../text/apply-edits.ts'
+import { findCode } from '../scanner/find-code.ts'
 import { createSearch, maskSpans } from '../scanner/spans.ts'
 
 /** Autocorrection turns `--` into a dash, and Word turns `-->` into an arrow. */
@@ -100,7 +100,7 @@ export function repairComments(source: string): string {
   return REPAIRS.reduce((text, findEdits) => {
     // Finding code is the slow part, and most articles need no repair.
     if (findEdits(text).length === 0) return text
-    const { blocks, inline } = findCodeSpans(text)
+    const { blocks, inline } = findCode(text)
     return applyEdits(text, findEdits(maskSpans(text, [...blocks, ...inline])))
   }, source)
 }

@@ -1,16 +1,29 @@
-import type { Nodes } from 'mdast'
-import type { Span } from './spans.ts'
-import { visitFences } from '../dialects/shared/fences.ts'
-import { createRegionLookup } from '../markdown/find-code-regions.ts'
+/** Finds the code in Markdown source, where markers and other tools' syntax are literal text. */
+import type { Link, Nodes, Root } from 'mdast'
+import type { Span, SpanLookup } from './spans.ts'
+import { visit } from 'unist-util-visit'
+import { getLineOffsets } from '../../text/line-lookup.ts'
 import { parseCached } from '../markdown/parse.ts'
-import { getLineOffsets } from '../speaker-notes/line-index.ts'
-import { createSearch, maskSpans, mergeSpans } from './spans.ts'
+import { createSearch, createSpanLookup, getSpan, maskSpans, readSpan } from './spans.ts'
+import { visitFences } from './visit-fences.ts'
 
-/** The parts of a text in which privacy markers are literal text. */
 export interface CodeSpans {
   blocks: Span[]
   inline: Span[]
 }
+
+/** Whether a zero-based line is inside code. */
+export type CodeLineTest = (line: number) => boolean
+
+/**
+ * What counts as code:
+ * - `parsed`: the parser's code nodes. For the passes that prepare text for the parser.
+ * - `markdown`: what the author wrote as code in Markdown. That adds backticks inside HTML, and leaves out the indented
+ *   content of an admonition, a tab or an element.
+ * - `any`: also indented fences, `<pre>`, `<code>` and site generators' code tags. For the passes that run before the
+ *   dialects have converted these.
+ */
+export type CodeSyntax = 'parsed' | 'markdown' | 'any'
 
 /** Opens an admonition, a tab or an element whose content is indented, which CommonMark mistakes for code. */
 const RE_INDENTING_CONTAINER = /^[ \t]*(?:!!!|\?\?\?|===)[+!]?[ \t]+\S|^[ \t]*<(?!pre|code)[a-z][^<>\n]*>[ \t]*$/im
@@ -23,39 +36,97 @@ const CODE_WRAPPERS: [RegExp, RegExp][] = [
   [new RegExp(`\\{(?:\\{[<%]|%-?)\\s*${CODE_TAG}\\b`), new RegExp(`\\{(?:\\{[<%]\\s*/\\s*|%-?\\s*end)${CODE_TAG}\\b`)],
 ]
 
-export function findCodeSpans(text: string): CodeSpans {
-  const { blocks, inline } = findParsedCode(text)
-  const allBlocks = [...blocks, ...findIndentedFences(maskSpans(text, blocks))]
-  return { blocks: [...allBlocks, ...findWrappedCode(maskSpans(text, [...allBlocks, ...inline]))], inline }
+export function findCode(text: string, syntax: CodeSyntax = 'any'): CodeSpans {
+  const code = findMarkdownCode(text, syntax)
+  if (syntax !== 'any') return code
+
+  const blocks = [...code.blocks, ...findIndentedFences(maskSpans(text, code.blocks))]
+  const wrapped = findWrappedCode(maskSpans(text, [...blocks, ...code.inline]))
+  return { blocks: [...blocks, ...wrapped], inline: code.inline }
 }
 
-/** Returns a function that gives the end of the code around an offset, if any. */
-export function createCodeLookup(text: string): (offset: number) => number | undefined {
-  const { blocks, inline } = findCodeSpans(text)
-  return createRegionLookup(mergeSpans([...blocks, ...inline]).map(({ start, end }) => [start, end]))
+export function maskCode(text: string, syntax?: CodeSyntax): string {
+  const { blocks, inline } = findCode(text, syntax)
+  return maskSpans(text, [...blocks, ...inline])
 }
 
-/** Only Markdown's own code, without the content of `<code>` and `<pre>`. */
-export function findParsedCode(text: string): CodeSpans {
-  const spans: CodeSpans = { blocks: [], inline: [] }
-  const locate = ({ position }: Nodes): Span => ({ start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 })
-  const read = (node?: Nodes) => (node ? text.slice(locate(node).start, locate(node).end) : '')
-  // An explicit stack: the nesting limit hasn't been checked yet.
-  const pending: [node: Nodes, previous?: Nodes][] = [[parseCached(text)]]
-  for (let next = pending.pop(); next; next = pending.pop()) {
-    const [node, previous] = next
-    const span = locate(node)
-    const isProse = node.type === 'code' && /\s/.test(text[span.start]!) && RE_INDENTING_CONTAINER.test(read(previous))
-    if (isProse || node.type === 'html') {
-      for (const { 0: code, index } of read(node).matchAll(/`[^`\n]+`/g))
-        spans.inline.push({ start: span.start + index, end: span.start + index + code.length })
-    } else if (node.type === 'code' || node.type === 'inlineCode') {
-      spans[node.type === 'code' ? 'blocks' : 'inline'].push(span)
-    } else if ('children' in node) {
-      node.children.forEach((child, index) => pending.push([child, node.children[index - 1]]))
+export function createCodeLookup(text: string, syntax?: CodeSyntax): SpanLookup {
+  const { blocks, inline } = findCode(text, syntax)
+  return createSpanLookup([...blocks, ...inline])
+}
+
+/** Tests for `parsed` code. Parses the text on first use. */
+export function createCodeLineTest(text: string): CodeLineTest {
+  let starts: number[] | undefined
+  let codeAt: SpanLookup | undefined
+
+  return line => {
+    starts ??= getLineOffsets(text.split('\n'))
+    codeAt ??= createCodeLookup(text, 'parsed')
+    const start = starts[line]!
+    return codeAt(start + text.slice(start, start + 200).search(/\S|$/)) !== undefined
+  }
+}
+
+/** Covers `parsed` code, and also HTML, definitions, images and URLs. */
+export function createNonTextLookup(text: string): SpanLookup {
+  const spans = listNonTextNodes(text).map(({ node }) =>
+    node.type === 'link' ? getUrlSpan(node, text) : getSpan(node),
+  )
+  return createSpanLookup(spans)
+}
+
+/** Returns the part of a link after its label, or all of an autolink. */
+function getUrlSpan(link: Link, text: string): Span {
+  const { start, end } = getSpan(link)
+  const labelEnd = link.children.at(-1)?.position?.end.offset
+  return { start: text[start] === '[' ? (labelEnd ?? start) : start, end }
+}
+
+interface NonTextNode {
+  node: Nodes
+  /** Its sibling. */
+  previous?: Nodes
+}
+
+const NON_TEXT_TYPES = new Set(['code', 'inlineCode', 'html', 'definition', 'image', 'link'])
+/** Most passes leave the text as it is, so they share a tree. */
+const nonTextNodes = new WeakMap<Root, NonTextNode[]>()
+
+/** Lists them from last to first. */
+function listNonTextNodes(text: string): NonTextNode[] {
+  const tree = parseCached(text)
+  const cached = nonTextNodes.get(tree)
+  if (cached) return cached
+
+  const found: NonTextNode[] = []
+  visit(tree, (node, index = 0, parent) => {
+    if (NON_TEXT_TYPES.has(node.type)) found.push({ node, previous: parent?.children[index - 1] })
+  })
+  nonTextNodes.set(tree, found.reverse())
+  return found
+}
+
+function findMarkdownCode(text: string, syntax: CodeSyntax): CodeSpans {
+  const code: CodeSpans = { blocks: [], inline: [] }
+
+  for (const { node, previous } of listNonTextNodes(text)) {
+    const span = getSpan(node)
+    if (syntax !== 'parsed' && (node.type === 'html' || isContainerContent(node, previous, text))) {
+      for (const { 0: source, index } of readSpan(text, span).matchAll(/`[^`\n]+`/g))
+        code.inline.push({ start: span.start + index, end: span.start + index + source.length })
+    } else if (node.type === 'code') {
+      code.blocks.push(span)
+    } else if (node.type === 'inlineCode') {
+      code.inline.push(span)
     }
   }
-  return spans
+  return code
+}
+
+function isContainerContent(node: Nodes, previous: Nodes | undefined, text: string): boolean {
+  const isIndentedCode = node.type === 'code' && /\s/.test(text[getSpan(node).start]!)
+  return isIndentedCode && previous !== undefined && RE_INDENTING_CONTAINER.test(readSpan(text, getSpan(previous)))
 }
 
 /** Finds the fences inside indented containers. */
@@ -63,8 +134,9 @@ function findIndentedFences(text: string): Span[] {
   const lines = text.split('\n')
   const starts = getLineOffsets(lines)
   const spans: Span[] = []
-  visitFences(lines, ({ at, end, marker: mark }) => {
-    const isCode = !mark.startsWith(':')
+
+  visitFences(lines, ({ at, end, marker }) => {
+    const isCode = !marker.startsWith(':')
     if (isCode) spans.push({ start: starts[at]!, end: starts[end]! + lines[end]!.length })
     return isCode
   })
@@ -73,8 +145,10 @@ function findIndentedFences(text: string): Span[] {
 
 function findWrappedCode(text: string): Span[] {
   return CODE_WRAPPERS.flatMap(([opening, closing]) => {
-    const [findOpening, findClosing] = [createSearch(text, opening), createSearch(text, closing)]
+    const findOpening = createSearch(text, opening)
+    const findClosing = createSearch(text, closing)
     const spans: Span[] = []
+
     for (let open = findOpening(0); open;) {
       const close = findClosing(open.end)
       if (!close) break

@@ -1,6 +1,5 @@
 import type { HiddenSpan, Span } from './spans.ts'
-import { findCodeSpans } from './find-code.ts'
-import { createSearch, maskSpans, RE_NEXT_HEADING } from './spans.ts'
+import { createSearch, RE_NEXT_HEADING } from './spans.ts'
 
 interface CommentSyntax {
   opening: RegExp
@@ -107,15 +106,4 @@ export function findSubstitutions(text: string): HiddenSpan[] {
     if (!closing) return []
     return [{ start, end: arrow && arrow.end <= closing.start ? arrow.end : start + 3 }, closing]
   })
-}
-
-/** Finds the closed comments in a plain-text value, such as a title in a directive or in the frontmatter. */
-export function findInlineComments(text: string, from = 0, to = text.length): HiddenSpan[] {
-  const value = text.slice(from, to)
-  const masked = maskSpans(value, findCodeSpans(value).inline)
-  const { hidden, html } = findComments(masked, value)
-  return [...hidden.filter(({ unclosed }) => !unclosed), ...html].map(({ start, end }) => ({
-    start: from + start,
-    end: from + end,
-  }))
 }

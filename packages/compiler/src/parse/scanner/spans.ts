@@ -1,7 +1,5 @@
-import type { DiagnosticCode } from '../../model/diagnostic-codes.ts'
-import { LINE_JOINER } from '../../model/sentinel-characters.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
-import { getLineOffsets } from '../speaker-notes/line-index.ts'
+/** Ranges of source text, and how to search around them. */
+import type { Nodes } from 'mdast'
 
 /** A range of source text. `end` is exclusive. */
 export interface Span {
@@ -16,15 +14,22 @@ export interface HiddenSpan extends Span {
   unclosed?: string
 }
 
-export interface SourceWarning {
-  offset: number
-  message: string
-  code: DiagnosticCode
-  isNotice?: boolean
-}
+/** Returns the end of the span that contains an offset, if any. */
+export type SpanLookup = (offset: number) => number | undefined
 
 /** Replaces masked characters. No marker contains it. */
 export const MASK = '\uFFFC'
+
+export const RE_NEXT_HEADING = /\n(?=#{1,6}[ \t])/
+export const RE_BLANK_LINE = /\n(?=[ \t>]*$)/m
+
+export function getSpan({ position }: Nodes): Span {
+  return { start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 }
+}
+
+export function readSpan(text: string, { start, end }: Span): string {
+  return text.slice(start, end)
+}
 
 /** Sorts spans and merges those that overlap. */
 export function mergeSpans<T extends Span>(spans: T[], canBridge?: (left: T, right: T) => boolean): T[] {
@@ -48,6 +53,22 @@ export function maskSpans(text: string, spans: Span[]): string {
   return result + text.slice(from)
 }
 
+export function createSpanLookup(spans: Span[]): SpanLookup {
+  const sorted = mergeSpans(spans)
+
+  return offset => {
+    let low = 0
+    let high = sorted.length
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (sorted[middle]!.end <= offset) low = middle + 1
+      else high = middle
+    }
+    const span = sorted[low]
+    return span && span.start <= offset ? span.end : undefined
+  }
+}
+
 /** Returns a search for the next match at or after an offset. Searches in ascending order take linear time in total. */
 export function createSearch(text: string, pattern: RegExp): (from: number) => Span | undefined {
   const regex = new RegExp(pattern.source, `${pattern.flags.replace('g', '')}g`)
@@ -61,45 +82,4 @@ export function createSearch(text: string, pattern: RegExp): (from: number) => S
     }
     return found
   }
-}
-
-export const RE_NEXT_HEADING = /\n(?=#{1,6}[ \t])/
-export const RE_BLANK_LINE = /\n(?=[ \t>]*$)/m
-
-/** Indentation, blockquote markers and list markers. */
-const RE_CONTAINER_PREFIX = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*$/
-const MAX_PREFIX_LENGTH = 200
-
-/** Removes spans from Markdown. The remaining text keeps its line numbers, and paragraphs and quotes stay whole. */
-export function removeSpans(text: string, spans: HiddenSpan[]): string {
-  const lines = text.split('\n')
-  const starts = getLineOffsets(lines)
-  const lineAt = createLineLookup(text)
-  const isAdjacent = (left: HiddenSpan, right: HiddenSpan) =>
-    !left.replacement && !right.replacement && /^[ \t]*$/.test(text.slice(left.end, right.start))
-  let result = ''
-  let from = 0
-  for (const { start, end, replacement = '' } of mergeSpans(spans, isAdjacent)) {
-    const [first, last] = [lineAt(start), lineAt(end)]
-    const prefix = text.slice(starts[first], Math.min(start, starts[first]! + MAX_PREFIX_LENGTH))
-    const rest = text.slice(end, starts[last]! + lines[last]!.length)
-    if (replacement || from > starts[first]! || !RE_CONTAINER_PREFIX.test(prefix)) {
-      const before = text.slice(from, start)
-      const needsSpace = /[ \t]$/.test(before) && /^[^\s.,;:!?)]/.test(replacement || rest)
-      const lineBreak = /^ {0,3}#/.test(prefix) ? '\n' : `\n${LINE_JOINER}`
-      const kept = before.slice(0, Math.max(before.trimEnd().length, before.lastIndexOf('\n') + 1))
-      result += kept + lineBreak.repeat(last - first) + (needsSpace ? ' ' : '') + replacement
-      from = end
-      continue
-    }
-    const [above = '', below = ''] = [lines[first - 1], lines[last + 1]]
-    const isLineEmptied = rest.trim() === ''
-    const quote = prefix.replace(/[^>\t]/g, ' ').trimEnd()
-    // A blank line would end an HTML block in the middle of a table or a list.
-    const filler = isLineEmptied && /^\s*<[^!]*>$|^\s*<\//.test(above) && /^\s*<[^!]/.test(below) ? LINE_JOINER : quote
-    const keepsMarker = !isLineEmptied || (/[^\s>]/.test(prefix) && below.search(/[^\s>]/) >= prefix.length)
-    result += text.slice(from, starts[first]) + `${filler}\n`.repeat(last - first) + (keepsMarker ? prefix : filler)
-    from = end + rest.length - rest.trimStart().length
-  }
-  return result + text.slice(from)
 }

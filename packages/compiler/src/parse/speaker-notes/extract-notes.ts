@@ -1,5 +1,6 @@
-import type { TextEdit } from '../dialects/shared/collected-content.ts'
-import { applyEdits, createLineLookup } from '../dialects/shared/collected-content.ts'
+import type { TextEdit } from '../../text/apply-edits.ts'
+import { applyEdits } from '../../text/apply-edits.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { findFencedDivNotes } from './fenced-divs.ts'
 import { findBeamerNotes, findElementNotes } from './find-element-notes.ts'
 import { findLineNotes } from './find-line-notes.ts'

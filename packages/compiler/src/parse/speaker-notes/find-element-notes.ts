@@ -1,6 +1,6 @@
 import type { NoteSpan } from './extract-notes.ts'
 import type { LineIndex } from './line-index.ts'
-import { createLineLookup } from '../dialects/shared/collected-content.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { hasNotesClass, isNotesName, NOTES_NAME_PATTERN } from './patterns.ts'
 
 /** Elements that can have a notes class, and components with a notes name. */

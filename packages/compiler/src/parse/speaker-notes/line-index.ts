@@ -1,3 +1,5 @@
+import { getLineOffsets } from '../../text/line-lookup.ts'
+
 /** Slide separators of reveal.js, remark, Deckset, Marp, GitPitch and converters. */
 const RE_SEPARATOR = /^(?:-{2,4}|\+{3}|<!--\s*slide number:\s*\d+\s*-->|<!--\s*slide:\s*break\b.*-->)[ \t]*$/i
 const RE_HEADING = /^#{1,6}[ \t]/
@@ -32,15 +34,6 @@ export function createLineIndex(text: string, codeAt: (offset: number) => number
     paragraph: createLineSearch(lines, at => separators.has(at) || lines[at]!.trim() === ''),
   }
   return { text, lines, starts, isCode, isHeading, separators, findEnd }
-}
-
-export function getLineOffsets(lines: string[]): number[] {
-  let next = 0
-  return lines.map(({ length }) => {
-    const start = next
-    next += length + 1
-    return start
-  })
 }
 
 /** Returns a search for the next matching line at or after a given one. It returns the line count if there is none. */

@@ -9,9 +9,9 @@ import { toHast } from 'mdast-util-to-hast'
 import { formatOrdinal } from '../../model/list-markers.ts'
 import { createText, isPhrasing, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { FOOTNOTE_END, FOOTNOTE_START } from '../../model/sentinel-characters.ts'
+import { ALLOWED_ELEMENTS } from '../../text/html-elements.ts'
 import { convertRuby, convertRubyText } from './convert-ruby.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
-import { ALLOWED_ELEMENTS } from './sanitize-html.ts'
 import { convertColouredText, markColouredText } from './text-colours.ts'
 
 const schema = {

@@ -1,65 +1,7 @@
 /** Filters HTML source before it is parsed, and reports what a slide can't show. */
-import { defaultSchema } from 'hast-util-sanitize'
 import { isAudioFile, isMediaFile } from '../../model/media.ts'
+import { ALLOWED_ELEMENTS, DROPPED_ELEMENTS, DROPPED_WITH_CONTENT } from '../../text/html-elements.ts'
 
-/** Elements that have a Markdown equivalent, or whose text is shown. */
-export const ALLOWED_ELEMENTS = new Set(defaultSchema.tagNames)
-for (const name of [
-  'abbr',
-  'address',
-  'article',
-  'aside',
-  'bdi',
-  'bdo',
-  'button',
-  'caption',
-  'center',
-  'cite',
-  'col',
-  'colgroup',
-  'dfn',
-  'figcaption',
-  'figure',
-  'font',
-  'footer',
-  'form',
-  'header',
-  'hgroup',
-  'label',
-  'legend',
-  'main',
-  'mark',
-  'nav',
-  'option',
-  'rb',
-  'small',
-  'time',
-  'u',
-  'wbr',
-]) {
-  ALLOWED_ELEMENTS.add(name)
-}
-
-const DROPPED_WITH_CONTENT =
-  'script|style|template|svg|math|iframe|object|noscript|title|head|select|video|audio|canvas|xmp|plaintext'
-const DROPPED_ELEMENTS = new Set([
-  ...DROPPED_WITH_CONTENT.split('|'),
-  'embed',
-  'base',
-  'link',
-  'meta',
-  'html',
-  'body',
-  'input',
-  'source',
-  'track',
-  'param',
-  'noembed',
-  'noframes',
-  'frame',
-  'frameset',
-  'applet',
-])
 const RE_DROPPED = new RegExp(`<(${DROPPED_WITH_CONTENT})\\b[^>]*>[\\s\\S]*?</\\1\\s*>`, 'gi')
 /** A video or audio with `src` on itself or on a `<source>`. Inline, the end tag is a separate node. */
 const RE_MEDIA = /<(?:video|audio)\b([^>]*)>(?:([\s\S]*?)<\/(?:video|audio)\s*>)?|<\/(?:video|audio)\s*>/gi
@@ -74,11 +16,6 @@ const RE_CAPTION =
 const RE_BARE = /^<[a-z]+>$/i
 /** A PascalCase tag such as `<Link to="1">` is a component, not an HTML element. */
 const RE_COMPONENT = /^[A-Z][a-z]/
-
-/** Whether a lowercase tag name is read as HTML. Any other tag becomes text. */
-export function isElementName(name: string): boolean {
-  return ALLOWED_ELEMENTS.has(name) || DROPPED_ELEMENTS.has(name) || name === 'textarea'
-}
 
 /** Returns an attribute's value, escaped for double quotes, or an empty string. */
 function getAttribute(attributes: string, name: string): string {

@@ -1,5 +1,6 @@
 import type { LayoutRules } from '../../../model/layout-rules.ts'
-import type { CodeLineTest, PrivateIds } from '../dialect.ts'
+import type { CodeLineTest } from '../../scanner/find-code.ts'
+import type { PrivateIds } from '../dialect.ts'
 
 const RE_RULE = /^\+(?:[-=:]+\+)+$/
 export const RE_GRID_TABLE = /^\+(?:-+\+)+\n\|/m

@@ -1,4 +1,4 @@
-import { visitFences } from '../shared/fences.ts'
+import { visitFences } from '../../scanner/visit-fences.ts'
 
 /** Detects fences that aren't code: GitHub's `math` and Pandoc's raw blocks. */
 export const RE_RAW_FENCE = /^[ \t]*(?:`{3,}|~{3,})[ \t]*(?:math[ \t]*$|\{=\w+\})/m

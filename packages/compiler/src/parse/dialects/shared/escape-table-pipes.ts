@@ -1,11 +1,10 @@
 import type { LayoutRules } from '../../../model/layout-rules.ts'
-import type { CodeLineTest, PrivateIds } from '../dialect.ts'
+import type { CodeLineTest } from '../../scanner/find-code.ts'
+import type { PrivateIds } from '../dialect.ts'
+import { escapePipesInComments, RE_CODE_IN_ROW, RE_PIPE } from '../../scanner/table-comments.ts'
 
 /** A table's delimiter row. */
 const RE_DELIMITERS = /^[ \t>|:]*-[ \t|:-]*$/
-const RE_CODE = /(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/g
-const RE_CODE_OR_COMMENT = new RegExp(`${RE_CODE.source}|<!--(?:(?!<!--).)*?-->`, 'g')
-const RE_PIPE = /(?<!\\)\|/g
 
 /** Detects a pipe in inline code that would split a table cell. Starts at a line's first pipe, to stay linear. */
 const RE_PIPE_IN_CODE = /^[^|\n]*\|.*`[^`\n|]*(?<!\\)\|[^`\n]*`/m
@@ -15,12 +14,6 @@ export function mayHaveLiteralPipes(text: string): boolean {
     RE_PIPE_IN_CODE.test(text) ||
     text.split('\n').some(line => line.includes('|') && escapePipesInComments(line) !== line)
   )
-}
-
-/** A comment that is split between cells would be published as text. */
-function escapePipesInComments(row: string): string {
-  if (!row.includes('<!--')) return row
-  return row.replace(RE_CODE_OR_COMMENT, match => (match.startsWith('`') ? match : match.replace(RE_PIPE, '\\|')))
 }
 
 /** Escapes pipes in comments and inline code (`ps | grep`) in rows that would otherwise have too many cells. */
@@ -35,7 +28,7 @@ export function escapeTablePipes(text: string, isCode: CodeLineTest, _: PrivateI
       if (columns === 0 || countCells(line) <= columns) return line
 
       const row = rules.keepsExcessCells && !isCode(i) ? escapePipesInComments(line) : line
-      const escaped = row.replace(RE_CODE, code => code.replace(RE_PIPE, '\\|'))
+      const escaped = row.replace(RE_CODE_IN_ROW, code => code.replace(RE_PIPE, '\\|'))
       return countCells(escaped) >= columns ? escaped : row
     })
     .join('\n')

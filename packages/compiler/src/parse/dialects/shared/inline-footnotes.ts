@@ -1,4 +1,5 @@
-import type { CollectedContent, TextEdit } from './collected-content.ts'
+import type { TextEdit } from '../../../text/apply-edits.ts'
+import type { CollectedContent } from './collected-content.ts'
 import { collectFootnote } from './collected-content.ts'
 
 /** Parses an inline footnote: `^[Text [with](links).]`. Ignores regular expressions such as `^[a-z]+`. */

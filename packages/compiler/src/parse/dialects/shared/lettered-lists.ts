@@ -1,4 +1,4 @@
-import type { CodeLineTest } from '../dialect.ts'
+import type { CodeLineTest } from '../../scanner/find-code.ts'
 import { isNextMarker, LIST_MARKER } from '../../../model/list-markers.ts'
 
 export const RE_LETTERED_ITEM: RegExp = new RegExp(`^([ \\t>]*)(${LIST_MARKER})[ \\t]+(?=\\S)`, 'm')

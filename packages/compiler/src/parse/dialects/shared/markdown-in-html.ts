@@ -1,4 +1,4 @@
-import type { TextEdit } from './collected-content.ts'
+import type { TextEdit } from '../../../text/apply-edits.ts'
 
 const RE_TAG = /<(\/?)([a-z][\w-]*)((?:\s[^<>]*)?)>/gi
 const RE_MARKDOWN = /\smarkdown(?=[\s=]|$)/

@@ -1,4 +1,5 @@
-import type { CollectedContent, TextEdit } from './collected-content.ts'
+import type { TextEdit } from '../../../text/apply-edits.ts'
+import type { CollectedContent } from './collected-content.ts'
 import { collectFootnote } from './collected-content.ts'
 
 const NOTE = '(?:foot|side|margin)-?notes?'

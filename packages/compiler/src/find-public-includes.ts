@@ -1,6 +1,7 @@
-import type { Nodes } from 'mdast'
+import type { Root, RootContent } from 'mdast'
 import type { TextLookup } from './model/compile-options.ts'
 import type { NamedFile } from './parse/includes/list-named-files.ts'
+import { visit } from 'unist-util-visit'
 import { compileWithHooks } from './compile.ts'
 import { getStartLine } from './model/nodes.ts'
 import { listNamedFiles } from './parse/includes/list-named-files.ts'
@@ -17,9 +18,12 @@ export interface PublicIncludes {
   inNotes: string[]
 }
 
-function listAddresses(node: Nodes): string[] {
-  const own = node.data?.includes?.map(({ address }) => address) ?? []
-  return 'children' in node ? [...own, ...(node.children as Nodes[]).flatMap(listAddresses)] : own
+function listAddresses(block: RootContent): string[] {
+  const addresses: string[] = []
+  visit(block, node => {
+    addresses.push(...(node.data?.includes ?? []).map(({ address }) => address))
+  })
+  return addresses
 }
 
 /**
@@ -31,18 +35,18 @@ export function findPublicIncludes(source: string, file: string, findText: TextL
   const hasHiddenSlides = article.slideDirectives.some(({ hide }) => hide) && !article.meta.extends
   const hidden = hasHiddenSlides ? compileWithHooks(source, { file, findText }, {}).hidden : []
   const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
-  const included: NamedFile[] = []
+  const blocks = filterBlocks(article.tree.children)
+
   const texts = article.directives.flatMap(({ line, code }) => (code && isVisible(line) ? code : []))
-  function visit(node: Nodes, line: number): void {
-    for (const { address } of node.data?.includes ?? []) included.push({ address, line })
+  visit({ type: 'root', children: blocks } satisfies Root, node => {
     if ('value' in node && node.type !== 'html') texts.push(node.value)
-    if ('children' in node) node.children.forEach(child => visit(child, line))
-  }
-  for (const block of filterBlocks(article.tree.children)) visit(block, getStartLine(block, article))
+  })
 
   const notes = [...article.speakerNotes, ...article.tree.children.filter(({ data }) => data?.private)]
   return {
-    included,
+    included: blocks.flatMap(block =>
+      listAddresses(block).map(address => ({ address, line: getStartLine(block, article) })),
+    ),
     inNotes: notes.flatMap(listAddresses),
     quoted: listNamedFiles(texts.join('\n')).map(({ address }) => address),
   }

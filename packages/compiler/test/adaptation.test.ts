@@ -1,9 +1,9 @@
 import type { CompileOptions } from '../src/model/compile-options.ts'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { formatDiagnostic } from '../src/model/diagnostics.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 
 const BASE = `---
 title: The talk

@@ -1,7 +1,7 @@
 import type { FontLookup } from '../src/model/branding.ts'
 import { expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 import { measureInAuthorFont, withAuthorFont } from '../src/text/measure/author-font.ts'
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
 import { createHidingArticle, listMarkers } from './hiding-articles.ts'

@@ -1,5 +1,5 @@
-import type { Deck } from '../src/compile.ts'
 import type { CompileOptions } from '../src/model/compile-options.ts'
+import type { Deck } from '../src/model/deck.ts'
 import type { Slide } from '../src/model/slide.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-import type { Deck } from '../src/compile.ts'
+import type { Deck } from '../src/model/deck.ts'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 

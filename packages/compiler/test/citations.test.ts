@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 
 const BIBTEX = String.raw`% Kept by me@example.org
 @string{cacm = "Communications of the ACM"}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { getSectionMarkdown, getSectionText, getSectionWarnings } from './compile-section.ts'
 import { renderSlideContent } from './render-slide.ts'
 

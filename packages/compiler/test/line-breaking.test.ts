@@ -1,8 +1,8 @@
 import type { SizeName } from '../src/text/measure/heights.ts'
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 import { columns } from '../src/text/measure/geometry.ts'
 import { hasCrowdedTable } from '../src/text/measure/heights.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 import { decodeArticle } from '../src/parse/decode-article.ts'
 
 const createSource = (fragment: string) => `# Frogs\n\n## Eggs\n\nFrogs lay eggs.\n\n${fragment}\n`

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 import { sampleCases, sampleRuns } from './sweep.ts'
 
 const NOTE_TEXT = 'Ask the back row first, since they have not said a word all week.'

@@ -1,7 +1,7 @@
 /** Private text stays private where something copies it out of its context. */
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 import { BLOCK_MARKERS, fill } from './private-content.ts'
 
 function render(source: string, included = '') {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 
 function summarizeSlides(markdown: string) {
   const { slides } = compile(`# Review\n\n## Questions\n\n${markdown}`, { file: 'a.md' })

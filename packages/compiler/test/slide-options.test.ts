@@ -1,7 +1,7 @@
 import type { DeckEntry } from '../src/model/deck-config.ts'
 import { expect, it } from 'vitest'
-import { checkSlideOptions } from '../src/check-slide-options.ts'
 import { compile } from '../src/compile.ts'
+import { checkSlideOptions } from '../src/layout/check-slide-options.ts'
 
 const createPlan = (why: object): DeckEntry => ({ article: 'a.md', language: 'en', output: 'b.md', slides: { why } })
 

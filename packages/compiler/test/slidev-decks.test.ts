@@ -1,8 +1,8 @@
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 
 const OPTIONS = { file: 'a.md', language: 'en' }
 const createSource = (frontmatter: string, body: string) => `---\ntitle: Talk\n${frontmatter}\n---\n\n${body}\n`

@@ -1,8 +1,8 @@
-import type { Deck } from '../src/compile.ts'
+import type { Deck } from '../src/model/deck.ts'
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { buildReadingView } from '../src/output/reading-view/build-reading-view.ts'
 
 const SECRET = 'Nobody knows of the test'
 

@@ -5,6 +5,7 @@
 import type { RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { PositionedDirective } from '../model/directive.ts'
+import type { HiddenExtent } from '../model/hide-directives.ts'
 import type { Section } from '../model/section.ts'
 import type { Slide } from '../model/slide.ts'
 import { buildStructure } from '../layout/sections/build-structure.ts'
@@ -30,12 +31,6 @@ const SENTENCE = { characters: 300, opening: 20 }
 const MAX_COLUMN_PARTS = 10
 
 type Lines = Slide['source']
-
-export interface HiddenExtent extends Lines {
-  directive: PositionedDirective
-  /** It has more than one paragraph or figure, not all of which may have been on the slide. */
-  isUncertain: boolean
-}
 
 /** A paragraph, or a figure with the paragraph before it, which was always on its slide. */
 interface Unit {

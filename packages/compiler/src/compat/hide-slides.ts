@@ -1,18 +1,11 @@
 import type { Article } from '../model/article.ts'
+import type { HiddenExtent, HidingResult } from '../model/hide-directives.ts'
 import type { Slide } from '../model/slide.ts'
-import type { HiddenExtent } from './find-hidden-extents.ts'
 import { getSlideBlocks } from '../layout/fit/merge-slides.ts'
 import { findHideDirective, isBoundary } from '../layout/fit/single-slide-directives.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { overlaps } from '../model/slide.ts'
 import { hideWholeIncludes } from './hide-whole-includes.ts'
-
-export interface HidingResult {
-  /** All slides of a layout. The hidden ones have a `hide` directive. */
-  slides: Slide[]
-  /** The lines that are hidden whichever slides they are on. */
-  extents: HiddenExtent[]
-}
 
 /** Several slides can have the same lines, such as the columns of a wide table. Releases differ in CJK spaces. */
 function getFingerprint(slide: Slide): string {

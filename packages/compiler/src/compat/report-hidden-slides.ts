@@ -1,6 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { HidingResult } from './hide-slides.ts'
+import type { HidingResult } from '../model/hide-directives.ts'
 import { findHideDirective, isBoundary } from '../layout/fit/single-slide-directives.ts'
 import { locateLine } from '../model/article.ts'
 import { getEndLine, getStartLine } from '../model/nodes.ts'

@@ -5,24 +5,18 @@
 import type { Nodes } from 'mdast'
 import type { DeckContext } from '../layout/slides/create-slide.ts'
 import type { Article } from '../model/article.ts'
+import type { HideDirectives, HidingResult } from '../model/hide-directives.ts'
 import type { LayoutRules, LayoutVersion } from '../model/layout-rules.ts'
 import type { Slide } from '../model/slide.ts'
-import type { HidingResult } from './hide-slides.ts'
 import { createReporter } from '../model/diagnostics.ts'
-import { attachRules, canDownloadImages, CURRENT_RULES, RELEASED_RULES } from '../model/layout-rules.ts'
+import { canDownloadImages, CURRENT_RULES, RELEASED_RULES } from '../model/layout-rules.ts'
 import { withCodeRules } from '../text/measure/code-symbols.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
+import { attachRules } from './attach-rules.ts'
 import { findHiddenExtents } from './find-hidden-extents.ts'
 import { coverNewSlides, hideSlides } from './hide-slides.ts'
 import { reportHiddenSlides } from './report-hidden-slides.ts'
 import { restoreDrawingImages } from './restore-drawing-images.ts'
-
-export interface HideDirectives {
-  /** Hidden in any layout. Slides break where these lines start and end. */
-  hiddenLines: Slide['source'][]
-  /** Adds a `hide` directive to every slide that must stay hidden, and reports what the author may not expect. */
-  apply: (slides: Slide[], article: Article) => HidingResult
-}
 
 const RELEASED_VERSIONS: LayoutVersion[] = RELEASED_RULES.map(rules => ({ rules }))
 

@@ -15,7 +15,7 @@ import { selectShortVersion } from './slides/timing.ts'
 import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
 import { endWithTakeaways } from './title-slides/ending.ts'
 
-type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
+export type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
 /** The steps that decide which slide a `slide: this` targets. */
 export const SPLIT_TRANSFORMS: readonly SlideTransform[] = [

@@ -1,7 +1,7 @@
-import type { HideDirectives } from '../compat/resolve-hide-directives.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions } from '../model/compile-options.ts'
 import type { Reporter } from '../model/diagnostics.ts'
+import type { HideDirectives } from '../model/hide-directives.ts'
 import type { Slide } from '../model/slide.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 

@@ -1,4 +1,5 @@
 import type { Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
+import { SKIP, visit } from 'unist-util-visit'
 import { createText, toPlainText } from './nodes.ts'
 
 /** The block categories that layout selection distinguishes. */
@@ -116,9 +117,14 @@ export function isFurtherReading(block: RootContent): block is Paragraph {
   )
 }
 
+/** HTML can put a link inside another, which doesn't count. */
 export function findLinks(node: Nodes): Link[] {
-  if (node.type === 'link') return [node]
-  return 'children' in node ? (node.children as Nodes[]).flatMap(findLinks) : []
+  const links: Link[] = []
+  visit(node, 'link', link => {
+    links.push(link)
+    return SKIP
+  })
+  return links
 }
 
 /** Whether a paragraph is only page navigation, such as "Previous | Next". */

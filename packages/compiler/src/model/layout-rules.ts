@@ -60,12 +60,6 @@ export interface LayoutVersion {
   usesDownloads?: boolean
 }
 
-/** Passes the rules along with the content, for the functions that receive only nodes. */
-export function attachRules<T extends Nodes>(node: T, rules: LayoutRules): T {
-  const copy = { ...node, data: { ...node.data, rules } }
-  return 'children' in node ? { ...copy, children: node.children.map(child => attachRules(child, rules)) } : copy
-}
-
 /** Gives a new node the rules of the one that it was made from. */
 export function inheritRules<T extends Nodes>(node: T, from: Pick<Nodes, 'data'> | undefined): T {
   const rules = from?.data?.rules

@@ -1,6 +1,7 @@
 import type { Nodes, PhrasingContent, Text } from 'mdast'
 import { inheritRules } from './layout-rules.ts'
 import { toSubscript, toSuperscript } from './superscripts-and-subscripts.ts'
+import { isParent, rewriteTree } from './tree.ts'
 
 /** The first line of a node in the article's file. */
 export function getStartLine(node: Nodes, { bodyLine }: { bodyLine: number }): number {
@@ -36,9 +37,9 @@ function collectText(node: Nodes | Nodes[]): string {
   if (node.type === 'ruby') return `${collectText(node.children)}(${node.reading})`
   if (node.type === 'superscript' || node.type === 'subscript')
     return (node.type === 'superscript' ? toSuperscript : toSubscript)(collectText(node.children))
-  if (!('children' in node)) return ''
-  const between = isInline(node.children as Nodes[]) ? '' : ' '
-  return (node.children as Nodes[]).map(collectText).join(between)
+  if (!isParent(node)) return ''
+  const between = isInline(node.children) ? '' : ' '
+  return node.children.map(collectText).join(between)
 }
 
 const INLINE = new Set([
@@ -70,11 +71,7 @@ export function isPhrasing(node: Nodes): node is PhrasingContent {
 
 /** Copies blocks, giving them and all their descendants the same position. */
 export function setPosition<T extends Nodes>(blocks: T[], position: Nodes['position']): T[] {
-  return blocks.map(node => ({
-    ...node,
-    position,
-    ...('children' in node ? { children: setPosition(node.children as Nodes[], position) } : {}),
-  }))
+  return rewriteTree(blocks, { exit: node => ({ ...node, position }) })
 }
 
 /** Pass the node that the text comes from, if any, so that it is measured by the same rules. */

@@ -1,4 +1,4 @@
-import type { Deck } from '../compile.ts'
+import type { Deck } from '../model/deck.ts'
 import type { OutlineDeck, SlideCitation } from './compile-outline.ts'
 import { getPlacedBlocks } from '../layout/layouts/registry.ts'
 import { toPlainText } from '../model/nodes.ts'

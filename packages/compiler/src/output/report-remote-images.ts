@@ -2,15 +2,21 @@ import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { PublicFilter } from '../transform/public-content.ts'
 import type { ImageLookup, RemoteImage } from '../model/image-lookup.ts'
+import { CONTINUE, SKIP, visit } from 'unist-util-visit'
 import { locateLine } from '../model/article.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { isMediaFile } from '../model/media.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../model/remote-url.ts'
 import { truncateUrl } from '../transform/images/resolve-images.ts'
 
-function findPlaceholders(node: Nodes): { node: Nodes; url: string }[] {
-  if (node.data?.remoteImages) return node.data.remoteImages.map(url => ({ node, url }))
-  return 'children' in node ? node.children.flatMap(findPlaceholders) : []
+function findPlaceholders(block: RootContent): { node: Nodes; url: string }[] {
+  const placeholders: { node: Nodes; url: string }[] = []
+  visit(block, node => {
+    if (!node.data?.remoteImages) return CONTINUE
+    placeholders.push(...node.data.remoteImages.map(url => ({ node, url })))
+    return SKIP
+  })
+  return placeholders
 }
 
 function listBlocksBelow(heading: RootContent, blocks: RootContent[]): RootContent[] {

@@ -1,10 +1,8 @@
 import type { Nodes } from 'mdast'
+import type { LinkTargets } from '../../model/deck.ts'
 import type { PublicFilter } from '../../transform/public-content.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import { toExternalUrl } from './resolve-links.ts'
-
-/** Where a link from another article leads, by anchor: the route of a slide, and the ID of a passage. */
-export type LinkTargets = Map<string, { slide: string; passage: string }>
 
 /** Maps the anchors of an article's public sections to their passages in the reading view. */
 export function mapAnchorsToPassages(

@@ -4,6 +4,7 @@ import type { Code, Image, List, Nodes, Paragraph, RootContent, Table } from 'md
 import type { State } from 'mdast-util-to-hast'
 import type { DownloadLink } from '../../model/compile-options.ts'
 import type { SpanningCell } from '../../model/merged-cells.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { toHtml } from 'hast-util-to-html'
 import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
@@ -128,22 +129,22 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
       createElement('sup', {}, [{ type: 'text', value: label ?? identifier }]),
   }
   const tree = toHast(
-    { type: 'root', children: blocks.flatMap(block => resolveLinks(block, options)) as RootContent[] },
+    { type: 'root', children: rewriteTree(blocks, { exit: node => resolveLink(node, options) }) },
     { handlers: handlers as never },
   )
   return toHtml(tree, { allowDangerousHtml: true })
 }
 
 /** Keeps links to page anchors, lessons and the web. Other links are replaced by their text. */
-function resolveLinks(node: Nodes, options: HtmlRenderOptions): Nodes[] {
-  if (!('children' in node)) return [node]
-  const children = (node.children as Nodes[]).flatMap(child => resolveLinks(child, options))
-  if (node.type !== 'link') return [{ ...node, children } as Nodes]
-  const id = node.url.startsWith('#') ? options.resolveAnchor(node.url.slice(1)) : undefined
+function resolveLink(node: Nodes, options: HtmlRenderOptions): Nodes | Nodes[] {
+  if (node.type !== 'link') return node
   const { lessonLinks = {}, downloads = {} } = options
+
   const download = Object.hasOwn(downloads, node.url) ? downloads[node.url] : undefined
-  if (download) return [{ ...toDownloadNode(node, download), url: `../${download.href}`, children } as Nodes]
+  if (download) return { ...toDownloadNode(node, download), url: `../${download.href}`, children: node.children }
+
+  const id = node.url.startsWith('#') ? options.resolveAnchor(node.url.slice(1)) : undefined
   const lesson = Object.hasOwn(lessonLinks, node.url) ? `../${lessonLinks[node.url]}` : undefined
   const url = id === undefined ? (lesson ?? toExternalUrl(node.url)) : `#${id}`
-  return url ? [{ ...node, url, children } as Nodes] : children
+  return url ? { ...node, url } : node.children
 }

@@ -1,12 +1,35 @@
+import type { DeckLayout } from '../../layout/lay-out-deck.ts'
+import { findMovedSections } from '../../layout/slides/route-aliases.ts'
+import { mergeBranding } from '../../model/branding.ts'
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { Json } from '../../model/deck-config.ts'
 import { escapeTitle } from './escape.ts'
 
-/**
- * Creates the deck-wide Slidev settings: no third-party requests, no execution of article content, and no unused
- * features in the build.
- */
-export function createHeadmatter(meta: ArticleMeta, language: string): { [key: string]: Json } {
+type Headmatter = Record<string, Json>
+
+/** Creates the deck-wide Slidev settings. `configured` are those of the deck config. */
+export function createHeadmatter(
+  { slides, minutes, branding, context }: DeckLayout,
+  configured?: Headmatter,
+): Headmatter {
+  const { article, language, structure, hidden, options } = context
+  const moved = options.short ? {} : findMovedSections(structure, slides, hidden)
+
+  return {
+    ...createDefaults(article.meta, language),
+    ...branding,
+    ...configured,
+    ...(branding.look && { look: mergeBranding(configured?.look, branding.look) }),
+    ...options.headmatter,
+    ...(Object.keys(moved).length > 0 && { moved: Object.assign(moved, configured?.moved) }),
+    duration: `${minutes}min`,
+    slides: slides.length,
+    totalMinutes: minutes,
+  }
+}
+
+/** No third-party requests, no execution of article content, and no unused features in the build. */
+function createDefaults(meta: ArticleMeta, language: string): Headmatter {
   return {
     theme: 'default',
     titleTemplate: '%s',

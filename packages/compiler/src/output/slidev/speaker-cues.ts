@@ -1,4 +1,5 @@
-import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { PhrasingContent, RootContent } from 'mdast'
+import { findNodes } from '../../model/tree.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { serializeInline } from './to-markdown.ts'
 import { continuationWords, leadingSubordinators } from '../../text/word-lists/clauses.ts'
@@ -27,7 +28,7 @@ const RE_LEADING_SUBORDINATE = new RegExp(`^${buildWordPattern(leadingSubordinat
  * @returns Markdown, or undefined for short notes
  */
 export function buildSpeakerCues(notes: RootContent[], slideText: string, language: string): string | undefined {
-  const paragraphs = notes.flatMap(findParagraphs)
+  const paragraphs = findNodes(notes, 'paragraph')
   if (paragraphs.reduce((length, { children }) => length + flattenInline(children).length, 0) <= MAX_SHORT_NOTES_LENGTH)
     return undefined
   const cues = paragraphs.flatMap(({ children }) => {
@@ -43,11 +44,6 @@ export function buildSpeakerCues(notes: RootContent[], slideText: string, langua
       )
   })
   return cues.length > 1 ? cues.map(cue => `- ${serializeInline(cue, 'notes')}`).join('\n') : undefined
-}
-
-function findParagraphs(node: Nodes): Paragraph[] {
-  if (node.type === 'paragraph') return [node]
-  return node.type !== 'table' && 'children' in node ? (node.children as Nodes[]).flatMap(findParagraphs) : []
 }
 
 /** Returns the cue for a click: all of a short text, otherwise the opening clause of its first sentence. */

@@ -1,4 +1,4 @@
-import type { Deck } from '../../compile.ts'
+import type { Deck } from '../../model/deck.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SourcePassage } from './source-passages.ts'
 import { getSlideBlocks } from '../../layout/fit/merge-slides.ts'

@@ -1,7 +1,8 @@
+import type { Deck } from '../../model/deck.ts'
 import type { Nodes } from 'mdast'
-import type { Deck } from '../../compile.ts'
 import type { SourcePassage } from './source-passages.ts'
 import { getRole } from '../../layout/layouts/registry.ts'
+import { isParent } from '../../model/tree.ts'
 import { toPlainText } from '../../model/nodes.ts'
 
 /** 1-based lines of the file, both included. */
@@ -225,8 +226,8 @@ function isHeadingNeeded(heading: Heading, content: Lines, others: Lines[], head
 /** Lists the lines on which a public paragraph, heading, row or other leaf block starts. Footnotes are left out. */
 export function listPublicLines({ publicBlocks }: Pick<Deck, 'publicBlocks'>): number[] {
   const listLeaves = (node: Nodes): Nodes[] =>
-    'children' in node && ['list', 'listItem', 'blockquote', 'table'].includes(node.type)
-      ? (node.children as Nodes[]).flatMap(listLeaves)
+    isParent(node) && ['list', 'listItem', 'blockquote', 'table'].includes(node.type)
+      ? node.children.flatMap(listLeaves)
       : [node]
   return publicBlocks
     .filter(({ block }) => !block.data?.footnote && block.type !== 'thematicBreak')

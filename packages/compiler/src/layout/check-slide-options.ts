@@ -1,9 +1,9 @@
 /** Validates the slide options of deck.config.ts, which is loaded without a type check. */
-import type { DeckEntry, SlideConfig } from './model/deck-config.ts'
-import type { Diagnostic } from './model/diagnostics.ts'
+import type { DeckEntry, SlideConfig } from '../model/deck-config.ts'
+import type { Diagnostic } from '../model/diagnostics.ts'
 import { closestMatch } from 'leven'
-import { LAYOUT_NAMES } from './layout/layouts/registry.ts'
-import { isObject } from './model/is-object.ts'
+import { isObject } from '../model/is-object.ts'
+import { LAYOUT_NAMES } from './layouts/registry.ts'
 
 interface OptionRule {
   test: (value: unknown) => boolean

@@ -1,27 +1,21 @@
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { Code, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { CompileOptions, TextLookup, BaseArticle, RenderedDiagrams } from '../../model/compile-options.ts'
 import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
-import type { ImageLookup } from '../../model/image-lookup.ts'
 import type { PublicFilter } from '../../transform/public-content.ts'
 import type { SceneScript } from '../../transform/scene-blocks/parse-scene-block.ts'
+import type { Deck } from '../../model/deck.ts'
 import type { Section } from '../../model/section.ts'
 import type { ReadingFigure } from './find-pictures.ts'
 import type { OutlinePassage } from '../../model/outline-passage.ts'
 import type { HtmlRenderOptions } from './render-html.ts'
-import { adaptArticle } from '../../transform/adaptation/adapt-article.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
-import { normalizeArticle } from '../../transform/normalize-article.ts'
-import { readArticle } from '../../parse/read-article.ts'
-import { compile } from '../../compile.ts'
 import { getRole } from '../../layout/layouts/registry.ts'
 import { isChoiceList } from '../../layout/layouts/conditions.ts'
 import { isLeadIn } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createPublicFilter } from '../../transform/public-content.ts'
-import { joinCjkLines } from '../../transform/join-cjk-lines.ts'
 import { SCENE_BLOCK } from '../../transform/scene-blocks/parse-scene-block.ts'
 import { splitIntoSections } from '../../layout/sections/build-structure.ts'
 import { getTranslation } from '../slidev/speaker-notes.ts'
@@ -77,71 +71,31 @@ export interface ReadingView {
   words: number
 }
 
-export interface ReadingOptions
-  extends Omit<HtmlRenderOptions, 'resolveAnchor'>, Pick<CompileOptions, 'findFont' | 'defaults'> {
-  /** The article's name in diagnostics. */
-  file: string
-  language?: string
-  deckConfig?: DeckEntry
-  base?: BaseArticle
-  findImage?: ImageLookup
-  findText?: TextLookup
-  diagrams?: RenderedDiagrams
-  /** The pictures and quizzes of an outline that cites the article. */
-  outlinePassages?: readonly OutlinePassage[]
+/** A normalized article, and what is needed to render it. */
+interface ReadingInput extends Pick<ReadingContext, 'article' | 'language' | 'deckConfig' | 'outlinePassages'> {
+  /** The lines that `slide: this, hide` covers. */
+  hidden: Deck['hidden']
 }
 
-/**
- * Converts all public content of an article to passages, in source order.
- * @throws {ArticleError} for an article that can't be read
- */
-export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
-  const {
-    file,
-    deckConfig,
-    base,
-    findImage,
-    findText,
-    findFont,
-    defaults,
-    diagrams = new Map(),
-    outlinePassages = [],
-    language: fallbackLanguage,
-    ...means
-  } = options
-  const original = readArticle(source, file, findText, deckConfig?.slides)
-  const language = deckConfig?.language ?? original.meta.language ?? fallbackLanguage ?? 'en'
-  const adapted = adaptArticle(normalizeArticle(original, { language, findImage, diagrams }), language, options)
-  const article = joinCjkLines(adapted.article, language)
+/** Converts all public content of an article to passages, in source order. */
+export function createReadingView(
+  { hidden, ...input }: ReadingInput,
+  renderOptions: Omit<HtmlRenderOptions, 'resolveAnchor'>,
+): ReadingView {
+  const { article, language } = input
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const ids = new Map([
     ...coverAnchors.map(anchor => [anchor, 'top'] as const),
     ...sections.flatMap(({ id, anchors }) => anchors.map(anchor => [anchor, id] as const)),
   ])
   const levels = [...new Set(sections.filter(({ level }) => level > 0).map(({ level }) => level))].sort()
-  // The extent of a hidden slide is only known after compiling the deck.
-  const hidden = article.slideDirectives.some(({ hide }) => hide)
-    ? compile(source, {
-        file,
-        language: fallbackLanguage,
-        deckConfig,
-        base,
-        findImage,
-        findText,
-        findFont,
-        defaults,
-        diagrams,
-      }).hidden
-    : []
+
   const context: ReadingContext = {
-    article,
+    ...input,
     ...createPublicFilter(article, hidden),
-    language,
-    deckConfig: adapted.deckConfig,
     levels,
-    outlinePassages,
-    means: {
-      ...means,
+    renderOptions: {
+      ...renderOptions,
       resolveAnchor: anchor => ids.get(decodeUrl(anchor)) ?? ids.get(decodeUrl(anchor).toLowerCase()),
     },
   }
@@ -163,7 +117,7 @@ interface ReadingContext extends PublicFilter {
   deckConfig?: DeckEntry
   levels: number[]
   outlinePassages: readonly OutlinePassage[]
-  means: HtmlRenderOptions
+  renderOptions: HtmlRenderOptions
 }
 
 /** Returns the section's passage, and a second one for content after `slide: end`. */
@@ -229,7 +183,7 @@ function buildOutlinePassage(
 ): ReadingPassage {
   const heading = { id: getOutlinePassageId(alias), level: 0, title, hasChildren: false }
   const passage = buildPassage(heading, blocks, [{ config, line: 0, offset: Infinity }], context)
-  return { ...passage, level, answerHtml: renderHtml(answer, context.means), isFromOutline: true }
+  return { ...passage, level, answerHtml: renderHtml(answer, context.renderOptions), isFromOutline: true }
 }
 
 /** The text of a section below an outline's passage. It has the deepest level, which no table of contents lists. */
@@ -237,10 +191,10 @@ function buildContinuation(
   { id: sectionId, title, titleHtml }: ReadingPassage,
   firstBlock: number,
   blocks: RootContent[],
-  { means }: ReadingContext,
+  { renderOptions }: ReadingContext,
 ): ReadingPassage {
   const id = `${sectionId}~part-${firstBlock}`
-  const { blocks: text, figures } = findFigures(blocks, id, {}, means.hasSteps)
+  const { blocks: text, figures } = findFigures(blocks, id, {}, renderOptions.hasSteps)
   return {
     id,
     kind: 'topic',
@@ -250,7 +204,7 @@ function buildContinuation(
     isUntitled: true,
     continues: sectionId,
     leadHtml: '',
-    bodyHtml: renderHtml(text, means),
+    bodyHtml: renderHtml(text, renderOptions),
     figures,
     choices: [],
     answerHtml: '',
@@ -280,7 +234,7 @@ function buildPassage(
   { id, level, title, hasChildren }: Pick<Section, 'id' | 'level' | 'title' | 'hasChildren'>,
   blocks: RootContent[],
   directives: PositionedDirective[],
-  { language, deckConfig: deck, levels, means }: ReadingContext,
+  { language, deckConfig: deck, levels, renderOptions }: ReadingContext,
 ): ReadingPassage {
   const config: SlideConfig = {
     ...(deck?.slides && Object.hasOwn(deck.slides, id) ? deck.slides[id]! : {}),
@@ -291,12 +245,12 @@ function buildPassage(
     blocks.filter(block => block !== choices),
     config,
   )
-  const { blocks: text, figures } = findFigures(captioned, id, config, means.hasSteps)
+  const { blocks: text, figures } = findFigures(captioned, id, config, renderOptions.hasSteps)
 
   const scene = directives.findLast(directive => directive.config.scene === SCENE_BLOCK)
   const split = scene ? countBlocksBefore(text, scene.offset) : countOpeningBlocks(text, toPlainText(title), config)
   const { lead, rest } = splitLead(text.slice(0, split))
-  const above = renderHtml(scene ? [...rest, listCommands(scene.config)] : rest, means)
+  const above = renderHtml(scene ? [...rest, listCommands(scene.config)] : rest, renderOptions)
 
   const answer = directives.flatMap(({ notes = [] }) => notes).filter(({ data }) => data?.answer)
   return {
@@ -304,16 +258,16 @@ function buildPassage(
     kind: level === (levels[0] ?? 0) && level > 0 ? 'chapter' : blocks.length === 0 && hasChildren ? 'name' : 'topic',
     level: Math.min(MAX_LEVEL, 2 + Math.max(0, levels.indexOf(level))),
     title: toPlainText(title),
-    titleHtml: renderInlineHtml(title, means),
-    leadHtml: lead ? renderHtml([lead], means) : '',
-    bodyHtml: split === undefined ? above : above + PICTURE_POSITION + renderHtml(text.slice(split), means),
+    titleHtml: renderInlineHtml(title, renderOptions),
+    leadHtml: lead ? renderHtml([lead], renderOptions) : '',
+    bodyHtml: split === undefined ? above : above + PICTURE_POSITION + renderHtml(text.slice(split), renderOptions),
     question:
       directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
     captions,
     figures,
     choices: choices?.children.map(item => toPlainText(item)) ?? [],
     answerKey: choices?.data?.answerKey,
-    answerHtml: renderHtml(answer, means),
+    answerHtml: renderHtml(answer, renderOptions),
     config,
   }
 }
@@ -349,6 +303,6 @@ function splitLead(blocks: RootContent[]): { lead?: Paragraph; rest: RootContent
   }
 }
 
-function renderInlineHtml(children: PhrasingContent[], means: HtmlRenderOptions): string {
-  return renderHtml([{ type: 'paragraph', children }], means).replace(/^<p>|<\/p>$/g, '')
+function renderInlineHtml(children: PhrasingContent[], renderOptions: HtmlRenderOptions): string {
+  return renderHtml([{ type: 'paragraph', children }], renderOptions).replace(/^<p>|<\/p>$/g, '')
 }

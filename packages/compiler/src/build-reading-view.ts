@@ -1,0 +1,44 @@
+import type { CompileOptions } from './model/compile-options.ts'
+import type { Deck } from './model/deck.ts'
+import type { OutlinePassage } from './model/outline-passage.ts'
+import type { ReadingView } from './output/reading-view/create-reading-view.ts'
+import type { HtmlRenderOptions } from './output/reading-view/render-html.ts'
+import { compile } from './compile.ts'
+import { createReadingView } from './output/reading-view/create-reading-view.ts'
+import { readArticle } from './parse/read-article.ts'
+import { adaptArticle } from './transform/adaptation/adapt-article.ts'
+import { joinCjkLines } from './transform/join-cjk-lines.ts'
+import { normalizeArticle } from './transform/normalize-article.ts'
+
+export interface ReadingOptions
+  extends
+    Omit<HtmlRenderOptions, 'resolveAnchor'>,
+    Pick<CompileOptions, 'file' | 'language' | 'deckConfig' | 'base' | 'defaults' | 'diagrams'>,
+    Pick<CompileOptions, 'findImage' | 'findText' | 'findFont'> {
+  /** The pictures and quizzes of an outline that cites the article. */
+  outlinePassages?: readonly OutlinePassage[]
+}
+
+/**
+ * Compiles an article to the content of its reading view.
+ * @throws {ArticleError} for an article that can't be read
+ */
+export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
+  const { file, findText, findImage, diagrams = new Map(), outlinePassages = [] } = options
+
+  const original = readArticle(source, file, findText, options.deckConfig?.slides)
+  const language = options.deckConfig?.language ?? original.meta.language ?? options.language ?? 'en'
+
+  const normalized = normalizeArticle(original, { language, findImage, diagrams })
+  const { article: adapted, deckConfig } = adaptArticle(normalized, language, options)
+  const article = joinCjkLines(adapted, language)
+
+  const hidden = article.slideDirectives.some(({ hide }) => hide) ? findHiddenLines(source, options) : []
+  return createReadingView({ article, language, deckConfig, outlinePassages, hidden }, options)
+}
+
+/** The extent of a hidden slide is only known after compiling the deck. */
+function findHiddenLines(source: string, options: ReadingOptions): Deck['hidden'] {
+  const { file, language, deckConfig, base, findImage, findText, findFont, defaults, diagrams } = options
+  return compile(source, { file, language, deckConfig, base, findImage, findText, findFont, defaults, diagrams }).hidden
+}

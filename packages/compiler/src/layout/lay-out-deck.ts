@@ -1,0 +1,152 @@
+import type { RootContent } from 'mdast'
+import type { ArticleDefaults } from '../model/article-meta.ts'
+import type { Article } from '../model/article.ts'
+import type { FontFace } from '../model/branding.ts'
+import type { CompileOptions } from '../model/compile-options.ts'
+import type { Diagnostic } from '../model/diagnostics.ts'
+import type { HideDirectives } from '../model/hide-directives.ts'
+import type { Slide } from '../model/slide.ts'
+import type { ArticleStructure } from './sections/build-structure.ts'
+import type { SlideTransform } from './slide-transforms.ts'
+import type { DeckContext } from './slides/create-slide.ts'
+import type { TransformContext } from './transform-context.ts'
+import { resolveBranding } from '../model/branding.ts'
+import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { overlaps } from '../model/slide.ts'
+import { applyDefaults } from '../parse/frontmatter/apply-defaults.ts'
+import { withAuthorFont } from '../text/measure/author-font.ts'
+import { joinCjkLines } from '../transform/join-cjk-lines.ts'
+import { buildStructure } from './sections/build-structure.ts'
+import { joinDeckPages } from './sections/join-deck-pages.ts'
+import { isMarked } from './selection/select-text.ts'
+import { skipBoilerplate } from './selection/skip-boilerplate.ts'
+import { SLIDE_TRANSFORMS, SPLIT_TRANSFORMS } from './slide-transforms.ts'
+import { attachSpeakerNotes } from './slides/attach-speaker-notes.ts'
+import { buildSlides } from './slides/build-slides.ts'
+import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
+import { reportOmittedContent } from './slides/report-omitted-content.ts'
+import { getTotalMinutes } from './slides/timing.ts'
+import { findUnmatchedEntries } from './slides/unmatched-config.ts'
+
+/** The steps in which an outline differs from an article. */
+export interface LayoutHooks {
+  /** Text that looks like a byline or a biography stays on its slide. */
+  keepsBoilerplate?: boolean
+  createSlides?: (structure: ArticleStructure, context: DeckContext) => Slide[]
+  /** Runs after all transforms. */
+  finishSlides?: (slides: Slide[]) => Slide[]
+  getMinutes?: (slides: Slide[]) => number
+}
+
+/** The slides before fitting, and what the transforms need. */
+interface Draft {
+  slides: Slide[]
+  context: TransformContext
+  /** The author's font, in which the text is measured. */
+  faces: FontFace[]
+  branding: Omit<ReturnType<typeof resolveBranding>, 'faces'>
+}
+
+/** The final slides, and what the output stage needs to know about them. */
+export interface DeckLayout extends Pick<Draft, 'context' | 'branding'> {
+  slides: Slide[]
+  /** Speaking time. */
+  minutes: number
+  /** About the entries of the deck config that match no slide. */
+  configWarnings: Diagnostic[]
+}
+
+/** Turns a normalized article into slides. */
+export function layOutDeck(
+  deck: DeckContext,
+  options: CompileOptions,
+  hooks: LayoutHooks,
+  hideDirectives?: HideDirectives,
+): DeckLayout {
+  const { finishSlides = slides => slides, getMinutes = getTotalMinutes } = hooks
+  const draft = createDraft({ ...deck, hiddenLines: hideDirectives?.hiddenLines }, options, hooks)
+  const context = { ...draft.context, hideDirectives }
+
+  const slides = applyTransforms([...SLIDE_TRANSFORMS, finishSlides], { ...draft, context })
+  reportOmittedContent(slides, draft.slides, deck.illustrations, context)
+
+  return {
+    slides,
+    context,
+    branding: draft.branding,
+    minutes: getMinutes(slides),
+    configWarnings: findUnmatchedEntries(deck.deckConfig, context.structure, draft.slides),
+  }
+}
+
+/** Stops once each `slide: this` has its slide. */
+export function splitIntoSlides(deck: DeckContext, options: CompileOptions, hooks: LayoutHooks): Slide[] {
+  return applyTransforms(SPLIT_TRANSFORMS, createDraft(deck, options, hooks))
+}
+
+function applyTransforms(transforms: readonly SlideTransform[], { slides, faces, context }: Draft): Slide[] {
+  return withAuthorFont(faces, () => transforms.reduce((current, transform) => transform(current, context), slides))
+}
+
+function createDraft(deck: DeckContext, options: CompileOptions, hooks: LayoutHooks): Draft {
+  const { language, deckConfig, rules, hiddenLines = [] } = deck
+  const { createSlides = createDraftSlides } = hooks
+
+  const joinsPages = rules.joinsMarpPages && !hooks.createSlides
+  const paged = joinsPages ? joinDeckPages(deck.article, hiddenLines, deckConfig?.slides) : deck.article
+  const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== deck.article
+  const joined = rules.joinsCjkLines ? joinCjkLines(paged, language) : paged
+  const { article, structure } = prepareSections(joined, hiddenLines, keepsBoilerplate, options.defaults)
+  const { report } = article
+
+  const { faces: authorFaces, ...branding } = resolveBranding(article.meta.look, options, report.warn)
+  const faces = rules.measuresAuthorFont ? authorFaces : []
+  const slides = withAuthorFont(faces, () => createSlides(structure, { ...deck, article }))
+
+  return {
+    slides,
+    faces,
+    branding,
+    context: { article, report, structure, language, options, hiddenLines, hidden: [] },
+  }
+}
+
+/** Splits the article into sections, and moves a byline to its authors. */
+function prepareSections(
+  article: Article,
+  hiddenLines: Slide['source'][],
+  keepsBoilerplate: boolean,
+  defaults: readonly ArticleDefaults[] = [],
+): Pick<TransformContext, 'article' | 'structure'> {
+  const structure = buildStructure(article)
+  const isKept = (block: RootContent) =>
+    keepsBoilerplate ||
+    isMarked(block, { article }) ||
+    hiddenLines.some(lines =>
+      overlaps(lines, { first: getStartLine(block, article), last: getEndLine(block, article) }),
+    )
+  const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
+  const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })
+  return { article: { ...article, meta }, structure: { ...structure, sections } }
+}
+
+/** Creates the cover, the body, the closing slide and the appendix, before fitting. */
+function createDraftSlides(structure: ArticleStructure, context: DeckContext): Slide[] {
+  const { article, language, deckConfig, illustrations } = context
+  const body = buildSlides(structure, context)
+  const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
+  return [
+    ...attachSpeakerNotes(
+      [createCoverSlide(article, structure, deckConfig, illustrations)],
+      structure.ends.cover.annotations,
+      language,
+    ),
+    ...body.filter(slide => !isAppendix(slide)),
+    ...attachSpeakerNotes(
+      [createClosingSlide(article, structure, language, deckConfig, illustrations)],
+      structure.ends.end.annotations,
+      language,
+    ),
+    ...body.filter(isAppendix),
+  ]
+}

@@ -1,0 +1,37 @@
+import type { RootContent } from 'mdast'
+import type { Diagnostic } from './diagnostics.ts'
+import type { RemoteImage } from './image-lookup.ts'
+import type { Slide } from './slide.ts'
+
+/** Where a link from another article leads, by anchor: the route of a slide, and the ID of a passage. */
+export type LinkTargets = Map<string, { slide: string; passage: string }>
+
+/** A compiled deck. */
+export interface Deck {
+  /** The whole text of slides.md. */
+  text: string
+  title: string
+  language: string
+  /** No language was declared and detection failed, so English is assumed. */
+  isLanguageGuessed: boolean
+  slides: Slide[]
+  /** Where the article's blocks begin. `depth`: of a heading, unless it was generated for a quiz or an exercise. */
+  blocks: { line: number; isHeading: boolean; depth?: number }[]
+  /** The article without notes and hidden content, with line numbers: for outputs that show more than the slides. */
+  publicBlocks: { block: RootContent; first: number; last: number }[]
+  /** Where links from other articles lead. */
+  linkTargets: LinkTargets
+  /** The URLs of its public links to other files. */
+  links: string[]
+  /** Its public images on other sites that have no copy. */
+  remoteImages: RemoteImage[]
+  /** Source ranges of the slides removed by `slide: this, hide`. */
+  hidden: Slide['source'][]
+  /** Most of the article is prose that its slides leave out, so an outline would make a better talk. */
+  isMostlyProse: boolean
+  /** Speaking time, in minutes. */
+  minutes: number
+  warnings: Diagnostic[]
+  /** About valid input whose effect may surprise. */
+  notices: Diagnostic[]
+}

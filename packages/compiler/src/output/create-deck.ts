@@ -1,0 +1,103 @@
+import type { DeckLayout } from '../layout/lay-out-deck.ts'
+import type { DeckContext } from '../layout/slides/create-slide.ts'
+import type { Article } from '../model/article.ts'
+import type { CompileOptions } from '../model/compile-options.ts'
+import type { Deck } from '../model/deck.ts'
+import type { Slide } from '../model/slide.ts'
+import { isMostlyProse } from '../layout/selection/select-text.ts'
+import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from '../layout/slides/link-targets.ts'
+import { listSlideDrawings, reportDrawings } from '../layout/slides/report-drawings.ts'
+import { createAnchorResolver } from '../layout/slides/route-aliases.ts'
+import { getSlideTimings } from '../layout/slides/timing.ts'
+import { locateLine } from '../model/article.ts'
+import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { createPublicFilter } from '../transform/public-content.ts'
+import { reportExposedContent } from './privacy/report-exposed-content.ts'
+import { assertPublicSceneFiles } from './privacy/scene-files.ts'
+import { reportRemoteImages } from './report-remote-images.ts'
+import { createHeadmatter } from './slidev/headmatter.ts'
+import { serializeDeck, serializeSlide } from './slidev/serialize-deck.ts'
+import { assertChangesReadBack } from './slidev/verify-round-trip.ts'
+
+interface OriginalArticle {
+  /** The file's text. */
+  source: string
+  /** Before normalization. */
+  article: Article
+}
+
+/** Writes the Slidev Markdown, and checks what is about to be published. */
+export function createDeck(
+  layout: DeckLayout,
+  deck: DeckContext,
+  options: CompileOptions,
+  original: OriginalArticle,
+): Omit<Deck, 'isLanguageGuessed'> {
+  const { slides, minutes, configWarnings } = layout
+  const { article, structure, hidden, language, report } = layout.context
+
+  const headmatter = createHeadmatter(layout, deck.deckConfig?.headmatter)
+  const timings = getSlideTimings(slides)
+  const located = slides.map(slide => restoreSourceLines(slide, article))
+  const texts = located.map((slide, i) =>
+    serializeSlide(slide, slide.source.file ?? options.file, language, i === 0 ? headmatter : undefined, timings[i]),
+  )
+  assertChangesReadBack(texts, options.file)
+
+  const filter = createPublicFilter(deck.article, hidden)
+  const publicBlocks = filter.filterBlocks(deck.article.tree.children)
+  assertPublicSceneFiles(article, hidden, filter.isVisible)
+  reportExposedContent(article, {
+    source: original.source,
+    findText: options.findText,
+    filter,
+    illustrations: options.illustrations,
+    files: [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))],
+    drawings: listSlideDrawings(slides),
+  })
+  const remoteImages = reportRemoteImages(deck.article, filter)
+  reportDrawings(slides, publicBlocks, report)
+
+  return {
+    text: serializeDeck(texts),
+    title: structure.title,
+    language,
+    slides: located,
+    blocks: locateBlocks(article, original.article),
+    publicBlocks: publicBlocks.map(block => ({
+      block,
+      first: getStartLine(block, article),
+      last: getEndLine(block, article),
+    })),
+    linkTargets: mapLinkTargets(mapAnchorsToPassages(structure, filter), createAnchorResolver(slides, structure)),
+    links: publicBlocks.flatMap(block => listRelativeLinks(block)),
+    remoteImages,
+    hidden,
+    isMostlyProse: isMostlyProse(slides),
+    minutes,
+    warnings: [...configWarnings, ...report.warnings],
+    notices: report.notices,
+  }
+}
+
+/** Gives a slide of an adapted talk the lines of its own file. */
+function restoreSourceLines(slide: Slide, article: Article): Slide {
+  if (!article.locateLine) return slide
+  const [first, last] = [locateLine(article, slide.source.first), locateLine(article, slide.source.last)]
+  const lines = { first: first.line, last: last.file === first.file ? Math.max(first.line, last.line) : first.line }
+  return { ...slide, source: { ...lines, ...(first.file !== article.file && { file: first.file }) } }
+}
+
+/** `original` is the article before normalization, which adds headings for quizzes and exercises. */
+function locateBlocks(article: Article, original: Article): Deck['blocks'] {
+  const authored = new Set(
+    original.tree.children
+      .filter(({ type }) => type === 'heading' || type === 'html')
+      .map(block => getStartLine(block, original)),
+  )
+  return article.tree.children.map(block => ({
+    line: getStartLine(block, article),
+    isHeading: block.type === 'heading',
+    ...(block.type === 'heading' && authored.has(getStartLine(block, article)) && { depth: block.depth }),
+  }))
+}

@@ -1,5 +1,5 @@
 import antfu from '@antfu/eslint-config'
-import { layerImportsRule, LAYERS } from './scripts/import-layers.ts'
+import { COMPILER_STAGES, layerImportsRule, LAYERS } from './scripts/import-layers.ts'
 
 const CLUSTER = 'packages/cluster/src'
 const API_CLIENTS = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
@@ -84,7 +84,7 @@ export default antfu(
     files: ['**/*.{ts,js,vue}'],
     plugins: { podium: { rules: { layers: layerImportsRule } } },
     // ESLint's cache depends on the settings, so a change of the layers invalidates it.
-    settings: { layers: LAYERS },
+    settings: { layers: LAYERS, stages: COMPILER_STAGES },
     rules: { 'podium/layers': 'error' },
   },
   { files: ['src/build/**', 'src/kubernetes/commands/**'], rules: { 'antfu/no-top-level-await': 'off' } },

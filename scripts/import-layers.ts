@@ -28,6 +28,9 @@ export const LAYERS: readonly string[] = [
   'packages/cluster',
 ]
 
+/** The compiler's stages, in order. Each imports only from those before it. The rest of its `src/` runs them. */
+export const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'transform', 'layout', 'output']
+
 /** The web editor renders these tags too, so they count as toolkit components and may not import the talk. */
 const TOOLKIT_TAGS = ['components/Diagram.vue']
 
@@ -45,6 +48,12 @@ function getLayer(file: string): string | undefined {
   return TOOLKIT_TAGS.includes(file) ? 'src/components' : LAYERS.find(layer => file.startsWith(`${layer}/`))
 }
 
+/** Returns the index of a file's stage. Any other file of a package comes after all stages. */
+function getStageIndex(file: string): number {
+  const index = COMPILER_STAGES.findIndex(stage => file.startsWith(`packages/compiler/src/${stage}/`))
+  return index < 0 ? COMPILER_STAGES.length : index
+}
+
 /** Resolves a relative or `#package` import to a path in the project. Returns undefined for npm packages. */
 function resolveImport(specifier: string, importer: string): string | undefined {
   if (specifier.startsWith('.')) return toProjectPath(resolve(dirname(importer), specifier))
@@ -56,12 +65,13 @@ function resolveImport(specifier: string, importer: string): string | undefined 
 function findViolation(
   file: string,
   imported: string,
-): 'upwards' | 'internals' | 'leavesPackage' | 'compat' | undefined {
+): 'upwards' | 'laterStage' | 'internals' | 'leavesPackage' | 'compat' | undefined {
   const mayImportCompat = file.startsWith(COMPAT) || file.startsWith('tests/compat/')
   const isCompatEntry = imported === `${COMPAT}index.ts` || imported.startsWith(`${COMPAT}talk/`)
   if (imported.startsWith(COMPAT) && !isCompatEntry && !mayImportCompat) return 'compat'
   const [ownPackage, importedPackage] = [file, imported].map(path => RE_PACKAGE.exec(path)?.[0])
-  if (ownPackage) return ownPackage === importedPackage ? undefined : 'leavesPackage'
+  if (ownPackage && ownPackage !== importedPackage) return 'leavesPackage'
+  if (ownPackage) return getStageIndex(imported) > getStageIndex(file) ? 'laterStage' : undefined
   if (importedPackage)
     return imported !== `${importedPackage}/` && RE_PACKAGE_INTERNALS.test(imported) ? 'internals' : undefined
   const [own, other] = [getLayer(file), getLayer(imported)]
@@ -71,14 +81,15 @@ function findViolation(
 }
 
 /**
- * ESLint rule: a layer imports only from the layers below it, a package imports nothing else from Podium, and others
- * import a package only through its entry points. Paths are resolved because folder names are ambiguous, as with
- * `components/` and `src/components/`.
+ * ESLint rule: a layer imports only from the layers below it, and a stage of the compiler only from those before it. A
+ * package imports nothing else from Podium, and others import a package only through its entry points. Paths are
+ * resolved because folder names are ambiguous, as with `components/` and `src/components/`.
  */
 export const layerImportsRule: Rule.RuleModule = {
   meta: {
     messages: {
       upwards: '{{imported}} is in a higher layer. See docs/architecture.md.',
+      laterStage: '{{imported}} runs after this stage. See packages/compiler/README.md.',
       internals: '{{imported}} is internal to its package. Import it through an entry point, such as #cluster/etcd.',
       compat: '{{imported}} is only for the scenes of earlier releases. Use the hook in compat/index.ts.',
       leavesPackage: 'A package must not import {{imported}} or anything else outside its folder.',

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { ESLint } from 'eslint'
 import { describe, expect, it } from 'vitest'
 import { canLint } from '../../scripts/can-lint.ts'
-import { LAYERS } from '../../scripts/import-layers.ts'
+import { COMPILER_STAGES, LAYERS } from '../../scripts/import-layers.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
 
 // These files don't exist, so they have no types.
@@ -43,6 +43,11 @@ describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
     ['src/slidev/x.ts', '../editor/x.ts'],
     ['packages/unfold/src/x.ts', '../../../src/locales/x.ts'],
     ['packages/compiler/src/x.ts', '#cluster/simulation'],
+    ['packages/compiler/src/model/x.ts', '../text/x.ts'],
+    ['packages/compiler/src/parse/privacy/x.ts', '../../layout/fit/x.ts'],
+    ['packages/compiler/src/layout/x.ts', '../compat/x.ts'],
+    ['packages/compiler/src/output/x.ts', '../compile.ts'],
+    ['packages/compiler/src/text/x.ts', '#compiler/measure'],
     ['packages/compiler/test/x.ts', '../../../tests/seed.ts'],
     ['src/cli/x.ts', '../../packages/compiler/src/compile.ts'],
     ['tests/x.ts', '../packages/cluster/src/message-trace.ts'],
@@ -55,6 +60,8 @@ describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
     ['packages/cluster/src/apiserver/x.ts', '../etcd/x.ts'],
     ['packages/cluster/src/scheduler/x.ts', '../apiserver/x.ts'],
     ['packages/cluster/src/cluster.ts', './etcd/x.ts'],
+    ['packages/compiler/src/layout/fit/x.ts', '../../text/x.ts'],
+    ['packages/compiler/src/outline/x.ts', '../output/x.ts'],
     ['talk/scenes/x.ts', '#cluster/simulation'],
     ['src/kubernetes/x.ts', '../components/x.ts'],
   ])('%s may import %s', async (file, target) => {
@@ -81,4 +88,13 @@ it('docs/architecture.md lists every layer, in the order that the linter enforce
   expect(named).toEqual(LAYERS)
   const folders = readdirSync(resolveProjectPath('src'), { withFileTypes: true }).filter(entry => entry.isDirectory())
   expect(LAYERS).toEqual(expect.arrayContaining(folders.map(({ name }) => `src/${name}`)))
+})
+
+it("the compiler's README has a row for each folder, with the stages in the order that the linter enforces", () => {
+  const readme = readFileSync(resolveProjectPath('packages/compiler/README.md'), 'utf8')
+  const named = [...readme.matchAll(/^\| `([a-z-]+)\/` \|/gm)].map(([, folder]) => folder)
+  expect(named.slice(0, COMPILER_STAGES.length)).toEqual(COMPILER_STAGES)
+
+  const entries = readdirSync(resolveProjectPath('packages/compiler/src'), { withFileTypes: true })
+  expect(named.toSorted()).toEqual(entries.flatMap(entry => (entry.isDirectory() ? entry.name : [])).toSorted())
 })

@@ -2,13 +2,12 @@
  * Escapes text so that Slidev doesn't interpret it as Markdown, Vue or Slidev syntax. Escapes only where needed, to
  * keep the compiled deck readable.
  */
+import { RE_CONTROL } from '../../text/escape-html.ts'
 
 /** A slide is a Vue template; notes are plain HTML. */
 export type TextTarget = 'slide' | 'notes'
 
 const RE_SPACE = /[\t\n\v\f\r ]+/g
-// eslint-disable-next-line no-control-regex
-const RE_CONTROL = /[\u0000-\u0008\u000E-\u001F\u007F]/g
 const RE_MARKDOWN_SYNTAX = /[\\`*[\]~|]/g
 const RE_UNDERSCORE = /(?<![a-z0-9])_|_(?![a-z0-9])/gi
 const RE_DOT = /(?<=[^\s.])\.(?=[^\s\p{P}\d])/gu
@@ -65,13 +64,6 @@ function escapeBlockStart(text: string): string {
   const match = RE_START.exec(text)
   if (!match) return text
   return /^\d/.test(text) ? `${match[0]}\\${text.slice(match[0].length)}` : `\\${text}`
-}
-
-/** Replaces every character that is special in HTML, Markdown or Vue with a character reference. */
-export function escapeHtml(text: string): string {
-  return text
-    .replace(RE_CONTROL, char => (char === '\t' || char === '\n' ? char : ''))
-    .replace(/[&<>"'`*_[\]{}\\$|~#@:.!+=-]/g, char => `&#${char.codePointAt(0)};`)
 }
 
 /** U+2060 WORD JOINER: zero width, and prevents a line break. */

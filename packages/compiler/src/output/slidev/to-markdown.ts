@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../text/escape-html.ts'
 import type { ScriptNode, RubyNode, InlineMath, Math } from '../../model/mdast.ts'
 import type {
   Code,
@@ -18,6 +19,7 @@ import type {
 import type { Handle, Info, Join, State } from 'mdast-util-to-markdown'
 import type { SpanningCell } from '../../model/merged-cells.ts'
 import type { TextTarget } from './escape.ts'
+import { removeHtmlComments } from '../../model/html-comments.ts'
 import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
 import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
 import { readCaptions } from '../../layout/slides/captions.ts'
@@ -26,7 +28,7 @@ import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { getItemMarker, hasOwnMarkers, separateNestedList } from '../../model/list-markers.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { escapeHtml, escapeText } from './escape.ts'
+import { escapeText } from './escape.ts'
 
 /** Created lazily, once the handlers below are initialized. */
 const optionsByTarget = { slide: createLazyOptions('slide'), notes: createLazyOptions('notes') }
@@ -248,7 +250,7 @@ function createCodeHandler(target: TextTarget): Handle {
 }
 
 function hasOpenComment(code: string): boolean {
-  return /<!--/.test(code.replace(/<!--[\s\S]*?-->/g, ''))
+  return removeHtmlComments(code).includes('<!--')
 }
 
 /** A diagram that wasn't rendered is shown as text. Slidev would otherwise render it in the browser or on a server. */

@@ -1,5 +1,6 @@
 import type { Deck } from '../../model/deck.ts'
 import type { Nodes } from 'mdast'
+import { replaceHtmlComments } from '../../model/html-comments.ts'
 import { blankHeadersAndFooters } from '../../parse/dialects/pdf/pdf.ts'
 import { splitFrontMatter } from '../../parse/frontmatter/frontmatter.ts'
 import { parseCached } from '../../parse/markdown/parse.ts'
@@ -93,10 +94,8 @@ export function findSourcePassages(source: string, deck: Pick<Deck, 'language' |
   const start = getBodyOffset(source)
   const lines = new Set(deck.blocks.map(({ line }) => line))
   const headings = new Set(deck.blocks.filter(({ isHeading }) => isHeading).map(({ line }) => line))
-  const text = (blankOut(source.slice(0, start)) + blankHeadersAndFooters(source.slice(start))).replaceAll(
-    /<!--[\s\S]*?-->/g,
-    comment => comment.replaceAll(/[^\n]/g, COMMENT_FILLER),
-  )
+  const body = blankOut(source.slice(0, start)) + blankHeadersAndFooters(source.slice(start))
+  const text = replaceHtmlComments(body, comment => comment.source.replaceAll(/[^\n]/g, COMMENT_FILLER))
   const nodes = parseCached(text).children as Nodes[]
   const inner = nodes.some(({ type }) => type === 'heading') ? new Set<number>() : lines
   return nodes

@@ -4,7 +4,7 @@ import type { Slide } from '../src/model/slide.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { getSlideBlocks } from '../src/layout/fit/merge-slides.ts'
+import { getSlideBlocks } from '../src/layout/slides/merge-slides.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { sampleRuns } from './sweep.ts'
 

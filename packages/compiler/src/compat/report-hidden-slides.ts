@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { HidingResult } from '../model/hide-directives.ts'
-import { findHideDirective, isBoundary } from '../layout/fit/single-slide-directives.ts'
+import { findHideDirective, isBoundary } from '../layout/slides/single-slide-directives.ts'
 import { locateLine } from '../model/article.ts'
 import { getEndLine, getStartLine } from '../model/nodes.ts'
 import { overlaps } from '../model/slide.ts'

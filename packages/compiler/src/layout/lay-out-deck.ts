@@ -23,10 +23,10 @@ import { skipBoilerplate } from './selection/skip-boilerplate.ts'
 import { SLIDE_TRANSFORMS, SPLIT_TRANSFORMS } from './slide-transforms.ts'
 import { attachSpeakerNotes } from './slides/attach-speaker-notes.ts'
 import { buildSlides } from './slides/build-slides.ts'
-import { createClosingSlide, createCoverSlide } from './slides/cover-and-closing.ts'
-import { reportOmittedContent } from './slides/report-omitted-content.ts'
+import { createClosingSlide, createCoverSlide } from './title-slides/cover-and-closing.ts'
+import { reportOmittedContent } from './checks/report-omitted-content.ts'
 import { getTotalMinutes } from './slides/timing.ts'
-import { findUnmatchedEntries } from './slides/unmatched-config.ts'
+import { findUnmatchedEntries } from './checks/unmatched-config.ts'
 
 /** The steps in which an outline differs from an article. */
 export interface LayoutHooks {

@@ -3,7 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { Arrangement, SlideSpace } from '../layouts/definition.ts'
 import { parseContent } from '../layouts/content.ts'
 import { getPlacedBlocks, getRole, LAYOUT_NAMES, LAYOUTS, resolveLayout } from '../layouts/registry.ts'
-import { getAvailableHeight, getMeasuredTitle } from './title.ts'
+import { getAvailableHeight, getMeasuredTitle } from './fit-title.ts'
 
 /** Whether a slide's content was placed by a config or by the author's columns and pauses, and must stay as it is. */
 export function hasFixedLayout({ body, slots, props }: Slide): boolean {

@@ -2,7 +2,7 @@ import type { Code } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { CodeLayout, CodeLead } from './code-layout.ts'
 import type { FitContext } from './context.ts'
-import type { CodeLines } from './shorten-code-comments.ts'
+import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { LineRange } from './split-code.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
@@ -22,11 +22,11 @@ import {
   planCodeLayout,
   splitsInsideBlock,
 } from './code-layout.ts'
-import { getCodePartTitle } from './code-title.ts'
-import { fitLead } from './list.ts'
-import { shortenComments } from './shorten-code-comments.ts'
+import { getCodePartTitle } from '../titles/code-title.ts'
+import { fitLead } from './fit-list.ts'
+import { shortenComments } from '../selection/shorten-code-comments.ts'
 import { splitCode } from './split-code.ts'
-import { getAvailableHeight } from './title.ts'
+import { getAvailableHeight } from './fit-title.ts'
 
 /** Font size cap in px for split code, so that its parts look alike. */
 const MAX_PART_FONT_SIZE = 20

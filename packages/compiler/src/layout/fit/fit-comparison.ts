@@ -15,10 +15,10 @@ import {
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { measureCaption } from '../layouts/measure.ts'
 import { fitStack } from './fit-stacked-blocks.ts'
-import { fitLead } from './list.ts'
-import { condense } from './shorten-text.ts'
-import { setSlideSize, SPARE_HEIGHT } from './text.ts'
-import { getAvailableHeight } from './title.ts'
+import { fitLead } from './fit-list.ts'
+import { condense } from '../selection/shorten-text.ts'
+import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
+import { getAvailableHeight } from './fit-title.ts'
 
 /** Fits a comparison by reducing the font size, then shortening the sides and moving the full text to the notes. */
 export function fitComparison(slide: Slide, context: FitContext, refit: Refitter): Slide[] {

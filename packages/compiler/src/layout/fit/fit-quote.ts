@@ -6,9 +6,9 @@ import { flattenInline, sliceInline, splitSentences } from '../../text/prose/spl
 import { parseContent } from '../layouts/content.ts'
 import { arrangeQuote, parseQuote } from '../layouts/quote.ts'
 import { getSlideSpace } from './arrange-slide.ts'
-import { fitLead, splitEvenly } from './list.ts'
-import { condense } from './shorten-text.ts'
-import { getAvailableHeight } from './title.ts'
+import { fitLead, splitEvenly } from './fit-list.ts'
+import { condense } from '../selection/shorten-text.ts'
+import { getAvailableHeight } from './fit-title.ts'
 
 /** A quotation that needs more slides is shortened instead. */
 const MAX_PARTS = 4

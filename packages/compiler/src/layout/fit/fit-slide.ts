@@ -13,9 +13,9 @@ import { fitComparison } from './fit-comparison.ts'
 import { fitQuote } from './fit-quote.ts'
 import { fitStack, tryFitDiagramStack, tryFitStack } from './fit-stacked-blocks.ts'
 import { fitTable } from './fit-table.ts'
-import { fitList } from './list.ts'
-import { fitText, setSlideSize } from './text.ts'
-import { fitTitle } from './title.ts'
+import { fitList } from './fit-list.ts'
+import { fitText, setSlideSize } from './fit-text.ts'
+import { fitTitle } from './fit-title.ts'
 
 const FITTERS: Record<FitStrategy, (slide: Slide, context: FitContext, refit: Refitter) => Slide[]> = {
   text: fitText,

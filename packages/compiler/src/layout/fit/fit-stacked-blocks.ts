@@ -16,9 +16,9 @@ import {
   measureBlocks,
 } from '../../text/measure/heights.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
-import { condense, isAuthorsChoice } from './shorten-text.ts'
-import { setSlideSize, SPARE_HEIGHT } from './text.ts'
-import { getAvailableHeight } from './title.ts'
+import { condense, isAuthorsChoice } from '../selection/shorten-text.ts'
+import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
+import { getAvailableHeight } from './fit-title.ts'
 
 /** Smallest scale for a formula. Wider formulas are wrapped where possible. */
 const MIN_FORMULA_SCALE = 0.7

@@ -9,9 +9,9 @@ import { distributeColumnWidths, measureColumns, measureRowHeights } from '../..
 import { flattenInline } from '../../text/prose/split-sentences.ts'
 import { sum } from '../layouts/measure.ts'
 import { truncateInline } from '../selection/key-sentence.ts'
-import { fitLead, splitEvenly } from './list.ts'
-import { setSlideSize } from './text.ts'
-import { getAvailableHeight } from './title.ts'
+import { fitLead, splitEvenly } from './fit-list.ts'
+import { setSlideSize } from './fit-text.ts'
+import { getAvailableHeight } from './fit-title.ts'
 
 /** The most columns of each part, when a table is too wide for one slide. */
 const MAX_COLUMNS = 7

@@ -15,7 +15,7 @@ import { truncateInline } from '../selection/key-sentence.ts'
 import { fitsOnOneSlide } from './fit-slide.ts'
 import { flattenToLine } from './flatten-to-line.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
-import { getSlideBlocks } from './merge-slides.ts'
+import { getSlideBlocks } from '../slides/merge-slides.ts'
 import { reuseFit } from './reuse-fit.ts'
 
 const TYPE = { size: 16, lineHeight: 21 }

@@ -10,7 +10,7 @@ import { getRole, placeBlocks } from '../layouts/registry.ts'
 import { isProse } from '../selection/excerpts.ts'
 import { fitSlide } from './fit-slide.ts'
 import { headingToLabel } from './fit-stacked-blocks.ts'
-import { getSlideBlocks } from './merge-slides.ts'
+import { getSlideBlocks } from '../slides/merge-slides.ts'
 
 /** In characters. */
 const MIN_LENGTH_TO_CUT = 200

@@ -4,7 +4,7 @@ import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { createText } from '../../model/nodes.ts'
-import { toNoteBlock } from './normalize-blocks.ts'
+import { toNoteBlock } from '../sections/normalize-blocks.ts'
 
 function prefixAnswer(block: RootContent, language: string): RootContent {
   const prefix = createText(formatLabel('answer-prefix', language))

@@ -5,7 +5,7 @@ import type { SlideContext } from './create-slide.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
 import { overlaps } from '../../model/slide.ts'
-import { getSlideBlocks } from '../fit/merge-slides.ts'
+import { getSlideBlocks } from './merge-slides.ts'
 import { findDrawingCaptions, readCaptionCues } from './captions.ts'
 import { checkCaptionCount } from './find-captions.ts'
 

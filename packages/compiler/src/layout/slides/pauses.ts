@@ -3,7 +3,7 @@ import type { RootContent } from 'mdast'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
-import { mergeAfterPause } from '../fit/merge-slides.ts'
+import { mergeAfterPause } from './merge-slides.ts'
 
 /** Blocks that appear together. */
 interface Step {

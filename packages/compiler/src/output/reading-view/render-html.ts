@@ -12,8 +12,8 @@ import { describeDrawing } from '../describe-drawing.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { hasOwnMarkers } from '../../model/list-markers.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
-import { toDownloadNode } from '../../layout/slides/download-links.ts'
-import { toExternalUrl } from '../../layout/slides/resolve-links.ts'
+import { toDownloadNode } from '../../layout/links/download-links.ts'
+import { toExternalUrl } from '../../layout/links/resolve-links.ts'
 
 export interface HtmlRenderOptions {
   /** Returns a complete highlighted HTML element. Without it, code is plain. */

@@ -5,7 +5,7 @@ import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { replaceImagesWithAlt } from '../../transform/images/resolve-images.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
-import { canShareSlide, splitIntoGalleries } from './gallery.ts'
+import { canShareSlide, splitIntoGalleries } from '../layouts/gallery.ts'
 
 /**
  * Normalizes a section's blocks for slides: images get their own block, quotes with more than prose are unwrapped,

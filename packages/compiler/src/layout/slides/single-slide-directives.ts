@@ -6,7 +6,7 @@ import type { TransformContext } from '../transform-context.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { getRole } from '../layouts/registry.ts'
 import { mergeSlides } from './merge-on-request.ts'
-import { convertSlideToNotes } from './trim-to-duration.ts'
+import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
 
 export function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))

@@ -12,9 +12,9 @@ import { flattenInline } from '../../text/prose/split-sentences.ts'
 import { measureCaption } from '../layouts/measure.ts'
 import { KEY_SENTENCE_CAP } from '../selection/key-sentence.ts'
 import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
-import { condense, excerptParagraph } from './shorten-text.ts'
-import { fitText, setSlideSize, SPARE_HEIGHT } from './text.ts'
-import { getAvailableHeight } from './title.ts'
+import { condense, excerptParagraph } from '../selection/shorten-text.ts'
+import { fitText, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
+import { getAvailableHeight } from './fit-title.ts'
 
 /** Lengths to which an item's text is shortened, in turn, until it fits. */
 const LENGTH_CAPS = [KEY_SENTENCE_CAP, 120, 60, 20]

@@ -1,12 +1,12 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import type { FitContext } from './context.ts'
+import type { FitContext } from '../fit/context.ts'
 import { isLabel } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { createParagraph, sortByOrder } from '../../model/slide.ts'
-import { excludeExcerpts, isProse } from '../selection/excerpts.ts'
-import { listSentences, needsPrevious } from '../selection/passages.ts'
-import { fitSlide, fitsOnOneSlide } from './fit-slide.ts'
+import { excludeExcerpts, isProse } from './excerpts.ts'
+import { listSentences, needsPrevious } from './passages.ts'
+import { fitSlide, fitsOnOneSlide } from '../fit/fit-slide.ts'
 
 /** Keeps only the last sentence of an automatic caption if the rest would split its figure or displace the caption. */
 export function shortenCaption(slide: Slide, context: FitContext): Slide {

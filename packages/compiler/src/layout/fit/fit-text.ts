@@ -4,8 +4,8 @@ import type { FitContext } from './context.ts'
 import { sortByOrder } from '../../model/slide.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { getColumnBox, LAYOUTS } from '../layouts/registry.ts'
-import { condense, isAuthorsChoice } from './shorten-text.ts'
-import { countTitleLines, getAvailableHeight } from './title.ts'
+import { condense, isAuthorsChoice } from '../selection/shorten-text.ts'
+import { countTitleLines, getAvailableHeight } from './fit-title.ts'
 
 /** Height in px that must remain free at the large size. */
 export const SPARE_HEIGHT = 24

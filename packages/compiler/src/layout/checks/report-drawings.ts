@@ -7,8 +7,8 @@ import { MIN_DRAWING_SCALE } from '../../text/measure/drawing-scale.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { findNodes } from '../../text/prose/words.ts'
-import { getSlideBlocks } from '../fit/merge-slides.ts'
-import { getAvailableHeight } from '../fit/title.ts'
+import { getSlideBlocks } from '../slides/merge-slides.ts'
+import { getAvailableHeight } from '../fit/fit-title.ts'
 import { getRole } from '../layouts/registry.ts'
 
 /** The picture layout gives a drawing this much of its margins, in px. */

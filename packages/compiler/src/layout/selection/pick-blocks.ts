@@ -1,7 +1,7 @@
 /** How a section's blocks are reshaped for the layout that its author requested. */
-import type { BlockSelection, LayoutRequest } from './definition.ts'
+import type { BlockSelection, LayoutRequest } from '../layouts/definition.ts'
 import { getBlockKind, isText } from '../../model/blocks.ts'
-import { createRows, splitIntoSentences } from './content.ts'
+import { createRows, splitIntoSentences } from '../layouts/content.ts'
 
 /** The one paragraph that represents the section. */
 export function pickStatement({ selectText }: LayoutRequest): BlockSelection | undefined {

@@ -4,7 +4,7 @@ import { isLabel } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { repeatsTitle } from './continuation-titles.ts'
-import { appendToTitle } from './title.ts'
+import { appendToTitle } from '../fit/fit-title.ts'
 
 /** Maximum characters of a name in a title. */
 const MAX_NAME_LENGTH = 60

@@ -2,7 +2,7 @@
 import type { Paragraph } from 'mdast'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
-import type { SlideContext } from './create-slide.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
 

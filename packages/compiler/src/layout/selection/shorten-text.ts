@@ -2,8 +2,8 @@ import type { List, Paragraph, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
-import { selectKeySentences, truncateInline } from '../selection/key-sentence.ts'
-import { listSentences, needsPrevious } from '../selection/passages.ts'
+import { selectKeySentences, truncateInline } from './key-sentence.ts'
+import { listSentences, needsPrevious } from './passages.ts'
 
 const LENGTH_CAPS = [240, 160, 120, 80, 40]
 

@@ -10,9 +10,9 @@ import { parseContent } from '../layouts/content.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
 import { hasKeySentences, isProse } from '../selection/excerpts.ts'
-import { getSlideSpace } from './arrange-slide.ts'
-import { tryFitStack } from './fit-stacked-blocks.ts'
-import { getAvailableHeight } from './title.ts'
+import { getSlideSpace } from '../fit/arrange-slide.ts'
+import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
+import { getAvailableHeight } from '../fit/fit-title.ts'
 
 /** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
 const MAX_TEXT_LENGTH = 480

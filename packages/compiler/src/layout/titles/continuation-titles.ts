@@ -8,10 +8,10 @@ import { title } from '../../text/measure/geometry.ts'
 import { capitalizeInline, flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { placeBlocks } from '../layouts/registry.ts'
 import { isProse } from '../selection/excerpts.ts'
-import { hasFixedLayout } from './arrange-slide.ts'
+import { hasFixedLayout } from '../fit/arrange-slide.ts'
 import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
-import { getSlideBlocks } from './merge-slides.ts'
-import { countTitleLines } from './title.ts'
+import { getSlideBlocks } from '../slides/merge-slides.ts'
+import { countTitleLines } from '../fit/fit-title.ts'
 
 /** In characters. */
 const MAX_LABEL_LENGTH = 80

@@ -8,7 +8,7 @@ import { isNotesOnly } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { overlaps } from '../../model/slide.ts'
-import { getSlideBlocks } from '../fit/merge-slides.ts'
+import { getSlideBlocks } from '../slides/merge-slides.ts'
 
 function findImages(node: Nodes): Image[] {
   if (node.type === 'image') return [node]

@@ -5,22 +5,24 @@ export { buildReadingView } from './src/build-reading-view.ts'
 export { compile } from './src/compile.ts'
 export { findPublicIncludes } from './src/find-public-includes.ts'
 export { checkSlideOptions } from './src/layout/check-slide-options.ts'
-export { splitEvenly } from './src/layout/fit/fit-list.ts'
+export { splitEvenly } from './src/layout/fit/split-evenly.ts'
 export { RE_ATTRIBUTION } from './src/layout/layouts/quote.ts'
 export { LAYOUT_NAMES } from './src/layout/layouts/registry.ts'
 export { toLinkedPath } from './src/layout/links/download-links.ts'
 export { toRouteAlias } from './src/layout/links/route-aliases.ts'
 export { getSlideMinutes } from './src/layout/slides/timing.ts'
-export type { ArticleDefaults } from './src/model/article-meta.ts'
-export type { ArticleMeta } from './src/model/article-meta.ts'
-export type { CompileOptions, DownloadLink, DownloadLookup } from './src/model/compile-options.ts'
-export type { PublishedFile, SlideLookup } from './src/model/compile-options.ts'
-export type { TextLookup } from './src/model/compile-options.ts'
-/** Compiles an article to a Slidev deck or a reading view. */
-export type { BaseArticle } from './src/model/compile-options.ts'
-export type { DrawnDiagram } from './src/model/compile-options.ts'
-export type { Deck } from './src/model/deck.ts'
-export type { LinkTargets } from './src/model/deck.ts'
+export type { ArticleDefaults, ArticleMeta } from './src/model/article-meta.ts'
+export type {
+  CompileOptions,
+  DownloadLink,
+  DownloadLookup,
+  PublishedFile,
+  SlideLookup,
+  TextLookup,
+  BaseArticle,
+  DrawnDiagram,
+} from './src/model/compile-options.ts'
+export type { Deck, LinkTargets } from './src/model/deck.ts'
 export type { DiagnosticCode } from './src/model/diagnostic-codes.ts'
 export { DIAGNOSTIC_CODES } from './src/model/diagnostic-codes.ts'
 export type { Diagnostic } from './src/model/diagnostics.ts'
@@ -60,3 +62,4 @@ export { truncateUrl } from './src/transform/images/resolve-images.ts'
 export { listFileArguments } from './src/transform/scene-blocks/code-files.ts'
 export type { SceneCommand, SceneScript } from './src/transform/scene-blocks/parse-scene-block.ts'
 export { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './src/transform/scene-blocks/parse-scene-block.ts'
+/** Compiles an article to a Slidev deck or a reading view. */

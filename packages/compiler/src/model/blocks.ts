@@ -203,3 +203,8 @@ export function isCaptionList(block: RootContent): block is List {
 export function isText(block: RootContent): block is Paragraph {
   return block.type === 'paragraph' && !isImageBlock(block) && !block.data?.missing
 }
+
+/** Whether a block is a paragraph of text that a slide may show. */
+export function isProse(block: RootContent | undefined): block is Paragraph {
+  return block?.type === 'paragraph' && getBlockKind(block) === 'prose'
+}

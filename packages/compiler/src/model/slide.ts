@@ -114,3 +114,8 @@ export function splitSlide(slide: Slide, bodies: RootContent[][]): Slide[] {
 
 /** A block that can appear in a quote or a list item. */
 export type FlowBlock = BlockContent | DefinitionContent
+
+/** Returns the blocks of the body and all slots. */
+export function getSlideBlocks({ body, slots }: Slide): RootContent[] {
+  return [...body, ...slots.flatMap(({ nodes }) => nodes)]
+}

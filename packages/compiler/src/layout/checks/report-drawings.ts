@@ -7,7 +7,7 @@ import { MIN_DRAWING_SCALE } from '../../text/measure/drawing-scale.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { findNodes } from '../../text/prose/words.ts'
-import { getSlideBlocks } from '../slides/merge-slides.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
 import { getRole } from '../layouts/registry.ts'
 

@@ -7,8 +7,7 @@ import type { TransformContext } from '../transform-context.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
-import { overlaps } from '../../model/slide.ts'
-import { getSlideBlocks } from '../slides/merge-slides.ts'
+import { overlaps, getSlideBlocks } from '../../model/slide.ts'
 
 function findImages(node: Nodes): Image[] {
   if (node.type === 'image') return [node]

@@ -1,5 +1,5 @@
 import type { Slide } from '../../model/slide.ts'
-import { isProse } from '../selection/excerpts.ts'
+import { isProse } from '../../model/blocks.ts'
 import { arrangeInLayout, arrangeSlide, getSlideSpace } from './arrange-slide.ts'
 
 /** The layouts for text alone. The first gives the item's name more weight. */

@@ -23,7 +23,7 @@ import {
   splitsInsideBlock,
 } from './code-layout.ts'
 import { getCodePartTitle } from '../titles/code-title.ts'
-import { fitLead } from './fit-list.ts'
+import { fitLead } from './fit-lead.ts'
 import { shortenComments } from '../selection/shorten-code-comments.ts'
 import { splitCode } from './split-code.ts'
 import { getAvailableHeight } from './fit-title.ts'

@@ -15,7 +15,7 @@ import {
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { measureCaption } from '../layouts/measure.ts'
 import { fitStack } from './fit-stacked-blocks.ts'
-import { fitLead } from './fit-list.ts'
+import { fitLead } from './fit-lead.ts'
 import { condense } from '../selection/shorten-text.ts'
 import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'

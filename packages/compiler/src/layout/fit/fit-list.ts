@@ -1,23 +1,18 @@
-import type { List, ListItem, Paragraph, RootContent } from 'mdast'
-import type { FlowBlock, Slide } from '../../model/slide.ts'
+import type { List, ListItem, RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext } from './context.ts'
 import type { Sliceable } from './list-slices.ts'
-import { getItemMarker } from '../../model/list-markers.ts'
-import { createText, mergeTextNodes } from '../../model/nodes.ts'
-import { getLineOffsetOfBody, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { getLineOffsetOfBody, sortByOrder } from '../../model/slide.ts'
 import { body, columns, gaps } from '../../text/measure/geometry.ts'
 import { getItemGap, measureListItem } from '../../text/measure/heights.ts'
-import { flattenInline } from '../../text/prose/split-sentences.ts'
-import { measureCaption } from '../layouts/measure.ts'
-import { KEY_SENTENCE_CAP } from '../selection/key-sentence.ts'
 import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
-import { condense, excerptParagraph } from '../selection/shorten-text.ts'
 import { fitText, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { fitLead } from './fit-lead.ts'
+import { splitEvenly } from './split-evenly.ts'
+import { shortenItem, ITEM_LENGTH_CAPS, shortenNestedItem } from '../selection/shorten-list-item.ts'
 
-/** Lengths to which an item's text is shortened, in turn, until it fits. */
-const LENGTH_CAPS = [KEY_SENTENCE_CAP, 120, 60, 20]
 /** More items than this never fit on a slide, so they aren't measured. */
 const MAX_PIECES = 20
 /** Minimum number of items for a two-column list. */
@@ -102,24 +97,6 @@ function getItemsSource(slide: Slide, list: List): Slide['source'] {
   return first && last ? { first: first + above, last: last + above } : slide.source
 }
 
-/** Share of the available height that the text above a figure may take. */
-const MAX_LEAD_SHARE = 0.4
-
-/** Fits the text above a figure into its share of the height. */
-export function fitLead(
-  blocks: RootContent[],
-  availableHeight: number,
-  context: FitContext,
-): { shown: RootContent[]; moved: RootContent[]; height: number } {
-  if (blocks.length === 0) return { shown: [], moved: [], height: 0 }
-  const { shown, moved } = condense(
-    blocks,
-    context.language,
-    some => measureCaption(some.filter(isParagraph)) <= availableHeight * MAX_LEAD_SHARE,
-  )
-  return { shown, moved, height: measureCaption(shown.filter(isParagraph)) }
-}
-
 /** An item as it is shown, and in full if that differs. */
 interface FittedItem {
   shown: Sliceable<ListItem>
@@ -151,13 +128,17 @@ function fitItems(
   }
 }
 
+function fitsItem(item: ListItem, availableHeight: number): boolean {
+  return measureListItem(item, columns.full, body, 'normal') <= availableHeight
+}
+
 function fitWholeItem(
   item: ListItem,
   availableHeight: number,
   { language, report }: FitContext,
   slide: Slide,
 ): FittedItem {
-  const short = restoreMarker(excerptItem(item, availableHeight, language), getItemMarker(item))
+  const short = shortenItem(item, language, some => fitsItem(some, availableHeight))
   const shown = { count: 1, slice: () => short }
   if (short === item) return { shown }
   if (item.children.length > 1)
@@ -171,10 +152,10 @@ function fitWholeItem(
 
 /** Cuts an item whose sublists are taller than a slide. Returns undefined if a child can't fit below its parents. */
 function fitTallParent(item: ListItem, availableHeight: number, { language }: FitContext): FittedItem | undefined {
-  const fits = (some: ListItem) => measureListItem(some, columns.full, body, 'normal') <= availableHeight
+  const fits = (some: ListItem) => fitsItem(some, availableHeight)
   if (!item.children.some(child => child.type === 'list') || fits(item)) return undefined
   const whole = toSliceableItem(item, fits)
-  for (const cap of LENGTH_CAPS) {
+  for (const cap of ITEM_LENGTH_CAPS) {
     const slice = (from: number, to: number) => {
       const full = whole.slice(from, to)
       const short = shortenNestedItem(full, cap, language)
@@ -186,49 +167,6 @@ function fitTallParent(item: ListItem, availableHeight: number, { language }: Fi
   return undefined
 }
 
-/** Shortens the long paragraphs at every level. Returns the same item if there are none. */
-function shortenNestedItem(item: ListItem, cap: number, language: string): ListItem {
-  const children = item.children.map((child): FlowBlock => {
-    if (child.type === 'paragraph')
-      return flattenInline(child.children).length > cap ? excerptParagraph(child, cap, language) : child
-    if (child.type !== 'list') return child
-    const inner = child.children.map(sub => shortenNestedItem(sub, cap, language))
-    return inner.every((sub, at) => sub === child.children[at]) ? child : { ...child, children: inner }
-  })
-  return children.every((child, at) => child === item.children[at])
-    ? item
-    : restoreMarker({ ...item, children }, getItemMarker(item))
-}
-
-/** A key sentence from the middle of an item lacks the item's letter. */
-function restoreMarker(item: ListItem, marker: string | undefined): ListItem {
-  const [head, ...rest] = item.children
-  if (!marker || getItemMarker(item) === marker || head?.type !== 'paragraph') return item
-  return {
-    ...item,
-    children: [{ ...head, children: mergeTextNodes([createText(`${marker} `), ...head.children]) }, ...rest],
-  }
-}
-
-function excerptItem(item: ListItem, availableHeight: number, language: string): ListItem {
-  const [head] = item.children
-  if (head?.type !== 'paragraph') return item
-  if (measureListItem(item, columns.full, body, 'normal') <= availableHeight) return item
-  const shortenParagraph = (content: Paragraph, cap: number): Paragraph =>
-    flattenInline(content.children).length > cap
-      ? excerptParagraph(content, cap, language)
-      : { ...content, data: { ...content.data, excerpt: true } }
-  for (const cap of LENGTH_CAPS) {
-    const candidate: ListItem = {
-      ...item,
-      data: { ...item.data, excerpt: true },
-      children: [shortenParagraph(head, cap)],
-    }
-    if (measureListItem(candidate, columns.full, body, 'normal') <= availableHeight) return candidate
-  }
-  return { ...item, data: { ...item.data, excerpt: true }, children: [excerptParagraph(head, 20, language)] }
-}
-
 function fitsInColumns(items: ListItem[], availableHeight: number): boolean {
   if (items.length < MIN_FOR_COLUMNS || items.some(item => item.children.length > 1)) return false
   const heights = items.map(item => measureListItem(item, columns.half, body, 'normal') + gaps.item)
@@ -237,28 +175,4 @@ function fitsInColumns(items: ListItem[], availableHeight: number): boolean {
     heights.every(height => height <= 2 * line + gaps.item + 1) &&
     heights.reduce((sum, height) => sum + height, 0) / 2 + Math.max(...heights) <= availableHeight
   )
-}
-
-/**
- * Splits `count` items into the fewest parts that all fit, as evenly as possible (13 → 5, 4, 4). Range ends are
- * exclusive. A part with one item always counts as fitting.
- */
-export function splitEvenly(count: number, fits: (from: number, to: number) => boolean): [number, number][] {
-  for (let parts = 1; parts < count; parts++) {
-    const ranges = createEvenRanges(count, parts)
-    if (ranges.every(([from, to]) => to - from === 1 || fits(from, to))) return ranges
-  }
-  return createEvenRanges(count, Math.max(count, 1))
-}
-
-function createEvenRanges(count: number, parts: number): [number, number][] {
-  const size = Math.floor(count / parts)
-  const larger = count % parts
-  let from = 0
-  return Array.from({ length: parts }, (_, i): [number, number] => {
-    const to = from + size + (i < larger ? 1 : 0)
-    const range: [number, number] = [from, to]
-    from = to
-    return range
-  })
 }

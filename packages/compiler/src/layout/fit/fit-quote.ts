@@ -6,7 +6,8 @@ import { flattenInline, sliceInline, splitSentences } from '../../text/prose/spl
 import { parseContent } from '../layouts/content.ts'
 import { arrangeQuote, parseQuote } from '../layouts/quote.ts'
 import { getSlideSpace } from './arrange-slide.ts'
-import { fitLead, splitEvenly } from './fit-list.ts'
+import { fitLead } from './fit-lead.ts'
+import { splitEvenly } from './split-evenly.ts'
 import { condense } from '../selection/shorten-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 

@@ -4,8 +4,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph, isParagraph, sortByOrder, splitSlide } from '../../model/slide.ts'
+import { createParagraph, sortByOrder, splitSlide } from '../../model/slide.ts'
 import { MIN_DRAWING_SCALE } from '../../text/measure/drawing-scale.ts'
 import { body, code, columns, gaps } from '../../text/measure/geometry.ts'
 import {
@@ -16,7 +15,7 @@ import {
   measureBlocks,
 } from '../../text/measure/heights.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
-import { condense, isAuthorsChoice } from '../selection/shorten-text.ts'
+import { condense, isAuthorsChoice, explainsFormula } from '../selection/shorten-text.ts'
 import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 
@@ -90,8 +89,7 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
   if (whole) return [whole]
   const end = findSplitIndex(slide)
   const rest = slide.body.slice(end)
-  // "where n is …" is no slide of its own.
-  if (slide.body[end - 1]?.type === 'math' && rest.every(isParagraph) && /^\p{Ll}/u.test(toPlainText(rest))) {
+  if (explainsFormula(slide.body[end - 1], rest)) {
     const notes = sortByOrder([...slide.notes, ...excludeExcerpts(rest)])
     return refit({ ...slide, body: slide.body.slice(0, end), notes })
   }

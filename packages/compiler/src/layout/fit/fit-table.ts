@@ -1,4 +1,4 @@
-import type { PhrasingContent, Table, TableCell, TableRow } from 'mdast'
+import type { Table, TableCell, TableRow } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext } from './context.ts'
@@ -6,12 +6,12 @@ import { countHeaderRows } from '../../model/merged-cells.ts'
 import { sortByOrder } from '../../model/slide.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { distributeColumnWidths, measureColumns, measureRowHeights } from '../../text/measure/heights.ts'
-import { flattenInline } from '../../text/prose/split-sentences.ts'
 import { sum } from '../layouts/measure.ts'
-import { truncateInline } from '../selection/key-sentence.ts'
-import { fitLead, splitEvenly } from './fit-list.ts'
+import { fitLead } from './fit-lead.ts'
+import { splitEvenly } from './split-evenly.ts'
 import { setSlideSize } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { truncateCells } from '../selection/shorten-text.ts'
 
 /** The most columns of each part, when a table is too wide for one slide. */
 const MAX_COLUMNS = 7
@@ -126,16 +126,4 @@ function fitRows(table: Table, availableHeight: number): { tables: Table[]; shor
     return { ...shown, children: [...repeated, ...rows.slice(from, to)] }
   })
   return { tables, shortened }
-}
-
-function truncateCells(table: Table, cap: number): Table {
-  const truncate = (children: PhrasingContent[]) =>
-    flattenInline(children).length > cap ? truncateInline(children, cap) : children
-  return {
-    ...table,
-    children: table.children.map(row => ({
-      ...row,
-      children: row.children.map(cell => ({ ...cell, children: truncate(cell.children) })),
-    })),
-  }
 }

@@ -7,7 +7,7 @@ import { countDisplayLines } from '../../text/measure/display-text.ts'
 import { columns, getBodyHeight, title } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
-import { truncateInline } from '../selection/key-sentence.ts'
+import { truncateInline } from '../../text/prose/truncate-inline.ts'
 
 /** Reserves space for a part counter. */
 const PART_SUFFIX = createText(' (10/12)')
@@ -23,10 +23,10 @@ export function appendToTitle(content: PhrasingContent[], suffix: string): Phras
 /** Truncates a title that has too many lines, and puts the full title first in the notes. */
 export function fitTitle(slide: Slide, { report }: FitContext): Slide {
   const { maxLines } = LAYOUTS[slide.layout].title ?? title
-  if (measureTitleLines(slide) <= maxLines) return slide
+  if (countTitleLines(slide) <= maxLines) return slide
   let cap = toPlainText(slide.title).length
   let short = slide.title
-  while (cap > 8 && measureTitleLines({ ...slide, title: short }) > maxLines) {
+  while (cap > 8 && countTitleLines({ ...slide, title: short }) > maxLines) {
     cap = Math.floor(cap * 0.93)
     short = truncateInline(slide.title, cap)
   }
@@ -39,7 +39,8 @@ export function getMeasuredTitle({ title, isPart, props }: Slide): PhrasingConte
   return isPart && !props.part ? [...title, PART_SUFFIX] : title
 }
 
-function measureTitleLines(slide: Slide): number {
+/** Counts the lines of a slide's title, including its part counter. */
+export function countTitleLines(slide: Slide): number {
   const { size, width } = LAYOUTS[slide.layout].title ?? { size: title.size, width: getTitleWidth(slide) }
   return countDisplayLines(getMeasuredTitle(slide), size, width)
 }
@@ -49,14 +50,9 @@ function getTitleWidth(slide: Slide): number {
   return slide.config.actor ? columns.titleWithMap - 44 : columns.full
 }
 
-/** Counts the lines of a slide's title, including its part counter. */
-export function countTitleLines(slide: Slide): number {
-  return measureTitleLines(slide)
-}
-
 /** Returns the body height in px below the title. A formula makes the title taller. */
 export function getAvailableHeight(slide: Slide): number {
-  const lines = measureTitleLines(slide)
+  const lines = countTitleLines(slide)
   return (
     getBodyHeight(lines) -
     (slide.reservedHeight ?? 0) -

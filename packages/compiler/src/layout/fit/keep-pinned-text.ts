@@ -1,32 +1,17 @@
 import type { Paragraph, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from './context.ts'
-import { isLabel } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { splitSlide } from '../../model/slide.ts'
+import { splitSlide, getSlideBlocks } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { getRole, placeBlocks } from '../layouts/registry.ts'
-import { isProse } from '../selection/excerpts.ts'
+import { isProse } from '../../model/blocks.ts'
 import { fitSlide } from './fit-slide.ts'
 import { headingToLabel } from './fit-stacked-blocks.ts'
-import { getSlideBlocks } from '../slides/merge-slides.ts'
 
 /** In characters. */
 const MIN_LENGTH_TO_CUT = 200
-
-/** Pins everything on a slide, including its lists, quotations and columns. */
-export function pinFigures(slide: Slide): Slide {
-  const pin = (block: RootContent) =>
-    isLabel(block) ? block : ({ ...block, data: { ...block.data, isPinned: true } } as RootContent)
-  // An illustration's list is its steps.
-  if (slide.slots.some(({ markup }) => markup)) return slide
-  return {
-    ...slide,
-    body: slide.body.map(pin),
-    slots: slide.slots.map(slot => ({ ...slot, nodes: slot.nodes.map(pin) })),
-  }
-}
 
 function findParagraphs(node: RootContent): Paragraph[] {
   if (node.type === 'list' || node.type === 'listItem' || node.type === 'blockquote')

@@ -2,6 +2,10 @@
 import type { RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
+import { isReading, hasKeySentences } from './excerpts.ts'
+import { findIllustration, getSlideConfig } from '../slides/create-slide.ts'
+import { isProse } from '../../model/blocks.ts'
 
 const EXERCISE = '(?:exerci[sc]e|homework|assignment|übung|aufgabe|ejercicio|esercizio|exercício)(?:s|e?n)?'
 /** In an article, "Problem" and "Challenges" are ordinary headings. */
@@ -20,6 +24,17 @@ function startsWithLabel(node: RootContent): boolean {
   return RE_LABEL.test(toPlainText(label?.type === 'strong' ? label : node))
 }
 
-export function hasExercise({ title, above, blocks }: Section): boolean {
+function hasExercise({ title, above, blocks }: Section): boolean {
   return [...above, toPlainText(title)].some(heading => RE_HEADING.test(heading)) || blocks.some(startsWithLabel)
+}
+
+/** An exercise isn't summarized, unless its author has prepared the slide with key sentences or a deck config. */
+export function applyExerciseDensity(section: Section, context: SlideContext): SlideContext {
+  if (isReading(context) || !hasExercise(section) || findIllustration(section, context)) return context
+
+  const isConfigured = Object.keys(getSlideConfig(context, section.id)).length > 0
+  if (isConfigured || section.blocks.filter(isProse).some(hasKeySentences)) return context
+
+  const { article } = context
+  return { ...context, article: { ...article, meta: { ...article.meta, density: 'reading' } } }
 }

@@ -3,22 +3,19 @@ import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Sentence } from '../../model/mdast.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
-import { getBlockKind, isLabel } from '../../model/blocks.ts'
+import { isLabel, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { createParagraph, sortByOrder } from '../../model/slide.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { findBoldSentence, selectKeySentences } from './key-sentence.ts'
 import { selectOpening } from './passages.ts'
+import type { Slide } from '../../model/slide.ts'
 
 /** Content divided between a slide and its notes. */
 export interface ContentSplit {
   shown: RootContent[]
   notes: RootContent[]
-}
-
-export function isProse(block: RootContent | undefined): block is Paragraph {
-  return block !== undefined && isParagraph(block) && getBlockKind(block) === 'prose'
 }
 
 /** Whether the article asks for all its text on the slides. */
@@ -89,4 +86,17 @@ function sliceRange(children: PhrasingContent[], { start, end }: Sentence): Phra
 
 export function excludeExcerpts(blocks: RootContent[]): RootContent[] {
   return blocks.filter(block => !block.data?.excerpt)
+}
+
+/** Pins everything on a slide, including its lists, quotations and columns. */
+export function pinFigures(slide: Slide): Slide {
+  const pin = (block: RootContent) =>
+    isLabel(block) ? block : ({ ...block, data: { ...block.data, isPinned: true } } as RootContent)
+  // An illustration's list is its steps.
+  if (slide.slots.some(({ markup }) => markup)) return slide
+  return {
+    ...slide,
+    body: slide.body.map(pin),
+    slots: slide.slots.map(slot => ({ ...slot, nodes: slot.nodes.map(pin) })),
+  }
 }

@@ -4,11 +4,11 @@ import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Section } from '../../model/section.ts'
 import type { SlideText } from './select-text.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
-import { getBlockKind, isImageBlock, isLabel, isLeadIn, isNotesOnly } from '../../model/blocks.ts'
+import { getBlockKind, isImageBlock, isLabel, isLeadIn, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { weighTerms } from '../../text/prose/terms.ts'
 import { getRole } from '../layouts/registry.ts'
-import { hasKeySentences, isProse } from './excerpts.ts'
+import { hasKeySentences } from './excerpts.ts'
 import { isMarked, selectAllText, selectPassages } from './select-text.ts'
 
 /** The content of one slide: at most one figure, and the text around it. Each paragraph has its `selection`. */

@@ -3,12 +3,7 @@ import type { Sentence } from '../../model/mdast.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import { clauseStarters } from '../../text/word-lists/clauses.ts'
-import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { listSentences } from './passages.ts'
-
-/** Longest sentence shown in full, in characters. */
-export const KEY_SENTENCE_CAP = 300
 
 /** Fewer bold words are a run-in heading, not a sentence. */
 const MIN_BOLD_WORDS = 5
@@ -46,26 +41,4 @@ export function findBoldSentence(block: Paragraph, language: string): Sentence |
     start += text.length
   }
   return undefined
-}
-
-/** Good truncation points: before a bracket, after a comma, and before a conjunction. */
-const RE_PAUSE = new RegExp(`\\s\\(|[,;]\\s|\\s[:–—]\\s|\\s(?=${buildWordPattern(clauseStarters)}\\s)`, 'gi')
-
-/** Truncates at a word boundary (at a character in scripts without spaces) and adds an ellipsis. */
-export function truncateInline(children: PhrasingContent[], cap: number): PhrasingContent[] {
-  const flat = flattenInline(children)
-  if (flat.length <= cap) return children
-  let end = findTruncationPoint(flat.slice(0, cap - 1), cap)
-  if (/[\uD800-\uDBFF]/.test(flat[end - 1] ?? '')) end--
-  return [...sliceInline(children, 0, end), createText('…')]
-}
-
-/** Prefers to cut before an unclosed bracket, then at a clause, then at a space, unless that loses too much. */
-function findTruncationPoint(prefix: string, cap: number): number {
-  const bracket = prefix.lastIndexOf('(') > prefix.lastIndexOf(')') ? prefix.lastIndexOf(' (') : -1
-  if (bracket > cap * 0.4) return bracket
-  const clause = Math.max(...[...prefix.matchAll(RE_PAUSE)].map(({ index }) => index), -1)
-  if (clause > cap * 0.5) return clause
-  const space = prefix.lastIndexOf(' ')
-  return space > cap * 0.6 ? space : cap - 1
 }

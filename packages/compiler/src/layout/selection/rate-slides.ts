@@ -2,8 +2,8 @@ import type { Nodes } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { countWords, getTerms, scoreTerms, weighTerms } from '../../text/prose/terms.ts'
-import { isProse } from './excerpts.ts'
-import { getSlideBlocks } from '../slides/merge-slides.ts'
+import { isProse } from '../../model/blocks.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 import { isOptionalSection } from './optional-sections.ts'
 
 function hasBoldText(node: Nodes): boolean {

@@ -5,11 +5,19 @@ import type { Slide } from '../../model/slide.ts'
 import type { TermWeights } from '../../text/prose/terms.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import type { Passage } from './passages.ts'
-import { isCaption, isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
+import {
+  isCaption,
+  isImageBlock,
+  isLabel,
+  isLeadIn,
+  isUnfinishedSentence,
+  isProse,
+  isNotesOnly,
+} from '../../model/blocks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../../model/nodes.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import { hasKeySentences, isProse } from './excerpts.ts'
+import { hasKeySentences, isReading, excerptParagraphs } from './excerpts.ts'
 import { findBoldSentence } from './key-sentence.ts'
 import {
   continuesSentence,
@@ -20,11 +28,15 @@ import {
   selectCaption,
   selectOpening,
 } from './passages.ts'
+import type { ContentSplit } from './excerpts.ts'
+import { isParagraph } from '../../model/slide.ts'
 
 /** A section gets one text slide for this many words that aren't in a caption. */
 const WORDS_PER_SLIDE = 120
 /** The most prose that one slide shows in full, in words. */
-export const MAX_SLIDE_WORDS = 80
+const MAX_SLIDE_WORDS = 80
+/** Up to this many paragraphs after a section's last columns go to the notes. */
+const MAX_TRAILING_PARAGRAPHS = 2
 /** Passages compete within this many blocks, which keeps the time linear in a section's length. */
 const WINDOW_BLOCKS = 60
 /** A key sentence captions a figure that is at most this many blocks below it. */
@@ -39,7 +51,7 @@ export interface SlideText {
 
 const WHOLE: Sentence = { start: 0, end: Infinity }
 
-export function countBlockWords(blocks: RootContent[]): number {
+function countBlockWords(blocks: RootContent[]): number {
   return blocks.reduce((sum, block) => sum + countWords(toPlainText(block)), 0)
 }
 
@@ -72,6 +84,24 @@ export function isMarked(block: RootContent, { article }: Pick<SlideContext, 'ar
     block.data?.follows === 'pause' ||
     article.slideDirectives.some(({ line }) => line >= first && line <= last)
   )
+}
+
+/** Whether one slide could show all the prose, and the author hasn't chosen from it. */
+export function isBrief(blocks: RootContent[]): boolean {
+  const prose = blocks.filter(isProse)
+  return countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences)
+}
+
+/** Whether the end of a section, after its last columns, is too little for a slide of its own. */
+export function isShortRemainder(blocks: RootContent[], context: SlideContext): boolean {
+  const isOptional = (block: RootContent) => isNotesOnly(block) || (isProse(block) && !isMarked(block, context))
+  return !isReading(context) && blocks.length <= MAX_TRAILING_PARAGRAPHS && blocks.every(isOptional)
+}
+
+/** An item's description that is too long for a text slide shows its opening, like any other paragraph. */
+export function selectDescription(blocks: RootContent[], context: SlideContext): ContentSplit {
+  const isWhole = !context.rules.shortensDescriptions || countBlockWords(blocks) <= MAX_SLIDE_WORDS
+  return isWhole ? { shown: blocks, notes: [] } : excerptParagraphs(blocks.filter(isParagraph), context)
 }
 
 /** Selects the caption from the paragraphs between a figure and the previous one. */

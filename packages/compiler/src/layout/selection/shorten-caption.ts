@@ -1,10 +1,10 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from '../fit/context.ts'
-import { isLabel } from '../../model/blocks.ts'
+import { isLabel, isProse } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { createParagraph, sortByOrder } from '../../model/slide.ts'
-import { excludeExcerpts, isProse } from './excerpts.ts'
+import { excludeExcerpts } from './excerpts.ts'
 import { listSentences, needsPrevious } from './passages.ts'
 import { fitSlide, fitsOnOneSlide } from '../fit/fit-slide.ts'
 

@@ -1,9 +1,13 @@
-import type { List, Paragraph, RootContent } from 'mdast'
+import type { List, Paragraph, RootContent, Table } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
-import { selectKeySentences, truncateInline } from './key-sentence.ts'
+import { selectKeySentences } from './key-sentence.ts'
+import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { listSentences, needsPrevious } from './passages.ts'
+import { isProse } from '../../model/blocks.ts'
+import { isShort } from '../../text/prose/is-short.ts'
+import { toPlainText } from '../../model/nodes.ts'
 
 const LENGTH_CAPS = [240, 160, 120, 80, 40]
 
@@ -54,6 +58,17 @@ export function shortenToSentences(slide: Slide, language: string): Slide {
   return { ...slide, body, notes: sortByOrder([...slide.notes, ...moved]) }
 }
 
+/** A divider's text is read at a glance, so it keeps one sentence of each paragraph unless all are short. */
+export function shortenDividerText(slide: Slide, language: string): Slide {
+  const areAllShort = slide.body.filter(isProse).every(({ children }) => isShort(children))
+  return areAllShort ? slide : shortenToSentences(slide, language)
+}
+
+/** Whether text only continues the formula above it. "where n is …" is no slide of its own. */
+export function explainsFormula(above: RootContent | undefined, blocks: RootContent[]): boolean {
+  return above?.type === 'math' && blocks.every(isParagraph) && /^\p{Ll}/u.test(toPlainText(blocks))
+}
+
 /** Whether a block's loss deserves a warning. The compiler's own choice of text doesn't. */
 export function isAuthorsChoice(block: RootContent): boolean {
   return !isParagraph(block) || block.data?.keys !== undefined
@@ -82,4 +97,12 @@ function excerptList(list: List, cap: number, language: string): List {
     return { ...item, children: [excerptBlock] }
   })
   return { ...list, children, data: { ...list.data, excerpt: true } }
+}
+
+export function truncateCells(table: Table, cap: number): Table {
+  const rows = table.children.map(row => ({
+    ...row,
+    children: row.children.map(cell => ({ ...cell, children: truncateInline(cell.children, cap) })),
+  }))
+  return { ...table, children: rows }
 }

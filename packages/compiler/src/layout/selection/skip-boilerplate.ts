@@ -1,11 +1,12 @@
 /** Finds text that is about the article rather than its subject. It stays in the notes and the reading view. */
 import type { Paragraph, RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
-import { isImageBlock, isItalic, isNavigation, isNotesOnly } from '../../model/blocks.ts'
+import { isImageBlock, isItalic, isNavigation, isNotesOnly, isProse, isLeadIn } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import { isProse } from './excerpts.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
+import { isMarked } from './select-text.ts'
 
 const RE_BYLINE = /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)(.+)$/iu
 /** Two to four words that start and end with a capital letter, or a name in a script without case. */
@@ -99,4 +100,12 @@ export function skipBoilerplate(
   ])
   const skip = (block: RootContent) => (skipped.has(block) && !isKept(block) ? skipBlock(block) : block)
   return { sections: sections.map(section => ({ ...section, blocks: section.blocks.map(skip) })), authors }
+}
+
+/** Skips a last sentence that only announces the subsections. */
+export function skipFinalLeadIn(blocks: RootContent[], context: SlideContext): RootContent[] {
+  const last = blocks.findLast(block => !isNotesOnly(block))
+  return blocks.map(block =>
+    block === last && isLeadIn(block) && !isMarked(block, context) ? skipBlock(block) : block,
+  )
 }

@@ -12,7 +12,6 @@ import {
   isCaptionList,
   isFurtherReading,
   isImageBlock,
-  isLeadIn,
   isNotesOnly,
   parseNamedItems,
   stripNameMarkup,
@@ -20,24 +19,19 @@ import {
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph, sortByOrder } from '../../model/slide.ts'
 import { mergeShellSessions } from '../../text/code/shell-sessions.ts'
-import { isShort } from '../../text/prose/is-short.ts'
 import { assignContinuationTitles } from '../titles/continuation-titles.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
-import { pinFigures } from '../fit/keep-pinned-text.ts'
+import { pinFigures, isReading, selectLead } from '../selection/excerpts.ts'
 import { mergeSections } from './merge-on-request.ts'
 import { mergeSlides } from './merge-slides.ts'
-import { shortenToSentences } from '../selection/shorten-text.ts'
 import { isChoiceList } from '../layouts/conditions.ts'
 import { getRole, placeBlocks } from '../layouts/registry.ts'
-import { hasKeySentences, isProse, isReading, selectLead } from '../selection/excerpts.ts'
-import { countBlockWords, isMarked, MAX_SLIDE_WORDS } from '../selection/select-text.ts'
-import { skipBlock, skipEmptyBlocks } from '../selection/skip-boilerplate.ts'
+import { skipEmptyBlocks, skipFinalLeadIn } from '../selection/skip-boilerplate.ts'
 import { skipDuplicateCode } from '../selection/skip-language-variants.ts'
 import { applyActivityTitles, markActivityHeadings } from '../titles/activity-headings.ts'
 import { buildSlidesWithNotes } from './attach-speaker-notes.ts'
 import { breakAtHiddenText } from './break-at-hidden-text.ts'
-import { createSlide, findIllustration, getLineSpan, getSlideConfig, resolveSectionConfig } from './create-slide.ts'
-import { hasExercise } from '../selection/detect-exercise.ts'
+import { createSlide, findIllustration, getLineSpan, resolveSectionConfig } from './create-slide.ts'
 import { attachDrawingCaptions } from './drawing-captions.ts'
 import { findCaptionList } from './find-captions.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from '../layouts/gallery.ts'
@@ -50,6 +44,9 @@ import { buildSlidesWithPauses } from './pauses.ts'
 import { createRequestedSlide } from './requested-layout.ts'
 import { reuseSectionSlides } from './reuse-section-slides.ts'
 import { splitAtColumns } from './split-at-columns.ts'
+import { applyExerciseDensity } from '../selection/detect-exercise.ts'
+import { isBrief } from '../selection/select-text.ts'
+import { shortenDividerText } from '../selection/shorten-text.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
 export function buildSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
@@ -63,20 +60,11 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
   }
   const slides = buildSlidesWithNotes(sections, context.language, section =>
     reuseSectionSlides(section, context, outline, own =>
-      buildSectionSlides(section, outline, getSectionContext(section, own)),
+      buildSectionSlides(section, outline, applyExerciseDensity(section, own)),
     ),
   )
   const titled = applyActivityTitles(slides, sections, context.language)
   return mergeSections(titled, structure.sections, { language: context.language, report: context.article.report })
-}
-
-/** An exercise isn't summarized, unless its author has prepared the slide with key sentences or a deck config. */
-function getSectionContext(section: Section, context: SlideContext): SlideContext {
-  const { article } = context
-  if (isReading(context) || !hasExercise(section) || findIllustration(section, context)) return context
-  const isConfigured = Object.keys(getSlideConfig(context, section.id)).length > 0
-  if (isConfigured || section.blocks.filter(isProse).some(hasKeySentences)) return context
-  return { ...context, article: { ...article, meta: { ...article.meta, density: 'reading' } } }
 }
 
 /** What a section's slides need to know about the other sections. */
@@ -216,9 +204,7 @@ function buildMergedSlides(blocks: RootContent[], input: SectionInput): Slide[] 
   const build = (showsAll: boolean) => mergeSlides(buildUnmergedSlides(blocks, input, showsAll))
   if (isReading(input.context)) return build(true)
 
-  const prose = blocks.filter(isProse)
-  const isBrief = countBlockWords(prose) <= MAX_SLIDE_WORDS && !prose.some(hasKeySentences)
-  const unabridged = isBrief ? build(true) : []
+  const unabridged = isBrief(blocks) ? build(true) : []
   return unabridged.length === 1 ? unabridged : build(false)
 }
 
@@ -239,14 +225,6 @@ function buildUnmergedSlides(blocks: RootContent[], input: SectionInput, showsAl
           ),
     ),
   ]
-}
-
-/** Skips a last sentence that only announces the subsections. */
-function skipFinalLeadIn(blocks: RootContent[], context: SlideContext): RootContent[] {
-  const last = blocks.findLast(block => !isNotesOnly(block))
-  return blocks.map(block =>
-    block === last && isLeadIn(block) && !isMarked(block, context) ? skipBlock(block) : block,
-  )
 }
 
 function hasDirectives({ annotations, isNamed, together }: Section): boolean {
@@ -276,9 +254,7 @@ function createSectionSlide(
 ): Slide {
   const { shown, notes } = selectLead(blocks, context)
   const slide = createSlide(section, config, { layout: 'section', body: shown, notes }, section)
-  return shown.filter(isProse).every(({ children }) => isShort(children))
-    ? slide
-    : shortenToSentences(slide, context.language)
+  return shortenDividerText(slide, context.language)
 }
 
 /** Puts two code blocks on one slide, each under its preceding text: side by side or stacked. */

@@ -1,7 +1,7 @@
 import type { List } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
-import { getSlideBlocks } from './merge-slides.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 
 /** Sets the click count of slides with an incremental list. Warns about `slide: incremental` without a list. */

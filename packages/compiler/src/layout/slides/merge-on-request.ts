@@ -9,7 +9,8 @@ import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { isPanorama } from '../layouts/conditions.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
-import { getSlideBlocks, joinSlides, rejoinLists } from './merge-slides.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
+import { joinSlides, rejoinLists } from './merge-slides.ts'
 import { shortenToSentences } from '../selection/shorten-text.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
 
@@ -29,7 +30,7 @@ export function mergeSections(slides: Slide[], sections: Section[], context: Fit
       return warnAndSkip('has nothing to merge: it is before a break or next to an empty section. Remove the directive')
     if ([...current, ...others].some(({ slots }) => slots.some(({ markup }) => markup)))
       return warnAndSkip("can't merge a scene or a diagram from the deck config. Remove the directive")
-    const merged = mergeSlides([...current, ...others], section.together, context)
+    const merged = mergeOnRequest([...current, ...others], section.together, context)
     if (!merged) {
       return warnAndSkip(
         `can't fit "${toPlainText(next.title)}" on this slide. Shorten either slide, or remove the directive`,
@@ -51,7 +52,7 @@ function findSectionSlides(slides: Slide[], id: string): Slide[] {
 }
 
 /** Merges slides for the directive on a line, with one sentence per paragraph if necessary. Undefined if they don't fit. */
-export function mergeSlides(slides: Slide[], line: number, { language, report }: FitContext): Slide | undefined {
+export function mergeOnRequest(slides: Slide[], line: number, { language, report }: FitContext): Slide | undefined {
   const whole = stackSlides(slides)
   const merged = whole ?? stackSlides(slides.map(slide => shortenToSentences(slide, language)))
   if (merged && !whole)

@@ -1,6 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import { isImageBlock, isLabel } from '../../model/blocks.ts'
+import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
@@ -9,10 +9,11 @@ import { isPanorama } from '../layouts/conditions.ts'
 import { parseContent } from '../layouts/content.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
-import { hasKeySentences, isProse } from '../selection/excerpts.ts'
+import { hasKeySentences } from '../selection/excerpts.ts'
 import { getSlideSpace } from '../fit/arrange-slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 
 /** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
 const MAX_TEXT_LENGTH = 480
@@ -145,11 +146,6 @@ export function rejoinLists(blocks: RootContent[]): RootContent[] {
       ? [...out.slice(0, -1), { ...last, children: [...last.children, ...block.children] }]
       : [...out, block]
   }, [])
-}
-
-/** Returns the blocks of the body and all slots. */
-export function getSlideBlocks({ body, slots }: Slide): RootContent[] {
-  return [...body, ...slots.flatMap(({ nodes }) => nodes)]
 }
 
 /** Places the text before or after an image beside it. */

@@ -3,16 +3,15 @@ import type { NamedItem } from '../../model/blocks.ts'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide, Slot } from '../../model/slide.ts'
-import type { ContentSplit } from '../selection/excerpts.ts'
 import type { SlideContext } from './create-slide.ts'
 import { stripNameMarkup } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
 import { removePlaceholders } from '../../transform/keep-heading-ids.ts'
 import { placeBlocks } from '../layouts/registry.ts'
-import { excerptParagraphs, selectLead } from '../selection/excerpts.ts'
-import { countBlockWords, MAX_SLIDE_WORDS } from '../selection/select-text.ts'
+import { selectLead } from '../selection/excerpts.ts'
 import { createSlide, getLineSpan, getSlideConfig } from './create-slide.ts'
+import { selectDescription } from '../selection/select-text.ts'
 
 /** Items longer than this on average, in characters, are each worth a slide. */
 const LONG_DESCRIPTION = 160
@@ -63,14 +62,6 @@ function getDescription({ description, item }: NamedItem, order?: number): RootC
   return description.length > 0 ? [{ ...block, data: { ...block.data, order, keys: from?.data?.keys } }] : []
 }
 
-/** A description that is too long for a text slide shows its opening, like any other paragraph. */
-function shortenDescription(item: NamedItem, context: SlideContext): ContentSplit {
-  const blocks = getDescription(item)
-  if (!context.rules.shortensDescriptions || countBlockWords(blocks) <= MAX_SLIDE_WORDS)
-    return { shown: blocks, notes: [] }
-  return excerptParagraphs(blocks.filter(isParagraph), context)
-}
-
 /** Whether each item of a name–description list gets a slide: the deck config has an entry for one, or they're long. */
 export function needsSlidePerItem(
   section: Section,
@@ -111,7 +102,7 @@ export function createNamedItemSlides(
     const illustration = context.illustrations.get(id)
     const rest = item.rest.map(block => ({ ...block, data: { ...block.data, order: 1 } }) as RootContent)
     const span = getLineSpan([item.item as unknown as RootContent], section, context)
-    const { shown, notes } = shortenDescription(item, context)
+    const { shown, notes } = selectDescription(getDescription(item), context)
     const slide = createSlide(
       inner,
       config,

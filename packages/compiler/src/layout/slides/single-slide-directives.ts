@@ -5,7 +5,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { getRole } from '../layouts/registry.ts'
-import { mergeSlides } from './merge-on-request.ts'
+import { mergeOnRequest } from './merge-on-request.ts'
 import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
 
 export function isBoundary(slide: Slide): boolean {
@@ -39,7 +39,7 @@ export function mergeWithNextSlide(slides: Slide[], { article, language, report 
       }
       const merged =
         [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) &&
-        mergeSlides([slide, next], line, { language, report })
+        mergeOnRequest([slide, next], line, { language, report })
       if (!merged) {
         report.warn(
           line,

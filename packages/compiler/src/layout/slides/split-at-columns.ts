@@ -3,14 +3,13 @@ import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide, Slot } from '../../model/slide.ts'
 import type { SlideContext } from './create-slide.ts'
-import { isImageBlock, isLabel, isLeadIn, isNotesOnly } from '../../model/blocks.ts'
+import { isImageBlock, isLabel, isLeadIn, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
-import { isProse, isReading } from '../selection/excerpts.ts'
-import { isMarked } from '../selection/select-text.ts'
 import { arrangeCodeCell, isCodeCell } from './code-cell.ts'
 import { createSlide, getLineSpan } from './create-slide.ts'
+import { isShortRemainder } from '../selection/select-text.ts'
 
 /** Consecutive blocks of a section. `beside` is their comparison slide if the source has them in two columns. */
 export interface BlockRun {
@@ -18,8 +17,6 @@ export interface BlockRun {
   beside?: Slide
 }
 
-/** Up to this many paragraphs after the last columns go to the notes. */
-const MAX_TRAILING_PARAGRAPHS = 2
 /** In characters. */
 const MAX_SIDE_TITLE_LENGTH = 60
 
@@ -59,11 +56,7 @@ export function splitAtColumns(
       before.blocks = withLead ? before.blocks.slice(0, -1) : before.blocks
       // A short remainder at the end of the section goes to the notes.
       const rest = blocks.slice(to)
-      const movesToNotes =
-        !isReading(context) &&
-        !isCell &&
-        rest.length <= MAX_TRAILING_PARAGRAPHS &&
-        rest.every(block => isNotesOnly(block) || (isProse(block) && !isMarked(block, context)))
+      const movesToNotes = !isCell && isShortRemainder(rest, context)
       out.push(
         { blocks: columnBlocks, beside: movesToNotes ? { ...beside, notes: [...beside.notes, ...rest] } : beside },
         { blocks: [] },

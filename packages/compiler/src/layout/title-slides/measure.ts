@@ -2,7 +2,7 @@ import type { PhrasingContent } from 'mdast'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { countDisplayLines, measureDisplayWidths } from '../../text/measure/display-text.ts'
 import { countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
-import { truncateInline } from '../selection/key-sentence.ts'
+import { truncateInline } from '../../text/prose/truncate-inline.ts'
 
 /** Scripts whose lines would touch at the tight leading of a large Latin title. */
 const RE_TALL_SCRIPT = /(?![\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{Script=Common}])\p{L}/u

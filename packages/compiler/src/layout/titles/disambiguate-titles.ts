@@ -3,7 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import { isLabel } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
-import { repeatsTitle } from './continuation-titles.ts'
+import { repeatsTitle } from '../selection/remove-repeated-title.ts'
 import { appendToTitle } from '../fit/fit-title.ts'
 
 /** Maximum characters of a name in a title. */

@@ -1,0 +1,40 @@
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import type { FitContext } from './context.ts'
+import { createReporter } from '../../model/diagnostics.ts'
+import { title as titleType } from '../../text/measure/geometry.ts'
+import { replayDiagnostics } from '../section-cache.ts'
+import { disambiguateTitles } from '../titles/disambiguate-titles.ts'
+import { fitWithPinnedText } from './keep-pinned-text.ts'
+import { reuseFit } from './reuse-fit.ts'
+import { shortenCaption } from '../selection/shorten-caption.ts'
+import { countTitleLines } from './fit-title.ts'
+import { getPartKey } from '../titles/number-parts.ts'
+
+/** A slide that is split is fitted again, because only then does its title need room for a part number. */
+function fitAsParts(slide: Slide, context: FitContext): Slide[] {
+  const report = createReporter('')
+  const { isPart: wasPart = false } = slide
+  const parts = fitWithPinnedText({ ...slide, isPart: wasPart }, { ...context, report })
+  if (parts.length > 1 !== wasPart) return fitWithPinnedText({ ...slide, isPart: !wasPart }, context)
+  replayDiagnostics(report, context.report)
+  return parts
+}
+
+/** Fits every slide, and splits those that need it. */
+export function splitToFit(input: Slide[], { article, language, report }: TransformContext): Slide[] {
+  const context: FitContext = { language, report, slideDirectives: article.slideDirectives }
+  const slides = disambiguateTitles(
+    input.map((slide): Slide => ({
+      ...reuseFit('caption', shortenCaption, slide, context),
+      originalKey: getPartKey(slide),
+    })),
+    (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
+  )
+  return slides.flatMap(slide =>
+    reuseFit('fit', fitAsParts, slide, context).map((part, i, [first]) => ({
+      ...part,
+      split: { nth: i + 1, line: first!.source.first },
+    })),
+  )
+}

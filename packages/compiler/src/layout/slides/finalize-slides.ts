@@ -1,0 +1,52 @@
+import type { Slide } from '../../model/slide.ts'
+import type { TransformContext } from '../transform-context.ts'
+import type { FitContext } from '../fit/context.ts'
+import { numberParts } from '../titles/number-parts.ts'
+import { trimToDuration } from '../selection/trim-to-duration.ts'
+import { getTotalMinutes } from './timing.ts'
+import { removeExcludedSlides, applySlideDirectives } from './single-slide-directives.ts'
+import { countTitleLines } from '../fit/fit-title.ts'
+import { fitWithPinnedText } from '../fit/keep-pinned-text.ts'
+import { LAYOUTS } from '../layouts/registry.ts'
+import type { RootContent } from 'mdast'
+import { attachInlineMathPunctuation, attachMathPunctuation } from './attach-math-punctuation.ts'
+
+/** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */
+export function finalizeSlides(fitted: Slide[], { article, language, report, options }: TransformContext): Slide[] {
+  const { slideDirectives } = article
+  const context: FitContext = { language, report, slideDirectives }
+  const numbered = numberParts(
+    options.minutes === undefined
+      ? fitted
+      : trimToDuration(fitted, options.minutes, some => getTotalMinutes(removeExcludedSlides(some)), report),
+  )
+  if (slideDirectives.length === 0) return numbered.map(finalizeSlide)
+  // A longer title leaves less room, so the slide is fitted again.
+  return applySlideDirectives(numbered, language)
+    .flatMap((slide, i) =>
+      countTitleLines(slide) > countTitleLines(numbered[i]!)
+        ? fitWithPinnedText({ ...slide, isPart: false }, context)
+        : [slide],
+    )
+    .map(finalizeSlide)
+}
+
+/** Final cleanup before output: attaches trailing punctuation to formulas and unbolds a fully bold lead. */
+function finalizeSlide(slide: Slide): Slide {
+  // In a stack, a bold line is a label for the blocks below it.
+  const normalizeWeight = LAYOUTS[slide.layout].fit === 'stack' ? (block: RootContent) => block : removeFullBold
+  return {
+    ...slide,
+    title: attachInlineMathPunctuation(slide.title),
+    body: slide.body.map(attachMathPunctuation).map(normalizeWeight),
+    slots: slide.slots.map(slot => ({ ...slot, nodes: slot.nodes.map(attachMathPunctuation) })),
+  }
+}
+
+/** Unwraps a fully bold paragraph. Its position as the lead already emphasizes it. */
+function removeFullBold(block: RootContent): RootContent {
+  const [only, ...others] = block.type === 'paragraph' ? block.children : []
+  return block.type === 'paragraph' && only?.type === 'strong' && others.length === 0
+    ? { ...block, children: only.children }
+    : block
+}

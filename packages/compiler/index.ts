@@ -13,14 +13,14 @@ export { toRouteAlias } from './src/layout/links/route-aliases.ts'
 export { getSlideMinutes } from './src/layout/slides/timing.ts'
 export type { ArticleDefaults, ArticleMeta } from './src/model/article-meta.ts'
 export type {
+  BaseArticle,
   CompileOptions,
   DownloadLink,
   DownloadLookup,
+  DrawnDiagram,
   PublishedFile,
   SlideLookup,
   TextLookup,
-  BaseArticle,
-  DrawnDiagram,
 } from './src/model/compile-options.ts'
 export type { Deck, LinkTargets } from './src/model/deck.ts'
 export type { DiagnosticCode } from './src/model/diagnostic-codes.ts'

@@ -1,11 +1,11 @@
 import type { Paragraph, PhrasingContent } from 'mdast'
+import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { describe, expect, it } from 'vitest'
 import { selectKeySentences } from '../src/layout/selection/key-sentence.ts'
-import { truncateInline } from '../src/text/prose/truncate-inline.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { flattenInline, splitSentences } from '../src/text/prose/split-sentences.ts'
-import remarkParse from 'remark-parse'
+import { truncateInline } from '../src/text/prose/truncate-inline.ts'
 
 function split(text: string, language = 'en'): string[] {
   return splitSentences(text, language).map(({ start, end }) => text.slice(start, end))

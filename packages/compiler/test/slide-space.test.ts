@@ -1,8 +1,8 @@
 import type { ImageLookup } from '../src/model/image-lookup.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { splitCode } from '../src/layout/fit/split-code.ts'
 import { countTitleLines } from '../src/layout/fit/fit-title.ts'
+import { splitCode } from '../src/layout/fit/split-code.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 
 const findImage: ImageLookup = url => ({

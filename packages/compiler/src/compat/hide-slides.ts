@@ -1,9 +1,9 @@
 import type { Article } from '../model/article.ts'
 import type { HiddenExtent, HidingResult } from '../model/hide-directives.ts'
 import type { Slide } from '../model/slide.ts'
-import { getSlideBlocks, overlaps } from '../model/slide.ts'
 import { findHideDirective, isBoundary } from '../layout/slides/single-slide-directives.ts'
 import { toPlainText } from '../model/nodes.ts'
+import { getSlideBlocks, overlaps } from '../model/slide.ts'
 import { hideWholeIncludes } from './hide-whole-includes.ts'
 
 /** Several slides can have the same lines, such as the columns of a wide table. Releases differ in CJK spaces. */

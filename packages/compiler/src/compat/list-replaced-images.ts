@@ -5,7 +5,7 @@ import type { PublicFilter } from '../transform/public-content.ts'
 import { createReporter } from '../model/diagnostics.ts'
 import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { getStartLine } from '../model/nodes.ts'
-import { findNodes } from '../text/prose/words.ts'
+import { findNodes } from '../model/tree.ts'
 import { normalizeArticle } from '../transform/normalize-article.ts'
 
 export interface ReplacedImage {

@@ -3,7 +3,7 @@ import type { Article } from '../model/article.ts'
 import type { HidingResult } from '../model/hide-directives.ts'
 import { findHideDirective, isBoundary } from '../layout/slides/single-slide-directives.ts'
 import { locateLine } from '../model/article.ts'
-import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { getLineRange } from '../model/nodes.ts'
 import { overlaps } from '../model/slide.ts'
 
 const EXACT_FORM = 'between <!-- slide: hide start --> and <!-- slide: hide end -->'
@@ -42,7 +42,7 @@ function reportPartlyHidden({ slides, extents }: HidingResult, article: Article)
 
   for (const block of article.tree.children) {
     const name = BLOCK_NAMES[block.type]
-    const lines = { first: getStartLine(block, article), last: getEndLine(block, article) }
+    const lines = getLineRange(block, article)
     if (!name || block.data?.footnote || !hidden.some(range => overlaps(range, lines))) continue
     if (!visible.some(({ source }) => overlaps(source, lines))) continue
 

@@ -10,6 +10,7 @@ import type { LayoutRules, LayoutVersion } from '../model/layout-rules.ts'
 import type { Slide } from '../model/slide.ts'
 import { createReporter } from '../model/diagnostics.ts'
 import { canDownloadImages, CURRENT_RULES, RELEASED_RULES } from '../model/layout-rules.ts'
+import { hasNode } from '../model/tree.ts'
 import { withCodeRules } from '../text/measure/code-symbols.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
 import { attachRules } from './attach-rules.ts'
@@ -33,10 +34,8 @@ function applyRules(article: Article, rules: LayoutRules): Article {
   return { ...article, tree: attachRules(restored, rules), report: createReporter(article.file) }
 }
 
-function hasRemoteImage(node: Nodes): boolean {
-  if (node.data?.remoteImages) return true
-  if (node.type === 'image') return node.data?.isDownloaded === true
-  return 'children' in node && node.children.some(hasRemoteImage)
+function isRemoteImage(node: Nodes): boolean {
+  return Boolean(node.data?.remoteImages) || (node.type === 'image' && node.data?.isDownloaded === true)
 }
 
 /**
@@ -59,7 +58,7 @@ export function resolveHideDirectives(
   })
   const releases = RELEASED_VERSIONS.map(createRelease)
   // The latest release can have downloaded an image that is now left out, such as a dark variant.
-  const hasRemoteImages = [deck, releases.at(-1)!].some(({ article }) => hasRemoteImage(article.tree))
+  const hasRemoteImages = [deck, releases.at(-1)!].some(({ article }) => hasNode(article.tree, isRemoteImage))
   if (hasRemoteImages) releases.push(...DOWNLOAD_VERSIONS.map(createRelease))
 
   const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))

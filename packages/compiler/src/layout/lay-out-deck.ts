@@ -11,11 +11,13 @@ import type { SlideTransform } from './slide-transforms.ts'
 import type { DeckContext } from './slides/create-slide.ts'
 import type { TransformContext } from './transform-context.ts'
 import { resolveBranding } from '../model/branding.ts'
-import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { getLineRange } from '../model/nodes.ts'
 import { overlaps } from '../model/slide.ts'
 import { applyDefaults } from '../parse/frontmatter/apply-defaults.ts'
 import { withAuthorFont } from '../text/measure/author-font.ts'
 import { joinCjkLines } from '../transform/join-cjk-lines.ts'
+import { reportOmittedContent } from './checks/report-omitted-content.ts'
+import { findUnmatchedEntries } from './checks/unmatched-config.ts'
 import { buildStructure } from './sections/build-structure.ts'
 import { joinDeckPages } from './sections/join-deck-pages.ts'
 import { isMarked } from './selection/select-text.ts'
@@ -23,10 +25,8 @@ import { skipBoilerplate } from './selection/skip-boilerplate.ts'
 import { SLIDE_TRANSFORMS, SPLIT_TRANSFORMS } from './slide-transforms.ts'
 import { attachSpeakerNotes } from './slides/attach-speaker-notes.ts'
 import { buildSlides } from './slides/build-slides.ts'
-import { createClosingSlide, createCoverSlide } from './title-slides/cover-and-closing.ts'
-import { reportOmittedContent } from './checks/report-omitted-content.ts'
 import { getTotalMinutes } from './slides/timing.ts'
-import { findUnmatchedEntries } from './checks/unmatched-config.ts'
+import { createClosingSlide, createCoverSlide } from './title-slides/cover-and-closing.ts'
 
 /** The steps in which an outline differs from an article. */
 export interface LayoutHooks {
@@ -122,9 +122,7 @@ function prepareSections(
   const isKept = (block: RootContent) =>
     keepsBoilerplate ||
     isMarked(block, { article }) ||
-    hiddenLines.some(lines =>
-      overlaps(lines, { first: getStartLine(block, article), last: getEndLine(block, article) }),
-    )
+    hiddenLines.some(lines => overlaps(lines, getLineRange(block, article)))
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
   const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })
   return { article: { ...article, meta }, structure: { ...structure, sections } }

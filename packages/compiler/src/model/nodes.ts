@@ -13,6 +13,15 @@ export function getEndLine(node: Nodes, { bodyLine }: { bodyLine: number }): num
   return (node.position?.end.line ?? 1) + bodyLine - 1
 }
 
+export function getLineRange(node: Nodes, article: { bodyLine: number }): { first: number; last: number } {
+  return { first: getStartLine(node, article), last: getEndLine(node, article) }
+}
+
+/** Returns a copy of a node with more fields in its `data`. */
+export function withData<T extends Nodes>(node: T, data: T['data']): T {
+  return { ...node, data: { ...node.data, ...data } }
+}
+
 /** Returns a node's visible text, with breakable white space collapsed. Images contribute their alt text. */
 export function toPlainText(node: Nodes | Nodes[]): string {
   return collectText(node)

@@ -119,3 +119,8 @@ export type FlowBlock = BlockContent | DefinitionContent
 export function getSlideBlocks({ body, slots }: Slide): RootContent[] {
   return [...body, ...slots.flatMap(({ nodes }) => nodes)]
 }
+
+/** Whether a slide shows a scene, an exercise or the deck config's illustration. */
+export function isIllustrated({ slots }: Slide): boolean {
+  return slots.some(({ markup }) => markup)
+}

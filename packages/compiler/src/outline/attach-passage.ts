@@ -1,8 +1,8 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Slide } from '../model/slide.ts'
 import type { CitableBlock } from './cited-article.ts'
-import { toNoteBlock } from '../layout/sections/normalize-blocks.ts'
 import { toExternalUrl } from '../layout/links/resolve-links.ts'
+import { toNoteBlock } from '../layout/sections/normalize-blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { isDiagram } from './slide-lines.ts'
 

@@ -3,21 +3,17 @@ import type { Reporter } from '../../model/diagnostics.ts'
 import type { FoundDrawing } from '../../model/image-lookup.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock } from '../../model/blocks.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
+import { findNodes } from '../../model/tree.ts'
 import { MIN_DRAWING_SCALE } from '../../text/measure/drawing-scale.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
-import { findNodes } from '../../text/prose/words.ts'
-import { getSlideBlocks } from '../../model/slide.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
 import { getRole } from '../layouts/registry.ts'
 
 /** The picture layout gives a drawing this much of its margins, in px. */
 const EXTRA_HEIGHT = 22
 const CAPTION_HEIGHT = 40
-
-function findImages(blocks: RootContent[]): Image[] {
-  return blocks.flatMap(block => findNodes(block, 'image'))
-}
 
 /** Estimates the scale at which a drawing fits beside or between the slide's other content. */
 function estimateScale({ data }: Image, slide: Slide): number {
@@ -28,11 +24,11 @@ function estimateScale({ data }: Image, slide: Slide): number {
   const blocks = getSlideBlocks(slide)
   const text = blocks.filter(block => !isImageBlock(block))
   const space = getAvailableHeight(slide) + EXTRA_HEIGHT - measureBlocks(text, columns.full, body, 'normal')
-  return (space / findImages(blocks).length - (data?.captionList ? CAPTION_HEIGHT : 0)) / height
+  return (space / findNodes(blocks, 'image').length - (data?.captionList ? CAPTION_HEIGHT : 0)) / height
 }
 
 function reportShrunkDrawings(slide: Slide, report: Reporter): void {
-  for (const image of findImages(getSlideBlocks(slide))) {
+  for (const image of findNodes(getSlideBlocks(slide), 'image')) {
     if (!image.data?.svgDrawing?.labels.length || estimateScale(image, slide) >= MIN_DRAWING_SCALE) continue
 
     const message = "the slide's other content makes this drawing's text too small. Keep only a title and one line"
@@ -48,12 +44,12 @@ function reportProblems({ file, lineOffset = 0, problems }: FoundDrawing, report
 }
 
 export function listSlideDrawings(slides: Slide[]): FoundDrawing[] {
-  return findImages(slides.flatMap(getSlideBlocks)).flatMap(({ data }) => data?.svgDrawing ?? [])
+  return findNodes(slides.flatMap(getSlideBlocks), 'image').flatMap(({ data }) => data?.svgDrawing ?? [])
 }
 
 /** Reports the problems of the drawings that some output shows, once for each. */
 export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], report: Reporter): void {
-  const images = findImages([...slides.flatMap(getSlideBlocks), ...publicBlocks])
+  const images = findNodes([...slides.flatMap(getSlideBlocks), ...publicBlocks], 'image')
   const drawings = images.flatMap(({ data }) => data?.svgDrawing ?? [])
   const byLocation = new Map(drawings.map(drawing => [`${drawing.file}:${drawing.lineOffset}`, drawing]))
 

@@ -4,14 +4,19 @@ import type { Illustration } from '../../model/illustration-types.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
+import { SKIP, visit } from 'unist-util-visit'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
-import { overlaps, getSlideBlocks } from '../../model/slide.ts'
+import { getSlideBlocks, overlaps } from '../../model/slide.ts'
 
-function findImages(node: Nodes): Image[] {
-  if (node.type === 'image') return [node]
-  return 'children' in node && !node.data?.skipped ? node.children.flatMap(findImages) : []
+function findUnskippedImages(block: Nodes): Image[] {
+  const images: Image[] = []
+  visit(block, node => {
+    if (node.type === 'image') images.push(node)
+    return node.data?.skipped ? SKIP : undefined
+  })
+  return images
 }
 
 /** The same file can be in the article twice. */
@@ -44,7 +49,7 @@ export function reportOmittedContent(
   const warn = (line: number, what: string, fix: string) =>
     report.warn(line, `this ${what} is on no slide. ${fix}`, 'content-omitted')
   const ids = new Set(slides.flatMap(({ id, mergedIds = [] }) => [id, id.split('/')[0], ...mergedIds]))
-  const images = new Set(slides.flatMap(getSlideBlocks).flatMap(findImages).map(getImageKey))
+  const images = new Set(slides.flatMap(getSlideBlocks).flatMap(findUnskippedImages).map(getImageKey))
   const markups = new Set(slides.flatMap(({ slots }) => slots.map(({ markup }) => markup)))
   const closingLine = article.directives.find(({ end }) => end)?.line ?? Infinity
 
@@ -55,7 +60,7 @@ export function reportOmittedContent(
     if (needsSlide && !ids.has(id)) warn(firstLine, `heading, “${toPlainText(section.title)}”,`, 'Add text below it')
     // The deck config's illustration replaces a section's images.
     if (illustrations.has(id)) continue
-    for (const image of blocks.filter(block => !isNotesOnly(block)).flatMap(findImages)) {
+    for (const image of blocks.filter(block => !isNotesOnly(block)).flatMap(findUnskippedImages)) {
       const line = getStartLine(image, article)
       if (!images.has(getImageKey(image)) && !isHidden(line))
         warn(line, image.data?.drawing ? 'diagram' : 'image', 'Move it below a heading of its own')

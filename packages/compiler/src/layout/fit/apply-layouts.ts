@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from './context.ts'
+import { isIllustrated } from '../../model/slide.ts'
 import { findCodeLabel } from '../../text/code/file-name.ts'
 import { escapeHtml } from '../../text/escape-html.ts'
 import { readBarValues } from '../layouts/bar-values.ts'
@@ -35,7 +36,7 @@ export function applyLayouts(fitted: Slide[], { language, report }: FitContext):
 /** Tells the layout's component how many blocks are its caption and its closing line, and whether it shows only output. */
 function addFrameProps(slide: Slide): Slide {
   const { body, slots, props } = slide
-  if (slots.some(({ markup }) => markup)) return slide
+  if (isIllustrated(slide)) return slide
   const { lead, figures, closing } = parseContent(body)
   const below = Number(props.closing ?? closing.length)
   const counts =

@@ -1,8 +1,8 @@
 import type { Code } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
+import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { CodeLayout, CodeLead } from './code-layout.ts'
 import type { FitContext } from './context.ts'
-import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { LineRange } from './split-code.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
@@ -12,6 +12,8 @@ import { code as codeType, padding } from '../../text/measure/geometry.ts'
 import { countCodeRows, getCodeLineLength } from '../../text/measure/heights.ts'
 import { measureFileBar, RE_BLANK_RUN } from '../layouts/code.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
+import { shortenComments } from '../selection/shorten-code-comments.ts'
+import { getCodePartTitle } from '../titles/code-title.ts'
 import {
   CODE_COSTS,
   CODE_WIDTH,
@@ -22,11 +24,9 @@ import {
   planCodeLayout,
   splitsInsideBlock,
 } from './code-layout.ts'
-import { getCodePartTitle } from '../titles/code-title.ts'
 import { fitLead } from './fit-lead.ts'
-import { shortenComments } from '../selection/shorten-code-comments.ts'
-import { splitCode } from './split-code.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { splitCode } from './split-code.ts'
 
 /** Font size cap in px for split code, so that its parts look alike. */
 const MAX_PART_FONT_SIZE = 20

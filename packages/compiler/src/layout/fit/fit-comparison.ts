@@ -14,9 +14,9 @@ import {
 } from '../../text/measure/heights.ts'
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { measureCaption } from '../layouts/measure.ts'
-import { fitStack } from './fit-stacked-blocks.ts'
-import { fitLead } from './fit-lead.ts'
 import { condense } from '../selection/shorten-text.ts'
+import { fitLead } from './fit-lead.ts'
+import { fitStack } from './fit-stacked-blocks.ts'
 import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 

@@ -1,8 +1,8 @@
 import type { RootContent } from 'mdast'
 import type { FitContext } from './context.ts'
-import { condense } from '../selection/shorten-text.ts'
-import { measureCaption } from '../layouts/measure.ts'
 import { isParagraph } from '../../model/slide.ts'
+import { measureCaption } from '../layouts/measure.ts'
+import { condense } from '../selection/shorten-text.ts'
 
 /** Share of the available height that the text above a figure may take. */
 const MAX_LEAD_SHARE = 0.4

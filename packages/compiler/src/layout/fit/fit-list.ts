@@ -3,15 +3,16 @@ import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext } from './context.ts'
 import type { Sliceable } from './list-slices.ts'
+import { withData } from '../../model/nodes.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../../model/slide.ts'
 import { body, columns, gaps } from '../../text/measure/geometry.ts'
 import { getItemGap, measureListItem } from '../../text/measure/heights.ts'
-import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
+import { ITEM_LENGTH_CAPS, shortenItem, shortenNestedItem } from '../selection/shorten-list-item.ts'
+import { fitLead } from './fit-lead.ts'
 import { fitText, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
-import { fitLead } from './fit-lead.ts'
+import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
 import { splitEvenly } from './split-evenly.ts'
-import { shortenItem, ITEM_LENGTH_CAPS, shortenNestedItem } from '../selection/shorten-list-item.ts'
 
 /** More items than this never fit on a slide, so they aren't measured. */
 const MAX_PIECES = 20
@@ -85,9 +86,7 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
 function unwrapSingleItem(list: List, [only, ...others]: ListItem[]): RootContent | undefined {
   const [block, ...more] = only?.children ?? []
   const isPlain = others.length + more.length === 0 && !list.ordered && typeof only?.checked !== 'boolean'
-  return isPlain && block?.type === 'paragraph'
-    ? { ...block, data: { ...block.data, order: list.data?.order } }
-    : undefined
+  return isPlain && block?.type === 'paragraph' ? withData(block, { order: list.data?.order }) : undefined
 }
 
 function getItemsSource(slide: Slide, list: List): Slide['source'] {
@@ -159,7 +158,7 @@ function fitTallParent(item: ListItem, availableHeight: number, { language }: Fi
     const slice = (from: number, to: number) => {
       const full = whole.slice(from, to)
       const short = shortenNestedItem(full, cap, language)
-      return short === full ? full : { ...short, data: { ...short.data, excerpt: true } }
+      return short === full ? full : withData(short, { excerpt: true })
     }
     if (Array.from({ length: whole.count }).every((_, at) => fits(slice(at, at + 1))))
       return { shown: { count: whole.count, slice }, whole }

@@ -5,11 +5,11 @@ import { isParagraph, sortByOrder } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { parseContent } from '../layouts/content.ts'
 import { arrangeQuote, parseQuote } from '../layouts/quote.ts'
+import { condense } from '../selection/shorten-text.ts'
 import { getSlideSpace } from './arrange-slide.ts'
 import { fitLead } from './fit-lead.ts'
-import { splitEvenly } from './split-evenly.ts'
-import { condense } from '../selection/shorten-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { splitEvenly } from './split-evenly.ts'
 
 /** A quotation that needs more slides is shortened instead. */
 const MAX_PARTS = 4

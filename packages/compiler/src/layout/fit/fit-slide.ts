@@ -4,16 +4,17 @@ import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isText } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { isIllustrated } from '../../model/slide.ts'
 import { parseContent, toCaptionedFigure } from '../layouts/content.ts'
 import { measureClosing } from '../layouts/measure.ts'
 import { getPlacedBlocks, getRole, LAYOUTS, placeBlocks, resolveLayout } from '../layouts/registry.ts'
 import { arrangeSlide, hasFixedLayout } from './arrange-slide.ts'
 import { fitCode, hasPartDirective } from './fit-code.ts'
 import { fitComparison } from './fit-comparison.ts'
+import { fitList } from './fit-list.ts'
 import { fitQuote } from './fit-quote.ts'
 import { fitStack, tryFitDiagramStack, tryFitStack } from './fit-stacked-blocks.ts'
 import { fitTable } from './fit-table.ts'
-import { fitList } from './fit-list.ts'
 import { fitText, setSlideSize } from './fit-text.ts'
 import { fitTitle } from './fit-title.ts'
 
@@ -50,7 +51,7 @@ function toFallbackLayout(input: Slide): Slide {
   const slide = { ...input, layout: resolveLayout(input.layout) }
   const { fit, slot } = LAYOUTS[slide.layout]
   if (getRole(slide) !== 'content') return slide
-  if (slide.slots.some(({ markup }) => markup)) return slot && fit ? slide : { ...slide, layout: 'picture' }
+  if (isIllustrated(slide)) return slot && fit ? slide : { ...slide, layout: 'picture' }
   const hasImage = slide.slots.length > 0 && slide.slots.every(({ nodes }) => nodes.every(isImageBlock))
   if (hasFixedLayout(slide)) return slide
   const isPlacedBesideImage = hasImage && slot && fit && (slide.config.picture || !slide.body.every(isText))

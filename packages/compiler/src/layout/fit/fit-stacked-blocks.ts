@@ -15,7 +15,7 @@ import {
   measureBlocks,
 } from '../../text/measure/heights.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
-import { condense, isAuthorsChoice, explainsFormula } from '../selection/shorten-text.ts'
+import { condense, explainsFormula, isAuthorsChoice } from '../selection/shorten-text.ts'
 import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 

@@ -3,15 +3,16 @@ import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext } from './context.ts'
 import { countHeaderRows } from '../../model/merged-cells.ts'
+import { withData } from '../../model/nodes.ts'
 import { sortByOrder } from '../../model/slide.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { distributeColumnWidths, measureColumns, measureRowHeights } from '../../text/measure/heights.ts'
 import { sum } from '../layouts/measure.ts'
+import { truncateCells } from '../selection/shorten-text.ts'
 import { fitLead } from './fit-lead.ts'
-import { splitEvenly } from './split-evenly.ts'
 import { setSlideSize } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
-import { truncateCells } from '../selection/shorten-text.ts'
+import { splitEvenly } from './split-evenly.ts'
 
 /** The most columns of each part, when a table is too wide for one slide. */
 const MAX_COLUMNS = 7
@@ -49,7 +50,7 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
     setSlideSize(
       {
         ...base,
-        body: [...(i === 0 ? lead.shown : []), cut ? { ...part, data: { ...part.data, excerpt: true } } : part],
+        body: [...(i === 0 ? lead.shown : []), cut ? withData(part, { excerpt: true }) : part],
         notes: i === 0 ? sortByOrder([...base.notes, ...(cut ? [table] : [])]) : [],
       },
       'small',
@@ -91,7 +92,7 @@ function pickColumns(table: Table, picked: number[], repeatsFirst: boolean): Tab
     ...row,
     children: picked.map((column, i) => {
       const cell = row.children[column] ?? ({ type: 'tableCell', children: [] } satisfies TableCell)
-      return i === 0 && repeatsFirst ? { ...cell, data: { ...cell.data, excerpt: true } } : cell
+      return i === 0 && repeatsFirst ? withData(cell, { excerpt: true }) : cell
     }),
   }))
   return { ...table, align: picked.map(column => table.align?.[column] ?? null), children }
@@ -122,7 +123,7 @@ function fitRows(table: Table, availableHeight: number): { tables: Table[]; shor
   if (rows.length === 0) return { tables: [shown], shortened }
   const parts = splitEvenly(rows.length, (from, to) => head + sum(heights.slice(from, to)) <= availableHeight)
   const tables = parts.map(([from, to], i): Table => {
-    const repeated = i === 0 ? header : header.map(row => ({ ...row, data: { ...row.data, excerpt: true } }))
+    const repeated = i === 0 ? header : header.map(row => withData(row, { excerpt: true }))
     return { ...shown, children: [...repeated, ...rows.slice(from, to)] }
   })
   return { tables, shortened }

@@ -6,8 +6,8 @@ import { createParagraph } from '../../model/slide.ts'
 import { countDisplayLines } from '../../text/measure/display-text.ts'
 import { columns, getBodyHeight, title } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
-import { LAYOUTS } from '../layouts/registry.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
+import { LAYOUTS } from '../layouts/registry.ts'
 
 /** Reserves space for a part counter. */
 const PART_SUFFIX = createText(' (10/12)')

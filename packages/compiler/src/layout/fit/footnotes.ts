@@ -4,14 +4,14 @@ import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
-import { createParagraph, getSlideBlocks } from '../../model/slide.ts'
+import { createParagraph, getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
 import { sliceInline } from '../../text/prose/split-sentences.ts'
+import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { replaceImagesWithAlt } from '../../transform/images/resolve-images.ts'
 import { createPublicFilter, findFootnoteNumbers } from '../../transform/public-content.ts'
 import { getRole } from '../layouts/registry.ts'
-import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { fitsOnOneSlide } from './fit-slide.ts'
 import { flattenToLine } from './flatten-to-line.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
@@ -95,7 +95,7 @@ export function reserveFootnoteSpace(slides: Slide[], context: TransformContext)
   return slides.flatMap(slide => {
     const footnotes = listFootnotes(slide, texts)
     // Title slides and scenes need their whole height.
-    const hasFrame = ['content', 'question'].includes(getRole(slide)) && slide.slots.every(({ markup }) => !markup)
+    const hasFrame = ['content', 'question'].includes(getRole(slide)) && !isIllustrated(slide)
     const isShown = !slide.directives?.some(({ hide, text }) => hide || text)
     const footnoteHeight = footnotes.length > 0 && hasFrame && isShown && layOutFootnotes(footnotes, MAX_HEIGHT)?.height
     const parts = footnoteHeight && reuseFit('footnotes', refitAboveFootnotes, { ...slide, footnoteHeight }, context)

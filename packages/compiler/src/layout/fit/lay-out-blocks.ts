@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import { fitsOnOneSlide } from './fit-slide.ts'
 import { placeBlocks } from '../layouts/registry.ts'
+import { fitsOnOneSlide } from './fit-slide.ts'
 
 /**
  * Puts blocks on a slide, in their order. The slide gets the fallback layout for their kind; the final one is chosen

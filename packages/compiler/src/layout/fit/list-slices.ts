@@ -4,6 +4,7 @@
  */
 import type { List, ListItem } from 'mdast'
 import type { FlowBlock } from '../../model/slide.ts'
+import { withData } from '../../model/nodes.ts'
 
 /** Content that can be cut into `count` pieces. Range ends are exclusive. */
 export interface Sliceable<T> {
@@ -13,7 +14,7 @@ export interface Sliceable<T> {
 
 /** Marks a block as a repetition of one that an earlier slide shows. */
 export function repeatBlock<T extends FlowBlock>(block: T): T {
-  return { ...block, data: { ...block.data, excerpt: true } }
+  return withData(block, { excerpt: true })
 }
 
 /** Returns the slices of those parts that a range of their pieces touches, with each part's index. */

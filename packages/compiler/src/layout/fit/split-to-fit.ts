@@ -4,12 +4,12 @@ import type { FitContext } from './context.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { title as titleType } from '../../text/measure/geometry.ts'
 import { replayDiagnostics } from '../section-cache.ts'
+import { shortenCaption } from '../selection/shorten-caption.ts'
 import { disambiguateTitles } from '../titles/disambiguate-titles.ts'
+import { getPartKey } from '../titles/number-parts.ts'
+import { countTitleLines } from './fit-title.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
 import { reuseFit } from './reuse-fit.ts'
-import { shortenCaption } from '../selection/shorten-caption.ts'
-import { countTitleLines } from './fit-title.ts'
-import { getPartKey } from '../titles/number-parts.ts'
 
 /** A slide that is split is fitted again, because only then does its title need room for a part number. */
 function fitAsParts(slide: Slide, context: FitContext): Slide[] {

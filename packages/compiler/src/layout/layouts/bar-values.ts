@@ -3,6 +3,7 @@ import type { Nodes, RootContent } from 'mdast'
 import { getRules } from '../../model/layout-rules.ts'
 import { hasMergedCells } from '../../model/merged-cells.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { hasNode, isParent } from '../../model/tree.ts'
 import { readUnit } from '../../text/prose/numbers.ts'
 import { isMeasurement } from './bar-units.ts'
 import { readReleasedBarValues } from './released-bar-values.ts'
@@ -57,12 +58,12 @@ export function listValueCells(block: RootContent | undefined): string[] | undef
 
 /** Without its markup, `~~90~~ 120` would be 90 120. */
 function countNumberParts(node: Nodes): number {
-  if ('children' in node) return node.children.map(countNumberParts).reduce((sum, count) => sum + count, 0)
+  if (isParent(node)) return node.children.map(countNumberParts).reduce((sum, count) => sum + count, 0)
   return readText(node).replace(RE_NON_DIGIT, '') ? 1 : 0
 }
 
 function hasDeletion(node: Nodes): boolean {
-  return node.type === 'delete' || ('children' in node && node.children.some(hasDeletion))
+  return hasNode(node, ({ type }) => type === 'delete')
 }
 
 /** Under `Cost (k€)`, 900 has the header's scale, and 1.2M its own. */

@@ -1,7 +1,7 @@
 import type { List, ListItem, Paragraph, RootContent } from 'mdast'
 import type { SlideContent } from './definition.ts'
 import { isText } from '../../model/blocks.ts'
-import { createText, mergeTextNodes } from '../../model/nodes.ts'
+import { createText, mergeTextNodes, withData } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 
@@ -44,7 +44,7 @@ export function toCaptionedFigure(blocks: RootContent[]): RootContent[] {
   if (first?.type !== 'paragraph' || first.children.length === 0 || rest.length > 0) return blocks
   const marker = createText(list.ordered ? `${list.start ?? 1}. ` : '– ')
   const caption = createParagraph(mergeTextNodes([marker, ...first.children]), list)
-  return blocks.map(block => (block === list ? { ...caption, data: { ...caption.data, listItem: list } } : block))
+  return blocks.map(block => (block === list ? withData(caption, { listItem: list }) : block))
 }
 
 export function restoreListItem(block: RootContent): RootContent {

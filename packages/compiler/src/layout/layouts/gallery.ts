@@ -1,8 +1,9 @@
-import type { Image, Paragraph, PhrasingContent, RootContent, Table, TableCell, TableRow } from 'mdast'
+import type { Image, Nodes, Paragraph, PhrasingContent, Table, TableCell, TableRow } from 'mdast'
 import type { ImageBlock } from '../../model/blocks.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
+import { hasNode } from '../../model/tree.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { countLines, toTextRuns, weights } from '../../text/measure/text-metrics.ts'
 
@@ -69,8 +70,8 @@ function createCaption(cells: TableCell[]): Paragraph {
   return { type: 'paragraph', children, position: cells[0]?.position }
 }
 
-function containsImage(node: RootContent): boolean {
-  return node.type === 'image' || ('children' in node && node.children.some(containsImage))
+export function containsImage(node: Nodes): boolean {
+  return hasNode(node, ({ type }) => type === 'image')
 }
 
 /** Parses a table with one row of images. The text in each image's column becomes its caption. */

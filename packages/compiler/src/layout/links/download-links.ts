@@ -2,7 +2,7 @@ import type { Link } from 'mdast'
 import type { DownloadLink } from '../../model/compile-options.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
-import { findNodes } from '../../text/prose/words.ts'
+import { findNodes } from '../../model/tree.ts'
 import { createPublicFilter } from '../../transform/public-content.ts'
 
 const RE_SUFFIX = /[?#]/

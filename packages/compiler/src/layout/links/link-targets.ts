@@ -2,6 +2,7 @@ import type { Nodes } from 'mdast'
 import type { LinkTargets } from '../../model/deck.ts'
 import type { PublicFilter } from '../../transform/public-content.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
+import { findNodes } from '../../model/tree.ts'
 import { toExternalUrl } from './resolve-links.ts'
 
 /** Maps the anchors of an article's public sections to their passages in the reading view. */
@@ -30,6 +31,6 @@ export function mapLinkTargets(
 
 /** Lists the links that lead neither to the web nor to an anchor of the article. */
 export function listRelativeLinks(node: Nodes): string[] {
-  const inner = 'children' in node ? (node.children as Nodes[]).flatMap(listRelativeLinks) : []
-  return node.type === 'link' && /^[^#]/.test(node.url) && !toExternalUrl(node.url) ? [node.url, ...inner] : inner
+  const urls = findNodes(node, 'link').map(({ url }) => url)
+  return urls.filter(url => /^[^#]/.test(url) && !toExternalUrl(url))
 }

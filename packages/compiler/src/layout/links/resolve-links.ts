@@ -1,9 +1,10 @@
-import type { Nodes, PhrasingContent, RootContent } from 'mdast'
+import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
 import { getStartLine } from '../../model/nodes.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { createDownloadResolver, suggestDownload, toDownloadNode } from './download-links.ts'
 import { createAnchorResolver } from './route-aliases.ts'
 
@@ -22,37 +23,34 @@ export function resolveLinks(slides: Slide[], context: TransformContext): Slide[
     'to a missing heading': [],
     'outside the deck': [],
   }
-  const resolve = (node: Nodes): Nodes[] => {
-    if (!('children' in node)) return [node]
-    const children = (node.children as Nodes[]).flatMap(resolve)
-    if (node.type !== 'link') return [{ ...node, children } as Nodes]
+
+  function resolveLink(node: Nodes): Nodes | Nodes[] | undefined {
+    if (node.type !== 'link') return undefined
     // An HTML anchor is parsed as a link without a URL.
-    if (node.url === '') return children
+    if (node.url === '') return node.children
+
     const lesson = options.findLink?.(node.url)
     const url = lesson ? lesson.href : resolveUrl(node.url, resolveAnchor)
-    if (url) return [{ ...node, url, children } as Nodes]
+    if (url) return { ...node, url }
 
     const download = lesson ? undefined : resolveDownload(node.url)
-    if (download)
-      return download.link
-        ? [toDownloadNode({ ...node, children: children as PhrasingContent[] }, download.link)]
-        : children
+    if (download) return download.link ? toDownloadNode(node, download.link) : node.children
 
-    broken[lesson || node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'].push({
-      url: node.url,
-      line: getStartLine(node, article),
-    })
-    return children
+    const where = lesson || node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'
+    broken[where].push({ url: node.url, line: getStartLine(node, article) })
+    return node.children
   }
-  const resolveAll = (blocks: RootContent[]) => blocks.flatMap(resolve) as RootContent[]
+
+  const resolveAll = (blocks: RootContent[]) => rewriteTree(blocks, { exit: resolveLink })
   const resolved = slides.map(slide => ({
     ...slide,
-    title: slide.title.flatMap(unwrapLinks),
+    title: rewriteTree(slide.title, { exit: unwrapLink }),
     body: resolveAll(slide.body),
     notes: resolveAll(slide.notes),
     footnotes: slide.footnotes && resolveAll(slide.footnotes),
     slots: slide.slots.map(slot => ({ ...slot, nodes: resolveAll(slot.nodes) })),
   }))
+
   for (const [where, links] of Object.entries(broken)) reportBrokenLinks(links, where, article)
   return resolved
 }
@@ -83,11 +81,8 @@ function reportBrokenLinks(links: BrokenLink[], where: string, { report }: Artic
   }
 }
 
-/** Replaces links with their text, for titles. */
-function unwrapLinks(node: PhrasingContent): PhrasingContent[] {
-  if (!('children' in node)) return [node]
-  const children = (node.children as PhrasingContent[]).flatMap(unwrapLinks)
-  return node.type === 'link' ? children : [{ ...node, children } as PhrasingContent]
+function unwrapLink(node: Nodes): Nodes[] | undefined {
+  return node.type === 'link' ? node.children : undefined
 }
 
 function resolveUrl(url: string, resolveAnchor: (anchor: string) => string | undefined): string | undefined {

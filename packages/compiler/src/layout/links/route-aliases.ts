@@ -1,6 +1,7 @@
 import type { Slide } from '../../model/slide.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import GithubSlugger, { slug } from 'github-slugger'
+import { getSlideBlocks } from '../../model/slide.ts'
 
 /** Routes that Slidev reserves. */
 const RESERVED = ['entry', 'overview', 'notes', 'notes-edit', 'presenter', 'print', 'export', 'play', 'slides']
@@ -38,9 +39,11 @@ export function findMovedSections(
     const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
     return target && hadSlide && !isHidden && !taken.has(id) && !taken.has(name) ? [[name, target.alias] as const] : []
   })
-  const labels = slides.flatMap(({ body, slots, alias }) =>
-    [...body, ...slots.flatMap(({ nodes }) => nodes)].flatMap(({ data }) =>
-      data?.formerId && !taken.has(toRouteAlias(data.formerId)) ? [[toRouteAlias(data.formerId), alias] as const] : [],
+  const labels = slides.flatMap(slide =>
+    getSlideBlocks(slide).flatMap(({ data }) =>
+      data?.formerId && !taken.has(toRouteAlias(data.formerId))
+        ? [[toRouteAlias(data.formerId), slide.alias] as const]
+        : [],
     ),
   )
   const covers = coverIds

@@ -10,9 +10,10 @@ import { createUniqueSlug, getSlugText, parseHeading } from '../../model/heading
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { isMediaFile } from '../../model/media.ts'
-import { createText, getEndLine, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { createText, getEndLine, getLineRange, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 import { overlaps } from '../../model/slide.ts'
+import { isParent } from '../../model/tree.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { getAlternativeSlugs } from './build-structure.ts'
 import { assignColumns } from './slidev-columns.ts'
@@ -67,7 +68,7 @@ function pinHeadingIds(article: Article): Article {
     if (block.type !== 'heading' || getId(block) === '') return block
 
     const slugText = createUniqueSlug(slugger, getSlugText(block), parseHeading(block).id)
-    return slugText === getId(block) ? block : { ...block, data: { ...block.data, slugText } }
+    return slugText === getId(block) ? block : withData(block, { slugText })
   })
   return { ...article, tree: { ...article.tree, children } }
 }
@@ -146,7 +147,7 @@ function joinHeadings(blocks: RootContent[], isConfigured: (id: string) => boole
 function isPlainText(node: Nodes): boolean {
   if (node.type === 'link') return node.url.endsWith(toPlainText(node))
   if (['image', 'inlineMath', 'footnoteReference'].includes(node.type)) return false
-  return !('children' in node) || node.children.every(isPlainText)
+  return !isParent(node) || node.children.every(isPlainText)
 }
 
 function listLines({ children }: Paragraph): string[] {
@@ -179,6 +180,52 @@ function readCover([heading, ...blocks]: RootContent[], { meta }: Article): Arti
   }
 }
 
+/** What joining one page needs to know about the deck. */
+interface PageContext {
+  article: Article
+  hidden: Slide['source'][]
+  isMarp: boolean
+  /** Whether the deck config has an entry for a heading or one of its items. */
+  isConfigured: (id: string) => boolean
+}
+
+/** The directives on one page. */
+type PageDirectives = Pick<Article, 'directives' | 'slideDirectives'>
+
+function listPageDirectives(article: Article, start: number, end = Infinity): PageDirectives {
+  const isInside = ({ offset }: PositionedDirective) => offset >= start && offset < end
+  return { directives: article.directives.filter(isInside), slideDirectives: article.slideDirectives.filter(isInside) }
+}
+
+function joinPage(blocks: RootContent[], own: PageDirectives, context: PageContext): RootContent[] {
+  const { article, hidden, isMarp, isConfigured } = context
+  const lines = isMarp ? blocks.map(keepLineBreaks) : blocks
+  if (own.directives.some(needsHeadings)) return lines
+
+  // The first heading would name the rest of the page, even if its own slide is hidden.
+  const isHidden = (block: RootContent) => hidden.some(range => overlaps(range, getLineRange(block, article)))
+  const hasHiddenSlide = blocks.some(isHidden) || own.slideDirectives.some(({ hide }) => hide)
+  if (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages) return lines
+
+  return joinHeadings(isMarp ? lines : addColumnsTitle(lines, isConfigured), isConfigured)
+}
+
+function listHeadingIds({ blocks }: Page): string[] {
+  return blocks.filter(block => block.type === 'heading').map(getId)
+}
+
+/** Whether no directive, config entry or later page needs the first page to stay a section. */
+function canBecomeCover(page: Page, next: Page, own: PageDirectives, context: PageContext): boolean {
+  const { article, hidden, isMarp, isConfigured } = context
+  if (own.directives.some(needsHeadings) || own.slideDirectives.length > 0) return false
+
+  const isContinued = !next.blocks.some(({ type }) => type === 'heading')
+  if (!isMarp && (isContinued || listHeadingIds(page).some(isConfigured))) return false
+
+  const last = Math.max(...page.blocks.map(block => getEndLine(block, article)))
+  return !hidden.some(range => overlaps(range, { first: 1, last }))
+}
+
 /**
  * Makes one section of each page of a Marp or Slidev deck, and the cover of its first page.
  * @param article any normalized article
@@ -189,42 +236,32 @@ export function joinDeckPages(article: Article, hidden: Slide['source'][], confi
   const isMarp = article.meta.tool === 'marp'
   const pages = isMarp ? splitIntoPages(article) : listSlidevPages(article)
   if (pages.length < 2) return article
-  const starts = listStarts(pages)
-  const directives = [...article.directives]
-  const isHidden = (block: RootContent) =>
-    hidden.some(range => overlaps(range, { first: getStartLine(block, article), last: getEndLine(block, article) }))
+
   // A list item that has a config entry keeps its own slide.
   const itemKeys = isMarp ? [] : Object.keys(config).filter(key => key.includes('/'))
   const density = itemKeys.length > 0 ? 'reading' : 'slides'
   const isConfigured = (id: string) => Object.hasOwn(config, id) || itemKeys.some(key => key.startsWith(`${id}/`))
+  const context: PageContext = { article, hidden, isMarp, isConfigured }
 
+  const starts = listStarts(pages)
+  const directives = [...article.directives]
   let meta = article.meta
-  const children = pages.flatMap(({ rule, blocks }, at): RootContent[] => {
+
+  const children = pages.flatMap((page, at): RootContent[] => {
     const start = starts[at]!
-    const isInside = ({ offset }: PositionedDirective) => offset >= start && offset < (starts[at + 1] ?? Infinity)
-    const own = article.directives.filter(isInside)
-    const lines = isMarp ? blocks.map(keepLineBreaks) : blocks
-    // The first heading would name the rest of the page, even if its own slide is hidden.
-    const hasHiddenSlide =
-      blocks.some(isHidden) || article.slideDirectives.some(directive => directive.hide && isInside(directive))
-    const keepsHeadings =
-      own.some(needsHeadings) || (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages)
-    const joined = keepsHeadings
-      ? lines
-      : joinHeadings(isMarp ? lines : addColumnsTitle(lines, isConfigured), isConfigured)
-    if (rule && joined[0]?.type !== 'heading' && !own.some(({ offset }) => offset === start))
-      directives.push({ break: true, config: {}, line: getStartLine(rule, article), offset: start })
-    if (at > 0 || own.some(needsHeadings) || article.slideDirectives.some(isInside)) return joined
-    // The next page continues this one's section.
-    if (!isMarp && !pages[1]!.blocks.some(({ type }) => type === 'heading')) return joined
-    const ids = blocks.filter(block => block.type === 'heading').map(getId)
-    if (!isMarp && ids.some(isConfigured)) return joined
-    const last = Math.max(...blocks.map(block => getEndLine(block, article)))
-    const cover = hidden.some(range => overlaps(range, { first: 1, last })) ? undefined : readCover(joined, article)
+    const own = listPageDirectives(article, start, starts[at + 1])
+    const joined = joinPage(page.blocks, own, context)
+
+    if (page.rule && joined[0]?.type !== 'heading' && !own.directives.some(({ offset }) => offset === start))
+      directives.push({ break: true, config: {}, line: getStartLine(page.rule, article), offset: start })
+
+    const cover = at === 0 && canBecomeCover(page, pages[1]!, own, context) && readCover(joined, article)
     if (!cover) return joined
+
     meta = cover
-    return [{ ...joined[0], data: { ...joined[0]?.data, isTitle: true, coverIds: ids } } as Heading]
+    return [withData(joined[0]!, { isTitle: true, coverIds: listHeadingIds(page) })]
   })
+
   return {
     ...article,
     meta: { ...meta, density: meta.density ?? density },

@@ -1,4 +1,5 @@
 import type { RootContent } from 'mdast'
+import { withData } from '../../model/nodes.ts'
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
 
 const RE_SLOT = new RegExp(`${SLOT_MARKER}([\\w.-]+?)-->`, 'g')
@@ -20,6 +21,6 @@ export function assignColumns(blocks: RootContent[], markdown: string, start: nu
   return blocks.map(block => {
     const slot = slots.findLast(({ offset }) => offset < (block.position?.start.offset ?? 0))
     const column = block.data?.footnote ? -1 : columns.indexOf(slot?.name ?? 'default')
-    return column < 0 ? block : ({ ...block, data: { ...block.data, side: { group, at: column } } } as RootContent)
+    return column < 0 ? block : withData(block, { side: { group, at: column } })
   })
 }

@@ -3,7 +3,7 @@ import type { SlideConfig } from '../../model/deck-config.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { Section, SectionOptions } from '../../model/section.ts'
 import { isImageBlock } from '../../model/blocks.ts'
-import { createText, toPlainText } from '../../model/nodes.ts'
+import { createText, toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 
 export function mergeDirectives(directives: PositionedDirective[]): SectionOptions {
@@ -32,9 +32,7 @@ function findVisibilityDirective(
 /** Flags a block that `slide: skip` or `slide: text` keeps off the slides. */
 export function markIfSkipped(block: RootContent, directives: PositionedDirective[]): RootContent {
   const { skip, text: isTextOnly } = findVisibilityDirective(block, directives) ?? {}
-  return skip || isTextOnly
-    ? ({ ...block, data: { ...block.data, skipped: true, ...(skip && { private: true }) } } as RootContent)
-    : block
+  return skip || isTextOnly ? withData(block, { skipped: true, ...(skip && { private: true }) }) : block
 }
 
 /** Marks the first block after each `pause` directive. */
@@ -44,7 +42,7 @@ function markPauses(blocks: RootContent[], directives: PositionedDirective[]): R
     const isPast = (offset: number) => !block.data?.footnote && offset <= (block.position?.start.offset ?? -1)
     const count = offsets.findLastIndex(isPast) + 1
     offsets.splice(0, count)
-    return count > 0 ? ({ ...block, data: { ...block.data, follows: 'pause' } } as RootContent) : block
+    return count > 0 ? withData(block, { follows: 'pause' }) : block
   })
 }
 

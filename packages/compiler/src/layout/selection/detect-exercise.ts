@@ -1,11 +1,11 @@
 /** Finds the sections that set a task, whose text the audience needs in full. */
 import type { RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
-import { toPlainText } from '../../model/nodes.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
-import { isReading, hasKeySentences } from './excerpts.ts'
-import { findIllustration, getSlideConfig } from '../slides/create-slide.ts'
 import { isProse } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { findIllustration, getSlideConfig } from '../slides/create-slide.ts'
+import { hasKeySentences, isReading } from './excerpts.ts'
 
 const EXERCISE = '(?:exerci[sc]e|homework|assignment|übung|aufgabe|ejercicio|esercizio|exercício)(?:s|e?n)?'
 /** In an article, "Problem" and "Challenges" are ordinary headings. */

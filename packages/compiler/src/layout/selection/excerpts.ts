@@ -2,15 +2,15 @@
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Sentence } from '../../model/mdast.ts'
+import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { isLabel, isProse } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph, sortByOrder } from '../../model/slide.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
+import { createParagraph, isIllustrated, sortByOrder } from '../../model/slide.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { findBoldSentence, selectKeySentences } from './key-sentence.ts'
 import { selectOpening } from './passages.ts'
-import type { Slide } from '../../model/slide.ts'
 
 /** Content divided between a slide and its notes. */
 export interface ContentSplit {
@@ -48,6 +48,11 @@ export function selectLead(blocks: RootContent[], context: SlideContext, config:
   return { shown, notes: sortByOrder([...notes, ...blocks.filter(block => !taken.has(block))]) }
 }
 
+/** With `picture alone`, an image has no text. */
+export function selectImageLead(blocks: RootContent[], context: SlideContext, config: SlideConfig): ContentSplit {
+  return selectLead(blocks, context, config.picture === 'alone' ? { lead: false } : config)
+}
+
 /** Shows each paragraph's selection. One that isn't shown in full is also in the notes. */
 export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext): ContentSplit {
   if (isReading(context)) {
@@ -65,7 +70,7 @@ export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext
     if (!children) continue
     const shown = isWhole ? block : createParagraph(children, block, true)
     const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { leadsToFigure: block.data?.leadsToFigure }
-    split.shown.push({ ...shown, data: { ...shown.data, ...marks } })
+    split.shown.push(withData(shown, { ...marks }))
   }
   return split
 }
@@ -90,10 +95,9 @@ export function excludeExcerpts(blocks: RootContent[]): RootContent[] {
 
 /** Pins everything on a slide, including its lists, quotations and columns. */
 export function pinFigures(slide: Slide): Slide {
-  const pin = (block: RootContent) =>
-    isLabel(block) ? block : ({ ...block, data: { ...block.data, isPinned: true } } as RootContent)
+  const pin = (block: RootContent) => (isLabel(block) ? block : withData(block, { isPinned: true }))
   // An illustration's list is its steps.
-  if (slide.slots.some(({ markup }) => markup)) return slide
+  if (isIllustrated(slide)) return slide
   return {
     ...slide,
     body: slide.body.map(pin),

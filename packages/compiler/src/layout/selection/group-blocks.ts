@@ -2,10 +2,10 @@ import type { Paragraph, RootContent } from 'mdast'
 import type { ImageBlock } from '../../model/blocks.ts'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Section } from '../../model/section.ts'
-import type { SlideText } from './select-text.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
+import type { SlideText } from './select-text.ts'
 import { getBlockKind, isImageBlock, isLabel, isLeadIn, isNotesOnly, isProse } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { weighTerms } from '../../text/prose/terms.ts'
 import { getRole } from '../layouts/registry.ts'
 import { hasKeySentences } from './excerpts.ts'
@@ -86,7 +86,7 @@ function applySelection(block: Paragraph, slide: SlideText, isFirst: boolean, co
   const range = isHeading ? { start: 0, end: Infinity } : slide.ranges.get(block)
   const isReplaced = range && !isHeading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
   const leadsToFigure = (block.data?.order ?? 0) < (slide.figure?.data?.order ?? -1)
-  return { ...block, data: { ...block.data, selection: range && !isReplaced ? range : false, leadsToFigure } }
+  return withData(block, { selection: range && !isReplaced ? range : false, leadsToFigure })
 }
 
 /** Joins the images of one line or table row. */

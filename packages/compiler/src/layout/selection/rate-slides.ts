@@ -1,14 +1,10 @@
-import type { Nodes } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import { toPlainText } from '../../model/nodes.ts'
-import { countWords, getTerms, scoreTerms, weighTerms } from '../../text/prose/terms.ts'
 import { isProse } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
+import { hasNode } from '../../model/tree.ts'
+import { countWords, getTerms, scoreTerms, weighTerms } from '../../text/prose/terms.ts'
 import { isOptionalSection } from './optional-sections.ts'
-
-function hasBoldText(node: Nodes): boolean {
-  return node.type === 'strong' || ('children' in node && (node.children as Nodes[]).some(hasBoldText))
-}
 
 /**
  * Rates each slide's importance from 0 up: by how much of the article's vocabulary it has, and more for bold text or a
@@ -29,7 +25,7 @@ export function rateSlides(slides: Slide[]): number[] {
     const isOptional = [...slide.section, titles[at] ?? ''].some(isOptionalSection)
     const score =
       (1 + scoreTerms(getTerms(text), countWords(text), weights)) *
-      (blocks.some(hasBoldText) ? 1.6 : 1) *
+      (hasNode(blocks, ({ type }) => type === 'strong') ? 1.6 : 1) *
       (blocks.some(block => block.position && !isProse(block)) ? 1.3 : 1) *
       0.8 ** slide.section.length
     return { slide, score: isOptional ? 0 : score }

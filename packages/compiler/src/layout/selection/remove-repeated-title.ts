@@ -1,9 +1,9 @@
 import type { PhrasingContent } from 'mdast'
-import { toPlainText } from '../../model/nodes.ts'
 import type { Slide } from '../../model/slide.ts'
-import { isParagraph, createParagraph, getSlideBlocks } from '../../model/slide.ts'
 import { isImageBlock } from '../../model/blocks.ts'
-import { flattenInline, capitalizeInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { createParagraph, getSlideBlocks, isParagraph } from '../../model/slide.ts'
+import { capitalizeInline, flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { hasFixedLayout } from '../fit/arrange-slide.ts'
 import { placeBlocks } from '../layouts/registry.ts'
 

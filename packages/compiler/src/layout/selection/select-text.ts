@@ -4,20 +4,22 @@ import type { Sentence } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TermWeights } from '../../text/prose/terms.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
+import type { ContentSplit } from './excerpts.ts'
 import type { Passage } from './passages.ts'
 import {
   isCaption,
   isImageBlock,
   isLabel,
   isLeadIn,
-  isUnfinishedSentence,
-  isProse,
   isNotesOnly,
+  isProse,
+  isUnfinishedSentence,
 } from '../../model/blocks.ts'
-import { getEndLine, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { getLineRange, toPlainText } from '../../model/nodes.ts'
+import { isParagraph } from '../../model/slide.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import { hasKeySentences, isReading, excerptParagraphs } from './excerpts.ts'
+import { excerptParagraphs, hasKeySentences, isReading } from './excerpts.ts'
 import { findBoldSentence } from './key-sentence.ts'
 import {
   continuesSentence,
@@ -28,8 +30,6 @@ import {
   selectCaption,
   selectOpening,
 } from './passages.ts'
-import type { ContentSplit } from './excerpts.ts'
-import { isParagraph } from '../../model/slide.ts'
 
 /** A section gets one text slide for this many words that aren't in a caption. */
 const WORDS_PER_SLIDE = 120
@@ -78,7 +78,7 @@ function findRuns(blocks: RootContent[], isIncluded: (block: Paragraph) => boole
 
 /** Whether a directive asks for a block to be on a slide. */
 export function isMarked(block: RootContent, { article }: Pick<SlideContext, 'article'>): boolean {
-  const [first, last] = [getStartLine(block, article), getEndLine(block, article)]
+  const { first, last } = getLineRange(block, article)
   return (
     (isProse(block) && (hasKeySentences(block) || block.data?.paused === true)) ||
     block.data?.follows === 'pause' ||

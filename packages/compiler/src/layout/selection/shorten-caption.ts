@@ -4,9 +4,9 @@ import type { FitContext } from '../fit/context.ts'
 import { isLabel, isProse } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { createParagraph, sortByOrder } from '../../model/slide.ts'
+import { fitSlide, fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { excludeExcerpts } from './excerpts.ts'
 import { listSentences, needsPrevious } from './passages.ts'
-import { fitSlide, fitsOnOneSlide } from '../fit/fit-slide.ts'
 
 /** Keeps only the last sentence of an automatic caption if the rest would split its figure or displace the caption. */
 export function shortenCaption(slide: Slide, context: FitContext): Slide {

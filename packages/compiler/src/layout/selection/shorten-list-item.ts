@@ -1,9 +1,9 @@
 import type { ListItem, Paragraph } from 'mdast'
+import type { FlowBlock } from '../../model/slide.ts'
 import { getItemMarker } from '../../model/list-markers.ts'
+import { createText, mergeTextNodes, withData } from '../../model/nodes.ts'
 import { flattenInline } from '../../text/prose/split-sentences.ts'
 import { excerptParagraph } from './shorten-text.ts'
-import type { FlowBlock } from '../../model/slide.ts'
-import { mergeTextNodes, createText } from '../../model/nodes.ts'
 
 /** The lengths, in characters, to which an item's text is shortened in turn until it fits. */
 export const ITEM_LENGTH_CAPS = [300, 120, 60, 20]
@@ -22,9 +22,7 @@ export function shortenItem(item: ListItem, language: string, fits: (item: ListI
 
   for (const cap of ITEM_LENGTH_CAPS) {
     const isLong = flattenInline(head.children).length > cap
-    const excerpt = createExcerpt(
-      isLong ? excerptParagraph(head, cap, language) : { ...head, data: { ...head.data, excerpt: true } },
-    )
+    const excerpt = createExcerpt(isLong ? excerptParagraph(head, cap, language) : withData(head, { excerpt: true }))
     if (fits(excerpt)) return restoreMarker(excerpt, marker)
   }
 

@@ -1,13 +1,13 @@
 import type { List, Paragraph, RootContent, Table } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
-import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
-import { selectKeySentences } from './key-sentence.ts'
-import { truncateInline } from '../../text/prose/truncate-inline.ts'
-import { listSentences, needsPrevious } from './passages.ts'
 import { isProse } from '../../model/blocks.ts'
-import { isShort } from '../../text/prose/is-short.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { isShort } from '../../text/prose/is-short.ts'
+import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
+import { truncateInline } from '../../text/prose/truncate-inline.ts'
+import { selectKeySentences } from './key-sentence.ts'
+import { listSentences, needsPrevious } from './passages.ts'
 
 const LENGTH_CAPS = [240, 160, 120, 80, 40]
 

@@ -1,11 +1,11 @@
 /** Finds text that is about the article rather than its subject. It stays in the notes and the reading view. */
 import type { Paragraph, RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
-import { isImageBlock, isItalic, isNavigation, isNotesOnly, isProse, isLeadIn } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
+import { isImageBlock, isItalic, isLeadIn, isNavigation, isNotesOnly, isProse } from '../../model/blocks.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import type { SlideContext } from '../slides/create-slide.ts'
 import { isMarked } from './select-text.ts'
 
 const RE_BYLINE = /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)(.+)$/iu
@@ -22,7 +22,7 @@ const EDGE_BLOCKS = 3
 const MAX_NOTE_WORDS = 50
 
 export function skipBlock(block: RootContent): RootContent {
-  return { ...block, data: { ...block.data, skipped: true } } as RootContent
+  return withData(block, { skipped: true })
 }
 
 /** Moves bare anchors, navigation and missing-image placeholders to the notes, unless there is nothing else. */

@@ -2,6 +2,7 @@ import type { Code, RootContent } from 'mdast'
 import { isLabel } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
+import { skipBlock } from './skip-boilerplate.ts'
 
 /**
  * Groups of languages that can express the same thing. A style sheet shares names with its HTML, but doesn't duplicate
@@ -30,9 +31,7 @@ export function skipDuplicateCode(blocks: RootContent[]): RootContent[] {
       [block, ...(isLanguageLabel(blocks[at - 1]) ? [blocks[at - 1]!] : [])].forEach(one => duplicates.add(one))
     else shown = block.type === 'code' ? block : undefined
   })
-  return blocks.map(block =>
-    duplicates.has(block) ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent) : block,
-  )
+  return blocks.map(block => (duplicates.has(block) ? skipBlock(block) : block))
 }
 
 function isLanguageLabel(block: RootContent | undefined): boolean {

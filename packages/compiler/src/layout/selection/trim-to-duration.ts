@@ -1,13 +1,13 @@
 import type { RootContent } from 'mdast'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { Slide } from '../../model/slide.ts'
+import { isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
-import { excludeExcerpts, hasKeySentences } from './excerpts.ts'
-import { isProse } from '../../model/blocks.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { isInAppendix } from '../slides/timing.ts'
+import { excludeExcerpts, hasKeySentences } from './excerpts.ts'
 import { rateSlides } from './rate-slides.ts'
 
 /**

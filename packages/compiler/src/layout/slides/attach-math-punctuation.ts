@@ -1,16 +1,18 @@
-import type { Nodes, PhrasingContent } from 'mdast'
+import type { Parents, PhrasingContent, RootContent } from 'mdast'
 import { mergeTextNodes } from '../../model/nodes.ts'
+import { isParent, rewriteTree } from '../../model/tree.ts'
 
 /** Punctuation or a suffix after a formula, which a browser could wrap to the next line. */
 const RE_TRAILING_PUNCTUATION = /^(?:[.,;:!?)]+|-\p{L}{1,3}(?!\p{L}))/u
 
 /** Moves punctuation into the preceding formula, so that no line starts with a comma. */
-export function attachMathPunctuation<T extends Nodes>(node: T): T {
-  if (!('children' in node)) return node
-  return {
-    ...node,
-    children: attachInlineMathPunctuation((node.children as PhrasingContent[]).map(attachMathPunctuation)),
-  }
+export function attachMathPunctuation(blocks: RootContent[]): RootContent[] {
+  return rewriteTree(blocks, {
+    exit: node =>
+      isParent(node)
+        ? ({ ...node, children: attachInlineMathPunctuation(node.children as PhrasingContent[]) } as Parents)
+        : undefined,
+  })
 }
 
 /** Like `attachMathPunctuation`, for inline content. */

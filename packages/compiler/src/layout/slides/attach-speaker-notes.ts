@@ -3,7 +3,7 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
-import { createText } from '../../model/nodes.ts'
+import { createText, withData } from '../../model/nodes.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
 
 function prefixAnswer(block: RootContent, language: string): RootContent {
@@ -34,7 +34,7 @@ function createNoteAppender(language: string) {
       ...slide.notes,
       ...notes
         .map(block => prefixAnswer(toNoteBlock(block), language))
-        .map(block => ({ ...block, data: { ...block.data, order: Infinity } }) as typeof block),
+        .map(block => withData(block, { order: Infinity })),
     ],
   })
 }

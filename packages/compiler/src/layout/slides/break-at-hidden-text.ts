@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
-import { getEndLine, getStartLine } from '../../model/nodes.ts'
+import { getLineRange, withData } from '../../model/nodes.ts'
 import { overlaps } from '../../model/slide.ts'
 
 /** Ends a slide wherever hidden text starts or ends, so that hiding it takes no other text along. */
@@ -14,9 +14,9 @@ export function breakAtHiddenText(
   let wasHidden = false
   return blocks.map(block => {
     if (!block.position || isNotesOnly(block)) return block
-    const lines = { first: getStartLine(block, article), last: getEndLine(block, article) }
+    const lines = getLineRange(block, article)
     if (extents.some(extent => overlaps(extent, lines)) === wasHidden) return block
     wasHidden = !wasHidden
-    return { ...block, data: { ...block.data, follows: 'break' } } as RootContent
+    return withData(block, { follows: 'break' })
   })
 }

@@ -3,13 +3,13 @@ import type { ImageBlock } from '../../model/blocks.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { isImageBlock } from '../../model/blocks.ts'
-import { getEndLine, getStartLine } from '../../model/nodes.ts'
-import { overlaps, getSlideBlocks } from '../../model/slide.ts'
+import { getLineRange, withData } from '../../model/nodes.ts'
+import { getSlideBlocks, overlaps } from '../../model/slide.ts'
 import { findDrawingCaptions, readCaptionCues } from './captions.ts'
 import { checkCaptionCount } from './find-captions.ts'
 
 function isHidden(block: RootContent, { article, hiddenLines = [] }: SlideContext): boolean {
-  const lines = { first: getStartLine(block, article), last: getEndLine(block, article) }
+  const lines = getLineRange(block, article)
   return hiddenLines.some(extent => overlaps(extent, lines))
 }
 
@@ -19,7 +19,7 @@ function addCaptionList(block: ImageBlock, list: List, { article }: SlideContext
 
   // The block spans the list's lines, so that hiding its slide hides the captions too.
   const position = block.position && { ...block.position, end: (list.position ?? block.position).end }
-  return { ...block, position, children: [{ ...image, data: { ...image.data, captionList: list } }] }
+  return { ...block, position, children: [withData(image, { captionList: list })] }
 }
 
 /** Moves each caption list into the drawing above it. */

@@ -1,15 +1,15 @@
+import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import type { TransformContext } from '../transform-context.ts'
 import type { FitContext } from '../fit/context.ts'
-import { numberParts } from '../titles/number-parts.ts'
-import { trimToDuration } from '../selection/trim-to-duration.ts'
-import { getTotalMinutes } from './timing.ts'
-import { removeExcludedSlides, applySlideDirectives } from './single-slide-directives.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { countTitleLines } from '../fit/fit-title.ts'
 import { fitWithPinnedText } from '../fit/keep-pinned-text.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
-import type { RootContent } from 'mdast'
+import { trimToDuration } from '../selection/trim-to-duration.ts'
+import { numberParts } from '../titles/number-parts.ts'
 import { attachInlineMathPunctuation, attachMathPunctuation } from './attach-math-punctuation.ts'
+import { applySlideDirectives, removeExcludedSlides } from './single-slide-directives.ts'
+import { getTotalMinutes } from './timing.ts'
 
 /** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */
 export function finalizeSlides(fitted: Slide[], { article, language, report, options }: TransformContext): Slide[] {
@@ -38,8 +38,8 @@ function finalizeSlide(slide: Slide): Slide {
   return {
     ...slide,
     title: attachInlineMathPunctuation(slide.title),
-    body: slide.body.map(attachMathPunctuation).map(normalizeWeight),
-    slots: slide.slots.map(slot => ({ ...slot, nodes: slot.nodes.map(attachMathPunctuation) })),
+    body: attachMathPunctuation(slide.body).map(normalizeWeight),
+    slots: slide.slots.map(slot => ({ ...slot, nodes: attachMathPunctuation(slot.nodes) })),
   }
 }
 

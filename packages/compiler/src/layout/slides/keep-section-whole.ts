@@ -3,6 +3,7 @@ import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
+import { withData } from '../../model/nodes.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
@@ -24,7 +25,7 @@ function placeBesideImage(slide: Slide, blocks: RootContent[]): Slide | undefine
   // A single bullet is a caption, which leaves a wide image the whole width.
   const [first] = figures
   if (first?.type === 'list' && first.children.length === 1 && closing.length === 0) {
-    const captioned = toCaptionedFigure(blocks.with(lead.length, { ...first, data: { ...first.data, leads: true } }))
+    const captioned = toCaptionedFigure(blocks.with(lead.length, withData(first, { leads: true })))
     if (parseContent(captioned).figure) return placeBlocks(slide, captioned)
   }
   const beside: Slide = {
@@ -57,7 +58,7 @@ export function keepSectionWhole(empty: Slide, blocks: RootContent[], context: S
     .filter(block => !isNotesOnly(block))
     .map((block, at) => {
       const startsClick = at > 0 && block.data?.follows === 'pause'
-      return { ...block, data: { ...block.data, startsClick, isPinned: true } } as RootContent
+      return withData(block, { startsClick, isPinned: true })
     })
   if (!shown.some(isImageBlock)) return keepInOneStack(slide, shown)
   const beside = placeBesideImage(slide, shown)

@@ -5,14 +5,14 @@ import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from '../fit/context.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
-import { isPanorama } from '../layouts/conditions.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
-import { getSlideBlocks } from '../../model/slide.ts'
-import { joinSlides, rejoinLists } from './merge-slides.ts'
-import { shortenToSentences } from '../selection/shorten-text.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
+import { isPanorama } from '../layouts/conditions.ts'
+import { shortenToSentences } from '../selection/shorten-text.ts'
+import { joinSlides, rejoinLists } from './merge-slides.ts'
 
 /** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
 export function mergeSections(slides: Slide[], sections: Section[], context: FitContext): Slide[] {
@@ -28,7 +28,7 @@ export function mergeSections(slides: Slide[], sections: Section[], context: Fit
     if (!next) return warnAndSkip('needs another heading after this one. Remove the directive')
     if (next.id === section.id || current.length === 0 || others.length === 0)
       return warnAndSkip('has nothing to merge: it is before a break or next to an empty section. Remove the directive')
-    if ([...current, ...others].some(({ slots }) => slots.some(({ markup }) => markup)))
+    if ([...current, ...others].some(isIllustrated))
       return warnAndSkip("can't merge a scene or a diagram from the deck config. Remove the directive")
     const merged = mergeOnRequest([...current, ...others], section.together, context)
     if (!merged) {
@@ -76,15 +76,10 @@ function stackSlides(slides: Slide[]): Slide | undefined {
   )
   const [image] = images
   if (!image) {
-    return (
-      tryFitStack({ ...whole, layout: 'stack', body: content, slots: [] }) && {
-        ...whole,
-        layout: 'stack',
-        body: content,
-        slots: [],
-      }
-    )
+    const stack: Slide = { ...whole, layout: 'stack', body: content, slots: [] }
+    return tryFitStack(stack) && stack
   }
+
   const beside: Slide = {
     ...whole,
     layout: 'picture-text',

@@ -1,19 +1,19 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
+import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
+import { getSlideSpace } from '../fit/arrange-slide.ts'
+import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
+import { getAvailableHeight } from '../fit/fit-title.ts'
 import { isPanorama } from '../layouts/conditions.ts'
 import { parseContent } from '../layouts/content.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
 import { hasKeySentences } from '../selection/excerpts.ts'
-import { getSlideSpace } from '../fit/arrange-slide.ts'
-import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
-import { getAvailableHeight } from '../fit/fit-title.ts'
-import { getSlideBlocks } from '../../model/slide.ts'
 
 /** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
 const MAX_TEXT_LENGTH = 480
@@ -104,19 +104,15 @@ function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
 export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
   const [first, ...rest] = getSlideBlocks(b)
   if (!first || !isMergeable(b)) return undefined
-  const step = [{ ...first, data: { ...first.data, startsClick: true } } as RootContent, ...rest]
+  const step = [withData(first, { startsClick: true }), ...rest]
   if (isImageSlide(a)) return mergeBesideImage(a, { ...b, body: step })
   const merged = joinSlides(a, b, { layout: 'stack', body: [...getSlideBlocks(a), ...step], slots: [] })
   return isMergeable(a) && tryFitStack({ ...merged, isPart: true }, 'normal') ? merged : undefined
 }
 
-function isMergeable({ layout, config, slots, props }: Slide): boolean {
-  return (
-    LAYOUTS[layout].canMerge === true &&
-    !config.layout &&
-    slots.every(({ markup }) => !markup) &&
-    Object.keys(props).length === 0
-  )
+function isMergeable(slide: Slide): boolean {
+  const { layout, config, props } = slide
+  return LAYOUTS[layout].canMerge === true && !config.layout && !isIllustrated(slide) && Object.keys(props).length === 0
 }
 
 /** Joins two slides, keeping the notes of both. */
@@ -174,8 +170,8 @@ function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
   return fits ? merged : undefined
 }
 
-function isImageSlide({ layout, slots, config }: Slide): boolean {
-  return LAYOUTS[layout].slot === 'picture' && slots.every(({ markup }) => !markup) && !config.layout
+function isImageSlide(slide: Slide): boolean {
+  return LAYOUTS[slide.layout].slot === 'picture' && !isIllustrated(slide) && !slide.config.layout
 }
 
 function getTextLength(blocks: RootContent[]): number {

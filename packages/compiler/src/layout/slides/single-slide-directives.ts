@@ -4,9 +4,10 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
+import { isIllustrated } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
-import { mergeOnRequest } from './merge-on-request.ts'
 import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
+import { mergeOnRequest } from './merge-on-request.ts'
 
 export function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))
@@ -38,8 +39,7 @@ export function mergeWithNextSlide(slides: Slide[], { article, language, report 
         return all
       }
       const merged =
-        [slide, next].every(({ slots }) => slots.every(({ markup }) => !markup)) &&
-        mergeOnRequest([slide, next], line, { language, report })
+        [slide, next].every(part => !isIllustrated(part)) && mergeOnRequest([slide, next], line, { language, report })
       if (!merged) {
         report.warn(
           line,

@@ -1,18 +1,15 @@
-import type { Heading, RootContent } from 'mdast'
-import type { SlideConfig } from '../../model/deck-config.ts'
-import type { Section } from '../../model/section.ts'
+import type { RootContent } from 'mdast'
 import type { Slide, Slot } from '../../model/slide.ts'
-import type { SlideContext } from './create-slide.ts'
+import type { SectionInput } from './section-input.ts'
 import { isImageBlock, isLabel, isLeadIn, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { isParagraph } from '../../model/slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
-import { arrangeCodeCell, isCodeCell } from './code-cell.ts'
-import { createSlide, getLineSpan } from './create-slide.ts'
 import { isShortRemainder } from '../selection/select-text.ts'
+import { arrangeCodeCell, isCodeCell } from './code-cell.ts'
+import { createSlideFrom } from './section-input.ts'
 
 /** Consecutive blocks of a section. `beside` is their comparison slide if the source has them in two columns. */
-export interface BlockRun {
+interface BlockRun {
   blocks: RootContent[]
   beside?: Slide
 }
@@ -25,93 +22,102 @@ function introducesCell(block: RootContent): boolean {
 }
 
 /** Splits a section where the source has two tabs, columns or admonitions that fit side by side on a slide. */
-export function splitAtColumns(
-  section: Section,
-  config: SlideConfig,
-  blocks: RootContent[],
-  context: SlideContext,
-): BlockRun[] {
-  const out: BlockRun[] = [{ blocks: [] }]
+export function splitAtColumns(blocks: RootContent[], input: SectionInput): BlockRun[] {
+  const runs: BlockRun[] = [{ blocks: [] }]
+
   for (let from = 0; from < blocks.length;) {
-    const group = blocks[from]!.data?.side?.group
-    const end = blocks.findIndex(
-      (block, at) => at > from && (group === undefined || (block.data?.side?.group !== group && !isNotesOnly(block))),
-    )
-    let to = end < 0 ? blocks.length : end
-    const columnBlocks = blocks.slice(from, to)
-    const before = out.at(-1)!
-    const lead = before.blocks.at(-1)
-    const isCell = isCodeCell([columnBlocks.slice(0, 1), columnBlocks.slice(1).filter(block => !isNotesOnly(block))])
-    const hasLeadIn =
-      lead !== undefined &&
-      isParagraph(lead) &&
-      !isImageBlock(lead) &&
-      (isLeadIn(lead) || before.blocks.length === 1 || (isCell && isProse(lead) && introducesCell(lead)))
-    const createWith = (text: RootContent[]) =>
-      group === undefined ? undefined : createSideBySideSlide(section, config, text, columnBlocks, context)
-    const withLead = hasLeadIn ? createWith([lead]) : undefined
-    // A cell stays with its output rather than with the text above it.
-    const beside = withLead ?? (!hasLeadIn || isCell ? createWith([]) : undefined)
-    if (beside) {
-      before.blocks = withLead ? before.blocks.slice(0, -1) : before.blocks
-      // A short remainder at the end of the section goes to the notes.
-      const rest = blocks.slice(to)
-      const movesToNotes = !isCell && isShortRemainder(rest, context)
-      out.push(
-        { blocks: columnBlocks, beside: movesToNotes ? { ...beside, notes: [...beside.notes, ...rest] } : beside },
-        { blocks: [] },
-      )
-      to = movesToNotes ? blocks.length : to
-    } else {
-      before.blocks.push(...columnBlocks)
-    }
+    const to = findGroupEnd(blocks, from)
+    const group = blocks.slice(from, to)
+    const before = runs.at(-1)!.blocks
     from = to
+
+    const placed = placeGroup(group, before, input)
+    if (!placed) {
+      before.push(...group)
+      continue
+    }
+
+    const { slide, takesLead } = placed
+    if (takesLead) before.pop()
+
+    const rest = blocks.slice(to)
+    if (!isCellGroup(group) && isShortRemainder(rest, input.context)) {
+      runs.push({ blocks: group, beside: { ...slide, notes: [...slide.notes, ...rest] } })
+      break
+    }
+    runs.push({ blocks: group, beside: slide }, { blocks: [] })
   }
-  return out.filter(({ blocks }) => blocks.length > 0)
+
+  return runs.filter(run => run.blocks.length > 0)
 }
 
-function createSideBySideSlide(
-  section: Section,
-  config: SlideConfig,
-  lead: RootContent[],
-  blocks: RootContent[],
-  context: SlideContext,
-): Slide | undefined {
+/** Returns the index after the columns that start at a block, or after the block if it is in none. */
+function findGroupEnd(blocks: RootContent[], from: number): number {
+  const group = blocks[from]!.data?.side?.group
+  const isInGroup = (block: RootContent) =>
+    group !== undefined && (block.data?.side?.group === group || isNotesOnly(block))
+
+  let to = from + 1
+  while (to < blocks.length && isInGroup(blocks[to]!)) to++
+  return to
+}
+
+function isCellGroup(group: RootContent[]): boolean {
+  return isCodeCell([group.slice(0, 1), group.slice(1).filter(block => !isNotesOnly(block))])
+}
+
+/** Puts columns side by side, below the last of the blocks `before` them if it introduces them. */
+function placeGroup(
+  group: RootContent[],
+  before: RootContent[],
+  input: SectionInput,
+): { slide: Slide; takesLead: boolean } | undefined {
+  if (group[0]?.data?.side?.group === undefined) return undefined
+
+  const isCell = isCellGroup(group)
+  const lead = before.at(-1)
+  const hasLeadIn =
+    lead?.type === 'paragraph' &&
+    !isImageBlock(lead) &&
+    (isLeadIn(lead) || before.length === 1 || (isCell && isProse(lead) && introducesCell(lead)))
+
+  const withLead = hasLeadIn ? createSideBySideSlide([lead], group, input) : undefined
+  if (withLead) return { slide: withLead, takesLead: true }
+
+  // A cell stays with its output rather than with the text above it.
+  const slide = !hasLeadIn || isCell ? createSideBySideSlide([], group, input) : undefined
+  return slide && { slide, takesLead: false }
+}
+
+function createSideBySideSlide(lead: RootContent[], blocks: RootContent[], input: SectionInput): Slide | undefined {
   const shown = blocks.filter(block => !isNotesOnly(block))
   const sides = [...new Set(shown.map(({ data }) => data!.side!.at))].map(at =>
     shown.filter(({ data }) => data!.side!.at === at),
   )
+
   // An image with text has its own layout.
   const hasImageSide = sides.some(([only, ...more]) => only && isImageBlock(only) && more.length === 0)
   const isCell = isCodeCell(sides)
   if (!isCell && (sides.length !== 2 || hasImageSide || shown.some(({ type }) => type === 'table'))) return undefined
+
   const slots = sides.map((nodes, i): Slot => ({
     name: i === 0 ? 'left' : 'right',
     nodes: promoteLabelToHeading(nodes),
   }))
-  const slide = createSlide(
-    section,
-    config,
-    { layout: 'comparison', body: lead, slots, notes: blocks.filter(isNotesOnly) },
-    getLineSpan([...lead, ...shown], section, context),
-  )
+  const notes = blocks.filter(isNotesOnly)
+  const slide = createSlideFrom([...lead, ...shown], input, { layout: 'comparison', body: lead, slots, notes })
+
   if (isCell) return arrangeCodeCell(slide)
   return fitsBeside(slide) ? slide : undefined
 }
 
 /** A leading bold paragraph becomes the column's heading. */
-function promoteLabelToHeading([first, ...rest]: RootContent[]): RootContent[] {
-  const [name, ...others] = first?.type === 'paragraph' ? first.children : []
-  return first &&
-    rest.length > 0 &&
-    name?.type === 'strong' &&
-    others.length === 0 &&
-    toPlainText(name).length <= MAX_SIDE_TITLE_LENGTH
-    ? [
-        { type: 'heading', depth: 2, children: name.children, position: first.position, data: first.data } as Heading,
-        ...rest,
-      ]
-    : first
-      ? [first, ...rest]
-      : []
+function promoteLabelToHeading(blocks: RootContent[]): RootContent[] {
+  const [first, ...rest] = blocks
+  if (first?.type !== 'paragraph' || rest.length === 0) return blocks
+
+  const [name, ...others] = first.children
+  if (name?.type !== 'strong' || others.length > 0 || toPlainText(name).length > MAX_SIDE_TITLE_LENGTH) return blocks
+
+  return [{ type: 'heading', depth: 2, children: name.children, position: first.position, data: first.data }, ...rest]
 }

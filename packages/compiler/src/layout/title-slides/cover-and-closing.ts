@@ -10,9 +10,9 @@ import { createText, toPlainText } from '../../model/nodes.ts'
 import { emphasizeTitle } from '../../parse/frontmatter/inline-markup.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
+import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { readCaptionCues, readCaptions } from '../slides/captions.ts'
 import { findCaptionList } from '../slides/find-captions.ts'
-import { toNoteBlock } from '../sections/normalize-blocks.ts'
 
 /** Creates the first slide from the frontmatter. */
 export function createCoverSlide(

@@ -5,16 +5,16 @@ import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { findLinks, getBlockKind, isLinkList, isNotesOnly, isText } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
-import { isParagraph } from '../../model/slide.ts'
+import { isIllustrated, isParagraph } from '../../model/slide.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureBlocks, measureColumns, measureInlineHeight } from '../../text/measure/heights.ts'
 import { countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
-import { isOptionalSection } from '../selection/optional-sections.ts'
 import { parseContent } from '../layouts/content.ts'
 import { sum } from '../layouts/measure.ts'
 import { getRole } from '../layouts/registry.ts'
 import { normalizeBlocks } from '../sections/normalize-blocks.ts'
+import { isOptionalSection } from '../selection/optional-sections.ts'
 import { countTextLines, createTitleProps, measureTitle } from './measure.ts'
 import { NOTE_TYPE } from './type-scale.ts'
 
@@ -162,8 +162,7 @@ export function endWithTakeaways(
     article.directives.some(({ line, file }) => file !== undefined && line >= section.firstLine)
   if (before.size < MIN_SECTIONS_BEFORE || isSubsection || section.isContinued || hasOptions || hasDirectives)
     return slides
-  if (isOptionalSection(toPlainText(section.title)) || own.some(({ slots }) => slots.some(({ markup }) => markup)))
-    return slides
+  if (isOptionalSection(toPlainText(section.title)) || own.some(isIllustrated)) return slides
   if (section.blocks.some(({ data }) => data?.footnote)) return slides
   if (own.some(slide => getRole(slide) === 'question')) return slides
   // Dates and big figures lose more than they gain as takeaways.

@@ -1,12 +1,12 @@
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
-import { isParagraph, getSlideBlocks } from '../../model/slide.ts'
+import { getSlideBlocks, isParagraph } from '../../model/slide.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { title } from '../../text/measure/geometry.ts'
-import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
 import { countTitleLines } from '../fit/fit-title.ts'
 import { removeRepeatedTitle } from '../selection/remove-repeated-title.ts'
+import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
 
 /**
  * Titles a section's continuation slide after its label or figure if one of them names it, and moves the

@@ -3,8 +3,8 @@ import type { Slide } from '../../model/slide.ts'
 import { isLabel } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
-import { repeatsTitle } from '../selection/remove-repeated-title.ts'
 import { appendToTitle } from '../fit/fit-title.ts'
+import { repeatsTitle } from '../selection/remove-repeated-title.ts'
 
 /** Maximum characters of a name in a title. */
 const MAX_NAME_LENGTH = 60

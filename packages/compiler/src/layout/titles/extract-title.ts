@@ -1,6 +1,7 @@
 import type { Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import { isImageBlock } from '../../model/blocks.ts'
 import { createText } from '../../model/nodes.ts'
+import { isParent } from '../../model/tree.ts'
 import { capitalizeInline, flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { getCodeTitle } from './code-title.ts'
@@ -27,7 +28,7 @@ function getImageTitle(image: Image): PhrasingContent[] | undefined {
 }
 
 export function stripTrailingColon(bold: PhrasingContent | undefined): PhrasingContent[] {
-  const children = bold && 'children' in bold ? bold.children : []
+  const children = bold && isParent(bold) ? bold.children : []
   return sliceInline(children, 0, flattenInline(children).replace(RE_ENDING, '').length)
 }
 

@@ -1,8 +1,8 @@
 import type { Slide } from '../../model/slide.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { appendToTitle, countTitleLines } from '../fit/fit-title.ts'
 import { removeExcludedSlides } from '../slides/single-slide-directives.ts'
 import { disambiguateTitles } from './disambiguate-titles.ts'
-import { countTitleLines, appendToTitle } from '../fit/fit-title.ts'
 
 /** Slides with the same section and title are parts of one slide. */
 export function getPartKey({ id, title }: Slide): string {

@@ -3,6 +3,7 @@ import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
 import { getRules } from '../../model/layout-rules.ts'
+import { isParent } from '../../model/tree.ts'
 import { findCodeLabel } from '../code/file-name.ts'
 import { getHangingIndent } from '../code/hanging-indent.ts'
 import { countDisplayLines } from './display-text.ts'
@@ -78,18 +79,14 @@ function measureReadings(children: PhrasingContent[], lines: number): number {
 
 function countReadings(nodes: Nodes[]): number {
   return nodes.reduce(
-    (sum, node) => sum + (node.type === 'ruby' ? 1 : 'children' in node ? countReadings(node.children) : 0),
+    (sum, node) => sum + (node.type === 'ruby' ? 1 : isParent(node) ? countReadings(node.children) : 0),
     0,
   )
 }
 
 function findFormulas(children: PhrasingContent[]): InlineMath[] {
   return children.flatMap(child =>
-    child.type === 'inlineMath'
-      ? [child]
-      : 'children' in child
-        ? findFormulas(child.children as PhrasingContent[])
-        : [],
+    child.type === 'inlineMath' ? [child] : isParent(child) ? findFormulas(child.children as PhrasingContent[]) : [],
   )
 }
 
@@ -229,7 +226,7 @@ function measureMinTableWidth(table: Table, size: SizeName): number {
 export function hasCrowdedTable(blocks: RootContent[], width: number, size: SizeName): boolean {
   return blocks.some(block => {
     if (block.type === 'table') return getRules(block).breaksLongTableWords && measureMinTableWidth(block, size) > width
-    return 'children' in block && hasCrowdedTable(block.children, width - indents.quote, size)
+    return isParent(block) && hasCrowdedTable(block.children, width - indents.quote, size)
   })
 }
 

@@ -1,6 +1,7 @@
 import type { Nodes, PhrasingContent } from 'mdast'
 import type { FontVariant } from './font-metrics.ts'
 import { getRules } from '../../model/layout-rules.ts'
+import { isParent } from '../../model/tree.ts'
 import { getAuthorFont, measureInAuthorFont } from './author-font.ts'
 import { isCodeSymbol } from './code-symbols.ts'
 import { getAdvanceWidth, getFontVariant } from './font-metrics.ts'
@@ -122,7 +123,7 @@ function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[]
     case 'strong':
       return toTextRuns(node.children, size, Math.max(weight, weights.strong))
     default:
-      return 'children' in node ? toTextRuns(node.children as PhrasingContent[], size, weight) : []
+      return isParent(node) ? toTextRuns(node.children as PhrasingContent[], size, weight) : []
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Nodes, PhrasingContent } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
+import { isParent } from '../../model/tree.ts'
 
 /** English and French abbreviations that don't end a sentence, in lowercase and without the final full stop. */
 const ABBREVIATIONS = new Set([
@@ -110,7 +111,7 @@ function flattenNode(node: Nodes): string {
   if (node.type === 'inlineMath') return 'x'.repeat(Math.max(1, node.data.words.length))
   if (node.type === 'break') return '\n'
   if (node.type === 'footnoteReference') return ''
-  return 'children' in node ? (node.children as Nodes[]).map(flattenNode).join('') : ''
+  return isParent(node) ? node.children.map(flattenNode).join('') : ''
 }
 
 /** Returns the inline content between two offsets of its flat text. */
@@ -125,7 +126,7 @@ export function sliceInline(children: PhrasingContent[], start: number, end: num
     if (to <= from && !(length === 0 && at > start && at <= end)) continue
     if (child.type === 'text') out.push(createText(child.value.slice(from, to), child))
     // A reading belongs to its whole text.
-    else if ('children' in child && child.type !== 'ruby')
+    else if (isParent(child) && child.type !== 'ruby')
       out.push({ ...child, children: sliceInline(child.children as PhrasingContent[], from, to) } as PhrasingContent)
     else out.push(child)
   }

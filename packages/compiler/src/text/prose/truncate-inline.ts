@@ -1,8 +1,8 @@
-import { buildWordPattern } from '../word-lists/word-pattern.ts'
-import { clauseStarters } from '../word-lists/clauses.ts'
 import type { PhrasingContent } from 'mdast'
-import { flattenInline, sliceInline } from './split-sentences.ts'
 import { createText } from '../../model/nodes.ts'
+import { clauseStarters } from '../word-lists/clauses.ts'
+import { buildWordPattern } from '../word-lists/word-pattern.ts'
+import { flattenInline, sliceInline } from './split-sentences.ts'
 
 /** Good truncation points: before a bracket, after a comma, and before a conjunction. */
 const RE_PAUSE = new RegExp(`\\s\\(|[,;]\\s|\\s[:–—]\\s|\\s(?=${buildWordPattern(clauseStarters)}\\s)`, 'gi')

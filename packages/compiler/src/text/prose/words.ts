@@ -1,6 +1,7 @@
 /** Text comparison for outlines. It uses no dictionary, so it gives the same result in every language and runtime. */
 import type { Image, Nodes } from 'mdast'
 import { toPlainText } from '../../model/nodes.ts'
+import { isParent } from '../../model/tree.ts'
 
 const UNSPACED = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー`
 const LETTER = String.raw`(?:(?![${UNSPACED}])[\p{L}\p{N}\p{M}])`
@@ -53,7 +54,7 @@ export function takeWords(text: string, count: number): string {
 }
 
 export function findNodes<Type extends Nodes['type']>(node: Nodes, type: Type): Extract<Nodes, { type: Type }>[] {
-  const inner = 'children' in node ? (node.children as Nodes[]).flatMap(child => findNodes(child, type)) : []
+  const inner = isParent(node) ? node.children.flatMap(child => findNodes(child, type)) : []
   return node.type === type ? [node as Extract<Nodes, { type: Type }>, ...inner] : inner
 }
 
@@ -61,7 +62,7 @@ const CONTAINERS = new Set(['list', 'listItem', 'table', 'blockquote'])
 
 /** Splits a block into its paragraphs, table rows and code blocks. */
 export function listLeaves(node: Nodes): Nodes[] {
-  return CONTAINERS.has(node.type) && 'children' in node ? (node.children as Nodes[]).flatMap(listLeaves) : [node]
+  return CONTAINERS.has(node.type) && isParent(node) ? node.children.flatMap(listLeaves) : [node]
 }
 
 /** Cells are kept apart, so that two numbers never read as one. */

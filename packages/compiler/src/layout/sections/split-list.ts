@@ -1,0 +1,85 @@
+import type { List, ListItem, Nodes, RootContent } from 'mdast'
+import { createText, mergeTextNodes } from '../../model/nodes.ts'
+import { findNodes, rewriteTree } from '../../model/tree.ts'
+import { replaceImagesWithAlt } from '../../transform/images/resolve-images.ts'
+import { repeatBlock } from '../fit/list-slices.ts'
+import { createImageBlock } from './split-images.ts'
+
+/** Ends a list at an item that contains a figure, and resumes it afterwards. */
+export function splitList(list: List, normalizeFigure: (block: RootContent) => RootContent[]): RootContent[] {
+  const out: RootContent[] = []
+  let items: ListItem[] = []
+  let start = list.start ?? 1
+
+  function endList(leads: boolean): void {
+    if (items.length === 0) return
+
+    const position = getItemsPosition(items, list)
+    const data = { ...list.data, leads, of: list }
+    out.push({ ...list, start: list.ordered ? start : undefined, children: items, position, data })
+    start += items.length
+    items = []
+  }
+
+  for (const { text, figures } of list.children.map(splitItem)) {
+    if (figures.length > 0) endList(false)
+    items.push(text)
+    if (figures.length === 0) continue
+
+    const parent = { ...list, start: list.ordered ? start : undefined, children: [text] }
+    endList(true)
+    for (const block of figures.flatMap(normalizeFigure)) appendFigure(out, block, parent)
+  }
+
+  endList(false)
+  return out
+}
+
+/** Appends a block of the only item of `parent`. A sublist stays below that item, which is repeated after a figure. */
+function appendFigure(out: RootContent[], block: RootContent, parent: List): void {
+  const [item] = parent.children
+  if (block.type !== 'list' || !item) return void out.push(block)
+  const last = out.at(-1)
+  const open = last?.type === 'list' && last.children.length === 1 ? last.children[0] : undefined
+  const head = open?.children ?? item.children.slice(0, 1).map(repeatBlock)
+  const start = (open ?? block).position?.start
+  const position = start && block.position && { start, end: block.position.end }
+  const children = [{ ...item, children: [...head, block], position }]
+  const data = { ...(open ? last?.data : parent.data), leads: block.data?.leads }
+  out.splice(open ? -1 : out.length, 1, { ...parent, children, position, data })
+}
+
+function getItemsPosition(items: ListItem[], list: List): List['position'] {
+  const start = items[0]!.position?.start ?? list.position?.start
+  const end = items.at(-1)!.position?.end ?? list.position?.end
+  return start && end ? { start, end } : undefined
+}
+
+/** Splits an item into its leading text and its figures: everything from the first non-text block on. */
+function splitItem(item: ListItem): { text: ListItem; figures: RootContent[] } {
+  const firstFigure = item.children.findIndex(child => !isTextOnly(child))
+  const content = firstFigure < 0 ? item.children : item.children.slice(0, firstFigure)
+  const images = findNodes(content, 'image').map(image => createImageBlock(image, item))
+
+  const blocks: ListItem['children'] = content.length > 0 ? content : [{ type: 'paragraph', children: [] }]
+  const children = blocks.map(block => replaceImagesWithAlt(block))
+  const text = rewriteTree({ ...item, children }, { exit: replaceCheckbox })
+
+  return { text, figures: [...images, ...item.children.slice(content.length)] }
+}
+
+/** A checkbox isn't interactive on a slide, so it becomes a character. */
+function replaceCheckbox(node: Nodes): ListItem | undefined {
+  if (node.type !== 'listItem' || typeof node.checked !== 'boolean') return undefined
+  const [head, ...rest] = node.children
+  if (head?.type !== 'paragraph') return undefined
+
+  const children = mergeTextNodes([createText(node.checked ? '☑ ' : '☐ '), ...head.children])
+  return { ...node, checked: null, children: [{ ...head, children }, ...rest] }
+}
+
+/** Paragraphs and lists of paragraphs. */
+function isTextOnly(node: Nodes): boolean {
+  if (node.type === 'list') return node.children.every(item => item.children.every(isTextOnly))
+  return node.type === 'paragraph' || node.type === 'heading'
+}

@@ -6,6 +6,7 @@ import GithubSlugger from 'github-slugger'
 import { locateLine } from '../../model/article.ts'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
 import { createUniqueSlug, getSlugText, parseHeading, splitHeadingId } from '../../model/headings.ts'
+import { OPEN_COMMENT_PATTERN } from '../../model/html-comments.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } from '../../model/nodes.ts'
@@ -35,7 +36,7 @@ export function buildStructure(article: Article): ArticleStructure {
 }
 
 /** Comments, and the inline footnotes that `readArticle` appends. */
-const RE_NO_CONTENT = /<!--[\s\S]*?(?:-->|$)|\n\n\[\^note-\d+\]: [\s\S]*$/g
+const RE_NO_CONTENT = new RegExp(String.raw`${OPEN_COMMENT_PATTERN}|\n\n\[\^note-\d+\]: [\s\S]*$`, 'g')
 const RE_RULE = /^ {0,3}[-*_][-*_ ]{2,}$/gm
 
 /** Whether the Markdown below a heading has content, up to the next section that is hidden. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { NodeInput, PodInput, RunningPodInput } from '../talk/scenes/cluster-input.ts'
+import type { NodeInput, PodInput, RunningPodInput } from '../talk/scenes/scheduler/input/cluster-input.ts'
 import { getTagInput } from '../src/kubernetes/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
 

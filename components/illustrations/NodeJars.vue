@@ -10,7 +10,7 @@ import {
   drawRoomAtNight,
 } from '../../talk/components/illustrations/node-jars.ts'
 import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
-import { getPodInput } from '../../talk/scenes/pod-input.ts'
+import { getPodInput } from '../../talk/scenes/scheduler/input/pod-input.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
 const { tells } = defineProps<{

@@ -3,9 +3,9 @@ import { checkpoint } from '#cluster/checkpoint'
 import { pass } from '#cluster/simulation'
 import { defineScene, listObjects } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { shop, startRolloutStory } from './rollout-story.ts'
-import { createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './shop-cluster.ts'
-import { tryVisit } from './visitor-requests.ts'
+import { shop, startRolloutStory } from './helpers/rollout-story.ts'
+import { createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './helpers/shop-cluster.ts'
+import { tryVisit } from './helpers/visitor-requests.ts'
 
 /**
  * Question: what do visitors see when a missing image is rolled out? Twelve requests a minute later give the answer.

@@ -4,8 +4,8 @@ import { defineScene, listObjects } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, SHOP_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { createScaleLine, getImageError, getReplicaSetId, shop, startRolloutStory } from './rollout-story.ts'
-import { BAD_HASH, createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './shop-cluster.ts'
+import { createScaleLine, getImageError, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
+import { BAD_HASH, createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './helpers/shop-cluster.ts'
 
 const broken = SHOP_POD_SUFFIXES.at(-1)!
 

@@ -1,12 +1,12 @@
-import type { RecordedWrite } from './record-writes.ts'
-import type { WatchInput } from './watch-input.ts'
+import type { RecordedWrite } from './watch/record-writes.ts'
+import type { WatchInput } from './watch/watch-input.ts'
 import { defineScene } from '#scene'
-import { recordWrites } from './record-writes.ts'
-import { showWatchExample } from './show-watch-example.ts'
-import { showWrites } from './show-writes.ts'
-import { readWatchInput } from './watch-input.ts'
+import { recordWrites } from './watch/record-writes.ts'
+import { showWatchExample } from './watch/show-watch-example.ts'
+import { showWrites } from './watch/show-writes.ts'
+import { readWatchInput } from './watch/watch-input.ts'
 
-export type { WatchedResource, WatcherInput } from './watch-input.ts'
+export type { WatchedResource, WatcherInput } from './watch/watch-input.ts'
 
 /** A slide's watchers and commands, to which `prepare` adds their results. Null plays the talk's example. */
 type EtcdWatchInput = (WatchInput & { recording?: RecordedWrite[] }) | null

@@ -2,8 +2,8 @@ import { defineScene } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { nodes, port, slice, startTrafficStory } from './traffic-story.ts'
-import { visitUntilForwarded } from './visitor-requests.ts'
+import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
+import { visitUntilForwarded } from './helpers/visitor-requests.ts'
 
 const listOnEveryNode = (part: string) => nodes.map(node => `${node}/${part}`).join(',')
 

@@ -7,8 +7,8 @@ import {
   createLoadBalancerService,
   getBalancerIp,
   startCloudStory,
-} from './cloud-story.ts'
-import { visitUntilForwarded } from './visitor-requests.ts'
+} from './helpers/cloud-story.ts'
+import { visitUntilForwarded } from './helpers/visitor-requests.ts'
 
 /** The cloud provider supplies a load balancer and an external IP address for a Service. */
 export default defineScene<null>({

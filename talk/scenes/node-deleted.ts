@@ -9,7 +9,7 @@ import {
   createCloudCluster,
   createLoadBalancerService,
   startCloudStory,
-} from './cloud-story.ts'
+} from './helpers/cloud-story.ts'
 
 const node = 'node-4'
 const card = `Node/${node}`

@@ -1,6 +1,6 @@
 import { defineScene } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { playNodeFailure } from './node-failure.ts'
+import { playNodeFailure } from './helpers/node-failure.ts'
 
 const steps = ['heartbeat', 'off', 'not-ready', 'out-of-service', 'rules']
 const VISIBLE_ACTORS = ['node-lifecycle-controller', 'endpointslice-controller', 'kube-proxy']

@@ -4,7 +4,7 @@ import { clusterHandlers, createFromManifest, joinNode, kubectl, pass, runUntil 
 import { defineScene, getShortName, listObjects, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { LATE_POD, mergeSnapshots, overfillCluster, scheduler, startCapacityStory } from './full-cluster.ts'
+import { LATE_POD, mergeSnapshots, overfillCluster, scheduler, startCapacityStory } from './helpers/full-cluster.ts'
 
 const urgent = 'Pod/urgent'
 

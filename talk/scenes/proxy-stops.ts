@@ -4,7 +4,7 @@ import { operate, pass } from '#cluster/simulation'
 import { defineScene, observeCluster } from '#scene'
 import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { tryVisit } from './visitor-requests.ts'
+import { tryVisit } from './helpers/visitor-requests.ts'
 
 const visit = ['kernel/node-1', '10.0.0.11', 30080] as const
 

@@ -6,8 +6,8 @@ import { defineScene, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter, SHOP_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { createScaleLine, getReplicaSetId, shop, startRolloutStory } from './rollout-story.ts'
-import { createShopCluster, NEW_HASH, OLD_HASH, setImage } from './shop-cluster.ts'
+import { createScaleLine, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
+import { createShopCluster, NEW_HASH, OLD_HASH, setImage } from './helpers/shop-cluster.ts'
 
 const [firstOld, , lastOld, first, second, third] = SHOP_POD_SUFFIXES as [
   string,

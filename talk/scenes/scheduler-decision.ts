@@ -1,12 +1,12 @@
-import type { Step } from './explain-decision.ts'
-import type { RecordedPod, RunningPod } from './record-scheduling.ts'
-import type { SchedulingInput } from './scheduling-input.ts'
+import type { Step } from './scheduler/explain-decision.ts'
+import type { RecordedPod, RunningPod } from './scheduler/record-scheduling.ts'
+import type { SchedulingInput } from './scheduler/input/scheduling-input.ts'
 import { defineScene } from '#scene'
 import { shortenNames } from '../../src/kubernetes/scenes/shorten-names.ts'
-import { MAX_NAME_LENGTH } from './describe-decision.ts'
-import { explainFirstPod, explainFurtherReplicas } from './explain-decision.ts'
-import { recordScheduling } from './record-scheduling.ts'
-import { readSchedulingInput } from './scheduling-input.ts'
+import { MAX_NAME_LENGTH } from './scheduler/describe-decision.ts'
+import { explainFirstPod, explainFurtherReplicas } from './scheduler/explain-decision.ts'
+import { recordScheduling } from './scheduler/record-scheduling.ts'
+import { readSchedulingInput } from './scheduler/input/scheduling-input.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
 

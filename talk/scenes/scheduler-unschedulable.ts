@@ -4,7 +4,7 @@ import { joinNode } from '#cluster/simulation'
 import { defineScene, withVerb } from '#scene'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText, findCardObjects } from '../../src/kubernetes/scenes/object-cards.ts'
-import { getUnschedulableMessage, overfillCluster, scheduler, UNSCHEDULABLE_PODS } from './full-cluster.ts'
+import { getUnschedulableMessage, overfillCluster, scheduler, UNSCHEDULABLE_PODS } from './helpers/full-cluster.ts'
 
 /** Three pods are unschedulable. A node joins, and they are retried once it is ready. */
 export default defineScene<null>({

@@ -7,8 +7,8 @@ import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
 import { noInput } from '../../src/kubernetes/scenes/input.ts'
 import { createFieldText, formatEndpointCount } from '../../src/kubernetes/scenes/object-cards.ts'
 import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { nodes, port, slice, startTrafficStory } from './traffic-story.ts'
-import { listBackendPods, visitUntilFailure, visitUntilForwarded } from './visitor-requests.ts'
+import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
+import { listBackendPods, visitUntilFailure, visitUntilForwarded } from './helpers/visitor-requests.ts'
 
 const [via, address] = ['node-1', '10.0.0.11'] as const
 const lost = '8xgrh'

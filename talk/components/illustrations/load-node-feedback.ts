@@ -2,6 +2,6 @@ import type { FeedbackByChoice } from '../../../src/components/picture-choices.t
 
 /** Loads the simulator, which a slide needs only once someone chooses a node. */
 export async function loadNodeFeedback(language: string): Promise<FeedbackByChoice> {
-  const { explainNodeChoices } = await import('../../scenes/explain-node-choices.ts')
+  const { explainNodeChoices } = await import('../../scenes/scheduler/explain-node-choices.ts')
   return explainNodeChoices(language)
 }

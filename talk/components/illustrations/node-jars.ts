@@ -1,6 +1,6 @@
 import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
 import type { Language } from '../../../src/locales/translate.ts'
-import type { NodeInput, PodInput } from '../../scenes/cluster-input.ts'
+import type { NodeInput, PodInput } from '../../scenes/scheduler/input/cluster-input.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import { parseQuantity, toMilliValue } from '#cluster/quantity'
 import {

@@ -4,7 +4,7 @@ import { localize } from '../../../src/kubernetes/view/draw/localize.ts'
 import { readMessages } from '../../../src/locales/read.ts'
 import { createTranslator } from '../../../src/locales/translate.ts'
 import scene from '../../../talk/scenes/etcd-watch.ts'
-import { formatCounts } from '../../../talk/scenes/watch-captions.ts'
+import { formatCounts } from '../../../talk/scenes/watch/watch-captions.ts'
 
 const english = createTranslator('en', readMessages('en'))
 

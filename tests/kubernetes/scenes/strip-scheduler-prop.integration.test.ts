@@ -4,7 +4,7 @@ import { stringify } from 'yaml'
 import { playScene } from '../../../src/kubernetes/scenes/play.ts'
 import { stripSchedulerProp } from '../../../src/kubernetes/scenes/strip-scheduler-prop.ts'
 import scene from '../../../talk/scenes/scheduler-decision.ts'
-import { readSchedulingInput } from '../../../talk/scenes/scheduling-input.ts'
+import { readSchedulingInput } from '../../../talk/scenes/scheduler/input/scheduling-input.ts'
 import {
   avoidPods,
   createContainer,

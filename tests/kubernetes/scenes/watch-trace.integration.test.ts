@@ -14,8 +14,8 @@ import { VIEW_SIZE } from '../../../src/kubernetes/view/draw/view-size.ts'
 import { readMessages } from '../../../src/locales/read.ts'
 import { createTranslator } from '../../../src/locales/translate.ts'
 import scene from '../../../talk/scenes/etcd-watch.ts'
-import { recordWrites } from '../../../talk/scenes/record-writes.ts'
-import { readWatchInput } from '../../../talk/scenes/watch-input.ts'
+import { recordWrites } from '../../../talk/scenes/watch/record-writes.ts'
+import { readWatchInput } from '../../../talk/scenes/watch/watch-input.ts'
 
 type Selection = [fields: Record<string, string>, selects: (object: Unstructured) => boolean]
 

@@ -25,7 +25,8 @@ export const RENAMED_EXPORTS: ReadonlyMap<string, ReadonlyMap<string, string>> =
  * Maps the modules that a released `deck.config.ts` or scene could import to their current location. Paths are
  * relative to the project root.
  *
- * - A key that ends with `/` maps a folder. It applies only when the imported file no longer exists.
+ * - A key that ends with `/` maps a folder. It applies only when the imported file no longer exists, and never to
+ *   a path inside one of its own targets.
  * - Any other key maps one module, and applies even if a file still exists at that path.
  * - Entries chain (`model/cluster.ts` → `cluster/cluster.ts` → …), so each move needs only one new entry.
  * - With several targets, the first one that leads to a file wins.
@@ -66,9 +67,17 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   // 1b90522f
   'packages/compiler/src/deck-config.ts': 'packages/compiler/src/model/deck-config.ts',
   'talk/scenes/scheduling-cluster.ts': 'src/kubernetes/compat/scheduling-cluster.ts',
+  'talk/scenes/': [
+    'talk/scenes/helpers/',
+    'talk/scenes/scheduler/',
+    'talk/scenes/scheduler/input/',
+    'talk/scenes/watch/',
+    'talk/scenes/compat/',
+    // For a scene that a merge has moved, as below.
+    'src/scenes/',
+  ],
 
   // Git follows directory renames, so a merge can move a user's scene without updating its relative imports.
   'talk/model/': 'model/',
   'talk/locales/': 'src/locales/',
-  'talk/scenes/': 'src/scenes/',
 }

@@ -16,6 +16,12 @@ function getRelativePath(from: string, to: string): string {
   return relative(from, to).replaceAll('\\', '/')
 }
 
+/** A folder's files can move to a subfolder, whose paths would otherwise be mapped again without end. */
+function isInMovedFolder(path: string, key: string): boolean {
+  const targets = [RELEASED_IMPORTS[key]!].flat()
+  return key.endsWith('/') && path.startsWith(key) && !targets.some(target => path.startsWith(target))
+}
+
 /**
  * Finds the current file for a module path of any release.
  * @param path relative to the project root
@@ -25,7 +31,7 @@ export function resolveReleasedModule(path: string, visited: readonly string[] =
   const isMapped = Object.hasOwn(RELEASED_IMPORTS, path)
   if (!isMapped && existsSync(resolveProjectPath(path))) return resolveProjectPath(path)
   return Object.entries(RELEASED_IMPORTS)
-    .filter(([key]) => (isMapped ? key === path : key.endsWith('/') && path.startsWith(key)))
+    .filter(([key]) => (isMapped ? key === path : isInMovedFolder(path, key)))
     .flatMap(([key, targets]) => [targets].flat().map(target => target + path.slice(key.length)))
     .filter(target => !visited.includes(target))
     .map(target => resolveReleasedModule(target, [...visited, path]))

@@ -1,0 +1,169 @@
+/** Converts a decision of the simulated scheduler to the data of the scheduling chart. */
+import type { Node as KubeNode, Pod, Taint } from '#cluster/objects'
+import type { SchedulingDecision } from '#cluster/scheduler'
+import type { CandidateNode, NodeTaint, SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { RecordedPreemption, RunningPod } from './record-scheduling.ts'
+import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
+import {
+  BALANCED_ALLOCATION,
+  getMaxPoints,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  TAINT_TOLERATION,
+  TOPOLOGY_SPREAD,
+} from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
+import { shortenNames } from '../../../src/kubernetes/scenes/shorten-names.ts'
+import {
+  convertAmount,
+  describeResource,
+  formatRequests,
+  getFreePercentage,
+  stripPrefix,
+} from './describe-resources.ts'
+import { listTopologyRules } from './input/topology-input.ts'
+
+/** What all stages of a decision's chart have in common. */
+export type DecisionChart = Omit<SchedulingChart, 'stage'>
+
+/** In characters. */
+export const MAX_NAME_LENGTH = 20
+
+const CROWDED = { nodeCount: 5, nameLength: 16 }
+const MAX_NAMED_VICTIMS = 3
+const HOSTNAME_LABEL = 'kubernetes.io/hostname'
+/** From left to right. Any other plugin comes after these. */
+const PLUGIN_ORDER = [RESOURCES_FIT, BALANCED_ALLOCATION, TAINT_TOLERATION, TOPOLOGY_SPREAD]
+const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'tolerated']
+
+export function describeDecision(
+  decision: SchedulingDecision,
+  pod: Pod,
+  displayName: string,
+  nodes: readonly KubeNode[],
+  runningPods: readonly RunningPod[] = [],
+): DecisionChart {
+  const labels = shortenNodeNames(nodes.map(node => node.metadata.name!))
+  const candidates = nodes.map((node, index) => {
+    const podsOnNode = runningPods.filter(({ nodeName }) => nodeName === node.metadata.name)
+    return describeNode(decision, pod, node, labels[index]!, podsOnNode)
+  })
+
+  return {
+    type: 'scheduling',
+    pod: {
+      name: displayName,
+      phase: pod.status!.phase!,
+      cpu: convertAmount(decision, 'cpu', decision.request.cpu),
+      requests: formatRequests(decision),
+    },
+    nodes: candidates,
+    plugins: decision.scoringSkipped ? [] : listScorePlugins(decision, candidates),
+    chosen: decision.chosen,
+  }
+}
+
+/** Names that need shortening anyway are cut to one line of a narrow column. */
+function shortenNodeNames(names: readonly string[]): string[] {
+  const isCrowded = names.length >= CROWDED.nodeCount && names.some(name => name.length > MAX_NAME_LENGTH)
+  return shortenNames(names, isCrowded ? CROWDED.nameLength : MAX_NAME_LENGTH)
+}
+
+/** The chart after preemption. The retry checks only the nominated node, so the others keep their verdicts. */
+export function applyPreemption(
+  chart: DecisionChart,
+  { nominatedNode, victims, retry }: RecordedPreemption,
+): DecisionChart {
+  const names = victims.flatMap(({ origin, name }) => (origin === 'requested' ? [] : name)).slice(0, MAX_NAMED_VICTIMS)
+  const partialKind = names.length > 0 ? 'mixed' : 'unnamed'
+  const kind = names.length === victims.length ? 'named' : partialKind
+
+  const nodes = chart.nodes.map((node): CandidateNode => {
+    if (node.name !== nominatedNode) return node
+
+    const { name } = node.resource
+    const amount = victims.reduce(
+      (sum, { pod }) => sum + (name === 'pods' ? 1 : (createPodInfo(pod).requests.real[name] ?? 0)),
+      0,
+    )
+    return {
+      ...node,
+      rejection: undefined,
+      pods: node.pods?.filter(pod => !victims.some(victim => victim.name === pod)),
+      victims: { kind, names: names.join(', '), requested: convertAmount(retry.decision, name, amount) },
+    }
+  })
+
+  return { ...chart, nodes, chosen: retry.decision.chosen }
+}
+
+function describeNode(
+  decision: SchedulingDecision,
+  pod: Pod,
+  node: KubeNode,
+  label: string,
+  runningPods: readonly RunningPod[],
+): CandidateNode {
+  const name = node.metadata.name!
+  const { feasible, firstFailure, weighted = {}, total = 0 } = decision.nodes.find(verdict => verdict.name === name)!
+  const listNames = (origin: RunningPod['origin']) =>
+    runningPods.filter(other => other.origin === origin).map(other => other.name)
+  const getFree = (resource: 'cpu' | 'memory') =>
+    getFreePercentage(
+      decision,
+      name,
+      resource,
+      pod,
+      runningPods.map(other => other.pod),
+    )
+
+  return {
+    name,
+    label,
+    cpu: convertAmount(decision, 'cpu', decision.amounts[name]!.allocatable.cpu),
+    resource: describeResource(decision, name),
+    taint: selectTaint(pod, node),
+    topology: describeTopology(pod, node),
+    pods: listNames('pods'),
+    replicas: listNames('replica'),
+    // A node that `matchFields` excludes in PreFilter is rejected without a plugin's name.
+    rejection: firstFailure && { plugin: firstFailure.plugin || NODE_AFFINITY, reasons: firstFailure.reasons },
+    score: feasible ? { plugins: weighted, total, freeCpu: getFree('cpu'), freeMemory: getFree('memory') } : undefined,
+  }
+}
+
+function selectTaint(pod: Pod, { spec }: KubeNode): NodeTaint | undefined {
+  const taints = (spec?.taints ?? []).map(taint => describeTaint(pod, taint))
+  return taints.sort((a, b) => TAINT_OUTCOMES.indexOf(a.outcome) - TAINT_OUTCOMES.indexOf(b.outcome))[0]
+}
+
+function describeTaint({ spec }: Pod, taint: Taint): NodeTaint {
+  const toleration = spec.tolerations?.find(candidate => toleratesTaint(candidate, taint))
+  if (!toleration) return { name: taint.key, outcome: taint.effect === 'PreferNoSchedule' ? 'discourages' : 'blocks' }
+
+  const { key = '', operator, value = '' } = toleration
+  return {
+    name: taint.key,
+    outcome: 'tolerated',
+    toleration: operator === 'Exists' ? `${key} Exists`.trim() : `${key}=${value}`,
+  }
+}
+
+/** The node's name already stands for its hostname. */
+function describeTopology({ spec }: Pod, { metadata }: KubeNode): string | undefined {
+  const keys = new Set(listTopologyRules(spec).map(({ topologyKey }) => topologyKey))
+
+  const labels = Object.entries(metadata.labels ?? {}).filter(([key]) => key !== HOSTNAME_LABEL && keys.has(key))
+  return labels.map(([key, value]) => `${stripPrefix(key)}=${value}`).join(' ') || undefined
+}
+
+/** NodeResourcesFit, and every other plugin that gave a node points. */
+function listScorePlugins(decision: SchedulingDecision, nodes: readonly CandidateNode[]): SchedulingChart['plugins'] {
+  return decision.weights
+    .map(({ plugin, weight }) => ({ name: plugin, weight }))
+    .filter(({ name }) => name === RESOURCES_FIT || getMaxPoints(nodes, name) > 0)
+    .sort((a, b) => getPluginRank(a.name) - getPluginRank(b.name))
+}
+
+function getPluginRank(plugin: string): number {
+  return PLUGIN_ORDER.includes(plugin) ? PLUGIN_ORDER.indexOf(plugin) : PLUGIN_ORDER.length
+}

@@ -1,0 +1,149 @@
+/** Runs kubectl commands on the example cluster, and records what etcd stores and what each watcher receives. */
+import type { Simulation } from '#cluster/simulation'
+import type { Revision } from './list-revisions.ts'
+import type { WatchClient } from './watch-client.ts'
+import type { CommandRunner, CommandWarning } from './watch-commands.ts'
+import type { WatchInput } from './watch-input.ts'
+import { getApiServer } from '#cluster/apiserver'
+import { pass } from '#cluster/simulation'
+import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
+import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { getCachedResource, getCurrentRevision, listRevisions } from './list-revisions.ts'
+import { startWatchClient } from './watch-client.ts'
+import { createCommandRunner } from './watch-commands.ts'
+
+/** A watcher during one command. */
+export interface RecordedWatcher {
+  kind: string
+  isNamespaced: boolean
+  /** The type of every event that it receives in the whole recording, by revision. */
+  events: ReadonlyMap<number, string>
+  /** If it is offline, the last `resourceVersion` that it has seen. */
+  offlineSince?: number
+  /** Whether it watches again after the command. */
+  resumes: boolean
+}
+
+export interface RecordedWrite {
+  command: string
+  /** Those of the watched resources, and all that kubectl wrote, in order. */
+  revisions: Revision[]
+  /** In the input's order. */
+  watchers: RecordedWatcher[]
+  /** The first write also has those of the setup. */
+  warnings: CommandWarning[]
+  /** Simulation time in ms. */
+  time: number
+}
+
+interface Recorder {
+  cluster: Simulation
+  input: WatchInput
+  runCommand: CommandRunner
+  clients: readonly WatchClient[]
+}
+
+/** A command's effects are over when nothing has changed for this long. A crash loop never ends, hence the limit. */
+const QUIET_MS = 10_000
+const MAX_WAIT_MS = 120_000
+/** Long enough for an event to reach its watcher. */
+const DELIVERY_MS = 100
+const RE_CONTINUATION = /\\\n\s*/g
+
+function listWatchedCaches(cluster: Simulation, { watchers }: WatchInput) {
+  const isWatched = (name: string) => watchers.some(({ resource }) => resource === getCachedResource(name))
+  return Object.values(getApiServer(cluster).server.caches).filter(({ resource }) => isWatched(resource))
+}
+
+function waitUntilQuiet(cluster: Simulation, input: WatchInput): void {
+  for (let waited = 0; waited < MAX_WAIT_MS; waited += QUIET_MS) {
+    const revision = getCurrentRevision(cluster)
+    pass(cluster, QUIET_MS)
+
+    const isBusy = listWatchedCaches(cluster, input).some(
+      ({ events, objects }) =>
+        (events.at(-1)?.revision ?? 0) > revision ||
+        [...objects.values()].some(({ metadata }) => metadata.deletionTimestamp),
+    )
+    if (!isBusy) return
+  }
+}
+
+/** Waits for a change to each watched resource: a CronJob or the pod garbage collector reacts only after a minute. */
+function waitForEffects(cluster: Simulation, input: WatchInput, afterRevision: number): void {
+  const deadline = cluster.now + MAX_WAIT_MS
+  const isUnchanged = () =>
+    listWatchedCaches(cluster, input).some(({ events }) => (events.at(-1)?.revision ?? 0) <= afterRevision)
+
+  do waitUntilQuiet(cluster, input)
+  while (isUnchanged() && cluster.now < deadline)
+}
+
+/** Runs one of the input's writes, and returns its revisions once its effects are over. */
+async function runWrite(
+  { cluster, input, runCommand, clients }: Recorder,
+  index: number,
+  afterRevision: number,
+): Promise<Pick<RecordedWrite, 'command' | 'revisions' | 'warnings'>> {
+  const text = input.writes[index]!
+  const inputPath = `writes[${index}]`
+  const warnings = await runCommand(text, inputPath)
+  waitForEffects(cluster, input, afterRevision)
+
+  const isWatched = ({ object }: Revision) => clients.some(({ kind }) => kind === object.kind)
+  const isDirect = ({ request }: Revision) => request.client === 'kubectl'
+  const revisions = listRevisions(cluster, afterRevision, inputPath).filter(item => isWatched(item) || isDirect(item))
+
+  // Any further lines are the command's standard input.
+  const command = text.trim().replace(RE_CONTINUATION, '').split('\n')[0]!.trim()
+  if (revisions.some(isWatched) && revisions.some(isDirect)) return { command, revisions, warnings }
+
+  const resources = [...new Set(input.watchers.map(({ resource }) => resource))].join(' or ')
+  throw new SceneInputError(`${inputPath}: "${command}" changes no ${resources}. Move it to setup, or set resource`)
+}
+
+async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
+  const { cluster, input, clients } = recorder
+  const watchers = clients.map(({ kind, isNamespaced, events, disconnect }, watcher): RecordedWatcher => {
+    const { offline } = input.watchers[watcher]!
+    const isOffline = offline.includes(index + 1)
+    const resumes = isOffline && !offline.includes(index + 2)
+    return { kind, isNamespaced, events, offlineSince: isOffline ? disconnect() : undefined, resumes }
+  })
+
+  const write = await runWrite(recorder, index, afterRevision)
+
+  for (const [watcher, client] of clients.entries()) if (watchers[watcher]!.resumes) client.resume()
+  pass(cluster, DELIVERY_MS)
+  for (const client of clients) client.receive()
+
+  return { ...write, watchers, time: Math.round(cluster.now) }
+}
+
+/** @throws SceneInputError if a command fails, a write changes nothing or a watch is refused */
+export async function recordWrites(
+  input: WatchInput,
+  cluster = createExampleCluster({ serviceType: 'none' }),
+): Promise<RecordedWrite[]> {
+  // The nodes of a new cluster still report their registration, which no command has caused.
+  if (input.watchers.some(({ resource }) => resource === 'events')) waitUntilQuiet(cluster, input)
+
+  const runCommand = await createCommandRunner(cluster, input.files)
+  const setupWarnings: CommandWarning[] = []
+  for (const [index, command] of input.setup.entries()) {
+    setupWarnings.push(...(await runCommand(command, `setup[${index}]`)))
+    waitUntilQuiet(cluster, input)
+  }
+
+  const clients = input.watchers.map((watcher, index) => startWatchClient(cluster, watcher, `watchers[${index}]`))
+  const recorder = { cluster, input, runCommand, clients }
+
+  const recording: RecordedWrite[] = []
+  for (const index of input.writes.keys()) {
+    const afterRevision = recording.at(-1)?.revisions.at(-1)!.number ?? getCurrentRevision(cluster)
+    recording.push(await recordWrite(recorder, index, afterRevision))
+  }
+
+  recording[0]!.warnings.unshift(...setupWarnings)
+  return recording
+}

@@ -1,0 +1,85 @@
+/** Runs the kubectl commands of a custom watch, with the input's files. */
+import type { KubectlWorkspace } from '#cluster/kubectl'
+import type { Simulation } from '#cluster/simulation'
+import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+
+export interface CommandWarning {
+  /** The field of the input. */
+  path: string
+  message: string
+}
+
+/** `inputPath` names the command in errors and warnings, as in `writes[0]`. @throws SceneInputError if it fails */
+export type CommandRunner = (command: string, inputPath: string) => Promise<CommandWarning[]>
+
+/** The simulated kubectl gives up after this many ms, where the real one waits until it is interrupted. */
+const KUBECTL_TIMEOUT_MS = 600_000
+const RE_WHITESPACE = /\s+/g
+const RE_LEADING_DOT = /^\.(?:\/|$)/
+const RE_MISSING_FILE = /the path .* does not exist/
+const RE_UNMODELLED = /not modelled: ([^\s:]+):.*/g
+/** What acts only inside a container or on traffic, and so changes no revision. */
+const RE_INVISIBLE_FIELD =
+  /Ingress|NetworkPolicy|securityContext|dns|host(?:Aliases|PID|IPC|Users|name|Port)|FQDN|shareProcess|imagePullSecrets|terminationMessage|volumeMounts|trafficDistribution/
+
+function listDirectory(files: Readonly<Record<string, string>>, path: string): string[] | undefined {
+  const prefix = path.replace(/\/?$/, '/').replace(RE_LEADING_DOT, '')
+  const paths = Object.keys(files).filter(name => name.startsWith(prefix))
+  if (paths.length === 0) return undefined
+
+  return paths
+    .map(name => name.slice(prefix.length))
+    .filter(name => !name.includes('/'))
+    .sort()
+}
+
+/** Whether kubectl made its change and is still waiting for the result, as for an object with a finalizer. */
+function isStillWaiting(cluster: Simulation, start: { time: number; traceLength: number }): boolean {
+  const sentMessages = cluster.trace.slice(start.traceLength)
+  const hasWritten = sentMessages.some(({ kind, summary }) => kind === 'Txn' && summary.client === 'kubectl')
+  return hasWritten && cluster.now > start.time + KUBECTL_TIMEOUT_MS
+}
+
+/** A warning points into the file if the command read only one. */
+function listWarnings(errors: string, readFiles: readonly string[], inputPath: string): CommandWarning[] {
+  return [...errors.matchAll(RE_UNMODELLED)]
+    .filter(([, field]) => !RE_INVISIBLE_FIELD.test(field!))
+    .map(([message, field]) => ({
+      path: readFiles.length === 1 ? `files.${readFiles[0]}.${field}` : inputPath,
+      message,
+    }))
+}
+
+export async function createCommandRunner(
+  cluster: Simulation,
+  files: Readonly<Record<string, string>>,
+): Promise<CommandRunner> {
+  // Imported on demand, because the talk's example doesn't need kubectl.
+  const { createPublicCluster, parseCommandLine } = await import('#cluster/public-cluster')
+  let namespace = 'default'
+
+  return async (command, inputPath) => {
+    const readFiles: string[] = []
+    const workspace: KubectlWorkspace = {
+      namespace,
+      setNamespace: name => (namespace = name),
+      listDirectory: path => listDirectory(files, path),
+      writeFile: () => {},
+      readFile(path) {
+        const name = path.replace(RE_LEADING_DOT, '')
+        // A manifest below the command stands for any other file.
+        if (!Object.hasOwn(files, name)) return parseCommandLine(command).input
+
+        readFiles.push(name)
+        return files[name]
+      },
+    }
+
+    const start = { time: cluster.now, traceLength: cluster.trace.length }
+    const { code, errors } = await createPublicCluster(cluster, workspace).kubectl(command)
+    if (code === 0 || isStillWaiting(cluster, start)) return listWarnings(errors, readFiles, inputPath)
+
+    const fix = RE_MISSING_FILE.test(errors) ? '. Add it to files' : ''
+    throw new SceneInputError(`${inputPath}: "${command}" failed: ${errors.trim()}${fix}`.replace(RE_WHITESPACE, ' '))
+  }
+}

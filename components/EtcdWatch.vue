@@ -15,8 +15,8 @@ import Scene from './Scene.vue'
  * />
  *
  * @see {@link file://./../talk/scenes/etcd-watch.ts} the script
- * @see {@link file://./../src/kubernetes/view/draw/charts/watch-command.ts} the chart of your own watch
- * @see {@link file://./../src/kubernetes/view/draw/charts/watch-streams.ts} the chart of the talk's example
+ * @see {@link file://./../src/kubernetes/view/draw/charts/watch/command.ts} the chart of your own watch
+ * @see {@link file://./../src/kubernetes/view/draw/charts/watch/streams.ts} the chart of the talk's example
  */
 const props = defineProps<{
   /**

@@ -20,7 +20,7 @@ interface Manifest {
  * />
  *
  * @see {@link file://./../talk/scenes/scheduler-decision.ts} the script
- * @see {@link file://./../src/kubernetes/view/draw/charts/scheduling.ts} the chart
+ * @see {@link file://./../src/kubernetes/view/draw/charts/scheduling/index.ts} the chart
  */
 const props = withDefaults(
   defineProps<{

@@ -1,5 +1,5 @@
 /** The timeline of each stage of the scheduling chart, in ms from the click. */
-import { CHANGE, LEAD, TRIP } from './motion-presets.ts'
+import { CHANGE, LEAD, TRIP } from '../motion-presets.ts'
 
 // `pending`: the watch event arrives, then the pod's requests are compared with what the nodes have left.
 export const POD_REQUESTS_AT = LEAD + TRIP + CHANGE

@@ -1,11 +1,11 @@
 /** The scheduling chart's label stages: the pod's rules, and each node's values for the labels that they name. */
-import type { CandidateNode, ComparedNode, LabelRule, SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas, LabelStyle } from './chart-builder.ts'
-import { getPoints, NODE_AFFINITY } from '../../../scenes/scheduler-plugins.ts'
-import { createCross, createTick, getColour, ink, raised, red, soft } from '../shapes.ts'
-import { createBox, createLabel, fillBox, measureLabel, wrapText } from './chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, TRIP } from './motion-presets.ts'
+import type { CandidateNode, ComparedNode, LabelRule, SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
+import { getPoints, NODE_AFFINITY } from '../../../../scenes/scheduler-plugins.ts'
+import { createCross, createTick, getColour, ink, raised, red, soft } from '../../shapes.ts'
+import { createBox, createLabel, fillBox, measureLabel, wrapText } from '../chart-builder.ts'
+import { CHANGE, fadeIn, LEAD, TRIP } from '../motion-presets.ts'
 import {
   ACCENT,
   ACCENT_TINT,
@@ -14,7 +14,7 @@ import {
   CROSS_RADIUS,
   getContentTop,
   NODE_NAME_STYLE,
-} from './scheduling-theme.ts'
+} from './theme.ts'
 
 interface Span {
   text: string

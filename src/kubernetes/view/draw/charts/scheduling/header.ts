@@ -1,13 +1,13 @@
 /** The scheduling chart's header: the pod in the API server, the scheduler, and its three phases. */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { createPath, getColour } from '../shapes.ts'
-import { centreLabel, createBox, createLabel, drawArrow, drawComponentBox, drawStackedName } from './chart-builder.ts'
-import { LEAD, wipe } from './motion-presets.ts'
-import { drawPodCard } from './scheduling-pod-card.ts'
-import { ACCENT, ACCENT_TINT, ON_ACCENT } from './scheduling-theme.ts'
-import { WRITE_SENT_AT } from './scheduling-timing.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { createPath, getColour } from '../../shapes.ts'
+import { centreLabel, createBox, createLabel, drawArrow, drawComponentBox, drawStackedName } from '../chart-builder.ts'
+import { LEAD, wipe } from '../motion-presets.ts'
+import { drawPodCard } from './pod-card.ts'
+import { ACCENT, ACCENT_TINT, ON_ACCENT } from './theme.ts'
+import { WRITE_SENT_AT } from './timing.ts'
 
 type HeaderLayout = Record<'apiServer' | 'podCard' | 'arrow' | 'scheduler' | 'phases', Box>
 type Point = [x: number, y: number]

@@ -1,15 +1,15 @@
 /** Lays out the chart of a custom watch, in px. On a phone, the watchers are below the API server. */
-import type { CommandWatchChart } from '../../../scenes/command-watch-types.ts'
-import type { Localized } from '../localize.ts'
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import type { WatcherRow } from './watch-layout.ts'
-import { VIEW_SIZE } from '../view-size.ts'
-import { createBox } from './chart-builder.ts'
-import { COMPACT_HEADER, CONNECTOR_WIDTH, MARGIN } from './watch-columns.ts'
-import { CARD_LINE_HEIGHT } from './watch-command-events.ts'
-import { layOutRequest } from './watch-command-request.ts'
-import { measureMinHeight, wrapParagraph } from './watch-text.ts'
+import type { CommandWatchChart } from '../../../../scenes/command-watch-types.ts'
+import type { Localized } from '../../localize.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import type { WatcherRow } from './layout.ts'
+import { VIEW_SIZE } from '../../view-size.ts'
+import { createBox } from '../chart-builder.ts'
+import { COMPACT_HEADER, CONNECTOR_WIDTH, MARGIN } from './columns.ts'
+import { CARD_LINE_HEIGHT } from './command-events.ts'
+import { layOutRequest } from './command-request.ts'
+import { measureMinHeight, wrapParagraph } from './text.ts'
 
 type LocalizedChart = Localized<CommandWatchChart>
 

@@ -1,15 +1,15 @@
 /** The text around the scheduling chart's table: a legend, the headings, and a note on the scores that are left out. */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import type { Table } from './scheduling-table-layout.ts'
-import { getMaxPoints, isEqualOnAllNodes } from '../../../scenes/scheduler-plugins.ts'
-import { soft } from '../shapes.ts'
-import { centreLabel, createBox, createLabel, measureLabel } from './chart-builder.ts'
-import { fadeIn, LEAD } from './motion-presets.ts'
-import { HEADING_STYLE, showsFreeShares } from './scheduling-table-layout.ts'
-import { pickFittingText, wrapAnywhere } from './scheduling-text.ts'
-import { ACCENT, CANVAS_MARGIN, DETAIL_STYLE } from './scheduling-theme.ts'
-import { getColumnTime, HEADINGS_AT } from './scheduling-timing.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import type { Table } from './table-layout.ts'
+import { getMaxPoints, isEqualOnAllNodes } from '../../../../scenes/scheduler-plugins.ts'
+import { soft } from '../../shapes.ts'
+import { centreLabel, createBox, createLabel, measureLabel } from '../chart-builder.ts'
+import { fadeIn, LEAD } from '../motion-presets.ts'
+import { HEADING_STYLE, showsFreeShares } from './table-layout.ts'
+import { pickFittingText, wrapAnywhere } from './text.ts'
+import { ACCENT, CANVAS_MARGIN, DETAIL_STYLE } from './theme.ts'
+import { getColumnTime, HEADINGS_AT } from './timing.ts'
 
 /** Beside the phases, or below them on a phone. */
 const LANDSCAPE_LEGEND = createBox(CANVAS_MARGIN, 72, 556, 27)

@@ -1,11 +1,11 @@
 /** The bar below the command: who sends a request in this step, and what it changes. */
-import type { CommandWatchChart, Sender } from '../../../scenes/command-watch-types.ts'
-import type { Writer } from '../../../scenes/program-by-writer.ts'
-import type { Localized } from '../localize.ts'
-import type { Box, Shape } from '../shapes.ts'
-import { createSymbol, getActorId, getColour, ink, round } from '../shapes.ts'
-import { createBox, createLabel, drawComponentBox, fillBox, measureLabel } from './chart-builder.ts'
-import { drawFittedText, wrapParagraph } from './watch-text.ts'
+import type { CommandWatchChart, Sender } from '../../../../scenes/command-watch-types.ts'
+import type { Writer } from '../../../../scenes/program-by-writer.ts'
+import type { Localized } from '../../localize.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import { createSymbol, getActorId, getColour, ink, round } from '../../shapes.ts'
+import { createBox, createLabel, drawComponentBox, fillBox, measureLabel } from '../chart-builder.ts'
+import { drawFittedText, wrapParagraph } from './text.ts'
 
 type Request = Localized<CommandWatchChart['request']>
 

@@ -1,15 +1,15 @@
 /** The chart of the talk's watch: writes go left as arrows, and events go right as tokens, each in its own stream. */
-import type { WatchChart } from '../../../scenes/chart-types.ts'
-import type { Localized } from '../localize.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { CHANGE, LEAD } from './motion-presets.ts'
-import { drawPortraitConnector } from './watch-columns.ts'
-import { drawKubeletGrid } from './watch-kubelet-grid.ts'
-import { getStreamArea, PORTRAIT_API_SERVER } from './watch-layout.ts'
-import { PAUSE } from './watch-motion.ts'
-import { drawWatcherRows } from './watch-rows.ts'
-import { drawEtcd, drawEtcdWatch, drawStorageColumns, drawWatchCache } from './watch-storage.ts'
-import { drawWrite, WRITE_STORED } from './watch-write.ts'
+import type { WatchChart } from '../../../../scenes/chart-types.ts'
+import type { Localized } from '../../localize.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { CHANGE, LEAD } from '../motion-presets.ts'
+import { drawPortraitConnector } from './columns.ts'
+import { drawKubeletGrid } from './kubelet-grid.ts'
+import { getStreamArea, PORTRAIT_API_SERVER } from './layout.ts'
+import { PAUSE } from './motion.ts'
+import { drawWatcherRows } from './rows.ts'
+import { drawEtcd, drawEtcdWatch, drawStorageColumns, drawWatchCache } from './storage.ts'
+import { drawWrite, WRITE_STORED } from './write.ts'
 
 /** How far below the API server the connector turns left. */
 const CONNECTOR_DROP = 12

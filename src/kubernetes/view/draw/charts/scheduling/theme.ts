@@ -1,6 +1,6 @@
 /** The colours, text styles and areas that the scheduling chart's stages share. */
-import type { ChartCanvas } from './chart-builder.ts'
-import { edge, faint, getColour, paper, soft } from '../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { edge, faint, getColour, paper, soft } from '../../shapes.ts'
 
 export const ACCENT = getColour('kube-scheduler')
 export const ACCENT_TINT = getColour('kube-scheduler', 'soft')

@@ -1,12 +1,12 @@
 /** The left half of the talk's watch chart: etcd's revisions, its one watch, and the API server's watch cache. */
-import type { WatchChart } from '../../../scenes/chart-types.ts'
-import type { Localized } from '../localize.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { createPath, edge, faint, getColour, ink, paper, soft } from '../shapes.ts'
-import { createBox, createLabel, fillBox } from './chart-builder.ts'
-import { CHANGE, fadeIn, slideIn, TRIP } from './motion-presets.ts'
-import { drawColumn, drawCompactColumns } from './watch-columns.ts'
+import type { WatchChart } from '../../../../scenes/chart-types.ts'
+import type { Localized } from '../../localize.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { createPath, edge, faint, getColour, ink, paper, soft } from '../../shapes.ts'
+import { createBox, createLabel, fillBox } from '../chart-builder.ts'
+import { CHANGE, fadeIn, slideIn, TRIP } from '../motion-presets.ts'
+import { drawColumn, drawCompactColumns } from './columns.ts'
 import {
   API_SERVER,
   CACHE,
@@ -15,8 +15,8 @@ import {
   getEtcdStream,
   PORTRAIT_API_SERVER,
   PORTRAIT_ETCD,
-} from './watch-layout.ts'
-import { drawCachedEvent, drawChevrons, drawStream, drawToken, TOKEN } from './watch-tokens.ts'
+} from './layout.ts'
+import { drawCachedEvent, drawChevrons, drawStream, drawToken, TOKEN } from './tokens.ts'
 
 interface PodRevision {
   number: number

@@ -1,7 +1,7 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
-import type { LabelStyle } from './chart-builder.ts'
-import { LABEL_SIZES } from '../text-metrics.ts'
-import { measureLabel } from './chart-builder.ts'
+import type { LabelStyle } from '../chart-builder.ts'
+import { LABEL_SIZES } from '../../text-metrics.ts'
+import { measureLabel } from '../chart-builder.ts'
 
 const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
 

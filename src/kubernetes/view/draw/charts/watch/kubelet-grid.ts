@@ -1,14 +1,14 @@
 /** The last step of the talk's watch chart: watches fan out to a grid of kubelets, and only one gets the event. */
-import type { WatchChart } from '../../../scenes/chart-types.ts'
-import type { Localized } from '../localize.ts'
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { createPath, createSymbol, getColour, paper, round } from '../shapes.ts'
-import { createBox, createLabel, fillBox } from './chart-builder.ts'
-import { CHANGE, count, fadeIn, LEAD, popIn, slideIn, TRIP, wipe } from './motion-presets.ts'
-import { API_SERVER, getStreamArea } from './watch-layout.ts'
-import { drawWatcher } from './watch-rows.ts'
-import { drawEventToken, drawHorizontalArrow, TOKEN } from './watch-tokens.ts'
+import type { WatchChart } from '../../../../scenes/chart-types.ts'
+import type { Localized } from '../../localize.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { createPath, createSymbol, getColour, paper, round } from '../../shapes.ts'
+import { createBox, createLabel, fillBox } from '../chart-builder.ts'
+import { CHANGE, count, fadeIn, LEAD, popIn, slideIn, TRIP, wipe } from '../motion-presets.ts'
+import { API_SERVER, getStreamArea } from './layout.ts'
+import { drawWatcher } from './rows.ts'
+import { drawEventToken, drawHorizontalArrow, TOKEN } from './tokens.ts'
 
 interface GridLayout {
   area: Box

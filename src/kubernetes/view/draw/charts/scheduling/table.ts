@@ -1,23 +1,23 @@
 /** The scheduling chart's table: each node's verdict or scores, its total, and the pods that are bound to it. */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Motion } from '../drawing-pieces.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas, LabelStyle } from './chart-builder.ts'
-import type { PlacedColumn, TableRow } from './scheduling-table-layout.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Motion } from '../../drawing-pieces.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
+import type { PlacedColumn, TableRow } from './table-layout.ts'
 import {
   findDecidingAdvantage,
   getMaxPoints,
   getPoints,
   isBoundTo,
   RESOURCES_FIT,
-} from '../../../scenes/scheduler-plugins.ts'
-import { createCross, createPath, createTick, faint, getColour, ink, paper, raised, round, soft } from '../shapes.ts'
-import { centreLabel, createBox, createLabel, fillBox, measureLabel } from './chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, morph, popIn, wipe } from './motion-presets.ts'
-import { layOutTable, POD_STYLE, showsFreeShares, VERDICT } from './scheduling-table-layout.ts'
-import { drawHeadings, drawLegend, drawNote } from './scheduling-table-text.ts'
-import { ACCENT, DETAIL_STYLE, NODE_NAME_STYLE, ON_ACCENT } from './scheduling-theme.ts'
-import { COLUMN_DURATION, getColumnTime, POD_PLACED_AT, RESCORED_AT, WRITE_SENT_AT } from './scheduling-timing.ts'
+} from '../../../../scenes/scheduler-plugins.ts'
+import { createCross, createPath, createTick, faint, getColour, ink, paper, raised, round, soft } from '../../shapes.ts'
+import { centreLabel, createBox, createLabel, fillBox, measureLabel } from '../chart-builder.ts'
+import { CHANGE, fadeIn, LEAD, morph, popIn, wipe } from '../motion-presets.ts'
+import { layOutTable, POD_STYLE, showsFreeShares, VERDICT } from './table-layout.ts'
+import { drawHeadings, drawLegend, drawNote } from './table-text.ts'
+import { ACCENT, DETAIL_STYLE, NODE_NAME_STYLE, ON_ACCENT } from './theme.ts'
+import { COLUMN_DURATION, getColumnTime, POD_PLACED_AT, RESCORED_AT, WRITE_SENT_AT } from './timing.ts'
 
 const TEXT = { lineHeight: 19, baselineOffset: 7, padding: 12, pointsSize: 22 }
 const HEXAGON_TIP = 9

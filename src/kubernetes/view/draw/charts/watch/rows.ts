@@ -1,12 +1,12 @@
 /** The right half of the talk's watch chart: each watcher with its stream, its selector and the event that it gets. */
-import type { PodEvent, PodWatcher, WatchChart } from '../../../scenes/chart-types.ts'
-import type { Motion, Tween } from '../drawing-pieces.ts'
-import type { Localized } from '../localize.ts'
-import type { TimedMessage } from '../message-order.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import type { WatcherRow } from './watch-layout.ts'
-import { createSymbol, getActorId, getColour, ink, soft, splitInTwoLines } from '../shapes.ts'
+import type { PodEvent, PodWatcher, WatchChart } from '../../../../scenes/chart-types.ts'
+import type { Motion, Tween } from '../../drawing-pieces.ts'
+import type { Localized } from '../../localize.ts'
+import type { TimedMessage } from '../../message-order.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import type { WatcherRow } from './layout.ts'
+import { createSymbol, getActorId, getColour, ink, soft, splitInTwoLines } from '../../shapes.ts'
 import {
   createBox,
   createLabel,
@@ -16,11 +16,11 @@ import {
   fillBox,
   HIGHLIGHT,
   measureLabel,
-} from './chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, slideIn, TRIP } from './motion-presets.ts'
-import { API_SERVER, getCacheSlot, layOutRow } from './watch-layout.ts'
-import { animateCopy, getEntrance, OVERLAP, PAUSE } from './watch-motion.ts'
-import { drawBarrier, drawEventToken, drawStream } from './watch-tokens.ts'
+} from '../chart-builder.ts'
+import { CHANGE, fadeIn, LEAD, slideIn, TRIP } from '../motion-presets.ts'
+import { API_SERVER, getCacheSlot, layOutRow } from './layout.ts'
+import { animateCopy, getEntrance, OVERLAP, PAUSE } from './motion.ts'
+import { drawBarrier, drawEventToken, drawStream } from './tokens.ts'
 
 interface Row extends Localized<PodWatcher> {
   boxes: WatcherRow

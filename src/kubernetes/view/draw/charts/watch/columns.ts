@@ -1,9 +1,9 @@
 /** The columns of etcd and the API server, in both watch charts. */
-import type { Writer } from '../../../scenes/program-by-writer.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { createPath, createSymbol, getActorId, getColour, round } from '../shapes.ts'
-import { createBox, createLabel, drawComponentBox, drawStackedName, measureLabel } from './chart-builder.ts'
+import type { Writer } from '../../../../scenes/program-by-writer.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { createPath, createSymbol, getActorId, getColour, round } from '../../shapes.ts'
+import { createBox, createLabel, drawComponentBox, drawStackedName, measureLabel } from '../chart-builder.ts'
 
 /** Room for the outer half of a box's border. */
 export const MARGIN = 1

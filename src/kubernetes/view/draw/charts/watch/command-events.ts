@@ -1,9 +1,9 @@
 /** The text of the cards and tokens that stand for one event or for several. */
-import type { EventCount, EventGroup } from '../../../scenes/command-watch-types.ts'
-import type { Localized } from '../localize.ts'
-import type { Box, Shape } from '../shapes.ts'
-import { createBox, createLabel, measureLabel } from './chart-builder.ts'
-import { drawFittedText } from './watch-text.ts'
+import type { EventCount, EventGroup } from '../../../../scenes/command-watch-types.ts'
+import type { Localized } from '../../localize.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import { createBox, createLabel, measureLabel } from '../chart-builder.ts'
+import { drawFittedText } from './text.ts'
 
 export interface CardText {
   /** One line per type. */

@@ -1,7 +1,7 @@
 /** Fits an author's names, selectors and commands into the watch chart. */
-import type { Box, Shape } from '../shapes.ts'
-import type { LabelStyle } from './chart-builder.ts'
-import { createLabel, measureLabel } from './chart-builder.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { LabelStyle } from '../chart-builder.ts'
+import { createLabel, measureLabel } from '../chart-builder.ts'
 
 export interface Paragraph {
   text: string

@@ -1,14 +1,14 @@
 /** The pod in the scheduling chart's header: its name and phase on the left, its requests and node on the right. */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Box, Shape } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { isBoundTo } from '../../../scenes/scheduler-plugins.ts'
-import { createPath, ink, soft } from '../shapes.ts'
-import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from './chart-builder.ts'
-import { CHANGE, createOverlay, fadeIn, LEAD } from './motion-presets.ts'
-import { pickFittingText } from './scheduling-text.ts'
-import { ACCENT, CARD_STYLE, DIVIDER_STYLE, ON_ACCENT } from './scheduling-theme.ts'
-import { POD_REQUESTS_AT, WRITTEN_AT } from './scheduling-timing.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { isBoundTo } from '../../../../scenes/scheduler-plugins.ts'
+import { createPath, ink, soft } from '../../shapes.ts'
+import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '../chart-builder.ts'
+import { CHANGE, createOverlay, fadeIn, LEAD } from '../motion-presets.ts'
+import { pickFittingText } from './text.ts'
+import { ACCENT, CARD_STYLE, DIVIDER_STYLE, ON_ACCENT } from './theme.ts'
+import { POD_REQUESTS_AT, WRITTEN_AT } from './timing.ts'
 
 interface PodCardLayout {
   box: Box

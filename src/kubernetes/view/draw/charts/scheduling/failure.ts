@@ -1,13 +1,13 @@
 /** The FailedScheduling event that the scheduler writes when no node fits. */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { createPath, getColour, paper, red } from '../shapes.ts'
-import { createBox, createLabel, fillBox } from './chart-builder.ts'
-import { CHANGE, slideIn } from './motion-presets.ts'
-import { clampLines, wrapAnywhere } from './scheduling-text.ts'
-import { getContentTop } from './scheduling-theme.ts'
-import { WRITTEN_AT } from './scheduling-timing.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { createPath, getColour, paper, red } from '../../shapes.ts'
+import { createBox, createLabel, fillBox } from '../chart-builder.ts'
+import { CHANGE, slideIn } from '../motion-presets.ts'
+import { clampLines, wrapAnywhere } from './text.ts'
+import { getContentTop } from './theme.ts'
+import { WRITTEN_AT } from './timing.ts'
 
 const LARGE = { size: 23, lineHeight: 32, maxLines: 5 }
 const SMALL = { size: 18, lineHeight: 23, maxLines: 8 }

@@ -1,7 +1,7 @@
 /** Moves an event from the watch cache into a stream, in both watch charts. Times are in ms from the click. */
-import type { RenderedPart, Tween } from '../drawing-pieces.ts'
-import type { Box, Shape } from '../shapes.ts'
-import { CHANGE, createOverlay, LEAD } from './motion-presets.ts'
+import type { RenderedPart, Tween } from '../../drawing-pieces.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import { CHANGE, createOverlay, LEAD } from '../motion-presets.ts'
 
 /** Between a cause and its effect. */
 export const PAUSE = 100

@@ -1,11 +1,11 @@
 /** Places the nodes as jars: open boxes as tall as a resource, which pods fill from the bottom. */
-import type { CandidateNode } from '../../../scenes/chart-types.ts'
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { VIEW_SIZE } from '../view-size.ts'
-import { createBox } from './chart-builder.ts'
-import { pickFittingText, wrapAnywhere } from './scheduling-text.ts'
-import { DETAIL_STYLE, getContentTop, NODE_NAME_STYLE } from './scheduling-theme.ts'
+import type { CandidateNode } from '../../../../scenes/chart-types.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { VIEW_SIZE } from '../../view-size.ts'
+import { createBox } from '../chart-builder.ts'
+import { pickFittingText, wrapAnywhere } from './text.ts'
+import { DETAIL_STYLE, getContentTop, NODE_NAME_STYLE } from './theme.ts'
 
 export interface Jar {
   node: CandidateNode

@@ -2,14 +2,14 @@
  * The scheduling chart: a header with the pod and the scheduler, and below it the explanation of the current stage.
  * In all its files, lengths are in px, and times (`…_AT`) in ms from the click.
  */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { LocalizedFrame } from '../drawing-pieces.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { drawFailure } from './scheduling-failure.ts'
-import { drawHeader } from './scheduling-header.ts'
-import { drawJars } from './scheduling-jars.ts'
-import { drawLabelStage } from './scheduling-labels.ts'
-import { drawTable } from './scheduling-table.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { LocalizedFrame } from '../../drawing-pieces.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { drawFailure } from './failure.ts'
+import { drawHeader } from './header.ts'
+import { drawJars } from './jars.ts'
+import { drawLabelStage } from './labels.ts'
+import { drawTable } from './table.ts'
 
 type StageRenderer = (canvas: ChartCanvas, chart: SchedulingChart, allCharts: readonly SchedulingChart[]) => void
 

@@ -1,9 +1,9 @@
 /** Lays out the chart of the talk's watch, in px: etcd, the API server, and a row for each watcher. */
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { createBox } from './chart-builder.ts'
-import { CONNECTOR_WIDTH, MARGIN } from './watch-columns.ts'
-import { TOKEN } from './watch-tokens.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { createBox } from '../chart-builder.ts'
+import { CONNECTOR_WIDTH, MARGIN } from './columns.ts'
+import { TOKEN } from './tokens.ts'
 
 /** `token` is where an event comes to rest in the stream. */
 export type WatcherRow = Record<'watcher' | 'stream' | 'token', Box>

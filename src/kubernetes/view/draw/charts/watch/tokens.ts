@@ -1,9 +1,9 @@
 /** The shapes of watch events, which travel as pointed boxes called tokens, and of the streams that carry them. */
-import type { PodEvent } from '../../../scenes/chart-types.ts'
-import type { Writer } from '../../../scenes/program-by-writer.ts'
-import type { Box, Shape } from '../shapes.ts'
-import { createPath, edge, getColour, ink, paper, raised } from '../shapes.ts'
-import { createBox, createLabel, drawArrow, fillBox } from './chart-builder.ts'
+import type { PodEvent } from '../../../../scenes/chart-types.ts'
+import type { Writer } from '../../../../scenes/program-by-writer.ts'
+import type { Box, Shape } from '../../shapes.ts'
+import { createPath, edge, getColour, ink, paper, raised } from '../../shapes.ts'
+import { createBox, createLabel, drawArrow, fillBox } from '../chart-builder.ts'
 
 type TokenText = [title: string, detail: string]
 type TokenColours = Record<'fill' | 'title' | 'detail', string>

@@ -1,12 +1,12 @@
 /** Places the scheduling chart's table: a row per node, and a column for each score that tells the nodes apart. */
-import type { CandidateNode, SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Box } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { getPoints, isBoundTo, isEqualOnAllNodes, RESOURCES_FIT } from '../../../scenes/scheduler-plugins.ts'
-import { createBox, measureLabel } from './chart-builder.ts'
-import { clampLines, wrapAnywhere } from './scheduling-text.ts'
-import { CANVAS_MARGIN, DETAIL_STYLE, NODE_NAME_STYLE } from './scheduling-theme.ts'
-import { formatVerdict } from './scheduling-verdict.ts'
+import type { CandidateNode, SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Box } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { getPoints, isBoundTo, isEqualOnAllNodes, RESOURCES_FIT } from '../../../../scenes/scheduler-plugins.ts'
+import { createBox, measureLabel } from '../chart-builder.ts'
+import { clampLines, wrapAnywhere } from './text.ts'
+import { CANVAS_MARGIN, DETAIL_STYLE, NODE_NAME_STYLE } from './theme.ts'
+import { formatVerdict } from './verdict.ts'
 
 interface ScoreColumn {
   /** A plugin, or a resource whose free share makes up NodeResourcesFit. */

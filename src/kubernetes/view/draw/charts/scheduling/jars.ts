@@ -1,17 +1,17 @@
 /** The scheduling chart's first stages: what each node has free, the filters' verdicts, and preemption. */
-import type { SchedulingChart } from '../../../scenes/chart-types.ts'
-import type { Motion, RenderedPart, Tween } from '../drawing-pieces.ts'
-import type { Box, Hue, Shape } from '../shapes.ts'
-import type { ChartCanvas, LabelStyle } from './chart-builder.ts'
-import type { Jar } from './scheduling-jar-layout.ts'
-import { createCross, createPath, createTick, edge, faint, getColour, ink, paper, red, round, soft } from '../shapes.ts'
-import { LABEL_SIZES } from '../text-metrics.ts'
-import { centreLabel, createBox, fillBox } from './chart-builder.ts'
-import { CHANGE, createOverlay, fadeIn, LEAD, morph, popIn, slideIn, wipe } from './motion-presets.ts'
-import { drawCallouts, getHeadroom, measureCallouts } from './scheduling-callouts.ts'
-import { FOOTER, JAR_PADDING, layOutColumns, layOutJars, wrapFooter } from './scheduling-jar-layout.ts'
-import { pickFittingText } from './scheduling-text.ts'
-import { ACCENT, CROSS_RADIUS, DETAIL_STYLE, DIVIDER_STYLE, NODE_NAME_STYLE, ON_ACCENT } from './scheduling-theme.ts'
+import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Motion, RenderedPart, Tween } from '../../drawing-pieces.ts'
+import type { Box, Hue, Shape } from '../../shapes.ts'
+import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
+import type { Jar } from './jar-layout.ts'
+import { createCross, createPath, createTick, edge, faint, getColour, ink, paper, red, round, soft } from '../../shapes.ts'
+import { LABEL_SIZES } from '../../text-metrics.ts'
+import { centreLabel, createBox, fillBox } from '../chart-builder.ts'
+import { CHANGE, createOverlay, fadeIn, LEAD, morph, popIn, slideIn, wipe } from '../motion-presets.ts'
+import { drawCallouts, getHeadroom, measureCallouts } from './callouts.ts'
+import { FOOTER, JAR_PADDING, layOutColumns, layOutJars, wrapFooter } from './jar-layout.ts'
+import { pickFittingText } from './text.ts'
+import { ACCENT, CROSS_RADIUS, DETAIL_STYLE, DIVIDER_STYLE, NODE_NAME_STYLE, ON_ACCENT } from './theme.ts'
 import {
   ACCEPTED_AT,
   FREE_AT,
@@ -21,8 +21,8 @@ import {
   REJECTED_AT,
   REQUESTED_AT,
   WRITTEN_AT,
-} from './scheduling-timing.ts'
-import { listFreeTexts } from './scheduling-verdict.ts'
+} from './timing.ts'
+import { listFreeTexts } from './verdict.ts'
 
 const FONT_SIZE = 22
 const MIN_GRID_SPACING = 12

@@ -1,8 +1,8 @@
 /** Why a node passed or failed the filters. A rejection is in the scheduler's own words, whatever the plugin. */
-import type { CandidateNode } from '../../../scenes/chart-types.ts'
-import type { Hue } from '../shapes.ts'
-import type { ChartCanvas } from './chart-builder.ts'
-import { RESOURCES_FIT, TAINT_TOLERATION } from '../../../scenes/scheduler-plugins.ts'
+import type { CandidateNode } from '../../../../scenes/chart-types.ts'
+import type { Hue } from '../../shapes.ts'
+import type { ChartCanvas } from '../chart-builder.ts'
+import { RESOURCES_FIT, TAINT_TOLERATION } from '../../../../scenes/scheduler-plugins.ts'
 
 export interface Verdict {
   hue: Hue

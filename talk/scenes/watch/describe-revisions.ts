@@ -1,13 +1,15 @@
 /** Describes the revisions of one step: who wrote them, and what they changed. */
 import type { Sender } from '../../../src/kubernetes/scenes/command-watch-types.ts'
 import type { Writer } from '../../../src/kubernetes/scenes/program-by-writer.ts'
-import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { Text } from '../../../src/kubernetes/scenes/text-types.ts'
 import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import { CONTROLLER_EVENT_NAMES } from '../../../src/kubernetes/scenes/match-trace.ts'
 import { writers } from '../../../src/kubernetes/scenes/program-by-writer.ts'
 import { getAction, isStatusUpdate } from './fold-revisions.ts'
+import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
+import { createPhrase, estimateLength } from './phrases.ts'
 
 /** What happened to a step's objects. `mixed` stands for several of the others. */
 type Outcome = 'created' | 'bound' | 'changed' | 'status' | 'terminating' | 'held' | 'deleted' | 'finalized' | 'mixed'
@@ -23,27 +25,7 @@ const MAX_SENDERS = 2
 /** In characters: the space beside a sender. */
 const MAX_CHANGE_LENGTH = 56
 const MAX_VALUES = 3
-const PHRASE_LENGTH = 12
 const RE_CONTROLLER_SUFFIX = /-controller$/
-
-/** The messages are shared ones, so that a copy of the scene needs only the captions that it was copied with. */
-export function createPhrase(key: string, params?: Phrase['params']): Phrase {
-  return { key: `scene.watch.${key}`, params }
-}
-
-/** In characters. A phrase here is a count, such as `3 objects`. */
-export const estimateLength = (text: Text): number => (typeof text === 'string' ? text.length : PHRASE_LENGTH)
-
-export function groupBy<Item>(items: readonly Item[], getKey: (item: Item) => string): Item[][] {
-  const groups = new Map<string, Item[]>()
-  for (const item of items) {
-    const key = getKey(item)
-    if (groups.has(key)) groups.get(key)!.push(item)
-    else groups.set(key, [item])
-  }
-
-  return [...groups.values()]
-}
 
 function getProgram({ client }: WriteRequest): Writer {
   const [program = ''] = client.split('/')

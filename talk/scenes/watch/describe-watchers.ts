@@ -5,7 +5,7 @@ import type { ObjectLabeller } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
 import type { Watcher, WatchInput } from './watch-input.ts'
-import { groupBy } from './describe-revisions.ts'
+import { groupBy } from './group-by.ts'
 import { ALL_NAMESPACES } from './watch-input.ts'
 
 /** What the steps of all commands share. */

@@ -2,7 +2,8 @@
 import type { Text } from '../../../src/kubernetes/scenes/text-types.ts'
 import type { Revision } from './list-revisions.ts'
 import { shortenNames } from '../../../src/kubernetes/scenes/shorten-names.ts'
-import { createPhrase, groupBy } from './describe-revisions.ts'
+import { groupBy } from './group-by.ts'
+import { createPhrase } from './phrases.ts'
 
 /** Returns the label of the revisions' object, such as `pod/web`, or counts their objects. */
 export type ObjectLabeller = (revisions: readonly Revision[]) => Text

@@ -11,10 +11,12 @@ import type { WatchStory } from './describe-watchers.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import type { WatchInput } from './watch-input.ts'
-import { createPhrase, describeChange, groupBy, listSenders, summarizeStep } from './describe-revisions.ts'
+import { describeChange, listSenders, summarizeStep } from './describe-revisions.ts'
 import { deliverRevisions, getEvents, groupEvents, listIdleWatchers } from './describe-watchers.ts'
 import { foldRevisions } from './fold-revisions.ts'
+import { groupBy } from './group-by.ts'
 import { createObjectLabeller } from './label-objects.ts'
+import { createPhrase } from './phrases.ts'
 import { explainDelivery, explainResume, explainStep, explainStorage, formatCounts } from './watch-captions.ts'
 
 interface WatchStep {

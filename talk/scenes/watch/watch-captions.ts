@@ -7,7 +7,8 @@ import type {
 import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
 import type { StepSummary } from './describe-revisions.ts'
 import type { Revision } from './list-revisions.ts'
-import { createPhrase, estimateLength, groupBy } from './describe-revisions.ts'
+import { groupBy } from './group-by.ts'
+import { createPhrase, estimateLength } from './phrases.ts'
 
 interface DescribedStep extends StepSummary {
   revisions: readonly Revision[]

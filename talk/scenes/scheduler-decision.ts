@@ -1,12 +1,12 @@
 import type { Step } from './scheduler/explain-decision.ts'
-import type { RecordedPod, RunningPod } from './scheduler/record-scheduling.ts'
 import type { SchedulingInput } from './scheduler/input/scheduling-input.ts'
+import type { RecordedPod, RunningPod } from './scheduler/record-scheduling.ts'
 import { defineScene } from '#scene'
 import { shortenNames } from '../../src/kubernetes/scenes/shorten-names.ts'
 import { MAX_NAME_LENGTH } from './scheduler/describe-decision.ts'
 import { explainFirstPod, explainFurtherReplicas } from './scheduler/explain-decision.ts'
-import { recordScheduling } from './scheduler/record-scheduling.ts'
 import { readSchedulingInput } from './scheduler/input/scheduling-input.ts'
+import { recordScheduling } from './scheduler/record-scheduling.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
 

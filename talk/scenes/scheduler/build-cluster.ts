@@ -20,8 +20,8 @@ import {
 import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
 import { WEB_POD_SUFFIXES } from '../../../src/kubernetes/scenes/pod-letters.ts'
 import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
-import { isCordoned, listConditions } from './node-conditions.ts'
 import { SYSTEM_PRIORITY_CLASSES } from './input/priority-input.ts'
+import { isCordoned, listConditions } from './node-conditions.ts'
 
 /** Whatever the input calls it, since only display names are shown. */
 const DEPLOYMENT_NAME = 'web'

@@ -6,8 +6,8 @@ import { findDecidingAdvantage } from '../../../src/kubernetes/scenes/scheduler-
 import { getMessages } from '../../../src/locales/messages.ts'
 import { describeDecision } from './describe-decision.ts'
 import { formatAdvantage } from './format-advantage.ts'
-import { recordScheduling } from './record-scheduling.ts'
 import { readSchedulingInput } from './input/scheduling-input.ts'
+import { recordScheduling } from './record-scheduling.ts'
 
 function explainNode(node: CandidateNode, chart: DecisionChart, language: string): ChoiceFeedback {
   const t = getMessages('node-choice', language)

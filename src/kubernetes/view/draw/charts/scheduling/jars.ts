@@ -4,7 +4,19 @@ import type { Motion, RenderedPart, Tween } from '../../drawing-pieces.ts'
 import type { Box, Hue, Shape } from '../../shapes.ts'
 import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
 import type { Jar } from './jar-layout.ts'
-import { createCross, createPath, createTick, edge, faint, getColour, ink, paper, red, round, soft } from '../../shapes.ts'
+import {
+  createCross,
+  createPath,
+  createTick,
+  edge,
+  faint,
+  getColour,
+  ink,
+  paper,
+  red,
+  round,
+  soft,
+} from '../../shapes.ts'
 import { LABEL_SIZES } from '../../text-metrics.ts'
 import { centreLabel, createBox, fillBox } from '../chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD, morph, popIn, slideIn, wipe } from '../motion-presets.ts'

@@ -7,15 +7,7 @@ import { createPath, edge, faint, getColour, ink, paper, soft } from '../../shap
 import { createBox, createLabel, fillBox } from '../chart-builder.ts'
 import { CHANGE, fadeIn, slideIn, TRIP } from '../motion-presets.ts'
 import { drawColumn, drawCompactColumns } from './columns.ts'
-import {
-  API_SERVER,
-  CACHE,
-  ETCD,
-  getCacheSlot,
-  getEtcdStream,
-  PORTRAIT_API_SERVER,
-  PORTRAIT_ETCD,
-} from './layout.ts'
+import { API_SERVER, CACHE, ETCD, getCacheSlot, getEtcdStream, PORTRAIT_API_SERVER, PORTRAIT_ETCD } from './layout.ts'
 import { drawCachedEvent, drawChevrons, drawStream, drawToken, TOKEN } from './tokens.ts'
 
 interface PodRevision {

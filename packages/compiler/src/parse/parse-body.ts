@@ -20,13 +20,13 @@ import { stripDanglingReferences } from './includes/strip-dangling-references.ts
 import { markEscapedHeadings } from './mark-escaped-headings.ts'
 import { markSolutions } from './mark-solutions.ts'
 import { escapePlaceholders } from './markdown/escape-placeholders.ts'
-import { unwrapIndentedFences } from './markdown/fences-in-html.ts'
 import { parseMarkdown } from './markdown/parse.ts'
 import { stripCodeAnnotations } from './markdown/strip-code-annotations.ts'
+import { unwrapIndentedFences } from './markdown/unwrap-indented-fences.ts'
 import { maskFormulas } from './mask-formulas.ts'
 import { classifySource, restoreCommentLines } from './privacy/classify.ts'
 import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
-import { removeOrphanedFootnotes } from './privacy/remove-orphaned-footnotes.ts'
+import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
 import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 
@@ -37,7 +37,7 @@ type TreePass = (blocks: RootContent[], context: TreeContext) => RootContent[]
 const TEXT_PASSES: TextPass[] = [
   rewriteTags,
   rewriteLines,
-  restoreComments,
+  restoreCommentLines,
   // The next two passes parse the text, and must find a paragraph that starts with a directive.
   guardInlineDirectives,
   // TeX looks like inline syntax, such as `^[` and `==`.
@@ -49,8 +49,8 @@ const TEXT_PASSES: TextPass[] = [
 ]
 
 const TREE_PASSES: TreePass[] = [
-  unwrapFences,
-  stripAnnotations,
+  unwrapIndentedFences,
+  stripCodeAnnotations,
   removeLinePlaceholders,
   removePrivateFootnotes,
   // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.
@@ -78,7 +78,12 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
   const isArticle = options.depth === 0 && !isNote
   const tool = isArticle ? options.tool : undefined
 
-  const classified = classifySource(normalizeMarkerSpaces(replaceSentinels(source)), privateIds, isNote, tool, rules)
+  const classified = classifySource(normalizeMarkerSpaces(replaceSentinels(source)), {
+    privateIds,
+    isNote,
+    tool,
+    rules,
+  })
   if (rules.usesV09Layout) collectHiddenMacros(classified.hiddenText, options.hiddenMacros)
   collectNearMisses(classified.nearMisses, options)
 
@@ -110,20 +115,4 @@ function insertSpeakerNotes(blocks: RootContent[], context: TreeContext): RootCo
     return createNoteNode(tree, { line: line + 1, column: 1, offset: offsets[line]! })
   })
   return insertNoteNodes(blocks, nodes)
-}
-
-function restoreComments(text: string, { classified }: BodyContext): string {
-  return restoreCommentLines(text, classified)
-}
-
-function unwrapFences(blocks: RootContent[], { text }: TreeContext): RootContent[] {
-  return blocks.map(block => unwrapIndentedFences(block, text))
-}
-
-function stripAnnotations(blocks: RootContent[], { hidesChunks }: TreeContext): RootContent[] {
-  return blocks.map(block => stripCodeAnnotations(block, hidesChunks))
-}
-
-function removePrivateFootnotes(blocks: RootContent[], { classified }: TreeContext): RootContent[] {
-  return removeOrphanedFootnotes(blocks, classified.privateFootnotes)
 }

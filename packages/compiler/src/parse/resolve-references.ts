@@ -1,7 +1,8 @@
-import type { FootnoteDefinition, Nodes, RootContent } from 'mdast'
+import type { Definition, FootnoteDefinition, ImageReference, LinkReference, Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { definitions } from 'mdast-util-definitions'
 import { createText } from '../model/nodes.ts'
+import { findNodes, rewriteTree } from '../model/tree.ts'
 
 /**
  * Inlines reference links and images, removes definitions, and moves each footnote after the first block that refers to
@@ -9,85 +10,78 @@ import { createText } from '../model/nodes.ts'
  */
 export function resolveReferences<T extends Pick<Article, 'tree'>>(article: T): T {
   const findDefinition = definitions(article.tree)
-  const notes = collectFootnotes(article.tree)
+  const blocks = article.tree.children
+  const footnotes = findNodes(blocks, 'footnoteDefinition')
   const numbers = new Map<string, number>()
-  const placed = new Set<string>()
 
-  const resolve = (node: Nodes): Nodes[] => {
-    if (node.type === 'definition') return []
-    if (node.type === 'footnoteDefinition') return []
-    if (node.type === 'footnoteReference') {
-      const number = numbers.get(node.identifier) ?? numbers.size + 1
-      numbers.set(node.identifier, number)
-      return [{ ...node, label: String(number) }]
-    }
-    if (node.type === 'imageReference') {
-      const found = findDefinition(node.identifier)
-      return [
-        found
-          ? { type: 'image', url: found.url, title: found.title, alt: node.alt, position: node.position }
-          : createText(node.alt ?? ''),
-      ]
-    }
-    if (!('children' in node)) return [node]
-    const children = (node.children as Nodes[]).flatMap(resolve)
-    if (node.type === 'linkReference') {
-      const found = findDefinition(node.identifier)
-      return found
-        ? [{ type: 'link', url: found.url, title: found.title, children, position: node.position } as Nodes]
-        : children
-    }
-    return [{ ...node, children } as Nodes]
+  function resolveNode(node: Nodes): Nodes | Nodes[] | undefined {
+    if (node.type === 'linkReference' || node.type === 'imageReference')
+      return inlineReference(node, findDefinition(node.identifier))
+    if (node.type !== 'footnoteReference') return undefined
+
+    const number = numbers.get(node.identifier) ?? numbers.size + 1
+    numbers.set(node.identifier, number)
+    return { ...node, label: String(number) }
   }
 
-  const resolveFootnoteBody = ({ children }: FootnoteDefinition) =>
-    (children as Nodes[]).flatMap(resolve) as RootContent[]
+  const resolve = (nodes: RootContent[]) => rewriteTree(nodes, { enter: removeDefinition, exit: resolveNode })
+  const children = footnotes.length > 0 ? placeFootnotes(blocks, footnotes, numbers, resolve) : resolve(blocks)
+  return { ...article, tree: { ...article.tree, children } }
+}
 
+function removeDefinition({ type }: Nodes): [] | undefined {
+  return type === 'definition' || type === 'footnoteDefinition' ? [] : undefined
+}
+
+function inlineReference(node: LinkReference | ImageReference, definition: Definition | undefined): Nodes | Nodes[] {
+  if (!definition) return node.type === 'linkReference' ? node.children : createText(node.alt ?? '')
+
+  const target = { url: definition.url, title: definition.title, position: node.position }
+  return node.type === 'linkReference'
+    ? { type: 'link', ...target, children: node.children }
+    : { type: 'image', ...target, alt: node.alt }
+}
+
+/** Resolves the blocks one by one, which fills `numbers`, and puts their footnotes after them. */
+function placeFootnotes(
+  blocks: RootContent[],
+  footnotes: FootnoteDefinition[],
+  numbers: Map<string, number>,
+  resolve: (nodes: RootContent[]) => RootContent[],
+): RootContent[] {
+  // Of two with one label, the first counts.
+  const unplaced = new Map(footnotes.toReversed().map(footnote => [footnote.identifier, footnote]))
+  const referenced = new Set(blocks.flatMap(findFootnoteReferences))
   // A footnote is private unless public content refers to it.
-  const publicFootnotes = new Set(
-    article.tree.children.filter(({ data }) => !data?.private).flatMap(findFootnoteReferences),
-  )
-  const createFootnoteBlocks = (definition: FootnoteDefinition, isPrivate: boolean, number: number, label?: string) =>
-    numberFootnote(resolveFootnoteBody(definition), number, label).map(block =>
+  const publicFootnotes = new Set(blocks.filter(({ data }) => !data?.private).flatMap(findFootnoteReferences))
+
+  const createBlocks = ({ children }: FootnoteDefinition, isPrivate: boolean, number: number, label?: string) =>
+    numberFootnote(resolve(children), number, label).map(block =>
       isPrivate ? ({ ...block, data: { ...block.data, private: true } } as RootContent) : block,
     )
 
   const takeFootnotes = (node: Nodes): RootContent[] =>
     findFootnoteReferences(node).flatMap(identifier => {
-      const definition = notes.get(identifier)
-      if (!definition || placed.has(identifier)) return []
-      placed.add(identifier)
-      const blocks = createFootnoteBlocks(definition, !publicFootnotes.has(identifier), numbers.get(identifier) ?? 0)
-      return [...blocks, ...blocks.flatMap(takeFootnotes)]
+      const footnote = unplaced.get(identifier)
+      if (!footnote) return []
+
+      unplaced.delete(identifier)
+      const created = createBlocks(footnote, !publicFootnotes.has(identifier), numbers.get(identifier) ?? 0)
+      return [...created, ...created.flatMap(takeFootnotes)]
     })
 
-  const children = article.tree.children.flatMap(block => {
-    if (block.type === 'footnoteDefinition' && !isReferenced(article.tree, block.identifier))
-      return createFootnoteBlocks(block, block.data?.private === true, 0, block.label ?? block.identifier)
-    const resolved = resolve(block) as RootContent[]
+  return blocks.flatMap(block => {
+    if (block.type === 'footnoteDefinition' && !referenced.has(block.identifier))
+      return createBlocks(block, block.data?.private === true, 0, block.label ?? block.identifier)
+
+    const resolved = resolve([block])
     return [...resolved, ...resolved.flatMap(takeFootnotes)]
   })
-  return { ...article, tree: { ...article.tree, children } }
-}
-
-function collectFootnotes(node: Nodes, found = new Map<string, FootnoteDefinition>()): Map<string, FootnoteDefinition> {
-  if (node.type === 'footnoteDefinition' && !found.has(node.identifier)) found.set(node.identifier, node)
-  if ('children' in node) node.children.forEach(child => collectFootnotes(child as Nodes, found))
-  return found
 }
 
 /** Returns the identifiers of the footnotes that a node refers to. */
 export function findFootnoteReferences(node: Nodes): string[] {
-  if (node.type === 'footnoteReference') return [node.identifier]
-  return 'children' in node ? (node.children as Nodes[]).flatMap(findFootnoteReferences) : []
-}
-
-const referenceCache = new WeakMap<Nodes, Set<string>>()
-
-function isReferenced(tree: Nodes, identifier: string): boolean {
-  const known = referenceCache.get(tree) ?? new Set(findFootnoteReferences(tree))
-  referenceCache.set(tree, known)
-  return known.has(identifier)
+  return findNodes(node, 'footnoteReference').map(({ identifier }) => identifier)
 }
 
 /** Prefixes a footnote with "[1] " and flags its blocks. */

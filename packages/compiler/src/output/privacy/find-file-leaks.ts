@@ -1,4 +1,6 @@
 /** Checks the files that are published without Podium's markers being applied to them. */
+import { readSpan } from '../../parse/scanner/spans.ts'
+import { scanSource } from '../../parse/scanner/scan-source.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import type { PublishedFileKind } from '../../model/compile-options.ts'
 import type { Leak } from '../../model/diagnostics.ts'
@@ -6,7 +8,6 @@ import type { FoundImage } from '../../model/image-lookup.ts'
 import type { CodeSpans } from '../../parse/scanner/find-code.ts'
 import type { Span } from '../../parse/scanner/spans.ts'
 import { findCode } from '../../parse/scanner/find-code.ts'
-import { findComments } from '../../parse/scanner/find-comments.ts'
 import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
 import { maskSpans } from '../../parse/scanner/spans.ts'
@@ -18,15 +19,13 @@ const FIXES: Record<PublishedFileKind, string> = {
 }
 
 /** Returns the text in which markers are hidden themselves, or are examples. */
-function findIgnoredSpans(text: string, { blocks, inline }: CodeSpans): Span[] {
-  const read = ({ start, end }: Span) => text.slice(start, end)
-  const withoutBlocks = maskSpans(text, blocks)
-  const { html } = findComments(maskSpans(withoutBlocks, inline), withoutBlocks)
+function findIgnoredSpans(text: string, code: CodeSpans): Span[] {
+  const { html } = scanSource(text, code).comments
 
   return [
-    ...inline,
-    ...blocks.filter(block => isMarkdownLanguage(read(block).replace(/^\s*[`~]+/, ''))),
-    ...html.filter(comment => !isHidingDirective(read(comment).replace(/^\P{L}+/u, ''))),
+    ...code.inline,
+    ...code.blocks.filter(block => isMarkdownLanguage(readSpan(text, block).replace(/^\s*[`~]+/, ''))),
+    ...html.filter(comment => !isHidingDirective(readSpan(text, comment).replace(/^\P{L}+/u, ''))),
   ]
 }
 

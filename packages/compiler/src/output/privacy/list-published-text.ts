@@ -1,3 +1,4 @@
+import { isParent } from '../../model/tree.ts'
 import type { Data, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { PublicFilter } from '../../transform/public-content.ts'
@@ -26,7 +27,7 @@ function readProse(node: Nodes): string {
   if (node.type === 'break') return '\n'
   if (node.type === 'image') return `${node.alt ?? ''}${MASK}`
   if ('value' in node) return node.value
-  return 'children' in node ? node.children.map(readProse).join('') : ''
+  return isParent(node) ? node.children.map(readProse).join('') : ''
 }
 
 function listTexts(node: Nodes, parent: Origin, article: Article): PublishedText[] {
@@ -46,7 +47,7 @@ function listTexts(node: Nodes, parent: Origin, article: Article): PublishedText
   if (node.type === 'paragraph' || node.type === 'heading' || node.type === 'tableCell')
     return [{ ...origin, text: readProse(node), kind: 'prose' }]
 
-  return 'children' in node ? node.children.flatMap(child => listTexts(child, origin, article)) : []
+  return isParent(node) ? node.children.flatMap(child => listTexts(child, origin, article)) : []
 }
 
 /** Lists the text of the public blocks, and of the answers, scenes and exercises that directives hold. */

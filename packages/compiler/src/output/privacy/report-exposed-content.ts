@@ -1,4 +1,6 @@
 /** The last check of what is about to be published. No message quotes the content concerned. */
+import { visit } from 'unist-util-visit'
+import { isParent } from '../../model/tree.ts'
 import { parseHeading } from '../../model/headings.ts'
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
@@ -23,6 +25,9 @@ const RE_PRIVATE_TITLE = new RegExp(
   'iu',
 )
 const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
+const PRIVATE_TITLE_WARNING =
+  'the text below this title is public. To make it speaker notes, start it with "Speaker notes:"'
+const SOLUTION_WARNING = 'this solution is public: its markers work only in notebooks. Remove it'
 
 interface ExposureOptions extends ArticleSources {
   filter: PublicFilter
@@ -62,46 +67,47 @@ function reportPrivateLookingText(
   { filter, illustrations }: ExposureOptions,
 ): void {
   const { report, meta } = article
-  const warnAboutKey = (line: number) => report.warn(line, `this ${SECRET_WARNING}`, 'possible-secret')
+  if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) reportSecret(1, article)
 
-  function visit(node: Nodes, parentLine: number): void {
-    const line = node.position ? getStartLine(node, article) : parentLine
-    const text = 'value' in node ? node.value : 'url' in node && !node.url.startsWith('data:') ? node.url : ''
-    const getLine = (offset: number) => {
-      const lines = (node.position?.end.line ?? 0) - (node.position?.start.line ?? 0)
-      const fence = node.type === 'code' && lines >= text.split('\n').length ? 1 : 0
-      return line + Math.min(lines, fence + text.slice(0, offset).split('\n').length - 1)
-    }
-    const [secret] = findSecrets(text)
-    if (secret !== undefined) warnAboutKey(getLine(secret))
-    const solution = node.type === 'code' ? text.search(RE_SOLUTION_MARKER) : -1
-    if (solution >= 0)
-      report.warn(
-        getLine(solution),
-        'this solution is public: its markers work only in notebooks. Remove it',
-        'not-hidden',
-      )
-    if ('children' in node) node.children.forEach(child => visit(child, line))
-  }
-
-  if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) warnAboutKey(1)
   for (const { code = '', config, line } of article.directives) {
     const markup = illustrations?.get(getIllustrationKey(config) ?? '')?.markup
     const [secret] = findSecrets(code || (markup ?? JSON.stringify(config.input ?? '')))
     if (secret !== undefined && filter.isVisible(line))
-      warnAboutKey(code ? line + code.slice(0, secret).split('\n').length : line)
+      reportSecret(code ? line + code.slice(0, secret).split('\n').length : line, article)
   }
-  blocks.forEach((block, at) => {
-    const line = getStartLine(block, article)
-    visit(block, line)
-    if (isPrivateTitle(block, blocks[at + 1])) {
-      report.warn(
-        line,
-        'the text below this title is public. To make it speaker notes, start it with "Speaker notes:"',
-        'not-hidden',
-      )
-    }
-  })
+
+  for (const [index, block] of blocks.entries()) {
+    // A node without a position is on its parent's line.
+    const lines = new Map<Nodes, number>()
+    visit(block, (node, _, parent) => {
+      const line = node.position || !parent ? getStartLine(node, article) : lines.get(parent)!
+      if (isParent(node)) lines.set(node, line)
+      reportNodeText(node, line, article)
+    })
+
+    if (isPrivateTitle(block, blocks[index + 1]))
+      report.warn(getStartLine(block, article), PRIVATE_TITLE_WARNING, 'not-hidden')
+  }
+}
+
+function reportSecret(line: number, { report }: Article): void {
+  report.warn(line, `this ${SECRET_WARNING}`, 'possible-secret')
+}
+
+/** Checks a node's own text or URL. `line` is its first. */
+function reportNodeText(node: Nodes, line: number, article: Article): void {
+  const text = 'value' in node ? node.value : 'url' in node && !node.url.startsWith('data:') ? node.url : ''
+  const getLine = (offset: number) => {
+    const lines = (node.position?.end.line ?? 0) - (node.position?.start.line ?? 0)
+    const fence = node.type === 'code' && lines >= text.split('\n').length ? 1 : 0
+    return line + Math.min(lines, fence + text.slice(0, offset).split('\n').length - 1)
+  }
+
+  const [secret] = findSecrets(text)
+  if (secret !== undefined) reportSecret(getLine(secret), article)
+
+  const solution = node.type === 'code' ? text.search(RE_SOLUTION_MARKER) : -1
+  if (solution >= 0) article.report.warn(getLine(solution), SOLUTION_WARNING, 'not-hidden')
 }
 
 /** Warns about each public section that `hide:` names. */
@@ -128,13 +134,16 @@ function isPrivateTitle(block: RootContent, next: RootContent | undefined): bool
   if (block.type === 'blockquote')
     return block.children.some((child, at) => isPrivateTitle(child, block.children[at + 1]))
   if (block.type !== 'heading' && block.type !== 'paragraph') return false
+
   const [first, ...rest] = block.children
   const isRunIn = block.type === 'paragraph' && first?.type === 'strong' && /^(?:break|text)$/.test(rest[0]?.type ?? '')
   const firstLine = first?.type === 'text' && /^(.*)\n/.exec(first.value)?.[1]
   if (firstLine) return RE_PRIVATE_TITLE.test(firstLine.trim())
+
   const title = toPlainText(isRunIn ? first : block).trim()
   // A bold phrase can also be the subject of a sentence.
   if (isRunIn && rest[0]?.type === 'text' && !title.endsWith(':') && !/^\s?[:\n]/.test(rest[0].value)) return false
+
   const isLast = !next || (next.type === 'heading' && (block.type !== 'heading' || next.depth <= block.depth))
   return RE_PRIVATE_TITLE.test(title) && (isRunIn || !isLast || (block.type === 'paragraph' && /:\s*\S/.test(title)))
 }

@@ -1,116 +1,143 @@
 import type { Html, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { PositionedDirective } from '../../model/directive.ts'
+import type { Directive } from '../../model/directive.ts'
+import type { HtmlComment } from '../../model/html-comments.ts'
 import type { SourceBlock } from '../privacy/source-block.ts'
 import { isImageBlock } from '../../model/blocks.ts'
+import { parseHtmlComment, replaceHtmlComments } from '../../model/html-comments.ts'
 import { createText, getStartLine, setPosition } from '../../model/nodes.ts'
 import { KEY_SENTENCE } from '../../model/sentinel-characters.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { escapePlaceholders } from '../markdown/escape-placeholders.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { splitAtSkip } from '../privacy/split-at-skip.ts'
 import { resolveReferences } from '../resolve-references.ts'
+import { getSpan } from '../scanner/spans.ts'
 import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
 import { parseDirective } from './parse-directive.ts'
 
-const RE_COMMENT = /<!--([\s\S]*?)-->/g
-
-const RE_DIRECTIVE = /^\s*(slide|note|answer):([\s\S]*)$/
-
 export type ParsedBody = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'>
 
-/** Takes the directives and speaker notes out of each top-level block. */
-export function createSourceBlocks(article: ParsedBody): SourceBlock[] {
-  const directives: PositionedDirective[] = []
-  const slideDirectives: PositionedDirective[] = []
-  const speakerNotes: RootContent[] = []
-  let isKeyNext = false
+/** The state while a body's blocks are read in order. */
+interface Extraction {
+  body: ParsedBody
+  /** From the current block. */
+  found: Pick<SourceBlock, 'directives' | 'slideDirectives' | 'speakerNotes'>
+  /** A `slide: key` on its own line marks the next paragraph. */
+  isKeyNext: boolean
   /** All of a file that a note includes is a note, so its answers and titles aren't published. */
-  let isIncludedInNote = false
+  isIncludedInNote: boolean
+}
 
-  /** A note's references are resolved within the note only. */
-  const resolveNoteBlocks = (children: RootContent[], { position }: Html) =>
-    setPosition(resolveReferences({ tree: { type: 'root', children } }).tree.children, position)
+const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tableCell'])
 
-  const extractFromHtml = (node: Html, isBlock: boolean): Nodes[] => {
-    if (node.data?.note) {
-      for (const block of resolveNoteBlocks(node.data.note, node)) {
-        const wasInNote = isIncludedInNote
-        isIncludedInNote ||= block.data?.includes !== undefined
-        speakerNotes.push(...(extract(block, true) as RootContent[]))
-        isIncludedInNote = wasInNote
-      }
-      return []
-    }
-    let isKey = false
-    const start = node.position?.start
-    const rest = node.value.replace(RE_COMMENT, (comment, inner: string, at: number) => {
-      const [, kind, content = ''] = RE_DIRECTIVE.exec(inner) ?? []
-      if (!kind) return comment
-      const line = getStartLine(node, article) + node.value.slice(0, at).split('\n').length - 1
-      if (kind !== 'slide') {
-        const blocks = resolveNoteBlocks(parseMarkdown(escapePlaceholders(content.trim())).children, node)
-        speakerNotes.push(...(kind === 'answer' && !isIncludedInNote ? markAsAnswer(blocks) : blocks))
-        return ''
-      }
-      if (isIncludedInNote) return ''
-      const { directive, problems } = parseDirective(inner.replace('slide:', ''))
-      problems.forEach(problem => article.report.warn(line, `slide: ${problem}`, 'invalid-directive'))
-      const offset = (start?.offset ?? 0) + at
-      if (directive.nthSlide)
-        slideDirectives.push({ ...directive, line: (isBlock && findNextContentLine(offset)) || line, offset })
-      else directives.push({ ...directive, line, offset })
-      isKey ||= directive.key === true
-      return ''
-    })
-    if (rest === node.value) return [node]
-    if (isBlock) isKeyNext ||= isKey
-    const left = rest.trim() === '' ? [] : [{ ...node, value: rest }]
-    return isKey && !isBlock ? [createText(KEY_SENTENCE), ...left] : left
-  }
+/** Takes the directives and speaker notes out of each top-level block. */
+export function createSourceBlocks(body: ParsedBody): SourceBlock[] {
+  const blocks = moveHeadingsToSlideStart(body).flatMap(splitAtSkip)
+  const found: Extraction['found'] = { directives: [], slideDirectives: [], speakerNotes: [] }
+  const state: Extraction = { body, found, isKeyNext: false, isIncludedInNote: false }
 
-  function extract(node: Nodes, isBlock: boolean): Nodes[] {
-    if (node.type === 'html') return extractFromHtml(node, isBlock)
-    if (!('children' in node)) return [node]
-    const inside = node.type === 'paragraph' || node.type === 'heading' || node.type === 'tableCell'
-    const children = (node.children as Nodes[]).flatMap(child => extract(child, !inside))
-    const isKey = isKeyNext && node.type === 'paragraph'
-    isKeyNext &&= !isKey
-    return [{ ...node, children: isKey ? [createText(KEY_SENTENCE), ...children] : children } as Nodes]
-  }
-
-  const blocks = moveHeadingsToSlideStart(article).flatMap(splitAtSkip)
-  /** Returns the line of the content right below a standalone directive, unless it is a heading. */
-  function findNextContentLine(offset: number): number | undefined {
-    const { children } = article.tree
-    const at = children.findLastIndex(({ position }) => (position?.start.offset ?? Infinity) <= offset)
-    const next = children[at]?.type === 'html' ? children.slice(at).find(({ type }) => type !== 'html') : undefined
-    return next && next.type !== 'heading' ? getStartLine(next, article) : undefined
-  }
-  return blocks.map((block, i): SourceBlock => {
+  return blocks.map((block, index): SourceBlock => {
     // A rule next to a heading doesn't start another slide.
-    const isBetween = [i - 1, i + 1].every(at => blocks[at] && blocks[at].type !== 'heading')
-    if (isBetween && isSlideBreak(block, article))
-      directives.push({
-        break: true,
-        config: {},
-        line: getStartLine(block, article),
-        offset: block.position!.start.offset!,
-      })
-    const nodes = extract(block, true) as RootContent[]
+    const isBetween = [blocks[index - 1], blocks[index + 1]].every(other => other && other.type !== 'heading')
+    if (isBetween && isSlideBreak(block, body))
+      found.directives.push({ break: true, config: {}, line: getStartLine(block, body), offset: getSpan(block).start })
+
     return {
-      nodes,
+      nodes: extractFromBlock(block, state),
       position: block.position,
       includePath: (block.data?.includes ?? []).map(({ line }) => `${line}/`).join(''),
-      directives: directives.splice(0),
-      slideDirectives: slideDirectives.splice(0),
-      speakerNotes: speakerNotes.splice(0),
+      directives: found.directives.splice(0),
+      slideDirectives: found.slideDirectives.splice(0),
+      speakerNotes: found.speakerNotes.splice(0),
     }
   })
 }
 
+function extractFromBlock(block: RootContent, state: Extraction): RootContent[] {
+  return rewriteTree([block], {
+    exit(node, parent) {
+      if (node.type === 'html')
+        return node.data?.note
+          ? extractNote(node.data.note, node, state)
+          : extractComments(node, !INLINE_PARENTS.has(parent?.type), state)
+      if (node.type !== 'paragraph' || !state.isKeyNext) return undefined
+
+      state.isKeyNext = false
+      return { ...node, children: [createText(KEY_SENTENCE), ...node.children] }
+    },
+  })
+}
+
+/** A note's references are resolved within the note only. */
+function resolveNoteBlocks(children: RootContent[], { position }: Html): RootContent[] {
+  return setPosition(resolveReferences({ tree: { type: 'root', children } }).tree.children, position)
+}
+
+/** For a note in another tool's syntax, which is parsed already. */
+function extractNote(blocks: RootContent[], node: Html, state: Extraction): [] {
+  const wasInNote = state.isIncludedInNote
+  for (const block of resolveNoteBlocks(blocks, node)) {
+    state.isIncludedInNote = wasInNote || block.data?.includes !== undefined
+    state.found.speakerNotes.push(...extractFromBlock(block, state))
+  }
+  state.isIncludedInNote = wasInNote
+  return []
+}
+
+function extractComments(node: Html, isBlock: boolean, state: Extraction): Nodes[] {
+  let isKey = false
+  const rest = replaceHtmlComments(node.value, comment => {
+    if (!comment.kind) return comment.source
+
+    if (comment.kind !== 'slide') addNote(comment, node, state)
+    else if (!state.isIncludedInNote && addDirective(comment, node, isBlock, state).key) isKey = true
+    return ''
+  })
+  if (rest === node.value) return [node]
+
+  if (isBlock) state.isKeyNext ||= isKey
+  const left = rest.trim() === '' ? [] : [{ ...node, value: rest }]
+  return isKey && !isBlock ? [createText(KEY_SENTENCE), ...left] : left
+}
+
+function addNote({ kind, content }: HtmlComment, node: Html, { found, isIncludedInNote }: Extraction): void {
+  const { children } = parseMarkdown(escapePlaceholders(content.trim()))
+  const blocks = resolveNoteBlocks(children, node)
+  found.speakerNotes.push(...(kind === 'answer' && !isIncludedInNote ? markAsAnswer(blocks) : blocks))
+}
+
+function addDirective(
+  { start, source }: HtmlComment,
+  node: Html,
+  isBlock: boolean,
+  { body, found }: Extraction,
+): Directive {
+  const line = getStartLine(node, body) + node.value.slice(0, start).split('\n').length - 1
+  const offset = getSpan(node).start + start
+
+  // The line breaks before `slide:` stay, because a scene's input has line numbers.
+  const { directive, problems } = parseDirective(source.slice('<!--'.length, -'-->'.length).replace('slide:', ''))
+  for (const problem of problems) body.report.warn(line, `slide: ${problem}`, 'invalid-directive')
+
+  if (directive.nthSlide)
+    found.slideDirectives.push({ ...directive, line: (isBlock && findNextContentLine(offset, body)) || line, offset })
+  else found.directives.push({ ...directive, line, offset })
+  return directive
+}
+
+/** Returns the line of the content right below a standalone directive, unless it is a heading. */
+function findNextContentLine(offset: number, body: ParsedBody): number | undefined {
+  const { children } = body.tree
+  const index = children.findLastIndex(({ position }) => (position?.start.offset ?? Infinity) <= offset)
+  const next = children[index]?.type === 'html' ? children.slice(index).find(({ type }) => type !== 'html') : undefined
+  return next && next.type !== 'heading' ? getStartLine(next, body) : undefined
+}
+
 /** A speaker note or an ordinary comment, as opposed to a `slide:` or `answer:` directive. */
 function isNoteOrComment(block: RootContent): boolean {
-  return block.type === 'html' && /^\s*<!--(?!\s*(?:slide|answer):)(?:(?!-->)[\s\S])*-->\s*$/.test(block.value)
+  const comment = block.type === 'html' ? parseHtmlComment(block.value.trim()) : undefined
+  return comment !== undefined && comment.kind !== 'slide' && comment.kind !== 'answer'
 }
 
 /**

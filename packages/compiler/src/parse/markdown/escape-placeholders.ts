@@ -1,5 +1,7 @@
 /** In `cp <source> <target>`, Markdown takes both words for HTML, and the first even names an element. */
-import type { Nodes } from 'mdast'
+import type { Html } from 'mdast'
+import { OPEN_COMMENT_PATTERN } from '../../model/html-comments.ts'
+import { findNodes } from '../../model/tree.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { isElementName } from '../../text/html-elements.ts'
 import { maskCode } from '../scanner/find-code.ts'
@@ -14,7 +16,8 @@ interface Tag {
 }
 
 const RE_TAG_START = /<[a-z]/i
-const RE_COMMENT_OR_TAG = /<!--[\s\S]*?(?:-->|$)|<\/?([a-z][\w-]*)(?=[\s/>])(?:"[^"]*"|'[^']*'|[^<>"'])*>/gi
+const RE_TAG = /<\/?([a-z][\w-]*)(?=[\s/>])(?:"[^"]*"|'[^']*'|[^<>"'])*>/i
+const RE_COMMENT_OR_TAG = new RegExp(`${OPEN_COMMENT_PATTERN}|${RE_TAG.source}`, 'gi')
 /** `<table>` or `<table name>`. */
 const RE_PLACEHOLDER = /^<[a-z][\w -]*>$/i
 const RE_ALWAYS_MARKUP =
@@ -42,10 +45,7 @@ const RE_END_TAG = /<\/([a-z\d]+)/gi
 /** How much of a tag's line is read on either side, in characters. */
 const CONTEXT_LENGTH = 200
 
-function listTags(node: Nodes, text: string): Tag[] {
-  if ('children' in node) return node.children.flatMap(child => listTags(child, text))
-  if (node.type !== 'html') return []
-
+function listTags(node: Html, text: string): Tag[] {
   const nodeStart = node.position!.start.offset!
   const html = text.slice(nodeStart, node.position!.end.offset)
   return [...html.matchAll(RE_COMMENT_OR_TAG)].flatMap(({ 0: source, 1: name, index }) =>
@@ -100,7 +100,8 @@ function opensContent(tag: Tag, previous: Tag | undefined, text: string, closedN
 export function escapePlaceholders(text: string, original = text): string {
   if (!RE_TAG_START.test(text)) return text
 
-  const tags = listTags(parseCached(text), maskCode(text, 'markdown'))
+  const withoutCode = maskCode(text, 'markdown')
+  const tags = findNodes(parseCached(text), 'html').flatMap(node => listTags(node, withoutCode))
   const unclosed = findUnclosedTags(tags)
   const closedNames = new Set([...original.matchAll(RE_END_TAG)].map(([, name = '']) => name.toLowerCase()))
   const placeholders: Tag[] = []

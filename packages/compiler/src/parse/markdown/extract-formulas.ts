@@ -1,4 +1,5 @@
 import type { SourceFormula } from '../../model/article.ts'
+import type { SpanLookup } from '../scanner/spans.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../../model/sentinel-characters.ts'
 
 /** The text with a placeholder for each formula, and the formulas by index. */
@@ -7,10 +8,16 @@ export interface ExtractedFormulas {
   formulas: SourceFormula[]
 }
 
+/** `length` includes the closing delimiter. */
+interface FormulaEnd {
+  tex: string
+  length: number
+}
+
 interface Delimiter {
   opens: RegExp
   /** Finds the end, given the text after the opening delimiter. */
-  end: (rest: string, opening: string) => { tex: string; length: number } | undefined
+  end: (rest: string, opening: string) => FormulaEnd | undefined
   isDisplay: boolean | 'alone'
 }
 
@@ -53,11 +60,7 @@ const delimiters: Delimiter[] = [
  * @param findCodeEnd returns the end of the code containing an offset; code is skipped
  * @param first index of the first formula
  */
-export function extractFormulas(
-  text: string,
-  findCodeEnd: (offset: number) => number | undefined,
-  first = 0,
-): ExtractedFormulas {
+export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0): ExtractedFormulas {
   const formulas: SourceFormula[] = []
   let out = ''
   let from = 0
@@ -115,7 +118,7 @@ function isAlone(text: string, at: number, source: string): boolean {
   return /^[ \t>]*$/.test(before) && /^[ \t.,;:]*(?:(?:\{#[^{}]*\}|\([\w:-]+\))[ \t]*)?$/.test(after)
 }
 
-function readUntil(rest: string, closing: RegExp, maxLength: number): { tex: string; length: number } | undefined {
+function readUntil(rest: string, closing: RegExp, maxLength: number): FormulaEnd | undefined {
   const match = closing.exec(rest)
   const tex = match ? rest.slice(0, match.index) : ''
   return match && match.index <= maxLength && tex.trim() !== '' && (maxLength > MAX_INLINE || !RE_BLANK.test(tex))
@@ -127,7 +130,7 @@ function readUntil(rest: string, closing: RegExp, maxLength: number): { tex: str
  * Pandoc's rule: no whitespace inside either dollar, and no digit after the last. Also rejects prose between two
  * prices.
  */
-function readDollarFormula(rest: string): { tex: string; length: number } | undefined {
+function readDollarFormula(rest: string): FormulaEnd | undefined {
   for (let at = 1; at < Math.min(rest.length, MAX_INLINE); at++) {
     if (rest[at] === '\\') {
       at++
@@ -166,7 +169,7 @@ function isVariable(tex: string): boolean {
 }
 
 /** Escaped brackets are Markdown escapes unless their content looks like TeX. */
-function keepIfTex(found: { tex: string; length: number } | undefined): { tex: string; length: number } | undefined {
+function keepIfTex(found: FormulaEnd | undefined): FormulaEnd | undefined {
   return found &&
     (/\\[a-z]|[\^=<>]|_\w|_\{/i.test(found.tex) || isVariable(found.tex) || /^ \w+ $/.test(found.tex)) &&
     !isProse(found.tex)
@@ -174,7 +177,7 @@ function keepIfTex(found: { tex: string; length: number } | undefined): { tex: s
     : undefined
 }
 
-function readEnvironment(rest: string, opening: string): { tex: string; length: number } | undefined {
+function readEnvironment(rest: string, opening: string): FormulaEnd | undefined {
   const closing = opening.replace('begin', 'end')
   const at = rest.indexOf(closing)
   return at < 0 ? undefined : { tex: `${opening}${rest.slice(0, at)}${closing}`, length: at + closing.length }

@@ -1,4 +1,3 @@
-import type { Nodes } from 'mdast'
 import type { Code, Construct, Extension, State, Tokenizer } from 'micromark-util-types'
 import type { Processor } from 'unified'
 import { htmlFlow } from 'micromark-core-commonmark'
@@ -91,28 +90,4 @@ const extension: Extension = { flow: { 60: { ...htmlFlow, tokenize } } }
 export function remarkFencesInHtml(this: Processor): void {
   const data = this.data() as { micromarkExtensions?: Extension[] }
   data.micromarkExtensions = [...(data.micromarkExtensions ?? []), extension]
-}
-
-const RE_FENCE = /^( *)(`{3,}|~{3,}) *([^\s`~<][^`]*)$/
-
-/**
- * Unwraps an over-indented fence, which Markdown parses as an indented code block. Fences without a language stay,
- * since they may be examples.
- * @param node a node of the parsed text
- * @param text the source text
- */
-export function unwrapIndentedFences<T extends Nodes>(node: T, text: string): T {
-  if ('children' in node)
-    return { ...node, children: (node.children as Nodes[]).map(child => unwrapIndentedFences(child, text)) }
-  if (node.type !== 'code' || !/\s/.test(text[node.position?.start.offset ?? text.length] ?? '')) return node
-  const [first = '', ...lines] = node.value.split('\n')
-  const [, indent = '', marker, info = ''] = RE_FENCE.exec(first) ?? []
-  if (marker === undefined || lines.pop()?.trim() !== marker) return node
-  const [lang, ...meta] = info.trim().split(/\s+/)
-  return {
-    ...node,
-    lang,
-    meta: meta.join(' ') || null,
-    value: lines.map(line => (line.startsWith(indent) ? line.slice(indent.length) : line.trimStart())).join('\n'),
-  }
 }

@@ -7,6 +7,7 @@ import type { Nodes, Root } from 'mdast'
 import type { Construct, Effects, Extension, TokenizeContext } from 'micromark-util-types'
 import type { Processor } from 'unified'
 import { ArticleError } from '../../model/diagnostics.ts'
+import { isParent } from '../../model/tree.ts'
 
 /** Per paragraph, heading or table cell. Code has no markers, and a run such as `**` is one. */
 export const MAX_INLINE_MARKERS = 2000
@@ -46,7 +47,8 @@ const markerCounts = new WeakMap<TokenizeContext, number>()
 function limitReads(context: TokenizeContext, effects: Effects): void {
   const { consume } = effects
   const start = context.now().offset
-  let [reads, limit] = [0, FREE_READS]
+  let reads = 0
+  let limit = FREE_READS
   effects.consume = code => {
     consume(code)
     // Only an unclosed construct comes back from the paragraph's end, so the limit is known by the second pass.
@@ -73,7 +75,7 @@ const extension: Extension = { text: Object.fromEntries([...MARKERS].map(char =>
 function assertDepth(tree: Root): Root {
   let level: Nodes[] = [tree]
   for (let depth = 0; level.length > 0 && depth < MAX_DEPTH; depth++)
-    level = level.flatMap((node): Nodes[] => ('children' in node ? node.children : []))
+    level = level.flatMap((node): Nodes[] => (isParent(node) ? node.children : []))
   const [deepest] = level
   if (!deepest) return tree
   const isInline = level.some(({ type }) => ['emphasis', 'strong', 'delete'].includes(type))

@@ -1,6 +1,8 @@
 /** Incremental parsing. A top-level `#` heading closes every open block, so an edit affects only its own section. */
 import type { Nodes, Root, RootContent } from 'mdast'
 import type { Point } from 'unist'
+import { SKIP, visit } from 'unist-util-visit'
+import { rewriteTree } from '../../model/tree.ts'
 
 export interface ParsedText {
   text: string
@@ -10,7 +12,8 @@ export interface ParsedText {
 /** The lengths of the start and the end that two texts share. They don't overlap. */
 export function measureOverlap(a: string, b: string): { prefix: number; suffix: number } {
   const length = Math.min(a.length, b.length)
-  let [prefix, suffix] = [0, 0]
+  let prefix = 0
+  let suffix = 0
   while (prefix < length && a.charCodeAt(prefix) === b.charCodeAt(prefix)) prefix++
   while (prefix + suffix < length && a.charCodeAt(a.length - suffix - 1) === b.charCodeAt(b.length - suffix - 1))
     suffix++
@@ -25,30 +28,25 @@ function isBoundary(node: RootContent): boolean {
   return node.type === 'heading' && getStart(node).column === 1 && getStart(node).line === getEnd(node).line
 }
 
+const CONTAINERS = new Set(['root', 'blockquote', 'list', 'listItem', 'footnoteDefinition'])
+
 /** Writes a stub for each link and footnote definition. They decide what is a reference anywhere in the text. */
-function formatDefinitions(nodes: readonly Nodes[]): string {
+function formatDefinitions(blocks: RootContent[]): string {
   const stubs: string[] = []
-  const pending = [...nodes]
-  for (let node = pending.pop(); node; node = pending.pop()) {
+  visit({ type: 'root', children: blocks } as Root, node => {
     if (node.type === 'definition') stubs.push(`[${node.identifier}]: x\n\n`)
     if (node.type === 'footnoteDefinition') stubs.push(`[^${node.identifier}]: x\n\n`)
-    if (['blockquote', 'list', 'listItem', 'footnoteDefinition'].includes(node.type))
-      for (const child of (node as Root).children) pending.push(child)
-  }
+    return CONTAINERS.has(node.type) ? undefined : SKIP
+  })
   return stubs.join('')
 }
 
-/** Copies nodes to another position. Iterative, because the nesting limit hasn't been checked yet. */
-function moveNodes(nodes: readonly RootContent[], move: (point: Point) => Point): RootContent[] {
-  const copies = nodes.map(node => ({ ...node }))
-  const pending: Nodes[] = [...copies]
-  for (let node = pending.pop(); node; node = pending.pop()) {
-    if (node.position) node.position = { start: move(node.position.start), end: move(node.position.end) }
-    if (!('children' in node)) continue
-    node.children = node.children.map(child => ({ ...child })) as typeof node.children
-    for (const child of node.children) pending.push(child)
-  }
-  return copies
+/** Copies nodes to another position. */
+function moveNodes(nodes: RootContent[], move: (point: Point) => Point): RootContent[] {
+  return rewriteTree(nodes, {
+    exit: node =>
+      node.position && { ...node, position: { start: move(node.position.start), end: move(node.position.end) } },
+  })
 }
 
 /** Returns the translation that takes the start of one line to the start of another. */
@@ -70,12 +68,13 @@ export function reparseSection(previous: ParsedText, text: string, parse: (text:
   // The headings around the edit, whose lines and adjacent line breaks are unchanged.
   const first = blocks.findLastIndex(node => isBoundary(node) && getEnd(node).offset < prefix)
   const last = blocks.findIndex(node => isBoundary(node) && getStart(node).offset > previous.text.length - suffix)
-  const [opening, closing] = [blocks[first], blocks[last]]
+  const opening = blocks[first]
+  const closing = blocks[last]
   const growth = text.length - previous.text.length
   const start = opening ? getStart(opening) : { line: 1, column: 1, offset: 0 }
   const section = text.slice(start.offset, closing && getEnd(closing).offset + growth)
   // The parser skips a byte order mark without counting it.
-  if (section.length > text.length / 2 || [previous.text, text].some(each => each.startsWith('\uFEFF')))
+  if (section.length > text.length / 2 || [previous.text, text].some(source => source.startsWith('\uFEFF')))
     return undefined
 
   const preamble = `${formatDefinitions(blocks)}#\n`

@@ -1,4 +1,6 @@
-import type { Code, Nodes } from 'mdast'
+import type { Code, RootContent } from 'mdast'
+import type { TreeContext } from '../context.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { isPrivateChunk } from '../privacy/private-code-chunks.ts'
 
 /** The info string of an executable R Markdown or Quarto chunk, and its option lines. */
@@ -12,12 +14,14 @@ const RE_HIGHLIGHT_DELIMITER = /\n[ \t]*\*\/!\*[ \t]*$|^[ \t]*\*!\*[ \t]*\n|\*\/
 const RE_HIGHLIGHT_SUFFIX = /[ \t]*(?:\/\/|[#;%]|--|\/\*|<!--)[ \t]*\[!code [^\]\n]*\][ \t]*(?:(?:\*\/|-->)[ \t]*)?$/gm
 
 /** Strips annotations that tell a site generator how to display or run code. Hidden chunks are flagged as private. */
-export function stripCodeAnnotations<T extends Nodes>(node: T, hidesChunks: boolean): T {
-  if ('children' in node)
-    return { ...node, children: (node.children as Nodes[]).map(child => stripCodeAnnotations(child, hidesChunks)) }
-  // MkDocs syntax for the language of inline code: `#!python range(9)`.
-  if (node.type === 'inlineCode') return { ...node, value: node.value.replace(/^#!\w+ (?=\S)/, '') }
-  return node.type === 'code' ? (stripBlockAnnotations(node, hidesChunks) as T) : node
+export function stripCodeAnnotations(blocks: RootContent[], { hidesChunks }: TreeContext): RootContent[] {
+  return rewriteTree(blocks, {
+    enter(node) {
+      // MkDocs syntax for the language of inline code: `#!python range(9)`.
+      if (node.type === 'inlineCode') return { ...node, value: node.value.replace(/^#!\w+ (?=\S)/, '') }
+      return node.type === 'code' ? stripBlockAnnotations(node, hidesChunks) : undefined
+    },
+  })
 }
 
 function stripBlockAnnotations(code: Code, hidesChunks: boolean): Code {

@@ -1,5 +1,6 @@
-import type { DiagnosticCode } from '../../model/diagnostic-codes.ts'
 import type { Comments } from '../scanner/find-comments.ts'
+import type { HiddenSpan } from '../scanner/spans.ts'
+import type { SourceWarning } from './context.ts'
 
 /** Warns about the comments that are never closed, or may not be meant as comments. */
 export function checkComments(text: string, comments: Comments): SourceWarning[] {
@@ -19,13 +20,23 @@ export function checkComments(text: string, comments: Comments): SourceWarning[]
   ]
 }
 
+export function checkUnclosedSpans(spans: HiddenSpan[]): SourceWarning[] {
+  return spans
+    .filter(({ unclosed }) => unclosed)
+    .map(({ start, unclosed }) => ({
+      offset: start,
+      message: `${unclosed} is never closed, so everything up to the next heading is hidden: add the closing marker`,
+      code: 'unclosed-comment',
+    }))
+}
+
 /** A number, a one-letter or compound name, or a bracket. */
 const RE_LEFT_OPERAND = /(?:[\d)\]]|(?<![\p{L}'’])\p{L}|\w[_.$]\w+) ?$/u
 const RE_RIGHT_OPERAND = /^ ?(?:-?\d|\(|\p{L}(?![\p{L}'’])|\w+[_(]\w)/u
 const CONTEXT_LENGTH = 40
 
 /** Whether the markers of a `%%` comment look like R's modulo, Jupyter's cell magics, or mentions of either. */
-function isOperatorPair(text: string, { start, end, unclosed }: Comments['hidden'][number]): boolean {
+function isOperatorPair(text: string, { start, end, unclosed }: HiddenSpan): boolean {
   if (unclosed || !text.startsWith('%%', start)) return false
   const markers = [start, end - 2].map(at => ({
     left: text.slice(Math.max(0, at - CONTEXT_LENGTH), at),
@@ -39,11 +50,4 @@ function isOperatorPair(text: string, { start, end, unclosed }: Comments['hidden
     markers.every(({ left, right }) => /(?:^|\s)$/.test(left) && /^\p{L}/u.test(right)) ||
     (spansParagraphs && markers.every(({ left, right }) => /\S ?$/.test(left) && /^ ?\S/.test(right)))
   )
-}
-
-export interface SourceWarning {
-  offset: number
-  message: string
-  code: DiagnosticCode
-  isNotice?: boolean
 }

@@ -1,4 +1,4 @@
-/** Content that Pandoc, Quarto or kramdown attributes hide. Every function takes a text with its code masked. */
+/** Content that CriticMarkup or Pandoc, Quarto and kramdown attributes hide. The texts have their code masked. */
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
 import { createSearch, RE_NEXT_HEADING } from '../scanner/spans.ts'
 import { hasHidingAttribute } from './hiding-attributes.ts'
@@ -75,5 +75,18 @@ export function findHiddenFences(source: string, codeBlocks: Span[]): HiddenSpan
   return codeBlocks.filter(({ start, end }) => {
     const code = source.slice(start, end)
     return /^\s*`{3,}\{comment\}/.test(code) || hasHidingAttribute(RE_FENCE_ATTRIBUTES.exec(code)?.[1] ?? '')
+  })
+}
+
+/** Finds the old text and the markers of CriticMarkup substitutions: `{~~old~>new~~}`. */
+export function findSubstitutions(text: string): HiddenSpan[] {
+  const findArrow = createSearch(text, /~>/)
+  const findEnd = createSearch(text, /~~\}/)
+
+  return [...text.matchAll(/\{~~/g)].flatMap(({ index: start }) => {
+    const arrow = findArrow(start + 3)
+    const closing = findEnd(start + 3)
+    if (!closing) return []
+    return [{ start, end: arrow && arrow.end <= closing.start ? arrow.end : start + 3 }, closing]
   })
 }

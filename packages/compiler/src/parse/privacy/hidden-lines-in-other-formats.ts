@@ -1,4 +1,6 @@
 /** Hidden content whose markers don't survive the conversion of other formats to Markdown. */
+import type { CodeLineTest } from '../scanner/find-code.ts'
+import type { PrivacyContext } from './context.ts'
 import { createCodeLineTest } from '../scanner/find-code.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
 
@@ -14,7 +16,7 @@ const RE_HIDDEN_SLIDE = /^(?:(?:hide|disabled|exclude):[ \t]*true[ \t]*$|<!--\s*
 const RE_PROPERTY = /^[\w-]+:(?:[ \t]|$)|^[ \t]+\S/
 
 /** Slidev's `hide: true`, remark's `exclude: true` and reveal.js's `data-visibility="hidden"`. */
-function findHiddenSlides(lines: string[], isCode: (line: number) => boolean): LineRange[] {
+function findHiddenSlides(lines: string[], isCode: CodeLineTest): LineRange[] {
   const isSeparator = (line = '', index: number) => /^---[ \t]*$/.test(line) && !isCode(index)
   const ranges: LineRange[] = []
   for (let first = findLine(lines, 0, isSeparator); first < lines.length;) {
@@ -34,20 +36,20 @@ const RE_HIDDEN_DIRECTIVE =
 /** MyST cells tagged `remove-cell`, `hide-input` and the like, and directives with `:class: hidden` or `:hidden:`. */
 function findRemovedCells(lines: string[]): LineRange[] {
   const ranges: LineRange[] = []
-  visitFences(lines, ({ at, end, info, marker: mark }) => {
+  visitFences(lines, ({ at, end, info, marker }) => {
     const isDirective = /^\{[a-z][\w:-]*\}/.test(info)
     const options = lines.slice(
       at + 1,
       findLine(lines, at + 1, line => !/^[ \t]*(?::\w|---|tags:|- )/.test(line)),
     )
     if (isDirective && RE_HIDDEN_DIRECTIVE.test([info, ...options].join('\n'))) ranges.push([at, end + 1])
-    return !mark.startsWith(':')
+    return !marker.startsWith(':')
   })
   return ranges
 }
 
 /** Comment blocks of Org and AsciiDoc, and Org subtrees marked `COMMENT` or `:noexport:`. */
-function findCommentBlocks(lines: string[], isCode: (line: number) => boolean): LineRange[] {
+function findCommentBlocks(lines: string[], isCode: CodeLineTest): LineRange[] {
   const isAsciidoc = /^= \S/.test(lines.find(line => line.trim() !== '') ?? '')
   const ranges: LineRange[] = []
   for (let first = 0; first < lines.length; first++) {
@@ -66,8 +68,7 @@ function findCommentBlocks(lines: string[], isCode: (line: number) => boolean): 
   return ranges
 }
 
-/** Blanks the hidden lines. Returns the remaining text and the removed text. */
-export function removeHiddenLines(text: string): { text: string; removed: string } {
+export function removeHiddenLines(text: string, { hidden }: PrivacyContext): string {
   const lines = text.split('\n')
   const isCode = createCodeLineTest(text)
   const isOrg = /^#\+\w/m.test(text)
@@ -76,7 +77,8 @@ export function removeHiddenLines(text: string): { text: string; removed: string
     ...findRemovedCells(lines),
     ...(isOrg || text.includes('////') ? findCommentBlocks(lines, isCode) : []),
   ]
-  const removed = ranges.map(range => lines.slice(...range).join('\n')).join('\n')
-  ranges.forEach(range => lines.fill('', ...range))
-  return { text: lines.join('\n'), removed }
+
+  hidden.lines = ranges.map(range => lines.slice(...range).join('\n'))
+  for (const range of ranges) lines.fill('', ...range)
+  return lines.join('\n')
 }

@@ -1,12 +1,13 @@
 /** Removes the text between `slide: hide start` and `slide: hide end`. Line numbers are preserved. */
 import type { Root } from 'mdast'
 import type { Span } from '../scanner/spans.ts'
-import type { SourceWarning } from './check-comments.ts'
+import type { PrivacyContext, SourceWarning } from './context.ts'
 import type { RangeMarkers } from './range-markers.ts'
 import { LINE_JOINER } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseCached } from '../markdown/parse.ts'
-import { getSpan, MASK, maskSpans, mergeSpans, RE_BLANK_LINE } from '../scanner/spans.ts'
+import { getSpan, MASK, maskSpans, mergeSpans, RE_BLANK_LINE, readSpan } from '../scanner/spans.ts'
+import { addWarnings } from './context.ts'
 import { blankMarkers, findDependentNotes, findDependentSections } from './range-dependents.ts'
 import { findRangeMarkers, RANGE_END, RANGE_START } from './range-markers.ts'
 import { findDefinitions } from './remove-orphaned-footnotes.ts'
@@ -15,12 +16,19 @@ import { repairComments } from './repair-comments.ts'
 
 interface RemovedRanges {
   text: string
-  removed: string
+  removed: string[]
   warnings: SourceWarning[]
 }
 
-export function removeHiddenRanges(text: string): RemovedRanges {
-  if (!text.includes(RANGE_START) && !text.includes(RANGE_END)) return { text, removed: '', warnings: [] }
+export function removeHiddenRanges(text: string, context: PrivacyContext): string {
+  const { text: remaining, removed, warnings } = cutRanges(text)
+  context.hidden.ranges = removed
+  addWarnings(warnings, text, context)
+  return remaining
+}
+
+function cutRanges(text: string): RemovedRanges {
+  if (!text.includes(RANGE_START) && !text.includes(RANGE_END)) return { text, removed: [], warnings: [] }
   const markers = findRangeMarkers(text)
   const ranges = mergeSpans(markers.ranges)
   const tree = parseCached(text)
@@ -43,7 +51,7 @@ export function removeHiddenRanges(text: string): RemovedRanges {
   const warnings = createWarnings(markers, dependents)
   return {
     text: lines.join('\n'),
-    removed: spans.map(({ start, end }) => text.slice(start, end)).join('\n'),
+    removed: spans.map(span => readSpan(text, span)),
     warnings: warnings.length > 0 ? warnings : createPartialNotice(text, outside, ranges),
   }
 }
@@ -95,14 +103,14 @@ function restoreDefinitions(lines: string[], text: string, tree: Root, spans: Sp
   const definitions = new Map<string, Span>()
   for (const node of findDefinitions(tree.children).toReversed()) {
     const span = getSpan(node)
-    definitions.set(findLabels(text.slice(span.start, span.end))[0] ?? '', span)
+    definitions.set(findLabels(readSpan(text, span))[0] ?? '', span)
   }
 
   const used = new Set(findLabels(lines.join('\n')))
   for (const label of used) {
     const definition = definitions.get(label)
     if (!definition || !spans.some(({ start, end }) => start < definition.start && definition.end <= end)) continue
-    const source = removeHiddenRanges(text.slice(definition.start, definition.end)).text
+    const source = cutRanges(readSpan(text, definition)).text
     const restored = source.split('\n')
     lines.splice(lineAt(definition.start), restored.length, ...restored)
     findLabels(source).forEach(nested => used.add(nested))

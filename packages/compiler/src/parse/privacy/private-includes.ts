@@ -10,25 +10,30 @@ import { getHeadingDepth, isBlank, isIncludedBy } from './source-block.ts'
 export function extendHideToIncludes(input: SourceBlock[], { report, bodyLine }: Article): SourceBlock[] {
   const blocks = [...input]
   const findContent = (after: number) => blocks.findIndex(({ nodes }, at) => at > after && !nodes.every(isBlank))
+
   blocks.forEach((block, index) => {
     const directive = block.slideDirectives.find(({ hide }) => hide)
     if (!directive) return
+
     const next = findContent(index)
     if (next < 0) return
     const isDirect = isIncludedBy(blocks[next]!, block)
     const start = isDirect ? next : getHeadingDepth(blocks[next]!) ? -1 : findContent(next)
     if (start < 0 || !isIncludedBy(blocks[start]!, block)) return
-    if (blocks.slice(next + 1, start).some(({ directives }) => directives.some(one => one.break))) return
+    if (blocks.slice(next + 1, start).some(({ directives }) => directives.some(other => other.break))) return
+
     const line = blocks[start]!.position?.start.line ?? 0
     const isInFile = (other: SourceBlock) => isIncludedBy(other, block) && other.position?.start.line === line
     if (!blocks.some(other => isInFile(other) && getHeadingDepth(other))) return
+
     blocks.forEach((other, at) => isInFile(other) && (blocks[at] = flattenBlock(other)))
     const slideDirectives = [{ ...directive, nthSlide: 1, isExact: true as const, line: line + bodyLine - 1 }]
     blocks[start] = { ...blocks[start]!, slideDirectives }
+
     // With no text of the section above it, the directive would now reach the previous section's slide.
     const previous = blocks.findLast(({ nodes }, at) => at <= index && !nodes.every(isBlank))
     if (isDirect && (!previous || getHeadingDepth(previous)))
-      blocks[index] = { ...block, slideDirectives: block.slideDirectives.filter(one => one !== directive) }
+      blocks[index] = { ...block, slideDirectives: block.slideDirectives.filter(other => other !== directive) }
     if (!isDirect)
       report.notify(
         directive.line,

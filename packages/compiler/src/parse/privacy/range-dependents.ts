@@ -3,8 +3,7 @@ import type { Root } from 'mdast'
 import type { Span } from '../scanner/spans.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
-import { createCodeLookup } from '../scanner/find-code.ts'
-import { getSpan } from '../scanner/spans.ts'
+import { getSpan, readSpan } from '../scanner/spans.ts'
 import { findNoteSpans } from '../speaker-notes/extract-notes.ts'
 import { RANGE_END, RANGE_START } from './range-markers.ts'
 import { removeSpans } from './remove-spans.ts'
@@ -21,17 +20,15 @@ export function findDependentNotes(text: string, ranges: Span[]): Span[] {
   const remaining = removeSpans(text, ranges)
   const lineAt = createLineLookup(text)
   const remainingLineAt = createLineLookup(remaining)
-  const kept = findNoteSpans(remaining, createCodeLookup).spans
+  const kept = findNoteSpans(remaining).spans
   const isInRange = (offset: number) => ranges.some(({ start, end }) => start <= offset && offset < end)
 
   const findKept = ({ start }: Span) => kept.find(note => remainingLineAt(note.start) === lineAt(start))
-  const lost = findNoteSpans(blankMarkers(text), () => createCodeLookup(text)).spans.filter(
-    note => isInRange(note.start) || !findKept(note),
-  )
+  const lost = findNoteSpans(blankMarkers(text), text).spans.filter(note => isInRange(note.start) || !findKept(note))
 
   // A range leaves blank lines, which end a note that is a paragraph or a quote.
   const joined = joinAroundRanges(text, ranges)
-  const shortened = findNoteSpans(joined, () => createCodeLookup(text)).spans.filter(note => {
+  const shortened = findNoteSpans(joined, text).spans.filter(note => {
     const rest = findKept(note)
     return rest && remainingLineAt(rest.end) < lineAt(joined.slice(0, note.end).trimEnd().length)
   })
@@ -54,7 +51,7 @@ export function findDependentSections(text: string, tree: Root, ranges: Span[], 
   const depths = tree.children.map(node => getHeadingDepth({ nodes: [node] }))
   const headings = blocks.filter((_, index) => depths[index])
   const directives = comments.flatMap(span => {
-    const [, options] = /^<!--\s*slide:([\s\S]*)-->$/.exec(text.slice(span.start, span.end)) ?? []
+    const [, options] = /^<!--\s*slide:([\s\S]*)-->$/.exec(readSpan(text, span)) ?? []
     return options ? [{ span, ...parseDirective(options).directive }] : []
   })
   const skipEnds = [
@@ -63,7 +60,9 @@ export function findDependentSections(text: string, tree: Root, ranges: Span[], 
       .filter(({ type }) => type === 'thematicBreak')
       .map(getSpan)
       .filter(({ start }) => text.startsWith('---', start)),
-    ...directives.filter(mark => !mark.nthSlide && !mark.skip && (mark.break || mark.text)).map(({ span }) => span),
+    ...directives
+      .filter(directive => !directive.nthSlide && !directive.skip && (directive.break || directive.text))
+      .map(({ span }) => span),
   ]
 
   const isCut = ({ start, end }: Span) =>

@@ -1,7 +1,6 @@
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
-import { findCode } from '../scanner/find-code.ts'
-import { findComments } from '../scanner/find-comments.ts'
-import { maskSpans } from '../scanner/spans.ts'
+import { scanSource } from '../scanner/scan-source.ts'
+import { readSpan } from '../scanner/spans.ts'
 import { repairComments } from './repair-comments.ts'
 
 export const RANGE_START = '<!-- slide: hide start -->'
@@ -20,12 +19,10 @@ export function findRangeMarkers(text: string): RangeMarkers {
   const markers: RangeMarkers = { ranges: [], strayEnds: [], otherComments: [] }
   if (!text.includes('<!--')) return markers
 
-  const { blocks, inline } = findCode(text)
-  const withInlineCode = maskSpans(text, blocks)
   const open: HiddenSpan[] = []
 
-  for (const comment of findComments(maskSpans(withInlineCode, inline), withInlineCode).html) {
-    const source = repairComments(text.slice(comment.start, comment.end))
+  for (const comment of scanSource(text).comments.html) {
+    const source = repairComments(readSpan(text, comment))
     if (source === RANGE_START) {
       const range = { start: comment.start, end: text.length, unclosed: source }
       open.push(range)

@@ -5,7 +5,6 @@ import { mergeSpans } from '../scanner/spans.ts'
 
 /** Indentation, blockquote markers and list markers. */
 const RE_CONTAINER_PREFIX = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*$/
-
 const MAX_PREFIX_LENGTH = 200
 
 /** Removes spans from Markdown. The remaining text keeps its line numbers, and paragraphs and quotes stay whole. */
@@ -15,12 +14,15 @@ export function removeSpans(text: string, spans: HiddenSpan[]): string {
   const lineAt = createLineLookup(text)
   const isAdjacent = (left: HiddenSpan, right: HiddenSpan) =>
     !left.replacement && !right.replacement && /^[ \t]*$/.test(text.slice(left.end, right.start))
+
   let result = ''
   let from = 0
   for (const { start, end, replacement = '' } of mergeSpans(spans, isAdjacent)) {
-    const [first, last] = [lineAt(start), lineAt(end)]
+    const first = lineAt(start)
+    const last = lineAt(end)
     const prefix = text.slice(starts[first], Math.min(start, starts[first]! + MAX_PREFIX_LENGTH))
     const rest = text.slice(end, starts[last]! + lines[last]!.length)
+
     if (replacement || from > starts[first]! || !RE_CONTAINER_PREFIX.test(prefix)) {
       const before = text.slice(from, start)
       const needsSpace = /[ \t]$/.test(before) && /^[^\s.,;:!?)]/.test(replacement || rest)
@@ -30,7 +32,9 @@ export function removeSpans(text: string, spans: HiddenSpan[]): string {
       from = end
       continue
     }
-    const [above = '', below = ''] = [lines[first - 1], lines[last + 1]]
+
+    const above = lines[first - 1] ?? ''
+    const below = lines[last + 1] ?? ''
     const isLineEmptied = rest.trim() === ''
     const quote = prefix.replace(/[^>\t]/g, ' ').trimEnd()
     // A blank line would end an HTML block in the middle of a table or a list.

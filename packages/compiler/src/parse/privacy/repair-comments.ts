@@ -1,8 +1,8 @@
 /** Repairs mistyped HTML comments that would publish what their author meant to hide. Line numbers are preserved. */
 import type { TextEdit } from '../../text/apply-edits.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
-import { findCode } from '../scanner/find-code.ts'
-import { createSearch, maskSpans } from '../scanner/spans.ts'
+import { maskCode } from '../scanner/find-code.ts'
+import { createSearch } from '../scanner/spans.ts'
 
 /** Autocorrection turns `--` into a dash, and Word turns `-->` into an arrow. */
 const RE_SMART_OPENING = /<![–—]/
@@ -16,7 +16,8 @@ const RE_NOTE_WITH_ARROW = /(?<=<!--\s{0,9}note:)(?:(?!<!--|\n\s*\n)[\s\S]){0,20
 const RE_DELIMITER = /(^[ \t>]*)<!--|<!--|-->([ \t]*$)|-->/gm
 
 function findSmartDashes(text: string): TextEdit[] {
-  const [findOpening, findClosing] = [createSearch(text, RE_SMART_OPENING), createSearch(text, RE_SMART_CLOSING)]
+  const findOpening = createSearch(text, RE_SMART_OPENING)
+  const findClosing = createSearch(text, RE_SMART_CLOSING)
   const edits: TextEdit[] = []
   for (let opening = findOpening(0); opening;) {
     const closing = findClosing(opening.end)
@@ -100,7 +101,6 @@ export function repairComments(source: string): string {
   return REPAIRS.reduce((text, findEdits) => {
     // Finding code is the slow part, and most articles need no repair.
     if (findEdits(text).length === 0) return text
-    const { blocks, inline } = findCode(text)
-    return applyEdits(text, findEdits(maskSpans(text, [...blocks, ...inline])))
+    return applyEdits(text, findEdits(maskCode(text)))
   }, source)
 }

@@ -1,5 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { PositionedDirective } from '../../model/directive.ts'
+import { removeHtmlComments } from '../../model/html-comments.ts'
+import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 
 /**
  * A top-level block and what was extracted from it. Directives are tied to blocks rather than to offsets, because all
@@ -27,9 +29,11 @@ export function isIncludedBy({ includePath = '' }: SourceBlock, { includePath: p
   return includePath !== parent && includePath.startsWith(parent)
 }
 
+const RE_CONTENT = new RegExp(`[^\\s${SENTINEL_RANGE}]`)
+
 export function isBlank(node: Nodes): boolean {
-  if (node.type === 'html') return node.value.replaceAll(/<!--[\s\S]*?-->/g, '').trim() === ''
-  if (node.type === 'text') return !/[^\s\uFDD0-\uFDEF]/.test(node.value)
+  if (node.type === 'html') return removeHtmlComments(node.value).trim() === ''
+  if (node.type === 'text') return !RE_CONTENT.test(node.value)
   return node.type === 'thematicBreak' || (node.type === 'paragraph' && node.children.every(isBlank))
 }
 

@@ -1,8 +1,9 @@
 import type { Nodes, RootContent } from 'mdast'
+import { isParent } from '../../model/tree.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
 import { flagPrivate } from './source-block.ts'
 
-/** Returns the offset of the first `slide: skip` directive in HTML, or -1. */
+/** Returns the offset of the first `slide: skip` directive in HTML, or -1. It counts inside another comment too. */
 function findSkipDirective(html: string): number {
   const directives = [...html.matchAll(/<!--\s*slide:([\s\S]*?)-->/g)]
   return directives.find(([, options = '']) => parseDirective(options).directive.skip)?.index ?? -1
@@ -25,7 +26,8 @@ function split(node: Nodes): { before: Nodes[]; after: Nodes } | undefined {
     const before = index > 0 ? [{ ...node, value: node.value.slice(0, index) }] : []
     return { before, after: { ...node, value: node.value.slice(index) } }
   }
-  if (!('children' in node)) return undefined
+  if (!isParent(node)) return undefined
+
   const children: Nodes[] = node.children
   for (const [index, child] of children.entries()) {
     const parts = split(child)

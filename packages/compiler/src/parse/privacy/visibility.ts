@@ -3,7 +3,9 @@ import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
+import { SKIP, visit } from 'unist-util-visit'
 import { toPlainText } from '../../model/nodes.ts'
+import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { filterPublicMisses } from './near-misses.ts'
 import { extendHideToIncludes, flattenBlock } from './private-includes.ts'
@@ -17,11 +19,10 @@ export function applyVisibility(
 ): Omit<SourceBlock, 'position'> & Pick<Article, 'nearMisses'> {
   const { report } = article
   const hidden = findHiddenBlocks(blocks, report)
-  reportMisplacedDirectives(
-    blocks.filter(block => !hidden.has(block)),
-    report,
-  )
-  const linked = new Set(blocks.flatMap(block => (hidden.has(block) ? [] : block.nodes.flatMap(findLinkLabels))))
+  const shown = blocks.filter(block => !hidden.has(block))
+  reportMisplacedDirectives(shown, report)
+
+  const linked = new Set(hidden.size > 0 ? shown.flatMap(findLinkLabels) : [])
   // Definitions are often at the end of the file, so a hidden last section can contain those of public text.
   const keepDefinitions = ({ nodes }: SourceBlock): SourceBlock => ({
     nodes: findDefinitions(nodes).filter(node => node.type !== 'definition' || linked.has(node.identifier)),
@@ -32,11 +33,13 @@ export function applyVisibility(
   const kept = blocks.map(block => (hidden.has(block) ? keepDefinitions(block) : block))
   const visible = extendHideToIncludes(flagSkippedBlocks(kept), article)
   const isPublic = (index: number) => !hidden.has(blocks[index]!) && !visible[index]!.nodes[0]?.data?.private
+
   const removed = [...hidden].flatMap(({ nodes }) => nodes)
   const footnotes = findDefinitions(removed).flatMap(node =>
     node.type === 'footnoteDefinition' ? node.identifier : [],
   )
   const nodes = visible.flatMap(({ nodes }) => nodes).flatMap(hoistPrivateCode)
+
   return {
     nodes: removeOrphanedFootnotes(nodes, [...removed.flatMap(findFootnoteReferences), ...footnotes]),
     directives: visible.flatMap(({ directives }) => directives),
@@ -46,20 +49,19 @@ export function applyVisibility(
   }
 }
 
-function findLinkLabels(node: Nodes): string[] {
-  const own = node.type === 'linkReference' || node.type === 'imageReference' ? [node.identifier] : []
-  return 'children' in node ? [...own, ...(node.children as Nodes[]).flatMap(findLinkLabels)] : own
+function findLinkLabels({ nodes }: SourceBlock): string[] {
+  return [...findNodes(nodes, 'linkReference'), ...findNodes(nodes, 'imageReference')].map(node => node.identifier)
 }
 
-/**
- * Finds the section around a block. `end` is exclusive.
- * @param depths of each block, 0 unless it is a heading
- * @param index the block's
- */
-export function findSection(
-  depths: number[],
-  index: number,
-): { heading: number; depth: number; end: number } | undefined {
+/** `heading` and `end`, which is exclusive, are indexes of blocks. */
+interface BlockSection {
+  heading: number
+  depth: number
+  end: number
+}
+
+/** Finds the section around a block. `depths` has each block's, which is 0 unless it is a heading. */
+export function findSection(depths: number[], index: number): BlockSection | undefined {
   let heading = index
   while (depths[heading] === 0) heading--
   if (heading < 0) return undefined
@@ -76,54 +78,53 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
   const hasIncludes = blocks.some(({ includePath }) => includePath)
   const hidden = new Set<SourceBlock>()
   let sectionEnd = 0
-  blocks.forEach((block, index) => {
+
+  for (const [index, block] of blocks.entries()) {
     const directive = block.directives.find(({ hide }) => hide)
-    if (!directive || index < sectionEnd) return
+    if (!directive || index < sectionEnd) continue
+
     const section = findSection(depths, index)
     if (!section) {
-      report.warn(
-        directive.line,
-        'slide: hide has no heading above it: move it below the heading to hide',
-        'directive-not-applied',
-      )
-      return
+      const message = 'slide: hide has no heading above it: move it below the heading to hide'
+      report.warn(directive.line, message, 'directive-not-applied')
+      continue
     }
-    const { heading, depth } = section
-    // The author sees the section in their own file, where the headings of the files that it includes don't end it.
-    const own = hasIncludes
-      ? findSection(
-          depths.map((depth, at) => (isIncludedBy(blocks[at]!, block) ? 0 : depth)),
-          index,
-        )
-      : undefined
     sectionEnd = section.end
+
+    // The author sees the section in their own file, where the headings of the files that it includes don't end it.
+    const ownDepths = hasIncludes && depths.map((depth, other) => (isIncludedBy(blocks[other]!, block) ? 0 : depth))
+    const own = ownDepths ? findSection(ownDepths, index) : undefined
     const end = Math.max(section.end, own?.end ?? 0)
-    const isCloserToNext = touchesNextBlock(block, blocks[index + 1]) && !touchesNextBlock(blocks[heading]!, block)
-    const missesNext = index > heading && depths[index + 1]! <= depth && isCloserToNext
-    const isAboveHeading = depths[index + 1] && !isIncludedBy(blocks[index + 1]!, block)
-    const followsContent = blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0)
+    for (const other of blocks.slice(own?.heading ?? section.heading, end)) hidden.add(other)
+
     // A stray end marker has its own warning, and moving it would publish the text above it.
-    if (isAboveHeading && (missesNext || followsContent) && !directive.isRangeEnd) {
-      report.warn(
-        directive.line,
-        `slide: hide is above a heading, so it hides the previous section, ` +
-          `“${toPlainText(blocks[heading]!.nodes)}”: ` +
-          'move it directly below the heading to hide',
-        'ambiguous-hide',
-      )
+    if (!directive.isRangeEnd && isMeantForNextSection(blocks, index, section)) {
+      const title = toPlainText(blocks[section.heading]!.nodes)
+      const problem = `slide: hide is above a heading, so it hides the previous section, “${title}”`
+      report.warn(directive.line, `${problem}: move it directly below the heading to hide`, 'ambiguous-hide')
     }
-    for (const other of blocks.slice(own?.heading ?? heading, end)) hidden.add(other)
-    const count = countUnmarkedSubsections(blocks.slice(index + 1, end))
-    if (count > 0) {
-      report.notify(
-        directive.line,
-        `slide: hide also hides ${count === 1 ? '1 subsection' : `${count} subsections`}. ` +
-          'To hide less, use slide: hide start and slide: hide end',
-        'subsections-hidden',
-      )
-    }
-  })
+    reportHiddenSubsections(blocks.slice(index + 1, end), directive.line, report)
+  }
   return hidden
+}
+
+/** Whether a block with `slide: hide` is above a heading, and follows content or is closer to that heading. */
+function isMeantForNextSection(blocks: SourceBlock[], index: number, { heading, depth }: BlockSection): boolean {
+  const block = blocks[index]!
+  const next = blocks[index + 1]
+  if (!next || !getHeadingDepth(next) || isIncludedBy(next, block)) return false
+
+  const isCloserToNext = touchesNextBlock(block, next) && !touchesNextBlock(blocks[heading]!, block)
+  const missesNext = index > heading && getHeadingDepth(next) <= depth && isCloserToNext
+  return missesNext || blocks.slice(heading + 1, index).some(({ nodes }) => nodes.length > 0)
+}
+
+function reportHiddenSubsections(blocks: SourceBlock[], line: number, report: Reporter): void {
+  const count = countUnmarkedSubsections(blocks)
+  if (count === 0) return
+
+  const problem = `slide: hide also hides ${count === 1 ? '1 subsection' : `${count} subsections`}`
+  report.notify(line, `${problem}. To hide less, use slide: hide start and slide: hide end`, 'subsections-hidden')
 }
 
 function touchesNextBlock(block: SourceBlock, next: SourceBlock | undefined): boolean {
@@ -138,12 +139,14 @@ function reportMisplacedDirectives(blocks: SourceBlock[], report: Reporter): voi
     following[index] = next
     return hasContent(block) || block.speakerNotes.length > 0 ? block : next
   }, undefined)
+
   blocks.forEach((block, index) => {
     const skip = block.directives.find(({ skip }) => skip)
     const hide = block.slideDirectives.find(({ hide }) => hide)
     if ((!skip && !hide) || (hasContent(block) && !getHeadingDepth(block))) return
     const next = following[index]
     if (next && (!getHeadingDepth(next) || isIncludedBy(next, block))) return
+
     if (skip && block.speakerNotes.length === 0) {
       const message = next
         ? 'slide: skip ends at the next heading, so that section is public: move it directly below the heading'
@@ -177,7 +180,7 @@ export function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
     // Neither a heading nor a directive in an included file makes the rest of that file public.
     if (isSkipping && skipper && isIncludedBy(block, skipper)) return flagBlock(flattenBlock(block))
     const isHeading = getHeadingDepth(block) > 0
-    const directives = block.directives.filter(mark => mark.skip || mark.text || mark.break)
+    const directives = block.directives.filter(directive => directive.skip || directive.text || directive.break)
     const wasSkipping = isSkipping && !isHeading
     isSkipping = directives.length > 0 ? directives.at(-1)!.skip === true : wasSkipping
     if (directives.length > 0) skipper = block
@@ -198,14 +201,17 @@ function flagBlock(block: SourceBlock): SourceBlock {
 /** Moves private code chunks out of lists and quotes: outputs check the flag on top-level blocks. */
 function hoistPrivateCode(block: RootContent): RootContent[] {
   const chunks: RootContent[] = []
-  const extract = <T extends Nodes>(node: T): T => {
-    if (!('children' in node)) return node
-    const children: Nodes[] = node.children
-    // The blocks of a footnote become top-level blocks.
-    if (node.type === 'footnoteDefinition') return { ...node, children: children.map(extract) }
-    chunks.push(...(children.filter(({ data }) => data?.private) as RootContent[]))
-    return { ...node, children: children.filter(({ data }) => !data?.private).map(extract) }
-  }
-  const rest = extract(block)
-  return chunks.length > 0 ? [rest, ...chunks] : [block]
+  visit(block, (node, _, parent) => {
+    if (isNestedChunk(node, parent)) return SKIP
+    if (isParent(node)) chunks.push(...node.children.filter(child => isNestedChunk(child, node)))
+    return undefined
+  })
+  if (chunks.length === 0) return [block]
+
+  return [rewriteTree(block, { enter: (node, parent) => (isNestedChunk(node, parent) ? [] : undefined) }), ...chunks]
+}
+
+/** The blocks of a footnote become top-level blocks anyway. */
+function isNestedChunk(node: Nodes, parent: Nodes | undefined): boolean {
+  return Boolean(node.data?.private) && parent !== undefined && parent.type !== 'footnoteDefinition'
 }

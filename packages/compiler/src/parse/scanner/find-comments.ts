@@ -60,15 +60,18 @@ export function findComments(text: string, withInlineCode: string): Comments {
   const closings = COMMENT_SYNTAXES.map(({ closing }) =>
     createSearch(withInlineCode, new RegExp(`(?<!\`)${closing.source}|${closing.source}(?!\`)`, closing.flags)),
   )
-  const [findHtmlStart, findHtmlEnd] = [createSearch(text, /<!--/), createSearch(withInlineCode, /-->/)]
+  const findHtmlStart = createSearch(text, /<!--/)
+  const findHtmlEnd = createSearch(withInlineCode, /-->/)
   const findHeading = createSearch(text, RE_NEXT_HEADING)
-  let isRaw = false
+
   const regex = new RegExp(RE_OPENING)
+  let isRaw = false
   for (let match = regex.exec(text); match; match = regex.exec(text)) {
     const marker = match[0].replace(/^[ \t>]+/, '')
     const start = match.index + match[0].length - marker.length
     const index = match.slice(1).findIndex(group => group !== undefined)
     const syntax = COMMENT_SYNTAXES[index]
+
     if (marker === '<!--') {
       const end = findHtmlEnd(start + 2)?.end
       if (end !== undefined && end <= (findHtmlStart(start + 1)?.start ?? end)) {
@@ -96,14 +99,4 @@ export function findComments(text: string, withInlineCode: string): Comments {
 function isCommentStart(text: string, start: number, marker: string): boolean {
   if (marker !== '%%') return marker !== '{--'
   return /(?:^|\n|[.!?] )%% \p{L}/u.test(text.slice(Math.max(0, start - 2), start + 4))
-}
-
-/** Finds the old text and the markers of CriticMarkup substitutions: `{~~old~>new~~}`. */
-export function findSubstitutions(text: string): HiddenSpan[] {
-  const [findArrow, findEnd] = [createSearch(text, /~>/), createSearch(text, /~~\}/)]
-  return [...text.matchAll(/\{~~/g)].flatMap(({ index: start }) => {
-    const [arrow, closing] = [findArrow(start + 3), findEnd(start + 3)]
-    if (!closing) return []
-    return [{ start, end: arrow && arrow.end <= closing.start ? arrow.end : start + 3 }, closing]
-  })
 }

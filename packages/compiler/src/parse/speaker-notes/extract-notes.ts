@@ -1,6 +1,9 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
+import type { Span } from '../scanner/spans.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { createCodeLookup } from '../scanner/find-code.ts'
+import { readSpan } from '../scanner/spans.ts'
 import { findFencedDivNotes } from './fenced-divs.ts'
 import { findBeamerNotes, findElementNotes } from './find-element-notes.ts'
 import { findLineNotes } from './find-line-notes.ts'
@@ -8,9 +11,7 @@ import { createLineIndex } from './line-index.ts'
 import { NOTES_NAME_PATTERN } from './patterns.ts'
 
 /** A note's range in the text, including its markers, and its content. */
-export interface NoteSpan {
-  start: number
-  end: number
+export interface NoteSpan extends Span {
   words: string
 }
 
@@ -39,38 +40,26 @@ const RE_ANY = new RegExp(
   'im',
 )
 
-/**
- * Extracts other tools' speaker notes, so that none remain in the text that is published.
- * @param text Markdown
- * @param createCodeLookup returns a function that gives the end of the code containing an offset, if any
- */
-export function extractSpeakerNotes(
-  text: string,
-  createCodeLookup: (text: string) => (offset: number) => number | undefined,
-): ExtractedNotes {
-  const { spans, ...doubtfulLines } = findNoteSpans(text, createCodeLookup)
+/** Extracts other tools' speaker notes from Markdown, so that none remain in the text that is published. */
+export function extractSpeakerNotes(text: string): ExtractedNotes {
+  const { spans, ...doubtfulLines } = findNoteSpans(text)
   const lineAt = createLineLookup(text)
   const notes = spans.map(({ start, words }) => ({ text: dedentNote(words), line: lineAt(start) }))
-  const remaining = applyEdits(
-    text,
-    spans.map(({ start, end }): TextEdit => ({ start, end, replacement: keepQuoteMarkers(text.slice(start, end)) })),
-  )
-  return {
-    ...copyDefinitionsToNotes(
-      remaining,
-      notes.filter(({ text }) => text.trim() !== ''),
-    ),
-    ...doubtfulLines,
-  }
+  const removals = spans.map((span): TextEdit => ({ ...span, replacement: keepQuoteMarkers(readSpan(text, span)) }))
+  const writtenNotes = notes.filter(note => note.text.trim() !== '')
+
+  return { ...copyDefinitionsToNotes(applyEdits(text, removals), writtenNotes), ...doubtfulLines }
 }
 
-/** Finds the notes that `extractSpeakerNotes` takes out. */
-export function findNoteSpans(
-  text: string,
-  createCodeLookup: (text: string) => (offset: number) => number | undefined,
-): { spans: NoteSpan[] } & DoubtfulLines {
+/**
+ * Finds the notes that `extractSpeakerNotes` takes out.
+ * @param text Markdown
+ * @param original the same before parts of it were blanked, which decides what is code
+ */
+export function findNoteSpans(text: string, original = text): { spans: NoteSpan[] } & DoubtfulLines {
   if (!RE_ANY.test(text)) return { spans: [], doubtful: [], doubtfulCarets: [] }
-  const codeAt = createCodeLookup(text)
+
+  const codeAt = createCodeLookup(original)
   const lines = createLineIndex(text, codeAt)
   const { notes: inLines, ...doubtfulLines } = findLineNotes(lines)
   const found = [...inLines, ...findFencedDivNotes(lines), ...findElementNotes(lines), ...findBeamerNotes(lines)]
@@ -89,7 +78,7 @@ function removeNestedNotes(notes: NoteSpan[]): NoteSpan[] {
     })
 }
 
-function isQuoted(lines: string[]) {
+function isQuoted(lines: string[]): boolean {
   return lines.every(line => /^[ \t]*(?:>|$)/.test(line)) && lines.some(line => line.includes('>'))
 }
 
@@ -122,6 +111,7 @@ function findReferenceLabels(words: string): Set<string> {
 function copyDefinitionsToNotes(text: string, notes: SpeakerNote[]): Pick<ExtractedNotes, 'text' | 'notes'> {
   const noteLabels = notes.map(({ text }) => findReferenceLabels(text))
   if (noteLabels.every(({ size }) => size === 0)) return { text, notes }
+
   const definitions = [...text.matchAll(RE_DEFINITION)].map(({ 0: words, 1: label = '', index }) => ({
     start: index,
     end: index + words.length,
@@ -133,6 +123,7 @@ function copyDefinitionsToNotes(text: string, notes: SpeakerNote[]): Pick<Extrac
     label.startsWith('^') && !publicLabels.has(label) && noteLabels.some(labels => labels.has(label))
   const appendDefinitions = (note: SpeakerNote, labels: Set<string>) =>
     [note.text, ...definitions.filter(({ label }) => labels.has(label)).map(({ words }) => words)].join('\n\n')
+
   return {
     text: applyEdits(
       text,

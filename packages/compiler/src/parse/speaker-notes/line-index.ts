@@ -1,3 +1,4 @@
+import type { SpanLookup } from '../scanner/spans.ts'
 import { getLineOffsets } from '../../text/line-lookup.ts'
 
 /** Slide separators of reveal.js, remark, Deckset, Marp, GitPitch and converters. */
@@ -18,11 +19,7 @@ export interface LineIndex {
   findEnd: Record<'slide' | 'part' | 'paragraph', (from: number) => number>
 }
 
-/**
- * @param text Markdown
- * @param codeAt returns the end of the code that contains an offset, if any
- */
-export function createLineIndex(text: string, codeAt: (offset: number) => number | undefined): LineIndex {
+export function createLineIndex(text: string, codeAt: SpanLookup): LineIndex {
   const lines = text.split('\n')
   const starts = getLineOffsets(lines)
   const isCode = (line: number) => codeAt(starts[line]! + lines[line]!.search(/\S|$/)) !== undefined

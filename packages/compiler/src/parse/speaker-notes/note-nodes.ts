@@ -1,6 +1,7 @@
 import type { Html, Nodes, Root, RootContent } from 'mdast'
 import type { Point } from 'unist'
 import { createText } from '../../model/nodes.ts'
+import { rewriteTree } from '../../model/tree.ts'
 
 /** Creates the empty comment that holds a note's place in the tree until directives are extracted. */
 export function createNoteNode({ children }: Root, start: Point): Html {
@@ -8,20 +9,18 @@ export function createNoteNode({ children }: Root, start: Point): Html {
     type: 'html',
     value: '<!-- -->',
     position: { start, end: start },
-    data: { note: children.map(simplifyNote) },
+    data: { note: rewriteTree(children, { exit: simplifyNode }) },
   }
 }
 
 /** Turns images and diagrams into text so that their files aren't published, and headings into bold paragraphs. */
-function simplifyNote<T extends Nodes>(node: T): T {
-  if (node.type === 'image' || node.type === 'imageReference') return createText(node.alt ?? '') as Nodes as T
+function simplifyNode(node: Nodes): Nodes | undefined {
+  if (node.type === 'image' || node.type === 'imageReference') return createText(node.alt ?? '')
   if (node.type === 'code') return { ...node, lang: null }
-  if (node.type === 'heading') {
-    const bold = { type: 'strong', children: node.children.map(simplifyNote) } as const
-    const children = node.children.length > 0 ? [bold] : []
-    return { type: 'paragraph', children, position: node.position } as Nodes as T
-  }
-  return 'children' in node ? { ...node, children: (node.children as Nodes[]).map(simplifyNote) } : node
+  if (node.type !== 'heading') return undefined
+
+  const { children, position } = node
+  return { type: 'paragraph', children: children.length > 0 ? [{ type: 'strong', children }] : [], position }
 }
 
 /** Inserts notes between blocks by source position. */

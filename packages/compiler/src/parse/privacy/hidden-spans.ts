@@ -1,0 +1,172 @@
+/** Removes comments, and the elements and blocks that an attribute hides. */
+import type { HiddenSpan, Span } from '../scanner/spans.ts'
+import type { PrivacyContext, SourceWarning } from './context.ts'
+import type { SourceLayers } from './near-misses.ts'
+import { CURRENT_RULES } from '../../model/layout-rules.ts'
+import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
+import { parseMarkdown } from '../markdown/parse.ts'
+import { findInlineComments, scanSource } from '../scanner/scan-source.ts'
+import { MASK, maskSpans, mergeSpans, readSpan } from '../scanner/spans.ts'
+import { findSplitComments, RE_PIPE } from '../scanner/table-comments.ts'
+import { checkComments, checkUnclosedSpans } from './check-comments.ts'
+import { addWarnings } from './context.ts'
+import {
+  findHiddenDivs,
+  findHiddenFences,
+  findHiddenHeadings,
+  findHiddenInlines,
+  findKramdownBlocks,
+  findSubstitutions,
+} from './hidden-blocks.ts'
+import { findHiddenElements } from './hidden-elements.ts'
+import { createHiddenLineTest } from './hidden-ranges.ts'
+import { findNearMisses } from './near-misses.ts'
+import { removeSpans } from './remove-spans.ts'
+
+const FINDERS = [
+  findSubstitutions,
+  findHiddenElements,
+  findHiddenDivs,
+  findHiddenInlines,
+  findHiddenHeadings,
+  findKramdownBlocks,
+]
+
+interface FoundSpans {
+  spans: HiddenSpan[]
+  /** The spans that aren't comments. */
+  hiddenBlocks: Span[]
+  htmlComments: Span[]
+  layers: SourceLayers
+  commentWarnings: SourceWarning[]
+}
+
+export function removeHiddenSpans(text: string, context: PrivacyContext): string {
+  const { findings, hidden } = context
+  const { spans, hiddenBlocks, htmlComments, layers, commentWarnings } = findHiddenSpans(text, context.rules)
+  const remaining = spans.length > 0 ? removeSpans(text, spans) : text
+  const outermost = mergeSpans(spans)
+  const lineAt = createLineLookup(text)
+
+  hidden.blocks = mergeSpans(hiddenBlocks).map(span => readSpan(text, span))
+  hidden.comments = [...outermost, ...htmlComments].map(span => readSpan(text, span))
+  for (const { start, end } of htmlComments) {
+    for (let line = lineAt(end); line > lineAt(start); line--) findings.commentLines.add(line)
+  }
+
+  addWarnings(checkUnclosedSpans(outermost), text, context)
+  if (context.isNote) return remaining
+
+  // These matter only in public text.
+  const isHiddenLine = createHiddenLineTest(remaining)
+  const publicWarnings = commentWarnings.filter(({ offset }) => !isHiddenLine(lineAt(offset)))
+  addWarnings(publicWarnings, text, context)
+  findings.nearMisses = findNearMisses(text, findings.conversion.before, layers).filter(
+    ({ line }) => !isHiddenLine(line),
+  )
+
+  return remaining
+}
+
+function findHiddenSpans(text: string, rules = CURRENT_RULES): FoundSpans {
+  const { code, comments, withoutCode } = scanSource(text)
+  const markup = maskSpans(withoutCode, [...comments.hidden, ...comments.html])
+  const splitComments = findSplitComments(text, rules.hidesCommentsAcrossCells ? comments.html : [])
+
+  const hiddenBlocks = [...findHiddenFences(text, code.blocks), ...FINDERS.flatMap(find => find(markup))]
+  const inHtmlComments = comments.html.flatMap(comment =>
+    findHiddenInComment(text, comment, splitComments.has(comment)),
+  )
+  const spans = [...comments.hidden, ...inHtmlComments, ...hiddenBlocks]
+  const outsideBlocks = maskSpans(text, hiddenBlocks)
+
+  return {
+    spans,
+    hiddenBlocks,
+    htmlComments: comments.html,
+    layers: {
+      markup: maskSpans(markup, spans),
+      unhidden: maskSpans(text, spans),
+      codeBlocks: code.blocks,
+      comments: [...comments.html, ...comments.hidden].filter(({ start }) => outsideBlocks[start] !== MASK),
+    },
+    commentWarnings: [...checkComments(text, comments), ...checkHiddenRows(text, splitComments)],
+  }
+}
+
+const RE_DIRECTIVE = new RegExp(`^<!--\\s*(slide:|note:|answer:|@include:|[${SENTINEL_RANGE}])`)
+/** The directives whose value is published as text. */
+const RE_TEXT_OPTION = /\b(?:title|question|break|end|story|recording)\b/i
+const RE_COMPLETE_ROW = /^.*\|\s*\n/
+
+/** GFM shows these rows, and their table may only be mentioning the delimiters. */
+function checkHiddenRows(text: string, splitComments: Set<Span>): SourceWarning[] {
+  const message =
+    'this comment hides the table up to the next -->. Use slide: hide start to hide rows, or put <!-- in backticks to show it'
+
+  return [...splitComments].flatMap((comment): SourceWarning[] => {
+    const source = readSpan(text, comment)
+    const isAmbiguous = RE_COMPLETE_ROW.test(source) && !RE_DIRECTIVE.test(source) && isInlineComment(source)
+    return isAmbiguous ? [{ offset: comment.start, message, code: 'ambiguous-comment' }] : []
+  })
+}
+
+/** An HTML comment stays in the text as long as the parser reads it as one, but a directive can hide text itself. */
+function findHiddenInComment(text: string, comment: Span, isSplit: boolean): HiddenSpan[] {
+  const { start, end } = comment
+  const source = readSpan(text, comment)
+  const [opening = '', directive] = RE_DIRECTIVE.exec(source) ?? []
+  const from = start + opening.length
+  const to = end - '-->'.length
+  const isText = isReadAsText(text, comment) || isSplit
+
+  if (isSplit && directive === 'note:') return fitNoteInCell(source, comment)
+  if (isText && directive === 'note:') {
+    // The same note in a form that is extracted before parsing.
+    return [
+      { start, end: from, replacement: '<aside class="notes">' },
+      { start: to, end, replacement: '</aside>' },
+      ...findNestedSpans(text, from, to),
+    ]
+  }
+  if (directive === 'note:' || directive === 'answer:') return findNestedSpans(text, from, to)
+  if (directive === 'slide:' && RE_TEXT_OPTION.test(source)) return findInlineComments(text, from, to)
+
+  return isText && !directive ? [comment] : []
+}
+
+/** Whether a comment is in alt text or a link title, or starts in the middle of a line and outlasts its paragraph. */
+function isReadAsText(text: string, comment: Span): boolean {
+  const preceding = text.slice(Math.max(0, comment.start - 500), comment.start)
+  const before = preceding.slice(preceding.lastIndexOf('\n') + 1)
+  const source = readSpan(text, comment)
+
+  const isInAttribute = /!\[[^\]]*$|\]\([^\s)]+ +"[^"]*$/.test(before)
+  const leavesParagraph = /[^\s>]/.test(before) && source.includes('\n') && !isInlineComment(source)
+  return isInAttribute || leavesParagraph
+}
+
+/** Puts a note on one line, since extracting it from several would end its table. */
+function fitNoteInCell(note: string, { start, end }: Span): HiddenSpan[] {
+  const visible = removeSpans(note, findNestedSpans(note, '<!--'.length, note.length - '-->'.length))
+  const replacement = visible.replace(/\n[ \t>]*/g, ' ').replace(RE_PIPE, '\\|')
+
+  // A replacement goes on the last line of its span.
+  return [
+    { start, end: start + 1, replacement },
+    { start: start + 1, end },
+  ]
+}
+
+function findNestedSpans(text: string, from: number, to: number): HiddenSpan[] {
+  const content = text.slice(from, to)
+  return /[%{<]|:::/.test(content)
+    ? findHiddenSpans(content).spans.map(span => ({ ...span, start: from + span.start, end: from + span.end }))
+    : []
+}
+
+function isInlineComment(comment: string): boolean {
+  const blocks = parseMarkdown(`text ${comment}`).children
+  return blocks.length === 1 && blocks[0]?.type === 'paragraph'
+}

@@ -4,17 +4,17 @@ import type { CitableBlock } from './cited-article.ts'
 import { toExternalUrl } from '../layout/links/resolve-links.ts'
 import { toNoteBlock } from '../layout/sections/normalize-blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
+import { rewriteTree } from '../model/tree.ts'
 import { isDiagram } from './slide-lines.ts'
 
 /** Keeps the links that work outside the article, and drops the source of diagrams. */
-function detachFromArticle(node: Nodes): Nodes[] {
+function detachFromArticle(node: Nodes): Nodes | Nodes[] | undefined {
   if (isDiagram(node)) return []
-  if (!('children' in node)) return [node]
-  const children = (node.children as Nodes[]).flatMap(detachFromArticle)
-  if (node.type === 'heading') return [{ type: 'paragraph', children: [{ type: 'strong', children }] } as Nodes]
-  if (node.type !== 'link') return [{ ...node, children } as Nodes]
+  if (node.type === 'heading') return { type: 'paragraph', children: [{ type: 'strong', children: node.children }] }
+  if (node.type !== 'link') return undefined
+
   const url = toExternalUrl(node.url)
-  return url ? [{ ...node, url, children } as Nodes] : children
+  return url ? { ...node, url } : node.children
 }
 
 /** Makes the cited blocks the slide's article text. The presenter sees the outline's private notes first. */
@@ -25,7 +25,8 @@ export function attachPassage(slide: Slide, passage: readonly CitableBlock[]): S
       ? ({ ...block, data: { ...block.data, isSpeakerNote: false, private: true } } as RootContent)
       : block,
   )
-  const text = (passage.flatMap(({ node }) => detachFromArticle(node)) as RootContent[])
+  const blocks = passage.map(({ node }) => node)
+  const text = rewriteTree(blocks, { exit: detachFromArticle })
     .map(toNoteBlock)
     .filter(block => toPlainText(block) !== '')
   const cites = [...new Set(passage.map(({ sectionId }) => sectionId))]

@@ -1,4 +1,4 @@
-import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ArticleStructure } from '../layout/sections/build-structure.ts'
 import type { DeckContext, SlideContext } from '../layout/slides/create-slide.ts'
 import type { Section } from '../model/section.ts'
@@ -15,16 +15,17 @@ import { applyActivityTitles, markActivityHeadings } from '../layout/titles/acti
 import { isNotesOnly } from '../model/blocks.ts'
 import { createText, toPlainText } from '../model/nodes.ts'
 import { isParagraph } from '../model/slide.ts'
+import { rewriteTree } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
 import { parseQuiz } from '../transform/quiz/expand-quizzes.ts'
 
 /** The article's alt text, by resolved image URL. */
 export type AltTexts = ReadonlyMap<string, string>
 
-function addAltText<T extends Nodes>(node: T, altTexts: AltTexts): T {
-  if (node.type === 'image') return { ...node, alt: node.alt || altTexts.get(getFigureUrl(node)) }
-  if (!('children' in node)) return node
-  return { ...node, children: (node.children as Nodes[]).map(child => addAltText(child, altTexts)) }
+function addAltText(block: RootContent, altTexts: AltTexts): RootContent {
+  return rewriteTree(block, {
+    enter: node => (node.type === 'image' ? { ...node, alt: node.alt || altTexts.get(getFigureUrl(node)) } : undefined),
+  })
 }
 
 /** A caption on the line below its image is part of the same paragraph. */

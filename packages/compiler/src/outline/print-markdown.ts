@@ -1,6 +1,7 @@
 /** Prints blocks as plain Markdown for people and models to read and copy. Slides use `serialize/`, which escapes far more. */
 import type { Nodes } from 'mdast'
 import { toPlainText } from '../model/nodes.ts'
+import { isParent } from '../model/tree.ts'
 
 export interface PrintOptions {
   /** Each image's URL as an outline must write it, by its resolved URL. */
@@ -35,7 +36,7 @@ function formatUrl(url: string): string {
 
 export function printMarkdown(node: Nodes, options: PrintOptions): string {
   const printChildren = (separator = '') =>
-    'children' in node ? (node.children as Nodes[]).map(child => printMarkdown(child, options)).join(separator) : ''
+    isParent(node) ? node.children.map(child => printMarkdown(child, options)).join(separator) : ''
   const printText = (text: string) => (options.isEscaped ? escapeText(text) : text).replace(/\n/g, ' ')
   const wrap = (marker: string) => printChildren().replace(/\S(?:.*\S)?/s, inner => marker + inner + marker)
   switch (node.type) {

@@ -1,5 +1,6 @@
 import type { Nodes, Paragraph, PhrasingContent } from 'mdast'
 import type { Article } from '../model/article.ts'
+import { isParent, rewriteTree } from '../model/tree.ts'
 import { flattenInline } from '../text/prose/split-sentences.ts'
 
 const PUNCTUATION = String.raw`[\u3001-\u303F\uFF01-\uFF65]`
@@ -20,7 +21,7 @@ const RE_LINE_BREAK = /\n/g
 /** Like `flattenInline`, with the same offsets, but keeps the line breaks of the source. */
 function getText(node: PhrasingContent): string {
   if (node.type === 'text') return node.value
-  return 'children' in node ? node.children.map(getText).join('') : 'x'.repeat(flattenInline([node]).length)
+  return isParent(node) ? node.children.map(getText).join('') : 'x'.repeat(flattenInline([node]).length)
 }
 
 function isUnspaced(text: string, index: number): boolean {
@@ -40,37 +41,28 @@ function joinLines(paragraph: Paragraph): Paragraph {
   if (removed.length === 0) return paragraph
 
   let offset = 0
-  function joinNode(node: PhrasingContent): PhrasingContent[] {
-    if ('children' in node) return [{ ...node, children: node.children.flatMap(joinNode) }]
+  function joinLeaf(node: Nodes): Nodes[] | undefined {
+    if (isParent(node)) return undefined
 
     const start = offset
-    offset += getText(node).length
-    if (node.type !== 'text') return [node]
+    offset += getText(node as PhrasingContent).length
+    if (node.type !== 'text') return undefined
 
     const value = node.value.replace(RE_LINE_BREAK, (_, index: number) => (isUnspaced(text, start + index) ? '' : '\n'))
     return value === '' ? [] : [{ ...node, value }]
   }
 
   const keys = paragraph.data?.keys?.map(key => key - removed.filter(index => index < key).length)
-  return { ...paragraph, children: paragraph.children.flatMap(joinNode), data: { ...paragraph.data, keys } }
-}
-
-/** Returns the same node if nothing changes. */
-function joinBlocks<T extends Nodes>(node: T): T {
-  if (node.type === 'paragraph') return joinLines(node) as T
-  if (!('children' in node)) return node
-
-  const original: Nodes[] = node.children
-  const children = original.map(child => joinBlocks(child))
-  return children.every((child, index) => child === original[index]) ? node : { ...node, children }
+  return { ...rewriteTree(paragraph, { enter: joinLeaf }), data: { ...paragraph.data, keys } }
 }
 
 /** Removes the line breaks in Chinese and Japanese text, which would show as spaces. Korean is written with spaces. */
 export function joinCjkLines(article: Article, language: string): Article {
   if (RE_KOREAN.test(language)) return article
 
+  const enter = (node: Nodes) => (node.type === 'paragraph' ? joinLines(node) : undefined)
   const directives = article.directives.map(directive =>
-    directive.notes ? { ...directive, notes: directive.notes.map(note => joinBlocks(note)) } : directive,
+    directive.notes ? { ...directive, notes: rewriteTree(directive.notes, { enter }) } : directive,
   )
-  return { ...article, tree: joinBlocks(article.tree), directives }
+  return { ...article, tree: rewriteTree(article.tree, { enter }), directives }
 }

@@ -2,6 +2,8 @@ import type { Nodes, Table, TableCell, TableRow } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { getStartLine, hasVisibleText } from '../model/nodes.ts'
 import { removeTrailingComment } from '../parse/scanner/table-comments.ts'
+import type { NormalizeContext } from './article-transform.ts'
+import { rewriteTree } from '../model/tree.ts'
 
 const RE_INVISIBLE_HTML = /^<(?:!--|\/|(?:a|br|span)[\s/>])/i
 
@@ -37,11 +39,9 @@ function widenTable(table: Table, article: Article): Table {
 }
 
 /** GFM drops the cells that have no header. This adds columns for them, and reports their rows. */
-export function keepExcessCells(article: Article): Article {
-  function visit<T extends Nodes>(node: T): T {
-    if (node.type === 'table') return widenTable(node, article) as T
-    return 'children' in node ? { ...node, children: node.children.map(child => visit(child)) } : node
-  }
+export function keepExcessCells(article: Article, { rules }: NormalizeContext): Article {
+  if (!rules.keepsExcessCells) return article
 
-  return { ...article, tree: visit(article.tree) }
+  const enter = (node: Nodes) => (node.type === 'table' ? widenTable(node, article) : undefined)
+  return { ...article, tree: rewriteTree(article.tree, { enter }) }
 }

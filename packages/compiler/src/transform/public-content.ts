@@ -1,7 +1,11 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { Slide } from '../model/slide.ts'
+import { SKIP, visit } from 'unist-util-visit'
 import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { findNodes, rewriteTree } from '../model/tree.ts'
+
+const CONTAINER_TYPES = new Set(['list', 'listItem', 'blockquote'])
 
 /** Selects the public content of an article, for the outputs that show its text rather than its slides. */
 export interface PublicFilter {
@@ -19,40 +23,27 @@ export function createPublicFilter(article: Article, hiddenSlides: Slide['source
   const isHidden = (from: number, to = from) => hiddenSlides.some(({ first, last }) => from >= first && to <= last)
   const isOnHiddenSlide = (node: Nodes) => isHidden(getStartLine(node, article), getEndLine(node, article))
 
-  function trim<T extends Nodes>(node: T): T[] {
+  function trimBlock(node: Nodes): Nodes | Nodes[] | undefined {
     if (node.data?.private || isOnHiddenSlide(node)) return []
-    if (hiddenSlides.length === 0) return [node]
+    if (hiddenSlides.length === 0) return node
+
     if (node.type === 'code') {
       const start = getStartLine(node, article) + 1
-      return [
-        {
-          ...node,
-          value: node.value
-            .split('\n')
-            .filter((_, index) => !isHidden(start + index))
-            .join('\n'),
-        },
-      ]
+      const lines = node.value.split('\n').filter((_, index) => !isHidden(start + index))
+      return { ...node, value: lines.join('\n') }
     }
     if (node.type === 'table')
-      return [{ ...node, children: node.children.filter((row, index) => index === 0 || !isOnHiddenSlide(row)) }]
-    if (node.type === 'list' || node.type === 'listItem' || node.type === 'blockquote')
-      return [{ ...node, children: (node.children as Nodes[]).flatMap(trim) }]
-    return [node]
-  }
+      return { ...node, children: node.children.filter((row, index) => index === 0 || !isOnHiddenSlide(row)) }
 
-  const { children } = article.tree
-  const body = children.filter(({ data }) => !data?.footnote)
-  const referenced = new Set(children.flatMap(findFootnoteNumbers))
-  const used = new Set(body.flatMap(trim).flatMap(findFootnoteNumbers))
-  // A footnote follows the block that refers to it, so one pass also reaches footnotes of footnotes.
-  for (const block of children.filter(({ data }) => data?.footnote)) {
-    if (used.has(block.data?.footnote ?? 0)) findFootnoteNumbers(block).forEach(number => used.add(number))
+    return CONTAINER_TYPES.has(node.type) ? undefined : node
   }
-  const isOrphan = ({ data }: RootContent) => referenced.has(data?.footnote ?? 0) && !used.has(data?.footnote ?? 0)
+  const trim = (blocks: RootContent[]) => rewriteTree(blocks, { enter: trimBlock })
+
+  const body = article.tree.children.filter(({ data }) => !data?.footnote)
+  const orphans = findOrphanedFootnotes(article.tree.children, trim(body))
 
   return {
-    filterBlocks: blocks => blocks.filter(block => !isOrphan(block)).flatMap(trim),
+    filterBlocks: blocks => trim(blocks.filter(({ data }) => !orphans.has(data?.footnote ?? 0))),
     isVisible(line) {
       const owner = hiddenSlides.length > 0 && body.findLast(block => getStartLine(block, article) <= line)
       return !owner || !isOnHiddenSlide(owner)
@@ -60,7 +51,31 @@ export function createPublicFilter(article: Article, hiddenSlides: Slide['source
   }
 }
 
-export function findFootnoteNumbers(node: Nodes): number[] {
-  if (node.type === 'footnoteReference') return [Number(node.label)]
-  return 'children' in node ? (node.children as Nodes[]).flatMap(findFootnoteNumbers) : []
+/** Returns the numbers of the footnotes that only hidden text refers to. */
+function findOrphanedFootnotes(blocks: RootContent[], publicBody: RootContent[]): Set<number> {
+  const footnotes = blocks.filter(({ data }) => data?.footnote)
+  if (footnotes.length === 0) return new Set()
+
+  const used = new Set(findFootnoteNumbers(publicBody))
+  // A footnote follows the block that refers to it, so one pass also reaches footnotes of footnotes.
+  for (const block of footnotes) {
+    if (used.has(block.data?.footnote ?? 0)) findFootnoteNumbers(block).forEach(number => used.add(number))
+  }
+
+  return new Set(findFootnoteNumbers(blocks).filter(number => !used.has(number)))
+}
+
+export function findFootnoteNumbers(tree: Nodes | Nodes[]): number[] {
+  return findNodes(tree, 'footnoteReference').map(({ label }) => Number(label))
+}
+
+/** Lists the nodes that pass a test, outside private blocks. */
+export function findPublicNodes(tree: Nodes, test: (node: Nodes) => boolean): Nodes[] {
+  const found: Nodes[] = []
+  visit(tree, node => {
+    if (node.data?.private) return SKIP
+    if (test(node)) found.push(node)
+    return undefined
+  })
+  return found
 }

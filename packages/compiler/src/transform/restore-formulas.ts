@@ -1,9 +1,10 @@
-import type { Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Nodes, Paragraph, Parents, PhrasingContent, RootContent } from 'mdast'
 import type { Article, Macros, SourceFormula } from '../model/article.ts'
 import type { InlineMath, Math } from '../model/mdast.ts'
 import type { GuessedMacro } from '../text/math/render-formula.ts'
 import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../model/sentinel-characters.ts'
+import { isParent, rewriteTree } from '../model/tree.ts'
 import { parseMarkdown } from '../parse/markdown/parse.ts'
 import { extractMacros, renderFormula } from '../text/math/render-formula.ts'
 
@@ -61,28 +62,26 @@ export function restoreFormulas(article: Article): Article {
     return from === 0 ? [node] : [...out, createText(value.slice(from))]
   }
 
-  const restoreNode = (node: Nodes, isTop: boolean): Nodes[] => {
+  const restoreNode = (node: Nodes, parent?: Parents): Nodes | Nodes[] => {
     if (node.type === 'text') return restoreText(node.value, node)
+
     const restored = restoreSourceText(node, formulas, macros)
-    if (!('children' in restored)) return [restored]
-    const children = (restored.children as Nodes[]).flatMap(child => restoreNode(child, false))
-    const whole = { ...restored, children: mergeTextNodes(children as PhrasingContent[]) } as Nodes
-    return isTop && whole.type === 'paragraph' ? splitAtDisplays(whole) : [whole]
+    if (!isParent(restored)) return restored
+
+    const merged = { ...restored, children: mergeTextNodes(restored.children as PhrasingContent[]) } as Nodes
+    return !parent && merged.type === 'paragraph' ? splitAtDisplays(merged) : merged
   }
 
-  const children = article.tree.children.flatMap(block => restoreNode(block, true)) as RootContent[]
+  const children = rewriteTree(article.tree.children, { exit: restoreNode })
   return { ...article, tree: { ...article.tree, children } }
 }
 
 /** Parses a false positive as Markdown. Tags become text, because HTML has already been sanitized. */
 function parseAsInlineMarkdown(source: string): PhrasingContent[] {
   const [only] = parseMarkdown(source).children
-  return only?.type === 'paragraph' ? only.children.map(convertHtmlToText) : [createText(source)]
-}
+  if (only?.type !== 'paragraph') return [createText(source)]
 
-function convertHtmlToText<T extends Nodes>(node: T): T {
-  if (node.type === 'html') return createText(node.value) as T
-  return 'children' in node ? { ...node, children: (node.children as Nodes[]).map(convertHtmlToText) } : node
+  return rewriteTree(only.children, { enter: node => (node.type === 'html' ? createText(node.value) : undefined) })
 }
 
 export function restoreFormulaSource(text: string, formulas: SourceFormula[]): string {
@@ -91,8 +90,7 @@ export function restoreFormulaSource(text: string, formulas: SourceFormula[]): s
 
 /** Restores the original text in code, URLs and alt text, which can't contain formulas. */
 function restoreSourceText(node: Nodes, formulas: SourceFormula[], macros: Macros): Nodes {
-  const toSource = <T>(value: T): T =>
-    typeof value === 'string' ? (restoreFormulaSource(value, formulas) as T) : value
+  const toSource = (value: string) => restoreFormulaSource(value, formulas)
   const toPlainText = (value: string | null | undefined) =>
     value?.replace(
       RE_PLACEHOLDER,

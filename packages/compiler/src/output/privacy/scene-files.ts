@@ -1,5 +1,6 @@
 /** The files that a scene's commands read. A scene publishes them, so that a viewer can continue with them. */
-import { readCodeTitle, findCodeBlocks, describePrivateFile } from '../../transform/scene-blocks/code-files.ts'
+import { findNodes } from '../../model/tree.ts'
+import { readCodeTitle, describePrivateFile } from '../../transform/scene-blocks/code-files.ts'
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SceneScript } from '../../transform/scene-blocks/parse-scene-block.ts'
@@ -20,7 +21,7 @@ export function assertPublicSceneFiles(
   isVisible: (line: number) => boolean,
 ): void {
   if (hidden.length === 0) return
-  const blocks = findCodeBlocks(article.tree)
+  const blocks = findNodes(article.tree, 'code')
   for (const { config, line } of article.directives) {
     if (config.scene !== SCENE_BLOCK || !isVisible(line)) continue
     for (const name of Object.keys((config.input as unknown as SceneScript).files)) {

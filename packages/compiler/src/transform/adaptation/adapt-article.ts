@@ -2,7 +2,7 @@
  * `extends:` adapts a base article. Both files are normalized on their own, so private content is removed, and files
  * are resolved, exactly as in an ordinary article. Only then are their sections joined.
  */
-import type { Nodes, RootContent } from 'mdast'
+import type { Nodes } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { BaseArticle } from '../../model/compile-options.ts'
 import type { DeckEntry } from '../../model/deck-config.ts'
@@ -13,6 +13,7 @@ import { closestMatch } from 'leven'
 import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../normalize-article.ts'
 import { joinParts, splitIntoParts } from './split-into-parts.ts'
@@ -150,16 +151,17 @@ function hideEmptyGroups(parts: NamedPart[]): void {
 
 /** Changes the targets of a part's `#id` links. A link whose target becomes undefined is replaced by its text. */
 function rewriteLinks<T extends Part>(part: T, rewrite: (id: string) => string | undefined): T {
-  const visit = (node: Nodes): Nodes[] => {
-    if (!('children' in node)) return [node]
-    const children = (node.children as Nodes[]).flatMap(visit)
-    if (node.type !== 'link' || !node.url.startsWith('#')) return [{ ...node, children } as Nodes]
+  function exit(node: Nodes): Nodes | Nodes[] | undefined {
+    if (node.type !== 'link' || !node.url.startsWith('#')) return undefined
+
     const id = rewrite(node.url.slice(1))
-    return id === undefined ? children : [{ ...node, url: `#${id}`, children } as Nodes]
+    return id === undefined ? node.children : { ...node, url: `#${id}` }
   }
-  const visitAll = (blocks: RootContent[]) => blocks.flatMap(visit) as RootContent[]
-  const directives = part.directives.map(each => (each.notes ? { ...each, notes: visitAll(each.notes) } : each))
-  return { ...part, blocks: visitAll(part.blocks), directives }
+
+  const directives = part.directives.map(directive =>
+    directive.notes ? { ...directive, notes: rewriteTree(directive.notes, { exit }) } : directive,
+  )
+  return { ...part, blocks: rewriteTree(part.blocks, { exit }), directives }
 }
 
 /** Removes a title heading from the sections and returns it. As in any article, it is the only level 1 heading. */

@@ -4,6 +4,7 @@ import type { Point } from 'unist'
 import type { Article, SourceLocation } from '../../model/article.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
+import { rewriteTree } from '../../model/tree.ts'
 
 /** A heading and everything up to the next one. */
 export interface Part {
@@ -74,10 +75,10 @@ export function joinParts(parts: Part[], own: Article): Article {
   const inSourceOrder = parts.toSorted((a, b) => a.start.line - b.start.line)
   const ownParts = inSourceOrder.filter(({ article }) => article === own)
 
-  function moveNode<T extends Nodes>(node: T, part: Part): T {
+  function moveNode(node: Nodes, part: Part): Nodes {
     const { position } = node
-    const moved = 'children' in node ? { children: (node.children as Nodes[]).map(child => moveNode(child, part)) } : {}
-    if (!position) return { ...node, ...moved }
+    if (!position) return node
+
     // A footnote is shown in one part, and may be defined in another.
     const isElsewhere = position.start.line < part.start.line || position.start.line >= part.end.line
     const shift = getShift(isElsewhere && part.article === own ? findPart(ownParts, position.start.line) : part)
@@ -86,23 +87,25 @@ export function joinParts(parts: Part[], own: Article): Article {
       column,
       offset: offset + shift.offset,
     })
-    return { ...node, ...moved, position: { start: move(position.start), end: move(position.end) } }
+    return { ...node, position: { start: move(position.start), end: move(position.end) } }
   }
+  const moveBlocks = (blocks: RootContent[], part: Part) => rewriteTree(blocks, { exit: node => moveNode(node, part) })
   const moveDirectives = (key: 'directives' | 'slideDirectives') =>
     parts.flatMap(part =>
       part[key].map(directive => ({
         ...directive,
         line: directive.line + getShift(part).line + own.bodyLine - part.article.bodyLine,
         offset: directive.offset + getShift(part).offset,
-        ...(directive.notes && { notes: directive.notes.map(note => moveNode(note, part)) }),
+        ...(directive.notes && { notes: moveBlocks(directive.notes, part) }),
       })),
     )
   const children = parts.flatMap(part => {
     const { heading, depth, blocks } = part
     const getDepth = (inner: Heading) => Math.min(6, depth + Math.max(0, inner.depth - (heading?.depth ?? 0)))
-    return [...(heading ? [heading] : []), ...blocks]
-      .map(block => (block.type === 'heading' ? ({ ...block, depth: getDepth(block) } as Heading) : block))
-      .map(block => moveNode(block, part))
+    const content = [...(heading ? [heading] : []), ...blocks].map(block =>
+      block.type === 'heading' ? ({ ...block, depth: getDepth(block) } as Heading) : block,
+    )
+    return moveBlocks(content, part)
   })
 
   function locateLine(joinedLine: number): SourceLocation {

@@ -1,22 +1,53 @@
-import type { Heading, List, Nodes, RootContent } from 'mdast'
+import type { Heading, List, Root, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { CslItem } from '../../model/citations.ts'
+import type { NormalizeContext } from '../article-transform.ts'
+import { visit } from 'unist-util-visit'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { createText, setPosition, toPlainText } from '../../model/nodes.ts'
 import { REFERENCES_PLACEHOLDER } from '../../model/sentinel-characters.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { RE_CITATION_PLACEHOLDER } from '../../parse/citations/citations.ts'
 import { findFootnoteReferences } from '../../parse/resolve-references.ts'
 import { formatAuthors, formatReference, formatYear } from './format-reference.ts'
 
 /** Applies a function to the text in a tree. `isHtml`: the result needs escaping. */
-function mapText<T extends Nodes>(node: T, map: (text: string, isHtml: boolean) => string): T {
-  return {
-    ...node,
-    ...('value' in node && { value: map(node.value, node.type === 'html') }),
-    ...('alt' in node && node.alt && { alt: map(node.alt, false) }),
-    ...('title' in node && node.title && { title: map(node.title, false) }),
-    ...('children' in node && { children: node.children.map(child => mapText(child, map)) }),
-  }
+function mapText(block: RootContent, map: (text: string, isHtml: boolean) => string): RootContent {
+  return rewriteTree(block, {
+    exit: node => ({
+      ...node,
+      ...('value' in node && { value: map(node.value, node.type === 'html') }),
+      ...('alt' in node && node.alt && { alt: map(node.alt, false) }),
+      ...('title' in node && node.title && { title: map(node.title, false) }),
+    }),
+  })
+}
+
+/** Returns the indexes of the citations in blocks, in source order. */
+function listCitations(children: RootContent[]): string[] {
+  const indexes: string[] = []
+  visit({ type: 'root', children } as Root, node => {
+    const texts = ['value' in node && node.value, 'alt' in node && node.alt, 'title' in node && node.title]
+    for (const [, index] of texts.filter(Boolean).join('\n').matchAll(RE_CITATION_PLACEHOLDER)) indexes.push(index!)
+  })
+  return indexes
+}
+
+/** Sorts works by their authors and year. Those that share both get a letter. */
+function sortWorks(items: Set<CslItem>, language: string): Map<CslItem, { letter: string }> {
+  const getLabel = (item: CslItem) => `${formatAuthors(item, language)} ${formatYear(item, language)}`
+  const { compare } = new Intl.Collator([language, 'en'])
+  const works = Array.from(items, item => ({ item, label: getLabel(item) })).sort(
+    (a, b) => compare(a.label, b.label) || compare(a.item.title ?? '', b.item.title ?? ''),
+  )
+
+  return new Map(
+    works.map(({ item, label }, index) => {
+      const nth = index - works.findIndex(other => other.label === label)
+      const isAmbiguous = nth > 0 || works[index + 1]?.label === label
+      return [item, { letter: isAmbiguous ? String.fromCodePoint(97 + (nth % 26)) : '' }]
+    }),
+  )
 }
 
 function selectPublicBlocks(blocks: RootContent[]): RootContent[] {
@@ -26,30 +57,15 @@ function selectPublicBlocks(blocks: RootContent[]): RootContent[] {
 }
 
 /** Formats the citations, and lists the works that public text cites. Hidden sections must be gone already. */
-export function resolveCitations(article: Article, language: string): Article {
+export function resolveCitations(article: Article, { language }: NormalizeContext): Article {
   const { citations, tree, meta } = article
   const bibliography =
     citations && (citations.uses.length > 0 || citations.hasListPlaceholder) && citations.getBibliography()
   if (!bibliography) return article
-  const findItem = (index: string) => bibliography.find(citations.uses[Number(index)]?.key ?? '') as CslItem
 
-  const cited = new Set<CslItem>()
-  for (const block of selectPublicBlocks(tree.children))
-    mapText(block, text =>
-      text.replace(RE_CITATION_PLACEHOLDER, (all, index: string) => cited.add(findItem(index)) && all),
-    )
-  const getLabel = (item: CslItem) => `${formatAuthors(item, language)} ${formatYear(item, language)}`
-  const { compare } = new Intl.Collator([language, 'en'])
-  const works = Array.from(cited, item => ({ item, label: getLabel(item) })).sort(
-    (a, b) => compare(a.label, b.label) || compare(a.item.title ?? '', b.item.title ?? ''),
-  )
-  // Works with the same authors and year get a letter.
-  const letters = new Map<CslItem, string>()
-  works.forEach(({ item, label }, at) => {
-    const nth = at - works.findIndex(other => other.label === label)
-    if (nth > 0 || works[at + 1]?.label === label) letters.set(item, String.fromCodePoint(97 + (nth % 26)))
-  })
-  const getYear = (item: CslItem) => formatYear(item, language) + (letters.get(item) ?? '')
+  const findItem = (index: string) => bibliography.find(citations.uses[Number(index)]?.key ?? '') as CslItem
+  const works = sortWorks(new Set(listCitations(selectPublicBlocks(tree.children)).map(findItem)), language)
+  const getYear = (item: CslItem) => formatYear(item, language) + (works.get(item)?.letter ?? '')
 
   const fill = (block: RootContent) =>
     mapText(block, (text, isHtml) =>
@@ -61,26 +77,28 @@ export function resolveCitations(article: Article, language: string): Article {
         })
         .replaceAll(REFERENCES_PLACEHOLDER, ''),
     )
+
   const list: List = {
     type: 'list',
     ordered: false,
     spread: false,
-    children: (meta.bibliography?.isListed ? works : []).map(({ item }) => ({
+    children: (meta.bibliography?.isListed ? [...works.keys()] : []).map(item => ({
       type: 'listItem',
       spread: false,
       children: [{ type: 'paragraph', children: formatReference(item, getYear(item), language) }],
     })),
   }
   const lists = list.children.length > 0 ? [list] : []
-  const children = tree.children.flatMap(block =>
-    block.type === 'paragraph' && toPlainText(block).includes(REFERENCES_PLACEHOLDER)
-      ? [
-          ...(toPlainText(block) === REFERENCES_PLACEHOLDER ? [] : [fill(block)]),
-          ...setPosition(lists, block.position).map(placed => ({ ...placed, data: block.data }) as RootContent),
-        ]
-      : [fill(block)],
-  )
+
+  const children = tree.children.flatMap(block => {
+    const text = block.type === 'paragraph' ? toPlainText(block) : ''
+    if (!text.includes(REFERENCES_PLACEHOLDER)) return [fill(block)]
+
+    const placed = setPosition(lists, block.position).map(copy => ({ ...copy, data: block.data }) as RootContent)
+    return text === REFERENCES_PLACEHOLDER ? placed : [fill(block), ...placed]
+  })
   if (!citations.hasListPlaceholder && lists.length > 0) children.push(...createLastSection(article, list, language))
+
   return { ...article, tree: { ...tree, children }, speakerNotes: article.speakerNotes.map(fill) }
 }
 

@@ -6,6 +6,7 @@ import GithubSlugger from 'github-slugger'
 import { ExerciseError, parseExercise } from '../../model/exercise-schema.ts'
 import { getStartLine, setPosition } from '../../model/nodes.ts'
 import { parseMarkdown } from '../../parse/markdown/parse.ts'
+import { addDirectives } from './add-directives.ts'
 import { hasEndBetween } from './has-end-between.ts'
 
 /** A `task` code block, with the parsed exercise or its problem. */
@@ -90,6 +91,6 @@ export function expandExercises(article: Article): Article {
     isAfterExercise &&= block.type === 'html'
     return [...repeatedHeading, block]
   })
-  const all = [...article.directives, ...directives].toSorted((a, b) => a.offset - b.offset)
-  return { ...article, directives: all, speakerNotes, tree: { ...article.tree, children } }
+
+  return addDirectives({ ...article, speakerNotes, tree: { ...article.tree, children } }, directives)
 }

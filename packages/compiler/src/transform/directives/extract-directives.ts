@@ -6,15 +6,25 @@ import { expandSceneBlocks } from '../scene-blocks/expand-scene-blocks.ts'
 import { expandExercises } from './expand-exercises.ts'
 import { markCaptionLists } from './mark-caption-lists.ts'
 
+/** They take no context, because `collectAssetRequests` runs them before it is known. */
+const DIRECTIVE_TRANSFORMS: readonly ((article: Article) => Article)[] = [
+  // Removes hidden sections before the others add headings, which would end them.
+  separateDirectives,
+  expandQuizzes,
+  expandExercises,
+  expandSceneBlocks,
+]
+
 /** `collectAssetRequests` and `compile` both need the result. */
 const results = new WeakMap<Article, Article>()
 
 /**
  * Moves `<!-- slide: … -->` comments from the tree into `directives`, and speaker notes and `<!-- answer: … -->` into
- * `speakerNotes`. Hidden sections are removed before quizzes and exercises get their own headings.
+ * `speakerNotes`. Quizzes, exercises and scenes become directives too.
  */
 export function extractDirectives(article: Article): Article {
-  const extracted = results.get(article) ?? separateDirectives(article)
+  const extracted =
+    results.get(article) ?? DIRECTIVE_TRANSFORMS.reduce((current, transform) => transform(current), article)
   results.set(article, extracted)
   return extracted
 }
@@ -22,8 +32,7 @@ export function extractDirectives(article: Article): Article {
 function separateDirectives(article: Article): Article {
   const sourceBlocks = createSourceBlocks(article)
   markCaptionLists(sourceBlocks, article.report)
+
   const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article)
-  return expandSceneBlocks(
-    expandExercises(expandQuizzes({ ...article, ...extracted, tree: { ...article.tree, children } })),
-  )
+  return { ...article, ...extracted, tree: { ...article.tree, children } }
 }

@@ -1,4 +1,5 @@
-import type { Nodes } from 'mdast'
+import type { Nodes, Root } from 'mdast'
+import { isParent, rewriteTree } from '../../model/tree.ts'
 
 const RE_FOREIGN_TAG = /<(\/?)(svg|math)(?=[\s>])[^<>]*(?<!\/)>/gi
 
@@ -6,34 +7,33 @@ const RE_FOREIGN_TAG = /<(\/?)(svg|math)(?=[\s>])[^<>]*(?<!\/)>/gi
  * Markdown splits an `<svg>` or a `<math>` into several nodes, within a line or at a blank one. This replaces them with
  * one empty element, which the sanitizer reports. Otherwise the tags inside it would become text.
  */
-export function collapseForeignElements<T extends Nodes>(node: T): T {
-  if (!('children' in node)) return node
-  const siblings = (node.children as Nodes[]).map(collapseForeignElements)
-  const children: Nodes[] = []
+export function collapseForeignElements(tree: Root): Root {
+  return rewriteTree(tree, {
+    exit: node => (isParent(node) ? ({ ...node, children: collapseSiblings(node.children) } as Nodes) : undefined),
+  })
+}
+
+function collapseSiblings(siblings: Nodes[]): Nodes[] {
+  const collapsed: Nodes[] = []
 
   for (let index = 0; index < siblings.length; index++) {
     const first = siblings[index]!
     const end = startsWithTag(first) ? findElementEnd(siblings, index) : index
     if (end === index) {
-      children.push(first)
+      collapsed.push(first)
       continue
     }
 
-    const value = emptyElements(
-      siblings
-        .slice(index, end + 1)
-        .map(joinValues)
-        .join(''),
-    )
-    children.push({ type: 'html', value, position: first.position, data: first.data } as Nodes)
+    const parts = siblings.slice(index, end + 1).map(joinValues)
+    collapsed.push({ type: 'html', value: emptyElements(parts.join('')), position: first.position, data: first.data })
     index = end
   }
 
-  return { ...node, children }
+  return collapsed
 }
 
 function joinValues(node: Nodes): string {
-  if ('children' in node) return node.children.map(joinValues).join('')
+  if (isParent(node)) return node.children.map(joinValues).join('')
   return 'value' in node ? node.value : ''
 }
 

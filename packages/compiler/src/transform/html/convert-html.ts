@@ -1,7 +1,8 @@
-import type { BlockContent, DefinitionContent, Html, Nodes, Paragraph, Parents, RootContent } from 'mdast'
+import type { Html, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { getStartLine, setPosition } from '../../model/nodes.ts'
+import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { restoreEmbeddedImages } from '../../parse/embedded-images.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
 import { isNestedTooDeeply, MAX_HTML_DEPTH } from './html-depth.ts'
@@ -20,7 +21,7 @@ const RE_ID = /\s(?:id|name)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/i
  */
 export function convertHtml(article: Article): Article {
   const closed = new Set(
-    findHtmlNodes(article.tree).flatMap(({ value }) =>
+    findNodes(article.tree, 'html').flatMap(({ value }) =>
       [...value.matchAll(RE_CLOSING)].map(([, name]) => name!.toLowerCase()),
     ),
   )
@@ -32,49 +33,50 @@ export function convertHtml(article: Article): Article {
 }
 
 function convertBlock(block: RootContent, article: Article, closed: Set<string>): RootContent[] {
-  const found = findHtmlNodes(block)
+  const found = findNodes(block, 'html')
   if (found.length === 0) return [block]
-  if (found.every(node => isCommentOnly(node.value))) return removeNodes(block, new Set(found))
+  if (found.every(node => isCommentOnly(node.value)))
+    return rewriteTree([block], { enter: node => (node.type === 'html' ? [] : undefined) })
+
   const anchors = found.flatMap(node => findAnchorIds(node.value))
-  const assertDepth = (html: string) => {
-    if (!isNestedTooDeeply(html)) return
-    const message = `HTML tags are nested more than ${MAX_HTML_DEPTH} levels deep: close or remove them`
-    throw new ArticleError(article.file, getStartLine(block, article), message)
-  }
-  if (block.type === 'html') {
-    const html = sanitizeHtml(block.value, closed, what => warn(article, block, what))
-    assertDepth(html)
-    return copyPosition(toBlocks(html.trim() === '' ? [] : [{ type: 'html', value: html }]), block, anchors)
-  }
-  const bare = removeAnchorElements(block)
-  if (findHtmlNodes(bare).length === 0) return copyPosition([bare], block, anchors)
-  const sanitized = mapHtml(bare, html => sanitizeInlineHtml(html, article, closed))
-  assertDepth(
-    findHtmlNodes(sanitized)
-      .map(({ value }) => value)
-      .join(''),
+  const bare = rewriteTree(block, { exit: removeAnchorElements })
+  if (!hasNode(bare, ({ type }) => type === 'html')) return copyPosition([bare], block, anchors)
+
+  const sanitized = rewriteTree([bare], {
+    enter: (node, parent) => (node.type === 'html' ? sanitizeNode(node, !parent, article, closed) : undefined),
+  })
+  assertDepth(findNodes(sanitized, 'html'), block, article)
+
+  return copyPosition(toBlocks(sanitized), block, anchors)
+}
+
+function sanitizeNode(node: Html, isBlock: boolean, article: Article, closed: Set<string>): Html[] {
+  const value = sanitizeHtml(node.value, closed, what =>
+    article.report.warn(getStartLine(node, article), `HTML left out: ${what}`, 'html-omitted'),
   )
-  return copyPosition(toBlocks([sanitized]), block, anchors)
+  return (isBlock ? value.trim() : value) === '' ? [] : [{ type: 'html', value }]
 }
 
-/** Removes `<a id="x"></a>` link targets. */
-function removeAnchorElements<T extends Nodes>(node: T): T {
-  if (!('children' in node)) return node
-  const children = node.children as Nodes[]
-  const isTarget = (at: number) => {
-    const [opening, closing] = [children[at], children[at + 1]]
-    return (
-      opening?.type === 'html' &&
-      closing?.type === 'html' &&
-      /^<a\s(?!.*\shref)/i.test(opening.value) &&
-      /^<\/a\s*>$/i.test(closing.value)
-    )
-  }
-  return { ...node, children: children.filter((_, at) => !isTarget(at) && !isTarget(at - 1)).map(removeAnchorElements) }
+function assertDepth(nodes: Html[], block: RootContent, article: Article): void {
+  if (!isNestedTooDeeply(nodes.map(({ value }) => value).join(''))) return
+
+  const message = `HTML tags are nested more than ${MAX_HTML_DEPTH} levels deep: close or remove them`
+  throw new ArticleError(article.file, getStartLine(block, article), message)
 }
 
-function warn(article: Article, node: Nodes, what: string) {
-  article.report.warn(getStartLine(node, article), `HTML left out: ${what}`, 'html-omitted')
+/** Removes the `<a id="x"></a>` link targets among a node's children. */
+function removeAnchorElements(node: Nodes): Nodes | undefined {
+  if (!isParent(node)) return undefined
+
+  const children = node.children.filter(
+    (child, index, siblings) => !isAnchor(child, siblings[index + 1]) && !isAnchor(siblings[index - 1], child),
+  )
+  return { ...node, children } as Nodes
+}
+
+function isAnchor(opening?: Nodes, closing?: Nodes): boolean {
+  if (opening?.type !== 'html' || closing?.type !== 'html') return false
+  return /^<a\s(?!.*\shref)/i.test(opening.value) && /^<\/a\s*>$/i.test(closing.value)
 }
 
 function copyPosition(blocks: RootContent[], from: RootContent, anchors: string[]): RootContent[] {
@@ -86,33 +88,8 @@ function copyPosition(blocks: RootContent[], from: RootContent, anchors: string[
   return [{ ...first, data: { ...first.data, anchors } } as RootContent, ...rest]
 }
 
-function findHtmlNodes(node: Nodes): Html[] {
-  if (node.type === 'html') return [node]
-  return 'children' in node ? node.children.flatMap(findHtmlNodes) : []
-}
-
 function isCommentOnly(html: string): boolean {
   return html.replace(RE_NON_RENDERED, '').trim() === '' && RE_COMMENT.test(html.trim())
-}
-
-function removeNodes<T extends Nodes>(node: T, remove: Set<Nodes>): T[] {
-  if (remove.has(node)) return []
-  if (!('children' in node)) return [node]
-  const children = (node.children as Nodes[]).flatMap(child => removeNodes(child, remove))
-  return [{ ...node, children } as T]
-}
-
-function mapHtml<T extends Nodes>(node: T, map: (html: Html) => Nodes[]): T {
-  if (!('children' in node)) return node
-  const children = (node.children as Nodes[]).flatMap(child =>
-    child.type === 'html' ? map(child) : [mapHtml(child, map)],
-  )
-  return { ...node, children } as T & Parents
-}
-
-function sanitizeInlineHtml(node: Html, article: Article, closed: Set<string>): Nodes[] {
-  const value = sanitizeHtml(node.value, closed, what => warn(article, node, what))
-  return value === '' ? [] : [{ type: 'html', value } as BlockContent | DefinitionContent]
 }
 
 function findAnchorIds(html: string): string[] {

@@ -1,7 +1,8 @@
 import type { Element } from 'hast'
 import type { State } from 'hast-util-to-mdast'
-import type { AlignType, Nodes, PhrasingContent, Table, TableCell, Text } from 'mdast'
+import type { AlignType, Table, TableCell, Text } from 'mdast'
 import { defaultHandlers } from 'hast-util-to-mdast'
+import { rewriteTree } from '../../model/tree.ts'
 
 /** Larger values only mean "the whole row". */
 const MAX_COLUMN_SPAN = 64
@@ -28,10 +29,8 @@ function isMerged(cell: TableCell): boolean {
 }
 
 /** Each image of a table gets a slide, so a copy of a cell must not repeat it. */
-function removeImages(nodes: Nodes[]): Nodes[] {
-  return nodes
-    .filter(({ type }) => type !== 'image')
-    .map(node => ('children' in node ? ({ ...node, children: removeImages(node.children) } as Nodes) : node))
+function removeImages(cell: TableCell): TableCell {
+  return rewriteTree(cell, { enter: node => (node.type === 'image' ? [] : undefined) })
 }
 
 function getAlignment(cell: TableCell | undefined): AlignType {
@@ -53,7 +52,7 @@ export function convertTable(state: State, element: Element): Table | Text {
       startColumns.add(left)
       const { columns, rows } = getSpans(cell)
       const first = isMerged(cell) ? { ...cell, data: { mergeId: ++mergeId } } : cell
-      const copy = { ...first, children: removeImages(cell.children) as PhrasingContent[] }
+      const copy = removeImages(first)
       grid[top]![left] = first
       for (const covered of grid.slice(top, top + rows))
         for (let column = left; column < left + columns; column++) covered[column] ??= copy

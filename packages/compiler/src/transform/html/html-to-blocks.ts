@@ -10,6 +10,7 @@ import { formatOrdinal } from '../../model/list-markers.ts'
 import { createText, isPhrasing, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { FOOTNOTE_END, FOOTNOTE_START } from '../../model/sentinel-characters.ts'
 import { ALLOWED_ELEMENTS } from '../../text/html-elements.ts'
+import { isParent, rewriteTree } from '../../model/tree.ts'
 import { convertRuby, convertRubyText } from './convert-ruby.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
 import { convertColouredText, markColouredText } from './text-colours.ts'
@@ -50,7 +51,7 @@ export function toBlocks(blocks: RootContent[]): RootContent[] {
       rp: () => undefined,
     },
   }) as Root
-  return fixContentModel(mdast).children.map(node =>
+  return rewriteTree(mdast, { exit: fixContentModel }).children.map(node =>
     isPhrasing(node) ? ({ type: 'paragraph', children: [node] } as Paragraph) : node,
   )
 }
@@ -121,27 +122,18 @@ const PHRASING_PARENTS = new Set([
 ])
 
 /** Flattens blocks that HTML nests where Markdown allows only phrasing content. Code blocks become inline code. */
-function fixContentModel<T extends Nodes>(node: T): T {
-  if (!('children' in node)) return node
-  const children: Nodes[] = (node.children as Nodes[]).flatMap((child): Nodes[] =>
-    child.type === 'text' ? decodeFootnoteReferences(child.value) : [fixContentModel(child)],
-  )
-  if (node.type === 'emphasis' && node.data?.reading)
-    return {
-      type: 'ruby',
-      reading: node.data.reading,
-      children: mergeTextNodes(children.flatMap(toPhrasing)),
-    } as Nodes as T
-  if (node.type === 'emphasis' && node.data?.script)
-    return { type: node.data.script, children: mergeTextNodes(children.flatMap(toPhrasing)) } as Nodes as T
-  return {
-    ...node,
-    children: PHRASING_PARENTS.has(node.type) ? mergeTextNodes(children.flatMap(toPhrasing)) : children,
-  } as T
+function fixContentModel(node: Nodes): Nodes | Nodes[] | undefined {
+  if (node.type === 'text') return decodeFootnoteReferences(node.value)
+  if (!isParent(node) || !PHRASING_PARENTS.has(node.type)) return undefined
+
+  const children = mergeTextNodes(node.children.flatMap(toPhrasing))
+  if (node.type === 'emphasis' && node.data?.reading) return { type: 'ruby', reading: node.data.reading, children }
+  if (node.type === 'emphasis' && node.data?.script) return { type: node.data.script, children }
+  return { ...node, children } as Nodes
 }
 
 function toPhrasing(node: Nodes): PhrasingContent[] {
   if (isPhrasing(node)) return [node]
   if (node.type === 'code') return [{ type: 'inlineCode', value: node.value }]
-  return 'children' in node ? [...(node.children as Nodes[]).flatMap(toPhrasing), createText(' ')] : []
+  return isParent(node) ? [...node.children.flatMap(toPhrasing), createText(' ')] : []
 }

@@ -2,8 +2,14 @@
  * GitHub and Material for MkDocs show one of two images, depending on the colour scheme. Podium keeps the light one,
  * because dark slides put images on a light backing.
  */
-import type { Nodes, Parents } from 'mdast'
+import type { Heading, Nodes, RootContent } from 'mdast'
+import type { Article } from '../../model/article.ts'
+import type { NormalizeContext } from '../article-transform.ts'
+import { createReporter } from '../../model/diagnostics.ts'
+import { getSlugText } from '../../model/headings.ts'
 import { isPhrasing } from '../../model/nodes.ts'
+import { hasNode, isParent, rewriteTree } from '../../model/tree.ts'
+import { resolveImages } from './resolve-images.ts'
 
 interface Variant {
   node: Nodes
@@ -20,13 +26,12 @@ function readVariant(node: Nodes): Variant | undefined {
   return fragment ? { node, isDark: /dark/i.test(fragment) } : undefined
 }
 
-function hasText(node: Nodes): boolean {
-  if ('value' in node) return node.value.trim() !== ''
-  return 'children' in node && node.children.some(hasText)
+function hasText(tree: Nodes): boolean {
+  return hasNode(tree, node => 'value' in node && node.value.trim() !== '')
 }
 
-function isSpace(node?: Nodes): boolean {
-  return node?.type === 'break' || (node?.type === 'text' && !hasText(node))
+function isSpace(node: Nodes): boolean {
+  return node.type === 'break' || (node.type === 'text' && node.value.trim() === '')
 }
 
 /**
@@ -39,7 +44,7 @@ function pairVariants(node: Nodes, paired: Set<Nodes>): Variant[] {
   if (node.data?.private) return []
   const own = readVariant(node)
   if (own) return [own]
-  if (!('children' in node)) return []
+  if (!isParent(node)) return []
 
   let unpaired: Variant[] = []
   for (const child of node.children) {
@@ -58,27 +63,37 @@ function pairVariants(node: Nodes, paired: Set<Nodes>): Variant[] {
   return unpaired.length > 0 && (isClosed || hasText(node)) ? [] : unpaired
 }
 
-/** Also removes the links and paragraphs that become empty, and the spaces that would end up at an edge. */
-function removeNodes<T extends Parents>(parent: T, removed: Set<Nodes>): T {
-  const original: Nodes[] = parent.children
-  const children = original.flatMap((child): Nodes[] => {
-    if (removed.has(child)) return []
-    if (!('children' in child)) return [child]
+/** Removes the spaces at a node's edges, and the node itself if nothing else is left. */
+function trimChildren(node: Nodes): Nodes | Nodes[] | undefined {
+  if (!isParent(node)) return undefined
 
-    const rest = removeNodes(child, removed)
-    const isEmptied = rest !== child && rest.children.length === 0
-    return isEmptied ? [] : [rest]
-  })
-  if (original.every((child, index) => child === children[index])) return parent
-
-  while (isSpace(children[0])) children.shift()
-  while (isSpace(children.at(-1))) children.pop()
-  return { ...parent, children }
+  const start = node.children.findIndex(child => !isSpace(child))
+  const end = node.children.findLastIndex(child => !isSpace(child))
+  return start < 0 ? [] : ({ ...node, children: node.children.slice(start, end + 1) } as Nodes)
 }
 
-/** Removes each dark variant that has a light one next to it. Unchanged nodes keep their identity. */
-export function removeDarkVariants<T extends Parents>(tree: T): T {
+/** Removes each dark variant that has a light one next to it. */
+export function removeDarkVariants(article: Article, context: NormalizeContext): Article {
   const paired = new Set<Nodes>()
-  pairVariants(tree, paired)
-  return paired.size > 0 ? removeNodes(tree, paired) : tree
+  if (context.rules.usesV09Layout) pairVariants(article.tree, paired)
+  if (paired.size === 0) return article
+
+  function removeVariant(node: Nodes): Nodes | Nodes[] | undefined {
+    if (paired.has(node)) return []
+    return hasNode(node, inner => paired.has(inner)) ? undefined : node
+  }
+
+  // A heading's ID can contain the alt text of both variants, and links rely on it.
+  function keepHeadingId(block: RootContent): RootContent {
+    const { tree, file } = article
+    if (block.type !== 'heading' || tree.children.includes(block)) return block
+
+    const children = tree.children.filter(({ type, position }) => type === 'heading' && position === block.position)
+    const original = { ...article, tree: { ...tree, children }, report: createReporter(file) }
+    const [heading] = resolveImages(original, context).tree.children
+    return { ...block, data: { ...block.data, slugText: getSlugText(heading as Heading) } }
+  }
+
+  const blocks = rewriteTree(article.tree.children, { enter: removeVariant, exit: trimChildren })
+  return { ...article, tree: { ...article.tree, children: blocks.map(keepHeadingId) } }
 }

@@ -1,34 +1,36 @@
-import type { Code, Image, Nodes, Paragraph, RootContent } from 'mdast'
+import type { Code, Image, Nodes, Paragraph } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { DrawnDiagram, RenderedDiagrams } from '../../model/compile-options.ts'
+import type { DrawnDiagram } from '../../model/compile-options.ts'
+import type { NormalizeContext } from '../article-transform.ts'
 import { getStartLine } from '../../model/nodes.ts'
 import { hasOutlineName } from '../../model/outline-name.ts'
+import { rewriteTree } from '../../model/tree.ts'
+import { findPublicNodes } from '../public-content.ts'
 import { appendDiagramContext, findDiagramSeries, splitDiagramContext } from './diagram-context.ts'
 import { measureDiagramRoom } from './diagram-room.ts'
 
 /** Returns each Mermaid block's source, with its context. */
 function listDiagrams(article: Article): Map<Nodes, string> {
-  const find = (node: Nodes): Code[] => {
-    if (node.data?.private) return []
-    return isDiagram(node) ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(find) : []
-  }
-  const nodes = find(article.tree)
-  const sources = nodes.map(getDiagramSource)
+  const blocks = article.tree.children
+  const diagrams = findPublicNodes(article.tree, isDiagram) as Code[]
+  const sources = diagrams.map(getDiagramSource)
   const series = findDiagramSeries(sources)
+
   const isOutline = hasOutlineName(article.file) || undefined
-  const headings = article.tree.children.flatMap(node => (node.type === 'heading' ? getStartLine(node, article) : []))
+  const headings = blocks.flatMap(node => (node.type === 'heading' ? getStartLine(node, article) : []))
   const findSection = (line: number): number => headings.findLastIndex(start => start <= line)
   const hiding = new Set(article.slideDirectives.flatMap(({ hide, line }) => (hide ? findSection(line) : [])))
+  // A hidden slide can span headings, so a directive in any section counts.
+  const keepsReleasedRenderer = hiding.size > 0 || undefined
+  const withoutOtherDiagrams = (node: Code) => blocks.filter(block => block === node || !isDiagram(block))
+
   return new Map(
-    nodes.map((node, i) => {
+    diagrams.map((node, index) => {
       const hidesSlide = hiding.has(findSection(getStartLine(node, article)))
       const isNearHiddenSlide = (!isOutline && hidesSlide) || undefined
-      const blocks = article.tree.children.filter(block => block === node || !isDiagram(block))
-      const maxHeight = isOutline && !hidesSlide ? measureDiagramRoom(node, blocks) : undefined
-      // A hidden slide can span headings, so a directive in any section counts.
-      const keepsReleasedRenderer = hiding.size > 0 || undefined
-      const context = { isOutline, isNearHiddenSlide, keepsReleasedRenderer, maxHeight, series: series[i] }
-      return [node, appendDiagramContext(sources[i]!, context)]
+      const maxHeight = isOutline && !hidesSlide ? measureDiagramRoom(node, withoutOtherDiagrams(node)) : undefined
+      const context = { isOutline, isNearHiddenSlide, keepsReleasedRenderer, maxHeight, series: series[index] }
+      return [node, appendDiagramContext(sources[index]!, context)]
     }),
   )
 }
@@ -39,23 +41,25 @@ export function findDiagrams(article: Article): { source: string; line: number }
 }
 
 /** Replaces diagrams with their renderings and moves the sources to the notes. Unrendered diagrams remain code. */
-export function replaceDiagrams(article: Article, drawn: RenderedDiagrams): Article {
+export function replaceDiagrams(article: Article, { diagrams }: NormalizeContext): Article {
   const sources = listDiagrams(article)
+  if (sources.size === 0) return article
+
   // A diagram's neighbours may have changed since it was drawn.
-  const withoutContext = new Map([...drawn].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))
-  const replace = (node: Nodes): Nodes[] => {
-    if (node.data?.private) return [node]
-    const drawings = isDiagram(node) && (drawn.get(sources.get(node)!) ?? withoutContext.get(getDiagramSource(node)))
-    if (drawings) {
-      return [
-        ...drawings.map(drawing => createDiagramImage(drawing, node as Code)),
-        { ...node, data: { ...node.data, drawn: true, skipped: true, isSplit: drawings.length > 1 } } as Code,
-      ]
-    }
-    if (isDiagram(node)) return [{ ...node, value: stripComments(node.value) }]
-    return ['children' in node ? ({ ...node, children: (node.children as Nodes[]).flatMap(replace) } as Nodes) : node]
+  const withoutContext = new Map([...diagrams].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))
+
+  function replaceDiagram(node: Nodes): Nodes | Nodes[] | undefined {
+    if (node.data?.private) return node
+    if (!isDiagram(node)) return undefined
+
+    const drawings = diagrams.get(sources.get(node)!) ?? withoutContext.get(getDiagramSource(node))
+    if (!drawings) return { ...node, value: stripComments(node.value) }
+
+    const data = { ...node.data, drawn: true, skipped: true, isSplit: drawings.length > 1 }
+    return [...drawings.map(drawing => createDiagramImage(drawing, node)), { ...node, data }]
   }
-  return { ...article, tree: { ...article.tree, children: article.tree.children.flatMap(replace) as RootContent[] } }
+
+  return { ...article, tree: rewriteTree(article.tree, { enter: replaceDiagram }) }
 }
 
 /** A quoted label or an init directive, which stay, or else a comment with the line break before a whole-line one. */

@@ -1,21 +1,19 @@
-import type { Heading, Image, Link, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Image, Link, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { ImageBlock } from '../../model/blocks.ts'
 import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { NormalizeContext } from '../article-transform.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
-import { createReporter } from '../../model/diagnostics.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
-import { getSlugText } from '../../model/headings.ts'
 import { isMediaFile } from '../../model/media.ts'
-import { createText, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { createText, getStartLine } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
+import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { LOCAL_PATH } from '../../parse/dialects/local-images.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
-import { isBadge } from './badges.ts'
-import { removeDarkVariants } from './dark-variants.ts'
+import { hasOnlyBadges, isBadge, removeBadges } from './badges.ts'
 
 export const RE_CROP = /#xywh=.*/
 
@@ -23,27 +21,10 @@ export const RE_CROP = /#xywh=.*/
  * Rewrites the URLs of local images for the deck and turns remote images without a copy into links. A missing image
  * becomes its alt text, below a "missing" label if it was alone in its paragraph.
  */
-export function resolveImages(article: Article, language: string, rules: LayoutRules, find?: ImageLookup): Article {
-  const { tree, file } = article
-  const chosen = rules.usesV09Layout ? removeDarkVariants(tree) : tree
-
-  // A heading's ID can contain the alt text of both variants, and links rely on it.
-  const keepHeadingId = (block: RootContent): RootContent => {
-    if (block.type !== 'heading' || tree.children.includes(block)) return block
-
-    const children = tree.children.filter(({ type, position }) => type === 'heading' && position === block.position)
-    const original = { ...article, tree: { ...tree, children }, report: createReporter(file) }
-    const [heading] = resolveUrls(original, language, rules, find).tree.children
-    return { ...block, data: { ...block.data, slugText: getSlugText(heading as Heading) } }
-  }
-  const children = chosen === tree ? tree.children : chosen.children.map(keepHeadingId)
-
-  return resolveUrls({ ...article, tree: { ...tree, children } }, language, rules, find)
-}
-
-function resolveUrls(article: Article, language: string, rules: LayoutRules, find?: ImageLookup): Article {
-  const locate: ImageLookup = find ?? (() => ({ problem: "can't be found" }))
-  const badgeRowImages = new Set(article.tree.children.filter(block => hasOnlyBadges(block, rules)).flatMap(findImages))
+export function resolveImages(article: Article, { language, rules, findImage }: NormalizeContext): Article {
+  const locate: ImageLookup = findImage ?? (() => ({ problem: "can't be found" }))
+  const badgeRows = new Set(article.tree.children.filter(block => hasOnlyBadges(block, rules)))
+  const badgeRowImages = new Set(findNodes([...badgeRows], 'image'))
   const isDropped = (image: Image) => isBadge(image, rules) || badgeRowImages.has(image)
   const getRemoteUrl = ({ url }: Image) => normalizeRemoteUrl(restoreFormulaSource(url, article.formulas))
 
@@ -104,29 +85,30 @@ function resolveUrls(article: Article, language: string, rules: LayoutRules, fin
     }
     return withFile({ ...image, alt: image.alt && getAltText(image) }, found)
   }
-  const resolve = (node: Nodes, linked: boolean): Nodes[] => {
-    if (node.data?.private) return [replaceImagesWithAlt(node)]
-    if (find && isMissingImage(node, find))
-      return createPlaceholder(node, replaceImage(node.children[0], false), language)
+
+  const resolveNode = (node: Nodes, linked: boolean): Nodes | Nodes[] | undefined => {
+    if (node.data?.private) return replaceImagesWithAlt(node)
+    if (node.type === 'image') return replaceImage(node, linked)
+    if (node.type === 'link') {
+      const children = rewriteTree(node.children, { enter: child => resolveNode(child, true) })
+      return { ...markLink(node, findNodes(node, 'image')), children }
+    }
+    if (node.type !== 'paragraph' || !isImageBlock(node)) return undefined
+
+    const [image] = node.children
+    const isMissing = findImage && !isRemoteUrl(image.url) && 'problem' in findImage(image.url)
+    if (isMissing) return createPlaceholder(node, replaceImage(image, false), language)
+
     // On a slide, a link to a remote image is no better than a missing image.
-    if (node.type === 'paragraph' && isImageBlock(node) && isOnWeb(node.children[0]))
-      return [{ ...node, children: [replaceImage(node.children[0], false)], data: { ...node.data, missing: true } }]
-    if (node.type === 'image') return [replaceImage(node, linked)]
-    if (!('children' in node)) return [node]
-    const children = (node.children as Nodes[]).flatMap(child => resolve(child, linked || node.type === 'link'))
-    const parent = node.type === 'link' ? markLink(node, findImages(node)) : node
-    return [{ ...parent, children } as Nodes]
+    if (!isOnWeb(image)) return undefined
+    return { ...node, children: [replaceImage(image, false)], data: { ...node.data, missing: true } }
   }
-  const children = article.tree.children.flatMap(block =>
-    resolve(
-      block.type === 'heading'
-        ? removeBadges(block, rules)
-        : hasOnlyBadges(block, rules)
-          ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent)
-          : block,
-      false,
-    ),
-  ) as RootContent[]
+  const dropBadges = (block: RootContent): RootContent => {
+    if (block.type === 'heading') return removeBadges(block, rules)
+    return badgeRows.has(block) ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent) : block
+  }
+
+  const children = rewriteTree(article.tree.children.map(dropBadges), { enter: node => resolveNode(node, false) })
   return { ...article, tree: { ...article.tree, children } }
 }
 
@@ -161,44 +143,8 @@ function findLocalMatch(url: string, locate: ImageLookup): { path: string; found
   return undefined
 }
 
-function removeBadges(heading: Heading, rules: LayoutRules): Heading {
-  const filterNodes = (nodes: PhrasingContent[]): PhrasingContent[] =>
-    nodes.flatMap(node => {
-      if (node.type !== 'link') return node.type === 'image' && isBadge(node, rules) ? [] : [node]
-      const children = filterNodes(node.children)
-      return children.length === 0 && node.children.length > 0 ? [] : [{ ...node, children } as PhrasingContent]
-    })
-  const children = filterNodes(heading.children)
-  return toPlainText(children) === '' ? heading : { ...heading, children }
-}
-
 function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
-}
-
-function findImages(node: Nodes): Image[] {
-  if (node.type === 'image') return [node]
-  return 'children' in node ? (node.children as Nodes[]).flatMap(findImages) : []
-}
-
-/** One known badge identifies a row of remote images, since many badge services are not listed. */
-function hasOnlyBadges(block: RootContent, rules: LayoutRules): boolean {
-  const images = block.type === 'paragraph' || block.type === 'blockquote' ? findImages(block) : []
-  const textLength = images.reduce(
-    (length, { alt }) => length - (alt ?? '').replace(/\s/g, '').length,
-    toPlainText(block).replace(/\s/g, '').length,
-  )
-  return textLength === 0 && images.some(image => isBadge(image, rules)) && images.every(({ url }) => isRemoteUrl(url))
-}
-
-/** Whether a block consists of one local image that can't be found. */
-function isMissingImage(node: Nodes, find: ImageLookup): node is ImageBlock {
-  return (
-    node.type === 'paragraph' &&
-    isImageBlock(node) &&
-    !isRemoteUrl(node.children[0].url) &&
-    'problem' in find(node.children[0].url)
-  )
 }
 
 /** Creates the placeholder for a missing image: its file name, with its alt text below. */
@@ -243,10 +189,6 @@ export function truncateUrl(url: string): string {
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
 }
 
-export function replaceImagesWithAlt<T extends Nodes>(node: T): T {
-  if (!('children' in node)) return node
-  const children = (node.children as Nodes[]).map(child =>
-    child.type === 'image' ? createText(getAltText(child)) : replaceImagesWithAlt(child),
-  )
-  return { ...node, children }
+export function replaceImagesWithAlt<T extends Nodes>(tree: T): T {
+  return rewriteTree(tree, { enter: node => (node.type === 'image' ? createText(getAltText(node)) : undefined) })
 }

@@ -4,8 +4,10 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import { isLabel, isText } from '../../model/blocks.ts'
 import { createText, getStartLine, toPlainText } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
+import { isParent } from '../../model/tree.ts'
 import { markAsAnswer } from '../../parse/speaker-notes/note-nodes.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
+import { addDirectives } from '../directives/add-directives.ts'
 import { hasEndBetween } from '../directives/has-end-between.ts'
 import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER, RE_LETTERS } from './patterns.ts'
 
@@ -68,12 +70,13 @@ export function expandQuizzes(article: Article): Article {
       blocks.push(block)
     }
   }
-  const all = [...article.directives, ...directives].toSorted((a, b) => a.offset - b.offset)
+
   const slideDirectives = article.slideDirectives.map(directive => ({
     ...directive,
     line: optionLines.get(directive.line) ?? directive.line,
   }))
-  return { ...article, directives: all, slideDirectives, speakerNotes, tree: { ...article.tree, children: blocks } }
+  const tree = { ...article.tree, children: blocks }
+  return addDirectives({ ...article, slideDirectives, speakerNotes, tree }, directives)
 }
 
 function toHeading({ children, position }: Paragraph, depth: number): Heading {
@@ -143,18 +146,19 @@ function isAnswerBlock(block: RootContent): boolean {
 }
 
 /** Returns a block's leading bold or emphasized text, or its text up to the first colon. */
-function getLeadingLabel(block: RootContent | ListItem): string {
-  const paragraph =
-    block.type === 'paragraph'
-      ? block
-      : 'children' in block
-        ? block.children.find(child => child.type === 'paragraph' || child.type === 'listItem')
-        : undefined
-  if (paragraph?.type === 'listItem') return getLeadingLabel(paragraph)
-  const [first] = paragraph?.type === 'paragraph' ? paragraph.children : []
-  return first?.type === 'strong' || first?.type === 'emphasis'
-    ? toPlainText(first)
-    : toPlainText(paragraph ?? []).replace(/:.*$/s, ':')
+function getLeadingLabel(block: RootContent): string {
+  if (block.type !== 'paragraph') {
+    const inner = isParent(block) && block.children.find(({ type }) => type === 'paragraph' || type === 'listItem')
+    return inner ? getLeadingLabel(inner) : ''
+  }
+
+  const [first] = block.children
+  const isEmphasized = first?.type === 'strong' || first?.type === 'emphasis'
+  return isEmphasized ? toPlainText(first) : toPlainText(block).replace(/:.*$/s, ':')
+}
+
+function getLetter(choice: ListItem): string | undefined {
+  return RE_LETTER.exec(toPlainText(choice))?.[1]?.toLowerCase()
 }
 
 /** Parses a question paragraph, a list of lettered or checkbox choices, and an optional answer. */
@@ -171,8 +175,8 @@ function parseQuestion([prompt, ...rest]: RootContent[]): QuizQuestion | undefin
   const first = list.children.findIndex(item => RE_ANSWER_OR_EXPLANATION.test(getLeadingLabel(item)))
   const options = first < 0 ? list.children : list.children.slice(0, first)
   const answerItems = first < 0 ? [] : list.children.slice(first)
-  const letters = options.map(item => RE_LETTER.exec(toPlainText(item))?.[1]?.toLowerCase())
-  const isLettered = letters.every((letter, at) => letter === 'abcdefgh'[at])
+
+  const isLettered = options.every((item, index) => getLetter(item) === 'abcdefgh'[index])
   const checkedOptions = options.filter(({ checked }) => checked)
   const isBoxed =
     checkedOptions.length > 0 &&
@@ -202,10 +206,10 @@ function matchChoices([first]: RootContent[], options: ListItem[]): boolean[] {
   const [named = ''] = RE_LETTERS.exec(text) ?? []
   const letters: string[] = named.match(/\b[a-h]\b/g) ?? []
   const normalize = (choice: string) => choice.replace(RE_LETTER, '').replace(/[.!]$/, '').toLowerCase()
-  return options.map(item => {
-    const letter = RE_LETTER.exec(toPlainText(item))?.[1]?.toLowerCase() ?? ''
-    return letters.includes(letter) || normalize(toPlainText(item)) === normalize(text)
-  })
+
+  return options.map(
+    item => letters.includes(getLetter(item) ?? '') || normalize(toPlainText(item)) === normalize(text),
+  )
 }
 
 /** Strips the "Answer:" label. A bare letter is expanded to the text of its choice. */
@@ -216,7 +220,7 @@ function extractAnswer([first, ...rest]: RootContent[], options: ListItem[]): Ro
   const start = opening + /^[\s:]*/.exec(flat.slice(opening))![0].length
   const left: PhrasingContent[] = sliceInline(first.children, start, flat.length)
   const letter = /^\(?([a-h])\)?[.)]?$/i.exec(flat.slice(start).trim())?.[1]?.toLowerCase()
-  const option = letter && options.find(item => RE_LETTER.exec(toPlainText(item))?.[1]?.toLowerCase() === letter)
+  const option = letter && options.find(item => getLetter(item) === letter)
   const children = option ? [createText(toPlainText(option))] : left
   return toPlainText(children) === '' ? rest : [{ ...first, children }, ...rest]
 }

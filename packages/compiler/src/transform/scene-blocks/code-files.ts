@@ -1,4 +1,4 @@
-import type { Code, Nodes } from 'mdast'
+import type { Code } from 'mdast'
 
 /** A flag and its value: one shell word, with its quotes and escapes. */
 const RE_FILE_ARGUMENT =
@@ -18,10 +18,6 @@ export function listFileArguments(command: string): string[] {
 export function readCodeTitle({ meta }: Code): string | undefined {
   const [, quoted, bare] = /\b(?:title|filename)=(?:["']([^"']*)["']|([^\s}]+))/.exec(meta ?? '') ?? []
   return quoted ?? bare
-}
-
-export function findCodeBlocks(node: Nodes): Code[] {
-  return node.type === 'code' ? [node] : 'children' in node ? (node.children as Nodes[]).flatMap(findCodeBlocks) : []
 }
 
 export function describePrivateFile(name: string): string {

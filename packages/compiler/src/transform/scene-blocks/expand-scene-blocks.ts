@@ -6,8 +6,10 @@ import type { SceneScript } from './parse-scene-block.ts'
 import { getBlockKind } from '../../model/blocks.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
+import { findNodes, hasNode } from '../../model/tree.ts'
+import { addDirectives } from '../directives/add-directives.ts'
 import { hasEndBetween } from '../directives/has-end-between.ts'
-import { describePrivateFile, findCodeBlocks, listFileArguments, readCodeTitle } from './code-files.ts'
+import { describePrivateFile, listFileArguments, readCodeTitle } from './code-files.ts'
 import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-block.ts'
 
 /** A block without such a command is ordinary code, as it was in earlier releases. */
@@ -31,8 +33,9 @@ function isText(block: RootContent): boolean {
  */
 export function expandSceneBlocks(article: Article): Article {
   const blocks = article.tree.children
-  if (!blocks.flatMap(findCodeBlocks).some(isSceneBlock)) return article
-  const directives = [...article.directives]
+  if (!hasNode(article.tree, isSceneBlock)) return article
+
+  const directives: PositionedDirective[] = []
   const titledCode = new Map<string, { text: string; isPrivate: boolean }>()
   const errors: ArticleError[] = []
   let heading: Heading | undefined
@@ -77,7 +80,7 @@ export function expandSceneBlocks(article: Article): Article {
     }
     const isOffSlides = () => findDirectives(block).findLast(({ text, break: breaks }) => text || breaks)?.text
     if (isSceneBlock(block) && RE_COMMAND.test(block.value) && !isOffSlides()) return expandBlock(block)
-    for (const code of findCodeBlocks(block)) {
+    for (const code of findNodes(block, 'code')) {
       const title = readCodeTitle(code)
       if (title) titledCode.set(title, { text: code.value, isPrivate: block.data?.private === true })
       if (isSceneBlock(code) && !block.data?.private && !isOffSlides()) {
@@ -93,8 +96,7 @@ export function expandSceneBlocks(article: Article): Article {
   })
   if (errors[0]) throw Object.assign(errors[0], { others: errors.slice(1) })
 
-  directives.sort((a, b) => a.offset - b.offset)
-  return { ...article, directives, tree: { ...article.tree, children } }
+  return addDirectives({ ...article, tree: { ...article.tree, children } }, directives)
 }
 
 /** The only level 1 heading becomes the cover. */

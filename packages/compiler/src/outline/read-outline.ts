@@ -3,8 +3,8 @@ import type { DrawingBlock } from './drawing-blocks.ts'
 import { ArticleError } from '../model/diagnostics.ts'
 import { hasOutlineName, OUTLINE_SUFFIX } from '../model/outline-name.ts'
 import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
-import { findCode } from '../parse/scanner/find-code.ts'
-import { maskSpans } from '../parse/scanner/spans.ts'
+import { maskCode } from '../parse/scanner/find-code.ts'
+import { createLineLookup } from '../text/line-lookup.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
@@ -37,11 +37,6 @@ const RE_DELIMITER = /^(?:---|\+\+\+)\s*$/
 /** Whether a text has citations, whatever its file's name. */
 export function hasCitations(text: string): boolean {
   return RE_CITATION.test(text) && RE_CITATION.test(maskCode(text))
-}
-
-function maskCode(text: string): string {
-  const { blocks, inline } = findCode(text)
-  return maskSpans(text, [...blocks, ...inline])
 }
 
 /** Returns the 0-based lines of the delimiters around the first `source:` key. */
@@ -88,18 +83,19 @@ function readKey(lines: string[], key: string): { value: string; line: number } 
 function extractComments(text: string): Pick<Outline, 'markdown' | 'comments'> {
   const masked = maskCode(text)
   const comments: OutlineComment[] = []
-  let [line, counted] = [1, 0]
+  const getLine = createLineLookup(text)
+
   const markdown = text.replace(RE_COMMENT, (comment, name: string, value: string, at: number) => {
     if (!masked.startsWith('<!--', at)) return comment
-    line += text.slice(counted, at).split('\n').length - 1
-    counted = at
+
     comments.push({
       name: name.toLowerCase() === 'from' ? 'from' : 'adds',
       value: value.replace(/\s+/g, ' ').trim(),
-      line,
+      line: getLine(at) + 1,
     })
     return `<!-- ${comment.replace(/[^\n]/g, '')} -->`
   })
+
   const isHiddenLine = createHiddenLineTest(markdown)
   return { markdown, comments: comments.filter(comment => !isHiddenLine(comment.line - 1)) }
 }

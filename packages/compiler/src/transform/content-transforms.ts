@@ -1,9 +1,9 @@
 import type { ArticleTransform } from './article-transform.ts'
+import { resolveReferences } from '../parse/resolve-references.ts'
 import { convertHtml } from './html/convert-html.ts'
 import { removeDarkVariants } from './images/dark-variants.ts'
 import { replaceDiagrams } from './images/replace-diagrams.ts'
 import { resolveImages } from './images/resolve-images.ts'
-import { resolveReferences } from '../parse/resolve-references.ts'
 import { restoreFormulas } from './restore-formulas.ts'
 
 /** The passes that turn what the author wrote into nodes that a slide can show, in order. */

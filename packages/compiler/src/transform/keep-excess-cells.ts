@@ -1,9 +1,9 @@
 import type { Nodes, Table, TableCell, TableRow } from 'mdast'
 import type { Article } from '../model/article.ts'
-import { getStartLine, hasVisibleText } from '../model/nodes.ts'
-import { removeTrailingComment } from '../parse/scanner/table-comments.ts'
 import type { NormalizeContext } from './article-transform.ts'
+import { getStartLine, hasVisibleText } from '../model/nodes.ts'
 import { rewriteTree } from '../model/tree.ts'
+import { removeTrailingComment } from '../parse/scanner/table-comments.ts'
 
 const RE_INVISIBLE_HTML = /^<(?:!--|\/|(?:a|br|span)[\s/>])/i
 

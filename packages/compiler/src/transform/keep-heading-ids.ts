@@ -5,9 +5,9 @@ import type { NormalizeContext } from './article-transform.ts'
 import { createReporter } from '../model/diagnostics.ts'
 import { getSlugText } from '../model/headings.ts'
 import { ALLOWED_ELEMENTS } from '../text/html-elements.ts'
-import { RE_TAG } from './html/sanitize-html.ts'
 import { applyTransforms } from './article-transform.ts'
 import { CONTENT_TRANSFORMS } from './content-transforms.ts'
+import { RE_TAG } from './html/sanitize-html.ts'
 
 /** Removes the placeholders that releases lost. */
 export function removePlaceholders(text: string): string {

@@ -3,8 +3,9 @@ import type { Article } from '../model/article.ts'
 import type { ArticleTransform, NormalizeContext } from './article-transform.ts'
 import { applyTransforms } from './article-transform.ts'
 import { convertHtml } from './html/convert-html.ts'
+import { replaceImagesWithAlt } from './images/alt-text.ts'
 import { removeDarkVariants } from './images/dark-variants.ts'
-import { replaceImagesWithAlt, resolveImages } from './images/resolve-images.ts'
+import { resolveImages } from './images/resolve-images.ts'
 import { restoreFormulas } from './restore-formulas.ts'
 
 /** Resolving an image publishes its file, so images in notes are not resolved. */

@@ -1,7 +1,7 @@
 import type { List, ListItem, Nodes, RootContent } from 'mdast'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
-import { replaceImagesWithAlt } from '../../transform/images/resolve-images.ts'
+import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
 import { createImageBlock } from './split-images.ts'
 

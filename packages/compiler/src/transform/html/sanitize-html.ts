@@ -1,4 +1,5 @@
 /** Filters HTML source before it is parsed, and reports what a slide can't show. */
+import { OPEN_COMMENT_PATTERN } from '../../model/html-comments.ts'
 import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { ALLOWED_ELEMENTS, DROPPED_ELEMENTS, DROPPED_WITH_CONTENT } from '../../text/html-elements.ts'
 
@@ -6,8 +7,10 @@ const RE_DROPPED = new RegExp(`<(${DROPPED_WITH_CONTENT})\\b[^>]*>[\\s\\S]*?</\\
 /** A video or audio with `src` on itself or on a `<source>`. Inline, the end tag is a separate node. */
 const RE_MEDIA = /<(?:video|audio)\b([^>]*)>(?:([\s\S]*?)<\/(?:video|audio)\s*>)?|<\/(?:video|audio)\s*>/gi
 const RE_IFRAME = /<iframe\b([^>]*)>\s*<\/iframe\s*>/gi
-export const RE_NON_RENDERED =
-  /<!--[\s\S]*?(?:-->|$)|<!\[CDATA\[[\s\S]*?(?:\]\]>|$)|<\?[\s\S]*?(?:\?>|$)|<![a-z][^>]*>?/gi
+export const RE_NON_RENDERED = new RegExp(
+  String.raw`${OPEN_COMMENT_PATTERN}|<!\[CDATA\[[\s\S]*?(?:\]\]>|$)|<\?[\s\S]*?(?:\?>|$)|<![a-z][^>]*>?`,
+  'gi',
+)
 export const RE_TAG = /<\/?([a-z][\w.:-]*)(?![\w.:-])(?:"[^"]*"|'[^']*'|[^"'>])*>?/gi
 /** An element with "caption" in its class. */
 const RE_CAPTION =

@@ -4,16 +4,16 @@ import type { ImageBlock } from '../../model/blocks.ts'
 import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
 import type { NormalizeContext } from '../article-transform.ts'
 import { isImageBlock } from '../../model/blocks.ts'
-import { decodeUrl } from '../../model/decode-url.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
-import { LOCAL_PATH } from '../../parse/dialects/local-images.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
+import { getAltText, getFileName, replaceImagesWithAlt } from './alt-text.ts'
 import { hasOnlyBadges, isBadge, removeBadges } from './badges.ts'
+import { findLocalMatch } from './find-local-match.ts'
 
 export const RE_CROP = /#xywh=.*/
 
@@ -120,29 +120,6 @@ function withFile(image: Image, { url, drawing, ...data }: FoundImage): Image {
   }
 }
 
-/** Trailing URL segments that must match to identify a local file. */
-const MIN_MATCHING_SEGMENTS = 2
-/** The prefix of a file URL on a Git host: owner, repository and branch. */
-const RE_RAW =
-  /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
-
-/** Guesses the local file for a remote URL, since articles often link to their published location. */
-function findLocalMatch(url: string, locate: ImageLookup): { path: string; found: FoundImage } | undefined {
-  const location = url.replace(/^(?:https?:)?\/\//i, '').split(/[?#]/)[0]!
-  const isWhole = RE_RAW.test(location)
-  const parts = location
-    .replace(isWhole ? RE_RAW : /^[^/]*\//, '')
-    .split('/')
-    .filter(Boolean)
-  const tries = isWhole ? 1 : Math.max(0, parts.length - MIN_MATCHING_SEGMENTS + 1)
-  for (let from = 0; from < tries; from++) {
-    const path = `/${parts.slice(from).join('/')}`
-    const found = locate(path)
-    if (!('problem' in found)) return { path, found }
-  }
-  return undefined
-}
-
 function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
 }
@@ -162,33 +139,7 @@ function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language
       ]
 }
 
-const RE_LOCAL_PATH = new RegExp(`^${LOCAL_PATH}`, 'i')
-
-/** `bg right:40% contain`, `w:300` */
-const RE_MARP_OPTIONS =
-  /^(?:bg|[wh]:\S+|width:\S+|height:\S+)(?: +(?:left|right|contain|cover|fit|auto|vertical|[a-z-]+:\S+|[\d.]+%))*$/
-
-/** Word and Typora use an image's path as its alt text, and Marp its options. */
-function getAltText({ alt }: Image): string {
-  return alt && RE_LOCAL_PATH.test(alt) ? getFileName(alt) : (alt ?? '').replace(RE_MARP_OPTIONS, '')
-}
-
-function getFileName(url: string): string {
-  if (url.startsWith('data:')) return 'image'
-  const path = RE_LOCAL_PATH.test(url) ? url.replace(/\?.*/, '') : url.replace(/[?#].*/s, '')
-  // A name with a literal `%` stays encoded.
-  return (
-    decodeUrl(path)
-      .split(/[/\\]|%5C|%2F/i)
-      .at(-1) || 'image'
-  )
-}
-
 export function truncateUrl(url: string): string {
   const line = url.replace(RE_CROP, '').replace(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
-}
-
-export function replaceImagesWithAlt<T extends Nodes>(tree: T): T {
-  return rewriteTree(tree, { enter: node => (node.type === 'image' ? createText(getAltText(node)) : undefined) })
 }

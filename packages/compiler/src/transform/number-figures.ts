@@ -18,18 +18,17 @@ const RE_PANDOC_FILE = /\.(?:qmd|rmd)$/i
 type FigureNumbers = Map<string, { word: string; number: number }>
 
 /** Returns the ID of a table's caption, or of an image that is alone in its paragraph. */
-function getFigureId(node: Nodes): string | undefined {
-  if (node.type !== 'paragraph') return undefined
+function getFigureId(node: Paragraph): string | undefined {
   return isImageBlock(node) ? [...(node.children[0].alt ?? '').matchAll(RE_ID)][0]?.[1] : node.data?.tableId
 }
 
 /** Numbers figures and tables separately, if the text refers to any of their kind. */
 function assignNumbers(tree: Nodes, language: string): FigureNumbers {
-  const nodes = findPublicNodes(tree, ({ type }) => type === 'paragraph' || type === 'text')
-  const ids = [...new Set(nodes.flatMap(node => getFigureId(node) ?? []))]
-  const referenced = new Set(
-    nodes.flatMap(node => (node.type === 'text' ? Array.from(node.value.matchAll(RE_REFERENCE), ([, id]) => id) : [])),
-  )
+  const ids = [...new Set(findPublicNodes(tree, 'paragraph').flatMap(node => getFigureId(node) ?? []))]
+  if (ids.length === 0) return new Map()
+
+  const texts = findPublicNodes(tree, 'text')
+  const referenced = new Set(texts.flatMap(({ value }) => Array.from(value.matchAll(RE_REFERENCE), ([, id]) => id)))
 
   const numbers: FigureNumbers = new Map()
   for (const kind of ['figure', 'table'] as const) {
@@ -52,6 +51,8 @@ function resolveString(text: string, numbers: FigureNumbers): string {
 
 /** Removes the IDs from a node without children, and resolves its references. */
 function resolveLeaf(node: Nodes, numbers: FigureNumbers): Nodes | Nodes[] | undefined {
+  if ('value' in node && !node.value.includes(ID_END)) return node
+
   if (node.type === 'text') {
     const parts = node.value.replace(RE_ID, '').split(RE_REFERENCE)
     return parts.map((part, index) =>
@@ -103,7 +104,10 @@ export function numberFigures(article: Article, { language }: NormalizeContext):
 
   function resolve(tree: Root): Root {
     // Captions come first, because they need the IDs.
-    const captioned = rewriteTree(tree, { exit: addCaptions })
+    const captioned = rewriteTree(tree, {
+      enter: node => (node.type === 'paragraph' ? node : undefined),
+      exit: addCaptions,
+    })
     return rewriteTree(captioned, { enter: node => resolveLeaf(node, numbers) })
   }
 

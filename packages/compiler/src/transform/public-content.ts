@@ -69,13 +69,12 @@ export function findFootnoteNumbers(tree: Nodes | Nodes[]): number[] {
   return findNodes(tree, 'footnoteReference').map(({ label }) => Number(label))
 }
 
-/** Lists the nodes that pass a test, outside private blocks. */
-export function findPublicNodes(tree: Nodes, test: (node: Nodes) => boolean): Nodes[] {
+/** Lists the outermost nodes of a type, outside private blocks. */
+export function findPublicNodes<T extends Nodes['type']>(tree: Nodes, type: T): (Nodes & { type: T })[] {
   const found: Nodes[] = []
   visit(tree, node => {
-    if (node.data?.private) return SKIP
-    if (test(node)) found.push(node)
-    return undefined
+    if (node.type === type && !node.data?.private) found.push(node)
+    return node.type === type || node.data?.private ? SKIP : undefined
   })
-  return found
+  return found as (Nodes & { type: T })[]
 }

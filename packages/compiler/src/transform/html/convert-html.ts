@@ -20,16 +20,22 @@ const RE_ID = /\s(?:id|name)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/i
  * follows.
  */
 export function convertHtml(article: Article): Article {
-  const closed = new Set(
-    findNodes(article.tree, 'html').flatMap(({ value }) =>
-      [...value.matchAll(RE_CLOSING)].map(([, name]) => name!.toLowerCase()),
-    ),
+  const htmlNodes = findNodes(article.tree, 'html')
+  const blocks = htmlNodes.length > 0 ? convertBlocks(article, listClosedTags(htmlNodes)) : article.tree.children
+  return { ...article, tree: { ...article.tree, children: restoreEmbeddedImages(blocks, article) } }
+}
+
+function listClosedTags(nodes: Html[]): Set<string> {
+  return new Set(
+    nodes.flatMap(({ value }) => Array.from(value.matchAll(RE_CLOSING), ([, name]) => name!.toLowerCase())),
   )
+}
+
+function convertBlocks(article: Article, closed: Set<string>): RootContent[] {
   // Less text can move a slide break, and `slide: this, hide` must hide what it hid in earlier releases.
   const canCollapse = (closed.has('svg') || closed.has('math')) && !article.slideDirectives.some(({ hide }) => hide)
   const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
-  const children = tree.children.flatMap(block => convertBlock(block, article, closed))
-  return { ...article, tree: { ...article.tree, children: restoreEmbeddedImages(children, article) } }
+  return tree.children.flatMap(block => convertBlock(block, article, closed))
 }
 
 function convertBlock(block: RootContent, article: Article, closed: Set<string>): RootContent[] {

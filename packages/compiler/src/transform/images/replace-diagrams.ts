@@ -12,7 +12,7 @@ import { measureDiagramRoom } from './diagram-room.ts'
 /** Returns each Mermaid block's source, with its context. */
 function listDiagrams(article: Article): Map<Nodes, string> {
   const blocks = article.tree.children
-  const diagrams = findPublicNodes(article.tree, isDiagram) as Code[]
+  const diagrams = findPublicNodes(article.tree, 'code').filter(isDiagram)
   const sources = diagrams.map(getDiagramSource)
   const series = findDiagramSeries(sources)
 

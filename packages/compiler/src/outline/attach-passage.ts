@@ -1,9 +1,9 @@
-import type { Nodes, RootContent } from 'mdast'
+import type { Nodes } from 'mdast'
 import type { Slide } from '../model/slide.ts'
 import type { CitableBlock } from './cited-article.ts'
 import { toExternalUrl } from '../layout/links/resolve-links.ts'
 import { toNoteBlock } from '../layout/sections/normalize-blocks.ts'
-import { toPlainText } from '../model/nodes.ts'
+import { toPlainText, withData } from '../model/nodes.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { isDiagram } from './slide-lines.ts'
 
@@ -21,9 +21,7 @@ function detachFromArticle(node: Nodes): Nodes | Nodes[] | undefined {
 export function attachPassage(slide: Slide, passage: readonly CitableBlock[]): Slide {
   if (passage.length === 0) return slide
   const ownNotes = slide.notes.map(block =>
-    block.data?.isSpeakerNote && !block.data.answer
-      ? ({ ...block, data: { ...block.data, isSpeakerNote: false, private: true } } as RootContent)
-      : block,
+    block.data?.isSpeakerNote && !block.data.answer ? withData(block, { isSpeakerNote: false, private: true }) : block,
   )
   const blocks = passage.map(({ node }) => node)
   const text = rewriteTree(blocks, { exit: detachFromArticle })

@@ -13,7 +13,7 @@ import { createIllustratedSlide } from '../layout/slides/illustrated-slide.ts'
 import { createClosingSlide, createCoverSlide } from '../layout/title-slides/cover-and-closing.ts'
 import { applyActivityTitles, markActivityHeadings } from '../layout/titles/activity-headings.ts'
 import { isNotesOnly } from '../model/blocks.ts'
-import { createText, toPlainText } from '../model/nodes.ts'
+import { createText, toPlainText, withData } from '../model/nodes.ts'
 import { isParagraph } from '../model/slide.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
@@ -52,7 +52,7 @@ function listShownBlocks(blocks: RootContent[], altTexts: AltTexts): RootContent
     .flatMap(block => normalizeBlocks([addAltText(block, altTexts)]))
     .map((block, order) => {
       const startsClick = order > 0 && block.data?.follows === 'pause'
-      return { ...block, data: { ...block.data, order, skipped: false, startsClick } } as RootContent
+      return withData(block, { order, skipped: false, startsClick })
     })
 }
 
@@ -85,7 +85,7 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
   }
   if (quiz) {
     // The answer has a click of its own.
-    const body = blocks.map(block => ({ ...block, data: { ...block.data, startsClick: false } }) as RootContent)
+    const body = blocks.map(block => withData(block, { startsClick: false }))
     return { ...empty, layout: 'question', body }
   }
   const hasChoices =

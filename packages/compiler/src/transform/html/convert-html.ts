@@ -1,7 +1,7 @@
 import type { Html, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
-import { getStartLine, setPosition } from '../../model/nodes.ts'
+import { getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { restoreEmbeddedImages } from '../../parse/embedded-images.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
@@ -86,12 +86,10 @@ function isAnchor(opening?: Nodes, closing?: Nodes): boolean {
 }
 
 function copyPosition(blocks: RootContent[], from: RootContent, anchors: string[]): RootContent[] {
-  const placed = setPosition(blocks, from.position).map(
-    block => ({ ...block, data: { ...block.data, ...from.data } }) as RootContent,
-  )
+  const placed = setPosition(blocks, from.position).map(block => withData(block, from.data))
   if (anchors.length === 0) return placed
   const [first = { type: 'paragraph', children: [], position: from.position } satisfies Paragraph, ...rest] = placed
-  return [{ ...first, data: { ...first.data, anchors } } as RootContent, ...rest]
+  return [withData(first, { anchors }), ...rest]
 }
 
 function isCommentOnly(html: string): boolean {

@@ -6,7 +6,7 @@ import type { NormalizeContext } from '../article-transform.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { isMediaFile } from '../../model/media.ts'
-import { createText, getStartLine } from '../../model/nodes.ts'
+import { createText, getStartLine, withData } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { isShort } from '../../text/prose/is-short.ts'
@@ -105,7 +105,7 @@ export function resolveImages(article: Article, { language, rules, findImage }: 
   }
   const dropBadges = (block: RootContent): RootContent => {
     if (block.type === 'heading') return removeBadges(block, rules)
-    return badgeRows.has(block) ? ({ ...block, data: { ...block.data, skipped: true } } as RootContent) : block
+    return badgeRows.has(block) ? withData(block, { skipped: true }) : block
   }
 
   const children = rewriteTree(article.tree.children.map(dropBadges), { enter: node => resolveNode(node, false) })

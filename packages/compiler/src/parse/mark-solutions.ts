@@ -1,5 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { BodyContext } from './context.ts'
+import { parseHtmlComment } from '../model/html-comments.ts'
 import { solutionNouns } from '../text/word-lists/headings.ts'
 import { buildWordPattern } from '../text/word-lists/word-pattern.ts'
 
@@ -14,9 +15,11 @@ export function markSolutions(blocks: RootContent[], { publicText }: BodyContext
   const lines = publicText.split('\n')
   let previousEnd = 0
   let state: 'outside' | 'inside' | 'closed' = 'outside'
+
   return blocks.map(block => {
     // Comments are removed later, and the mark with them.
-    if (block.type === 'html' && /^<!--(?:(?!-->)[\s\S])*-->\s*$/.test(block.value)) return block
+    if (block.type === 'html' && parseHtmlComment(block.value.trimEnd())) return block
+
     // The summary's text can move down to join the paragraph below it.
     const end = block.type === 'html' ? block.position?.end.line : block.position?.start.line
     let follows: 'pause' | 'solution' | undefined = state === 'closed' ? 'solution' : undefined
@@ -28,6 +31,7 @@ export function markSolutions(blocks: RootContent[], { publicText }: BodyContext
       if (block.type === 'html' || follows) state = 'closed'
       else [state, follows] = ['outside', 'solution']
     }
+
     previousEnd = Math.max(previousEnd, block.position?.end.line ?? 0)
     return follows ? ({ ...block, data: { ...block.data, follows } } as RootContent) : block
   })

@@ -3,9 +3,10 @@ import type { Code } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
 import type { BodyContext, ReadContext } from './context.ts'
-import type { LineProblem } from './dialects/shared/collected-content.ts'
+import type { LineProblem, WrittenTag } from './dialects/shared/collected-content.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
 import { findNodes } from '../model/tree.ts'
+import { collapseWhitespace } from '../text/collapse-whitespace.ts'
 import { toArticleLine } from './context.ts'
 import { findUnsupportedMarkup } from './unsupported-markup.ts'
 
@@ -26,12 +27,12 @@ export function reportProblems(problems: LineProblem[], code: DiagnosticCode, co
 
 /** Reports a template tag or an include. Its message starts with the tag. */
 export function reportTag(
-  { tag, line }: { tag: string; line: number },
+  { tag, line }: WrittenTag,
   problem: string,
   code: DiagnosticCode,
   context: ReadContext,
 ): void {
-  const text = tag.replace(/\s+/g, ' ').trim()
+  const text = collapseWhitespace(tag)
   const excerpt = text.length > 80 ? `${text.slice(0, 79)}…` : text
   reportProblem({ line, message: `${excerpt} ${problem}` }, code, context)
 }

@@ -1,7 +1,7 @@
 import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { BodyContext } from '../context.ts'
-import type { InlineMatch, PrivateIds } from './dialect.ts'
+import type { InlineMatch, InlineRule, PrivateIds } from './dialect.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { createCodeLineTest, createCodeLookup, createNonTextLookup } from '../scanner/find-code.ts'
@@ -16,17 +16,15 @@ export function rewriteBlocks(text: string, privateIds: PrivateIds, rules: Layou
     .flatMap(({ blocks = [] }) => blocks)
     .reduce((text, { detect, rewrite }) => {
       const isDetected = typeof detect === 'function' ? detect(text) : detect.test(text)
-      return isDetected ? rewrite(text, createCodeLineTest(text), privateIds, rules) : text
+      return isDetected ? rewrite(text, { isCode: createCodeLineTest(text), privateIds, rules }) : text
     }, text)
 }
 
 /** Removes component and template tags, keeping their content. */
 export function rewriteTags(text: string, { collected }: BodyContext): string {
-  const codeAt = createCodeLookup(text, 'parsed')
-  return applyEdits(
-    text,
-    dialects.flatMap(({ tags }) => tags?.(text, codeAt, collected) ?? []),
-  )
+  const context = { text, codeAt: createCodeLookup(text, 'parsed'), lineAt: createLineLookup(text), collected }
+  const edits = dialects.flatMap(({ tags }) => tags?.(context) ?? [])
+  return applyEdits(text, edits)
 }
 
 const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
@@ -40,31 +38,34 @@ export function rewriteInline(text: string, { collected, privateIds }: BodyConte
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
   if (found.length === 0) return text
+
   const regionAt = createNonTextLookup(text)
-  const lineAt = createLineLookup(text)
-  let cached: Map<string, string> | undefined
+  let titles: Map<string, string> | undefined
   const context: Omit<InlineMatch, 'match'> = {
     text,
     collected,
-    lineAt,
-    getTitles: () => (cached ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
+    lineAt: createLineLookup(text),
+    getTitles: () => (titles ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
   }
-  return applyEdits(
-    text,
-    found.flatMap(({ match, replace }): TextEdit[] => {
-      const start = match.index
-      const end = start + match[0].length
-      const result = regionAt(start) === undefined ? replace({ match, ...context }) : undefined
-      if (result === undefined) return []
-      if (typeof result === 'string') return [{ start, end, replacement: result }]
-      return 'start' in result
-        ? [result]
-        : [
-            { start, end: start + result.delimiterLength, replacement: result.opens },
-            { start: end - result.delimiterLength, end, replacement: result.closes },
-          ]
-    }),
-  )
+
+  const edits = found
+    .filter(({ match }) => regionAt(match.index) === undefined)
+    .flatMap(({ match, replace }) => toEdits(match, replace({ match, ...context })))
+  return applyEdits(text, edits)
+}
+
+function toEdits(match: InlineMatch['match'], result: ReturnType<InlineRule['replace']>): TextEdit[] {
+  if (result === undefined) return []
+
+  const start = match.index
+  const end = start + match[0].length
+  if (typeof result === 'string') return [{ start, end, replacement: result }]
+  if ('start' in result) return [result]
+
+  return [
+    { start, end: start + result.delimiterLength, replacement: result.opens },
+    { start: end - result.delimiterLength, end, replacement: result.closes },
+  ]
 }
 
 /** Defines the footnotes that the rules collected, below the text. */

@@ -1,4 +1,5 @@
 import type { Dialect } from './dialect.ts'
+import { formatTable } from './shared/format-table.ts'
 
 const RE_BLOCK = /^(?:={4,}|\*{4,}|_{4,}|\+{4,}|--)$/
 const RE_LISTING = /^(?:-{4,}|\.{4,}|`{3}.*)$/
@@ -90,11 +91,9 @@ function convertTable(lines: string[]): string[] {
     )
   const columns = Math.max(1, rows[0]?.length ?? 1)
   const cells = rows.flat()
-  const tableRows = Array.from(
-    { length: Math.ceil(cells.length / columns) },
-    (_, i) => `| ${cells.slice(i * columns, (i + 1) * columns).join(' | ')} |`,
+  const whole = formatTable(
+    Array.from({ length: Math.ceil(cells.length / columns) }, (_, i) => cells.slice(i * columns, (i + 1) * columns)),
   )
-  const whole = [...tableRows.slice(0, 1), `|${' --- |'.repeat(columns)}`, ...tableRows.slice(1)]
   return [...whole, ...Array.from<string>({ length: Math.max(0, lines.length + 2 - whole.length) }).fill('')]
 }
 

@@ -1,7 +1,8 @@
 import type { Dialect, LineContext } from './dialect.ts'
-import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
-import { isLastPane } from './shared/find-container-lines.ts'
-import { formatPaneStart, formatTitleLine } from './shared/pane-markers.ts'
+import { PANES_END } from '../../model/sentinel-characters.ts'
+import { omitTag } from './shared/collected-content.ts'
+import { getTextBelow } from './shared/lines.ts'
+import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/pane-markers.ts'
 import { getTagTitle, parseTagArguments } from './shared/tag-arguments.ts'
 import { convertTagToMarkdown } from './site-templates.ts'
 
@@ -31,8 +32,11 @@ function convertLeafDirective({ line, at, collected }: LineContext): string | un
   const args = parseTagArguments(attributes.replace(/(?<!\S)[#.][\w-]+/g, ''))
   const id = /(?<!\S)#([\w-]+)/.exec(attributes)?.[1]
   if (id !== undefined && !args.named.has('id')) args.named.set('id', id)
-  const markdown = convertTagToMarkdown({ name, args, start: 0, end: 0, isAlone: true }, '', line.trim(), at, collected)
-  if (!markdown && !label) collected.omittedTags.push({ tag: line.trim(), line: at })
+
+  const tag = line.trim()
+  const markdown = convertTagToMarkdown({ name, args, tag, line: at, isAlone: true }, collected)
+  if (!markdown && !label) omitTag(collected, { tag, line: at })
+
   const url = /^<(https?:.*)>$/.exec(markdown ?? '')?.[1]
   return indent + (label && url ? `[${label}](<${url}>)` : markdown || label)
 }
@@ -45,10 +49,15 @@ function convertContainerDirective({ line, lines, at }: LineContext): string | u
   const title = getContainerTitle(info)
   if (RE_PANE_GROUP.test(info)) return ''
   if (RE_PANE.test(info)) return `${indent}${formatPaneStart(title ?? '')}`
-  const isInPaneGroup = info === '' && lines.slice(Math.max(0, at - 60), at).some(above => above.includes(PANE_START))
-  if (isInPaneGroup && isLastPane(lines, at, next => RE_PANE.test(RE_COLONS.exec(next)?.[2] ?? '')))
-    return `${indent}${PANES_END}`
+  if (info === '' && closesLastPane(lines, at)) return `${indent}${PANES_END}`
   return title ? `${indent}${formatTitleLine(title, lines[at + 1])}` : indent
+}
+
+/** Whether neither another pane nor a closing fence follows. */
+function closesLastPane(lines: string[], at: number): boolean {
+  const [, , next] = RE_COLONS.exec(getTextBelow(lines, at)) ?? []
+  const isFollowed = next !== undefined && (RE_PANE.test(next) || /^[ \t]*$/.test(next))
+  return !isFollowed && isBelowPane(lines, at)
 }
 
 /** `tip Title`, `tip[Title]` or `{.callout title="Title"}` → `Title`. */

@@ -1,4 +1,4 @@
-import type { Dialect } from './dialect.ts'
+import type { BlockContext, Dialect } from './dialect.ts'
 /** A slide command: `[.column]`, `[.background-color: #fff]`. */
 const RE_SETTING = /^[ \t]*\[\.[a-z][\w-]*(?::[^\]\n]*)?\][ \t]*$/i
 /** Image modifiers, which Deckset puts in place of alt text. */
@@ -7,11 +7,11 @@ const MODIFIER =
 const RE_IMAGE = new RegExp(`!\\[${MODIFIER}(?:[ ,]+${MODIFIER})*\\](?=\\()`, 'gi')
 const RE_FIT = /^(#{1,6}[ \t]+)\[fit\][ \t]*/i
 
-/** Detects Deckset syntax. Its speaker notes are handled in `speaker/`. */
+/** Detects Deckset syntax. Its speaker notes are handled in `speaker-notes/`. */
 const RE_DECKSET = new RegExp(`^[ \\t]*\\[\\.[a-z]|^#{1,6}[ \\t]+\\[fit\\]|${RE_IMAGE.source}`, 'im')
 
 /** Strips Deckset's layout commands. */
-function convertDeckset(text: string, isCode: (line: number) => boolean): string {
+function convertDeckset(text: string, { isCode }: BlockContext): string {
   const stripCommands = (line: string) =>
     RE_SETTING.test(line) ? '' : line.replace(RE_FIT, '$1').replace(RE_IMAGE, '![]')
   return text

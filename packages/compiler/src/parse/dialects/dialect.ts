@@ -3,6 +3,7 @@ import type { TextEdit } from '../../text/apply-edits.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
 import type { CollectedContent } from './shared/collected-content.ts'
+import { findLineStart } from './shared/lines.ts'
 
 /** The IDs of the headings whose titles a cross-reference must not show. */
 export type PrivateIds = ReadonlySet<string>
@@ -12,14 +13,27 @@ export interface Dialect {
   /** Rewrites for whole documents and multi-line blocks. Each runs only if `detect` matches. */
   blocks?: {
     detect: RegExp | ((text: string) => boolean)
-    rewrite: (text: string, isCode: CodeLineTest, privateIds: PrivateIds, rules: LayoutRules) => string
+    rewrite: (text: string, context: BlockContext) => string
   }[]
   /** Edits for tags that wrap content, over any number of lines. */
-  tags?: (text: string, codeAt: SpanLookup, collected: CollectedContent) => TextEdit[]
+  tags?: (context: TagContext) => TextEdit[]
   /** Rewrites one line. Returns undefined if the line is not this dialect's syntax. */
   line?: (line: LineContext) => string | undefined
   /** Rules for inline syntax. */
   inline?: InlineRule[]
+}
+
+export interface BlockContext {
+  isCode: CodeLineTest
+  privateIds: PrivateIds
+  rules: LayoutRules
+}
+
+export interface TagContext {
+  text: string
+  codeAt: SpanLookup
+  lineAt: (offset: number) => number
+  collected: CollectedContent
 }
 
 /** A line outside code. */
@@ -65,6 +79,6 @@ export function wrapInElement(name: string, delimiterLength: number): DelimiterR
 
 /** Whether the match is on a heading line. */
 export function isInHeading({ match: { index }, text }: InlineMatch): boolean {
-  const start = text.lastIndexOf('\n', index - 1) + 1
+  const start = findLineStart(text, index)
   return /^#{1,6}[ \t]/.test(text.slice(start, start + 8))
 }

@@ -1,6 +1,7 @@
 import type { Dialect } from './dialect.ts'
-import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
-import { formatPaneStart, formatTitleLine } from './shared/pane-markers.ts'
+import { PANES_END } from '../../model/sentinel-characters.ts'
+import { getTextBelow } from './shared/lines.ts'
+import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/pane-markers.ts'
 import { convertSidenotes } from './shared/sidenotes.ts'
 import { isExpandPrompt } from './shared/tag-arguments.ts'
 
@@ -23,11 +24,8 @@ export const html: Dialect = {
 /** An HTML column becomes a pane. The group ends when no other `<div>` follows. */
 function convertWrapper(line: string, lines: string[], i: number): string {
   if (/\sclass=["'](?:[^"']*\s)?col(?:umn)?\b/i.test(line)) return formatPaneStart('')
-  const next = lines.slice(i + 1, i + 6).find(line => line.trim() !== '') ?? ''
-  const isLast =
-    line.includes('</') &&
-    !/^\s*<\/?div\b/i.test(next) &&
-    lines.slice(Math.max(0, i - 60), i).some(above => above.includes(PANE_START))
+
+  const isLast = line.includes('</') && !/^\s*<\/?div\b/i.test(getTextBelow(lines, i)) && isBelowPane(lines, i)
   return isLast ? PANES_END : ''
 }
 

@@ -12,8 +12,10 @@ const RE_ENVIRONMENT =
 function convertLatexLine(line: string): string | undefined {
   const [item, indent = '', name] = RE_ITEM.exec(line) ?? []
   if (item !== undefined) return `${indent}- ${name === undefined ? '' : `**${name}** `}${line.slice(item.length)}`
-  const [, title = ''] = RE_ENVIRONMENT.exec(line) ?? []
-  return RE_ENVIRONMENT.test(line) ? (/\p{L}{3}/u.test(title) ? `**${title}**\\` : '') : undefined
+
+  const [environment, title = ''] = RE_ENVIRONMENT.exec(line) ?? []
+  if (environment === undefined) return undefined
+  return /\p{L}{3}/u.test(title) ? `**${title}**\\` : ''
 }
 
 /** Raw LaTeX lines in Markdown, as Pandoc accepts them. */

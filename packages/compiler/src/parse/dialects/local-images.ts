@@ -12,7 +12,7 @@ const RE_LOCAL_IMAGE = new RegExp(
  * text, and publish the author's folders.
  */
 export const localImages: Dialect = {
-  tags: (text, codeAt) =>
+  tags: ({ text, codeAt }) =>
     [...text.matchAll(RE_LOCAL_IMAGE)]
       .filter(({ index }) => codeAt(index) === undefined)
       .map(({ 0: { length }, 1: opening, 2: path = '', index: start }) => ({

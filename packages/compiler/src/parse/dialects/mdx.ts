@@ -1,12 +1,13 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { Dialect } from './dialect.ts'
-import type { CollectedContent } from './shared/collected-content.ts'
+import type { SpanLookup } from '../scanner/spans.ts'
+import type { Dialect, TagContext } from './dialect.ts'
 import { defaultSchema } from 'hast-util-sanitize'
+import { isInHtmlComment } from '../../model/html-comments.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
-import { createLineLookup } from '../../text/line-lookup.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
 import { collectInclude } from './shared/collected-content.ts'
 import { outdentComponentContent, RE_INDENTED_COMPONENT } from './shared/indented-components.ts'
+import { findLineStart, getLinePrefix, isAloneOnLine } from './shared/lines.ts'
 import { formatBoldTitle, formatPaneStart } from './shared/pane-markers.ts'
 import { describePodiumTag } from './shared/podium-tags.ts'
 import {
@@ -17,7 +18,6 @@ import {
   getTagTitle,
   parseTagArguments,
 } from './shared/tag-arguments.ts'
-import { isAloneOnLine } from './shared/template-tags.ts'
 
 const VALUE = '"[^"]*"|\'[^\']*\'|\\{(?:[^{}]|\\{(?:[^{}]|\\{[^{}]*\\})*\\})*\\}|[^\\s"\'=<>`{}]+'
 /** An MDX or Vue component tag, possibly spanning several lines. */
@@ -70,72 +70,64 @@ const elements = new Set([
  * block.
  */
 function findStartWithIndent(text: string, start: number): number {
-  const line = text.lastIndexOf('\n', start - 1) + 1
-  const above = text.lastIndexOf('\n', line - 2) + 1
+  const line = findLineStart(text, start)
+  const above = findLineStart(text, line - 1)
   return /^(?: {4,}|\t+)$/.test(text.slice(line, start)) && /^[ \t]*<\/?[A-Z]/.test(text.slice(above, line))
     ? line
     : start
-}
-
-function isInComment(text: string, offset: number): boolean {
-  return text.lastIndexOf('<!--', offset) > text.lastIndexOf('-->', offset)
 }
 
 /**
  * Removes component tags, keeping their children and any title or text prop. `Vec<String>` and `<your-token>` stay
  * text, because they have no closing tag and no props.
  */
-function getComponentEdits(
-  text: string,
-  codeAt: (offset: number) => number | undefined,
-  collected: CollectedContent,
-): TextEdit[] {
-  const files = new Map(
-    [...text.matchAll(RE_IMPORT)].map(([, name, path]) => [name!, path!.replace(/^@site\//, '/')] as const),
-  )
-  const lineAt = createLineLookup(text)
-  let names: string[] = []
+function getComponentEdits({ text, codeAt, lineAt, collected }: TagContext): TextEdit[] {
+  const codeWithoutTagsAt = createCodeLookupWithoutTags(text, codeAt)
+  const files = new Map([...text.matchAll(RE_IMPORT)].map(([, name, path]) => [name!, path!.replace(/^@site\//, '/')]))
   const closed = new Set([...text.matchAll(/<\/([A-Z][\w.-]*)\s*>/gi)].map(([, name]) => name!))
   const opened = new Set([...text.matchAll(/<([A-Z][\w.-]*)/gi)].map(([, name]) => name!))
+  let tabNames: string[] = []
+
   return [...text.matchAll(RE_COMPONENT)].flatMap((match): TextEdit[] => {
-    const {
-      0: { length },
-      1: slash,
-      2: name = '',
-      3: attributes = '',
-      4: isSelfClosing,
-      index,
-    } = match
-    const start = findStartWithIndent(text, index)
-    // All-uppercase names are old-style HTML.
-    const isElement =
-      elements.has(name) || (/^[A-Z][A-Z0-9]*$/.test(name) && (name.length === 1 || elements.has(name.toLowerCase())))
+    const [tag, slash, name = '', attributes = '', isSelfClosing] = match
     const isUsed = slash ? opened.has(name) : isSelfClosing || /=/.test(attributes) || closed.has(name)
-    if (isElement || !isUsed || codeAt(index) !== undefined) return []
-    const end = index + length
-    const alone = isAloneOnLine(text, start, end)
+    if (isElement(name) || !isUsed || codeWithoutTagsAt(match.index) !== undefined) return []
+
+    const start = findStartWithIndent(text, match.index)
+    const end = match.index + tag.length
+    const isAlone = isAloneOnLine(text, start, end)
     const replaceWith = (replacement: string): TextEdit[] => [{ start, end, replacement }]
-    if (slash) return replaceWith(alone && RE_PANE_GROUP.test(name) ? PANES_END : '')
-    const file = files.get(name)
-    if (file !== undefined && isSelfClosing && alone)
-      return replaceWith(collectInclude(collected, { address: file, tag: match[0], line: lineAt(start) }))
+    if (slash) return replaceWith(isAlone && RE_PANE_GROUP.test(name) ? PANES_END : '')
+
+    const line = lineAt(start)
+    const address = files.get(name)
+    if (address !== undefined && isSelfClosing && isAlone)
+      return replaceWith(collectInclude(collected, { address, tag, line }))
+
     const args = parseTagArguments(attributes)
     const message = describePodiumTag(name, args)
-    if (message && !isInComment(text, index)) collected.componentProblems.push({ line: lineAt(start), message })
-    const named = { ...args, bare: [] }
+    if (message && !isInHtmlComment(text, match.index)) collected.componentProblems.push({ line, message })
+
     const image = getTagImage(args)
     if (image !== undefined) return replaceWith(image)
-    const after = text.slice(end, end + 200)
     if (isSelfClosing)
-      return replaceWith((alone ? getTagSentences(named).join(' ') : '') || (getTagInlineText(name, named) ?? ''))
-    names = RE_PANE_GROUP.test(name) ? getTabNames(args) : names
-    if (RE_PANE.test(name) && alone)
-      return replaceWith(formatPaneStart(getTagTitle(named) ?? args.named.get('value') ?? names.shift() ?? ''))
-    const opensLine = text.slice(text.lastIndexOf('\n', start - 1) + 1, start).trim() === ''
-    const title = opensLine && !RE_PANE_GROUP.test(name) ? getTagTitle(named) : undefined
+      return replaceWith((isAlone ? getTagSentences(args).join(' ') : '') || (getTagInlineText(name, args) ?? ''))
+
+    if (RE_PANE_GROUP.test(name)) tabNames = getTabNames(args)
+    if (RE_PANE.test(name) && isAlone)
+      return replaceWith(formatPaneStart(getTagTitle(args) ?? args.named.get('value') ?? tabNames.shift() ?? ''))
+
+    const opensLine = getLinePrefix(text, start).trim() === ''
+    const title = opensLine && !RE_PANE_GROUP.test(name) ? getTagTitle(args) : undefined
     if (title === undefined) return replaceWith('')
-    return replaceWith(alone ? formatBoldTitle(title, after) : `**${title}** `)
+    return replaceWith(isAlone ? formatBoldTitle(title, text.slice(end, end + 200)) : `**${title}** `)
   })
+}
+
+/** All-uppercase names are old-style HTML. */
+function isElement(name: string): boolean {
+  const isUppercase = /^[A-Z][A-Z0-9]*$/.test(name)
+  return elements.has(name) || (isUppercase && (name.length === 1 || elements.has(name.toLowerCase())))
 }
 
 const RE_LONE_TAG = /^[ \t]*<\/?[A-Z][^<>\n]*>[ \t]*$/gm
@@ -146,10 +138,7 @@ const RE_LONE_TAG = /^[ \t]*<\/?[A-Z][^<>\n]*>[ \t]*$/gm
  * @param body Markdown
  * @param inCode the code lookup for the text with its tags
  */
-function createCodeLookupWithoutTags(
-  body: string,
-  inCode: (offset: number) => number | undefined,
-): (offset: number) => number | undefined {
+function createCodeLookupWithoutTags(body: string, inCode: SpanLookup): SpanLookup {
   const bare = body.replace(RE_LONE_TAG, tag => ' '.repeat(tag.length))
   const inBare = bare === body ? inCode : createCodeLookup(bare, 'parsed')
   return offset => (inBare(offset) === undefined ? undefined : inCode(offset))
@@ -162,7 +151,7 @@ const RE_IMPORT_LINE = /^(?:import\s(?:.+\sfrom\s+)?|export\s.+\sfrom\s+)(['"])[
 /** MDX, and Markdown with Vue components. */
 export const mdx: Dialect = {
   blocks: [{ detect: RE_INDENTED_COMPONENT, rewrite: outdentComponentContent }],
-  tags: (text, codeAt, collected) => getComponentEdits(text, createCodeLookupWithoutTags(text, codeAt), collected),
+  tags: getComponentEdits,
   line({ line, lines, at }) {
     if (RE_SCRIPT.test(line) && (lines[at - 1] ?? '').trim() === '') {
       for (let i = at + 1; i < lines.length && lines[i]!.trim() !== ''; i++) lines[i] = ''

@@ -1,4 +1,4 @@
-import type { Dialect } from './dialect.ts'
+import type { Dialect, LineContext } from './dialect.ts'
 import { parseTagArguments } from './shared/tag-arguments.ts'
 
 /** Microsoft Learn extensions: `:::image source="a.png" alt-text="A":::`, `[!VIDEO https://…]`. */
@@ -13,8 +13,7 @@ const RE_COLUMN_END = /^[ \t]*:{3}column-end:{3}[ \t]*$/
  * Converts a Microsoft Learn line, or returns undefined. Outdents a column's content in `lines`, so that it isn't
  * parsed as code.
  */
-function convertLearnLine(lines: string[], at: number, outdented: Set<number>): string | undefined {
-  const line = lines[at]!
+function convertLearnLine({ line, lines, at, outdented }: LineContext): string | undefined {
   const [, indent = '', attributes] = RE_IMAGE.exec(line) ?? []
   if (attributes !== undefined) {
     const { named } = parseTagArguments(attributes)
@@ -33,5 +32,5 @@ function convertLearnLine(lines: string[], at: number, outdented: Set<number>): 
 
 /** Microsoft Learn pages. */
 export const microsoftLearn: Dialect = {
-  line: ({ lines, at, outdented }) => convertLearnLine(lines, at, outdented),
+  line: convertLearnLine,
 }

@@ -1,7 +1,8 @@
 import type { Dialect, LineContext } from './dialect.ts'
-import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
+import { PANES_END } from '../../model/sentinel-characters.ts'
 import { isInHeading } from './dialect.ts'
-import { formatPaneStart, formatTitleLine } from './shared/pane-markers.ts'
+import { getTextBelow } from './shared/lines.ts'
+import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/pane-markers.ts'
 
 /** `!!! note "Title"` or `=== "Tab"`, followed by indented content. */
 const RE_INDENTED = /^([ \t]*)(!!!|\?\?\?\+?|===[!+]?)(?![=!?])(.*)$/
@@ -57,12 +58,8 @@ function convertSlashBlock({ line, lines, at }: LineContext): string | undefined
 }
 
 /** Whether a `///` line closes the last tab of a group. */
-function isLastSlash(lines: string[], i: number): boolean {
-  const next = lines.slice(i + 1, i + 6).find(line => line.trim() !== '') ?? ''
-  return (
-    !/^[ \t]*\/{3,}[ \t]*tab\b/.test(next) &&
-    lines.slice(Math.max(0, i - 60), i).some(above => above.includes(PANE_START))
-  )
+function isLastSlash(lines: string[], at: number): boolean {
+  return !/^[ \t]*\/{3,}[ \t]*tab\b/.test(getTextBelow(lines, at)) && isBelowPane(lines, at)
 }
 
 /** Outdents a block's content to the block's own level. Returns the index of the first line after it. */

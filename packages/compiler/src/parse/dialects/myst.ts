@@ -1,11 +1,13 @@
 import type { List, ListItem } from 'mdast'
 import type { Fence } from '../scanner/visit-fences.ts'
-import type { Dialect, PrivateIds } from './dialect.ts'
+import type { BlockContext, Dialect } from './dialect.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
 import { formatCaptionedImage } from './shared/captioned-image.ts'
 import { formatContainerOpening } from './shared/fences.ts'
+import { formatTable } from './shared/format-table.ts'
+import { getTextBelow } from './shared/lines.ts'
 
 /** Detects MyST directives, as used by Jupyter Book and Sphinx: ```` ```{note} ````. */
 const RE_MYST = /^[ \t]*(?:`{3,}|~{3,}|:{3,})\{[a-z][\w:-]*\}/m
@@ -33,7 +35,7 @@ const RE_LABELLED = /^(?:solution|exercise)$/
 const RE_PANE_GROUP = /^(?:tab-set|tab-item|grid|grid-item-card|card)$/
 
 /** Converts admonitions, code, math, tables and images to Markdown, preserving line numbers. */
-function convertMyst(text: string, privateIds: PrivateIds): string {
+function convertMyst(text: string, { privateIds }: BlockContext): string {
   const lines = text.split('\n')
   const titles = new Map([...findTargetTitles(lines)].filter(([id]) => !privateIds.has(id)))
   const code = new Set<number>()
@@ -129,8 +131,7 @@ function convertListTable(lines: string[]): string[] {
   const rows = (list?.children ?? []).map(({ children }) =>
     children.flatMap(cells => (cells.type === 'list' ? cells.children : [])),
   )
-  const tableLines = rows.map(cells => `| ${cells.map(cell => convertCell(cell, text)).join(' | ')} |`)
-  return tableLines.length > 0 ? [tableLines[0]!, `|${' --- |'.repeat(rows[0]!.length)}`, ...tableLines.slice(1)] : []
+  return rows.length > 0 ? formatTable(rows.map(cells => cells.map(cell => convertCell(cell, text)))) : []
 }
 
 /** Puts an item's content on one line for a table cell. Code lines are separated by `<br>`. */
@@ -156,8 +157,7 @@ function findTargetTitles(lines: string[]): Map<string, string> {
   return new Map(
     lines.flatMap((line, at) => {
       const [, name] = RE_TARGET.exec(line) ?? []
-      const [, title] =
-        /^#{1,6}[ \t](.+)$/.exec(lines.slice(at + 1, at + 4).find(next => next.trim() !== '') ?? '') ?? []
+      const [, title] = /^#{1,6}[ \t](.+)$/.exec(getTextBelow(lines, at, 3)) ?? []
       return name !== undefined && title !== undefined ? [[name, title.trim()] as const] : []
     }),
   )
@@ -180,5 +180,5 @@ function convertRoles(line: string, titles: Map<string, string>): string {
 
 /** MyST, Jupyter Book and Sphinx. */
 export const myst: Dialect = {
-  blocks: [{ detect: RE_MYST, rewrite: (text, _, privateIds) => convertMyst(text, privateIds) }],
+  blocks: [{ detect: RE_MYST, rewrite: convertMyst }],
 }

@@ -2,7 +2,7 @@ import type { Dialect, InlineMatch } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
 import { isInHeading, wrapInElement } from './dialect.ts'
 import { collectInclude } from './shared/collected-content.ts'
-import { isAloneOnLine } from './shared/template-tags.ts'
+import { isAloneOnLine } from './shared/lines.ts'
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
 

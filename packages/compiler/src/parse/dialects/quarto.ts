@@ -1,9 +1,20 @@
 import type { Dialect } from './dialect.ts'
-import { FIGURE_ID, FIGURE_REFERENCE, ID_END } from '../../model/sentinel-characters.ts'
+import {
+  FIGURE_ID,
+  FIGURE_REFERENCE,
+  FORMULA_END,
+  FORMULA_LINE,
+  FORMULA_START,
+  ID_END,
+} from '../../model/sentinel-characters.ts'
 /** Cross-reference prefixes of Quarto and pandoc-crossref: `fig-map`, `sec:intro`. */
 const KIND = '(?:fig|tbl|tab|sec|eq|lst|thm|lem|def|exm|exr|prp|cor)[-:]'
 const LABEL = `${KIND}[\\w:-]*\\w`
 export const RE_CROSS_REFERENCE: RegExp = new RegExp(`^${KIND}`)
+
+/** `{#eq-area}` after a formula, and MyST's `(area)` after a display formula. */
+const FORMULA_ID = String.raw`(?<=[${FORMULA_END}${FORMULA_LINE}])[ \t]*\{#[^{}\n]*\}`
+const FORMULA_LABEL = String.raw`(?<=^[ \t]*(?:${FORMULA_START}\d+${FORMULA_END}|${FORMULA_LINE}))[ \t]*\([\w:-]+\)(?=[ \t]*$)`
 
 /** `fig-queue-length` → `queue length` */
 export function humanizeId(id: string): string {
@@ -70,11 +81,6 @@ export const quarto: Dialect = {
       pattern: /(?<![\w@./\\[;-])@([a-z]\w*(?:18|19|20)\d\d[a-z]?)\b(?![^[\]\n]{0,200}\])/gi,
       replace: ({ match: [, key], text }) => (hasCitations(text) ? key : undefined),
     },
-    // Equation labels, including MyST's.
-    {
-      pattern:
-        /(?<=[\uFDD3\uFDD4])[ \t]*\{#[^{}\n]*\}|(?<=^[ \t]*(?:\uFDD2\d+\uFDD3|\uFDD4))[ \t]*\([\w:-]+\)(?=[ \t]*$)/gm,
-      replace: () => '',
-    },
+    { pattern: new RegExp(`${FORMULA_ID}|${FORMULA_LABEL}`, 'gm'), replace: () => '' },
   ],
 }

@@ -1,14 +1,15 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { Dialect } from './dialect.ts'
+import type { CodeLineTest } from '../scanner/find-code.ts'
+import type { BlockContext, Dialect } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { isAloneOnLine } from './shared/lines.ts'
 import { formatPaneStart } from './shared/pane-markers.ts'
-import { isAloneOnLine } from './shared/template-tags.ts'
 
 /**
  * Detects remark.js and xaringan slides by their properties and content classes. Their speaker notes are handled in
- * `speaker/`.
+ * `speaker-notes/`.
  */
 const RE_REMARK = /^(?:\?{3}[ \t]*$|class:[ \t]\w|\.[a-z][\w-]*\[)/m
 
@@ -20,7 +21,7 @@ const RE_PANE = /^\.(?:pull-(?:left|right)|(?:left|right)(?:-column|-\d+)?|colum
 const MAX_CLASS_CONTENT_LENGTH = 5000
 
 /** Strips the layout syntax of remark.js and xaringan. */
-function convertRemarkSlides(text: string, isCode: (line: number) => boolean): string {
+function convertRemarkSlides(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
   if (!lines.some((line, at) => RE_RULE.test(line) && !isCode(at))) return text
   lines.forEach((line, at) => {
@@ -39,7 +40,7 @@ function blankProperties(lines: string[], from: number): void {
 }
 
 /** `.red[text]` → text. Column classes become panes. */
-function unwrapContentClasses(text: string, isCode: (line: number) => boolean): string {
+function unwrapContentClasses(text: string, isCode: CodeLineTest): string {
   const lineAt = createLineLookup(text)
   const ends = matchBrackets(text)
   const edits = [...text.matchAll(RE_CLASS)].flatMap(({ 0: opening, index }): TextEdit[] => {

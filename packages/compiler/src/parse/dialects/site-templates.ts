@@ -1,11 +1,12 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { Dialect } from './dialect.ts'
+import type { Span } from '../scanner/spans.ts'
+import type { Dialect, TagContext } from './dialect.ts'
 import type { CollectedContent } from './shared/collected-content.ts'
-import type { ClosingTag, TemplateTag } from './shared/template-tags.ts'
+import type { TemplateTag } from './shared/template-tags.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
-import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseInclude } from '../includes/parse-include.ts'
-import { collectFootnote, collectInclude } from './shared/collected-content.ts'
+import { collectFootnote, collectInclude, omitTag } from './shared/collected-content.ts'
+import { findLineStart, getLinePrefix, isAloneOnLine } from './shared/lines.ts'
 import { formatBoldTitle, formatPaneStart } from './shared/pane-markers.ts'
 import {
   getTabNames,
@@ -18,7 +19,7 @@ import {
   getWrapperTitle,
   parseTagArguments,
 } from './shared/tag-arguments.ts'
-import { createClosingTagLookup, isAloneOnLine, parseInnerArguments, RE_TEMPLATE_TAG } from './shared/template-tags.ts'
+import { createClosingTagLookup, parseInnerArguments, RE_TEMPLATE_TAG } from './shared/template-tags.ts'
 
 const RE_NAME = /^(\/?)\s*([\w.][\w./-]*)/
 const RE_CODE_NAME =
@@ -36,101 +37,96 @@ const RE_INCLUDE_NAME =
 /** Variables that only the site's templates can resolve. */
 const RE_VARIABLE =
   /^(?:site|page|include|config|params|section|post|layout|jekyll|paginator|macros|resource|baseurl|base_url|root_url|\.Site|\.Page)\b/
+/** What follows a pane's `{{ end }}` if its group goes on. */
+const RE_NEXT_PANE = /^\s*\{\{-?\s*(?:tab|col|card|end)/i
+/** The text before a tag in a link's destination or an attribute. */
+const RE_URL_START = /(?:\]\(\s*|=["'])[^\s"')]*$/
 const VIDEOS: Record<string, string> = { youtube: 'https://youtu.be/', vimeo: 'https://vimeo.com/' }
+
+/** A tag and its offsets, before its name is known. */
+type FoundTag = Span & Pick<TemplateTag, 'tag' | 'line' | 'isAlone'>
+
+/** What replaces the tags of a wrapper whose content isn't Markdown. */
+interface VerbatimDelimiters {
+  opens: string
+  closes: string
+  isDropped?: boolean
+}
 
 /**
  * Converts template tags to Markdown, preserving line numbers. Wrappers are replaced by a bold title and their content,
  * figures by images, highlighted code by fences, and file references by includes. An inline tag's text stays in place
- * or, if it is long, becomes a footnote.
- * @param text Markdown
- * @param codeAt returns the end of the code containing an offset; in code only `raw` tags are removed
- * @param collected receives footnotes, includes and unsupported tags
+ * or, if it is long, becomes a footnote. In code, only `raw` tags are removed.
  */
-function getTemplateTagEdits(
-  text: string,
-  codeAt: (offset: number) => number | undefined,
-  collected: CollectedContent,
-): TextEdit[] {
-  const edits: TextEdit[] = []
-  const replace = (start: number, end: number, replacement: string) => void edits.push({ start, end, replacement })
+function getTemplateTagEdits(context: TagContext): TextEdit[] {
+  const { text, codeAt, lineAt, collected } = context
   const findClosing = createClosingTagLookup(text)
-  const lineAt = createLineLookup(text)
+  const edits: TextEdit[] = []
   let skipTo = 0
-  let names: string[] = []
-  for (const match of text.matchAll(RE_TEMPLATE_TAG)) {
-    const start = match.index
-    const end = start + match[0].length
+  let tabNames: string[] = []
+
+  for (const { 0: tag, 1: short, 2: liquid, 3: output, index: start } of text.matchAll(RE_TEMPLATE_TAG)) {
     if (start < skipTo) continue
-    const [rawTag, short, liquid, value] = match
-    const inner = (short ?? liquid ?? '').replace(/^-|-$/g, '').trim()
-    const [opening = '', slash, name] = RE_NAME.exec(inner) ?? []
+
+    const end = start + tag.length
+    const replaceWith = (replacement: string) => edits.push({ start, end, replacement })
+    const inner = stripTrimMarkers(short ?? liquid ?? '')
+    const [opening = '', slash, name = ''] = RE_NAME.exec(inner) ?? []
     if (codeAt(start) !== undefined) {
-      if (/^(?:end)?raw$/.test(name ?? '')) replace(start, end, '')
+      if (name === 'raw' || name === 'endraw') replaceWith('')
       continue
     }
-    const alone = isAloneOnLine(text, start, end)
-    const reportOmitted = () => {
-      collected.omittedTags.push({ tag: rawTag, line: lineAt(start) })
-      return ''
-    }
-    if (name === undefined) {
-      const endsPanes =
-        /^-?\s*end\b/.test(value ?? '') &&
-        alone &&
-        !/^\s*\{\{-?\s*(?:tab|col|card|end)/i.test(text.slice(end, end + 200))
-      if (value === undefined || endsPanes) {
-        replace(start, end, endsPanes ? PANES_END : '')
-        continue
-      }
-      const expression = value.replace(/^-|-$/g, '').trim()
-      const isVisible = isVisibleText(text, start, end)
-      const replacement = convertOutputTag(
-        expression,
-        rawTag,
-        alone,
-        lineAt(start),
-        collected,
-        isVisible,
-        reportOmitted,
-      )
-      if (replacement !== undefined) replace(start, end, replacement)
+
+    const found: FoundTag = { tag, start, end, line: lineAt(start), isAlone: isAloneOnLine(text, start, end) }
+    if (output !== undefined) {
+      const replacement = convertOutputTag(output, found, context)
+      if (replacement !== undefined) replaceWith(replacement)
       continue
     }
-    if (slash === '/' || name.startsWith('end')) {
-      replace(start, end, RE_PANE_GROUP.test(name.replace(/^end_?/, '')) && alone ? PANES_END : '')
+    if (name === '' || slash === '/' || name.startsWith('end')) {
+      replaceWith(found.isAlone && RE_PANE_GROUP.test(name.replace(/^end_?/, '')) ? PANES_END : '')
       continue
     }
-    const tag: TemplateTag = {
-      name,
-      args: parseInnerArguments(inner.slice(opening.length)),
-      start,
-      end,
-      isAlone: alone,
-      closing: findClosing(name, end),
+
+    const args = parseInnerArguments(inner.slice(opening.length))
+    if (RE_PANE_GROUP.test(name)) tabNames = getTabNames(args)
+    if (RE_PANE.test(name) && tabNames.length > 0 && getTagTitle(args) === undefined)
+      args.named.set('title', tabNames.shift()!)
+
+    const closing = findClosing(name, end)
+    const isInUrl = RE_URL_START.test(text.slice(Math.max(0, start - 100), start))
+    const template: TemplateTag = { ...found, name, args, isInUrl, content: closing && text.slice(end, end + 200) }
+    const delimiters = closing && getVerbatimDelimiters(template, text.slice(end, closing.start))
+    if (delimiters) {
+      edits.push(...replaceDelimiters(text, found, closing, delimiters))
+      skipTo = closing.end
+    } else {
+      replaceWith(convertTagToMarkdown(template, collected) ?? omitTag(collected, found))
     }
-    names = RE_PANE_GROUP.test(name) ? getTabNames(tag.args) : names
-    if (RE_PANE.test(name) && names.length > 0 && getTagTitle(tag.args) === undefined)
-      tag.args.named.set('title', names.shift()!)
-    const wrapped = tag.closing && getVerbatimDelimiters(text, tag, tag.closing)
-    if (wrapped !== undefined && tag.closing) {
-      replace(start, end, wrapped.opens)
-      // Indent the closing fence like the opening one.
-      const indent = text.slice(text.lastIndexOf('\n', start - 1) + 1, start)
-      const closesAt = text.lastIndexOf('\n', tag.closing.start - 1) + 1
-      const isMoved =
-        alone && closesAt > end && text.slice(closesAt, tag.closing.start).trim() === '' && /^[ \t]*$/.test(indent)
-      replace(
-        isMoved ? closesAt : tag.closing.start,
-        tag.closing.end,
-        isMoved ? indent + wrapped.closes : wrapped.closes,
-      )
-      if (wrapped.isDropped) replace(end, tag.closing.start, '')
-      skipTo = tag.closing.end
-      continue
-    }
-    replace(start, end, convertTagToMarkdown(tag, text, rawTag, lineAt(start), collected) ?? reportOmitted())
   }
   return edits
+}
+
+/** Removes the dashes with which a tag trims the white space around it. */
+function stripTrimMarkers(inner: string): string {
+  return inner.replace(/^-|-$/g, '').trim()
+}
+
+function replaceDelimiters(text: string, opening: FoundTag, closing: Span, delimiters: VerbatimDelimiters): TextEdit[] {
+  const { start, end, isAlone } = opening
+  const { opens, closes, isDropped } = delimiters
+
+  // Indent the closing fence like the opening one.
+  const indent = getLinePrefix(text, start)
+  const lineStart = findLineStart(text, closing.start)
+  const isMoved =
+    isAlone && lineStart > end && getLinePrefix(text, closing.start).trim() === '' && /^[ \t]*$/.test(indent)
+
+  const edits = [
+    { start, end, replacement: opens },
+    isMoved ? { ...closing, start: lineStart, replacement: indent + closes } : { ...closing, replacement: closes },
+  ]
+  return isDropped ? [...edits, { start: end, end: closing.start, replacement: '' }] : edits
 }
 
 /** Converts an MDN link macro such as `{{jsxref("Array.map()", "map()")}}` to its label. Badge macros are dropped. */
@@ -145,7 +141,7 @@ function convertMdnMacro(inner: string): string | undefined {
 
 /** Whether a variable would be visible text, and not part of a URL or the page's own title. */
 function isVisibleText(text: string, start: number, end: number): boolean {
-  const before = text.slice(Math.max(0, text.lastIndexOf('\n', start - 1) + 1, start - 200), start)
+  const before = text.slice(Math.max(findLineStart(text, start), start - 200), start)
   return (
     !/^#{1,6}[ \t]+$|(?:\]\(|\]:[ \t]|=["']?|\/|<)[^\s"')]*$/.test(before) && !/^\/\w/.test(text.slice(end, end + 2))
   )
@@ -155,48 +151,42 @@ function isVisibleText(text: string, start: number, end: number): boolean {
  * Converts an output tag: `{{ "/img/x.png" | relative_url }}` → `/img/x.png`. Site variables are omitted. An unknown
  * expression is a tag if it is alone on its line; inside a sentence it may be the author's text.
  */
-function convertOutputTag(
-  inner: string,
-  rawTag: string,
-  alone: boolean,
-  line: number,
-  collected: CollectedContent,
-  isWord: boolean,
-  reportOmitted: () => string,
-): string | undefined {
+function convertOutputTag(output: string, found: FoundTag, { text, collected }: TagContext): string | undefined {
+  const { tag, start, end, line, isAlone } = found
+  const endsPanes = isAlone && /^-?\s*end\b/.test(output) && !RE_NEXT_PANE.test(text.slice(end, end + 200))
+  if (endsPanes) return PANES_END
+
+  const inner = stripTrimMarkers(output)
   const literal = /^(["'])(.*?)\1\s*(?:\||$)/.exec(inner)
   if (literal) return literal[2]!
-  const inclusion = alone ? parseInclude(rawTag, line) : undefined
+
+  const inclusion = isAlone ? parseInclude(tag, line) : undefined
   if (inclusion) return collectInclude(collected, inclusion)
+
   const [, name = '', rawArgs = ''] = /^(\w+)\((.*)\)$/s.exec(inner) ?? []
   const args = parseTagArguments(rawArgs)
-  if (name && (alone || args.named.size > 0)) {
-    const tag: TemplateTag = { name, args, start: 0, end: 0, isAlone: alone }
-    return convertTagToMarkdown(tag, '', rawTag, line, collected) ?? reportOmitted()
-  }
-  const macroText = alone ? undefined : convertMdnMacro(inner)
+  if (name && (isAlone || args.named.size > 0))
+    return convertTagToMarkdown({ ...found, name, args }, collected) ?? omitTag(collected, found)
+
+  const macroText = isAlone ? undefined : convertMdnMacro(inner)
   if (macroText !== undefined) return macroText
-  if (RE_VARIABLE.test(inner)) return isWord ? reportOmitted() : ''
-  if (!alone) return undefined
+  if (RE_VARIABLE.test(inner)) return isVisibleText(text, start, end) ? omitTag(collected, found) : ''
+  if (!isAlone) return undefined
+
   const [, wrapper = '', title = ''] = /^(\w+)\s+"([^"]+)"/.exec(inner) ?? []
   if (RE_PANE.test(wrapper)) return formatPaneStart(title)
-  return /^(?:end|\/|#)/.test(inner) || RE_PANE_GROUP.test(wrapper) ? '' : reportOmitted()
+  return /^(?:end|\/|#)/.test(inner) || RE_PANE_GROUP.test(wrapper) ? '' : omitTag(collected, found)
 }
 
 /** Returns replacement delimiters for wrappers whose content isn't Markdown: code, math, scripts and raw text. */
-function getVerbatimDelimiters(
-  text: string,
-  { name, args, end, isAlone: alone }: TemplateTag,
-  closing: ClosingTag,
-): { opens: string; closes: string; isDropped?: boolean } | undefined {
+function getVerbatimDelimiters({ name, args, isAlone }: TemplateTag, inner: string): VerbatimDelimiters | undefined {
   if (name === 'raw') return { opens: '', closes: '' }
   if (/^(?:java)?script$/i.test(name)) return { opens: '', closes: '', isDropped: true }
-  if (!RE_MATH_NAME.test(name) && !RE_CODE_NAME.test(name)) return undefined
-  const inner = text.slice(end, closing.start)
   if (RE_MATH_NAME.test(name) && !/\$|\\[([]/.test(inner))
-    return alone ? { opens: '$$', closes: '$$' } : { opens: '$', closes: '$' }
+    return isAlone ? { opens: '$$', closes: '$$' } : { opens: '$', closes: '$' }
   if (!RE_CODE_NAME.test(name) || /^\s*(?:```|~~~)/m.test(inner)) return undefined
   if (!inner.includes('\n')) return { opens: '`` ', closes: ' ``' }
+
   const fence = '`'.repeat(Math.max(3, ...[...inner.matchAll(/`+/g)].map(([run]) => run.length + 1)))
   const language =
     name === 'mermaid'
@@ -218,14 +208,8 @@ function getVideoLink(name: string, { named, positional }: TemplateTag['args']):
 }
 
 /** Converts a tag to Markdown. Returns undefined if only the site can render it. */
-export function convertTagToMarkdown(
-  { name, args, start, end, closing, isAlone: alone }: TemplateTag,
-  text: string,
-  rawTag: string,
-  line: number,
-  collected: CollectedContent,
-): string | undefined {
-  const isInUrl = /(?:\]\(\s*|=["'])[^\s"')]*$/.test(text.slice(Math.max(0, start - 100), start))
+export function convertTagToMarkdown(template: TemplateTag, collected: CollectedContent): string | undefined {
+  const { name, args, tag, line, isAlone, isInUrl, content } = template
   if (isInUrl && name === 'param') return ''
   // Hexo's link tags put the label after the page name.
   if (!isInUrl && /link$/i.test(name) && args.positional.length > 1) {
@@ -235,32 +219,29 @@ export function convertTagToMarkdown(
   if (isInUrl || RE_URL_NAME.test(name))
     return encodeURI(args.positional.filter(value => !RE_IGNORED_NAME.test(value)).join(' ')).replace(/[()]/g, '')
   if (RE_IGNORED_NAME.test(name) || RE_PANE_GROUP.test(name)) return ''
+
   const image = getTagImage(args) ?? getVideoLink(name, args)
   if (image !== undefined) return image
-  if (RE_PANE.test(name) && alone) return formatPaneStart(getTagTitle(args) ?? '')
-  if (closing) {
+  if (RE_PANE.test(name) && isAlone) return formatPaneStart(getTagTitle(args) ?? '')
+
+  if (content !== undefined) {
     const title = getWrapperTitle(name, args)
     if (title === undefined) return ''
-    return alone ? formatBoldTitle(title, text.slice(end, end + 200)) : `${title} `
+    return isAlone ? formatBoldTitle(title, content) : `${title} `
   }
-  const page = alone ? getTagUrl(args) : undefined
+
+  const page = isAlone ? getTagUrl(args) : undefined
   if (page !== undefined) return `<${page}>`
+
   const file = getTagFile(args)
-  if (file !== undefined && (alone || RE_INCLUDE_NAME.test(name)) && !/\.html?$/i.test(file)) {
-    return collectInclude(
-      collected,
-      {
-        address: file,
-        lang: args.named.get('lang') ?? args.named.get('language') ?? args.named.get('syntax'),
-        tag: rawTag,
-        line,
-      },
-      alone,
-    )
+  if (file !== undefined && (isAlone || RE_INCLUDE_NAME.test(name)) && !/\.html?$/i.test(file)) {
+    const lang = args.named.get('lang') ?? args.named.get('language') ?? args.named.get('syntax')
+    return collectInclude(collected, { address: file, lang, tag, line }, isAlone)
   }
+
   const sentences = getTagSentences(args).join(' ')
   const word = getTagInlineText(name, args)
-  if (alone || sentences === '') return sentences || word
+  if (isAlone || sentences === '') return sentences || word
   return word !== undefined && word.length <= 40 ? word : collectFootnote(collected, sentences)
 }
 
@@ -270,9 +251,6 @@ const RE_UNKNOWN = /^[ \t]*(?:<%.*%>|\[%.*%\]|\{\{\{.*\}\}\}|\{!.*!\})[ \t]*$/
 /** Template tags of Hugo, Zola, Jekyll, Hexo, Eleventy and similar generators. */
 export const siteTemplates: Dialect = {
   tags: getTemplateTagEdits,
-  line({ line, at, collected }) {
-    if (!RE_UNKNOWN.test(line)) return undefined
-    collected.omittedTags.push({ tag: line.trim(), line: at })
-    return ''
-  },
+  line: ({ line, at, collected }) =>
+    RE_UNKNOWN.test(line) ? omitTag(collected, { tag: line.trim(), line: at }) : undefined,
 }

@@ -1,4 +1,4 @@
-import type { Dialect } from './dialect.ts'
+import type { BlockContext, Dialect } from './dialect.ts'
 /** Keys of Slidev's per-slide front matter. */
 export const RE_FRONTMATTER_KEY =
   /^(?:layout|title|class|clicks|transition|background|backgroundSize|image|src|level|hideInToc|routeAlias|zoom|disabled|hide|preload|dragPos)[ \t]*:/
@@ -7,7 +7,7 @@ export const RE_FRONTMATTER_KEY =
  * Converts per-slide front matter, which Markdown would parse as a heading, to directives on the same lines.
  * `convertSlidevPages` then replaces those that Podium doesn't have.
  */
-function convertSlideFrontmatter(text: string, isCode: (line: number) => boolean): string {
+function convertSlideFrontmatter(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
   for (let i = 0; i < lines.length; i++) {
     if (!/^---\s*$/.test(lines[i]!) || isCode(i) || !RE_FRONTMATTER_KEY.test(lines[i + 1] ?? '')) continue

@@ -44,9 +44,13 @@ export function parseName(text: string): ParsedValue<string> {
 }
 
 /** A section's ID, which may be pasted with the rest of its URL. */
+export function extractId(text: string): string {
+  return text.replace(/^.*[#/]|\?.*$/g, '')
+}
+
 export function parseId(text: string): ParsedValue<string> {
   const { value, length } = readToken(text)
-  const id = value.replace(/^.*[#/]|\?.*$/g, '')
+  const id = extractId(value)
   return id ? { value: id, length } : { length, problem: "needs a section's ID after it, such as after two-layers" }
 }
 

@@ -9,26 +9,17 @@ const RE_YEAR_LAST = /^(\d{1,2})([./-])(\d{1,2})\2(\d{4})(?!\d)/
 const LANGUAGES = ['en', 'fr', 'de', 'es', 'it', 'pt', 'nl']
 let months: Map<string, number> | undefined
 
-/** Looks up a long or short month name. The table is built on first use. */
+/** Lists a language's long and short month names, with their numbers. */
+function listMonths(language: string): [name: string, number: number][] {
+  return (['long', 'short'] as const).flatMap(month => {
+    const formatter = new Intl.DateTimeFormat(language, { month, timeZone: 'UTC' })
+    const names = Array.from({ length: 12 }, (_, index) => formatter.format(Date.UTC(2024, index, 15)))
+    return names.map((name, index): [string, number] => [name.replace(/\.$/, '').toLowerCase(), index + 1])
+  })
+}
+
 function getMonthNumber(name: string): number | undefined {
-  months ??= new Map(
-    LANGUAGES.flatMap(language =>
-      (['long', 'short'] as const).flatMap(month => {
-        const format = new Intl.DateTimeFormat(language, { month, timeZone: 'UTC' })
-        return Array.from(
-          { length: 12 },
-          (_, i) =>
-            [
-              format
-                .format(Date.UTC(2024, i, 15))
-                .replace(/\.$/, '')
-                .toLowerCase(),
-              i + 1,
-            ] as const,
-        )
-      }),
-    ),
-  )
+  months ??= new Map(LANGUAGES.flatMap(listMonths))
   return months.get(name.toLowerCase())
 }
 

@@ -1,6 +1,8 @@
-import type { Extends } from '../../model/article-meta.ts'
-import type { FrontmatterBlock } from './find-frontmatter.ts'
+import type { ArticleMeta } from '../../model/article-meta.ts'
+import type { FrontmatterFields } from './fields.ts'
 import { closestMatch } from 'leven'
+import { extractId } from '../directives/value-parsers.ts'
+import { findKeyLine } from './fields.ts'
 
 /** Site generators have an `extends` key too, so any other value is ignored. */
 const BASE_NAMES = ['kubernetes']
@@ -18,25 +20,24 @@ export function listHideNames(hide: unknown): string[] {
 }
 
 /** Reads `extends:` and `hide:`. A value that is nearly the name of a base article yields `misspeltExtends`. */
-export function readExtends(
-  { extends: value, hide }: Record<string, unknown>,
-  fence: FrontmatterBlock,
-  findKeyLine: (key: string) => number,
-): { extends?: Extends; misspeltExtends?: { line: number; message: string } } {
+export function readExtends(fields: FrontmatterFields): Pick<ArticleMeta, 'extends' | 'misspeltExtends'> {
+  const { extends: value, hide } = fields.data
   if (typeof value !== 'string') return {}
-  const [name, line] = [value.trim().toLowerCase(), findKeyLine('extends')]
+
+  const name = value.trim().toLowerCase()
+  const line = findKeyLine(fields, 'extends')
   if (!BASE_NAMES.includes(name)) {
     const closest = closestMatch(name, BASE_NAMES, { maxDistance: 2 })
     const message = `front matter: extends: ${value} has no effect. Did you mean "${closest}"?`
     return closest ? { misspeltExtends: { line, message } } : {}
   }
-  const first = findKeyLine('hide')
-  const lines = fence.raw.split('\n').slice(first - fence.firstLine)
-  // An ID may be pasted with the rest of its URL.
+
+  const first = findKeyLine(fields, 'hide')
+  const lines = fields.fence.raw.split('\n').slice(first - fields.fence.firstLine)
   const ids = [hide ?? []]
     .flat()
     .flatMap(item => (typeof item === 'string' ? item.split(/[\s,]+/) : JSON.stringify(item)))
-    .map(text => text.replace(/^.*[#/]|\?.*$/g, ''))
+    .map(extractId)
     .filter(Boolean)
   const findLine = (id: string) => lines.findIndex(text => text.split(/[^\w-]+/).includes(id))
   return { extends: { name, line, hide: ids.map(id => ({ id, line: first + Math.max(0, findLine(id)) })) } }

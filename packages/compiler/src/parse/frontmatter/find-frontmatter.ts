@@ -1,4 +1,5 @@
 import { ArticleError } from '../../model/diagnostics.ts'
+import { COMMENT_PATTERN } from '../../model/html-comments.ts'
 import { parseEmailHeader } from './email-header.ts'
 
 /** The location and raw text of the frontmatter. Lines are 1-based. */
@@ -29,39 +30,64 @@ const RE_ARTICLE_KEY =
 export function findFrontmatter(lines: string[], file: string): FrontmatterBlock | undefined {
   const first = lines.findIndex(line => line.trim() !== '')
   if (first < 0) return undefined
+
   const opening = lines[first]!.trim()
-  const next = lines[first + 1] ?? ''
-  if (opening === '+++') {
-    const close = lines.findIndex((line, i) => i > first && line.trimEnd() === '+++')
-    if (close > 0)
-      return { kind: 'TOML', raw: lines.slice(first + 1, close).join('\n'), firstLine: first + 2, bodyLine: close + 2 }
-    if (next.trim() === '' || !RE_TOML_LINE.test(next)) return undefined
-    throw new ArticleError(file, first + 1, 'the front matter opened by +++ is never closed: add a line +++ after it')
-  }
-  if (/^---\s*$/.test(lines[first]!)) {
-    const close = lines.findIndex((line, i) => i > first && /^(?:---|\.\.\.)\s*$/.test(line))
-    const firstKey = lines.slice(first + 1).find(line => line.trim() !== '') ?? ''
-    const empty = close === first + 1 && lines.slice(close + 1).some(line => line.trim() !== '')
-    if (!RE_YAML_FIRST.test(firstKey) && !empty) return undefined
-    if (close > 0)
-      return { kind: 'YAML', raw: lines.slice(first + 1, close).join('\n'), firstLine: first + 2, bodyLine: close + 2 }
-    throw new ArticleError(file, first + 1, 'the front matter opened by --- is never closed: add a line --- after it')
-  }
-  // JSON is YAML too.
-  const brace =
-    opening === '{' && /^\s*"[\w-]+"\s*:/.test(next)
-      ? lines.findIndex((line, i) => i > first && line.trimEnd() === '}')
-      : -1
-  if (brace > 0)
-    return { kind: 'YAML', raw: lines.slice(first, brace + 1).join('\n'), firstLine: first + 1, bodyLine: brace + 2 }
+  if (opening === '+++') return findFencedToml(lines, first, file)
+  if (/^---\s*$/.test(lines[first]!)) return findFencedYaml(lines, first, file)
   if (RE_BARE_TOML.test(opening)) return findUnfencedToml(lines, first)
+
   return (
+    findJson(lines, first) ??
     findTitleBlock(lines, first) ??
     parseEmailHeader(lines, first) ??
     findUnfencedKeys(lines, first) ??
     findBelowComments(lines) ??
     findBelowTitle(lines, first)
   )
+}
+
+/** Returns the first line below `open` that is one of the fences, or -1. */
+function findClosingFence(lines: string[], open: number, ...fences: string[]): number {
+  return lines.findIndex((line, index) => index > open && fences.includes(line.trimEnd()))
+}
+
+/** `open` and `close` are the 0-based lines of the fences. */
+function createFencedBlock(fence: string, lines: string[], open: number, close: number): FrontmatterBlock {
+  const kind = fence.startsWith('+') ? 'TOML' : 'YAML'
+  return { kind, raw: lines.slice(open + 1, close).join('\n'), firstLine: open + 2, bodyLine: close + 2 }
+}
+
+function createUnclosedError(file: string, open: number, fence: string): ArticleError {
+  const message = `the front matter opened by ${fence} is never closed: add a line ${fence} after it`
+  return new ArticleError(file, open + 1, message)
+}
+
+function findFencedToml(lines: string[], first: number, file: string): FrontmatterBlock | undefined {
+  const close = findClosingFence(lines, first, '+++')
+  if (close > 0) return createFencedBlock('+++', lines, first, close)
+
+  const next = lines[first + 1] ?? ''
+  if (next.trim() === '' || !RE_TOML_LINE.test(next)) return undefined
+  throw createUnclosedError(file, first, '+++')
+}
+
+function findFencedYaml(lines: string[], first: number, file: string): FrontmatterBlock | undefined {
+  const close = findClosingFence(lines, first, '---', '...')
+  const firstKey = lines.slice(first + 1).find(line => line.trim() !== '') ?? ''
+  const isEmpty = close === first + 1 && lines.slice(close + 1).some(line => line.trim() !== '')
+  if (!RE_YAML_FIRST.test(firstKey) && !isEmpty) return undefined
+
+  if (close < 0) throw createUnclosedError(file, first, '---')
+  return createFencedBlock('---', lines, first, close)
+}
+
+/** JSON is YAML too. */
+function findJson(lines: string[], first: number): FrontmatterBlock | undefined {
+  if (lines[first]!.trim() !== '{' || !/^\s*"[\w-]+"\s*:/.test(lines[first + 1] ?? '')) return undefined
+
+  const close = findClosingFence(lines, first, '}')
+  if (close < 0) return undefined
+  return { kind: 'YAML', raw: lines.slice(first, close + 1).join('\n'), firstLine: first + 1, bodyLine: close + 2 }
 }
 
 /** Pandoc's title block: up to three paragraphs, each after a %, for the title, the authors and the date. */
@@ -109,8 +135,10 @@ function findUnfencedKeys(lines: string[], first: number): FrontmatterBlock | un
 }
 
 /** Comments of HTML, Obsidian, MDX, Jinja and Markdown itself, up to an opening fence. */
-const RE_LEADING_COMMENT =
-  /\s*(?:<!--[\s\S]*?-->|%%[\s\S]*?%%|\{\/\*[\s\S]*?\*\/\}|\{#[\s\S]*?#\}|\[(?:\/\/|comment)\]:.*)/gy
+const RE_LEADING_COMMENT = new RegExp(
+  String.raw`\s*(?:${COMMENT_PATTERN}|%%[\s\S]*?%%|\{/\*[\s\S]*?\*/\}|\{#[\s\S]*?#\}|\[(?://|comment)\]:.*)`,
+  'gy',
+)
 const RE_KEY_LINE = /^(?:["']?[\w.-]+["']?[ \t]*(?::(?:\s|$)|=)|[\s#[\]]|- |$)/
 /** Such a block hides a Slidev slide, which front matter doesn't. */
 const RE_HIDDEN_SLIDE = /^(?:hide|disabled|exclude):[ \t]*true/
@@ -122,17 +150,16 @@ function findBelowComments(lines: string[]): FrontmatterBlock | undefined {
   const commentLines = comments.split('\n')
   const opens = lines.findIndex((line, at) => at >= commentLines.length && line.trim() !== '')
   const fence = /^(?:---|\+\+\+)(?=\s*$)/.exec(lines[opens] ?? '')?.[0]
-  const close = lines.findIndex((line, at) => at > opens && (line.trimEnd() === fence || line.trimEnd() === '...'))
+  if (fence === undefined) return undefined
+
+  const close = findClosingFence(lines, opens, fence, '...')
   const keyLines = lines.slice(opens + 1, close)
   const isFrontmatter =
-    fence !== undefined &&
     close > 0 &&
     lines[commentLines.length - 1]?.trimEnd() === commentLines.at(-1)?.trimEnd() &&
     /^(?:#.*\n)*["'[]?[\w.-]+["']?[ \t]*[:=\]]/.test(keyLines.join('\n')) &&
     keyLines.every(line => RE_KEY_LINE.test(line) && !RE_HIDDEN_SLIDE.test(line))
-  if (!isFrontmatter) return undefined
-  const kind = fence === '+++' ? 'TOML' : 'YAML'
-  return { kind, raw: keyLines.join('\n'), firstLine: opens + 2, bodyLine: close + 2, opens: opens + 1 }
+  return isFrontmatter ? { ...createFencedBlock(fence, lines, opens, close), opens: opens + 1 } : undefined
 }
 
 /** Frontmatter below the title or a comment, which a site generator would show as text. */
@@ -148,24 +175,18 @@ function findBelowTitle(lines: string[], first: number): FrontmatterBlock | unde
       isTitled = true
     }
   }
-  const close = lines.findIndex((line, at) => at > opens && line.trimEnd() === lines[opens]!.trimEnd())
+
+  const fence = lines[opens]?.trimEnd() ?? ''
+  const close = findClosingFence(lines, opens, fence)
+  if (opens === first || close < 0) return undefined
+
   const keyLines = lines.slice(opens + 1, close)
   // A Slidev slide's frontmatter doesn't describe the article.
   const hasArticleKey = keyLines.some(line => RE_ARTICLE_KEY.test(line))
-  if (
-    opens === first ||
-    close < 0 ||
-    !hasArticleKey ||
-    keyLines.some(line => line.trim() === '' || /^#{1,6}\s/.test(line))
-  )
-    return undefined
-  return {
-    kind: lines[opens]!.startsWith('+') ? 'TOML' : 'YAML',
-    raw: keyLines.join('\n'),
-    firstLine: opens + 2,
-    bodyLine: close + 2,
-    opens: opens + 1,
-  }
+  const hasMarkdown = keyLines.some(line => line.trim() === '' || /^#{1,6}\s/.test(line))
+  return hasArticleKey && !hasMarkdown
+    ? { ...createFencedBlock(fence, lines, opens, close), opens: opens + 1 }
+    : undefined
 }
 
 /** TOML without an opening fence: up to `+++`, or as long as the lines look like TOML. */

@@ -22,6 +22,16 @@ export interface SplitArticle {
   data?: Record<string, unknown>
 }
 
+interface ParsedFrontmatter {
+  data: Record<string, unknown>
+  /** Lines whose values had to be quoted. */
+  quoted: number[]
+}
+
+const UNQUOTED_WARNING = 'front matter: this value is not valid YAML and was read as plain text. Put it in quotes'
+const CROSSING_RANGE_WARNING =
+  'front matter: a hidden range crosses its edge, so some text stays public. Put both markers inside it, or below it'
+
 /**
  * Splits off the frontmatter. Supports TOML between `+++` (also after white space or without the opening fence), YAML
  * between `---` (also below the title), Pandoc title blocks and unfenced `key: value` lines.
@@ -30,36 +40,26 @@ export interface SplitArticle {
 export function splitFrontMatter(source: string, file: string): SplitArticle {
   const lines = source.split('\n')
   const written = findFrontmatter(lines, file)
-  if (!written) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
-  const fence = { ...written, raw: removeClosedRanges(written.raw) }
-  const read = fence.kind === 'TOML' ? { data: readToml(fence, file), quoted: [] } : readYaml(fence, file)
-  if (!read) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
-  const meta = readMeta(read.data, fence, file)
-  meta.refused?.unshift(
-    ...read.quoted.map(line => ({
-      line,
-      message: 'front matter: this value is not valid YAML and was read as plain text. Put it in quotes',
-    })),
-  )
-  if (findRangeMarkers(lines.slice(0, fence.bodyLine - 1).join('\n')).ranges.some(({ unclosed }) => unclosed)) {
-    meta.refused?.push({
-      line: fence.firstLine,
-      message:
-        'front matter: a hidden range crosses its edge, so some text stays public. Put both markers inside it, or below it',
-    })
-  }
-  fence.unread?.forEach(at => (lines[at] = ''))
-  return {
-    meta,
-    raw: fence.raw,
-    data: read.data,
-    ...(fence.opens === undefined
-      ? { body: lines.slice(fence.bodyLine - 1).join('\n'), bodyLine: fence.bodyLine }
-      : {
-          body: lines.map((line, i) => (i >= fence.opens! - 1 && i < fence.bodyLine - 1 ? '' : line)).join('\n'),
-          bodyLine: 1,
-        }),
-  }
+  const fence = written && { ...written, raw: removeClosedRanges(written.raw) }
+  const parsed = fence && (fence.kind === 'TOML' ? readToml(fence, file) : readYaml(fence, file))
+  if (!fence || !parsed) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
+
+  const meta = readMeta(parsed.data, fence, file)
+  meta.refused?.unshift(...parsed.quoted.map(line => ({ line, message: UNQUOTED_WARNING })))
+  if (findRangeMarkers(lines.slice(0, fence.bodyLine - 1).join('\n')).ranges.some(({ unclosed }) => unclosed))
+    meta.refused?.push({ line: fence.firstLine, message: CROSSING_RANGE_WARNING })
+
+  return { meta, raw: fence.raw, data: parsed.data, ...extractBody(lines, fence) }
+}
+
+/** Frontmatter below other content is blanked, so that the body keeps its line numbers. */
+function extractBody(lines: string[], fence: FrontmatterBlock): Pick<SplitArticle, 'body' | 'bodyLine'> {
+  const { bodyLine, opens, unread = [] } = fence
+  const body = [...lines]
+  for (const line of unread) body[line] = ''
+
+  if (opens === undefined) return { body: body.slice(bodyLine - 1).join('\n'), bodyLine }
+  return { body: body.fill('', opens - 1, bodyLine - 1).join('\n'), bodyLine: 1 }
 }
 
 function removeClosedRanges(raw: string): string {
@@ -70,9 +70,9 @@ function removeClosedRanges(raw: string): string {
   )
 }
 
-function readToml(fence: FrontmatterBlock, file: string): Record<string, unknown> {
+function readToml(fence: FrontmatterBlock, file: string): ParsedFrontmatter {
   try {
-    return parseToml(fence.raw)
+    return { data: parseToml(fence.raw), quoted: [] }
   } catch (error) {
     const line = error instanceof TomlError ? error.line : 1
     throw new ArticleError(
@@ -89,13 +89,7 @@ const RE_COLOUR = /^(colou?r:[ \t]+)(#[\da-f]{3,6})[ \t]*$/gim
 /** A template placeholder, which YAML would read as a mapping. */
 const RE_TEMPLATE_VALUE = /^([\w-]+:[ \t]+)(\{\{[^{}"\n]*\}\})[ \t]*$/gm
 
-interface ParsedYaml {
-  data: Record<string, unknown>
-  /** Lines whose values had to be quoted. */
-  quoted: number[]
-}
-
-function readYaml(rawFence: FrontmatterBlock, file: string): ParsedYaml | undefined {
+function readYaml(rawFence: FrontmatterBlock, file: string): ParsedFrontmatter | undefined {
   const fence = {
     ...rawFence,
     raw: normalizeKeySpaces(rawFence.raw).replace(RE_COLOUR, '$1"$2"').replace(RE_TEMPLATE_VALUE, '$1"$2"'),
@@ -107,6 +101,7 @@ function readYaml(rawFence: FrontmatterBlock, file: string): ParsedYaml | undefi
   const repaired = lenient.errors.length > 0 ? quoteValues(fence.raw) : undefined
   const quoted = repaired && parseDocument(repaired.raw, { ...options, uniqueKeys: false })
   const document = lenient.errors.length === 0 ? lenient : quoted?.errors.length === 0 ? quoted : strict
+
   const error = document.errors[0]
   if (error) {
     const { line } = lineCounter.linePos(error.pos[0])
@@ -116,6 +111,7 @@ function readYaml(rawFence: FrontmatterBlock, file: string): ParsedYaml | undefi
       `invalid YAML front matter: ${explainYamlError(getErrorSummary(error))}`,
     )
   }
+
   if (document.contents === null) return { data: {}, quoted: [] }
   if (!isMap(document.contents)) return undefined
   try {

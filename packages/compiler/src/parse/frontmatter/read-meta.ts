@@ -102,7 +102,7 @@ function readDensity(fields: FrontmatterFields): Partial<ArticleMeta> {
 }
 
 function readAdaptation(fields: FrontmatterFields): Partial<ArticleMeta> {
-  const adaptation = readExtends(fields.data, fields.fence, key => findKeyLine(fields, key))
+  const adaptation = readExtends(fields)
   const names = listHideNames(fields.data.hide)
   if (adaptation.extends || names.length === 0) return adaptation
 

@@ -1,6 +1,7 @@
 import type { LayoutRules } from '../../../model/layout-rules.ts'
-import type { CodeLineTest } from '../../scanner/find-code.ts'
-import type { PrivateIds } from '../dialect.ts'
+import type { BlockContext } from '../dialect.ts'
+import { isInHtmlComment } from '../../../model/html-comments.ts'
+import { formatTable } from '../shared/format-table.ts'
 
 const RE_RULE = /^\+(?:[-=:]+\+)+$/
 export const RE_GRID_TABLE = /^\+(?:-+\+)+\n\|/m
@@ -13,7 +14,7 @@ const RE_FENCE = /`{3,}/
 
 /** Whether text ends in a comment or in fenced code, where `<br>` and bullets would be literal. */
 function endsInLiteral(text: string): boolean {
-  return text.lastIndexOf('<!--') > text.lastIndexOf('-->') || text.split(RE_FENCE).length % 2 === 0
+  return isInHtmlComment(text) || text.split(RE_FENCE).length % 2 === 0
 }
 
 /** Joins wrapped lines. Each list item and each paragraph starts a line. */
@@ -82,7 +83,7 @@ function parseRows(lines: string[], rules: LayoutRules): string[][][] {
 }
 
 /** Converts Pandoc and reStructuredText grid tables to pipe tables. */
-export function convertGridTables(text: string, isCode: CodeLineTest, _: PrivateIds, rules: LayoutRules): string {
+export function convertGridTables(text: string, { isCode, rules }: BlockContext): string {
   const lines = text.split('\n')
   const joinLines = rules.readsGridCells ? joinCellLines : joinWithSpaces
 
@@ -93,8 +94,7 @@ export function convertGridTables(text: string, isCode: CodeLineTest, _: Private
     while (RE_TABLE_LINE.test(lines[end + 1] ?? '')) end++
 
     const rows = parseRows(lines.slice(start, end + 1), rules)
-    const table = rows.map(cells => `| ${cells.map(joinLines).join(' | ')} |`)
-    table.splice(1, 0, `|${' --- |'.repeat(rows[0]?.length ?? 1)}`)
+    const table = formatTable(rows.map(cells => cells.map(joinLines)))
 
     for (let line = start; line <= end; line++) lines[line] = table[line - start] ?? ''
     start = end

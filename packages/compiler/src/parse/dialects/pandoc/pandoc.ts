@@ -15,7 +15,7 @@ const RE_PAUSE = /^[ \t]*\. \. \.[ \t]*$/
 /** The start of any block other than a paragraph. */
 const RE_BLOCK = /^[ \t]*(?:[-*+][ \t]|\d+[.)][ \t]|[#>|<]|[:`~]{3}|!\[|\$\$)/
 
-/** Pandoc Markdown, also used by R Markdown and Quarto. Its speaker notes are handled in `speaker/`. */
+/** Pandoc Markdown, also used by R Markdown and Quarto. Its speaker notes are handled in `speaker-notes/`. */
 export const pandoc: Dialect = {
   blocks: [
     { detect: RE_RAW_FENCE, rewrite: convertRawFences },

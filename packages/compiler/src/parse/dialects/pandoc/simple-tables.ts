@@ -1,9 +1,12 @@
+import type { BlockContext } from '../dialect.ts'
+import { formatTable } from '../shared/format-table.ts'
+
 const RE_RULE = /^ *-{2,}(?: +-{2,})+ *$/
 /** Detects Pandoc and knitr simple tables by their row of dashes. */
 export const RE_SIMPLE_TABLE = new RegExp(RE_RULE, 'm')
 
 /** Converts simple tables to pipe tables. Each run of dashes defines a column. */
-export function convertSimpleTables(text: string, isCode: (line: number) => boolean): string {
+export function convertSimpleTables(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
   for (let at = 1; at < lines.length; at++) {
     const head = lines[at - 1]!
@@ -15,9 +18,9 @@ export function convertSimpleTables(text: string, isCode: (line: number) => bool
     let end = at + 1
     while (end < lines.length && lines[end]!.trim() !== '' && !RE_RULE.test(lines[end]!)) end++
     if (end === at + 1) continue
-    const formatRow = (line: string) => `| ${splitCells(line, columns).join(' | ')} |`
-    const rows = lines.slice(at + 1, end).map(formatRow)
-    lines.splice(at - 1, end - at + 1, formatRow(head), `|${' --- |'.repeat(columns.length)}`, ...rows)
+
+    const rows = [head, ...lines.slice(at + 1, end)].map(line => splitCells(line, columns))
+    lines.splice(at - 1, end - at + 1, ...formatTable(rows))
     if (RE_RULE.test(lines[end] ?? '')) lines[end] = ''
     at = end
   }

@@ -1,4 +1,6 @@
+import { replaceHtmlComments } from '../../../model/html-comments.ts'
 import { COMMENT_LINE, COMMENT_START } from '../../../model/sentinel-characters.ts'
+import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 
 /** A non-blank line. */
 export interface PdfRow {
@@ -10,44 +12,30 @@ export interface PdfRow {
   above: 'line' | 'gap' | 'page'
 }
 
-/** Splits text so that the parts at odd indexes are comments. */
-export function splitAtComments(text: string): string[] {
-  const parts: string[] = []
-  let from = 0
-  for (;;) {
-    const start = text.indexOf('<!--', from)
-    const end = start < 0 ? -1 : text.indexOf('-->', start + 4)
-    if (end < 0) return [...parts, text.slice(from)]
-    parts.push(text.slice(from, start), text.slice(start, end + 3))
-    from = end + 3
-  }
-}
-
 const RE_PLACEHOLDERS = new RegExp(`[${COMMENT_START}${COMMENT_LINE}]`, 'g')
 
 /** Returns the non-blank lines, ignoring comments such as directives. */
 export function parsePdfRows(text: string): PdfRow[] {
-  const bare = splitAtComments(text).map((part, i) =>
-    i % 2 === 0 ? part : COMMENT_START + part.replace(/[^\n]/g, '').replaceAll('\n', `\n${COMMENT_LINE}`),
+  const bare = replaceHtmlComments(
+    text,
+    ({ source }) => COMMENT_START + `\n${COMMENT_LINE}`.repeat(source.split('\n').length - 1),
   )
+
   let isPage = false
   let empty = 0
-  return bare
-    .join('')
-    .split('\n')
-    .flatMap((line, at): PdfRow[] => {
-      const content = line.replace(RE_PLACEHOLDERS, '').replace(/\s+/g, ' ').trim()
-      isPage ||= line.includes('\f')
-      if (content === '') {
-        // A directive on its own line comes with one blank line, which doesn't count.
-        empty += line.includes(COMMENT_START) ? -1 : line.includes(COMMENT_LINE) ? 0 : 1
-        return []
-      }
-      const row: PdfRow = { text: content, at, above: isPage ? 'page' : empty > 0 ? 'gap' : 'line' }
-      isPage = false
-      empty = 0
-      return [row]
-    })
+  return bare.split('\n').flatMap((line, at): PdfRow[] => {
+    const content = collapseWhitespace(line.replace(RE_PLACEHOLDERS, ''))
+    isPage ||= line.includes('\f')
+    if (content === '') {
+      // A directive on its own line comes with one blank line, which doesn't count.
+      empty += line.includes(COMMENT_START) ? -1 : line.includes(COMMENT_LINE) ? 0 : 1
+      return []
+    }
+    const row: PdfRow = { text: content, at, above: isPage ? 'page' : empty > 0 ? 'gap' : 'line' }
+    isPage = false
+    empty = 0
+    return [row]
+  })
 }
 
 export const endsSentence = ({ text }: PdfRow): boolean => /[.!?:;…。！？：；][\])"'”’»]*$/u.test(text)

@@ -1,12 +1,13 @@
 import type { Dialect } from '../dialect.ts'
 import type { PdfBlock } from './group-into-blocks.ts'
 import type { PdfRow } from './parse-rows.ts'
+import { removeHtmlComments, replaceHtmlComments } from '../../../model/html-comments.ts'
 import { LINE_JOINER } from '../../../model/sentinel-characters.ts'
 import { createDehyphenator } from './dehyphenate.ts'
 import { groupIntoBlocks, stripBullet } from './group-into-blocks.ts'
 import { findHeadersAndFooters } from './headers-footers.ts'
 import { inferHeadingDepths } from './infer-heading-depths.ts'
-import { endsSentence, estimateLineWidth, parsePdfRows, splitAtComments, startsLowercase } from './parse-rows.ts'
+import { endsSentence, estimateLineWidth, parsePdfRows, startsLowercase } from './parse-rows.ts'
 
 /** Syntax that PDF text never has: headings, fences, rules and tables. */
 const RE_MARKDOWN = /^ {0,3}(?:#{1,6}[ \t]|`{3}|~{3}|:{3}|={2,}[ \t]*$|-{2,}[ \t]*$|\||<h[1-6]\b)/im
@@ -21,12 +22,7 @@ const RE_PERHAPS_MARKDOWN = new RegExp(
 )
 
 /** Ignores comments, because a directive can quote anything. */
-const matchesOutsideComments = (text: string, pattern: RegExp) =>
-  pattern.test(
-    splitAtComments(text)
-      .filter((_, i) => i % 2 === 0)
-      .join(''),
-  )
+const matchesOutsideComments = (text: string, pattern: RegExp) => pattern.test(removeHtmlComments(text))
 
 /**
  * Text copied from a PDF: it is hard-wrapped, its headings are unformatted, and page headers and numbers interrupt
@@ -47,9 +43,11 @@ function removePageLines(text: string): { text: string; rows: PdfRow[]; hasPages
   const lines = text.replaceAll('\f', ' ').split('\n')
   for (const row of pageRows) {
     const { at } = all[row]!
-    lines[at] = splitAtComments(lines[at]!)
-      .map((part, i) => (i % 2 === 0 ? part.replace(/\S/g, ' ') : part))
-      .join('')
+    lines[at] = replaceHtmlComments(
+      lines[at]!,
+      ({ source }) => source,
+      part => part.replace(/\S/g, ' '),
+    )
   }
   const rows = all.flatMap((row, i): PdfRow[] =>
     pageRows.has(i) ? [] : [pageRows.has(i - 1) ? { ...row, above: 'page' } : row],

@@ -1,4 +1,4 @@
-const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ').trim()
+import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 
 /** Formats a Markdown image followed by its caption in italics. */
 export function formatCaptionedImage(url: string, alt = '', caption = ''): string {

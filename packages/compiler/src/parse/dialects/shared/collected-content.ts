@@ -1,6 +1,7 @@
 import type { Citations } from '../../../model/citations.ts'
 import type { Include } from '../../includes/parse-include.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../../model/sentinel-characters.ts'
+import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 
 /** A warning or a notice about a body. */
 export interface LineProblem {
@@ -8,6 +9,12 @@ export interface LineProblem {
   line: number
   message: string
   isNotice?: boolean
+}
+
+/** A tag as written, and its zero-based line. */
+export interface WrittenTag {
+  tag: string
+  line: number
 }
 
 /** Content that dialect rules take out of the text for later steps. */
@@ -19,7 +26,7 @@ export interface CollectedContent {
   /** Set once the includes are resolved. */
   hasMissingInclude?: boolean
   /** Tags that only the site can render. */
-  omittedTags: { tag: string; line: number }[]
+  omittedTags: WrittenTag[]
   /** Warnings about Podium's own components. */
   componentProblems: LineProblem[]
   /** Shared by the article and its included files. Undefined without a bibliography. */
@@ -33,8 +40,14 @@ export function createCollectedContent(citations?: Citations): CollectedContent 
 
 /** Stores a footnote and returns its reference. */
 export function collectFootnote({ footnotes }: CollectedContent, content: string): string {
-  footnotes.push(content.replace(/\s+/g, ' ').trim())
+  footnotes.push(collapseWhitespace(content))
   return `[^note-${footnotes.length}]`
+}
+
+/** Stores a tag that only the site can render, and returns the empty text that replaces it. */
+export function omitTag({ omittedTags }: CollectedContent, { tag, line }: WrittenTag): string {
+  omittedTags.push({ tag, line })
+  return ''
 }
 
 /** Stores an include and returns its placeholder, as a block if `alone` and otherwise inline. */

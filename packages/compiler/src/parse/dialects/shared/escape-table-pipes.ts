@@ -1,6 +1,4 @@
-import type { LayoutRules } from '../../../model/layout-rules.ts'
-import type { CodeLineTest } from '../../scanner/find-code.ts'
-import type { PrivateIds } from '../dialect.ts'
+import type { BlockContext } from '../dialect.ts'
 import { escapePipesInComments, RE_CODE_IN_ROW, RE_PIPE } from '../../scanner/table-comments.ts'
 
 /** A table's delimiter row. */
@@ -17,7 +15,7 @@ export function mayHaveLiteralPipes(text: string): boolean {
 }
 
 /** Escapes pipes in comments and inline code (`ps | grep`) in rows that would otherwise have too many cells. */
-export function escapeTablePipes(text: string, isCode: CodeLineTest, _: PrivateIds, rules: LayoutRules): string {
+export function escapeTablePipes(text: string, { isCode, rules }: BlockContext): string {
   const lines = text.split('\n')
   let columns = 0
   return lines

@@ -1,16 +1,12 @@
+import type { CodeLineTest } from '../../scanner/find-code.ts'
+
 const RE_COLONS = /^[ \t>]*(:{3,})(?!:)(.*)$/
 const RE_ELEMENT = /^[ \t]*<(\/?)(details|aside)\b[^<>]*>/i
 /** A longer container is a page section and not an admonition. */
 export const MAX_CONTAINER_LINES = 80
 
-/** Whether a line closes the last pane: neither another pane nor a closing fence follows. */
-export function isLastPane(lines: string[], i: number, opensPane: (line: string) => boolean): boolean {
-  const next = lines.slice(i + 1, i + 6).find(line => line.trim() !== '') ?? ''
-  return !opensPane(next) && !/^[ \t>]*:{3,}[ \t]*$/.test(next)
-}
-
 /** Returns the zero-based lines inside `:::` containers, `<details>` and `<aside>`. Ignores unclosed containers. */
-export function findContainerLines(lines: string[], isCode: (line: number) => boolean): Set<number> {
+export function findContainerLines(lines: string[], isCode: CodeLineTest): Set<number> {
   const open: number[] = []
   const contained = new Set<number>()
   const close = (end: number) => {

@@ -1,3 +1,5 @@
+import { getTextBelow } from './lines.ts'
+
 const RE_FENCE = /^[ \t]*(`{3,}|~{3,})/
 const RE_OPENING = /^([ \t]*)<([A-Z][\w.]*)(?:\s[^<>\n]*)?(?<!\/)>[ \t]*$/
 /** Detects components with indented content. */
@@ -28,7 +30,7 @@ export function outdentComponentContent(text: string): string {
       const [, indent = '', name] = fence === '' ? (RE_OPENING.exec(line) ?? []) : []
       const moved = outdent(line, strip)
       if (name !== undefined && (remainingClosings.get(name) ?? 0) > 0) {
-        const next = lines.slice(at + 1, at + 10).find(below => below.trim() !== '') ?? ''
+        const next = getTextBelow(lines, at, 9)
         const extraIndent = Math.max(0, /^[ \t]*/.exec(next)![0].length - indent.length)
         open.push({ name, strip: extraIndent })
         strip += extraIndent

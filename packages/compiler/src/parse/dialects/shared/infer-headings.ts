@@ -58,6 +58,10 @@ function mapNextBlocks(blocks: RootContent[]): Map<RootContent, RootContent | un
   return new Map(contentBlocks.map((block, at) => [block, contentBlocks[at + 1]]))
 }
 
+function canFollowHeading(block: RootContent | undefined): boolean {
+  return block !== undefined && block.type !== 'thematicBreak' && !isHeadingCandidate(block)
+}
+
 const isBold = (block: RootContent) => isHeadingCandidate(block) && block.children[0]!.type === 'strong'
 
 /** Drops the bold, since headings are already bold. */
@@ -70,10 +74,7 @@ function toHeading(line: Paragraph, depth: Heading['depth']): Heading {
 /** If the title is the only heading, as in many Word files, two or more bold lines become section headings. */
 function inferBoldHeadings(blocks: RootContent[]): RootContent[] {
   const next = mapNextBlocks(blocks)
-  const isHeading = (block: RootContent): block is Paragraph => {
-    const following = next.get(block)
-    return isBold(block) && !!following && following.type !== 'thematicBreak' && !isHeadingCandidate(following)
-  }
+  const isHeading = (block: RootContent): block is Paragraph => isBold(block) && canFollowHeading(next.get(block))
   const count = blocks.filter(isHeading).length
   return count < 2 ? blocks : blocks.map(block => (isHeading(block) ? toHeading(block, 2) : block))
 }
@@ -86,16 +87,13 @@ export function inferHeadings(input: RootContent[], { meta }: Article): RootCont
   const headings = input.filter(({ type }) => type === 'heading') as Heading[]
   if (headings.length === 1 && headings[0]!.depth === 1) return inferBoldHeadings(input)
   if (headings.length > 0) return input
+
   const below = mapNextBlocks(input)
   const blocks = input.flatMap(block => splitFirstLine(unwrapNumberedHeading(block, below.get(block))))
   const next = mapNextBlocks(blocks)
   const contentBlocks = [...next.keys()]
-  const isAboveText = (block: RootContent | undefined) => {
-    const following = block && next.get(block)
-    return (
-      isHeadingCandidate(block) && !!following && following.type !== 'thematicBreak' && !isHeadingCandidate(following)
-    )
-  }
+  const isAboveText = (block: RootContent | undefined) => isHeadingCandidate(block) && canFollowHeading(next.get(block))
+
   const title =
     meta.title === undefined && isHeadingCandidate(contentBlocks[0]) && contentBlocks.length > 1
       ? contentBlocks[0]
@@ -107,6 +105,7 @@ export function inferHeadings(input: RootContent[], { meta }: Article): RootCont
       (block, at) => !isFree(block) && isAboveText(next.get(block)) && isFree(contentBlocks[at - 1]),
     ),
   )
+
   const depths = new Map(
     contentBlocks.flatMap((block, at): [RootContent, Heading['depth']][] => {
       if (block === title) return [[block, 1]]

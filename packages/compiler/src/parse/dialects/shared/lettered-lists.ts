@@ -1,10 +1,10 @@
-import type { CodeLineTest } from '../../scanner/find-code.ts'
+import type { BlockContext } from '../dialect.ts'
 import { isNextMarker, LIST_MARKER } from '../../../model/list-markers.ts'
 
 export const RE_LETTERED_ITEM: RegExp = new RegExp(`^([ \\t>]*)(${LIST_MARKER})[ \\t]+(?=\\S)`, 'm')
 
 /** Turns lines that count `a.`, `b.` or `(i)`, `(ii)` into list items. A single such line stays text. */
-export function convertLetteredLists(text: string, isCode: CodeLineTest): string {
+export function convertLetteredLists(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
   const result = [...lines]
   /** The latest item at each indentation. */

@@ -1,10 +1,11 @@
 import type { TextEdit } from '../../../text/apply-edits.ts'
+import type { TagContext } from '../dialect.ts'
 
 const RE_TAG = /<(\/?)([a-z][\w-]*)((?:\s[^<>]*)?)>/gi
 const RE_MARKDOWN = /\smarkdown(?=[\s=]|$)/
 
 /** Removes the tags of elements that contain Markdown, such as `<div markdown="1">` in kramdown and MkDocs. */
-export function unwrapMarkdownInHtml(text: string, codeAt: (offset: number) => number | undefined): TextEdit[] {
+export function unwrapMarkdownInHtml({ text, codeAt }: TagContext): TextEdit[] {
   if (!RE_MARKDOWN.test(text)) return []
   const open = new Map<string, boolean[]>()
   return [...text.matchAll(RE_TAG)].flatMap(

@@ -1,5 +1,5 @@
 import type { TextEdit } from '../../../text/apply-edits.ts'
-import type { CollectedContent } from './collected-content.ts'
+import type { TagContext } from '../dialect.ts'
 import { collectFootnote } from './collected-content.ts'
 
 const NOTE = '(?:foot|side|margin)-?notes?'
@@ -11,11 +11,7 @@ const RE_OPENING = new RegExp(
 const MAX_NOTE_LENGTH = 3000
 
 /** Turns HTML sidenotes into footnotes, so that they don't read as part of the sentence. */
-export function convertSidenotes(
-  text: string,
-  codeAt: (offset: number) => number | undefined,
-  collected: CollectedContent,
-): TextEdit[] {
+export function convertSidenotes({ text, codeAt, collected }: TagContext): TextEdit[] {
   return [...text.matchAll(RE_OPENING)].flatMap(({ 0: opening, 1: name = '', index }): TextEdit[] => {
     const from = index + opening.length
     const rest = text.slice(from, from + MAX_NOTE_LENGTH)

@@ -1,3 +1,4 @@
+import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 import { formatCaptionedImage } from './captioned-image.ts'
 
 /** A template tag's arguments. */
@@ -78,7 +79,7 @@ export function getTagTitle({ named, positional }: TagArguments): string | undef
     positional.findLast(
       value => /\p{L}/u.test(value) && !RE_STYLE_KEYWORD.test(value) && !/^[./#]|\.\w{2,4}$|[{};]/.test(value),
     )
-  return title?.replace(/\s+/g, ' ').trim() || undefined
+  return collapseWhitespace(title ?? '') || undefined
 }
 
 /** Prompts such as "Click to expand". On a slide the content is always expanded. */
@@ -118,7 +119,7 @@ export function getTagUrl({ raw }: TagArguments): string | undefined {
 export function getTagSentences({ named, positional }: TagArguments): string[] {
   return [...TEXT_KEYS.map(name => named.get(name) ?? ''), ...positional]
     .filter(value => /\p{L}\S*\s+\S*\p{L}/u.test(value))
-    .map(value => value.replace(/\s+/g, ' ').trim())
+    .map(collapseWhitespace)
 }
 
 /** Arguments that hold inline text, in order of preference. */
@@ -129,7 +130,7 @@ const RE_WORD_NAME = /kbd|key|abbr|gloss|term|tooltip|button|badge|label|mark|sm
 /** Returns the text that an inline tag displays. */
 export function getTagInlineText(name: string, { named, positional }: TagArguments): string | undefined {
   const word = INLINE_TEXT_KEYS.map(key => named.get(key)).find(value => value?.trim())
-  if (word !== undefined) return word.replace(/\s+/g, ' ').trim()
+  if (word !== undefined) return collapseWhitespace(word)
   const [first] =
     RE_WORD_NAME.test(name) && !/definition/i.test(name)
       ? [...positional, ...['term_id', 'id', 'key'].map(key => named.get(key))].filter(

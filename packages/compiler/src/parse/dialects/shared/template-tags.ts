@@ -1,22 +1,18 @@
+import type { Span } from '../../scanner/spans.ts'
+import type { WrittenTag } from './collected-content.ts'
 import type { TagArguments } from './tag-arguments.ts'
 import { parseTagArguments } from './tag-arguments.ts'
 
 /** A template tag of Hugo, Zola, Jekyll or a similar generator. */
-export interface TemplateTag {
+export interface TemplateTag extends WrittenTag {
   name: string
   args: TagArguments
-  /** Offsets in the text. */
-  start: number
-  end: number
-  /** The matching closing tag, if any. */
-  closing?: ClosingTag
   /** Whether the tag is alone on its line. */
   isAlone: boolean
-}
-
-export interface ClosingTag {
-  start: number
-  end: number
+  /** Whether it is in a link's destination or an attribute. */
+  isInUrl?: boolean
+  /** The start of the text after it, if it has a closing tag. */
+  content?: string
 }
 
 /** Matches a comment, `{{< shortcode >}}`, `{% liquid %}` or `{{ value }}`, each with a bounded length. */
@@ -25,8 +21,8 @@ export const RE_TEMPLATE_TAG: RegExp =
 const RE_CLOSING = /\{\{[<%]-?\s*\/\s*([\w.][\w./-]*)\s*-?[>%]\}\}|\{%-?\s*end_?([\w.-]*)\s*-?%\}/g
 
 /** Creates a lookup for the next closing tag after an offset: one with the same name, or a generic one. */
-export function createClosingTagLookup(text: string): (name: string, after: number) => ClosingTag | undefined {
-  const closingsByName = new Map<string, ClosingTag[]>()
+export function createClosingTagLookup(text: string): (name: string, after: number) => Span | undefined {
+  const closingsByName = new Map<string, Span[]>()
   for (const {
     0: { length },
     1: short,
@@ -37,7 +33,7 @@ export function createClosingTagLookup(text: string): (name: string, after: numb
     if (!closingsByName.has(name)) closingsByName.set(name, [])
     closingsByName.get(name)!.push({ start: index, end: index + length })
   }
-  const findNext = (name: string, after: number): ClosingTag | undefined => {
+  const findNext = (name: string, after: number): Span | undefined => {
     const all = closingsByName.get(name) ?? []
     let low = 0
     for (let high = all.length; low < high;) {
@@ -53,14 +49,6 @@ export function createClosingTagLookup(text: string): (name: string, after: numb
     const [named, any] = [findNext(name, after), isShort ? undefined : findNext('', after)]
     return named && any ? (named.start < any.start ? named : any) : (named ?? any)
   }
-}
-
-/** Whether a range has its lines to itself. */
-export function isAloneOnLine(text: string, start: number, end: number): boolean {
-  return (
-    text.slice(text.lastIndexOf('\n', start - 1) + 1, start).trim() === '' &&
-    /^[ \t]*(?:\n|$)/.test(text.slice(end, end + 200))
-  )
 }
 
 /** Parses a tag's arguments, ignoring enclosing parentheses and a self-closing slash. */

@@ -1,7 +1,7 @@
 import { createReadContext } from './context.ts'
 import { splitFrontMatter } from './frontmatter/frontmatter.ts'
-import { normalizeMarkerSpaces } from './frontmatter/normalize-spaces.ts'
 import { normalizeSource } from './normalize-source.ts'
+import { normalizeMarkerSpaces } from './normalize-spaces.ts'
 import { readPublicLines } from './read-body.ts'
 import { findInlineComments } from './scanner/scan-source.ts'
 

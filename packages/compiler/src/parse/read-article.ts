@@ -10,8 +10,6 @@ import { ArticleError } from '../model/diagnostics.ts'
 import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { createCitations } from './citations/citations.ts'
 import { createReadContext } from './context.ts'
-import { inferHeadings } from './dialects/shared/infer-headings.ts'
-import { preserveVerse } from './dialects/shared/preserve-verse.ts'
 import { extractEmbeddedImages, restoreEmbeddedImages } from './embedded-images.ts'
 import { splitFrontMatter } from './frontmatter/frontmatter.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
@@ -19,6 +17,8 @@ import { normalizeSource } from './normalize-source.ts'
 import { readBody } from './read-body.ts'
 import { reportFrontmatterValues, reportUnclosedFences } from './report-problems.ts'
 import { isDecksetFile } from './speaker-notes/is-deck.ts'
+import { inferHeadings } from './tree-passes/infer-headings.ts'
+import { preserveVerse } from './tree-passes/preserve-verse.ts'
 
 type ArticlePass = (blocks: RootContent[], article: Article) => RootContent[]
 

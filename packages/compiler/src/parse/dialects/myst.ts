@@ -5,7 +5,7 @@ import { parseCached } from '../markdown/parse.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
 import { formatCaptionedImage } from './shared/captioned-image.ts'
-import { formatContainerOpening } from './shared/fences.ts'
+import { formatContainerOpening } from './shared/container-opening.ts'
 import { formatTable } from './shared/format-table.ts'
 import { getTextBelow } from './shared/lines.ts'
 

@@ -1,6 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
-import { LINE_JOINER, RE_LINE_JOINERS } from '../../../model/sentinel-characters.ts'
-import { isParent, rewriteTree } from '../../../model/tree.ts'
+import { LINE_JOINER, RE_LINE_JOINERS } from '../../model/sentinel-characters.ts'
+import { isParent, rewriteTree } from '../../model/tree.ts'
 
 function startsWithPlaceholder(node: Nodes | undefined): boolean {
   if (node && isParent(node)) return startsWithPlaceholder(node.children[0])

@@ -1,6 +1,6 @@
 import type { Paragraph, RootContent } from 'mdast'
-import { createText } from '../../../model/nodes.ts'
-import { PANE_START, PANES_END } from '../../../model/sentinel-characters.ts'
+import { createText } from '../../model/nodes.ts'
+import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
 
 const RE_PANE_MARKER = new RegExp(`^<!--${PANE_START}([\\s\\S]*)-->$`)
 

@@ -1,6 +1,6 @@
 import type { Blockquote, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
-import type { Article } from '../../../model/article.ts'
-import { toPlainText } from '../../../model/nodes.ts'
+import type { Article } from '../../model/article.ts'
+import { toPlainText } from '../../model/nodes.ts'
 
 const MIN_STANZA_LINES = 3
 /** Assumed minimum wrap width, in characters. */

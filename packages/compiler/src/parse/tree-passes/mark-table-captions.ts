@@ -1,5 +1,5 @@
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
-import { toPlainText } from '../../../model/nodes.ts'
+import { toPlainText } from '../../model/nodes.ts'
 
 /** A caption prefix: Pandoc's colon, optionally after the word "Table". */
 const RE_OPENING = /^(?:(?:table|tableau|tabelle|tabla|tabella|tabel)\s?)?:\s+/i

@@ -1,8 +1,8 @@
 import type { RootContent } from 'mdast'
-import type { BodyContext } from './context.ts'
-import { parseHtmlComment } from '../model/html-comments.ts'
-import { solutionNouns } from '../text/word-lists/headings.ts'
-import { buildWordPattern } from '../text/word-lists/word-pattern.ts'
+import type { BodyContext } from '../context.ts'
+import { parseHtmlComment } from '../../model/html-comments.ts'
+import { solutionNouns } from '../../text/word-lists/headings.ts'
+import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 
 const RE_SUMMARY = /<summary\b[^<>]*>(.{1,200}?)<\/summary>/i
 const RE_SOLUTION = new RegExp(`(?<!\\p{L})${buildWordPattern(solutionNouns)}(?!\\p{L})`, 'iu')

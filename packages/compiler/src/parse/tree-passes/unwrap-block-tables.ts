@@ -1,6 +1,6 @@
 import type { Html, RootContent } from 'mdast'
-import { PANES_END } from '../../../model/sentinel-characters.ts'
-import { formatPaneStart } from './pane-markers.ts'
+import { PANES_END } from '../../model/sentinel-characters.ts'
+import { formatPaneStart } from '../dialects/shared/pane-markers.ts'
 
 const RE_OPENING = /<table\b/gi
 const RE_CLOSING = /<\/table\s*>/gi

@@ -1,6 +1,6 @@
 import type { Heading, Root, RootContent } from 'mdast'
-import { findNodes } from '../model/tree.ts'
-import { parseMarkdown } from './markdown/parse.ts'
+import { findNodes } from '../../model/tree.ts'
+import { parseMarkdown } from '../markdown/parse.ts'
 
 /**
  * Marks the headings that have placeholders, so that `keepHeadingIds` can give them their released IDs. `markdown` is

@@ -1,7 +1,7 @@
 import type { Heading, Paragraph, RootContent, Text } from 'mdast'
-import type { Article } from '../../../model/article.ts'
-import { toPlainText } from '../../../model/nodes.ts'
-import { isPlainTextFormula } from '../../../text/math/plain-text-formula.ts'
+import type { Article } from '../../model/article.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { isPlainTextFormula } from '../../text/math/plain-text-formula.ts'
 
 const MAX_HEADING_LENGTH = 60
 const RE_SENTENCE = /[.!:;,…。！：][\])"'”»]?$/u

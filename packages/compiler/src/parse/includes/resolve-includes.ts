@@ -3,7 +3,7 @@ import type { IncludeOrigin } from '../../model/mdast.ts'
 import type { BodyContext } from '../context.ts'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { Include, RegionLine } from './parse-include.ts'
-import { createText, getEndLine, getStartLine, setPosition } from '../../model/nodes.ts'
+import { createText, getEndLine, getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { toArticleLine } from '../context.ts'
@@ -152,7 +152,7 @@ function markIncluded<T extends Nodes>(node: T, inclusions: IncludeOrigin[]): T 
   if (inclusions.length === 0) return node
   const origins = inclusions.map(({ address, line, range }) => ({ address, line, range }))
   const includes = [...origins, ...(node.data?.includes ?? [])]
-  return { ...node, data: { ...node.data, includes } }
+  return withData(node, { includes })
 }
 
 function joinLines(lines: RegionLine[]): string {

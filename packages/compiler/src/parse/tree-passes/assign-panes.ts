@@ -1,5 +1,5 @@
 import type { Paragraph, RootContent } from 'mdast'
-import { createText } from '../../model/nodes.ts'
+import { createText, withData } from '../../model/nodes.ts'
 import { PANE_START, PANES_END } from '../../model/sentinel-characters.ts'
 
 const RE_PANE_MARKER = new RegExp(`^<!--${PANE_START}([\\s\\S]*)-->$`)
@@ -12,8 +12,7 @@ export function assignPanes(blocks: RootContent[]): RootContent[] {
     group += at >= 0 ? 1 : 0
     at = -1
   }
-  const assignPane = (block: RootContent): RootContent =>
-    at < 0 ? block : ({ ...block, data: { ...block.data, side: { group, at } } } as RootContent)
+  const assignPane = (block: RootContent): RootContent => (at < 0 ? block : withData(block, { side: { group, at } }))
   return blocks.flatMap(block => {
     const marker = block.type === 'html' ? block.value.trim() : ''
     const title = RE_PANE_MARKER.exec(marker)?.[1]

@@ -1,4 +1,5 @@
 import type { Heading, Root, RootContent } from 'mdast'
+import { withData } from '../../model/nodes.ts'
 import { findNodes } from '../../model/tree.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 
@@ -13,7 +14,7 @@ export function markEscapedHeadings(tree: Root, markdown: string): Root {
   const children = tree.children.map((block): RootContent => {
     const original = originals.get(block.position?.start.line)
     if (block.type !== 'heading' || !original || countTags(original) === countTags(block)) return block
-    return { ...block, data: { ...block.data, unescaped: original.children } }
+    return withData(block, { unescaped: original.children })
   })
   return { ...tree, children }
 }

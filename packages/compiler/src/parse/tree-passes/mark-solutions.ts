@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { BodyContext } from '../context.ts'
 import { parseHtmlComment } from '../../model/html-comments.ts'
+import { withData } from '../../model/nodes.ts'
 import { solutionNouns } from '../../text/word-lists/headings.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 
@@ -33,6 +34,6 @@ export function markSolutions(blocks: RootContent[], { publicText }: BodyContext
     }
 
     previousEnd = Math.max(previousEnd, block.position?.end.line ?? 0)
-    return follows ? ({ ...block, data: { ...block.data, follows } } as RootContent) : block
+    return follows ? withData(block, { follows }) : block
   })
 }

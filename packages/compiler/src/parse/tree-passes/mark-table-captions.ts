@@ -1,5 +1,5 @@
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 
 /** A caption prefix: Pandoc's colon, optionally after the word "Table". */
 const RE_OPENING = /^(?:(?:table|tableau|tabelle|tabla|tabella|tabel)\s?)?:\s+/i
@@ -22,5 +22,5 @@ function toCaption(block: Paragraph): Paragraph {
   const last = children.at(-1)!
   if (last.type === 'text') children.splice(-1, 1, { ...last, value: last.value.replace(RE_ATTRIBUTES, '') })
   const tableId = /#(tbl[-:][\w:-]*\w)/.exec(RE_ATTRIBUTES.exec(content)?.[0] ?? '')?.[1]
-  return { ...block, children, data: { ...block.data, caption: true, tableId } }
+  return withData({ ...block, children }, { caption: true, tableId })
 }

@@ -1,9 +1,10 @@
 import type { LayoutRules } from '../../model/layout-rules.ts'
-import type { Slide } from '../../model/slide.ts'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
+import type { Lead } from './fit-lead.ts'
 import type { LineRange } from './split-code.ts'
 import { codeSizes, code as codeType, columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeRows, getCodeHeight, getCodeLineLength } from '../../text/measure/heights.ts'
+import { sum } from '../layouts/measure.ts'
 import { isCommentLine, PART_COST, splitCode } from './split-code.ts'
 
 /** The panel reaches the slide's edges, so the code's padding takes none of the width. */
@@ -23,29 +24,17 @@ export const CODE_COSTS = {
   lead: 3,
 } as const
 
-/** The text above a code block: what is shown, and what moved to the notes. */
-export interface CodeLead {
-  shown: Slide['body']
-  moved: Slide['body']
-  height: number
-}
-
 /** One candidate layout for a code block: its lines, lead and split into slides. */
 export interface CodeLayout {
   text: CodeLines
   isTruncated: boolean
-  lead: CodeLead
+  lead: Lead
   parts: LineRange[]
   cost: number
 }
 
 /** Keeps the code on one slide, or splits it if the font would otherwise be too small. */
-export function planCodeLayout(
-  text: CodeLines,
-  lead: CodeLead,
-  availableHeight: number,
-  rules: LayoutRules,
-): CodeLayout {
+export function planCodeLayout(text: CodeLines, lead: Lead, availableHeight: number, rules: LayoutRules): CodeLayout {
   const size = findCodeFontSize(text.lines, availableHeight - lead.height, false)
   const cost = size === undefined ? Infinity : PART_COST + getFontSizeCost(size)
   const whole: CodeLayout = { text, isTruncated: false, lead, parts: [[0, text.lines.length]], cost }
@@ -74,7 +63,7 @@ export function splitsInsideBlock({ text: { lines }, parts }: CodeLayout): boole
 /** Whether the lines fit at the smallest font size with tight spacing. */
 export function fitsDensely(lines: string[], availableHeight: number): boolean {
   const rows = countWrappedRows(lines, codeType.small, false)
-  const height = rows.reduce((sum, count) => sum + count, 0) * codeType.small * DENSE_LINE_HEIGHT
+  const height = sum(rows) * codeType.small * DENSE_LINE_HEIGHT
   return rows.every(count => count <= MAX_ROWS) && height + 2 * padding.code.y <= availableHeight
 }
 
@@ -116,10 +105,7 @@ function countWrappedRows(lines: string[], size: number, numbered: boolean): num
 }
 
 export function getWrappedCodeHeight(rows: number[], size: number): number {
-  return getCodeHeight(
-    rows.reduce((sum, count) => sum + count, 0),
-    size,
-  )
+  return getCodeHeight(sum(rows), size)
 }
 
 /** Truncates lines that take too many rows at any size, adding an ellipsis. */

@@ -1,8 +1,9 @@
 import type { Code } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
-import type { CodeLayout, CodeLead } from './code-layout.ts'
+import type { CodeLayout } from './code-layout.ts'
 import type { FitContext } from './context.ts'
+import type { Lead } from './fit-lead.ts'
 import type { LineRange } from './split-code.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
@@ -50,11 +51,7 @@ function getCodeHeight(slide: Slide, code: Code): number {
 
 function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
   const availableHeight = getCodeHeight(slide, code)
-  const lead = fitLead(
-    slide.body.filter(block => block !== code),
-    availableHeight,
-    context,
-  )
+  const lead = fitLead(slide, availableHeight, context, code)
   const verbatim = slide.isVerbatim && fitWhole(slide, code, [lead], availableHeight)
   if (verbatim) return [verbatim]
   if (isTabular(code.value)) {
@@ -86,7 +83,7 @@ export function hasPartDirective({ source }: Slide, { slideDirectives = [] }: Fi
 }
 
 /** Keeps code on one slide, with tight spacing if necessary. Uses the first of `leads` that leaves enough room. */
-function fitWhole(slide: Slide, code: Code, leads: CodeLead[], availableHeight: number): Slide | undefined {
+function fitWhole(slide: Slide, code: Code, leads: Lead[], availableHeight: number): Slide | undefined {
   const { lines } = getCodeLines(code)
   const lead = leads.find(({ height }) => fitsDensely(lines, availableHeight - height))
   if (!lead) return undefined
@@ -119,7 +116,7 @@ function isTabular(value: string): boolean {
 function fitTerminalTable(
   slide: Slide,
   code: Code,
-  lead: CodeLead,
+  lead: Lead,
   availableHeight: number,
   { report }: FitContext,
 ): Slide[] | undefined {

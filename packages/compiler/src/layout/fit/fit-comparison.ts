@@ -19,11 +19,12 @@ import { fitLead } from './fit-lead.ts'
 import { fitStack } from './fit-stacked-blocks.ts'
 import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { reportShortened } from './report-shortened.ts'
 
 /** Fits a comparison by reducing the font size, then shortening the sides and moving the full text to the notes. */
 export function fitComparison(slide: Slide, context: FitContext, refit: Refitter): Slide[] {
   const availableHeight = getAvailableHeight(slide)
-  const lead = fitLead(slide.body, availableHeight, context)
+  const lead = fitLead(slide, availableHeight, context)
   const height = availableHeight - lead.height
   const base = { ...slide, body: lead.shown, notes: sortByOrder([...slide.notes, ...lead.moved]) }
   // Images scale to the available space.
@@ -49,11 +50,7 @@ export function fitComparison(slide: Slide, context: FitContext, refit: Refitter
       blocks => measureBlocks(blocks, columns.half, comparison, 'small') <= height,
     ),
   }))
-  context.report.warn(
-    slide.source.first,
-    'comparison shortened on its slide; the full text is in presenter mode',
-    'text-shortened',
-  )
+  reportShortened('comparison', slide.source.first, context)
   return [
     setSlideSize(
       {

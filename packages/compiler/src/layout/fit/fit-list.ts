@@ -7,11 +7,13 @@ import { withData } from '../../model/nodes.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../../model/slide.ts'
 import { body, columns, gaps } from '../../text/measure/geometry.ts'
 import { getItemGap, measureListItem } from '../../text/measure/heights.ts'
+import { sum } from '../layouts/measure.ts'
 import { ITEM_LENGTH_CAPS, shortenItem, shortenNestedItem } from '../selection/shorten-list-item.ts'
 import { fitLead } from './fit-lead.ts'
 import { fitText, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
+import { reportShortened } from './report-shortened.ts'
 import { splitEvenly } from './split-evenly.ts'
 
 /** More items than this never fit on a slide, so they aren't measured. */
@@ -26,17 +28,13 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   const list = slide.body.find((block): block is List => block.type === 'list')
   if (!list) return [slide]
   const availableHeight = getAvailableHeight(slide)
-  const lead = fitLead(
-    slide.body.filter(block => block !== list),
-    availableHeight,
-    context,
-  )
+  const lead = fitLead(slide, availableHeight, context, list)
   const { shown, getNotes } = fitItems(list, availableHeight - lead.height, context, slide)
   const items = shown.slice(0, shown.count).children
   const measureItems = (width: number, size: SizeName, some = items) =>
     some.map(item => measureListItem(item, width, body, size))
   const sumHeights = (parts: number[], size: SizeName = 'normal') =>
-    parts.reduce((sum, height) => sum + height, 0) + Math.max(0, parts.length - 1) * getItemGap(size)
+    sum(parts) + Math.max(0, parts.length - 1) * getItemGap(size)
   const notes = sortByOrder([...slide.notes, ...lead.moved, ...getNotes(0, shown.count)])
   const createSlide = (children: ListItem[]): Slide => ({
     ...slide,
@@ -131,21 +129,15 @@ function fitsItem(item: ListItem, availableHeight: number): boolean {
   return measureListItem(item, columns.full, body, 'normal') <= availableHeight
 }
 
-function fitWholeItem(
-  item: ListItem,
-  availableHeight: number,
-  { language, report }: FitContext,
-  slide: Slide,
-): FittedItem {
-  const short = shortenItem(item, language, some => fitsItem(some, availableHeight))
+function fitWholeItem(item: ListItem, availableHeight: number, context: FitContext, slide: Slide): FittedItem {
+  const short = shortenItem(item, context.language, some => fitsItem(some, availableHeight))
   const shown = { count: 1, slice: () => short }
   if (short === item) return { shown }
-  if (item.children.length > 1)
-    report.warn(
-      item.position ? item.position.start.line + getLineOffsetOfBody(slide) : slide.source.first,
-      'list item shortened on its slide; the full text is in presenter mode',
-      'text-shortened',
-    )
+
+  if (item.children.length > 1) {
+    const line = item.position ? item.position.start.line + getLineOffsetOfBody(slide) : slide.source.first
+    reportShortened('list item', line, context)
+  }
   return { shown, whole: { count: 1, slice: () => item } }
 }
 
@@ -172,6 +164,6 @@ function fitsInColumns(items: ListItem[], availableHeight: number): boolean {
   const line = body.size * body.lineHeight
   return (
     heights.every(height => height <= 2 * line + gaps.item + 1) &&
-    heights.reduce((sum, height) => sum + height, 0) / 2 + Math.max(...heights) <= availableHeight
+    sum(heights) / 2 + Math.max(...heights) <= availableHeight
   )
 }

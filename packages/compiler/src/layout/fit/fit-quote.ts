@@ -9,6 +9,7 @@ import { condense } from '../selection/shorten-text.ts'
 import { getSlideSpace } from './arrange-slide.ts'
 import { fitLead } from './fit-lead.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { reportShortened } from './report-shortened.ts'
 import { splitEvenly } from './split-evenly.ts'
 
 /** A quotation that needs more slides is shortened instead. */
@@ -21,11 +22,7 @@ const CLOSING_ALLOWANCE = 34
 export function fitQuote(slide: Slide, context: FitContext): Slide[] {
   const quote = slide.body.find((block): block is Blockquote => block.type === 'blockquote')
   if (!quote) return [slide]
-  const lead = fitLead(
-    slide.body.filter(block => block !== quote),
-    getAvailableHeight(slide),
-    context,
-  )
+  const lead = fitLead(slide, getAvailableHeight(slide), context, quote)
   const notes = sortByOrder([...slide.notes, ...lead.moved])
   const { paragraphs, attribution } = parseQuote(quote)
   const space = getSlideSpace(slide, context.language)
@@ -62,10 +59,6 @@ export function fitQuote(slide: Slide, context: FitContext): Slide[] {
     shown.length > 0
       ? [...shown, ...attribution]
       : condense(paragraphs, context.language, blocks => fits(createExcerpt(blocks))).shown
-  context.report.warn(
-    slide.source.first,
-    'quote shortened on its slide; the full text is in presenter mode',
-    'text-shortened',
-  )
+  reportShortened('quote', slide.source.first, context)
   return [{ ...slide, body: createExcerpt(short), notes: sortByOrder([...notes, quote]) }]
 }

@@ -18,6 +18,7 @@ import { excludeExcerpts } from '../selection/excerpts.ts'
 import { condense, explainsFormula, isAuthorsChoice } from '../selection/shorten-text.ts'
 import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { reportShortened } from './report-shortened.ts'
 
 /** Smallest scale for a formula. Wider formulas are wrapped where possible. */
 const MIN_FORMULA_SCALE = 0.7
@@ -108,12 +109,7 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
       measureBlocks(some, columns.full, body, 'small') <=
       (formulas.length > 0 ? availableHeight * MAX_TEXT_SHARE : availableHeight),
   )
-  if (moved.some(isAuthorsChoice))
-    context.report.warn(
-      slide.source.first,
-      'text shortened on its slide; the full text is in presenter mode',
-      'text-shortened',
-    )
+  if (moved.some(isAuthorsChoice)) reportShortened('text', slide.source.first, context)
   const blocks = sortByOrder([...formulas, ...shown])
   const left = availableHeight - measureBlocks(shown, columns.full, body, 'small') - gaps.block * formulas.length
   const scale = Math.min(

@@ -25,11 +25,7 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
   const table = slide.body.find((block): block is Table => block.type === 'table')
   if (!table) return [slide]
   const availableHeight = getAvailableHeight(slide)
-  const lead = fitLead(
-    slide.body.filter(block => block !== table),
-    availableHeight,
-    context,
-  )
+  const lead = fitLead(slide, availableHeight, context, table)
   const base = { ...slide, notes: sortByOrder([...slide.notes, ...lead.moved]) }
   for (const size of ['huge', 'large', 'normal', 'small'] as const) {
     const spare = size === 'huge' || size === 'large' ? SPARE_HEIGHT : 0

@@ -6,6 +6,7 @@ import { measureBlocks } from '../../text/measure/heights.ts'
 import { getColumnBox, LAYOUTS } from '../layouts/registry.ts'
 import { condense, isAuthorsChoice } from '../selection/shorten-text.ts'
 import { countTitleLines, getAvailableHeight } from './fit-title.ts'
+import { reportShortened } from './report-shortened.ts'
 
 /** Height in px that must remain free at the large size. */
 export const SPARE_HEIGHT = 24
@@ -22,12 +23,7 @@ export function fitText(slide: Slide, context: FitContext): Slide[] {
     context.language,
     blocks => measureBlocks(blocks, box.width, box.type, 'normal') <= box.height,
   )
-  if (moved.some(isAuthorsChoice))
-    context.report.warn(
-      slide.source.first,
-      'text shortened on its slide; the full text is in presenter mode',
-      'text-shortened',
-    )
+  if (moved.some(isAuthorsChoice)) reportShortened('text', slide.source.first, context)
   return [{ ...slide, body: shown, notes: sortByOrder([...slide.notes, ...moved]) }]
 }
 

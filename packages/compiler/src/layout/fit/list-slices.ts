@@ -30,7 +30,7 @@ export function sliceParts<T>(parts: Sliceable<T>[], from: number, to: number): 
   return slices
 }
 
-export function countPieces(parts: Sliceable<unknown>[]): number {
+function countPieces(parts: Sliceable<unknown>[]): number {
   return parts.reduce((sum, { count }) => sum + count, 0)
 }
 

@@ -1,3 +1,4 @@
+import type { PhrasingContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import type { FitContext } from './context.ts'
@@ -21,20 +22,19 @@ function fitAsParts(slide: Slide, context: FitContext): Slide[] {
   return parts
 }
 
+function hasShortTitle(slide: Slide, title: PhrasingContent[]): boolean {
+  return countTitleLines({ ...slide, title }) <= titleType.maxLines
+}
+
 /** Fits every slide, and splits those that need it. */
-export function splitToFit(input: Slide[], { article, language, report }: TransformContext): Slide[] {
+export function splitToFit(slides: Slide[], { article, language, report }: TransformContext): Slide[] {
   const context: FitContext = { language, report, slideDirectives: article.slideDirectives }
-  const slides = disambiguateTitles(
-    input.map((slide): Slide => ({
-      ...reuseFit('caption', shortenCaption, slide, context),
-      originalKey: getPartKey(slide),
-    })),
-    (slide, title) => countTitleLines({ ...slide, title }) <= titleType.maxLines,
-  )
-  return slides.flatMap(slide =>
-    reuseFit('fit', fitAsParts, slide, context).map((part, i, [first]) => ({
-      ...part,
-      split: { nth: i + 1, line: first!.source.first },
-    })),
-  )
+
+  const shortened = slides.map(slide => reuseFit('caption', shortenCaption, slide, context))
+  const keyed = shortened.map(slide => ({ ...slide, originalKey: getPartKey(slide) }))
+
+  return disambiguateTitles(keyed, hasShortTitle).flatMap(slide => {
+    const parts = reuseFit('fit', fitAsParts, slide, context)
+    return parts.map((part, at) => ({ ...part, split: { nth: at + 1, line: parts[0]!.source.first } }))
+  })
 }

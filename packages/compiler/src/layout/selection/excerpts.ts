@@ -56,10 +56,7 @@ export function selectImageLead(blocks: RootContent[], context: SlideContext, co
 /** Shows each paragraph's selection. One that isn't shown in full is also in the notes. */
 export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext): ContentSplit {
   if (isReading(context)) {
-    const shown = paragraphs.map(block => ({
-      ...block,
-      data: { ...block.data, isPinned: !isLabel(block), leadsToFigure: false },
-    }))
+    const shown = paragraphs.map(block => withData(block, { isPinned: !isLabel(block), leadsToFigure: false }))
     return { shown, notes: [] }
   }
   const split: ContentSplit = { shown: [], notes: [] }
@@ -70,7 +67,7 @@ export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext
     if (!children) continue
     const shown = isWhole ? block : createParagraph(children, block, true)
     const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { leadsToFigure: block.data?.leadsToFigure }
-    split.shown.push(withData(shown, { ...marks }))
+    split.shown.push(withData(shown, marks))
   }
   return split
 }

@@ -27,17 +27,16 @@ export function repeatsTitle(phrase: string, title: PhrasingContent[]): boolean 
 export function removeRepeatedTitle(slide: Slide, language: string): Slide {
   const [first, ...others] = slide.body
   if (!first || !isParagraph(first) || isImageBlock(first) || first.data?.isPinned) return slide
+
   const flat = flattenInline(first.children)
   const start = getRepeatedTitleLength(flat, slide.title, language)
   const isLeft = start < flat.length
   if (start === 0 || (!isLeft && others.length === 0 && slide.slots.length === 0)) return slide
+
+  const rest = capitalizeInline(sliceInline(first.children, start, flat.length))
+  const body = isLeft ? [createParagraph(rest, first, true), ...others] : others
   const notes = first.data?.excerpt ? slide.notes : [...slide.notes, first]
-  const body = [
-    ...(isLeft
-      ? [createParagraph(capitalizeInline(sliceInline(first.children, start, flat.length)), first, true)]
-      : []),
-    ...others,
-  ]
+
   // An image that has lost its text takes the whole slide.
   const shortened = { ...slide, body, notes }
   return body.length === 0 && !hasFixedLayout(slide) ? placeBlocks(shortened, getSlideBlocks(shortened)) : shortened

@@ -2,8 +2,7 @@ import type { ListItem, Paragraph } from 'mdast'
 import type { FlowBlock } from '../../model/slide.ts'
 import { getItemMarker } from '../../model/list-markers.ts'
 import { createText, mergeTextNodes, withData } from '../../model/nodes.ts'
-import { flattenInline } from '../../text/prose/split-sentences.ts'
-import { excerptParagraph } from './shorten-text.ts'
+import { excerptParagraph, shortenParagraph } from './shorten-text.ts'
 
 /** The lengths, in characters, to which an item's text is shortened in turn until it fits. */
 export const ITEM_LENGTH_CAPS = [300, 120, 60, 20]
@@ -14,15 +13,10 @@ export function shortenItem(item: ListItem, language: string, fits: (item: ListI
   if (head?.type !== 'paragraph' || fits(item)) return item
 
   const marker = getItemMarker(item)
-  const createExcerpt = (text: Paragraph): ListItem => ({
-    ...item,
-    data: { ...item.data, excerpt: true },
-    children: [text],
-  })
+  const createExcerpt = (text: Paragraph): ListItem => withData({ ...item, children: [text] }, { excerpt: true })
 
   for (const cap of ITEM_LENGTH_CAPS) {
-    const isLong = flattenInline(head.children).length > cap
-    const excerpt = createExcerpt(isLong ? excerptParagraph(head, cap, language) : withData(head, { excerpt: true }))
+    const excerpt = createExcerpt(shortenParagraph(head, cap, language) ?? withData(head, { excerpt: true }))
     if (fits(excerpt)) return restoreMarker(excerpt, marker)
   }
 
@@ -32,8 +26,7 @@ export function shortenItem(item: ListItem, language: string, fits: (item: ListI
 /** Shortens the long paragraphs at every level. Returns the same item if there are none. */
 export function shortenNestedItem(item: ListItem, cap: number, language: string): ListItem {
   const children = item.children.map((child): FlowBlock => {
-    if (child.type === 'paragraph')
-      return flattenInline(child.children).length > cap ? excerptParagraph(child, cap, language) : child
+    if (child.type === 'paragraph') return shortenParagraph(child, cap, language) ?? child
     if (child.type !== 'list') return child
     const inner = child.children.map(sub => shortenNestedItem(sub, cap, language))
     return inner.every((sub, at) => sub === child.children[at]) ? child : { ...child, children: inner }

@@ -75,10 +75,14 @@ export function isAuthorsChoice(block: RootContent): boolean {
 }
 
 function shortenBlock(block: RootContent, cap: number, language: string): RootContent | undefined {
-  if (block.type === 'paragraph')
-    return flattenInline(block.children).length > cap ? excerptParagraph(block, cap, language) : undefined
+  if (block.type === 'paragraph') return shortenParagraph(block, cap, language)
   if (block.type === 'list' && block.children.length > 0) return excerptList(block, cap, language)
   return undefined
+}
+
+/** Returns undefined if the paragraph has at most `cap` characters already. */
+export function shortenParagraph(block: Paragraph, cap: number, language: string): Paragraph | undefined {
+  return flattenInline(block.children).length > cap ? excerptParagraph(block, cap, language) : undefined
 }
 
 /** Returns the key sentences, or else the first sentences, in at most `cap` characters. */

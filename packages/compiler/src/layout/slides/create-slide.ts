@@ -1,4 +1,4 @@
-import type { RootContent } from 'mdast'
+import type { PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
@@ -65,21 +65,13 @@ export function findIllustration(section: Section, { illustrations }: SlideConte
   return key !== undefined ? illustrations.get(key) : section.isContinued ? undefined : illustrations.get(section.id)
 }
 
+export function createEmptySlide(id: string, title: PhrasingContent[], source: Slide['source']): Slide {
+  const content = { body: [], slots: [], notes: [], props: {}, config: {}, cues: [] }
+  return { layout: 'statement', title, section: [], id, alias: id, source, ...content }
+}
+
 /** Creates a slide. Fields missing from `part` default to the section's. */
 export function createSlide(section: Section, config: SlideConfig, part: Partial<Slide>, span: LineSpan): Slide {
-  return {
-    layout: 'statement',
-    title: section.title,
-    section: section.above,
-    id: section.id,
-    alias: part.id ?? section.id,
-    source: { first: span.firstLine, last: span.lastLine },
-    body: [],
-    slots: [],
-    notes: [],
-    props: {},
-    config,
-    cues: [],
-    ...part,
-  }
+  const empty = createEmptySlide(part.id ?? section.id, section.title, { first: span.firstLine, last: span.lastLine })
+  return { ...empty, section: section.above, config, ...part }
 }

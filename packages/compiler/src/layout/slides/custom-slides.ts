@@ -1,6 +1,8 @@
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
+import { createText } from '../../model/nodes.ts'
 import { getRole } from '../layouts/registry.ts'
+import { createEmptySlide } from './create-slide.ts'
 
 /** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
 export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
@@ -20,22 +22,8 @@ export function insertCustomSlides(slides: Slide[], { article, report, options }
     const { section } = all[at]!
     const customSlides = found.slides.map(({ src, title = name }, i): Slide => {
       const id = i === 0 ? name : `${name}-${i + 1}`
-      return {
-        layout: 'statement',
-        title: [{ type: 'text', value: title }],
-        section,
-        id,
-        alias: id,
-        source: { first: line, last: line },
-        body: [],
-        slots: [],
-        notes: [],
-        props: {},
-        config: {},
-        cues: [],
-        file: src,
-        publishedFiles: found.files,
-      }
+      const empty = createEmptySlide(id, [createText(title)], { first: line, last: line })
+      return { ...empty, section, file: src, publishedFiles: found.files }
     })
     return all.toSpliced(at + 1, 0, ...customSlides)
   }, slides)

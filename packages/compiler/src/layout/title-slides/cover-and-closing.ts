@@ -12,6 +12,7 @@ import { measureBlocks } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { readCaptionCues, readCaptions } from '../slides/captions.ts'
+import { createEmptySlide } from '../slides/create-slide.ts'
 import { findCaptionList } from '../slides/find-captions.ts'
 
 /** Creates the first slide from the frontmatter. */
@@ -28,21 +29,14 @@ export function createCoverSlide(
   if (meta.date) props.date = meta.date
   if (meta.updated && meta.updated !== meta.date) props.updated = meta.updated
   if (meta.draft) props.draft = true
+
   const title =
     structure.ends.cover.title === undefined
       ? (emphasizeTitle(structure.title, meta.markedTitle) ?? structure.heading ?? [createText(structure.title)])
       : [createText(structure.ends.cover.title)]
-  return {
-    ...createBoundarySlide(
-      'cover',
-      title,
-      { first: 1, last: Math.max(1, article.bodyLine - 1) },
-      structure,
-      deckConfig,
-      illustrations,
-    ),
-    props,
-  }
+  const source = { first: 1, last: Math.max(1, article.bodyLine - 1) }
+
+  return { ...createBoundarySlide('cover', title, source, structure, deckConfig, illustrations), props }
 }
 
 /** The closing slide: the last one, unless an appendix follows. */
@@ -54,14 +48,9 @@ export function createClosingSlide(
   illustrations: ReadonlyMap<string, Illustration>,
 ): Slide {
   const title = structure.ends.end.title ?? findLabel('closing-title', language) ?? structure.title
-  const slide = createBoundarySlide(
-    'end',
-    [createText(title)],
-    { first: article.lines, last: article.lines },
-    structure,
-    deckConfig,
-    illustrations,
-  )
+  const source = { first: article.lines, last: article.lines }
+  const slide = createBoundarySlide('end', [createText(title)], source, structure, deckConfig, illustrations)
+
   // An illustration leaves no room for text.
   const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(structure.closingBlocks)
   const captions = findCaptionList(structure.closingBlocks, illustrations.get('end'), article)
@@ -100,15 +89,9 @@ function createBoundarySlide(
   }
   const illustration = illustrations.get(id)
   return {
+    ...createEmptySlide(id, title, source),
     layout: id,
-    title,
-    section: [],
-    id,
-    alias: id,
-    source,
-    body: [],
     slots: illustration ? [{ name: 'picture', nodes: [], markup: illustration.markup }] : [],
-    notes: [],
     // Diagrams and `wide` illustrations appear below the title. Any other illustration fills the slide.
     props: config.diagram === undefined && !config.wide ? {} : { framed: true },
     config,

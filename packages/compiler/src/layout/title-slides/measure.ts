@@ -8,7 +8,7 @@ import { truncateInline } from '../../text/prose/truncate-inline.ts'
 const RE_TALL_SCRIPT = /(?![\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{Script=Common}])\p{L}/u
 
 /** Returns a large title's line height, as a multiple of its size. */
-export function getTitleLeading(title: PhrasingContent[], size: number): number {
+function getTitleLeading(title: PhrasingContent[], size: number): number {
   const hasFormula = title.some(({ type }) => type === 'inlineMath')
   if (hasFormula || RE_TALL_SCRIPT.test(toPlainText(title))) return 1.3
   return Math.round((0.94 + 8 / size) * 100) / 100

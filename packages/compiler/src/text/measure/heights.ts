@@ -41,7 +41,7 @@ export function getFontSize(type: TypeScale, size: SizeName): number {
 }
 
 /** Height of a paragraph, in px. */
-export function measureParagraph(
+function measureParagraph(
   block: Paragraph | { children: Paragraph['children'] },
   width: number,
   type: TypeScale,

@@ -1,7 +1,8 @@
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import { createReporter } from '../model/diagnostics.ts'
-import { countWords, findNodes, getFigureUrl, takeWords } from '../text/prose/words.ts'
+import { findNodes } from '../model/tree.ts'
+import { countWords, getFigureUrl, takeWords } from '../text/prose/words.ts'
 
 const MIN_PASSAGE_WORDS = 100
 

@@ -10,7 +10,7 @@ import { isDate } from '../layout/layouts/timeline.ts'
 import { listEndingFixes } from '../layout/title-slides/ending.ts'
 import { isImageBlock, isLabel, parseNamedItems } from '../model/blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
-import { findNodes } from '../text/prose/words.ts'
+import { findNodes } from '../model/tree.ts'
 
 const RE_NUMERIC_CELL = /^(?:v|[^\p{L}\d]{0,3})\d.{0,20}$/u
 

@@ -2,7 +2,8 @@ import type { Nodes, RootContent } from 'mdast'
 import type { FoundDrawing } from '../model/image-lookup.ts'
 import { removeCues } from '../layout/slides/captions.ts'
 import { createText, getStartLine } from '../model/nodes.ts'
-import { countWords, findNodes, getLeafText, listLeaves } from '../text/prose/words.ts'
+import { findNodes } from '../model/tree.ts'
+import { countWords, getLeafText, listLeaves } from '../text/prose/words.ts'
 
 /** A title, paragraph, list item, table row, code block, diagram or drawing of a slide. */
 export interface SlideLine {

@@ -53,11 +53,6 @@ export function takeWords(text: string, count: number): string {
   return joinWords(words.slice(0, findRunEnd(words, 0, count)))
 }
 
-export function findNodes<Type extends Nodes['type']>(node: Nodes, type: Type): Extract<Nodes, { type: Type }>[] {
-  const inner = isParent(node) ? node.children.flatMap(child => findNodes(child, type)) : []
-  return node.type === type ? [node as Extract<Nodes, { type: Type }>, ...inner] : inner
-}
-
 const CONTAINERS = new Set(['list', 'listItem', 'table', 'blockquote'])
 
 /** Splits a block into its paragraphs, table rows and code blocks. */

@@ -55,11 +55,21 @@ export function rewriteTree(tree: Tree, { enter, exit }: Rewriters): Nodes | Nod
   function rewriteNode(node: Nodes, parent?: Parents): Nodes | Nodes[] {
     const replacement = enter?.(node, parent)
     if (replacement) return replacement
-    if (!isParent(node)) return exit?.(node, parent) ?? node
 
-    const copy = { ...node, children: node.children.flatMap(child => rewriteNode(child, node)) } as Parents
+    const copy = isParent(node) ? ({ ...node, children: rewriteNodes(node.children, node) } as Parents) : node
     return exit?.(copy, parent) ?? copy
   }
 
-  return 'type' in tree ? rewriteNode(tree) : tree.flatMap(node => rewriteNode(node))
+  // Several times faster than `flatMap`.
+  function rewriteNodes(nodes: readonly Nodes[], parent?: Parents): Nodes[] {
+    const rewritten: Nodes[] = []
+    for (const node of nodes) {
+      const result = rewriteNode(node, parent)
+      if (!Array.isArray(result)) rewritten.push(result)
+      else for (const part of result) rewritten.push(part)
+    }
+    return rewritten
+  }
+
+  return 'type' in tree ? rewriteNode(tree) : rewriteNodes(tree)
 }

@@ -1,7 +1,6 @@
 import { createReadContext } from './context.ts'
 import { splitFrontMatter } from './frontmatter/frontmatter.ts'
-import { normalizeSource } from './normalize-source.ts'
-import { normalizeMarkerSpaces } from './normalize-spaces.ts'
+import { normalizeMarkerSpaces, normalizeSource } from './normalize-source.ts'
 import { readPublicLines } from './read-body.ts'
 import { findInlineComments } from './scanner/scan-source.ts'
 

@@ -1,4 +1,5 @@
 /** Converts between offsets and lines, which count from 0. */
+import { findPartitionPoint } from './partition-point.ts'
 
 export function getLineOffsets(lines: string[]): number[] {
   let next = 0
@@ -11,14 +12,5 @@ export function getLineOffsets(lines: string[]): number[] {
 
 export function createLineLookup(text: string): (offset: number) => number {
   const starts = getLineOffsets(text.split('\n'))
-
-  return offset => {
-    let low = 0
-    for (let high = starts.length - 1; low < high;) {
-      const middle = (low + high + 1) >> 1
-      if (starts[middle]! <= offset) low = middle
-      else high = middle - 1
-    }
-    return low
-  }
+  return offset => Math.max(0, findPartitionPoint(starts, start => start <= offset) - 1)
 }

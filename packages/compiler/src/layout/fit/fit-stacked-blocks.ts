@@ -5,8 +5,7 @@ import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
 import { createParagraph, sortByOrder, splitSlide } from '../../model/slide.ts'
-import { MIN_DRAWING_SCALE } from '../../text/measure/drawing-scale.ts'
-import { body, code, columns, gaps } from '../../text/measure/geometry.ts'
+import { body, code, columns, gaps, MIN_DRAWING_SCALE } from '../../text/measure/geometry.ts'
 import {
   countCodeRows,
   getCodeLineLength,

@@ -13,6 +13,7 @@ import { extractEmbeddedImages } from '../../parse/embedded-images.ts'
 import { findCode } from '../../parse/scanner/find-code.ts'
 import { findMarkers } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows, findUnopenedArrow } from '../../parse/privacy/find-stray-arrows.ts'
+import { findPartitionPoint } from '../../text/partition-point.ts'
 
 export interface ArticleSources {
   source: string
@@ -50,13 +51,8 @@ function indexSource(source: string): SourceIndex {
 /** Finds the entry of a range that is on its nth line, or else the next one, or else the previous one. */
 function findNearest<T extends { line: number }>(entries: T[], { first, last }: LineRange, nth: number): T | undefined {
   const line = Math.min(first + nth, last)
-  let low = 0
-  for (let high = entries.length; low < high;) {
-    const middle = (low + high) >> 1
-    if (entries[middle]!.line < line) low = middle + 1
-    else high = middle
-  }
-  return [entries[low], entries[low - 1]].find(entry => entry && entry.line >= first && entry.line <= last)
+  const at = findPartitionPoint(entries, entry => entry.line < line)
+  return [entries[at], entries[at - 1]].find(entry => entry && entry.line >= first && entry.line <= last)
 }
 
 /** Returns the lines of a published text in the file that it was written in. */

@@ -1,6 +1,6 @@
 import type { Dialect } from './dialect.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
-import { formatContainerOpening } from './shared/container-opening.ts'
+import { formatContainerOpening } from './shared/format-markdown.ts'
 import { getTagTitle, parseTagArguments } from './shared/tag-arguments.ts'
 
 /** Admonition names that mdBook, Obsidian and javascript.info use on code fences that contain Markdown. */

@@ -1,5 +1,5 @@
 import type { Dialect } from './dialect.ts'
-import { formatTable } from './shared/format-table.ts'
+import { formatTable } from './shared/format-markdown.ts'
 
 const RE_BLOCK = /^(?:={4,}|\*{4,}|_{4,}|\+{4,}|--)$/
 const RE_LISTING = /^(?:-{4,}|\.{4,}|`{3}.*)$/

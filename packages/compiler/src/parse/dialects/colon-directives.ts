@@ -1,8 +1,8 @@
 import type { Dialect, LineContext } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { omitTag } from './shared/collected-content.ts'
+import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
-import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/pane-markers.ts'
 import { getTagTitle, parseTagArguments } from './shared/tag-arguments.ts'
 import { convertTagToMarkdown } from './site-templates.ts'
 

@@ -1,13 +1,37 @@
-import type { Dialect } from './dialect.ts'
+import type { TextEdit } from '../../text/apply-edits.ts'
+import type { Dialect, TagContext } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
+import { collectFootnote } from './shared/collected-content.ts'
+import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
-import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/pane-markers.ts'
-import { convertSidenotes } from './shared/sidenotes.ts'
 import { isExpandPrompt } from './shared/tag-arguments.ts'
 
 /** A wrapper tag alone on its line, which would make Markdown treat the following lines as HTML. */
 const RE_WRAPPER = /^[ \t]*<\/?(?:div|section|article|details|center|aside|main|span)\b(?![^<>]*\sid=)[^<>]*>[ \t]*$/i
 const RE_SUMMARY = /^[ \t]*<summary>([^<>]+)<\/summary>[ \t]*$/i
+
+const NOTE = '(?:foot|side|margin)-?notes?'
+/** Sidenote elements: `<d-footnote>`, `<Sidenote>`, and Tufte's `<span class="sidenote">`. */
+const RE_SIDENOTE = new RegExp(
+  `<((?:d-)?${NOTE}|(?:span|small)(?=[^<>]*\\sclass=["']?[^"'<>]*\\b${NOTE}\\b))(?:\\s[^<>]*)?>`,
+  'gi',
+)
+const MAX_NOTE_LENGTH = 3000
+
+/** Turns HTML sidenotes into footnotes, so that they don't read as part of the sentence. */
+function convertSidenotes({ text, codeAt, collected }: TagContext): TextEdit[] {
+  return [...text.matchAll(RE_SIDENOTE)].flatMap(({ 0: opening, 1: name = '', index }): TextEdit[] => {
+    const from = index + opening.length
+    const rest = text.slice(from, from + MAX_NOTE_LENGTH)
+    const length = rest.search(new RegExp(`</${name}\\s*>`, 'i'))
+    const content = rest.slice(0, Math.max(length, 0))
+    if (opening.endsWith('/>') || content.trim() === '' || /\n[ \t]*\n/.test(content) || codeAt(index) !== undefined)
+      return []
+    return [
+      { start: index, end: text.indexOf('>', from + length) + 1, replacement: collectFootnote(collected, content) },
+    ]
+  })
+}
 
 /** HTML in Markdown: removes wrappers, expands `<details>`, and turns sidenotes into footnotes. */
 export const html: Dialect = {

@@ -1,8 +1,8 @@
 import type { Dialect, LineContext } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { isInHeading } from './dialect.ts'
+import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
-import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/pane-markers.ts'
 
 /** `!!! note "Title"` or `=== "Tab"`, followed by indented content. */
 const RE_INDENTED = /^([ \t]*)(!!!|\?\?\?\+?|===[!+]?)(?![=!?])(.*)$/

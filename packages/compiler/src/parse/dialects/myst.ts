@@ -4,9 +4,7 @@ import type { BlockContext, Dialect } from './dialect.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
-import { formatCaptionedImage } from './shared/captioned-image.ts'
-import { formatContainerOpening } from './shared/container-opening.ts'
-import { formatTable } from './shared/format-table.ts'
+import { formatCaptionedImage, formatContainerOpening, formatTable } from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
 
 /** Detects MyST directives, as used by Jupyter Book and Sphinx: ```` ```{note} ````. */

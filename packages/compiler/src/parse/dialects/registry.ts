@@ -6,17 +6,15 @@ import { citations } from './citations.ts'
 import { colonDirectives } from './colon-directives.ts'
 import { criticMarkup } from './critic-markup.ts'
 import { deckset } from './deckset.ts'
-import { docsify } from './docsify.ts'
+import { docsify, javascriptInfo, microsoftLearn, vuepress } from './documentation-sites.ts'
 import { github } from './github.ts'
 import { html } from './html.ts'
 import { includeLines } from './include-lines.ts'
-import { javascriptInfo } from './javascript-info.ts'
 import { kramdown } from './kramdown.ts'
 import { latex } from './latex.ts'
 import { liascript } from './liascript.ts'
 import { localImages } from './local-images.ts'
 import { mdx } from './mdx.ts'
-import { microsoftLearn } from './microsoft-learn.ts'
 import { mkdocs } from './mkdocs.ts'
 import { myst } from './myst.ts'
 import { obsidian } from './obsidian.ts'
@@ -28,11 +26,10 @@ import { quarto } from './quarto.ts'
 import { remarkSlides } from './remark-slides.ts'
 import { siteTemplates } from './site-templates.ts'
 import { slidev } from './slidev.ts'
-import { vuepress } from './vuepress.ts'
 
 /**
- * All supported dialects, one file per tool. The first rule that matches wins, so syntax unique to one tool comes
- * before syntax that several share.
+ * All supported dialects. The first rule that matches wins, so syntax unique to one tool comes before syntax
+ * that several share.
  */
 export const dialects: readonly Dialect[] = [
   // Whole documents in other formats.

@@ -4,8 +4,8 @@ import type { BlockContext, Dialect } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { formatPaneStart } from './shared/format-markdown.ts'
 import { isAloneOnLine } from './shared/lines.ts'
-import { formatPaneStart } from './shared/pane-markers.ts'
 
 /**
  * Detects remark.js and xaringan slides by their properties and content classes. Their speaker notes are handled in

@@ -6,8 +6,8 @@ import type { TemplateTag } from './shared/template-tags.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { parseInclude } from '../includes/parse-include.ts'
 import { collectFootnote, collectInclude, omitTag } from './shared/collected-content.ts'
+import { formatBoldTitle, formatPaneStart } from './shared/format-markdown.ts'
 import { findLineStart, getLinePrefix, isAloneOnLine } from './shared/lines.ts'
-import { formatBoldTitle, formatPaneStart } from './shared/pane-markers.ts'
 import {
   getTabNames,
   getTagFile,

@@ -1,6 +1,8 @@
 import type { SourceFormula } from '../../model/article.ts'
+import type { BodyContext } from '../context.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
-import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../../model/sentinel-characters.ts'
+import { FORMULA_END, FORMULA_LINE, FORMULA_START, stripPlaceholders } from '../../model/sentinel-characters.ts'
+import { createCodeLookup } from '../scanner/find-code.ts'
 
 /** The text with a placeholder for each formula, and the formulas by index. */
 export interface ExtractedFormulas {
@@ -181,4 +183,18 @@ function readEnvironment(rest: string, opening: string): FormulaEnd | undefined 
   const closing = opening.replace('begin', 'end')
   const at = rest.indexOf(closing)
   return at < 0 ? undefined : { tex: `${opening}${rest.slice(0, at)}${closing}`, length: at + closing.length }
+}
+
+/** Telling formulas from code takes an extra parse, which a text without these can skip. */
+const RE_FORMULA_START = /\$|\\[([]|\\begin\{/
+
+/** Replaces each formula with a placeholder, and adds it to the article's formulas. */
+export function maskFormulas(text: string, { formulas }: BodyContext): string {
+  if (!RE_FORMULA_START.test(text)) return text
+
+  const extracted = extractFormulas(text, createCodeLookup(text, 'parsed'), formulas.length)
+  for (const formula of extracted.formulas)
+    formulas.push({ ...formula, tex: stripPlaceholders(formula.tex), source: stripPlaceholders(formula.source) })
+
+  return extracted.text
 }

@@ -1,5 +1,6 @@
 /** Ranges of source text, and how to search around them. */
 import type { Nodes } from 'mdast'
+import { findPartitionPoint } from '../../text/partition-point.ts'
 
 /** A range of source text. `end` is exclusive. */
 export interface Span {
@@ -57,14 +58,7 @@ export function createSpanLookup(spans: Span[]): SpanLookup {
   const sorted = mergeSpans(spans)
 
   return offset => {
-    let low = 0
-    let high = sorted.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (sorted[middle]!.end <= offset) low = middle + 1
-      else high = middle
-    }
-    const span = sorted[low]
+    const span = sorted[findPartitionPoint(sorted, ({ end }) => end <= offset)]
     return span && span.start <= offset ? span.end : undefined
   }
 }

@@ -1,7 +1,6 @@
 import type { Heading, Paragraph, RootContent, Text } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { isPlainTextFormula } from '../../text/math/plain-text-formula.ts'
 
 const MAX_HEADING_LENGTH = 60
 const RE_SENTENCE = /[.!:;,…。！：][\])"'”»]?$/u
@@ -114,4 +113,9 @@ export function inferHeadings(input: RootContent[], { meta }: Article): RootCont
     }),
   )
   return blocks.map(block => (depths.has(block) ? toHeading(block as Paragraph, depths.get(block)!) : block))
+}
+
+/** Whether a line is a formula typed without TeX: `CO₂ + H₂O → H₂CO₃`, `a = 4 + 2n`. */
+function isPlainTextFormula(line: string): boolean {
+  return /[=→⇌⇒]/.test(line) && !/\p{Ll}{4,}/u.test(line)
 }

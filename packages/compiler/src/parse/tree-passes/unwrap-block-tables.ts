@@ -1,6 +1,6 @@
 import type { Html, RootContent } from 'mdast'
 import { PANES_END } from '../../model/sentinel-characters.ts'
-import { formatPaneStart } from '../dialects/shared/pane-markers.ts'
+import { formatPaneStart } from '../dialects/shared/format-markdown.ts'
 
 const RE_OPENING = /<table\b/gi
 const RE_CLOSING = /<\/table\s*>/gi

@@ -47,6 +47,9 @@ export const codeSizes = [32, 28, 25, 22, 20, 18, 16, 14.5] as const
 /** Font size of inline code relative to the text. */
 export const inlineCodeScale = 0.9
 
+/** Below this, a drawing's `small` label of 18 px has less than 14 px. */
+export const MIN_DRAWING_SCALE = 14 / 18
+
 const width = canvas.width - 2 * margin
 const columnGap = 36
 

@@ -1,4 +1,4 @@
-import type { List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Table } from 'mdast'
+import type { List, ListItem, Nodes, PhrasingContent, RootContent, Table } from 'mdast'
 import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
@@ -38,17 +38,6 @@ export function getFontSize(type: TypeScale, size: SizeName): number {
   return { huge: type.huge ?? large, large, medium: type.medium ?? type.size, normal: type.size, small: type.small }[
     size
   ]
-}
-
-/** Height of a paragraph, in px. */
-function measureParagraph(
-  block: Paragraph | { children: Paragraph['children'] },
-  width: number,
-  type: TypeScale,
-  size: SizeName,
-): number {
-  const font = getFontSize(type, size)
-  return measureInlineHeight(block.children, width, font, type.lineHeight)
 }
 
 /** Extra height of any line with a formula, in em. */
@@ -280,7 +269,7 @@ export function measureBlocks(blocks: RootContent[], width: number, type: TypeSc
 function measureBlock(block: RootContent, width: number, type: TypeScale, size: SizeName): number {
   switch (block.type) {
     case 'paragraph':
-      return measureParagraph(block, width, type, size)
+      return measureInlineHeight(block.children, width, getFontSize(type, size), type.lineHeight)
     case 'list':
       return measureList(block, width, type, size)
     case 'heading': {

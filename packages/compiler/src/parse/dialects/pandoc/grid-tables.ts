@@ -1,7 +1,7 @@
 import type { LayoutRules } from '../../../model/layout-rules.ts'
 import type { BlockContext } from '../dialect.ts'
 import { isInHtmlComment } from '../../../model/html-comments.ts'
-import { formatTable } from '../shared/format-table.ts'
+import { formatTable } from '../shared/format-markdown.ts'
 
 const RE_RULE = /^\+(?:[-=:]+\+)+$/
 export const RE_GRID_TABLE = /^\+(?:-+\+)+\n\|/m

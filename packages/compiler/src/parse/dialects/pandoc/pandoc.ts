@@ -1,10 +1,12 @@
+import type { TextEdit } from '../../../text/apply-edits.ts'
 import type { Dialect } from '../dialect.ts'
+import type { CollectedContent } from '../shared/collected-content.ts'
 import { PAUSE_SENTINEL } from '../../../model/sentinel-characters.ts'
+import { visitFences } from '../../scanner/visit-fences.ts'
 import { isInHeading } from '../dialect.ts'
-import { parseInlineFootnote } from '../shared/inline-footnotes.ts'
+import { collectFootnote } from '../shared/collected-content.ts'
 import { convertDefinitionLists, RE_DEFINITIONS } from './definition-lists.ts'
 import { convertGridTables, RE_GRID_TABLE } from './grid-tables.ts'
-import { convertRawFences, RE_RAW_FENCE } from './raw-fences.ts'
 import { convertSimpleTables, RE_SIMPLE_TABLE } from './simple-tables.ts'
 
 /** Auto-numbered list items: `(@)` and `#.`. */
@@ -14,6 +16,23 @@ const RE_LINE = /^\| ([^|]+)$/
 const RE_PAUSE = /^[ \t]*\. \. \.[ \t]*$/
 /** The start of any block other than a paragraph. */
 const RE_BLOCK = /^[ \t]*(?:[-*+][ \t]|\d+[.)][ \t]|[#>|<]|[:`~]{3}|!\[|\$\$)/
+
+/** Detects fences that aren't code: GitHub's `math` and Pandoc's raw blocks. */
+const RE_RAW_FENCE = /^[ \t]*(?:`{3,}|~{3,})[ \t]*(?:math[ \t]*$|\{=\w+\})/m
+
+/** Converts math fences to `$$`, unwraps raw HTML, and drops other raw formats. */
+function convertRawFences(text: string): string {
+  const lines = text.split('\n')
+  visitFences(lines, ({ at, indent, marker, info, end }) => {
+    const format = /^\{=(\w+)\}$/.exec(info)?.[1]
+    if (marker.startsWith(':') || (info !== 'math' && format === undefined)) return !marker.startsWith(':')
+    if (info === 'math') lines[at] = lines[end] = `${indent}$$`
+    else if (format!.startsWith('html')) lines[at] = lines[end] = ''
+    else lines.fill('', at, end + 1)
+    return true
+  })
+  return lines.join('\n')
+}
 
 /** Pandoc Markdown, also used by R Markdown and Quarto. Its speaker notes are handled in `speaker-notes/`. */
 export const pandoc: Dialect = {
@@ -57,6 +76,22 @@ export const pandoc: Dialect = {
     },
     { pattern: /(?<=`)\{[.=#][^{}\n]*\}/g, replace: () => '' },
   ],
+}
+
+/** Parses an inline footnote: `^[Text [with](links).]`. Ignores regular expressions such as `^[a-z]+`. */
+function parseInlineFootnote(text: string, start: number, collected: CollectedContent): TextEdit | undefined {
+  let depth = 0
+  for (let at = start + 1; at < Math.min(text.length, start + 3000); at++) {
+    depth += text[at] === '[' ? 1 : text[at] === ']' ? -1 : 0
+    if (depth === 0) {
+      const content = text.slice(start + 2, at)
+      const isText = /\S/.test(text[start - 1] ?? ' ') ? /\p{L}{2}/u.test(content) : /\p{L}\s/u.test(content)
+      return isText && !/[+*{$]/.test(text[at + 1] ?? '') && !/\n[ \t]*\n/.test(content)
+        ? { start, end: at + 1, replacement: collectFootnote(collected, content) }
+        : undefined
+    }
+  }
+  return undefined
 }
 
 function isBalanced(content: string): boolean {

@@ -1,5 +1,5 @@
 import type { BlockContext } from '../dialect.ts'
-import { formatTable } from '../shared/format-table.ts'
+import { formatTable } from '../shared/format-markdown.ts'
 
 const RE_RULE = /^ *-{2,}(?: +-{2,})+ *$/
 /** Detects Pandoc and knitr simple tables by their row of dashes. */

@@ -1,5 +1,5 @@
 import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
-import { formatCaptionedImage } from './captioned-image.ts'
+import { formatCaptionedImage } from './format-markdown.ts'
 
 /** A template tag's arguments. */
 export interface TagArguments {

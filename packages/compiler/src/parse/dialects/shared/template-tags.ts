@@ -1,6 +1,7 @@
 import type { Span } from '../../scanner/spans.ts'
 import type { WrittenTag } from './collected-content.ts'
 import type { TagArguments } from './tag-arguments.ts'
+import { findPartitionPoint } from '../../../text/partition-point.ts'
 import { parseTagArguments } from './tag-arguments.ts'
 
 /** A template tag of Hugo, Zola, Jekyll or a similar generator. */
@@ -23,25 +24,14 @@ const RE_CLOSING = /\{\{[<%]-?\s*\/\s*([\w.][\w./-]*)\s*-?[>%]\}\}|\{%-?\s*end_?
 /** Creates a lookup for the next closing tag after an offset: one with the same name, or a generic one. */
 export function createClosingTagLookup(text: string): (name: string, after: number) => Span | undefined {
   const closingsByName = new Map<string, Span[]>()
-  for (const {
-    0: { length },
-    1: short,
-    2: liquid,
-    index,
-  } of text.matchAll(RE_CLOSING)) {
+  for (const { 0: tag, 1: short, 2: liquid, index } of text.matchAll(RE_CLOSING)) {
     const name = short ?? liquid ?? ''
     if (!closingsByName.has(name)) closingsByName.set(name, [])
-    closingsByName.get(name)!.push({ start: index, end: index + length })
+    closingsByName.get(name)!.push({ start: index, end: index + tag.length })
   }
   const findNext = (name: string, after: number): Span | undefined => {
     const all = closingsByName.get(name) ?? []
-    let low = 0
-    for (let high = all.length; low < high;) {
-      const middle = (low + high) >> 1
-      if (all[middle]!.start < after) low = middle + 1
-      else high = middle
-    }
-    return all[low]
+    return all[findPartitionPoint(all, ({ start }) => start < after)]
   }
   return (name, after) => {
     // `{% end %}` closes any Liquid-style tag. Hugo's closing tags always have a name.

@@ -1,5 +1,39 @@
+/** Documentation sites with little syntax of their own. */
 import type { Dialect, LineContext } from './dialect.ts'
+import { isInHeading } from './dialect.ts'
+import { formatPaneStart } from './shared/format-markdown.ts'
 import { parseTagArguments } from './shared/tag-arguments.ts'
+
+/** Callouts in Docsify (`!> Mind this`) and Terraform's docs (`-> **Note:** …`). */
+const RE_ARROW = /^(?:!>|\?>|->|~>)[ \t]+(?=\S)/
+
+/** Docsify callouts. */
+export const docsify: Dialect = {
+  line({ line, lines, at }) {
+    const arrow = RE_ARROW.exec(line)
+    return arrow && (lines[at - 1] ?? '').trim() === '' ? line.slice(arrow[0].length) : undefined
+  },
+}
+
+const RE_TAB = /^@tab(?::\w+)?[ \t]+(\S.*)$/
+
+/** VuePress tabs. Its containers are handled in `colon-directives.ts`. */
+export const vuepress: Dialect = {
+  line({ line }) {
+    const tab = RE_TAB.exec(line)?.[1]
+    return tab && formatPaneStart(tab)
+  },
+}
+
+/** Heading IDs of javascript.info. Its admonitions are handled in `admonition-fences.ts`. */
+export const javascriptInfo: Dialect = {
+  inline: [
+    {
+      pattern: /\[#([\w-]+)\](?=[ \t]*$)/gm,
+      replace: found => (isInHeading(found) ? `{#${found.match[1]}}` : undefined),
+    },
+  ],
+}
 
 /** Microsoft Learn extensions: `:::image source="a.png" alt-text="A":::`, `[!VIDEO https://…]`. */
 const RE_IMAGE = /^([ \t]*):{3}image[ \t]([^\n]*?):{3}[ \t]*$/

@@ -1,7 +1,7 @@
 import type { Definition, FootnoteDefinition, ImageReference, LinkReference, Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { definitions } from 'mdast-util-definitions'
-import { createText } from '../model/nodes.ts'
+import { createText, withData } from '../model/nodes.ts'
 import { findNodes, rewriteTree } from '../model/tree.ts'
 
 /**
@@ -57,7 +57,7 @@ function placeFootnotes(
 
   const createBlocks = ({ children }: FootnoteDefinition, isPrivate: boolean, number: number, label?: string) =>
     numberFootnote(resolve(children), number, label).map(block =>
-      isPrivate ? ({ ...block, data: { ...block.data, private: true } } as RootContent) : block,
+      isPrivate ? withData(block, { private: true }) : block,
     )
 
   const takeFootnotes = (node: Nodes): RootContent[] =>
@@ -92,8 +92,5 @@ function numberFootnote(blocks: RootContent[], number: number, label = String(nu
     first?.type === 'paragraph'
       ? [{ ...first, children: [prefix, ...first.children] }]
       : [{ type: 'paragraph', children: [prefix], position: first?.position }, ...blocks.slice(0, 1)]
-  return [...opened, ...rest].map(
-    block =>
-      ({ ...block, data: { ...block.data, footnote: number || 1, isUnreferenced: number === 0 } }) as RootContent,
-  )
+  return [...opened, ...rest].map(block => withData(block, { footnote: number || 1, isUnreferenced: number === 0 }))
 }

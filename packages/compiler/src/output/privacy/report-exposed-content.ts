@@ -1,6 +1,6 @@
 /** The last check of what is about to be published. No message quotes the content concerned. */
 import { visit } from 'unist-util-visit'
-import { isParent, findNodes } from '../../model/tree.ts'
+import { findNodes, isParent } from '../../model/tree.ts'
 import { parseHeading } from '../../model/headings.ts'
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
@@ -53,7 +53,7 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
     for (const { line, message } of findFileLeaks(text, kind)) report.warn(line, message, 'not-hidden', file)
   }
 
-  const shown = blocks.flatMap(block => findNodes(block, 'image')).flatMap(({ data }) => data?.svgDrawing ?? [])
+  const shown = findNodes(blocks, 'image').flatMap(({ data }) => data?.svgDrawing ?? [])
   for (const { file, lineOffset = 0, leaks = [] } of new Set([...drawings, ...shown])) {
     for (const { line, message } of leaks) report.warn(line + lineOffset, message, 'not-hidden', file)
   }

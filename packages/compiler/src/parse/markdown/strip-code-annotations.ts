@@ -1,5 +1,6 @@
 import type { Code, RootContent } from 'mdast'
 import type { TreeContext } from '../context.ts'
+import { withData } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { isPrivateChunk } from '../privacy/private-code-chunks.ts'
 
@@ -32,9 +33,7 @@ function stripBlockAnnotations(code: Code, hidesChunks: boolean): Code {
   const options = RE_OPTIONS.exec(value)?.[0] ?? ''
   const isHidden = isPrivateChunk(code, options, hidesChunks)
   if (!isHidden && !RE_CHUNK.test(code.lang ?? '')) return value === code.value ? code : { ...code, value }
-  return {
-    ...code,
-    value: value.slice(options.length) || value,
-    ...(isHidden && { data: { ...code.data, skipped: true, private: true } }),
-  }
+
+  const stripped = { ...code, value: value.slice(options.length) || value }
+  return isHidden ? withData(stripped, { skipped: true, private: true }) : stripped
 }

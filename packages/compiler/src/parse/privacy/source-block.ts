@@ -1,6 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { PositionedDirective } from '../../model/directive.ts'
 import { removeHtmlComments } from '../../model/html-comments.ts'
+import { withData } from '../../model/nodes.ts'
 import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 
 /**
@@ -38,5 +39,5 @@ export function isBlank(node: Nodes): boolean {
 }
 
 export function flagPrivate(node: RootContent): RootContent {
-  return { ...node, data: { ...node.data, skipped: true, private: true } } as RootContent
+  return withData(node, { skipped: true, private: true })
 }

@@ -4,7 +4,7 @@ import type { Article } from '../../model/article.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
 import { SKIP, visit } from 'unist-util-visit'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { filterPublicMisses } from './near-misses.ts'
@@ -192,9 +192,7 @@ export function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
 }
 
 function flagBlock(block: SourceBlock): SourceBlock {
-  const speakerNotes = block.speakerNotes.map(
-    node => ({ ...node, data: { ...node.data, answer: false } }) as RootContent,
-  )
+  const speakerNotes = block.speakerNotes.map(node => withData(node, { answer: false }))
   return { ...block, nodes: block.nodes.map(flagPrivate), speakerNotes }
 }
 

@@ -1,6 +1,6 @@
 import type { Html, Nodes, Root, RootContent } from 'mdast'
 import type { Point } from 'unist'
-import { createText } from '../../model/nodes.ts'
+import { createText, withData } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 
 /** Creates the empty comment that holds a note's place in the tree until directives are extracted. */
@@ -36,5 +36,5 @@ export function insertNoteNodes(visibleBlocks: RootContent[], notes: Html[]): Ro
 
 /** Flags blocks as an answer, which the presenter sees and readers can reveal. */
 export function markAsAnswer(blocks: RootContent[]): RootContent[] {
-  return blocks.map((block, at) => ({ ...block, data: { ...block.data, answer: true, goesOn: at > 0 } }) as RootContent)
+  return blocks.map((block, index) => withData(block, { answer: true, goesOn: index > 0 }))
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { attachRules } from '../src/compat/attach-rules.ts'
+import { attachRules } from '../src/compat/resolve-hide-directives.ts'
 import { RELEASED_RULES } from '../src/model/layout-rules.ts'
 import { measureContentWidths, toTextRuns } from '../src/text/measure/text-metrics.ts'
 import { compileSlides } from './outline-fixtures.ts'

@@ -18,8 +18,6 @@ import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
 import { isShort } from '../text/prose/is-short.ts'
 import { truncateInline } from '../text/prose/truncate-inline.ts'
 import { isUndrawnDiagram } from '../transform/images/replace-diagrams.ts'
-import { isResizedDiagram } from './is-resized-diagram.ts'
-import { restoreChecklists } from './restore-checklists.ts'
 
 /** What a merged slide held at most: figures in lines of code, text in characters, and paragraphs without a figure. */
 const MERGED = { rows: 18, characters: 480, paragraphs: 6 }
@@ -127,6 +125,25 @@ function findJoinedSections(sections: Section[], at: number, article: Article): 
   return sections.slice(from, to + 1)
 }
 
+/** Release 8beba6ae drew these types at other widths. */
+const RE_RESIZED_TYPE = /^\s*(?:classDiagram|erDiagram|requirementDiagram|block(?:-beta)?\s)/m
+/** Release 9d3ebe8a dropped characters from labels with one of these. */
+const RE_SHORTENED_LABEL = /&(?:[A-Za-z]{2}|#)|<[A-Za-z/!?](?![^<>"\n]*>)|MMi/
+/** It also dropped what only looks like a tag, as in `List<String>`. */
+const RE_FALSE_TAG = /<(?!(?:[biu]|br|choice|fork|join)\s*\/?>)([a-z]\w*)\b(?![^<>&|]*>[^<]*<\/\1>)/i
+
+/** Whether a release may have drawn a diagram at another size, or split it elsewhere. */
+function isResizedDiagram(block: RootContent): boolean {
+  // No release up to 9d3ebe8a had a size limit.
+  if (isUndrawnDiagram(block)) return true
+  if (block.type !== 'code' || !block.data?.drawn) return false
+
+  return (
+    block.data.isSplit === true ||
+    [RE_RESIZED_TYPE, RE_SHORTENED_LABEL, RE_FALSE_TAG].some(pattern => pattern.test(block.value))
+  )
+}
+
 /** Whether the layout rules reproduce a section's slides in 8beba6ae, which ignored some front matter keys. */
 function canReproduceSlides(section: Section | undefined, { meta }: Article): boolean {
   return !meta.hasNormalizedKeys && !meta.bibliography?.items.length && !section?.blocks.some(isResizedDiagram)
@@ -156,6 +173,26 @@ function findExtents(article: Article, language: string): HiddenExtent[] {
       if ((directive.nthSlide ?? 1) > last - first + MAX_COLUMN_PARTS) return []
       return [{ directive, first, last, isUncertain: units.length > 1 }]
     })
+}
+
+/**
+ * In release 79d6fb1c, a quiz with a tick but no written answer was a paragraph and a list, which could share a slide with
+ * the text around them. Removes the headings that `expandQuizzes` adds for such a quiz.
+ */
+function restoreChecklists(article: Article): Article {
+  const isChecklist = (block: RootContent | undefined) => block?.type === 'list' && block.data?.isChecklist
+
+  const children = article.tree.children.flatMap((block, index, blocks): RootContent[] => {
+    if (block.type !== 'heading') return [block]
+
+    const next = blocks[index + 1]
+    if (isChecklist(next)) return [{ type: 'paragraph', children: block.children, position: block.position }]
+
+    const isRepeated = block.position?.start.offset === next?.position?.start.offset
+    return isRepeated && isChecklist(blocks[index - 1]) ? [] : [block]
+  })
+
+  return { ...article, tree: { ...article.tree, children } }
 }
 
 /** Returns the lines that each `slide: this, hide` covers. */

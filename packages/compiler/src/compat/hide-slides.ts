@@ -2,9 +2,8 @@ import type { Article } from '../model/article.ts'
 import type { HiddenExtent, HidingResult } from '../model/hide-directives.ts'
 import type { Slide } from '../model/slide.ts'
 import { findHideDirective, isBoundary } from '../layout/slides/single-slide-directives.ts'
-import { toPlainText } from '../model/nodes.ts'
+import { getStartLine, toPlainText } from '../model/nodes.ts'
 import { getSlideBlocks, overlaps } from '../model/slide.ts'
-import { hideWholeIncludes } from './hide-whole-includes.ts'
 
 /** Several slides can have the same lines, such as the columns of a wide table. Releases differ in CJK spaces. */
 function getFingerprint(slide: Slide): string {
@@ -13,6 +12,23 @@ function getFingerprint(slide: Slide): string {
 
 function isInExtent(slide: Slide, extent: HiddenExtent): boolean {
   return !isBoundary(slide) && overlaps(extent, slide.source)
+}
+
+/** Extends `slide: this, hide` from a slide with a part of an included file to the file's other slides. */
+function hideWholeIncludes(slides: Slide[], article: Article): Slide[] {
+  const lines = new Set(
+    article.tree.children.flatMap(block => (block.data?.includes ? getStartLine(block, article) : [])),
+  )
+  // Forwards and backwards, because a slide can hold the end of one file and the start of the next.
+  return [...lines, ...[...lines].reverse()].reduce((all, line) => {
+    const hasLine = ({ source, layout }: Slide) =>
+      source.first <= line && line <= source.last && layout !== 'cover' && layout !== 'end'
+    const directive = all.flatMap(slide => (hasLine(slide) && slide.directives) || []).find(({ hide }) => hide)
+    if (!directive) return all
+    return all.map(slide =>
+      hasLine(slide) ? { ...slide, directives: [...(slide.directives ?? []), directive] } : slide,
+    )
+  }, slides)
 }
 
 function hideExtents(slides: Slide[], extents: HiddenExtent[], article: Article): Slide[] {

@@ -2,7 +2,7 @@
  * `slide: this, hide` and `hide only` name a slide, so what they hide depends on where slides break. To keep private what
  * any release hid, the article is laid out by each release's rules, and each layout hides what the one before it hid.
  */
-import type { Nodes } from 'mdast'
+import type { Image, Nodes } from 'mdast'
 import type { DeckContext } from '../layout/slides/create-slide.ts'
 import type { Article } from '../model/article.ts'
 import type { HideDirectives, HidingResult } from '../model/hide-directives.ts'
@@ -10,14 +10,13 @@ import type { LayoutRules, LayoutVersion } from '../model/layout-rules.ts'
 import type { Slide } from '../model/slide.ts'
 import { createReporter } from '../model/diagnostics.ts'
 import { canDownloadImages, CURRENT_RULES, RELEASED_RULES } from '../model/layout-rules.ts'
-import { hasNode } from '../model/tree.ts'
+import { withData } from '../model/nodes.ts'
+import { hasNode, rewriteTree } from '../model/tree.ts'
 import { withCodeRules } from '../text/measure/code-symbols.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
-import { attachRules } from './attach-rules.ts'
 import { findHiddenExtents } from './find-hidden-extents.ts'
 import { coverNewSlides, hideSlides } from './hide-slides.ts'
 import { reportHiddenSlides } from './report-hidden-slides.ts'
-import { restoreDrawingImages } from './restore-drawing-images.ts'
 
 const RELEASED_VERSIONS: LayoutVersion[] = RELEASED_RULES.map(rules => ({ rules }))
 
@@ -27,10 +26,23 @@ const DOWNLOAD_VERSIONS: LayoutVersion[] = [
   ...RELEASED_RULES.filter(canDownloadImages).map(rules => ({ rules, usesDownloads: true })),
 ]
 
+/** Passes the rules along with the content, for the functions that receive only nodes. */
+export function attachRules<T extends Nodes>(tree: T, rules: LayoutRules): T {
+  return rewriteTree(tree, { exit: node => withData(node, { rules }) as Nodes })
+}
+
+/** Releases up to 9d3ebe8a laid a `.drawing.svg` out as an ordinary image. */
+function restoreDrawingImage(node: Nodes): Image | undefined {
+  if (node.type !== 'image' || !node.data?.svgDrawing) return undefined
+
+  const { drawing, svgDrawing, ...data } = node.data
+  return { ...node, data: { ...data, ...svgDrawing.statedSize } }
+}
+
 /** Returns a copy whose diagnostics are discarded. */
 function applyRules(article: Article, rules: LayoutRules): Article {
   const { tree } = rules.numbersFigures ? article : removeFigureNumbers(article)
-  const restored = rules.compilesDrawings ? tree : restoreDrawingImages(tree)
+  const restored = rules.compilesDrawings ? tree : rewriteTree(tree, { enter: restoreDrawingImage })
   return { ...article, tree: attachRules(restored, rules), report: createReporter(article.file) }
 }
 

@@ -23,10 +23,9 @@ import { joinDeckPages } from './sections/join-deck-pages.ts'
 import { isMarked } from './selection/select-text.ts'
 import { skipBoilerplate } from './selection/skip-boilerplate.ts'
 import { SLIDE_TRANSFORMS, SPLIT_TRANSFORMS } from './slide-transforms.ts'
-import { attachSpeakerNotes } from './slides/attach-speaker-notes.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { getTotalMinutes } from './slides/timing.ts'
-import { createClosingSlide, createCoverSlide } from './title-slides/cover-and-closing.ts'
+import { addCoverAndClosing } from './title-slides/cover-and-closing.ts'
 
 /** The steps in which an outline differs from an article. */
 export interface LayoutHooks {
@@ -130,21 +129,5 @@ function prepareSections(
 
 /** Creates the cover, the body, the closing slide and the appendix, before fitting. */
 function createDraftSlides(structure: ArticleStructure, context: DeckContext): Slide[] {
-  const { article, language, deckConfig, illustrations } = context
-  const body = buildSlides(structure, context)
-  const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
-  return [
-    ...attachSpeakerNotes(
-      [createCoverSlide(article, structure, deckConfig, illustrations)],
-      structure.ends.cover.annotations,
-      language,
-    ),
-    ...body.filter(slide => !isAppendix(slide)),
-    ...attachSpeakerNotes(
-      [createClosingSlide(article, structure, language, deckConfig, illustrations)],
-      structure.ends.end.annotations,
-      language,
-    ),
-    ...body.filter(isAppendix),
-  ]
+  return addCoverAndClosing(buildSlides(structure, context), structure, context)
 }

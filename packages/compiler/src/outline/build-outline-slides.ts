@@ -3,14 +3,14 @@ import type { ArticleStructure } from '../layout/sections/build-structure.ts'
 import type { DeckContext, SlideContext } from '../layout/slides/create-slide.ts'
 import type { Section } from '../model/section.ts'
 import type { Slide } from '../model/slide.ts'
-import { layOutBlocks } from '../layout/fit/lay-out-blocks.ts'
-import { isChoiceList } from '../layout/layouts/conditions.ts'
+import { layOutBlocks } from '../layout/fit/fit-slide.ts'
+import { isChoiceList } from '../layout/layouts/question.ts'
 import { getRole } from '../layout/layouts/registry.ts'
 import { normalizeBlocks, toNoteBlock } from '../layout/sections/normalize-blocks.ts'
-import { attachSpeakerNotes, buildSlidesWithNotes } from '../layout/slides/attach-speaker-notes.ts'
+import { buildSlidesWithNotes } from '../layout/slides/attach-speaker-notes.ts'
 import { createSlide, findIllustration, resolveSectionConfig } from '../layout/slides/create-slide.ts'
 import { createIllustratedSlide } from '../layout/slides/illustrated-slide.ts'
-import { createClosingSlide, createCoverSlide } from '../layout/title-slides/cover-and-closing.ts'
+import { addCoverAndClosing } from '../layout/title-slides/cover-and-closing.ts'
 import { applyActivityTitles, markActivityHeadings } from '../layout/titles/activity-headings.ts'
 import { isNotesOnly } from '../model/blocks.ts'
 import { createText, toPlainText, withData } from '../model/nodes.ts'
@@ -100,21 +100,12 @@ export function isClosingSlide(slide: Slide): boolean {
 
 /** Builds the cover, exactly one slide for each heading, and the closing slide, which takeaways later replace. */
 export function buildOutlineSlides(structure: ArticleStructure, context: DeckContext, altTexts: AltTexts): Slide[] {
-  const { article, language, deckConfig, illustrations } = context
+  const { language } = context
   const sections = markActivityHeadings(structure.sections, context)
   const slides = buildSlidesWithNotes(sections, language, section =>
     section.level > 1 && section.activityIds && section.blocks.length === 0
       ? []
       : [buildSlide(section, context, altTexts)],
   )
-  const body = applyActivityTitles(slides, sections, language)
-  const isAppendix = ({ source }: Slide) => source.first >= (structure.appendix ?? Infinity)
-  const cover = createCoverSlide(article, structure, deckConfig, illustrations)
-  const closing = createClosingSlide(article, structure, language, deckConfig, illustrations)
-  return [
-    ...attachSpeakerNotes([cover], structure.ends.cover.annotations, language),
-    ...body.filter(slide => !isAppendix(slide)),
-    ...attachSpeakerNotes([closing], structure.ends.end.annotations, language),
-    ...body.filter(isAppendix),
-  ]
+  return addCoverAndClosing(applyActivityTitles(slides, sections, language), structure, context)
 }

@@ -10,7 +10,7 @@ import { listSlideDrawings, reportDrawings } from '../layout/checks/report-drawi
 import { createAnchorResolver } from '../layout/links/route-aliases.ts'
 import { getSlideTimings } from '../layout/slides/timing.ts'
 import { locateLine } from '../model/article.ts'
-import { getEndLine, getStartLine } from '../model/nodes.ts'
+import { getLineRange, getStartLine } from '../model/nodes.ts'
 import { createPublicFilter } from '../transform/public-content.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { assertPublicSceneFiles } from './privacy/assert-public-scene-files.ts'
@@ -64,11 +64,7 @@ export function createDeck(
     language,
     slides: located,
     blocks: locateBlocks(article, original.article),
-    publicBlocks: publicBlocks.map(block => ({
-      block,
-      first: getStartLine(block, article),
-      last: getEndLine(block, article),
-    })),
+    publicBlocks: publicBlocks.map(block => ({ block, ...getLineRange(block, article) })),
     linkTargets: mapLinkTargets(mapAnchorsToPassages(structure, filter), createAnchorResolver(slides, structure)),
     links: publicBlocks.flatMap(block => listRelativeLinks(block)),
     remoteImages,

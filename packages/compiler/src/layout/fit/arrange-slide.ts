@@ -1,6 +1,7 @@
 import type { Json, LayoutName } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { Arrangement, SlideSpace } from '../layouts/definition.ts'
+import { isProse } from '../../model/blocks.ts'
 import { parseContent } from '../layouts/content.ts'
 import { getPlacedBlocks, getRole, LAYOUT_NAMES, LAYOUTS, resolveLayout } from '../layouts/registry.ts'
 import { getAvailableHeight, getMeasuredTitle } from './fit-title.ts'
@@ -48,7 +49,7 @@ export function arrangeSlide(slide: Slide, language: string): Slide | undefined 
 }
 
 /** Returns undefined if the layout can't show all of the slide's content. */
-export function arrangeInLayout(slide: Slide, layout: LayoutName, space: SlideSpace): Slide | undefined {
+function arrangeInLayout(slide: Slide, layout: LayoutName, space: SlideSpace): Slide | undefined {
   const arrangement = LAYOUTS[layout].arrange?.(parseContent(getPlacedBlocks(slide)), space)
   return arrangement && applyArrangement({ ...slide, layout }, arrangement)
 }
@@ -57,4 +58,40 @@ function applyArrangement(slide: Slide, { sizes, body = slide.body, props }: Arr
   const { size, columns, formulaScale, ...kept } = slide.props
   const lengths = Object.entries(sizes).map(([name, px]): [string, Json] => [`${name}Size`, px])
   return { ...slide, body, props: { ...kept, ...Object.fromEntries(lengths), ...props } }
+}
+
+/** The layouts for text alone. The first gives the item's name more weight. */
+const TEXT_LAYOUTS = ['long-list', 'statement'] as const
+
+function isTextItem({ listKey, isArranged, body, slots, config }: Slide): boolean {
+  const isAutomatic = isArranged === true && !config.layout && !config.actor && slots.length === 0
+  return listKey !== undefined && isAutomatic && body.length > 0 && body.every(isProse)
+}
+
+/** Arranges slides in the first layout that shows them all. Returns none if they already agree, or if none does. */
+function arrangeAlike(slides: Slide[], language: string): Slide[] {
+  if (new Set(slides.map(slide => arrangeSlide(slide, language)?.layout)).size === 1) return []
+
+  for (const layout of TEXT_LAYOUTS) {
+    const arranged = slides.flatMap(
+      slide =>
+        arrangeInLayout(slide, layout, { ...getSlideSpace(slide, language), isRequested: true, minRows: 1 }) ?? [],
+    )
+    if (arranged.length < slides.length) continue
+
+    const textSize = Math.min(...arranged.map(({ props }) => Number(props.textSize)))
+    return arranged.map(slide => ({ ...slide, props: { ...slide.props, textSize } }))
+  }
+
+  return []
+}
+
+/** Gives the slides of one list's items the same layout. Returns the arranged slide for each that it handles. */
+export function arrangeListItems(slides: Slide[], language: string): Map<Slide, Slide> {
+  const lists = new Map<Slide['listKey'], Slide[]>()
+  for (const slide of slides.filter(isTextItem)) lists.set(slide.listKey, [...(lists.get(slide.listKey) ?? []), slide])
+
+  return new Map(
+    [...lists.values()].flatMap(items => arrangeAlike(items, language).map((slide, index) => [items[index]!, slide])),
+  )
 }

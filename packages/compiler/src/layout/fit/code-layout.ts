@@ -1,6 +1,6 @@
 import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
-import type { Lead } from './fit-lead.ts'
+import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
 import { codeSizes, code as codeType, columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeRows, getCodeHeight, getCodeLineLength } from '../../text/measure/heights.ts'

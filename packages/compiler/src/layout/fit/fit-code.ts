@@ -3,7 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { CodeLayout } from './code-layout.ts'
 import type { FitContext } from './context.ts'
-import type { Lead } from './fit-lead.ts'
+import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
 import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
@@ -25,7 +25,7 @@ import {
   planCodeLayout,
   splitsInsideBlock,
 } from './code-layout.ts'
-import { fitLead } from './fit-lead.ts'
+import { fitLead } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 import { splitCode } from './split-code.ts'
 

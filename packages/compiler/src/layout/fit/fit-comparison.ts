@@ -15,11 +15,9 @@ import {
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { measureCaption } from '../layouts/measure.ts'
 import { condense } from '../selection/shorten-text.ts'
-import { fitLead } from './fit-lead.ts'
 import { fitStack } from './fit-stacked-blocks.ts'
-import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
+import { fitLead, reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
-import { reportShortened } from './report-shortened.ts'
 
 /** Fits a comparison by reducing the font size, then shortening the sides and moving the full text to the notes. */
 export function fitComparison(slide: Slide, context: FitContext, refit: Refitter): Slide[] {

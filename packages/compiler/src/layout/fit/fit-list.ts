@@ -9,11 +9,9 @@ import { body, columns, gaps } from '../../text/measure/geometry.ts'
 import { getItemGap, measureListItem } from '../../text/measure/heights.ts'
 import { sum } from '../layouts/measure.ts'
 import { ITEM_LENGTH_CAPS, shortenItem, shortenNestedItem } from '../selection/shorten-list-item.ts'
-import { fitLead } from './fit-lead.ts'
-import { fitText, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
+import { fitLead, fitText, reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
-import { reportShortened } from './report-shortened.ts'
 import { splitEvenly } from './split-evenly.ts'
 
 /** More items than this never fit on a slide, so they aren't measured. */

@@ -7,9 +7,8 @@ import { parseContent } from '../layouts/content.ts'
 import { arrangeQuote, parseQuote } from '../layouts/quote.ts'
 import { condense } from '../selection/shorten-text.ts'
 import { getSlideSpace } from './arrange-slide.ts'
-import { fitLead } from './fit-lead.ts'
+import { fitLead, reportShortened } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
-import { reportShortened } from './report-shortened.ts'
 import { splitEvenly } from './split-evenly.ts'
 
 /** A quotation that needs more slides is shortened instead. */

@@ -1,3 +1,4 @@
+import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitStrategy } from '../layouts/definition.ts'
 import type { FitContext, Refitter } from './context.ts'
@@ -44,6 +45,16 @@ export function fitSlide(input: Slide, context: FitContext): Slide[] {
 /** Whether a slide shows all its content without being split or shortened. */
 export function fitsOnOneSlide(slide: Slide, language: string): boolean {
   return fitWhole(fitTitle(toFallbackLayout(slide), { language, report: createReporter('') }), language) !== undefined
+}
+
+/**
+ * Puts blocks on a slide, in their order. The slide gets the fallback layout for their kind; the final one is chosen
+ * once its title is known.
+ * @returns the slide, and whether it shows the blocks without being split or shortened
+ */
+export function layOutBlocks(slide: Slide, blocks: RootContent[], language: string): { slide: Slide; fits: boolean } {
+  const placed = placeBlocks(slide, blocks)
+  return { slide: placed, fits: fitsOnOneSlide(placed, language) }
 }
 
 /** Replaces a layout that was only requested, or that no longer suits the content, with the one that can fit it. */

@@ -15,9 +15,8 @@ import {
 } from '../../text/measure/heights.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
 import { condense, explainsFormula, isAuthorsChoice } from '../selection/shorten-text.ts'
-import { setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
+import { reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
-import { reportShortened } from './report-shortened.ts'
 
 /** Smallest scale for a formula. Wider formulas are wrapped where possible. */
 const MIN_FORMULA_SCALE = 0.7

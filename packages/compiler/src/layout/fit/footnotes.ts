@@ -1,10 +1,12 @@
 /** Footnotes and image credits appear at the foot of the slide that has their mark. The lengths are those of footer.css. */
-import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Code, List, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Math } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { createParagraph, getSlideBlocks, isIllustrated } from '../../model/slide.ts'
+import { renderFormula } from '../../text/math/render-formula.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
 import { sliceInline } from '../../text/prose/split-sentences.ts'
@@ -13,7 +15,6 @@ import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { createPublicFilter, findFootnoteNumbers } from '../../transform/public-content.ts'
 import { getRole } from '../layouts/registry.ts'
 import { fitsOnOneSlide } from './fit-slide.ts'
-import { flattenToLine } from './flatten-to-line.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
 import { reuseFit } from './reuse-fit.ts'
 
@@ -66,7 +67,7 @@ function listFootnotes(slide: Slide, texts: FootnoteTexts): PhrasingContent[][] 
 function layOutFootnotes(footnotes: PhrasingContent[][], maxHeight: number) {
   for (const cap of LENGTH_CAPS) {
     const cut = footnotes.map(text => truncateInline(text, cap))
-    const rows = cut.length > MAX_PARAGRAPHS ? [cut.flatMap(text => [createText(' · '), ...text]).slice(1)] : cut
+    const rows = cut.length > MAX_PARAGRAPHS ? [joinParts(cut, ' · ')] : cut
     const height = rows.reduce(
       (sum, row) => sum + Math.round(measureInlineHeight(row, columns.full, TYPE.size, TYPE.lineHeight / TYPE.size)),
       PADDING,
@@ -121,4 +122,55 @@ export function addFootnotes(slides: Slide[], context: TransformContext): Slide[
     }
     return height ? { ...slide, footnotes: paragraphs, props: { ...slide.props, footnoteHeight: height } } : slide
   })
+}
+
+function joinParts(parts: PhrasingContent[][], separator: string): PhrasingContent[] {
+  return parts.flatMap(part => [createText(separator), ...part]).slice(1)
+}
+
+function flattenList({ children, ordered, start }: List): PhrasingContent[] {
+  const items = children.map((item, index) => {
+    const marker = ordered ? `(${(start ?? 1) + index})` : '•'
+    return [createText(`${marker}\u00A0`), ...flattenToLine(item)]
+  })
+  return joinParts(items, ' ')
+}
+
+function flattenCode({ value }: Code): PhrasingContent[] {
+  const lines = value.split('\n').filter(line => line.trim() !== '')
+  return joinParts(
+    lines.map(line => [{ type: 'inlineCode', value: line.trim() }]),
+    ' ',
+  )
+}
+
+/** Some TeX, such as `\tag`, is valid only in a display formula. */
+function flattenFormula({ value, data }: Math): PhrasingContent[] {
+  const inline = renderFormula({ tex: value, source: value, isDisplay: false }, new Map())
+  return [inline ? { type: 'inlineMath', value: inline.tex, data: inline } : createText(data.words)]
+}
+
+/** Returns a block's content as running text. */
+function flattenToLine(node: Nodes): PhrasingContent[] {
+  switch (node.type) {
+    case 'paragraph':
+    case 'heading':
+    case 'tableCell':
+      return node.children
+    case 'list':
+      return flattenList(node)
+    case 'table':
+      return joinParts(node.children.map(flattenToLine), '; ')
+    case 'tableRow':
+      return joinParts(node.children.map(flattenToLine), ', ')
+    case 'blockquote':
+    case 'listItem':
+      return joinParts(node.children.map(flattenToLine), ' ')
+    case 'code':
+      return node.data?.drawn ? [] : flattenCode(node)
+    case 'math':
+      return flattenFormula(node)
+    default:
+      return []
+  }
 }

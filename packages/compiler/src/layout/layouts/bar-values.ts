@@ -62,10 +62,6 @@ function countNumberParts(node: Nodes): number {
   return readText(node).replace(RE_NON_DIGIT, '') ? 1 : 0
 }
 
-function hasDeletion(node: Nodes): boolean {
-  return hasNode(node, ({ type }) => type === 'delete')
-}
-
 /** Under `Cost (k€)`, 900 has the header's scale, and 1.2M its own. */
 function hasMixedScales(amounts: Amount[], header: string): boolean {
   const isHeaderScaled = header.split(RE_NON_LETTERS).some(word => readUnit(word.replace(RE_PLURAL, '')).scale)
@@ -133,7 +129,7 @@ export function readBarValues(block: RootContent | undefined, language: string):
   for (const [index, cell] of cells.entries()) {
     const amount = parseAmount(cell, language)
     const node = nodes[index]!
-    const mayBeJoined = amount?.digits.includes(' ') || hasDeletion(node)
+    const mayBeJoined = amount?.digits.includes(' ') || hasNode(node, ({ type }) => type === 'delete')
     if (!amount || (mayBeJoined && countNumberParts(node) > 1)) return { unreadable: cell }
     amounts.push(amount)
   }

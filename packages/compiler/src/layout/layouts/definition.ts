@@ -85,7 +85,7 @@ export interface LayoutDefinition {
   matches?: (content: SlideContent) => boolean
   fit?: FitStrategy
   /** Required if `fit` is `text`. */
-  getTextBox?: (space: { height: number; titleLines: number }) => TextBox
+  getTextBox?: (space: { height: number }) => TextBox
   /** Chooses and reshapes a section's blocks when the author requests the layout. */
   pick?: (request: LayoutRequest) => BlockSelection | undefined
   /** Whether it shows a list whose items `slide: incremental` can reveal. */

@@ -1,4 +1,5 @@
 import type { Image, Paragraph, RootContent } from 'mdast'
+import type { ImageBlock } from '../../model/blocks.ts'
 import type { Json } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
@@ -8,7 +9,6 @@ import { isMediaFile } from '../../model/media.ts'
 import { createText } from '../../model/nodes.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
-import { isPanorama } from './conditions.ts'
 import {
   getCaptionHeight,
   getFigureHeight,
@@ -17,6 +17,13 @@ import {
   measureDisplay,
   measureText,
 } from './measure.ts'
+
+/** Whether an image needs the full slide width, with its text above it. */
+export function isPanorama({ children: [{ data }] }: ImageBlock): boolean {
+  // A diagram's labels shrink with its width.
+  if (data?.drawing) return (data.width ?? 0) > columns.picture
+  return (data?.width ?? 1) / (data?.height ?? 1) > 1.9
+}
 
 function getAspectRatio({ data }: Image): number {
   return (data?.width ?? 1) / (data?.height ?? 1)

@@ -1,4 +1,6 @@
+import type { RootContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { closingLine, columns } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
@@ -7,6 +9,18 @@ import { getFigureHeight, measureText, sum } from './measure.ts'
 /** The width that a button's number and padding take. Its vertical padding and the gap below it are in em. */
 const BUTTON = { x: 120, padding: 0.8, gap: 0.45, border: 6, leading: 1.25 }
 const PROMPT = { size: 28, leading: 1.25, gap: 18 }
+
+/** How many choices fit below a question, and their length in characters. */
+const CHOICE_LIMITS = { most: 5, longest: 70 }
+
+/** Whether a figure is a list of short answers. */
+export function isChoiceList(figure: RootContent): boolean {
+  return (
+    figure.type === 'list' &&
+    figure.children.length <= CHOICE_LIMITS.most &&
+    figure.children.every(item => toPlainText(item).length <= CHOICE_LIMITS.longest)
+  )
+}
 
 function findChoiceSize(content: SlideContent, space: SlideSpace): number | undefined {
   const { figure, lead } = content

@@ -7,7 +7,7 @@ import type { LayoutDefinition, LayoutRole, SlideContent, TextBox } from './defi
 import { isImageBlock, isLinkList } from '../../model/blocks.ts'
 import { body, caption, columns, gaps } from '../../text/measure/geometry.ts'
 import { pickQuote, pickSentences, pickStatement } from '../selection/pick-blocks.ts'
-import { NOTE_TYPE } from '../title-slides/type-scale.ts'
+import { NOTE_TYPE } from '../title-slides/measure.ts'
 import { arrangeBars } from './bars.ts'
 import { arrangeCards } from './cards.ts'
 import { arrangeTallCode, arrangeTerminal } from './code.ts'

@@ -1,15 +1,15 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { BlockGroup } from '../selection/group-blocks.ts'
-import type { GroupInput, SectionInput } from './section-input.ts'
+import type { GroupInput, SectionInput } from './create-slide.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { sortByOrder } from '../../model/slide.ts'
-import { isChoiceList } from '../layouts/conditions.ts'
 import { arrangeGallery, captionWithAltText, parseGallery } from '../layouts/gallery.ts'
+import { isChoiceList } from '../layouts/question.ts'
 import { getRole, placeBlocks } from '../layouts/registry.ts'
 import { selectImageLead, selectLead } from '../selection/excerpts.ts'
+import { createSlideFrom } from './create-slide.ts'
 import { buildNamedItems } from './named-items.ts'
-import { createSlideFrom } from './section-input.ts'
 
 /** The first builder that applies to the group's figure wins. */
 export function buildGroupSlides({ prose, figure, images, after }: BlockGroup, sectionInput: SectionInput): Slide[] {

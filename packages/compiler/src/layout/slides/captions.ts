@@ -1,6 +1,12 @@
 import type { List, ListItem, RootContent } from 'mdast'
+import type { Article } from '../../model/article.ts'
+import type { ImageBlock } from '../../model/blocks.ts'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { Slide } from '../../model/slide.ts'
+import type { SlideContext } from './create-slide.ts'
 import { isCaptionList, isImageBlock } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { getLineRange, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
+import { getSlideBlocks, overlaps } from '../../model/slide.ts'
 
 /** Returns the caption list right below a block, if the block is a drawing. */
 export function findDrawingCaptions(block: RootContent, next: RootContent | undefined): List | undefined {
@@ -38,4 +44,79 @@ export function readCaptionCues(list: List, replacedCaptions: Record<string, str
   const replaced = new Map(Object.entries(replacedCaptions))
   const captions = readCaptions(list).map(caption => replaced.get(caption) ?? caption)
   return list.children.map((item, step) => joinText(item, true) || (step > 0 ? captions[step]! : ''))
+}
+
+/** Returns the list that captions a slide's illustration. Warns about one that can't, or that has the wrong length. */
+export function findCaptionList(
+  blocks: RootContent[],
+  illustration: Illustration | undefined,
+  article: Pick<Article, 'bodyLine' | 'report'>,
+): List | undefined {
+  const lists = blocks.filter(isCaptionList)
+  const counts = illustration?.captionCounts
+  const used = counts && lists.shift()
+  for (const list of lists) {
+    const reason = used
+      ? 'this slide already has captions. Merge the lists'
+      : 'only a drawing right above, or a component or a diagram with "%% captions" in deck.config.ts, shows them. Remove the directive'
+    article.report.warn(
+      getStartLine(list, article),
+      `slide: captions has no effect: ${reason}`,
+      'directive-not-applied',
+    )
+  }
+  if (used) checkCaptionCount(used, counts, article)
+  return used
+}
+
+/** Warns unless the list has one of the valid lengths, if there are any. */
+function checkCaptionCount(list: List, counts: number[], article: Pick<Article, 'bodyLine' | 'report'>): void {
+  const { length } = list.children
+  if (counts.length === 0 || counts.includes(length)) return
+
+  const fix = length < counts[0]! ? 'Add' : 'Remove'
+  const message = `this slide needs ${counts[0]} caption${counts[0] === 1 ? '' : 's'}, but the list has ${length}. ${fix} an item`
+  article.report.warn(getStartLine(list, article), message, 'caption-count')
+}
+
+function isHidden(block: RootContent, { article, hiddenLines = [] }: SlideContext): boolean {
+  const lines = getLineRange(block, article)
+  return hiddenLines.some(extent => overlaps(extent, lines))
+}
+
+function addCaptionList(block: ImageBlock, list: List, { article }: SlideContext): RootContent {
+  const [image] = block.children
+  checkCaptionCount(list, [image.data!.svgDrawing!.clicks + 1], article)
+
+  // The block spans the list's lines, so that hiding its slide hides the captions too.
+  const position = block.position && { ...block.position, end: (list.position ?? block.position).end }
+  return { ...block, position, children: [withData(image, { captionList: list })] }
+}
+
+/** Moves each caption list into the drawing above it. */
+export function attachDrawingCaptions(blocks: RootContent[], context: SlideContext): RootContent[] {
+  const attached = new Set<RootContent>()
+
+  return blocks.flatMap((block, index) => {
+    if (attached.has(block)) return []
+    const list = findDrawingCaptions(block, blocks[index + 1])
+    if (!list || !isImageBlock(block) || isHidden(block, context) !== isHidden(list, context)) return [block]
+
+    attached.add(list)
+    return [addCaptionList(block, list, context)]
+  })
+}
+
+function listDrawingCaptions(slide: Slide): List[] {
+  return getSlideBlocks(slide)
+    .filter(isImageBlock)
+    .flatMap(({ children }) => children[0].data?.captionList ?? [])
+}
+
+export function addDrawingCues(slides: Slide[]): Slide[] {
+  return slides.map(slide => {
+    // A second drawing's opening caption has no click.
+    const cues = listDrawingCaptions(slide).flatMap((list, index) => readCaptionCues(list).slice(index > 0 ? 1 : 0))
+    return cues.length > 0 ? { ...slide, cues } : slide
+  })
 }

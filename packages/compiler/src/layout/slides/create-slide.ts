@@ -1,10 +1,12 @@
 import type { PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
+import type { ImageBlock } from '../../model/blocks.ts'
 import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
 import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
+import type { ArticleStructure } from '../sections/build-structure.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
@@ -74,4 +76,38 @@ export function createEmptySlide(id: string, title: PhrasingContent[], source: S
 export function createSlide(section: Section, config: SlideConfig, part: Partial<Slide>, span: LineSpan): Slide {
   const empty = createEmptySlide(part.id ?? section.id, section.title, { first: span.firstLine, last: span.lastLine })
   return { ...empty, section: section.above, config, ...part }
+}
+
+/** What a section's slides need to know about the other sections. */
+export interface PartStructure extends Pick<ArticleStructure, 'slideLevel'> {
+  /** The headings divide the talk into parts. */
+  hasParts: boolean
+  hasHeadings: boolean
+}
+
+/** What a section's slides are built from, besides its blocks. */
+export interface SectionInput {
+  section: Section
+  config: SlideConfig
+  illustration: Illustration | undefined
+  structure: PartStructure
+  context: SlideContext
+}
+
+export function isIntroduction({ section, structure }: SectionInput): boolean {
+  return section.level === 0 && structure.hasHeadings
+}
+
+/** Creates a slide of the section, whose source is the lines of `blocks`. */
+export function createSlideFrom(blocks: RootContent[], input: SectionInput, part: Partial<Slide>): Slide {
+  const { section, config, context } = input
+  return createSlide(section, config, part, getLineSpan(blocks, section, context))
+}
+
+/** What the slides of one group of blocks are built from, besides its figure. */
+export interface GroupInput extends SectionInput {
+  /** The blocks before and after the figure. */
+  text: RootContent[]
+  images?: ImageBlock[]
+  createGroupSlide: (part: Partial<Slide>) => Slide
 }

@@ -1,13 +1,14 @@
-import type { RootContent } from 'mdast'
+import type { Parents, PhrasingContent, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from '../fit/context.ts'
 import type { TransformContext } from '../transform-context.ts'
+import { mergeTextNodes } from '../../model/nodes.ts'
+import { isParent, rewriteTree } from '../../model/tree.ts'
 import { countTitleLines } from '../fit/fit-title.ts'
 import { fitWithPinnedText } from '../fit/keep-pinned-text.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 import { trimToDuration } from '../selection/trim-to-duration.ts'
 import { numberParts } from '../titles/number-parts.ts'
-import { attachInlineMathPunctuation, attachMathPunctuation } from './attach-math-punctuation.ts'
 import { applySlideDirectives, removeExcludedSlides } from './single-slide-directives.ts'
 import { getTotalMinutes } from './timing.ts'
 
@@ -49,4 +50,35 @@ function removeFullBold(block: RootContent): RootContent {
   return block.type === 'paragraph' && only?.type === 'strong' && others.length === 0
     ? { ...block, children: only.children }
     : block
+}
+
+/** Punctuation or a suffix after a formula, which a browser could wrap to the next line. */
+const RE_TRAILING_PUNCTUATION = /^(?:[.,;:!?)]+|-\p{L}{1,3}(?!\p{L}))/u
+
+/** Moves punctuation into the preceding formula, so that no line starts with a comma. */
+function attachMathPunctuation(blocks: RootContent[]): RootContent[] {
+  return rewriteTree(blocks, {
+    exit: node =>
+      isParent(node)
+        ? ({ ...node, children: attachInlineMathPunctuation(node.children as PhrasingContent[]) } as Parents)
+        : undefined,
+  })
+}
+
+/** Like `attachMathPunctuation`, for inline content. */
+function attachInlineMathPunctuation(children: PhrasingContent[]): PhrasingContent[] {
+  const out = [...children]
+  children.forEach((child, i) => {
+    const next = children[i + 1]
+    const punctuation =
+      child.type === 'inlineMath' && next?.type === 'text' ? RE_TRAILING_PUNCTUATION.exec(next.value)?.[0] : undefined
+    if (child.type !== 'inlineMath' || next?.type !== 'text' || !punctuation || child.value.includes('%')) return
+    out[i] = {
+      ...child,
+      value: `${child.value}\\text{${punctuation}}`,
+      data: { ...child.data, words: `${child.data.words}${punctuation}` },
+    }
+    out[i + 1] = { ...next, value: next.value.slice(punctuation.length) }
+  })
+  return mergeTextNodes(out)
 }

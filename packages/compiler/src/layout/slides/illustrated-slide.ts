@@ -7,12 +7,11 @@ import type { LineSpan, SlideContext } from './create-slide.ts'
 import { getBlockKind } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createParagraph, sortByOrder } from '../../model/slide.ts'
-import { isChoiceList } from '../layouts/conditions.ts'
+import { isChoiceList } from '../layouts/question.ts'
 import { getRole } from '../layouts/registry.ts'
 import { excludeExcerpts, selectLead } from '../selection/excerpts.ts'
-import { readCaptionCues, readCaptions } from './captions.ts'
+import { findCaptionList, readCaptionCues, readCaptions } from './captions.ts'
 import { createSlide } from './create-slide.ts'
-import { findCaptionList } from './find-captions.ts'
 
 /** Creates a slide that shows its section's illustration. */
 export function createIllustratedSlide(

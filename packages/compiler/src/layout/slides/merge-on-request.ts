@@ -10,7 +10,7 @@ import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
-import { isPanorama } from '../layouts/conditions.ts'
+import { isPanorama } from '../layouts/images.ts'
 import { shortenToSentences } from '../selection/shorten-text.ts'
 import { joinSlides, rejoinLists } from './merge-slides.ts'
 

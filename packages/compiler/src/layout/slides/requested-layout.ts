@@ -1,11 +1,11 @@
 import type { RootContent } from 'mdast'
 import type { Slide, Slot } from '../../model/slide.ts'
-import type { SectionInput } from './section-input.ts'
-import { isImageBlock } from '../../model/blocks.ts'
+import type { SectionInput } from './create-slide.ts'
+import { isImageBlock, isNotesOnly, stripNameMarkup } from '../../model/blocks.ts'
 import { sortByOrder } from '../../model/slide.ts'
 import { LAYOUTS, placeBlocks, resolveLayout } from '../layouts/registry.ts'
 import { selectLead } from '../selection/excerpts.ts'
-import { createSlideFrom } from './section-input.ts'
+import { createSlideFrom } from './create-slide.ts'
 
 /** Creates a section's single slide in the layout that the author requested. Undefined if the content doesn't suit it. */
 export function createRequestedSlide(blocks: RootContent[], input: SectionInput): Slide | undefined {
@@ -30,4 +30,50 @@ function createImageTextSlide(blocks: RootContent[], input: SectionInput): Slide
 
   const slots: Slot[] = [{ name: 'picture', nodes: [image] }]
   return createSlideFrom(blocks, input, { layout: 'picture-text', body, slots, notes })
+}
+
+/** With `columns`, puts two code blocks on one slide, each under its preceding text: side by side or stacked. */
+export function createCodePairSlide(blocks: RootContent[], input: SectionInput): Slide | undefined {
+  const { columns } = input.config
+  if (columns === undefined) return undefined
+
+  const [first, second, third] = blocks.flatMap((block, at) => (block.type === 'code' ? [at] : []))
+  if (first === undefined || second !== first + 2 || third !== undefined) return undefined
+
+  const part = columns === 1 ? stackPair(blocks, second) : placeSideBySide(blocks, first, second, input)
+  return createSlideFrom(blocks, input, part)
+}
+
+function stackPair(blocks: RootContent[], last: number): Partial<Slide> {
+  return {
+    layout: 'code',
+    body: blocks.filter((block, at) => at <= last && !isNotesOnly(block)),
+    notes: blocks.filter((block, at) => at > last || isNotesOnly(block)),
+  }
+}
+
+function placeSideBySide(
+  blocks: RootContent[],
+  left: number,
+  right: number,
+  { config, context }: SectionInput,
+): Partial<Slide> {
+  const others = blocks.filter((_, at) => at < left - 1 || at > right)
+  const { shown, notes } = selectLead(others, context, config)
+
+  return {
+    layout: 'comparison',
+    body: shown,
+    slots: [
+      { name: 'left', nodes: createColumn(blocks[left - 1], blocks[left]!) },
+      { name: 'right', nodes: createColumn(blocks[right - 1], blocks[right]!) },
+    ],
+    notes,
+    props: config.kind ? { kind: config.kind } : {},
+  }
+}
+
+function createColumn(caption: RootContent | undefined, code: RootContent): RootContent[] {
+  if (caption?.type !== 'paragraph') return [code]
+  return [{ type: 'heading', depth: 2, children: stripNameMarkup(caption.children) }, code]
 }

@@ -6,6 +6,7 @@ import type { TransformContext } from '../transform-context.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { isIllustrated } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
+import { findDirectiveTitle } from '../sections/split-sections.ts'
 import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
 import { mergeOnRequest } from './merge-on-request.ts'
 
@@ -115,8 +116,8 @@ export function applySlideDirectives(slides: Slide[], language: string): Slide[]
   const names = slides.map(getPartKey)
   return slides.map((slide, i) => {
     const parts = slides.filter((_, at) => names[at] === names[i])
-    const sharedTitle = getDirectiveTitle(parts[0]!)
-    const title = getDirectiveTitle(slide) ?? sharedTitle
+    const sharedTitle = findDirectiveTitle(parts[0]!.directives ?? [])
+    const title = findDirectiveTitle(slide.directives ?? []) ?? sharedTitle
     const part = title === sharedTitle && parts.length > 1 ? ` (${parts.indexOf(slide) + 1}/${parts.length})` : ''
     const config = Object.assign(
       {},
@@ -130,8 +131,4 @@ export function applySlideDirectives(slides: Slide[], language: string): Slide[]
       config: question === undefined ? config : { ...config, ask: { [language]: question } },
     }
   })
-}
-
-function getDirectiveTitle({ directives: own = [] }: Slide): string | undefined {
-  return own.findLast(({ title }) => title !== undefined)?.title
 }

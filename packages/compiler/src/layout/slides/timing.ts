@@ -1,3 +1,4 @@
+import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideTiming } from './running-times.ts'
 import { getRole, LAYOUTS } from '../layouts/registry.ts'
@@ -23,4 +24,18 @@ export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
 
 export function getSlideMinutes({ config, layout }: Slide): number {
   return config.minutes ?? LAYOUTS[layout].minutes ?? 1
+}
+
+/** Gives each inserted slide the time at which the previous slide ends, so that the footer's timeline has no gap. */
+export function inheritClocks(slides: Slide[], { article }: { article: Article }): Slide[] {
+  const { file, locateLine } = article
+  if (!locateLine) return slides
+  let clock: string | undefined
+  return slides.map(slide => {
+    const isInserted = locateLine(slide.source.first).file === file
+    if (isInserted && slide.config.clock === undefined)
+      return clock === undefined ? slide : { ...slide, config: { ...slide.config, clock } }
+    clock = [slide.config.clock].flat().at(-1)
+    return slide
+  })
 }

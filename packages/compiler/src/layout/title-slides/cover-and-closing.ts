@@ -1,9 +1,8 @@
 import type { PhrasingContent, RootContent } from 'mdast'
-import type { Article } from '../../model/article.ts'
-import type { DeckEntry, Json, SlideConfig } from '../../model/deck-config.ts'
-import type { Illustration } from '../../model/illustration-types.ts'
+import type { Json } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
+import type { DeckContext } from '../slides/create-slide.ts'
 import { getBlockKind } from '../../model/blocks.ts'
 import { findLabel } from '../../model/generated-labels.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
@@ -11,18 +10,26 @@ import { emphasizeTitle } from '../../parse/frontmatter/inline-markup.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
-import { readCaptionCues, readCaptions } from '../slides/captions.ts'
-import { createEmptySlide } from '../slides/create-slide.ts'
-import { findCaptionList } from '../slides/find-captions.ts'
+import { attachSpeakerNotes } from '../slides/attach-speaker-notes.ts'
+import { findCaptionList, readCaptionCues, readCaptions } from '../slides/captions.ts'
+import { createEmptySlide, getSlideConfig } from '../slides/create-slide.ts'
+
+/** Puts the cover before the sections' slides, and the closing slide between them and the appendix. */
+export function addCoverAndClosing(body: Slide[], structure: ArticleStructure, context: DeckContext): Slide[] {
+  const { ends, appendix = Infinity } = structure
+  const isAppendix = ({ source }: Slide) => source.first >= appendix
+
+  return [
+    ...attachSpeakerNotes([createCoverSlide(structure, context)], ends.cover.annotations, context.language),
+    ...body.filter(slide => !isAppendix(slide)),
+    ...attachSpeakerNotes([createClosingSlide(structure, context)], ends.end.annotations, context.language),
+    ...body.filter(isAppendix),
+  ]
+}
 
 /** Creates the first slide from the frontmatter. */
-export function createCoverSlide(
-  article: Article,
-  structure: ArticleStructure,
-  deckConfig: DeckEntry | undefined,
-  illustrations: ReadonlyMap<string, Illustration>,
-): Slide {
-  const { meta } = article
+function createCoverSlide(structure: ArticleStructure, context: DeckContext): Slide {
+  const { meta, bodyLine } = context.article
   const props: { [key: string]: Json } = {}
   if (meta.subtitle) props.subtitle = meta.subtitle
   if (meta.authors.length > 0) props.authors = meta.authors
@@ -34,22 +41,17 @@ export function createCoverSlide(
     structure.ends.cover.title === undefined
       ? (emphasizeTitle(structure.title, meta.markedTitle) ?? structure.heading ?? [createText(structure.title)])
       : [createText(structure.ends.cover.title)]
-  const source = { first: 1, last: Math.max(1, article.bodyLine - 1) }
+  const source = { first: 1, last: Math.max(1, bodyLine - 1) }
 
-  return { ...createBoundarySlide('cover', title, source, structure, deckConfig, illustrations), props }
+  return { ...createBoundarySlide('cover', title, source, structure, context), props }
 }
 
 /** The closing slide: the last one, unless an appendix follows. */
-export function createClosingSlide(
-  article: Article,
-  structure: ArticleStructure,
-  language: string,
-  deckConfig: DeckEntry | undefined,
-  illustrations: ReadonlyMap<string, Illustration>,
-): Slide {
+function createClosingSlide(structure: ArticleStructure, context: DeckContext): Slide {
+  const { article, language, illustrations } = context
   const title = structure.ends.end.title ?? findLabel('closing-title', language) ?? structure.title
   const source = { first: article.lines, last: article.lines }
-  const slide = createBoundarySlide('end', [createText(title)], source, structure, deckConfig, illustrations)
+  const slide = createBoundarySlide('end', [createText(title)], source, structure, context)
 
   // An illustration leaves no room for text.
   const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(structure.closingBlocks)
@@ -64,7 +66,7 @@ export function createClosingSlide(
 
 /** Counts the leading paragraphs that fit below the closing slide's title. */
 function countClosingParagraphs(blocks: RootContent[]): number {
-  const { width, height, type } = LAYOUTS.end.getTextBox!({ height: 0, titleLines: 1 })
+  const { width, height, type } = LAYOUTS.end.getTextBox!({ height: 0 })
   const firstLeftOut = blocks.findIndex(
     (block, at) =>
       block.type !== 'paragraph' ||
@@ -80,14 +82,10 @@ function createBoundarySlide(
   title: PhrasingContent[],
   source: Slide['source'],
   structure: ArticleStructure,
-  deckConfig: DeckEntry | undefined,
-  illustrations: ReadonlyMap<string, Illustration>,
+  context: DeckContext,
 ): Slide {
-  const config: SlideConfig = {
-    ...(deckConfig?.slides && Object.hasOwn(deckConfig.slides, id) ? deckConfig.slides[id]! : {}),
-    ...structure.ends[id].config,
-  }
-  const illustration = illustrations.get(id)
+  const config = { ...getSlideConfig(context, id), ...structure.ends[id].config }
+  const illustration = context.illustrations.get(id)
   return {
     ...createEmptySlide(id, title, source),
     layout: id,

@@ -3,8 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { SectionList } from './list-sections.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
-import { countTextLines, createTitleProps, measureTitle, truncateToFit } from './measure.ts'
-import { NOTE_TYPE } from './type-scale.ts'
+import { countTextLines, createTitleProps, measureTitle, NOTE_TYPE, truncateToFit } from './measure.ts'
 
 const MAX_ITEMS = 7
 const HEIGHT = 504

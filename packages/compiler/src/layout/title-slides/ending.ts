@@ -15,8 +15,7 @@ import { sum } from '../layouts/measure.ts'
 import { getRole } from '../layouts/registry.ts'
 import { normalizeBlocks } from '../sections/normalize-blocks.ts'
 import { isOptionalSection } from '../selection/optional-sections.ts'
-import { countTextLines, createTitleProps, measureTitle } from './measure.ts'
-import { NOTE_TYPE } from './type-scale.ts'
+import { countTextLines, createTitleProps, measureTitle, NOTE_TYPE } from './measure.ts'
 
 const HEIGHT = 444
 /** The text's width next to the column with the QR code, and that column's. */

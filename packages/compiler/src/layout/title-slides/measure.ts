@@ -1,8 +1,12 @@
 import type { PhrasingContent } from 'mdast'
+import type { TypeScale } from '../../text/measure/geometry.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { countDisplayLines, measureDisplayWidths } from '../../text/measure/display-text.ts'
 import { countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
+
+/** The text below the title of a divider or an ending. */
+export const NOTE_TYPE: TypeScale = { size: 25, small: 25, lineHeight: 1.3 }
 
 /** Scripts whose lines would touch at the tight leading of a large Latin title. */
 const RE_TALL_SCRIPT = /(?![\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{Script=Common}])\p{L}/u

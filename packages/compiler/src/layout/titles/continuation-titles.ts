@@ -1,12 +1,16 @@
+import type { Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks, isParagraph } from '../../model/slide.ts'
+import { isParent } from '../../model/tree.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { title } from '../../text/measure/geometry.ts'
+import { capitalizeInline, flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
+import { countWords } from '../../text/prose/terms.ts'
 import { countTitleLines } from '../fit/fit-title.ts'
 import { removeRepeatedTitle } from '../selection/remove-repeated-title.ts'
-import { getFigureTitle, getRunInHeading, stripTrailingColon } from './extract-title.ts'
+import { getCodeTitle } from './code-title.ts'
 
 /**
  * Titles a section's continuation slide after its label or figure if one of them names it, and moves the
@@ -80,4 +84,48 @@ function deriveSlideTitle(slide: Slide): Slide | undefined {
   if (!figure || figures.length > 1 || slide.slots.length > 1) return undefined
   const figureTitle = getFigureTitle(figure)
   return figureTitle && { ...slide, title: figureTitle, section }
+}
+
+/** Maximum length of a derived title, in characters. */
+const MAX_TITLE = 70
+const RE_ENDING = /[\s.:;,。：…،؛]+$/
+
+function getFigureTitle(figure: RootContent): PhrasingContent[] | undefined {
+  if (figure.type === 'code') return getCodeTitle(figure)
+  return isImageBlock(figure) && !figure.data?.hasCaption ? getImageTitle(figure.children[0]) : undefined
+}
+
+/** Alt text that an editor or a screenshot tool wrote. */
+const RE_PLACEHOLDER =
+  /^(?:alt text|image description|enter image|screen ?shot \d|pasted image)|\.(?:png|jpe?g|gif|svg)$/i
+
+/** Derives a title from alt text, unless it is a file name. */
+function getImageTitle(image: Image): PhrasingContent[] | undefined {
+  const phrase = image.alt?.replace(/\s+/g, ' ').trim() ?? ''
+  const name = phrase.replace(RE_ENDING, '')
+  const isName = /\p{L}{2,}\s+\p{L}/u.test(name) && getWeightedLength(name) <= MAX_TITLE && !RE_PLACEHOLDER.test(name)
+  return isName ? capitalizeInline([createText(name, image)]) : undefined
+}
+
+function stripTrailingColon(bold: PhrasingContent | undefined): PhrasingContent[] {
+  const children = bold && isParent(bold) ? bold.children : []
+  return sliceInline(children, 0, flattenInline(children).replace(RE_ENDING, '').length)
+}
+
+/** Counts characters. CJK characters count twice. */
+function getWeightedLength(phrase: string): number {
+  return (
+    phrase.length +
+    (phrase.match(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/gu)?.length ?? 0)
+  )
+}
+
+/** Returns the bold words that open a paragraph as its heading. One word, such as "Note:", names no topic. */
+function getRunInHeading({ children: [bold, after] }: Paragraph): PhrasingContent[] | undefined {
+  if (bold?.type !== 'strong' || !after) return undefined
+  const text = flattenInline(bold.children)
+  const isHeading = /[.:：]\s*$/.test(text) || /^\s*[:：]/.test(flattenInline([after]))
+  return isHeading && countWords(text) > 1 && getWeightedLength(text) <= MAX_TITLE
+    ? stripTrailingColon(bold)
+    : undefined
 }

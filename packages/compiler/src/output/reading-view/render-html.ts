@@ -50,25 +50,15 @@ function renderRuby(state: State, node: RubyNode): ElementContent {
 }
 
 function renderMergedTable(state: State, table: Table): ElementContent {
-  const renderRow = (row: SpanningCell[], tagName: string) =>
-    createElement(
-      'tr',
-      {},
-      row.map(({ cell, attributes }) => createElement(tagName, attributes, state.all(cell))),
-    )
+  function renderRow(row: SpanningCell[], tagName: string): ElementContent {
+    const cells = row.map(({ cell, attributes }) => createElement(tagName, attributes, state.all(cell)))
+    return createElement('tr', {}, cells)
+  }
+
   const { head, body } = joinMergedCells(table)
-  return createElement('table', {}, [
-    createElement(
-      'thead',
-      {},
-      head.map(row => renderRow(row, 'th')),
-    ),
-    createElement(
-      'tbody',
-      {},
-      body.map(row => renderRow(row, 'td')),
-    ),
-  ])
+  const headRows = head.map(row => renderRow(row, 'th'))
+  const bodyRows = body.map(row => renderRow(row, 'td'))
+  return createElement('table', {}, [createElement('thead', {}, headRows), createElement('tbody', {}, bodyRows)])
 }
 
 function renderDrawingStates(states: string[], alt: string): ElementContent[] {

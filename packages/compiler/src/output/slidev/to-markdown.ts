@@ -30,23 +30,17 @@ import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { escapeText } from './escape.ts'
 
-/** Created lazily, once the handlers below are initialized. */
-const optionsByTarget = { slide: createLazyOptions('slide'), notes: createLazyOptions('notes') }
+const optionsByTarget = { slide: createOptions('slide'), notes: createOptions('notes') }
 
 /** Serializes blocks to Markdown with all text escaped. */
 export function serializeBlocks(blocks: RootContent[], target: TextTarget): string {
   if (blocks.length === 0) return ''
-  return toMarkdown({ type: 'root', children: blocks }, optionsByTarget[target]()).trim()
+  return toMarkdown({ type: 'root', children: blocks }, optionsByTarget[target]).trim()
 }
 
 /** Serializes inline content to one line. */
 export function serializeInline(children: PhrasingContent[], target: TextTarget): string {
   return serializeBlocks([{ type: 'paragraph', children }], target)
-}
-
-function createLazyOptions(target: TextTarget) {
-  let options: ReturnType<typeof createOptions> | undefined
-  return () => (options ??= createOptions(target))
 }
 
 function createOptions(target: TextTarget) {

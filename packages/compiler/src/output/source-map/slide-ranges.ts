@@ -4,6 +4,7 @@ import type { SourcePassage } from './source-passages.ts'
 import { getRole } from '../../layout/layouts/registry.ts'
 import { isParent } from '../../model/tree.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { overlaps } from '../../model/slide.ts'
 
 /** 1-based lines of the file, both included. */
 interface Lines {
@@ -124,10 +125,6 @@ function locate({ position }: Nodes, block: Nodes, blockLine: number): Lines[] {
 
 function contains({ first, last }: Lines, line: number): boolean {
   return first <= line && line <= last
-}
-
-function overlaps(a: Lines, b: Lines): boolean {
-  return a.first <= b.last && b.first <= a.last
 }
 
 function expandToAtoms(lines: Lines, atoms: Lines[]): Lines {

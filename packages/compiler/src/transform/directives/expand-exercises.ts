@@ -6,8 +6,7 @@ import GithubSlugger from 'github-slugger'
 import { ExerciseError, parseExercise } from '../../model/exercise-schema.ts'
 import { getStartLine, setPosition } from '../../model/nodes.ts'
 import { parseMarkdown } from '../../parse/markdown/parse.ts'
-import { addDirectives } from './add-directives.ts'
-import { hasEndBetween } from './has-end-between.ts'
+import { addDirectives, hasEndBetween } from './add-directives.ts'
 
 /** A `task` code block, with the parsed exercise or its problem. */
 export interface ExerciseBlock {

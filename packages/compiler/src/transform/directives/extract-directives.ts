@@ -1,10 +1,11 @@
 import type { Article } from '../../model/article.ts'
+import type { Reporter } from '../../model/diagnostics.ts'
+import type { SourceBlock } from '../../parse/privacy/source-block.ts'
 import { createSourceBlocks } from '../../parse/directives/create-source-blocks.ts'
 import { applyVisibility } from '../../parse/privacy/visibility.ts'
 import { expandQuizzes } from '../quiz/expand-quizzes.ts'
 import { expandSceneBlocks } from '../scene-blocks/expand-scene-blocks.ts'
 import { expandExercises } from './expand-exercises.ts'
-import { markCaptionLists } from './mark-caption-lists.ts'
 
 /** They take no context, because `collectAssetRequests` runs them before it is known. */
 const DIRECTIVE_TRANSFORMS: readonly ((article: Article) => Article)[] = [
@@ -35,4 +36,16 @@ function separateDirectives(article: Article): Article {
 
   const { nodes: children, ...extracted } = applyVisibility(sourceBlocks, article)
   return { ...article, ...extracted, tree: { ...article.tree, children } }
+}
+
+/** Marks the list that follows each `slide: captions`. */
+function markCaptionLists(blocks: SourceBlock[], report: Reporter): void {
+  blocks.forEach(({ directives }, at) => {
+    const directive = directives.find(({ captions }) => captions)
+    if (!directive) return
+    const nodes = blocks.find((next, i) => i > at && next.nodes.length > 0)?.nodes
+    const list = nodes?.[0]
+    if (list?.type === 'list') nodes![0] = { ...list, data: { ...list.data, isCaptions: true } }
+    else report.warn(directive.line, 'slide: captions needs a list right below it', 'directive-not-applied')
+  })
 }

@@ -5,9 +5,11 @@ import { getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { restoreEmbeddedImages } from '../../parse/embedded-images.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
-import { isNestedTooDeeply, MAX_HTML_DEPTH } from './html-depth.ts'
 import { toBlocks } from './html-to-blocks.ts'
 import { RE_NON_RENDERED, RE_TAG, sanitizeHtml } from './sanitize-html.ts'
+
+/** The HTML parser's output is converted recursively. */
+const MAX_HTML_DEPTH = 500
 
 const RE_CLOSING = /<\/([a-z]+)/gi
 const RE_COMMENT = /^<!--[\s\S]*-->$/
@@ -103,4 +105,24 @@ function findAnchorIds(html: string): string[] {
       return id ? [id[1] ?? id[2] ?? id[3] ?? ''] : []
     })
     .filter(Boolean)
+}
+
+const RE_TAG_NAME = /<(\/?)([a-z][a-z\d]*)/gi
+/** Elements without content, and those that the next of their kind closes. */
+const RE_FLAT = /^(?:br|hr|img|wbr|col|source|input|a|p|li|dt|dd|tr|td|th|option)$/
+
+/** Whether more than `MAX_HTML_DEPTH` elements are open at once. */
+function isNestedTooDeeply(html: string): boolean {
+  const open: string[] = []
+  for (const [, slash, tagName = ''] of html.matchAll(RE_TAG_NAME)) {
+    const name = tagName.toLowerCase()
+    const at = open.lastIndexOf(name)
+    if (
+      at >= 0 &&
+      (slash || (RE_FLAT.test(name) && !open.includes('table', at) && !/^[uod]l$/.test(open.at(-1) ?? '')))
+    )
+      open.length = at
+    if (!slash && open.push(name) > MAX_HTML_DEPTH) return true
+  }
+  return false
 }

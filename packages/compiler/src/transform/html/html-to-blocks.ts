@@ -11,7 +11,6 @@ import { createText, isPhrasing, mergeTextNodes, toPlainText } from '../../model
 import { FOOTNOTE_END, FOOTNOTE_START } from '../../model/sentinel-characters.ts'
 import { isParent, rewriteTree } from '../../model/tree.ts'
 import { ALLOWED_ELEMENTS } from '../../text/html-elements.ts'
-import { convertRuby, convertRubyText } from './convert-ruby.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
 import { convertColouredText, markColouredText } from './text-colours.ts'
 
@@ -76,6 +75,39 @@ function convertOrderedList(state: State, element: Element): List {
 
 function convertCaption(state: State, element: Element): Paragraph {
   return { type: 'paragraph', children: state.all(element).flatMap(toPhrasing), data: { caption: true } }
+}
+
+/** Formulas and footnotes are still placeholders, which are restored only in text nodes. */
+const RE_PLACEHOLDER = /\p{Noncharacter_Code_Point}/u
+
+/** Pairs each `<rt>` with the text before it, or with the `<rb>` at the same index. */
+function convertRuby(state: State, ruby: Element): Nodes[] {
+  const pairs: { base: Nodes[]; annotation?: Element }[] = []
+  let unpaired = 0
+  for (const child of ruby.children) {
+    const tagName = child.type === 'element' ? child.tagName : undefined
+    if (child.type === 'element' && tagName === 'rt') {
+      pairs[unpaired] = { base: pairs[unpaired]?.base ?? [], annotation: child }
+      unpaired++
+      continue
+    }
+    const nodes = [state.one(child, ruby) ?? []].flat()
+    const open = pairs.length > unpaired ? pairs.at(-1) : undefined
+    if (open && (tagName !== 'rb' || toPlainText(open.base) === '')) open.base.push(...nodes)
+    else pairs.push({ base: nodes })
+  }
+  return pairs.flatMap(({ base, annotation }): Nodes[] => {
+    const reading = annotation ? toPlainText(state.all(annotation)) : ''
+    if (!annotation || reading === '') return base
+    return toPlainText(base) === '' || RE_PLACEHOLDER.test(reading)
+      ? [...base, ...convertRubyText(state, annotation)]
+      : [{ type: 'emphasis', children: base as PhrasingContent[], data: { reading } }]
+  })
+}
+
+/** Puts a reading in parentheses, where it can't appear above its text. */
+function convertRubyText(state: State, element: Element): Nodes[] {
+  return [createText('('), ...state.all(element), createText(')')]
 }
 
 /** In characters. Longer text in `<sup>` or `<sub>` is only small print. */

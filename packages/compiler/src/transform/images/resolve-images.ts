@@ -13,7 +13,6 @@ import { isShort } from '../../text/prose/is-short.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
 import { getAltText, getFileName, replaceImagesWithAlt } from './alt-text.ts'
 import { hasOnlyBadges, isBadge, removeBadges } from './badges.ts'
-import { findLocalMatch } from './find-local-match.ts'
 
 export const RE_CROP = /#xywh=.*/
 
@@ -142,4 +141,28 @@ function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language
 export function truncateUrl(url: string): string {
   const line = url.replace(RE_CROP, '').replace(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
+}
+
+/** Trailing URL segments that must match to identify a local file. */
+const MIN_MATCHING_SEGMENTS = 2
+
+/** The prefix of a file URL on a Git host: owner, repository and branch. */
+const RE_RAW =
+  /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
+
+/** Guesses the local file for a remote URL, since articles often link to their published location. */
+function findLocalMatch(url: string, locate: ImageLookup): { path: string; found: FoundImage } | undefined {
+  const location = url.replace(/^(?:https?:)?\/\//i, '').split(/[?#]/)[0]!
+  const isWhole = RE_RAW.test(location)
+  const parts = location
+    .replace(isWhole ? RE_RAW : /^[^/]*\//, '')
+    .split('/')
+    .filter(Boolean)
+  const tries = isWhole ? 1 : Math.max(0, parts.length - MIN_MATCHING_SEGMENTS + 1)
+  for (let from = 0; from < tries; from++) {
+    const path = `/${parts.slice(from).join('/')}`
+    const found = locate(path)
+    if (!('problem' in found)) return { path, found }
+  }
+  return undefined
 }

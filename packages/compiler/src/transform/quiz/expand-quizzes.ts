@@ -7,8 +7,7 @@ import { createParagraph } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
 import { markAsAnswer } from '../../parse/speaker-notes/note-nodes.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
-import { addDirectives } from '../directives/add-directives.ts'
-import { hasEndBetween } from '../directives/has-end-between.ts'
+import { addDirectives, hasEndBetween } from '../directives/add-directives.ts'
 import { RE_ANSWER, RE_ANSWER_OR_EXPLANATION, RE_LETTER, RE_LETTERS } from './patterns.ts'
 
 /** A multiple-choice question. */

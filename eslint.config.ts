@@ -63,6 +63,8 @@ export default antfu(
       'bin/config.d.ts',
       'public/**',
       'snippets/**',
+      // The preset ignores every folder of this name.
+      '!packages/compiler/src/output',
     ],
   },
   {

@@ -1,11 +1,11 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { PublicFilter } from '../transform/public-content.ts'
 import type { ImageLookup, RemoteImage } from '../model/image-lookup.ts'
+import type { PublicFilter } from '../transform/public-content.ts'
 import { CONTINUE, SKIP, visit } from 'unist-util-visit'
 import { locateLine } from '../model/article.ts'
-import { getStartLine } from '../model/nodes.ts'
 import { isMediaFile } from '../model/media.ts'
+import { getStartLine } from '../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../model/remote-url.ts'
 import { truncateUrl } from '../transform/images/resolve-images.ts'
 

@@ -1,12 +1,12 @@
 /** The files that a scene's commands read. A scene publishes them, so that a viewer can continue with them. */
-import { findNodes } from '../../model/tree.ts'
-import { readCodeTitle, describePrivateFile } from '../../transform/scene-blocks/code-files.ts'
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SceneScript } from '../../transform/scene-blocks/parse-scene-block.ts'
 import { locateLine } from '../../model/article.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
+import { findNodes } from '../../model/tree.ts'
+import { describePrivateFile, readCodeTitle } from '../../transform/scene-blocks/code-files.ts'
 import { SCENE_BLOCK } from '../../transform/scene-blocks/parse-scene-block.ts'
 
 /**

@@ -1,16 +1,16 @@
 /** Checks the files that are published without Podium's markers being applied to them. */
-import { readSpan } from '../../parse/scanner/spans.ts'
-import { scanSource } from '../../parse/scanner/scan-source.ts'
-import { createLineLookup } from '../../text/line-lookup.ts'
 import type { PublishedFileKind } from '../../model/compile-options.ts'
 import type { Leak } from '../../model/diagnostics.ts'
 import type { FoundImage } from '../../model/image-lookup.ts'
 import type { CodeSpans } from '../../parse/scanner/find-code.ts'
 import type { Span } from '../../parse/scanner/spans.ts'
-import { findCode } from '../../parse/scanner/find-code.ts'
 import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
+import { findCode } from '../../parse/scanner/find-code.ts'
+import { scanSource } from '../../parse/scanner/scan-source.ts'
+import { readSpan } from '../../parse/scanner/spans.ts'
 import { maskSpans } from '../../parse/scanner/spans.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 
 const FIXES: Record<PublishedFileKind, string> = {
   'custom slide': 'Remove the text, or hide its slide with hide: true',

@@ -2,17 +2,17 @@
  * Reports the markers and the ends of comments that are left in the published text. That text decides whether there is
  * a problem, whatever step caused it. The source only adds the exact line, and shows what is escaped on purpose.
  */
-import { createLineLookup } from '../../text/line-lookup.ts'
-import type { TextLookup } from '../../model/compile-options.ts'
 import type { Article } from '../../model/article.ts'
+import type { TextLookup } from '../../model/compile-options.ts'
 import type { Marker } from '../../parse/privacy/find-markers.ts'
 import type { StrayArrow } from '../../parse/privacy/find-stray-arrows.ts'
 import type { PublishedText } from './list-published-text.ts'
 import { locateLine } from '../../model/article.ts'
 import { extractEmbeddedImages } from '../../parse/embedded-images.ts'
-import { findCode } from '../../parse/scanner/find-code.ts'
 import { findMarkers } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows, findUnopenedArrow } from '../../parse/privacy/find-stray-arrows.ts'
+import { findCode } from '../../parse/scanner/find-code.ts'
+import { createLineLookup } from '../../text/line-lookup.ts'
 import { findPartitionPoint } from '../../text/partition-point.ts'
 
 export interface ArticleSources {

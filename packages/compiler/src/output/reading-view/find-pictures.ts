@@ -1,8 +1,8 @@
 import type { List, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import { findDrawingCaptions, readCaptions, removeCues } from '../../layout/slides/captions.ts'
+import { isCaptionList, isImageBlock } from '../../model/blocks.ts'
 import { describeDrawing } from '../describe-drawing.ts'
-import { isImageBlock, isCaptionList } from '../../model/blocks.ts'
 
 /** A diagram or a drawing with steps, in a passage's text. */
 export interface ReadingFigure {

@@ -1,8 +1,8 @@
 import type { DeckLayout } from '../../layout/lay-out-deck.ts'
-import { findMovedSections } from '../../layout/links/route-aliases.ts'
-import { mergeBranding } from '../../model/branding.ts'
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { Json } from '../../model/deck-config.ts'
+import { findMovedSections } from '../../layout/links/route-aliases.ts'
+import { mergeBranding } from '../../model/branding.ts'
 import { escapeTitle } from './escape.ts'
 
 type Headmatter = Record<string, Json>

@@ -1,10 +1,10 @@
 import type { PhrasingContent, RootContent } from 'mdast'
-import { findNodes } from '../../model/tree.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { serializeInline } from './to-markdown.ts'
+import { findNodes } from '../../model/tree.ts'
+import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { continuationWords, leadingSubordinators } from '../../text/word-lists/clauses.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
-import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
+import { serializeInline } from './to-markdown.ts'
 
 /** Notes of up to this many characters need no cues. */
 const MAX_SHORT_NOTES_LENGTH = 200

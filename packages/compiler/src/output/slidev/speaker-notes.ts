@@ -1,12 +1,12 @@
 import type { RootContent } from 'mdast'
+import type { SlideTiming } from '../../layout/slides/running-times.ts'
 import type { LocalizedText } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
-import type { SlideTiming } from '../../layout/slides/running-times.ts'
+import { formatTiming } from '../../layout/slides/running-times.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { buildSpeakerCues, getCue } from './speaker-cues.ts'
-import { formatTiming } from '../../layout/slides/running-times.ts'
 import { escapeText } from './escape.ts'
+import { buildSpeakerCues, getCue } from './speaker-cues.ts'
 import { serializeBlocks } from './to-markdown.ts'
 
 /** `article` lists the 1-based line ranges that are public: the article's text, without private content. */

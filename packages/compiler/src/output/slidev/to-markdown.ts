@@ -1,5 +1,3 @@
-import { escapeHtml } from '../../text/escape-html.ts'
-import type { ScriptNode, RubyNode, InlineMath, Math } from '../../model/mdast.ts'
 import type {
   Code,
   Emphasis,
@@ -17,17 +15,19 @@ import type {
   Text,
 } from 'mdast'
 import type { Handle, Info, Join, State } from 'mdast-util-to-markdown'
+import type { InlineMath, Math, RubyNode, ScriptNode } from '../../model/mdast.ts'
 import type { SpanningCell } from '../../model/merged-cells.ts'
 import type { TextTarget } from './escape.ts'
-import { removeHtmlComments } from '../../model/html-comments.ts'
 import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
-import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
 import { readCaptions } from '../../layout/slides/captions.ts'
-import { describeDrawing } from '../describe-drawing.ts'
-import { isAudioFile, isMediaFile } from '../../model/media.ts'
+import { removeHtmlComments } from '../../model/html-comments.ts'
 import { getItemMarker, hasOwnMarkers, separateNestedList } from '../../model/list-markers.ts'
+import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
+import { escapeHtml } from '../../text/escape-html.ts'
+import { describeDrawing } from '../describe-drawing.ts'
 import { escapeText } from './escape.ts'
 
 const optionsByTarget = { slide: createOptions('slide'), notes: createOptions('notes') }

@@ -1,8 +1,8 @@
 import type { Deck } from '../../model/deck.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SourcePassage } from './source-passages.ts'
-import { getSlideBlocks, getLineOffsetOfBody, getPositions } from '../../model/slide.ts'
 import { getRole, LAYOUTS } from '../../layout/layouts/registry.ts'
+import { getLineOffsetOfBody, getPositions, getSlideBlocks } from '../../model/slide.ts'
 import { getBodyOffset, getLineOffset } from './source-passages.ts'
 
 /** Where to insert directives for one slide. */

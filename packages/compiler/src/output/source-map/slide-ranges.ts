@@ -1,10 +1,10 @@
-import type { Deck } from '../../model/deck.ts'
 import type { Nodes } from 'mdast'
+import type { Deck } from '../../model/deck.ts'
 import type { SourcePassage } from './source-passages.ts'
 import { getRole } from '../../layout/layouts/registry.ts'
-import { isParent } from '../../model/tree.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { overlaps } from '../../model/slide.ts'
+import { isParent } from '../../model/tree.ts'
 
 /** 1-based lines of the file, both included. */
 interface Lines {

@@ -1,5 +1,5 @@
-import type { Deck } from '../../model/deck.ts'
 import type { Nodes } from 'mdast'
+import type { Deck } from '../../model/deck.ts'
 import { replaceHtmlComments } from '../../model/html-comments.ts'
 import { blankHeadersAndFooters } from '../../parse/dialects/pdf/pdf.ts'
 import { splitFrontMatter } from '../../parse/frontmatter/frontmatter.ts'

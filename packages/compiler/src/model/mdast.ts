@@ -95,6 +95,7 @@ declare module 'mdast' {
     side?: { group: number; at: number }
     /** The includes that the node's content comes from, outermost first. */
     includes?: IncludeOrigin[]
+    /** The IDs of its HTML anchors (`<a id="x"></a>`), so that links can be resolved to their slide. */
     anchors?: string[]
     /** A figure's number or caption, which the source doesn't have. */
     isFigureLabel?: boolean

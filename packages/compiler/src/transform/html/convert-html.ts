@@ -15,7 +15,6 @@ const RE_CLOSING = /<\/([a-z]+)/gi
 const RE_COMMENT = /^<!--[\s\S]*-->$/
 const RE_ID = /\s(?:id|name)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/i
 
-/** Nodes keep the ids of HTML anchors (`<a id="x"></a>`) so that links can be resolved to their slide. */
 /**
  * Converts raw HTML to Markdown. Unknown tags (`Vec<String>`, `<your-token>`) become literal text. Scripts, styles and
  * the like are dropped with a warning, comments silently. Works block by block, so an unclosed tag can't swallow what

@@ -1,6 +1,5 @@
 /** Reads and rewrites syntax trees. Trees are cached and shared, so no pass mutates one. */
 import type { Nodes, Parents } from 'mdast'
-import { EXIT, visit } from 'unist-util-visit'
 
 type Tree = Nodes | readonly Nodes[]
 
@@ -25,24 +24,20 @@ function toList(tree: Tree): readonly Nodes[] {
 /** Lists the nodes of a type in source order, including the given ones. */
 export function findNodes<T extends Nodes['type']>(tree: Tree, type: T): (Nodes & { type: T })[] {
   const found: Nodes[] = []
-  for (const root of toList(tree)) {
-    visit(root, node => {
-      if (node.type === type) found.push(node)
-    })
+
+  // Most passes call this, and `visit` is many times slower: it creates and names a function for each node.
+  function collect(node: Nodes): void {
+    if (node.type === type) found.push(node)
+    if (isParent(node)) node.children.forEach(collect)
   }
+
+  toList(tree).forEach(collect)
   return found as (Nodes & { type: T })[]
 }
 
 /** Whether a node passes the test, including the given ones. */
 export function hasNode(tree: Tree, test: (node: Nodes) => boolean): boolean {
-  return toList(tree).some(root => {
-    let isFound = false
-    visit(root, node => {
-      isFound = test(node)
-      return isFound ? EXIT : undefined
-    })
-    return isFound
-  })
+  return toList(tree).some(node => test(node) || (isParent(node) && hasNode(node.children, test)))
 }
 
 /**

@@ -3,10 +3,12 @@ import nodes from '../../snippets/nodes.yaml?data'
 import web from '../../snippets/web.yaml?data'
 import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
 import { loadNodeFeedback } from '../../talk/components/illustrations/load-node-feedback.ts'
-import { drawNoRoom } from '../../talk/components/illustrations/node-jars/draw-no-room.ts'
-import { drawNodeChoice } from '../../talk/components/illustrations/node-jars/draw-node-choice.ts'
-import { drawNodeQuestion } from '../../talk/components/illustrations/node-jars/draw-node-question.ts'
-import { drawRoomAtNight } from '../../talk/components/illustrations/node-jars/draw-room-at-night.ts'
+import {
+  drawNodeChoice,
+  drawNodeQuestion,
+  drawNoRoom,
+  drawRoomAtNight,
+} from '../../talk/components/illustrations/node-jars.ts'
 import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
 import { getPodInput } from '../../talk/scenes/scheduler/input/pod-input.ts'
 

@@ -8,8 +8,7 @@ import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
 import { findCode } from '../../parse/scanner/find-code.ts'
 import { scanSource } from '../../parse/scanner/scan-source.ts'
-import { readSpan } from '../../parse/scanner/spans.ts'
-import { maskSpans } from '../../parse/scanner/spans.ts'
+import { maskSpans, readSpan } from '../../parse/scanner/spans.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 
 const FIXES: Record<PublishedFileKind, string> = {

@@ -3,6 +3,7 @@ import type { Bounds, DrawingPart, IconLookup, TextPart } from './types.ts'
 import { checkLayout } from './check-layout.ts'
 import { findSurfaces } from './find-surfaces.ts'
 import { getBounds, getCorners, transformPoint } from './geometry.ts'
+import { isBadge } from './is-badge.ts'
 import { isDrawing } from './is-drawing.ts'
 import { getFont, joinSpans } from './layout-text.ts'
 import { DrawingError, isInRange, parseSvg, readAttribute, readLength, rejectAttribute } from './parse-svg.ts'
@@ -34,7 +35,7 @@ function createLabel(lines: TextPart[], parts: DrawingPart[], clicks: number): D
   const first = lines[0]!
   const isMono = first.spans.every(span => getFont(span.style).isMono)
   const isCode = isMono && findSurfaces(first, parts, clicks).some(({ shape }) => shape?.kind === 'code')
-  return { text: lines.map(joinSpans).join(' ').trim(), line: first.line, isCode }
+  return { text: lines.map(joinSpans).join(' ').trim(), line: first.line, isCode, isBadge: isBadge(first, parts) }
 }
 
 /** Keeps the first problem with each message, and sorts them by line. */

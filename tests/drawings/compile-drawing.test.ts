@@ -63,8 +63,8 @@ describe('reading', () => {
       <rect class="code" ${AREA}/><text class="mono" x="200" y="150">a  <tspan>{{ b }}</tspan></text>
       <text y="50"> <tspan x="500">H<tspan dy="6">2</tspan></tspan> <tspan x="500" dy="1.4em">gas</tspan> </text>`)
     expect(labels).toEqual([
-      { text: 'a  {{ b }}', line: 3, isCode: true },
-      { text: 'H2 gas', line: 4, isCode: false },
+      { text: 'a  {{ b }}', line: 3, isCode: true, isBadge: false },
+      { text: 'H2 gas', line: 4, isCode: false, isBadge: false },
     ])
     expect(svg).not.toMatch(/secret|\{/)
   })

@@ -7,6 +7,8 @@ export interface DrawingLabel {
   line: number
   /** It is `mono` text on a `code` panel. */
   isCode: boolean
+  /** It is in a small circle or square. */
+  isBadge: boolean
 }
 
 export interface DrawingProblem {

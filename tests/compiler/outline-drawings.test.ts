@@ -119,6 +119,81 @@ describe("a drawing's labels", () => {
   })
 })
 
+describe('step badges', () => {
+  const CIRCLE = '<circle class="solid" r="20"/>'
+
+  /** Each slide has one row of numbers, each on its own shape. */
+  function listUnknown(rows: number[][], shape = CIRCLE): string[] {
+    const slides = rows.map((numbers, row) => {
+      const badges = numbers.map(
+        (number, index) => `<g transform="translate(${60 + index * 90} 99)">${shape}<text>${number}</text></g>`,
+      )
+      const svg = `<svg viewBox="0 0 868 330">\n${badges.join('\n')}\n</svg>`
+      return createSlide(`row${row}`) + fence(`svg row${row}.drawing.svg`, svg)
+    })
+    return compileTalk(FRONTMATTER + slides.join('\n')).warnings.map(({ message }) => message.split('"')[1] ?? message)
+  }
+
+  it.each([CIRCLE, '<circle class="muted" r="20"/>', '<rect class="box" x="-22" y="-20" width="44" height="40"/>'])(
+    'may repeat and be in any order, on %s',
+    shape => {
+      expect(listUnknown([[1, 3, 2, 1, 2, 3]], shape)).toEqual([])
+    },
+  )
+
+  it("may continue the previous slide's", () => {
+    expect(
+      listUnknown([
+        [2, 1, 3, 4],
+        [5, 6],
+      ]),
+    ).toEqual([])
+    expect(
+      listUnknown([
+        [2, 1],
+        [5, 6],
+      ]),
+    ).toEqual(['5', '6'])
+  })
+
+  it('are claims alone, beyond a gap, or on a bar', () => {
+    expect(listUnknown([[1]])).toEqual(['1'])
+    expect(listUnknown([[2, 1, 7]])).toEqual(['7'])
+    expect(listUnknown([[2, 1]], '<rect class="solid" x="-25" y="-60" width="50" height="120"/>')).toEqual(['2', '1'])
+  })
+})
+
+describe("the cover's drawing", () => {
+  const outline = `---\nsource: post.md\nimage: cover.drawing.svg\n---\n\n## Copy it\n<!-- from: "to copy your" -->\n\nCopy it.\n\n`
+  const drawCover = (label: string) => `<svg viewBox="0 0 330 330"><text x="165" y="165">${label}</text></svg>`
+
+  it("may be a block of a chat's answer", () => {
+    const deck = compileTalk(outline + fence('svg [cover.drawing.svg]', drawCover('4 hosts')))
+    expect(deck).toMatchObject({ warnings: [], notices: [] })
+    expect(deck.citations[0]?.lines).toContain('4 hosts')
+  })
+
+  it.each([
+    ['77 hosts', 'number-not-in-source'],
+    ['ECDSA', 'name-not-in-source'],
+    ['password is under the doormat', 'private-text'],
+  ])('is checked for %s', (label, code) => {
+    expect(compileTalk(outline, { 'cover.drawing.svg': drawCover(label) }).warnings).toMatchObject([{ code }])
+  })
+
+  it('takes its additions from above the first heading', () => {
+    const declared = outline.replace('## Copy', '<!-- adds: 77 -->\n\n## Copy')
+    const deck = compileTalk(declared, { 'cover.drawing.svg': drawCover('77 hosts') })
+    expect(deck.warnings).toEqual([])
+    expect(deck.slides).toHaveLength(3)
+  })
+
+  it('gets a notice if it is missing, unless the article names it', () => {
+    expect(compileTalk(outline).notices).toMatchObject([{ message: expect.stringContaining('cover.drawing.svg') }])
+    expect(compileTalk(outline, {}, `---\nimage: cover.drawing.svg\n---\n\n${ARTICLE}`).notices).toEqual([])
+  })
+})
+
 describe("a chat's answer", () => {
   const svg = draw(['77 hosts'])
   const outline = FRONTMATTER + createSlide()

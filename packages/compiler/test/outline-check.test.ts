@@ -376,6 +376,73 @@ PUMP-7, tank-1 and LLM-3.5 failed for 4 hours, in 2030. See [the log](https://ex
   })
 })
 
+describe('a name on several slides', () => {
+  const createSlide = (body: string) => `## A title\n<!-- from: "Lessons" -->\n\n${body}\n\n`
+
+  it('gets one warning with all its lines', () => {
+    expect(compileSlides(createSlide('Use BuildKit').repeat(3)).warnings).toMatchObject([
+      {
+        line: 8,
+        message: expect.stringMatching(/also at builds.outline.md:13, builds.outline.md:18.*line 12.*adds: BuildKit/),
+      },
+    ])
+  })
+
+  it.each(['K1', 'Bazel', 'min_age', 'node-9', 'HTTP/3', 'https://example.org/new'])('is declared once: %s', name => {
+    const slide = createSlide(`We use ${name.replace(/^https.*/, '<$&>')}`)
+    expect(compileSlides(slide).warnings).toHaveLength(1)
+    expect(compileSlides(`${slide}${slide}<!-- adds: ${name} -->\n\n${slide}`).warnings).toEqual([])
+  })
+
+  it.each([
+    ['19 minutes', '19 minutes', 'number-not-in-source'],
+    ['node-9', '9 nodes', 'number-not-in-source'],
+    ['K1', 'K12', 'name-not-in-source'],
+    ['rm -rf cache', '```sh\nrm -rf cache\n```', 'code-not-in-source'],
+    ['it is slow', '> it is slow', 'quote-not-in-source'],
+  ])("doesn't let another slide's adds: %s confirm %j", (added, body, code) => {
+    expect(compileSlides(createSlide(`<!-- adds: ${added} -->\nText.`) + createSlide(body)).warnings).toMatchObject([
+      { code },
+    ])
+  })
+
+  it("isn't declared by a hidden slide", () => {
+    const hidden = createSlide('<!-- slide: hide -->\n<!-- adds: K1 -->\nText.')
+    expect(compileSlides(hidden + createSlide('K1')).warnings).toMatchObject([{ code: 'name-not-in-source' }])
+  })
+})
+
+describe("the text of the article's link", () => {
+  const article = `# Farm
+
+## Night
+
+We slept.
+
+## More
+
+See [Farming #12](https://example.org/show), [RFC 9110](https://example.org/http) and [20 ms](https://example.org/lag).
+`
+
+  it.each([
+    '[Farming #12](https://example.org/show)',
+    '[Watch episode 12](https://www.example.org/show/)',
+    '[RFC 9110](https://example.org/http)',
+  ])('confirms %j', body => {
+    expect(listCodes(body, '"Night"', article)).toEqual([])
+  })
+
+  it.each([
+    '[Farming #13](https://example.org/show)',
+    '[Farming #12](https://example.org/http)',
+    '[12 hours](https://example.org/show)',
+    '[20 s](https://example.org/lag)',
+    '12 cows: [Farming #12](https://example.org/show)',
+  ])("doesn't confirm %j", body => {
+    expect(listCodes(body, '"Night"', article)).toEqual(['number-not-in-source'])
+  })
+})
+
 it('gives notices for additions, unused figures and long uncited passages', () => {
   const article = `${ARTICLE}\n## History\n\n${'It was long ago. '.repeat(30)}\n`
   const { warnings, notices } = check('<!-- adds: 3× -->\n3× faster', '"Lessons"', article)

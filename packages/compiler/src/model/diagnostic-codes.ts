@@ -27,7 +27,8 @@ export const DIAGNOSTIC_CODES = {
   'duplicate-id': 'Two headings have the same id',
   'excess-cells': 'A table row has more cells than the header, usually because of a bar in its text',
   'figure-not-in-source': 'Outline: an image isn’t within two blocks of the cited passage',
-  'figure-unused': 'Outline: no slide shows one of the article’s images, or a drawing in a code block',
+  'figure-unused':
+    'Outline: no slide shows one of the article’s images, a drawing in a code block, or the cover’s `image`',
   'font-not-loaded': 'The font file is missing or unusable',
   'frontmatter-value': 'A front matter value is ignored',
   'held-back-name': 'A course without a `lessons` list publishes a file that is named like a held-back lesson',

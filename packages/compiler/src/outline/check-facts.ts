@@ -3,13 +3,16 @@ import type { Code, Nodes } from 'mdast'
 import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
 import type { Reporter } from '../model/diagnostics.ts'
 import type { FoundNumber } from '../text/prose/numbers.ts'
+import type { SlideLink } from './article-links.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
+import type { UnknownName } from './unknown-names.ts'
 import { findNodes } from '../model/tree.ts'
 import { findNumbers, isSameNumber, isUnit } from '../text/prose/numbers.ts'
-import { foldText, getLeafText, listStems, splitWords } from '../text/prose/words.ts'
+import { foldText, listStems, splitWords } from '../text/prose/words.ts'
+import { indexArticleLinks, listUrlNumbers, normalizeUrl } from './article-links.ts'
 import { describeOtherBlock } from './citations.ts'
-import { countsNamedItems, createStepRemover } from './counting.ts'
+import { countsNamedItems, createStepRemover, findStepBadges } from './counting.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
 
 /** A slide's content, and the sources to check it against. */
@@ -22,6 +25,21 @@ export interface SlideClaims {
   counts: number[]
   /** Its picture may take its labels from a figure, which can't be read. */
   mayRedrawFigure?: boolean
+}
+
+/** The facts that a slide's check leaves to its caller, because they are reported together. */
+export interface UnconfirmedFacts {
+  names: UnknownName[]
+  /** The labels of a picture that may redraw a figure, each once per outline. */
+  labels: string[]
+}
+
+interface FactCheckerOptions {
+  /** The outline's, which may differ from the article's. */
+  language: string
+  /** The text of all `adds:` comments. A name in it is declared for every slide. */
+  allAdditions: string
+  report: Reporter
 }
 
 /** Such as `kubeProxy`, `OTLP`, `sha256` or `max_age`, and not cut short by an ellipsis. */
@@ -44,11 +62,6 @@ const NUMBER_LIST = String.raw`${LIST_ITEM}(?:(?:,\s${LIST_ITEM})+(?:,?${CONJUNC
 const RE_LISTED_NUMBER = /\d+(?:\.\d+)*[a-z]*/gi
 const RE_SUBSCRIPT_MARKUP = /[_{}]/g
 const RE_NUMBER_SUFFIX = /-\d+$/
-const RE_WEB_URL = /https?:\/\/\S+/g
-/** A URL without its scheme. */
-const RE_BARE_URL = /(?<![\w.-])[\w-]+(?:\.[\w-]+)+(?:\/[\w./#?=&%~-]*\w)?/g
-const RE_URL_NUMBER = /\d+(?:\.\d+)*/g
-const RE_URL_BOUNDARY = /^(?:[/?#]|$)/
 /** A name that this many blocks use is known throughout the article. */
 const MIN_NAME_USES = 3
 
@@ -133,19 +146,6 @@ function listWebLinks(node: Nodes): string[] {
   return findNodes(node, 'link').flatMap(({ url }) => (/^https?:/i.test(url) ? [url] : []))
 }
 
-function normalizeUrl(url: string): string {
-  return url.toLowerCase().replace(/^https?:\/\/(?:www\.)?|\/$/g, '')
-}
-
-/** The numbers that the text of a link repeats from its URL, as in "PR 1234". The URL has a check of its own. */
-function listLinkNumbers(node: Nodes): string[] {
-  return findNodes(node, 'link').flatMap(link => {
-    const inUrl = new Set(link.url.match(RE_URL_NUMBER))
-    const shown = getLeafText(link).replace(RE_WEB_URL, '').match(RE_URL_NUMBER)
-    return shown?.filter(number => inUrl.has(number)) ?? []
-  })
-}
-
 /** Lists what may number a word in a text, as in "HTTP/2", "phase two", "GPT-3 and 4" or "nodes 2 and 3". */
 function listSuffixes(word: string, text: string): string[] {
   const pattern = new RegExp(String.raw`\b${word}(?:[\s/\p{Pd}]([\w.]+)|s (\d.{0,15}\S*))`, 'giu')
@@ -170,15 +170,11 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
   }
 }
 
-/**
- * Creates the check for the slides of one outline. `language` is the outline's, which may differ from the article's.
- * The check returns the unknown labels of a picture that may redraw a figure, once per outline, and warns about everything else.
- */
+/** Creates the check for the slides of one outline, in their order. It warns about every fact that it doesn't return. */
 export function createFactChecker(
   article: CitedArticle,
-  language: string,
-  report: Reporter,
-): (slide: SlideClaims) => string[] {
+  { language, allAdditions, report }: FactCheckerOptions,
+): (slide: SlideClaims) => UnconfirmedFacts {
   const { title, meta, blocks } = article
   const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
   const wholeText = [byline, ...blocks.map(({ text }) => text)].join('\n')
@@ -195,21 +191,31 @@ export function createFactChecker(
     const pattern = createNamePattern(name)
     return blocks.filter(({ text }) => pattern.test(text)).length >= MIN_NAME_USES
   })
-  const urls = new Set(blocks.flatMap(({ node }) => listWebLinks(node)).map(normalizeUrl))
-  const isLinked = (address: string) =>
-    [...urls].some(url => url.startsWith(address) && RE_URL_BOUNDARY.test(url.slice(address.length)))
+  const articleLinks = indexArticleLinks(blocks)
   const numberedPrefixes = new Set([...wholeText.matchAll(RE_HYPHENATED_NUMBER)].map(match => match[1]!.toLowerCase()))
   const listedLabels = new Set<string>()
-  const reportedNames = new Set<string>()
+  let stepBadges: SlideLine[] = []
+
+  const isDeclared = (name: string) => createNamePattern(name).test(allAdditions)
+
+  /** Lists the numbers that a link's text takes from its URL, or from the article's link to the same page. */
+  function listLinkNumbers(link: SlideLink): string[] {
+    const repeated = findNumbers(link.text, language).filter(({ value, unit }) =>
+      getNumbers(link.articleText).some(known => known.value === value && known.unit === unit),
+    )
+    const inUrl = listUrlNumbers(link)
+    return [...inUrl, ...repeated.map(({ text }) => text).filter(text => !inUrl.includes(text))]
+  }
 
   return ({ lines, passage, additions, counts, mayRedrawFigure }) => {
     const drawn = passage.flatMap(({ node, first }) => listDrawingLines(node, first)).map(({ text }) => text)
     const texts = [
       ...new Set([byline, additions, ...drawn, ...passage.flatMap(({ text, headings }) => [text, ...headings])]),
     ]
-    const unchecked = new Set<string>()
+    const unconfirmed: UnconfirmedFacts = { names: [], labels: [] }
     const joinPassage = () => passage.map(({ text }) => text).join('\n')
     const removeSteps = createStepRemover(lines, texts)
+    stepBadges = findStepBadges(lines, stepBadges)
 
     /** Warns unless the passage has the fact, and says where else the article has it, if that is likely to be meant. */
     const requireFact = (
@@ -220,22 +226,23 @@ export function createFactChecker(
       isLikely = isIn,
     ) => {
       if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joinPassage()))) return
+      if (code === 'name-not-in-source' && isIn(allAdditions)) return
       if (mayRedrawFigure && place.isDiagram) {
-        if (!listedLabels.has(label)) unchecked.add(label)
+        if (!listedLabels.has(label)) unconfirmed.labels.push(label)
         listedLabels.add(label)
         return
-      }
-      if (code === 'name-not-in-source') {
-        if (reportedNames.has(label)) return
-        reportedNames.add(label)
       }
 
       const others = blocks.filter(({ text }) => isIn(text))
       const other = others.find(({ text }) => isLikely(text))
+      const missing = `is not in the ${others.length > 0 ? 'cited passage' : 'article'}`
       const message = other
-        ? `${label} is not in the cited passage, but ${describeOtherBlock(other, blocks)}`
-        : `${label} is not in the ${others.length > 0 ? 'cited passage' : 'article'}. Correct it, or declare it with <!-- adds: … -->`
-      report.warn(place.line, message, code, place.file)
+        ? `${label} ${missing}, but ${describeOtherBlock(other, blocks)}`
+        : `${label} ${missing}. Correct it, or declare it with <!-- adds: … -->`
+      const problem = other ? `${missing}, but ${other.place}` : missing
+
+      if (code === 'name-not-in-source') unconfirmed.names.push({ label, problem, message, place })
+      else report.warn(place.line, message, code, place.file)
     }
     const isAdded = (number: FoundNumber) => findNumbers(additions, language).some(added => isSameNumber(number, added))
     const isExempt = (number: FoundNumber) =>
@@ -248,6 +255,7 @@ export function createFactChecker(
     function isNumberedName(prefix: string, suffix: string): boolean {
       const [number] = findNumbers(suffix, language)
       if (!number || isAdded(number) || RE_MODIFIER.test(prefix)) return false
+      if (isDeclared(`${prefix}-${suffix}`)) return true
 
       const hasNumber = (text: string) => getNumbers(text).some(known => isSameNumber(number, known))
       // Beside DB-7, an unrelated 4 doesn't confirm DB-4.
@@ -270,13 +278,13 @@ export function createFactChecker(
     }
 
     function checkProse(text: string, line: SlideLine): void {
-      const withoutUrls = text
-        .replace(RE_WEB_URL, '')
-        .replace(RE_BARE_URL, url => (isLinked(normalizeUrl(url)) ? '' : url))
-      const { prose, names } = splitNumberedNames(withoutUrls.replace(RE_PART_COUNTER, ''))
-      const linkNumbers = listLinkNumbers(line.node)
+      const { prose, names } = splitNumberedNames(articleLinks.removeUrls(text).replace(RE_PART_COUNTER, ''))
+      const links = articleLinks.listSlideLinks(line.node)
+      const linkNumbers = links.flatMap(listLinkNumbers)
 
-      const withoutNames = prose.replace(RE_NUMBERED_NAME, name => (isUsedThroughout(name) ? '' : name))
+      const withoutNames = prose.replace(RE_NUMBERED_NAME, name =>
+        isUsedThroughout(name) || isDeclared(name) ? '' : name,
+      )
       for (const number of findNumbers(withoutNames, language)) {
         if (linkNumbers.includes(number.text)) {
           // The same number outside the link is a claim.
@@ -300,7 +308,9 @@ export function createFactChecker(
         const pattern = createNamePattern(name)
         const isIn = (other: string) =>
           pattern.test(other) || (line.isDiagram && pattern.test(flattenSubscripts(other)))
-        if (!texts.some(isIn) && !isUsedThroughout(name)) requireFact('name-not-in-source', `"${name}"`, line, isIn)
+        const isInLink = links.some(link => isIn(link.text) && isIn(link.articleText))
+        if (!isInLink && !texts.some(isIn) && !isUsedThroughout(name))
+          requireFact('name-not-in-source', `"${name}"`, line, isIn)
       }
       // A slide may name who or what the whole article is about.
       for (const name of findProperNames(prose, language)) {
@@ -324,14 +334,14 @@ export function createFactChecker(
         requireFact('code-not-in-source', `\`${text}\``, locate(offset), other => pattern.test(getCode(other)))
     }
 
-    for (const line of lines) {
+    for (const line of lines.filter(line => !stepBadges.includes(line))) {
       const { node } = line
       if (node.type === 'code' && !isDiagram(node)) {
         checkCode(node, line)
         continue
       }
       checkProse(removeSteps(line), line)
-      for (const url of listWebLinks(node).filter(url => !urls.has(normalizeUrl(url)))) {
+      for (const url of listWebLinks(node).filter(url => !articleLinks.has(url))) {
         const isIn = (other: string) => other.toLowerCase().includes(normalizeUrl(url))
         if (!isIn(wholeText)) requireFact('name-not-in-source', `the link ${url}`, line, isIn)
       }
@@ -342,6 +352,6 @@ export function createFactChecker(
         )
       }
     }
-    return [...unchecked]
+    return unconfirmed
   }
 }

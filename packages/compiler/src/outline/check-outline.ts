@@ -4,6 +4,7 @@ import type { Slide } from '../model/slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { OutlineComment } from './read-outline.ts'
 import type { SlideLine } from './slide-lines.ts'
+import type { UnknownName } from './unknown-names.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
 import { createText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
@@ -19,6 +20,8 @@ export interface CheckedSlide {
   lines: SlideLine[]
   passage: CitableBlock[]
   repeatsPrivateText?: boolean
+  /** Not reported yet, because one warning lists a name's uses on all slides. */
+  unknownNames?: UnknownName[]
 }
 
 const MAX_WORDS = 45
@@ -26,6 +29,11 @@ const MAX_WORDS = 45
 const MAX_FIGURE_DISTANCE = 2
 
 const isNone = ({ value }: OutlineComment) => /^["“]?none["”]?\.?$/i.test(value)
+
+/** Returns the text of the `adds:` among some comments. */
+function joinAdditions(comments: readonly OutlineComment[]): string {
+  return comments.flatMap(({ name, value }) => (name === 'adds' ? value : [])).join('\n')
+}
 
 /** The numbers that a slide may state by counting: "three lessons" above three items or rows. */
 function countItems(blocks: readonly RootContent[]): number[] {
@@ -53,9 +61,10 @@ export function createSlideChecker(
   { report, bodyLine }: Article,
   cited: CitedArticle,
   language: string,
+  allComments: readonly OutlineComment[],
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
   const { blocks, imagePaths } = cited
-  const checkFacts = createFactChecker(cited, language, report)
+  const checkFacts = createFactChecker(cited, { language, allAdditions: joinAdditions(allComments), report })
   const findPrivateText = createPrivateTextFinder(cited)
   const figures = blocks.flatMap(({ node }, at) =>
     findNodes(node, 'image').map(image => ({
@@ -131,7 +140,7 @@ export function createSlideChecker(
     ]
     const citations = comments.filter(({ name }) => name === 'from')
     const added = comments.filter(({ name }) => name === 'adds')
-    const additions = added.map(({ value }) => value).join('\n')
+    const additions = joinAdditions(added)
 
     // Every other warning quotes the slide, and so would print the private text.
     const leaks = lines.map(findPrivateText)
@@ -174,20 +183,22 @@ export function createSlideChecker(
       const passage = getPassage(checkFigures(lines, indexes, additions))
       const counts = countItems([...shown, ...passage.map(({ node }) => node)])
       const mayRedrawFigure = hasUnshownFigure(lines, passage)
-      const unchecked = checkFacts({ lines: claims, passage, additions, counts, mayRedrawFigure })
-      if (unchecked.length > 0) {
-        const message = `not checked: ${unchecked.join(', ')}. The cited text lacks these labels, so compare them with its figure`
+      const { names, labels } = checkFacts({ lines: claims, passage, additions, counts, mayRedrawFigure })
+      if (labels.length > 0) {
+        const message = `not checked: ${labels.join(', ')}. The cited text lacks these labels, so compare them with its figure`
         report.notify(line, message, 'labels-not-checked')
       }
-      return { ...checked, passage }
+      return { ...checked, passage, unknownNames: names }
     }
     // These need no citation, so the whole article is their source.
     if (role === 'cover' || role === 'divider' || isClosingSlide(slide)) {
-      checkFacts({ lines: claims, passage: blocks, additions, counts: role === 'divider' ? [++dividers] : [] })
-    } else {
-      const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'
-      report.warn(line, message, 'citation-missing')
+      const counts = role === 'divider' ? [++dividers] : []
+      const { names } = checkFacts({ lines: claims, passage: blocks, additions, counts })
+      return { ...checked, passage: [], unknownNames: names }
     }
+
+    const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'
+    report.warn(line, message, 'citation-missing')
     return { ...checked, passage: [] }
   }
 }

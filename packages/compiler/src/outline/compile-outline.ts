@@ -20,12 +20,14 @@ import { getFigureUrl } from '../text/prose/words.ts'
 import { RE_CROP } from '../transform/images/resolve-images.ts'
 import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
+import { checkCoverImage } from './check-cover-image.ts'
 import { createSlideChecker } from './check-outline.ts'
-import { countMinutes } from './count-minutes.ts'
+import { completeTimings, countMinutes } from './count-minutes.ts'
 import { createBlockLookup } from './drawing-blocks.ts'
 import { listOutlinePassages } from './list-outline-passages.ts'
 import { reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
+import { reportUnknownNames } from './unknown-names.ts'
 
 /** The content and citations of an outline's slide. */
 export interface SlideCitation {
@@ -136,7 +138,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     return found
   }
   let findComments: (line: number) => OutlineComment[] = () => []
-  let reportMisses: (slides: Slide[]) => void = () => {}
+  let checkFinalSlides: (slides: Slide[]) => void = () => {}
   const results = new Map<string, CheckedSlide>()
   const getKey = ({ id, source }: Slide) => `${source.first} ${id}`
   const getResult = (slide: Slide) => results.get(getKey(slide)) ?? { lines: [], passage: [] }
@@ -151,20 +153,30 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
         return { ...article, tree, meta: inheritMeta(article.meta, cited) }
       },
       createSlides(structure, context) {
+        const { article, language } = context
         for (const { firstLine } of structure.sections.filter(({ isContinued }) => isContinued)) {
           const message = 'this text follows a break, but has no heading. Add a ## heading, or remove the text'
-          context.article.report.warn(firstLine, message, 'citation-missing')
+          article.report.warn(firstLine, message, 'citation-missing')
         }
         const slides = buildOutlineSlides(structure, context, altTexts)
-        const check = createSlideChecker(context.article, { ...cited, imagePaths }, context.language)
-        for (const slide of slides)
-          results.set(getKey(slide), check(slide, isClosingSlide(slide) ? [] : findComments(slide.source.first)))
-        reportMisses = final => reportNearMisses(final, structure.sections, context)
+        const getComments = (slide: Slide) => (isClosingSlide(slide) ? [] : findComments(slide.source.first))
+        const check = createSlideChecker(article, { ...cited, imagePaths }, language, slides.flatMap(getComments))
+        const checkSlide = (slide: Slide) => results.set(getKey(slide), check(slide, getComments(slide)))
+        slides.forEach(checkSlide)
+
+        checkFinalSlides = final => {
+          if (article.meta.image !== cited.meta.image) checkCoverImage(final, article, checkSlide)
+          reportUnknownNames(
+            [...results.values()].flatMap(({ unknownNames = [] }) => unknownNames),
+            article,
+          )
+          reportNearMisses(final, structure.sections, context)
+        }
         return slides
       },
       finishSlides(slides) {
-        reportMisses(slides)
-        return slides.map(slide => attachPassage(slide, getResult(slide).passage))
+        checkFinalSlides(slides)
+        return completeTimings(slides).map(slide => attachPassage(slide, getResult(slide).passage))
       },
       getMinutes: countMinutes,
     },
@@ -176,7 +188,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     code: 'over-time',
     file: options.file,
     line: outline.minutes?.line ?? 1,
-    message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes a minute, or half if it repeats a picture`,
+    message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes a minute, or half if it repeats a picture, unless it has <!-- slide: minutes N -->`,
   }
   const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
   const coverage = reportCoverage(

@@ -36,15 +36,25 @@ function repeatsPicture(slide: Slide, previous: Slide): boolean {
   return [...parts].filter(part => before.has(part)).length > Math.max(parts.size, before.size) / 2
 }
 
-/**
- * A slide takes a minute, or half if it repeats the previous picture. The cover and dividers don't count. The author's
- * own timing replaces all this.
- */
+/** A slide takes a minute, or half if it repeats the previous picture. The cover and dividers don't count. */
+function estimateMinutes(slide: Slide, previous?: Slide): number {
+  if (isClosingSlide(slide) || ['cover', 'divider'].includes(getRole(slide))) return 0
+  return previous && repeatsPicture(slide, previous) ? 0.5 : 1
+}
+
+function addEstimates(slides: Slide[]): Slide[] {
+  return slides.map((slide, index) => {
+    const minutes = slide.config.minutes ?? estimateMinutes(slide, slides[index - 1])
+    return { ...slide, config: { ...slide.config, minutes } }
+  })
+}
+
+/** Once the author times a slide, the notes show running times, which must add up to `countMinutes`. */
+export function completeTimings(slides: Slide[]): Slide[] {
+  return slides.some(({ config }) => config.minutes !== undefined) ? addEstimates(slides) : slides
+}
+
+/** Adds up the author's times, and estimates for the other slides. */
 export function countMinutes(slides: Slide[]): number {
-  if (slides.some(({ config }) => config.minutes !== undefined)) return getTotalMinutes(slides)
-  const ending = slides.findIndex(slide => getRole(slide) === 'ending')
-  return slides.slice(0, ending < 0 ? undefined : ending + 1).reduce((sum, slide, at) => {
-    if (isClosingSlide(slide) || ['cover', 'divider'].includes(getRole(slide))) return sum
-    return sum + (at > 0 && repeatsPicture(slide, slides[at - 1]!) ? 0.5 : 1)
-  }, 0)
+  return getTotalMinutes(addEstimates(slides))
 }

@@ -77,6 +77,24 @@ const RE_MARKED_STEP = /(?<=^|\| )\(?\d\d?[.):] |[\u2460-\u2473]/gu
 /** A cell or label that is a number, or starts with one before a capital letter. */
 const RE_BARE_STEP = /(?<=^|\| )\d\d?(?= \p{Lu}\p{Ll}| \||$)/gu
 
+const RE_BADGE_NUMBER = /^\d\d?$/
+
+/**
+ * Finds the badges that number steps, in any order: two or more consecutive numbers that start at 1, or continue the
+ * previous slide's. A badge beyond a gap is a claim.
+ */
+export function findStepBadges(lines: readonly SlideLine[], previous: readonly SlideLine[]): SlideLine[] {
+  const badges = lines.filter(({ isBadge, text }) => isBadge && RE_BADGE_NUMBER.test(text))
+  const numbers = new Set(badges.map(({ text }) => Number(text)).filter(number => number > 0))
+  const first = Math.min(...numbers)
+  const lastShown = Math.max(0, ...previous.map(({ text }) => Number(text)))
+  if (first > lastShown + 1 || !numbers.has(first + 1)) return []
+
+  let last = first
+  while (numbers.has(last + 1)) last++
+  return badges.filter(({ text }) => Number(text) >= first && Number(text) <= last)
+}
+
 /** Returns a function that removes the numbers of steps from a line's text, unless the passage numbers such steps itself. */
 export function createStepRemover(
   lines: readonly SlideLine[],

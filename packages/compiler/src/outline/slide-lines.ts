@@ -16,6 +16,8 @@ export interface SlideLine {
   /** It is a Mermaid diagram, a drawing or a drawing's label. */
   isDiagram: boolean
   drawing?: FoundDrawing
+  /** It is a drawing's label in a small circle or square. */
+  isBadge?: boolean
   /** The file that `line` refers to, for a drawing's label. */
   file?: string
 }
@@ -76,13 +78,14 @@ export function listDrawingLines(node: Nodes, line: number): SlideLine[] {
 
 /** Returns a line for each label, located in the drawing's source. */
 export function listLabelLines({ labels, file, lineOffset = 0 }: FoundDrawing): SlideLine[] {
-  return labels.map(({ text, line, isCode }): SlideLine => ({
+  return labels.map(({ text, line, isCode, isBadge }): SlideLine => ({
     node: isCode ? { type: 'code', value: text } : createText(text),
     text: isCode ? '' : text,
     line: line + lineOffset,
     file,
     isQuoted: false,
     isDiagram: true,
+    isBadge,
   }))
 }
 

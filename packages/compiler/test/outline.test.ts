@@ -154,6 +154,45 @@ it('starts an outline that cites every slide and passes the check', () => {
   expect(compileFile(starter).warnings.filter(({ code }) => code !== 'too-many-words')).toEqual([])
 })
 
+describe('timing', () => {
+  const picture = createSlide('![](times.png)')
+  const compileTimed = (directive: string) =>
+    compileSlides(['# Why', picture, picture, createSlide(`${directive}\n\nText.`)].join('\n\n'))
+
+  it.each([
+    ['', 2.5],
+    ['<!-- slide: minutes 0.5 -->', 2],
+    ['<!-- slide: minutes 1 -->', 2.5],
+    ['<!-- slide: minutes 3 -->', 4.5],
+  ])('keeps the times of the other slides beside %j', (directive, minutes) => {
+    expect(compileTimed(directive).minutes).toBe(minutes)
+  })
+
+  it('shows running times that add up to the total, once a slide is timed', () => {
+    const listTimers = (directive: string) =>
+      parseSlides(compileTimed(directive)).flatMap(({ note }) => note?.match(/\d:\d\d/g)?.join(' ') ?? [])
+
+    expect(listTimers('')).toEqual([])
+    expect(listTimers('<!-- slide: minutes 3 -->')).toEqual(['1:00 4:30', '1:30 4:30', '4:30 4:30'])
+  })
+})
+
+it.each(['/guides/cache', '../cache.md', `https://example.org/${'long/'.repeat(20)}`])(
+  'keeps the link to %s in the prompt',
+  url => {
+    const prompt = createOutlinePrompt(readCited(`# Cache\n\nSee [the guide](${url}), [above](#cache).`), 'a.md')
+    expect(prompt).toContain(`See [the guide](${url}), above.`)
+  },
+)
+
+it('asks for a cover drawing, and for a look unless the article has one', () => {
+  const createPrompt = (keys: string) => createOutlinePrompt(readCited(`---\n${keys}\n---\n\nText.`), 'a.md')
+
+  expect(createPrompt('title: A')).toContain('image: cover.drawing.svg')
+  expect(createPrompt('title: A')).toContain('theme: night')
+  expect(createPrompt('color: "#a4123f"')).not.toContain('theme: night')
+})
+
 it('prompts with the rules and the public text', () => {
   const prompt = createOutlinePrompt(readCited(), 'builds.md', 5)
   expect(prompt).toContain('source: builds.md\nminutes: 5\n')

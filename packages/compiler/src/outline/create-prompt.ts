@@ -24,12 +24,13 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
 - Big figures: 1–3 items like \`- **64×** what it measures\`. The bold part is digits and a short unit, 12 characters at
   most. A hedge may come first, as in \`**up to 40%**\`. Put a long unit after the bold part
 - Steps: 3–5 items like \`1. **Name** – text\`
-- Timeline: 3–5 items like \`- **2024** – text\`
+- Timeline: 3–5 items like \`- **2024** – text\` or \`- **v2.1** – text\`
 - Pros and cons: \`**Pros**\`, a list, \`**Cons**\`, a list
 - A short list: 3–5 items of up to 9 words
 - A table of up to 5 rows and 4 columns, with short cells. A bold row is highlighted
 - A code block of up to 10 lines of 70 characters. \`{2,3}\` after its language highlights lines, and \`…\` marks a cut
-- Two short code blocks, each with a title after its language, such as \`[Before]\` and \`[After]\`
+- Two code blocks of up to 10 lines of 34 characters, side by side, each with a title after its language, such as
+  \`[Before]\` and \`[After]\`
 - A figure: \`![](path as in the article)\` with a one-line \`*italic caption*\` on the next line
 - A quotation: \`> exact words\`, optionally followed by \`>\` and \`> — Name\`
 - A statement: one sentence, with its key words in bold
@@ -43,19 +44,26 @@ const PICTURES = `Ask what the audience must *see* to believe the title, and sho
 - **Mermaid** suffices for a one-off chain of steps or exchange of messages, between things that you draw nowhere else.
   Labels have 1–3 words, and \`<br>\` adds a subtitle of up to 4. Never set colours.
   - \`flowchart LR\`: up to 7 nodes. \`==>\` is the main path and \`--x\` a failure. \`class a focus\` marks what the title is
-    about, and \`good\`, \`bad\` and \`muted\` work as in a drawing.
+    about, and \`contrast\`, \`good\`, \`bad\` and \`muted\` work as in a drawing.
   - \`sequenceDiagram\`: up to 4 participants and 6 messages. Put one or two key messages between
     \`rect rgba(0,0,255,0.1)\` and \`end\`. \`--x\` is a lost message.
 - Bars: a two-column table of 2–6 plain numbers with the same unit of measure, currency or %, as in \`240 ms\`. Make one
   row bold. For counts, put \`<!-- slide: layout bars -->\` above the table. Never chart versions, years, IDs, ranges or powers.
 - A detail of a figure that you have seen: \`![](a.png#xywh=percent:50,0,50,100)\` is its right half.`
 
+const CHOOSE_LOOK = `Add a look that suits the subject: \`theme: paper\` (light, for most talks), \`theme: night\` (dark, for systems, security and
+terminals) or \`theme: journal\` (serif, for research and essays), and a quoted \`color:\`, such as \`"#0b6e99"\`. Take the subject's
+own colour if it has one, but not red or green if the talk shows what fails and works.`
+
+const KEEP_LOOK = 'The author has chosen the look, so add neither `theme:` nor `color:`.'
+
 function listRules(minutes: number): string {
   const count = Math.max(1, Math.floor(minutes))
   return `1. First decide on the article's three main points, and on the one idea that is hardest to understand. Open with the
    problem or the result, stated plainly. Show the concept before any code, and define the terms of the talk's title early.
-2. Write at most ${count} \`##\` slides. One that repeats the previous picture counts as half. Drop biographies and
-   link lists. Reorder freely, but show each problem before its answer.
+2. Write at most ${count} \`##\` slides. One that repeats the previous picture counts as half, and so does a quick one
+   with \`<!-- slide: minutes 0.5 -->\`. Drop biographies and link lists. Reorder freely, but show each problem before its
+   answer.
 3. **Show how it works and why, not only the outcome.** Give the hardest idea two to four slides that carry one example
    through every step, with the article's own values, commands or queries. Keep the same picture, and change only what
    changes.
@@ -71,9 +79,11 @@ function listRules(minutes: number): string {
 8. Use the article's figure if its labels can be read from the back of a room. Otherwise redraw it, or enlarge a detail
    with its axes and legend.
 9. End with three takeaways of up to 10 words, or with a table of who must do what. Put the article's most useful link
-   on the line below. Add no name that the article doesn't give.
+   on the line below. Only a full URL works on a slide: for a link like \`/guide\`, name the page, and never guess its
+   site. Add no name that the article doesn't give.
 10. Copy numbers, names, quotations and code exactly, and keep hedges such as "up to". Declare any example value or fact
-    that you add with \`<!-- adds: … -->\`. Use quotation marks only for the article's exact words.
+    that you add with \`<!-- adds: … -->\`: a name once in the talk, and a number or a line of code on each slide that shows
+    it. Use quotation marks only for the article's exact words.
 11. Below each \`##\` heading, cite the fewest paragraphs that contain all of the slide's facts. The speaker sees them as
    notes. A phrase is about six consecutive words, copied from one paragraph, list, table or code block, that occur
    nowhere else. Separate phrases with commas. \`"first" .. "last"\` cites a range of paragraphs. A whole heading cites its
@@ -85,7 +95,7 @@ Before you finish, reread the article section by section. If its author would mi
 
 function printArticle({ title, meta, blocks, imagePaths }: CitedArticle): string {
   const body = blocks.flatMap(({ node, depth }) => {
-    const text = printMarkdown(node, { imagePaths })
+    const text = printMarkdown(node, { imagePaths, keepsAllLinks: true })
     if (depth === undefined) return text || []
     return depth === TITLE_DEPTH ? [] : `${'#'.repeat(depth)} ${text}`
   })
@@ -104,6 +114,8 @@ function printArticle({ title, meta, blocks, imagePaths }: CitedArticle): string
  * @param minutes the length of the talk
  */
 export function createOutlinePrompt(article: CitedArticle, source: string, minutes = DEFAULT_MINUTES): string {
+  const { theme, colour } = article.meta.look ?? {}
+
   return `Write the slides for a ${minutes}-minute talk about the article below, as a Podium outline. Podium renders the outline as
 written, and reports every number, name, quotation and line of code that the cited passage doesn't contain.
 
@@ -115,6 +127,10 @@ Start with this front matter. The cover takes the article's title and summary. I
 \`\`\`markdown
 ${formatOutlineFrontmatter(source, minutes)}
 \`\`\`
+
+${theme || colour ? KEEP_LOOK : CHOOSE_LOOK}
+
+Add \`image: cover.drawing.svg\`, and draw that cover as described under Drawings.
 
 Each \`##\` heading is one slide. Two slides from another talk:
 

@@ -8,6 +8,8 @@ export interface PrintOptions {
   imagePaths: ReadonlyMap<string, string>
   /** Escapes text that would be read as markup, for output that is parsed again. */
   isEscaped?: boolean
+  /** Keeps long and relative links too, for text that isn't put on a slide as it is. */
+  keepsAllLinks?: boolean
 }
 
 /** Brackets get entities, because `\[` and `\(` would start a formula. */
@@ -29,6 +31,13 @@ function createFence(code: string, minimum: number): string {
 
 /** Nobody would type a longer URL from a slide, and it makes the text hard to read. */
 const RE_SHORT_URL = /^https?:.{1,70}$/i
+
+/** An anchor means nothing outside its page, and an embedded file can be megabytes long. */
+const RE_NOT_A_PAGE = /^(?:#|data:|$)/i
+
+function isPrinted(url: string, { keepsAllLinks }: PrintOptions): boolean {
+  return keepsAllLinks ? !RE_NOT_A_PAGE.test(url) : RE_SHORT_URL.test(url)
+}
 
 function formatUrl(url: string): string {
   return /[\s()]/.test(url) ? `<${url}>` : url
@@ -64,7 +73,7 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
     case 'math':
       return `$$\n${node.value}\n$$`
     case 'link':
-      return RE_SHORT_URL.test(node.url) ? `[${printChildren()}](${formatUrl(node.url)})` : printChildren()
+      return isPrinted(node.url, options) ? `[${printChildren()}](${formatUrl(node.url)})` : printChildren()
     case 'image': {
       const path = options.imagePaths.get(node.url)
       return path === undefined ? printText(node.alt ?? '') : `![${printText(node.alt ?? '')}](${formatUrl(path)})`

@@ -115,15 +115,27 @@ describe('a text slide', () => {
       ['Beds', 'beds-2'],
       ['Beds', 'beds-3'],
     ])
-    for (const paragraph of paragraphs) expect(toPlainText(slides.flatMap(({ notes }) => notes))).toContain(paragraph)
+    const everywhere = slides
+      .flatMap(({ body, notes }) => [...body, ...notes].map(block => toPlainText(block)))
+      .join(' ')
+    for (const paragraph of paragraphs) expect(everywhere).toContain(paragraph)
   })
 
-  it('prefers the passage about the heading to one that refers back', () => {
+  it('prefers the passage about the heading', () => {
     const point = 'A cache keeps responses close to visitors, so a warm cache answers without the origin server.'
-    const filler = 'This is something that somebody once said, and nobody has thought much about since then. '
-    expect(getTexts(`## Cache\n\n${filler.repeat(3)}\n\n${point}\n\n${filler.repeat(3)}`)).toEqual([
-      expect.stringMatching(/^A cache keeps/),
-    ])
+    const filler = 'We do not yet say why or how, and no one has had a lot to add to it so far. '
+    const body = `${filler.repeat(3)}
+
+${point}
+
+${filler.repeat(3)}`
+    expect(
+      getTexts(`## Cache
+
+${createCode(16)}
+
+${body}`).slice(1),
+    ).toEqual([point])
   })
 
   it('ends before a sentence that announces the subsections', () => {
@@ -134,7 +146,7 @@ describe('a text slide', () => {
   })
 
   it('is titled by its bold opening, which it does not repeat', () => {
-    const source = `## A\n\n${IMAGE}\n\n${createCode(1)}\n\n**Too much — far too much:** ${createParagraph(0, 6)}`
+    const source = `## A\n\n${IMAGE}\n\n${createCode(1)}\n\n**Too much — far too much:** ${createParagraph(0, 4)} Nobody asked for all of that.`
     const slide = compileArticle(source).slides.at(-2)
     expect(slide && [toPlainText(slide.title), getText(slide)]).toEqual([
       'Too much — far too much',
@@ -143,34 +155,30 @@ describe('a text slide', () => {
   })
 
   it('counts Chinese text by its characters', () => {
-    const [text = '', ...others] = getTexts(
-      `## 缓存\n\n${'缓存把响应保存在离访问者很近的地方以便快速读取。'.repeat(10)}`,
-      { language: 'zh' },
-    )
-    expect(others).toEqual([])
-    expect(text).toMatch(/^(?:缓存[^。]+。){1,3}$/)
+    const sentence = '缓存把响应保存在离访问者很近的地方以便快速读取。'
+    const texts = getTexts(`## 缓存\n\n${sentence.repeat(10)}`, { language: 'zh' })
+    expect(texts.map(text => text.replaceAll(' ', ''))).toEqual([sentence.repeat(5), sentence.repeat(5)])
   })
 })
 
 describe('a caption', () => {
   it('is the paragraph next to the figure', () => {
     const caption = 'When all clients retry at the same moment, they overload the server again.'
-    expect(getTexts(`## A\n\n${createParagraph(0, 4)}\n\n${caption}\n\n${IMAGE}`)).toEqual([caption])
+    expect(getTexts(`## A\n\n${createParagraph(0, 4)}\n\n${caption}\n\n${IMAGE}`)).toEqual([
+      createParagraph(0, 4),
+      caption,
+    ])
   })
 
   it('is the end of a long paragraph, from the sentence that it refers to', () => {
     const ending = 'A policy lists the modules that a program may load. It looks like this:'
-    expect(getTexts(`## A\n\n${createParagraph(0, 6)} ${ending}\n\n${createCode(1)}`)).toEqual([`${ending} open(0)`])
-  })
-
-  it('is the bold sentence of a long paragraph', () => {
-    expect(getTexts(`## A\n\n**Every bed gets its own valve.** ${createParagraph(0, 6)}\n\n${IMAGE}`)).toEqual([
-      'Every bed gets its own valve.',
-    ])
+    const texts = getTexts(`## A\n\n${createParagraph(0, 6)} ${ending}\n\n${createCode(1)}`)
+    expect(texts.at(-1)).toBe(`${ending} open(0)`)
+    expect(texts.slice(0, -1).join(' ')).toBe(createParagraph(0, 6))
   })
 
   it('follows an image that has no text before it', () => {
-    expect(findIds(getTexts(`## A\n\n${IMAGE}\n\n${createParagraph(0, 7)}`).join())).toEqual([0, 1])
+    expect(getTexts(`## A\n\n${IMAGE}\n\n${createParagraph(0, 6)}`).map(findIds)).toEqual([[0], [1, 2, 3, 4, 5]])
   })
 
   it('includes the rest of a sentence that a formula interrupts', () => {
@@ -179,7 +187,7 @@ describe('a caption', () => {
     ).toMatch(/Since .* both sides grow together\.$/)
   })
 
-  it('is shortened without a warning', () => {
+  it('continues without a warning', () => {
     const findImage = (url: string) => ({ url, width: 2000, height: 500 })
     expect(compileArticle(`## A\n\n${createParagraph(0, 5)}\n\n${IMAGE}`, { findImage }).warnings).toEqual([])
   })

@@ -95,12 +95,13 @@ describe('a short paragraph before a list or code', () => {
     ])
   })
 
-  it('goes to the notes if the figure needs the room', () => {
+  it('stays above a figure that leaves little room', () => {
     const { slides } = compileTopic(
       `${definition}\n\nExamples:\n\n\`\`\`text\n${`${'sample '.repeat(10)}\n`.repeat(14)}\`\`\``,
     )
-    expect(getVisibleText(slides[0]!)[0]).toBe('Examples:')
-    expect(toPlainText(slides[0]!.notes)).toContain('Sampling is')
+    expect(slides.map(slide => getVisibleText(slide).slice(0, 2))).toEqual([
+      [expect.stringMatching(/^Sampling is/), 'Examples:'],
+    ])
   })
 
   it('stays off the slide if the author skipped it', () => {
@@ -226,11 +227,11 @@ describe('a lead-in', () => {
   })
 
   it('is the sentence that a formula completes', () => {
-    const [texts] = getSlideTexts(
+    const texts = getSlideTexts(
       `${`${filler} `.repeat(5)}The area of a square is always given by\n\n$$A = s^2$$\n\nwhere s is a side.`,
     )
-    expect(texts!.slice(-3)).toEqual([
-      'The area of a square is always given by',
+    expect(texts.at(-1)).toEqual([
+      expect.stringMatching(/The area of a square is always given by$/),
       expect.any(String),
       'where s is a side.',
     ])

@@ -68,7 +68,7 @@ describe('a slide with little content', () => {
 
 describe('an image slide', () => {
   it('takes its title from the bold label of the paragraph above', () => {
-    const long = 'The pump waters the beds of the garden in the order of their names, one after the other. '.repeat(4)
+    const long = 'The pump waters the beds of the garden in the order of their names, one after the other. '.repeat(2)
     const words = ['**How it is built.** ', '![](a.png)\n\n', '**What it looks like inside.** ']
     const last = compileSlides(`${words.map(begin => `${begin}${long}\n\n`).join('')}![](b.png)`).at(-1)
     expect(toPlainText(last!.title)).toBe('What it looks like inside')
@@ -206,15 +206,12 @@ describe('long code', () => {
     expect(splitCode(['', ''], getCost).parts).toEqual([[0, 2]])
   })
 
-  it('moves the lead to the notes to avoid a split', () => {
+  it('moves the lead to a slide of its own to avoid a split', () => {
     const words =
       'This is what the file of the pump looks like, ' +
       'with all the beds that it has to water in the course of a day.'
-    const [slide, ...more] = compileSlides(
-      `${words}\n\n\`\`\`yaml\n${`beds: ${'carrots '.repeat(8)}\n`.repeat(17)}\`\`\``,
-    )
-    expect(more).toEqual([])
-    expect(toPlainText(slide!.notes)).toContain('the file of the pump')
+    const slides = compileSlides(`${words}\n\n\`\`\`yaml\n${`beds: ${'carrots '.repeat(8)}\n`.repeat(17)}\`\`\``)
+    expect(slides.map(({ body }) => body.map(({ type }) => type))).toEqual([['paragraph'], ['code']])
   })
 
   it('leaves space for the title of each part', () => {

@@ -56,7 +56,7 @@ describe('layouts', () => {
     expect(getLayouts('## A\n\ntext')).toEqual(['statement'])
     expect(getLayouts('## A\n\n- one\n- two')).toEqual(['short-list'])
     expect(getLayouts('## A\n\n```js\nx\n```')).toEqual(['code'])
-    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['code'])
+    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['long-list', 'code'])
     expect(getLayouts('## A\n\n| a | b |\n| - | - |\n| 1 | 2 |')).toEqual(['table'])
     expect(getLayouts('## A\n\n> said')).toEqual(['quote'])
     expect(getLayouts('## A\n\n- **Wrong** – this\n- **Right** – that')).toEqual(['comparison'])
@@ -72,7 +72,8 @@ describe('layouts', () => {
   })
 
   it('give each long item of a name–description list a slide', () => {
-    const list = `## Parts\n\n- etcd - ${long}\n- \`kubelet\`: ${long}\n- **kube-proxy** – ${long}`
+    const item = 'This program receives every request that people and other programs send to it. '.repeat(4)
+    const list = `## Parts\n\n- etcd - ${item}\n- \`kubelet\`: ${item}\n- **kube-proxy** – ${item}`
     const { slides } = compileDeck(list)
     expect(slides.map(({ layout }) => layout)).toEqual([
       'cover',
@@ -86,12 +87,13 @@ describe('layouts', () => {
     expect(slides.slice(2, 5).map(({ id }) => id)).toEqual(['parts/etcd', 'parts/kubelet', 'parts/kube-proxy'])
   })
 
-  it('shorten a description that is too long for a text slide, and keep all of it in the notes', () => {
+  it('continue a description that is too long for one slide', () => {
     const sentence = 'This program receives every request that people and other programs send to it, day and night. '
     const item = `${sentence.repeat(6)}It ends here.`
-    const [, , slide] = compileDeck(`## Parts\n\n- etcd - ${item}\n- kubelet - ${item}\n- kube-proxy - ${item}`).slides
-    expect(toPlainText(slide!.body)).toBe(sentence.repeat(2).trim())
-    expect(toPlainText(slide!.notes)).toBe(item)
+    const { slides } = compileDeck(`## Parts\n\n- etcd - ${item}\n- kubelet - ${item}\n- kube-proxy - ${item}`)
+    const parts = slides.filter(({ title }) => toPlainText(title) === 'etcd')
+    expect(parts).toHaveLength(2)
+    expect(parts.flatMap(({ body }) => body.map(block => toPlainText(block))).join(' ')).toBe(item)
   })
 })
 

@@ -8,19 +8,12 @@ function compileSection(body: string) {
 
 const FILLER = 'A queue holds every job until one of the workers has enough free memory to run it to the end. '
 
-describe('a caption', () => {
-  const PREMISE = 'The writer waits while the queue has no room for more.'
-  const getCaption = (opening: string) => {
-    const text = `${FILLER.repeat(4)}${PREMISE} ${opening} the reader waits while the queue is empty. See below:`
-    return toPlainText(compileSection(`${text}\n\n\`\`\`js\nawait queue.take()\n\`\`\``)[0]!.body[0]!)
-  }
-
-  it.each(['Similarly,', 'Conversely,', 'On the other hand,'])('includes the sentence before "%s"', opening => {
-    expect(getCaption(opening).slice(0, PREMISE.length)).toBe(PREMISE)
-  })
-
-  it('can start with a phrase that names what it adds to', () => {
-    expect(getCaption('In addition to the logger,')).toMatch(/^In addition to/)
+describe('a long caption', () => {
+  it.each(['Similarly,', 'Conversely,', 'On the other hand,'])('does not start a slide with "%s"', opening => {
+    const premise = 'The writer waits while the queue has no room for more.'
+    const text = `${FILLER.repeat(4)}${premise} ${opening} the reader waits while the queue is empty. See below:`
+    const slides = compileSection(`${text}\n\n\`\`\`js\nawait queue.take()\n\`\`\``)
+    expect(toPlainText(slides.at(-1)!.body[0]!).slice(0, premise.length)).toBe(premise)
   })
 })
 

@@ -110,7 +110,7 @@ describe('captions', () => {
   it.each([
     [
       '<p><img src="a.png"> <img src="b.png"><br>Both are faster.</p>\n\nBut now it is slower.\n\n<p><img src="c.png"><br>Slower.</p>',
-      ['A: Both are faster. / [a.png,b.png]', 'A: Slower. / [c.png]'],
+      ['A: Both are faster. / [a.png,b.png]', 'A: But now it is slower. / Slower. / [c.png]'],
     ],
     ['![](a.png)\nFaster.\n![](b.png)\nSlower.', ['A: Faster. / [a.png]', 'A: Slower. / [b.png]']],
     ['![](a.png) *Faster*\n\n![](b.png) *Slower*', ['A: Faster / [a.png]', 'A: Slower / [b.png]']],
@@ -123,7 +123,9 @@ describe('captions', () => {
     const middle = `This is useful for ${'very '.repeat(26)}short jobs.`
     const filler = `${'The runner always subtracts the time that the shell needs to start. '.repeat(3)}`
     const source = `# T\n\n## A\n\n${filler}\n\n${opening} ${middle} Note that you cannot use wildcards in this case.\n\n\`\`\`sh\njob\n\`\`\``
-    expect(compileSlides(source).slides.at(-2)).toBe(`A: ${opening} / job`)
+    const [before, last] = compileSlides(source).slides.slice(-3)
+    expect(before).toContain(opening)
+    expect(last).toMatch(/in this case\. \/ job$/)
   })
 })
 

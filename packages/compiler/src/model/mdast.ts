@@ -141,6 +141,8 @@ declare module 'mdast' {
     imageRow?: symbol
     /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
     isPinned?: boolean
+    /** The `order` of the first block of its passage, which fitting never shortens. */
+    passage?: number
   }
 
   interface CodeData {

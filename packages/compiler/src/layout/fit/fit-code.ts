@@ -59,7 +59,9 @@ function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
     if (table) return table
   }
   // A key sentence chosen by the author always stays on the slide.
-  const isChosen = slide.body.some(block => block.type === 'paragraph' && block.data?.keys)
+  const isChosen = slide.body.some(
+    block => block.type === 'paragraph' && (block.data?.keys || block.data?.passage !== undefined),
+  )
   const canMoveLead = !isChosen && lead.height > 0 && lead.shown.every(({ type }) => type === 'paragraph')
   const leads = canMoveLead
     ? [lead, { shown: [], moved: [...excludeExcerpts(lead.shown), ...lead.moved], height: 0 }]

@@ -23,15 +23,20 @@ function getLetters(blocks: RootContent[]): string {
   return toPlainText(blocks).replace(/[^\p{L}\p{N}]/gu, '')
 }
 
+export function showsWhole(slides: Slide[], paragraphs: Paragraph[]): boolean {
+  const shown = getLetters(slides.flatMap(getSlideBlocks))
+  return paragraphs.every(block => shown.includes(getLetters([block])))
+}
+
 /** Fits a slide. If that would cut text that the author asked for, the text gets as many slides as it needs. */
 export function fitWithPinnedText(slide: Slide, context: FitContext): Slide[] {
   const pinned = getSlideBlocks(slide)
-    .filter(({ data }) => data?.isPinned)
+    .filter(({ type, data }) => data?.isPinned || (type === 'paragraph' && data?.passage !== undefined))
     .flatMap(findParagraphs)
   if (pinned.length === 0 || slide.isVerbatim || !['content', 'divider'].includes(getRole(slide)))
     return fitSlide(slide, context)
-  const shown = getLetters(fitSlide(slide, { ...context, report: createReporter('') }).flatMap(getSlideBlocks))
-  const parts = pinned.every(block => shown.includes(getLetters([block]))) ? [] : splitOffText(slide, context.language)
+  const fitted = fitSlide(slide, { ...context, report: createReporter('') })
+  const parts = showsWhole(fitted, pinned) ? [] : splitOffText(slide, context.language)
   return parts.length > 0 ? parts.flatMap(part => fitWithPinnedText(part, context)) : fitSlide(slide, context)
 }
 

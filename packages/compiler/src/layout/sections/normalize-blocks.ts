@@ -6,12 +6,13 @@ import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { containsImage, splitIntoGalleries } from '../layouts/gallery.ts'
 import { skipBlock } from '../selection/skip-boilerplate.ts'
 import { createImageBlock, splitImages } from './split-images.ts'
-import { splitList } from './split-list.ts'
+import { splitList, splitOffLeadingItems } from './split-list.ts'
 
 type BlockPass = (blocks: RootContent[]) => RootContent[]
 
 const NORMALIZE_PASSES: readonly BlockPass[] = [
   splitBlocks,
+  splitOffLeadingItems,
   moveCaptionsUp,
   numberBlocks,
   // Before `skipCredits`, because an image takes nothing from a skipped block.

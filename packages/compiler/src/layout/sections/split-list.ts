@@ -1,5 +1,7 @@
 import type { List, ListItem, Nodes, RootContent } from 'mdast'
-import { createText, mergeTextNodes } from '../../model/nodes.ts'
+import { getBlockKind, isNotesOnly } from '../../model/blocks.ts'
+import { getRules } from '../../model/layout-rules.ts'
+import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
@@ -33,6 +35,28 @@ export function splitList(list: List, normalizeFigure: (block: RootContent) => R
 
   endList(false)
   return out
+}
+
+/** Treats a figure below a list as part of the last item, if that ends with a colon. */
+export function splitOffLeadingItems(blocks: RootContent[]): RootContent[] {
+  return blocks.flatMap((list, index) => {
+    const next = blocks[index + 1]
+    if (list.type !== 'list' || !getRules(list).usesV09Layout || list.data?.leads || isNotesOnly(list)) return list
+
+    const hasFigure = next && ['code', 'table', 'picture', 'formula'].includes(getBlockKind(next))
+    if (!hasFigure || !/[:：]$/.test(toPlainText(list.children.slice(-1)))) return list
+
+    const at = list.children.length - 1
+    const leading = withData(sliceList(list, at), { leads: true })
+    return at === 0 ? leading : [sliceList(list, 0, at), leading]
+  })
+}
+
+function sliceList(list: List, from: number, to?: number): List {
+  const children = list.children.slice(from, to)
+  const start = list.ordered ? (list.start ?? 1) + from : undefined
+  const data = { ...list.data, follows: from === 0 ? list.data?.follows : undefined }
+  return { ...list, start, children, position: getItemsPosition(children, list), data }
 }
 
 /** Appends a block of the only item of `parent`. A sublist stays below that item, which is repeated after a figure. */

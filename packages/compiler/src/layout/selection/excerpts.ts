@@ -5,12 +5,15 @@ import type { Sentence } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { isLabel, isProse } from '../../model/blocks.ts'
+import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph, isIllustrated, sortByOrder } from '../../model/slide.ts'
 import { isShort } from '../../text/prose/is-short.ts'
+import { listSentences } from '../../text/prose/list-sentences.ts'
+import { limitsPrevious } from '../../text/prose/sentence-links.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { findBoldSentence, selectKeySentences } from './key-sentence.ts'
-import { selectOpening } from './passages.ts'
+import { selectOpening } from './sentence-runs.ts'
 
 /** Content divided between a slide and its notes. */
 export interface ContentSplit {
@@ -66,7 +69,8 @@ export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext
     if (!isWhole) split.notes.push(block)
     if (!children) continue
     const shown = isWhole ? block : createParagraph(children, block, true)
-    const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { leadsToFigure: block.data?.leadsToFigure }
+    const { leadsToFigure, passage } = block.data ?? {}
+    const marks = hasKeySentences(block) ? { keys: [0], isPinned: true } : { leadsToFigure, passage }
     split.shown.push(withData(shown, marks))
   }
   return split
@@ -79,7 +83,13 @@ function selectContent(block: Paragraph, language: string): PhrasingContent[] | 
   if (isShort(children)) return children
   const opening = selectOpening(block, language)
   const range = findBoldSentence(block, language) ?? (opening && { start: 0, end: opening.last.end })
-  return range && sliceRange(children, range)
+  return range && sliceRange(children, getRules(block).usesV09Layout ? includeContrast(block, range, language) : range)
+}
+
+/** Extends a range of sentences over any later one that limits it. */
+function includeContrast(block: Paragraph, { start, end }: Sentence, language: string): Sentence {
+  const contrast = listSentences(block, language).findLast(({ text }) => limitsPrevious(text))
+  return { start, end: Math.max(end, contrast?.end ?? 0) }
 }
 
 function sliceRange(children: PhrasingContent[], { start, end }: Sentence): PhrasingContent[] {

@@ -9,7 +9,9 @@ import { toPlainText, withData } from '../../model/nodes.ts'
 import { weighTerms } from '../../text/prose/terms.ts'
 import { getRole } from '../layouts/registry.ts'
 import { hasKeySentences } from './excerpts.ts'
-import { isMarked, selectAllText, selectPassages } from './select-text.ts'
+import { selectSentences } from './released-selection.ts'
+import { selectPassages } from './select-passages.ts'
+import { isMarked } from './select-text.ts'
 
 /** The content of one slide: at most one figure, and the text around it. Each paragraph has its `selection`. */
 export interface BlockGroup {
@@ -30,9 +32,11 @@ export function groupBlocks(
   const { title = '', description = '' } = context.article.meta
   const text = blocks.filter(block => isProse(block) || block.type === 'list').map(block => toPlainText(block))
   const weights = weighTerms(text.join(' '), toPlainText(section.title), `${title} ${description}`)
+  const select = context.rules.usesV09Layout ? selectPassages : selectSentences
+
   return splitAtLabels(blocks).flatMap(part => {
     const visible = part.filter(block => !isNotesOnly(block))
-    const slides = showsAll ? selectAllText(visible, context) : selectPassages(visible, weights, context)
+    const slides = select(visible, weights, context, showsAll)
     return mergeImageRows(distributeBlocks(part, slides, context))
   })
 }
@@ -73,7 +77,7 @@ function distributeBlocks(blocks: RootContent[], slides: SlideText[], context: S
     owner = owners.get(block) ?? owner
     const group = groups.get(owner) ?? { prose: [], after: [] }
     groups.set(owner, group)
-    if (block === owner.figure) group.figure = block
+    if (block === owner.figure) group.figure = withData(block, { passage: owner.passage })
     else if (group.figure) group.after.push(isProse(block) ? applySelection(block, owner, false, context) : block)
     else group.prose.push(isProse(block) ? applySelection(block, owner, at === 0, context) : block)
   }
@@ -86,7 +90,7 @@ function applySelection(block: Paragraph, slide: SlideText, isFirst: boolean, co
   const range = isHeading ? { start: 0, end: Infinity } : slide.ranges.get(block)
   const isReplaced = range && !isHeading && [...slide.ranges.keys()].some(hasKeySentences) && !isMarked(block, context)
   const leadsToFigure = (block.data?.order ?? 0) < (slide.figure?.data?.order ?? -1)
-  return withData(block, { selection: range && !isReplaced ? range : false, leadsToFigure })
+  return withData(block, { selection: range && !isReplaced ? range : false, leadsToFigure, passage: slide.passage })
 }
 
 /** Joins the images of one line or table row. */

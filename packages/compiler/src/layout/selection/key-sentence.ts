@@ -1,9 +1,9 @@
 import type { Paragraph, PhrasingContent } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
+import { listSentences } from '../../text/prose/list-sentences.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'
-import { listSentences } from './passages.ts'
 
 /** Fewer bold words are a run-in heading, not a sentence. */
 const MIN_BOLD_WORDS = 5

@@ -4,16 +4,19 @@ import type { FitContext } from '../fit/context.ts'
 import { isLabel, isProse } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { createParagraph, sortByOrder } from '../../model/slide.ts'
+import { listSentences } from '../../text/prose/list-sentences.ts'
 import { fitSlide, fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { excludeExcerpts } from './excerpts.ts'
-import { listSentences, needsPrevious } from './passages.ts'
+import { needsPrevious } from './sentence-runs.ts'
 
 /** Keeps only the last sentence of an automatic caption if the rest would split its figure or displace the caption. */
 export function shortenCaption(slide: Slide, context: FitContext): Slide {
   const { language } = context
   const caption = slide.body
     .filter(isProse)
-    .filter(block => block.data?.leadsToFigure && !block.data.isPinned && !isLabel(block))
+    .filter(
+      block => block.data?.leadsToFigure && !block.data.isPinned && block.data.passage === undefined && !isLabel(block),
+    )
   const sentences = caption.flatMap(block => listSentences(block, language))
   const last = sentences.at(-1)
   const isOneFigure = slide.body.filter(block => !isProse(block)).length === 1

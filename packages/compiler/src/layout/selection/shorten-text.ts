@@ -4,10 +4,11 @@ import { isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
 import { isShort } from '../../text/prose/is-short.ts'
+import { listSentences } from '../../text/prose/list-sentences.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { selectKeySentences } from './key-sentence.ts'
-import { listSentences, needsPrevious } from './passages.ts'
+import { needsPrevious } from './sentence-runs.ts'
 
 const LENGTH_CAPS = [240, 160, 120, 80, 40]
 

@@ -10,12 +10,15 @@ import { skipDuplicateCode } from '../selection/skip-language-variants.ts'
 import { assignContinuationTitles } from '../titles/continuation-titles.ts'
 import { buildGroupSlides } from './build-group-slides.ts'
 import { createSlideFrom, getLineSpan, isIntroduction } from './create-slide.ts'
+import { continuePassages, joinResults } from './fit-passages.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
 import { keepSectionWhole } from './keep-section-whole.ts'
 import { mergeSlides } from './merge-slides.ts'
 import { breakAtHiddenText, buildSlidesWithPauses } from './pauses.ts'
 import { createCodePairSlide, createRequestedSlide } from './requested-layout.ts'
 import { splitAtColumns } from './split-at-columns.ts'
+
+const PASSAGE_PASSES: ((slides: Slide[], language: string) => Slide[])[] = [joinResults, continuePassages, mergeSlides]
 
 /** Builds the slides of a section that has something to show. */
 export function buildContentSlides(blocks: RootContent[], input: SectionInput): Slide[] {
@@ -51,11 +54,15 @@ function buildSlidesInSteps(blocks: RootContent[], input: SectionInput): Slide[]
 
 /** Shows all prose at reading density, or if it is brief and makes one slide. Otherwise, selects passages. */
 function buildMergedSlides(blocks: RootContent[], input: SectionInput): Slide[] {
-  const build = (showsAll: boolean) => mergeSlides(buildUnmergedSlides(blocks, input, showsAll))
-  if (isReading(input.context)) return build(true)
+  if (isReading(input.context)) return buildPassageSlides(blocks, input, true)
 
-  const unabridged = isBrief(blocks) ? build(true) : []
-  return unabridged.length === 1 ? unabridged : build(false)
+  const unabridged = isBrief(blocks) ? buildPassageSlides(blocks, input, true) : []
+  return unabridged.length === 1 ? unabridged : buildPassageSlides(blocks, input, false)
+}
+
+function buildPassageSlides(blocks: RootContent[], input: SectionInput, showsAll: boolean): Slide[] {
+  const slides = buildUnmergedSlides(blocks, input, showsAll)
+  return PASSAGE_PASSES.reduce((current, pass) => pass(current, input.context.language), slides)
 }
 
 function buildUnmergedSlides(blocks: RootContent[], input: SectionInput, showsAll: boolean): Slide[] {

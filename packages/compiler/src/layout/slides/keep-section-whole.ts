@@ -60,7 +60,13 @@ export function keepSectionWhole(empty: Slide, blocks: RootContent[], context: S
       const startsClick = at > 0 && block.data?.follows === 'pause'
       return withData(block, { startsClick, isPinned: true })
     })
-  if (!shown.some(isImageBlock)) return keepInOneStack(slide, shown)
-  const beside = placeBesideImage(slide, shown)
-  return beside && fitsOnOneSlide(beside, context.language) ? beside : undefined
+  return keepOnOneSlide(slide, shown, context.language)
+}
+
+/** Returns undefined if the blocks don't fit. */
+export function keepOnOneSlide(slide: Slide, blocks: RootContent[], language: string): Slide | undefined {
+  if (!blocks.some(isImageBlock)) return keepInOneStack(slide, blocks)
+
+  const beside = placeBesideImage(slide, blocks)
+  return beside && fitsOnOneSlide(beside, language) ? beside : undefined
 }

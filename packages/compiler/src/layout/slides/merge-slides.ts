@@ -14,6 +14,7 @@ import { isPanorama } from '../layouts/images.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
 import { hasKeySentences } from '../selection/excerpts.ts'
+import { countBlockWords, MAX_PASSAGE_SLIDE_WORDS } from '../selection/select-text.ts'
 
 /** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
 const MAX_TEXT_LENGTH = 480
@@ -26,13 +27,29 @@ export function mergeSlides(slides: Slide[]): Slide[] {
     isUnbroken(a, b) ? (mergeBesideImage(a, b) ?? mergeIntoStack(a, b)) : undefined,
   )
   if (whole.length <= 1) return whole
+
+  const split = findSplitPassages(related)
   return mergeWith(related, (a, b) => {
     // A bold label starts a new slide, as a heading does.
     if (startsWithLabel(b)) return undefined
+    // Beside another passage, a part of one would seem to belong to it.
+    const ids = new Set([a, b].flatMap(listPassageIds))
+    if (ids.size > 1 && [...ids].some(id => split.has(id))) return undefined
+
     if ([a, b].every(hasCodeOrFormula) || [a, b].every(hasOnlyKeySentences) || continuesList(a, b))
       return mergeIntoStack(a, b)
     return isUnbroken(a, b) ? mergeBesideImage(a, b) : undefined
   })
+}
+
+function listPassageIds(slide: Slide): number[] {
+  return [...new Set(getSlideBlocks(slide).flatMap(({ data }) => data?.passage ?? []))]
+}
+
+/** Finds the passages whose figures are on several slides, such as a query and a result that is too tall to join it. */
+function findSplitPassages(slides: Slide[]): Set<number> {
+  const ids = slides.filter(slide => !getSlideBlocks(slide).every(isProse)).flatMap(listPassageIds)
+  return new Set(ids.filter((id, index) => id === ids[index - 1]))
 }
 
 /** Whether no text between two slides is left to the notes. */
@@ -94,7 +111,9 @@ function mergeRelated(a: Slide, b: Slide): Slide | undefined {
 function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
   if (![a, b].every(isMergeable)) return undefined
   const blocks = rejoinLists([...getSlideBlocks(a), ...getSlideBlocks(b)])
-  if (getTextLength(blocks) > MAX_TEXT_LENGTH) return undefined
+  const passages = blocks.filter(block => isProse(block) && block.data?.passage !== undefined)
+  if (getTextLength(blocks) > MAX_TEXT_LENGTH || countBlockWords(passages) > MAX_PASSAGE_SLIDE_WORDS) return undefined
+
   const merged = joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
   if (!tryFitStack({ ...merged, isPart: true }, 'normal')) return undefined
   return merged
@@ -110,7 +129,7 @@ export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
   return isMergeable(a) && tryFitStack({ ...merged, isPart: true }, 'normal') ? merged : undefined
 }
 
-function isMergeable(slide: Slide): boolean {
+export function isMergeable(slide: Slide): boolean {
   const { layout, config, props } = slide
   return LAYOUTS[layout].canMerge === true && !config.layout && !isIllustrated(slide) && Object.keys(props).length === 0
 }

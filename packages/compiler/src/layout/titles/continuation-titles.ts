@@ -121,7 +121,7 @@ function getWeightedLength(phrase: string): number {
 }
 
 /** Returns the bold words that open a paragraph as its heading. One word, such as "Note:", names no topic. */
-function getRunInHeading({ children: [bold, after] }: Paragraph): PhrasingContent[] | undefined {
+export function getRunInHeading({ children: [bold, after] }: Paragraph): PhrasingContent[] | undefined {
   if (bold?.type !== 'strong' || !after) return undefined
   const text = flattenInline(bold.children)
   const isHeading = /[.:：]\s*$/.test(text) || /^\s*[:：]/.test(flattenInline([after]))

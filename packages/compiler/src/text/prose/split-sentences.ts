@@ -1,5 +1,6 @@
-import type { Nodes, PhrasingContent } from 'mdast'
+import type { Nodes, PhrasingContent, Text } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
+import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { isParent } from '../../model/tree.ts'
 
@@ -105,8 +106,14 @@ export function flattenInline(children: PhrasingContent[]): string {
   return children.map(flattenNode).join('')
 }
 
+/** The dot of ".NET" would end a sentence too. */
+function flattenText(node: Text): string {
+  const text = node.value.replace(/\s/g, ' ')
+  return getRules(node).usesV09Layout ? text.replace(/(?<= )\.(?=\p{Lu})/gu, 'x') : text
+}
+
 function flattenNode(node: Nodes): string {
-  if (node.type === 'text') return node.value.replace(/\s/g, ' ')
+  if (node.type === 'text') return flattenText(node)
   if (node.type === 'inlineCode') return 'x'.repeat(node.value.length)
   if (node.type === 'inlineMath') return 'x'.repeat(Math.max(1, node.data.words.length))
   if (node.type === 'break') return '\n'

@@ -1,0 +1,163 @@
+/** Keeps each passage on one slide if it fits there, and otherwise continues it on the next. */
+import type { Paragraph, RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import type { TextBreak } from '../selection/find-text-break.ts'
+import { isProse, isUnfinishedSentence } from '../../model/blocks.ts'
+import { createReporter } from '../../model/diagnostics.ts'
+import { getSlideBlocks, isIllustrated, sortByOrder, splitSlide } from '../../model/slide.ts'
+import { fitSlide } from '../fit/fit-slide.ts'
+import { showsWhole } from '../fit/keep-pinned-text.ts'
+import { parseContent } from '../layouts/content.ts'
+import { placeBlocks } from '../layouts/registry.ts'
+import { findTextBreak } from '../selection/find-text-break.ts'
+import { isImageCaption, startsResult } from '../selection/group-passages.ts'
+import { countBlockWords, MAX_PASSAGE_SLIDE_WORDS } from '../selection/select-text.ts'
+import { keepOnOneSlide } from './keep-section-whole.ts'
+import { isMergeable, joinSlides } from './merge-slides.ts'
+
+/** More text competes with the figure beside it. */
+const MAX_CAPTION_WORDS = 60
+/** The same, in the smallest type. */
+const MAX_DENSE_WORDS = 40
+/** What stays above a figure when the rest of its text gets a slide. */
+const IDEAL_CAPTION_WORDS = 20
+
+/** Gives each body a slide, with the notes that follow its start. */
+function splitWithNotes(slide: Slide, first: RootContent[], second: RootContent[]): Slide[] {
+  const start = second[0]!.data?.order ?? 0
+  const isLater = (note: RootContent) => (note.data?.order ?? 0) > start
+
+  return splitSlide(slide, [first, second]).map((part, index) => {
+    const own = { ...part, props: {}, notes: slide.notes.filter(note => isLater(note) === index > 0) }
+    return slide.listKey ? own : placeBlocks(own, part.body)
+  })
+}
+
+/** Counts the slides that the fitter needs for a figure and its text. Infinite if there is too much text. */
+function countParts(slide: Slide, language: string): number {
+  const text = slide.body.filter(isProse)
+  if (countBlockWords(text) > MAX_CAPTION_WORDS) return Infinity
+
+  const parts = fitSlide(slide, { language, report: createReporter('') })
+  return showsWhole(parts, text) ? parts.length : Infinity
+}
+
+/** The words on the second half of the slides that a text needs. */
+function countLaterHalf(words: number): number {
+  const slides = Math.ceil(words / MAX_PASSAGE_SLIDE_WORDS)
+  return (words * Math.floor(slides / 2)) / slides
+}
+
+function countWordsAfterCaption(words: number): number {
+  return words - IDEAL_CAPTION_WORDS
+}
+
+function splitText(slide: Slide, paragraphs: Paragraph[], language: string): Slide[] | undefined {
+  if (countBlockWords(paragraphs) <= MAX_PASSAGE_SLIDE_WORDS) return undefined
+
+  const found = findTextBreak(paragraphs, countLaterHalf, language)
+  return found && splitWithNotes(slide, found.before, found.after)
+}
+
+/** Moves text off a figure's slide if there is too much of it, or if it would split the figure. */
+function splitOffText(slide: Slide, blocks: RootContent[], language: string): Slide[] | undefined {
+  const { lead, figures, closing } = parseContent(blocks)
+  const parts = countParts(slide, language)
+  if (parts === 1) return undefined
+
+  // A long caption starts beside its image, and continues after it.
+  const caption = lead.slice(-1).filter(block => isImageCaption(block) && countBlockWords([block]) > MAX_DENSE_WORDS)
+  const inCaption = findTextBreak(caption, countWordsAfterCaption, language)
+  if (inCaption) {
+    const withFigure = [...lead.slice(0, -1), ...inCaption.before, ...figures]
+    return splitWithNotes(slide, withFigure, [...inCaption.after, ...closing])
+  }
+
+  const withShorterLead = listLeadBreaks(lead, language)
+    .map(({ before, after }) => splitWithNotes(slide, before, [...after, ...figures, ...closing]))
+    .find(([, rest]) => countParts(rest!, language) < parts)
+  if (withShorterLead || closing.length === 0) return withShorterLead
+
+  // A figure with no text above it keeps the start of the text below.
+  const found = lead.length === 0 ? findTextBreak(closing, countWordsAfterCaption, language) : undefined
+  return splitWithNotes(slide, [...lead, ...figures, ...(found?.before ?? [])], found?.after ?? closing)
+}
+
+/** Those that leave the most text with the figure come first. A lead-in or a caption always stays. */
+function listLeadBreaks(lead: Paragraph[], language: string): TextBreak[] {
+  const last = lead.at(-1)
+  const canMoveAll = last !== undefined && !isUnfinishedSentence(last) && !isImageCaption(last)
+
+  return [
+    findTextBreak(lead, () => IDEAL_CAPTION_WORDS, language),
+    findTextBreak(lead, () => 0, language),
+    canMoveAll ? { before: lead, after: [] } : undefined,
+  ].filter(found => found !== undefined)
+}
+
+function continuePassage(slide: Slide, language: string): Slide[] {
+  const blocks = sortByOrder(getSlideBlocks(slide))
+  const paragraphs = blocks.filter(isProse)
+  const isSelected = paragraphs.length > 0 && paragraphs.every(({ data }) => data?.passage !== undefined && !data.keys)
+  const isPlaced = slide.config.layout ?? slide.config.picture ?? slide.slots.some(({ name }) => name !== 'picture')
+  if (!isSelected || isPlaced || slide.layout === 'names' || isIllustrated(slide)) return [slide]
+
+  const isText = paragraphs.length === blocks.length
+  const parts = isText ? splitText(slide, paragraphs, language) : splitOffText(slide, blocks, language)
+  return parts?.flatMap(part => continuePassage(part, language)) ?? [slide]
+}
+
+/** Whether a slide shows what the code on the slide before it produced. */
+function isResultOf(code: Slide, result: Slide): boolean {
+  const figure = code.body.at(-1)
+  const [first, second] = sortByOrder(getSlideBlocks(result))
+  if (figure?.type !== 'code' || !first || !isMergeable(code) || result.config.layout) return false
+
+  const passage = figure.data?.passage
+  return passage !== undefined && first.data?.passage === passage && startsResult(first, second)
+}
+
+function keepTogether(slide: Slide, blocks: RootContent[], language: string): Slide | undefined {
+  const together = keepOnOneSlide(slide, blocks, language)
+  const maxWords = together?.props.size === 'dense' ? MAX_DENSE_WORDS : MAX_CAPTION_WORDS
+  return countBlockWords(blocks.filter(isProse)) <= maxWords ? together : undefined
+}
+
+/** Puts code and its result on one slide. The text before and after them makes room if necessary. */
+function joinResult(code: Slide, result: Slide, language: string): Slide[] | undefined {
+  const joined = joinSlides(code, result, {})
+  const blocks = sortByOrder([code, result].flatMap(getSlideBlocks))
+
+  const whole = keepTogether(joined, blocks, language)
+  if (whole) return [whole]
+
+  const { lead, figures, closing } = parseContent(blocks)
+  const [cell = joined, ...after] = closing.length > 0 ? splitWithNotes(joined, [...lead, ...figures], closing) : []
+  const withLead = closing.length > 0 && keepTogether(cell, [...lead, ...figures], language)
+  if (withLead) return [withLead, ...after]
+
+  for (const found of listLeadBreaks(lead, language)) {
+    const rest = [...found.after, ...figures]
+    const [before, shorter] = splitWithNotes(cell, found.before, rest)
+    const together = keepTogether(shorter!, rest, language)
+    if (together) return [before!, together, ...after]
+  }
+  return undefined
+}
+
+export function joinResults(slides: Slide[], language: string): Slide[] {
+  const joined: Slide[] = []
+
+  for (const slide of slides) {
+    const last = joined.at(-1)
+    const replacement = last && isResultOf(last, slide) && joinResult(last, slide, language)
+    if (replacement) joined.splice(-1, 1, ...replacement)
+    else joined.push(slide)
+  }
+
+  return joined
+}
+
+export function continuePassages(slides: Slide[], language: string): Slide[] {
+  return slides.flatMap(slide => continuePassage(slide, language))
+}

@@ -1,0 +1,56 @@
+/** Word lists for deciding where a passage goes on. They add to those in sentences.ts, which releases used. */
+
+/** Openings that limit or contradict the text before them. */
+export const contrastOpenings = {
+  en: `but, however, yet, though, still, instead, nevertheless, nonetheless, unfortunately, fortunately, that said,
+    that being said, even so, even then, despite this, despite that, on the other hand, on the contrary, in contrast,
+    by contrast, conversely, otherwise, except`,
+  fr: `mais, or, cependant, pourtant, toutefois, néanmoins, en revanche, par contre, au contraire, à l'inverse, sinon,
+    malheureusement, heureusement, cela dit, ceci dit, sauf`,
+  de: 'aber, doch, jedoch, allerdings, dennoch, trotzdem, dagegen, hingegen, andererseits, stattdessen, leider',
+  es: 'pero, sin embargo, no obstante, en cambio, por el contrario, por otro lado, aun así, lamentablemente',
+}
+
+/** The same, anywhere in a sentence: "The paper, however, would cover a field." */
+export const contrastAdverbs = {
+  en: 'however, nevertheless, nonetheless, on the other hand',
+  fr: 'cependant, pourtant, toutefois, néanmoins, en revanche',
+  de: 'jedoch, allerdings, dennoch, hingegen',
+  es: 'sin embargo, no obstante',
+}
+
+/** Words that point back if they are among a sentence's first few. */
+export const pointingWords = {
+  en: `this, these, those, they, them, their, its, such, both, also, another, the latter, the former, the same, the other,
+    do that, do so, doing so, of that, for that, with that, after that, therefore`,
+  fr: `ce, cet, ces, cette, cela, ceci, ça, c'est, celui, celle, celles, ceux, leur, leurs, autre, aussi, également, donc,
+    ainsi, alors`,
+  de: 'dies~, dabei, dazu, dafür, damit, dadurch, daher, auch',
+  es: 'esta, este, esto, estas, estos, ese, esa, eso, ello, también, otro, otra',
+}
+
+/** Openings that draw a conclusion, or take the next step. */
+export const sequenceOpenings = {
+  en: 'that, it, he, she, and, or, so, then, thus, second, secondly, third, to see why, as you can see, as we can see, note how, notice, here, for example, in fact, indeed',
+  fr: `il, ils, elle, elles, et, puis, ensuite, en effet, c'est pourquoi, deuxièmement`,
+  de: 'das heißt, und, dann, also, zweitens',
+  es: 'y, entonces, así, luego, por eso, por ejemplo',
+}
+
+/** Phrases whose pointing word needs no earlier text. */
+export const selfContainedPhrases = {
+  en: `this article, this post, this blog, this section, this chapter, this guide, this tutorial, this lesson,
+    this episode, this page, this document, this proposal, this talk, this year, this week, like this, these days`,
+  fr: `cet article, ce billet, ce chapitre, cette section, ce guide, ce tutoriel, cette page, ce document, ce cours,
+    ce que, ce qui, il y a, il faut, il existe, il arrive, il s'agit, il suffit`,
+  de: 'diesem Artikel, dieser Artikel, diesem Kapitel, diesem Abschnitt, diesem Beitrag',
+  es: 'este artículo, este capítulo, esta sección, esta guía, este tutorial',
+}
+
+/** Words that announce what code produced. */
+export const resultWords = {
+  en: 'output~, result~, print~, return~, give~, yield~, produce~, response, get, see',
+  fr: 'sortie, résultat~, affich~, renvoie, retourne, donne, produit, réponse, obt~',
+  de: 'Ausgabe, Ergebnis, ergibt, liefert, Antwort',
+  es: 'salida, resultado~, muestra, devuelve, respuesta',
+}

@@ -1,0 +1,131 @@
+import type { Slide } from '../src/model/slide.ts'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { compile } from '../src/compile.ts'
+import { toPlainText } from '../src/model/nodes.ts'
+import { getSlideBlocks } from '../src/model/slide.ts'
+import { dependsOnPrevious } from '../src/text/prose/sentence-links.ts'
+import { countWords } from '../src/text/prose/terms.ts'
+import { sampleRuns } from './sweep.ts'
+
+function getText(slide: Slide): string {
+  return getSlideBlocks(slide)
+    .map(block => toPlainText(block))
+    .join(' ')
+    .trim()
+}
+
+function getTexts(body: string, language = 'en'): string[] {
+  const findImage = (url: string) => ({ url, width: 640, height: 480 })
+  return compile(`# T\n\n## Beds\n\n${body}\n`, { file: 'a.md', language, findImage }).slides.slice(1, -1).map(getText)
+}
+
+function createSentence(id: number, opening = 'Gardeners', words = 16): string {
+  return `${opening} S${id} ${'water the beds '.repeat(words).split(' ').slice(0, words).join(' ')}.`
+}
+
+function createFence(language: string, lines: string[]): string {
+  return [`\`\`\`${language}`, ...lines, '```'].join('\n')
+}
+
+const FILLER = [10, 11, 12].map(id => createSentence(id)).join(' ')
+
+describe('a passage', () => {
+  const sentenceSpec = fc.record({
+    opening: fc.constantFrom('Gardeners', 'Gardeners', 'Gardeners', 'This', 'To do that,', 'However,'),
+    words: fc.integer({ min: 4, max: 30 }),
+  })
+  const paragraphSpec = fc.array(sentenceSpec, { minLength: 1, maxLength: 7 })
+  const figureSpec = fc.constantFrom(createFence('js', ['run()']), '- one\n- two', '![](a.png)')
+
+  it('has what its sentences depend on, and the contrast that limits them', () => {
+    const blocksSpec = fc.array(fc.oneof(paragraphSpec, paragraphSpec, figureSpec), { minLength: 1, maxLength: 9 })
+    const property = fc.property(blocksSpec, blocks => {
+      // A figure is an empty entry, since it is always shown.
+      const openings: string[] = []
+      const parts = blocks.map(block => {
+        if (typeof block !== 'string')
+          return block.map(({ opening, words }) => createSentence(openings.push(opening) - 1, opening, words)).join(' ')
+        openings.push('')
+        return block
+      })
+      const texts = getTexts(parts.join('\n\n'))
+      const isShown = (id: number) => !openings[id] || new RegExp(`\\bS${id}\\b`).test(texts.join(' '))
+
+      for (const [id, opening] of openings.entries()) {
+        if (opening && opening !== 'Gardeners' && isShown(id)) expect(isShown(id - 1)).toBe(true)
+        if (opening === 'However,' && openings[id - 1]) expect(isShown(id)).toBe(isShown(id - 1))
+      }
+      for (const text of texts) expect(countWords(text)).toBeLessThanOrEqual(100)
+    })
+    fc.assert(property, { seed: 99, numRuns: sampleRuns(80) })
+  })
+
+  it.each([
+    [
+      'en',
+      'Drip lines keep the leaves dry.',
+      'This can save a great deal of water in a hot and windy summer, including:',
+    ],
+    [
+      'fr',
+      'Le goutteur garde les feuilles au sec.',
+      'Cela permet de belles économies pendant un été chaud, notamment :',
+    ],
+  ])('reaches back from a lead-in in %s', (language, cause, leadIn) => {
+    const texts = getTexts(`${FILLER}\n\n${FILLER} ${cause}\n\n${leadIn}\n\n- a\n- b`, language)
+    expect(texts.join(' ')).toContain(`${cause} ${leadIn.slice(0, 20)}`)
+  })
+
+  it.each(['In this section, we water', 'It is important to water'])('can start with "%s"', opening => {
+    expect(dependsOnPrevious(`${opening} the beds.`)).toBe(false)
+  })
+
+  it('does not break at the dot of .NET', () => {
+    const text = `${createSentence(1, 'Gardeners', 40)} We use .NET ${'for beds '.repeat(24)}daily.`
+    expect(getTexts(text).at(-1)).toMatch(/^We use \.NET/)
+  })
+})
+
+describe('a result', () => {
+  const query = (name: string) => createFence('sql', [`SELECT * FROM ${name};`])
+
+  it.each([
+    ['a table', '| bed |\n|-|\n| north |', 'north'],
+    ['output', createFence('', ['north']), 'north'],
+    ['labelled output', `Output:\n\n${createFence('sql', ['north'])}`, 'north'],
+    ['a plot', '![north](a.png)', 'north'],
+  ])('shares a slide with its code, if it is %s', (_, result, text) => {
+    const texts = getTexts(
+      `${FILLER} List them:\n\n${query('beds')}\n\n${result}\n\n${FILLER} Count them:\n\n${query('pots')}`,
+    )
+    expect(texts.find(slide => slide.includes('FROM beds'))).toMatch(new RegExp(`List them:.*${text}`))
+  })
+
+  it('that is too tall for that is not shown with the next query', () => {
+    const output = createFence(
+      '',
+      Array.from({ length: 8 }, (_, row) => `row ${row}`),
+    )
+    const code = createFence(
+      'js',
+      Array.from({ length: 12 }, (_, row) => `run(${row})`),
+    )
+    expect(getTexts(`${code}\n\n${output}\n\nNext:\n\n${query('pots')}`).at(-1)).toBe('Next: SELECT * FROM pots;')
+  })
+})
+
+it('keeps a list item that ends with a colon above the code below its list', () => {
+  const code = (name: string) =>
+    createFence(
+      'py',
+      Array.from({ length: 7 }, (_, row) => `${name}(${row})`),
+    )
+  const texts = getTexts(
+    `- Lists are joined. For example:\n\n${code('join')}\n\n- The last wins. For example:\n\n${code('win')}`,
+  )
+  expect(texts).toEqual([
+    expect.stringMatching(/^Lists .*: join\(0\)/),
+    expect.stringMatching(/^The last .*: win\(0\)/),
+  ])
+})

@@ -25,6 +25,8 @@ export interface ArticleMeta {
   date?: string
   updated?: string
   authors: string[]
+  /** The authors' institutions, each once. */
+  affiliations?: string[]
   tags: string[]
   draft: boolean
   /** Jekyll's key. Like `draft`, it keeps the article out of a course, but it doesn't mark the cover. */

@@ -17,7 +17,7 @@ const KEYS = new Map([
     footer font site suppress-bibliography transition colorSchema selectable codeCopy`,
     isScalar,
   ),
-  ...defineKeys('author authors tags hide bibliography', isNameList),
+  ...defineKeys('author authors affiliation affiliations institute tags hide bibliography', isNameList),
   ...defineKeys('draft published', value => typeof value === 'boolean'),
   ...defineKeys('references', Array.isArray),
 ])

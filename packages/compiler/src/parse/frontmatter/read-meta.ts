@@ -3,6 +3,7 @@ import type { FrontmatterFields } from './fields.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { parseLanguageTag } from '../../text/prose/language-tag.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
+import { listAffiliations } from './affiliations.ts'
 import { parseAuthorNames } from './author-names.ts'
 import { parseDate } from './dates.ts'
 import { listHideNames, readExtends } from './extends.ts'
@@ -33,6 +34,7 @@ const FIELD_READERS: FieldReader[] = [
   createDateReader('date'),
   createDateReader('updated'),
   readAuthors,
+  readAffiliations,
   readTags,
   readLanguage,
 ]
@@ -178,6 +180,11 @@ function toIsoDate(value: unknown): string | undefined {
 
 function readAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
   return { authors: parseAuthorNames(readNames(fields, 'authors', fields.data.author)) }
+}
+
+function readAffiliations(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const affiliations = listAffiliations(fields)
+  return affiliations.length > 0 ? { affiliations } : {}
 }
 
 function readTags(fields: FrontmatterFields): Partial<ArticleMeta> {

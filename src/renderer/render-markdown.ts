@@ -7,7 +7,7 @@ import 'katex/contrib/mhchem'
 const md = createMarkdownExit({ html: true, xhtmlOut: true, linkify: true, typographer: true, quotes: '""\'\'' })
 
 const renderFormula = (tex: string, displayMode: boolean) =>
-  katex.renderToString(tex, { displayMode, throwOnError: false })
+  katex.renderToString(tex, { displayMode, throwOnError: false, strict: false })
 
 md.inline.ruler.after('escape', 'formula', (state, silent) => {
   if (state.src[state.pos] !== '$') return false

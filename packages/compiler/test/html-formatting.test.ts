@@ -122,3 +122,26 @@ describe('merged cells', () => {
     for (const cell of ['::x:: {{ 1 }} <b>', '---', '1. *c*']) expect(text).toContain(cell)
   })
 })
+
+describe('a figure', () => {
+  const createFigure = (caption: string) => `<figure>\n<img src="a.png" alt="A">\n${caption}\n</figure>`
+
+  it('has Markdown in its caption and directly below it', () => {
+    const html = getReadingHtml(
+      `${createFigure('<figcaption>\n    A *big* `Vec<T>`\n</figcaption>')}\nIt is **sparse**.`,
+    )
+    expect(html).toContain('A <em>big</em> <code>Vec&#x3C;T></code>')
+    expect(html).toContain('<p>It is <strong>sparse</strong>.</p>')
+  })
+
+  it.each([
+    ['<code>__init__</code> runs', '__init__ runs'],
+    ['1. The cell', '1. The cell'],
+  ])('keeps the caption %j as written', (caption, text) => {
+    expect(getSectionText(createFigure(`<figcaption>${caption}</figcaption>`))).toContain(text)
+  })
+
+  it('has no caption from a comment', () => {
+    expect(getSectionMarkdown(createFigure('<!-- <figcaption>*Secret*</figcaption> -->'))).not.toContain('Secret')
+  })
+})

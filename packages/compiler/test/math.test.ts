@@ -167,3 +167,20 @@ describe('math', () => {
     expect(compileDeck(`## A\n\n$$${createSum(30)}$$`).slides[1]!.body[0]!.type).toBe('paragraph')
   })
 })
+
+it.each(['G[., j]', 'O(n log n)', '[0, 1]'])('takes \\(%s\\) for a formula', tex => {
+  expect(collectFormulas(`## A\n\nThe cell \\(${tex}\\) holds it.`).inline).toEqual([tex])
+})
+
+it.each(['optional', 'see a[0] and the others', '[a, b](notes.md)'])('takes \\(%s\\) for text', text => {
+  expect(collectFormulas(`## A\n\nThe cell \\(${text}\\) holds it.`).inline).toEqual([])
+})
+
+it.each([
+  ['a = 1\\\\\nb = 2', '\\begin{gathered} a = 1\\\\ b = 2 \\end{gathered}'],
+  ['a &= 1 \\\\ b &= 2', '\\begin{aligned} a &= 1 \\\\ b &= 2 \\end{aligned}'],
+  ['\\begin{cases} {a} \\\\ b \\end{cases}', '\\begin{cases} {a} \\\\ b \\end{cases}'],
+  ['\\sum_{\\substack{a \\\\ b}} x', '\\sum_{\\substack{a \\\\ b}} x'],
+])('stacks only the outer lines of %j', (tex, expected) => {
+  expect(collectFormulas(`## A\n\n$$\n${tex}\n$$`).display).toEqual([expected])
+})

@@ -13,6 +13,7 @@ markdown.inline.ruler.after('escape', 'formula', (state, silent) => {
     state.push('html_inline', '', 0).content = katex.renderToString(display ?? inline!, {
       displayMode: display !== undefined,
       throwOnError: false,
+      strict: false,
     })
   }
   state.pos += all.length

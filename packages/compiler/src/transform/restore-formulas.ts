@@ -2,16 +2,21 @@ import type { Nodes, Paragraph, Parents, PhrasingContent, RootContent } from 'md
 import type { Article, Macros, SourceFormula } from '../model/article.ts'
 import type { InlineMath, Math } from '../model/mdast.ts'
 import type { GuessedMacro } from '../text/math/render-formula.ts'
+import type { NormalizeContext } from './article-transform.ts'
+import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../model/sentinel-characters.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
 import { parseMarkdown } from '../parse/markdown/parse.ts'
-import { extractMacros, renderFormula } from '../text/math/render-formula.ts'
+import { extractMacros, renderFormula, stackLines } from '../text/math/render-formula.ts'
 
 const RE_PLACEHOLDER = new RegExp(`${FORMULA_START}(\\d+)${FORMULA_END}(?:\\s*${FORMULA_LINE})*`, 'g')
 
 /** Replaces placeholders in the tree with math nodes. Formulas that KaTeX rejects become code, with a warning. */
-export function restoreFormulas(article: Article): Article {
+export function restoreFormulas(
+  article: Article,
+  { rules }: Pick<NormalizeContext, 'rules'> = { rules: CURRENT_RULES },
+): Article {
   const { formulas } = article
   if (formulas.length === 0) return article
   // A public definition replaces a hidden one.
@@ -30,7 +35,8 @@ export function restoreFormulas(article: Article): Article {
 
   const renderPlaceholder = (formula: SourceFormula, node: Nodes): Nodes[] => {
     if (formula.tex.trim() === '') return []
-    const result = renderFormula(formula, macros)
+    const stacked = rules.usesV09Layout ? stackLines(formula) : undefined
+    const result = (stacked && renderFormula(stacked, macros)) ?? renderFormula(formula, macros)
     if (result) {
       const { guesses, ...rendered } = result
       for (const guess of guesses) reportGuess(guess, node)

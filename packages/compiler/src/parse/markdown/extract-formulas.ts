@@ -1,6 +1,8 @@
 import type { SourceFormula } from '../../model/article.ts'
+import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { BodyContext } from '../context.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
+import { CURRENT_RULES } from '../../model/layout-rules.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START, stripPlaceholders } from '../../model/sentinel-characters.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
 
@@ -21,6 +23,8 @@ interface Delimiter {
   /** Finds the end, given the text after the opening delimiter. */
   end: (rest: string, opening: string) => FormulaEnd | undefined
   isDisplay: boolean | 'alone'
+  /** The rule that added it. */
+  rule?: keyof LayoutRules
 }
 
 const RE_BLANK = /\n[ \t>]*\n/
@@ -49,6 +53,12 @@ const delimiters: Delimiter[] = [
   { opens: /\\\\\(/y, end: rest => readUntil(rest, /\\\\\)/, MAX_INLINE), isDisplay: false },
   { opens: /\\\(/y, end: rest => keepIfTex(readUntil(rest, /(?<!\\)\\\)/, MAX_INLINE)), isDisplay: false },
   {
+    opens: /\\\(/y,
+    end: rest => keepIfBracketed(readUntil(rest, /(?<!\\)\\\)/, MAX_INLINE)),
+    isDisplay: false,
+    rule: 'usesV09Layout',
+  },
+  {
     opens: /\\begin\{(?:equation|align|alignat|gather|eqnarray|multline|displaymath|flalign)\*?\}/y,
     end: readEnvironment,
     isDisplay: true,
@@ -61,8 +71,14 @@ const delimiters: Delimiter[] = [
  * @param text Markdown
  * @param findCodeEnd returns the end of the code containing an offset; code is skipped
  * @param first index of the first formula
+ * @param rules decide which delimiters apply
  */
-export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0): ExtractedFormulas {
+export function extractFormulas(
+  text: string,
+  findCodeEnd: SpanLookup,
+  first = 0,
+  rules = CURRENT_RULES,
+): ExtractedFormulas {
   const formulas: SourceFormula[] = []
   let out = ''
   let from = 0
@@ -72,7 +88,7 @@ export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0
       at = Math.max(code, at + 1)
       continue
     }
-    const found = parseFormulaAt(text, at)
+    const found = parseFormulaAt(text, at, rules)
     if (!found) {
       // Skip an escaped character or the rest of a run of dollars.
       at += /^(?:\\.|\$+)/s.exec(text.slice(at, at + 20))?.[0].length ?? 1
@@ -94,8 +110,9 @@ function findNextStart(text: string, from: number): number {
   return found.exec(text)?.index ?? text.length
 }
 
-function parseFormulaAt(text: string, at: number): SourceFormula | undefined {
-  for (const { opens, end, isDisplay } of delimiters) {
+function parseFormulaAt(text: string, at: number, rules: LayoutRules): SourceFormula | undefined {
+  for (const { opens, end, isDisplay, rule } of delimiters) {
+    if (rule && !rules[rule]) continue
     opens.lastIndex = at
     const opening = opens.exec(text)?.[0]
     const found =
@@ -179,6 +196,14 @@ function keepIfTex(found: FormulaEnd | undefined): FormulaEnd | undefined {
     : undefined
 }
 
+/** An index, a function of one letter or an interval: "G[i, j]", "O(n log n)", "[0, 1]". */
+const RE_BRACKETED = /(?<![\p{L}\p{N}])[a-z][[(]|^\s*\[[^\]]*,/iu
+const RE_LINK = /\][[(]\S*[a-z]{2}/i
+
+function keepIfBracketed(found: FormulaEnd | undefined): FormulaEnd | undefined {
+  return found && RE_BRACKETED.test(found.tex) && !RE_LINK.test(found.tex) && !isProse(found.tex) ? found : undefined
+}
+
 function readEnvironment(rest: string, opening: string): FormulaEnd | undefined {
   const closing = opening.replace('begin', 'end')
   const at = rest.indexOf(closing)
@@ -189,10 +214,10 @@ function readEnvironment(rest: string, opening: string): FormulaEnd | undefined 
 const RE_FORMULA_START = /\$|\\[([]|\\begin\{/
 
 /** Replaces each formula with a placeholder, and adds it to the article's formulas. */
-export function maskFormulas(text: string, { formulas }: BodyContext): string {
+export function maskFormulas(text: string, { formulas, rules }: BodyContext): string {
   if (!RE_FORMULA_START.test(text)) return text
 
-  const extracted = extractFormulas(text, createCodeLookup(text, 'parsed'), formulas.length)
+  const extracted = extractFormulas(text, createCodeLookup(text, 'parsed'), formulas.length, rules)
   for (const formula of extracted.formulas)
     formulas.push({ ...formula, tex: stripPlaceholders(formula.tex), source: stripPlaceholders(formula.source) })
 

@@ -109,6 +109,27 @@ export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros:
   return undefined
 }
 
+const RE_INNERMOST_GROUP = /\\begin\{[^{}]*\}(?:(?!\\begin\{).)*?\\end\{[^{}]*\}|(?<!\\begin|\\end)\{[^{}]*\}/gs
+
+/**
+ * Puts the lines of a display formula in an environment, if `\\` separates them outside any. Otherwise they would be
+ * measured as one line, and MathML would show them as one.
+ */
+export function stackLines(formula: SourceFormula): SourceFormula | undefined {
+  // With doubled backslashes in the delimiters, `\\` starts a command.
+  if (!formula.isDisplay || formula.source.startsWith('\\\\')) return undefined
+
+  let outside = formula.tex
+  for (let before = ''; before !== outside;) {
+    before = outside
+    outside = outside.replace(RE_INNERMOST_GROUP, ' ')
+  }
+  if (!/\\\\/.test(outside)) return undefined
+
+  const name = /(?<!\\)&(?![lg]t;)/.test(outside) ? 'aligned' : 'gathered'
+  return { ...formula, tex: `\\begin{${name}}${formula.tex}\n\\end{${name}}` }
+}
+
 /** Renders TeX, showing undefined commands by name. */
 function renderWithFallbackMacros(tex: string, isDisplay: boolean, macros: Macros): GuessedFormula | undefined {
   const all: Macros = new Map(macros)

@@ -1,10 +1,13 @@
 import type { Html, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
+import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { NormalizeContext } from '../article-transform.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { restoreEmbeddedImages } from '../../parse/embedded-images.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
+import { parseFigureMarkdown } from './figure-markdown.ts'
 import { toBlocks } from './html-to-blocks.ts'
 import { RE_NON_RENDERED, RE_TAG, sanitizeHtml } from './sanitize-html.ts'
 
@@ -20,9 +23,9 @@ const RE_ID = /\s(?:id|name)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/i
  * the like are dropped with a warning, comments silently. Works block by block, so an unclosed tag can't swallow what
  * follows.
  */
-export function convertHtml(article: Article): Article {
+export function convertHtml(article: Article, { rules }: NormalizeContext): Article {
   const htmlNodes = findNodes(article.tree, 'html')
-  const blocks = htmlNodes.length > 0 ? convertBlocks(article, listClosedTags(htmlNodes)) : article.tree.children
+  const blocks = htmlNodes.length > 0 ? convertBlocks(article, listClosedTags(htmlNodes), rules) : article.tree.children
   return { ...article, tree: { ...article.tree, children: restoreEmbeddedImages(blocks, article) } }
 }
 
@@ -32,14 +35,14 @@ function listClosedTags(nodes: Html[]): Set<string> {
   )
 }
 
-function convertBlocks(article: Article, closed: Set<string>): RootContent[] {
+function convertBlocks(article: Article, closed: Set<string>, rules: LayoutRules): RootContent[] {
   // Less text can move a slide break, and `slide: this, hide` must hide what it hid in earlier releases.
   const canCollapse = (closed.has('svg') || closed.has('math')) && !article.slideDirectives.some(({ hide }) => hide)
   const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
-  return tree.children.flatMap(block => convertBlock(block, article, closed))
+  return tree.children.flatMap(block => convertBlock(block, article, closed, rules))
 }
 
-function convertBlock(block: RootContent, article: Article, closed: Set<string>): RootContent[] {
+function convertBlock(block: RootContent, article: Article, closed: Set<string>, rules: LayoutRules): RootContent[] {
   const found = findNodes(block, 'html')
   if (found.length === 0) return [block]
   if (found.every(node => isCommentOnly(node.value)))
@@ -54,7 +57,10 @@ function convertBlock(block: RootContent, article: Article, closed: Set<string>)
   })
   assertDepth(findNodes(sanitized, 'html'), block, article)
 
-  return copyPosition(toBlocks(sanitized), block, anchors)
+  const parsed = sanitized.flatMap(node =>
+    node.type === 'html' && rules.usesV09Layout ? parseFigureMarkdown(node) : node,
+  )
+  return copyPosition(toBlocks(parsed), block, anchors)
 }
 
 function sanitizeNode(node: Html, isBlock: boolean, article: Article, closed: Set<string>): Html[] {

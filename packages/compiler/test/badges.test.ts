@@ -1,6 +1,7 @@
 import type { Deck } from '../src/model/deck.ts'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
+import { toPlainText } from '../src/model/nodes.ts'
 
 function compileSection(markdown: string): Deck {
   return compile(`# Woods\n\n## Animals\n\n${markdown}`, { file: 'a.md', language: 'en' })
@@ -42,4 +43,20 @@ it.each([
   const deck = compileSection(markdown.replaceAll('IMAGE', '![Secret](https://example.org/badger.jpg)'))
   expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toContain('Secret')
   expect(deck.remoteImages).toEqual([])
+})
+
+const BADGE = '[![Build](https://img.shields.io/a.svg)](https://example.org/ci)'
+
+it.each([
+  [`${BADGE}\n${BADGE}\n[Deutsch](https://example.org/de)\n\nA tool.`, 'A tool.'],
+  [`${BADGE} | ![Size](https://example.org/size.svg)\nA tool.`, 'A tool.'],
+  [`- [Pebble](https://example.org/p) ${BADGE}\n- Stone`, 'Pebble Stone'],
+  [`Press ${BADGE} to start.`, 'Press Build to start.'],
+])('shows a badge only in a sentence: %j', (markdown, text) => {
+  expect(toPlainText(compileSection(markdown).slides[1]!.body)).toBe(text)
+})
+
+it('keeps the other links of a row of badges for readers', () => {
+  const { publicBlocks } = compileSection(`${BADGE} [Deutsch](https://example.org/de)\n\nA tool.`)
+  expect(publicBlocks.map(({ block }) => toPlainText(block))).toContain('Deutsch')
 })

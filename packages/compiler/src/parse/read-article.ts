@@ -20,7 +20,7 @@ import { isDecksetFile } from './speaker-notes/is-deck.ts'
 import { inferHeadings } from './tree-passes/infer-headings.ts'
 import { preserveVerse } from './tree-passes/preserve-verse.ts'
 
-type ArticlePass = (blocks: RootContent[], article: Article) => RootContent[]
+type ArticlePass = (blocks: RootContent[], article: Article, rules: LayoutRules) => RootContent[]
 
 /** These need the whole article, so they don't run on each included file or note. */
 const ARTICLE_PASSES: ArticlePass[] = [
@@ -87,7 +87,10 @@ export function readArticle(
     embeddedImages,
     citations,
   }
-  article.tree = { ...tree, children: ARTICLE_PASSES.reduce((blocks, pass) => pass(blocks, article), tree.children) }
+  article.tree = {
+    ...tree,
+    children: ARTICLE_PASSES.reduce((blocks, pass) => pass(blocks, article, rules), tree.children),
+  }
 
   reportFrontmatterValues(article)
   reportUnclosedFences(article)

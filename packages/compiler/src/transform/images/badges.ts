@@ -1,7 +1,7 @@
 /** README status badges, such as build status or version. */
-import type { Heading, Image, RootContent } from 'mdast'
+import type { Heading, Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { LayoutRules } from '../../model/layout-rules.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
 
@@ -49,4 +49,63 @@ export function removeBadges(heading: Heading, rules: LayoutRules): Heading {
     exit: node => (isParent(node) && node.children.length === 0 ? [] : undefined),
   })
   return toPlainText(children) === '' ? heading : { ...heading, children }
+}
+
+const RE_WORD = /[\p{L}\p{N}]/u
+
+/** Removes the badges that share a paragraph with links or text. The other links of a row stay off the slides. */
+export function removeBlockBadges(block: RootContent, rules: LayoutRules): RootContent {
+  if (!hasBadge(block, rules)) return block
+
+  const rest = rewriteTree(block, {
+    enter: node => (node.type === 'paragraph' ? removeParagraphBadges(node, rules) : undefined),
+  })
+  return rest.type === 'paragraph' && rest.children.every(node => isTextLink(node) || isSeparator(node))
+    ? withData(rest, { skipped: true })
+    : rest
+}
+
+function isTextLink(node: PhrasingContent): boolean {
+  return node.type === 'link' && findNodes(node, 'image').length === 0
+}
+
+function isSeparator(node: PhrasingContent): boolean {
+  return node.type === 'break' || (node.type === 'text' && !RE_WORD.test(node.value))
+}
+
+function hasBadge(block: RootContent, rules: LayoutRules): boolean {
+  return findNodes(block, 'image').some(image => isBadge(image, rules))
+}
+
+/** A badge in a sentence stays, as its alt text. */
+function removeParagraphBadges(paragraph: Paragraph, rules: LayoutRules): Paragraph {
+  if (!hasBadge(paragraph, rules)) return paragraph
+
+  const { children } = paragraph
+  const isRemoved = (index: number) => isRowImage(children[index], rules) && !isInSentence(children, index)
+  const kept = children.filter((node, index) => !isRemoved(index) && !(isSeparator(node) && isRemoved(index - 1)))
+
+  const end = isRemoved(children.length - 1) ? kept.findLastIndex(node => !isSeparator(node)) + 1 : kept.length
+  return RE_WORD.test(toPlainText(kept)) ? { ...paragraph, children: kept.slice(0, end) } : paragraph
+}
+
+/** Beside a known badge, any remote image that isn't a bitmap is taken for one. */
+function isRowImage(node: PhrasingContent | undefined, rules: LayoutRules): boolean {
+  if (node?.type === 'link') return node.children.length === 1 && isRowImage(node.children[0], rules)
+  if (node?.type !== 'image') return false
+
+  const path = node.url.replace(/[?#].*/, '')
+  return isBadge(node, rules) || (isRemoteUrl(node.url) && !RE_PHOTO.test(path) && !RE_SCREENSHOT.test(path))
+}
+
+/** Whether the line of a child has words outside links. */
+function isInSentence(children: PhrasingContent[], index: number): boolean {
+  const texts = children.map(node => {
+    if (node.type === 'link' || node.type === 'image') return ''
+    if (node.type === 'break') return '\n'
+    return node.type === 'text' ? node.value : toPlainText(node)
+  })
+  const before = texts.slice(0, index).join('').split('\n').at(-1)
+  const [after] = texts.slice(index).join('').split('\n')
+  return RE_WORD.test(`${before}${after}`)
 }

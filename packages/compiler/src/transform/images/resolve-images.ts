@@ -12,7 +12,7 @@ import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
 import { getAltText, getFileName, replaceImagesWithAlt } from './alt-text.ts'
-import { hasOnlyBadges, isBadge, removeBadges } from './badges.ts'
+import { hasOnlyBadges, isBadge, removeBadges, removeBlockBadges } from './badges.ts'
 
 export const RE_CROP = /#xywh=.*/
 
@@ -104,7 +104,8 @@ export function resolveImages(article: Article, { language, rules, findImage }: 
   }
   const dropBadges = (block: RootContent): RootContent => {
     if (block.type === 'heading') return removeBadges(block, rules)
-    return badgeRows.has(block) ? withData(block, { skipped: true }) : block
+    if (badgeRows.has(block)) return withData(block, { skipped: true })
+    return rules.usesV09Layout ? removeBlockBadges(block, rules) : block
   }
 
   const children = rewriteTree(article.tree.children.map(dropBadges), { enter: node => resolveNode(node, false) })

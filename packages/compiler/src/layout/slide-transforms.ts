@@ -5,6 +5,7 @@ import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
 import { splitToFit } from './fit/split-to-fit.ts'
 import { resolveLinks } from './links/resolve-links.ts'
 import { assignRouteAliases } from './links/route-aliases.ts'
+import { showLinkAddresses } from './links/show-link-addresses.ts'
 import { selectShortVersion } from './selection/select-short-version.ts'
 import { addDrawingCues } from './slides/captions.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
@@ -32,6 +33,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   markHiddenSlides,
   reserveFootnoteSpace,
   finalizeSlides,
+  showLinkAddresses,
   applyLayouts,
   addFootnotes,
   addItemClicks,

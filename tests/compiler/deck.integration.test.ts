@@ -7,7 +7,7 @@ import process from 'node:process'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
-import { getMissingLanguageWarnings } from '../../src/build/deck/missing-language-warnings.ts'
+import { reportMissingLanguage } from '../../src/build/deck/report-missing-language.ts'
 import { PODIUM_CLI } from '../cli/run-podium.ts'
 
 const run = promisify(execFile)
@@ -137,19 +137,22 @@ describe('podium', () => {
       return (await run(process.execPath, [PODIUM_CLI, 'deck', 'mine.md', ...options], { cwd: folder })).stderr
     }
     const expected = "mine.md:1: the language is not set and can't be detected, so English is assumed."
-    expect(await warnings('## A\n\nText')).toBe(
-      `${expected.replace(':1:', ':1: warning:')} Add front matter with lang: de (for example), or pass --lang\n`,
-    )
+    const fix = 'Add front matter with lang: de (for example), or pass --lang\n'
+    expect(await warnings('## Żaby\n\nŻaby żyją w stawie.')).toBe(`${expected.replace(':1:', ':1: warning:')} ${fix}`)
+    expect(await warnings('## A\n\nText', '--strict')).toBe(`${expected.replace(':1:', ':1: note:')} ${fix}`)
+    expect(reportMissingLanguage('mine.md', 'katak hidup di kolam '.repeat(60))).toMatchObject([
+      { severity: 'warning' },
+    ])
     expect(await warnings('---\nlang: de\n---\n## A\n\nText')).toBe('')
     expect(await warnings('## A\n\nText', '--lang', 'de')).toBe('')
-    expect(getMissingLanguageWarnings('mine.md', '+++\ntitle = "x"\n+++\nText')).toEqual([
-      `${expected} Add lang = "de" (for example) to the front matter, or pass --lang`,
-    ])
-    expect(getMissingLanguageWarnings('mine.md', '---\ntitle: x\n---\nText')).toEqual([
-      `${expected} Add lang: de (for example) to the front matter, or pass --lang`,
-    ])
+    expect(reportMissingLanguage('mine.md', '+++\ntitle = "x"\n+++\nText')[0]?.message).toContain(
+      'assumed. Add lang = "de" (for example) to the front matter, or pass --lang',
+    )
+    expect(reportMissingLanguage('mine.md', '---\ntitle: x\n---\nText')[0]?.message).toContain(
+      'assumed. Add lang: de (for example) to the front matter, or pass --lang',
+    )
     expect(
-      getMissingLanguageWarnings(
+      reportMissingLanguage(
         'mine.md',
         '## Pods\n\nA pod has an address when it starts, and the containers in it share that.',
       ),

@@ -5,8 +5,8 @@ import type { ArticleOptions } from './types.ts'
 import { basename } from 'node:path'
 import { hasCitations, OUTLINE_SUFFIX } from '#compiler/outline'
 import { compareLocations, parseProblem } from '../format-problems.ts'
-import { getMissingLanguageWarnings } from './missing-language-warnings.ts'
 import { locateInDocument } from './read-source.ts'
+import { reportMissingLanguage } from './report-missing-language.ts'
 
 /** A file's name in messages and its Markdown, by its name in the compiler. */
 export type CompiledFiles = ReadonlyMap<string, { name: string; text: string }>
@@ -24,14 +24,14 @@ export function collectProblems(
   const names = new Map([[basename(article), { name: article, text: source }]])
   if (cited) names.set(cited.article, { name: cited.article, text: cited.text })
   if (extended) names.set(extended.base.file, { name: extended.name, text: extended.base.source })
-  const languageWarnings = deck.isLanguageGuessed && warnIfNoLanguage ? getMissingLanguageWarnings(article, source) : []
   const nameHint = `${article}:1: this is read as an article. For an outline, end its name with ${OUTLINE_SUFFIX}`
   const notices = deck.notices.filter(({ code }) => check || !REVIEW_CODES.includes(code))
   return [
     ...parseProblems('warning', 'import', sourceWarnings),
     ...parseProblems('notice', 'import', cited?.sourceWarnings ?? []),
     ...parseProblems('notice', 'outline-name', !outline && hasCitations(source) ? [nameHint] : []),
-    ...parseProblems('warning', 'language-missing', [...languageWarnings, ...(extended?.warnings ?? [])]),
+    ...(deck.isLanguageGuessed && warnIfNoLanguage ? reportMissingLanguage(article, source) : []),
+    ...parseProblems('warning', 'language-missing', extended?.warnings ?? []),
     ...assetWarnings,
     ...toProblems('warning', deck.warnings, names),
     // An outline's reading view would show their placeholders.

@@ -150,3 +150,22 @@ describe('front matter', () => {
     })
   })
 })
+
+describe('affiliations', () => {
+  it.each([
+    'author: [{ name: Ann, affiliation: North }, { name: Bo, affiliation: [South, North] }]',
+    'author: { name: Ann, affiliations: [{ name: North, city: Oslo }, { department: South }] }',
+    'author: [{ name: Ann, affiliations: [{ ref: n }] }]\naffiliations: [{ id: s, name: South }, { id: n, name: North }]',
+    'authors: [{ name: Ann, affiliations: "n; s" }]\naffiliations: [{ id: n, institution: North }, { id: s, name: South }]',
+    'authors: [{ name: Ann, affiliation: "1, 2" }]\naffiliations: [{ index: 1, name: North }, { index: 2, name: South }]',
+    'author: [{ name: Ann, institute: [n] }]\ninstitute: [{ n: North }, { s: South }]',
+    'Institute: ["^1^North", "<sup>2</sup>South <!-- private -->"]',
+    'institute: North \\and South',
+  ])('are read from %j', yaml => {
+    expect(splitFrontMatter(`---\n${yaml}\n---\n`, 'a.md').meta.affiliations).toEqual(['North', 'South'])
+  })
+
+  it.each(['affiliation: false', 'author: [{ name: Ann, affiliation: [1, { ref: gone }] }]'])('ignore %j', yaml => {
+    expect(splitFrontMatter(`---\n${yaml}\n---\n`, 'a.md').meta.affiliations).toBeUndefined()
+  })
+})

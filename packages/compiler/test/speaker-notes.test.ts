@@ -155,3 +155,11 @@ describe('deckset slides', () => {
     expect(warnings).toEqual([])
   })
 })
+
+it('names the lines of an included file in which "Note:" is public', () => {
+  const findText = () => 'Text.\n\nNote: they are hot.\n\nNote: very hot.\n'
+  const { warnings } = compile('## A\n\nText.\n\n{{< include part.md >}}\n', { file: 'a.md', findText })
+  expect(warnings).toMatchObject([
+    { line: 5, message: expect.stringContaining('in part.md:3, “Note:” is public here, and in part.md:5.') },
+  ])
+})

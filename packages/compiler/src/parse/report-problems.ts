@@ -92,14 +92,17 @@ function findUnsupportedMarkup(source: string): LineProblem[] {
 
 /** In an article, "Note:" can address readers or the speaker, and a caret can be text. */
 export function reportAmbiguousNotes(context: BodyContext): void {
-  const { classified, bodyLine, isDeckset } = context
+  const { classified, isDeckset, describeLine } = context
 
   const [first, ...others] = classified.doubtful
   if (first !== undefined) {
-    const lines = others.slice(0, 3).map(line => line + bodyLine)
-    const more = others.length === 0 ? '' : `, and on line ${lines.join(', ')}${others.length > 3 ? '…' : ''}`
+    const lines = others.slice(0, 3).map(line => describeLine?.(line) ?? toArticleLine(line, context))
+    const more =
+      others.length === 0
+        ? ''
+        : `, and ${describeLine ? 'in' : 'on line'} ${lines.join(', ')}${others.length > 3 ? '…' : ''}`
     const message = `“Note:” is public here${more}. For a speaker note, use <!-- note: … -->`
-    reportProblem({ line: first, message }, 'ambiguous-note', context)
+    reportProblem({ line: first, message: addOrigin(message, first, context) }, 'ambiguous-note', context)
   }
 
   for (const line of isDeckset ? [] : classified.doubtfulCarets) {

@@ -358,10 +358,3 @@ describe('a shortened talk', () => {
     ])
   })
 })
-
-it('tells an article of mostly prose from one that is all on its slides', () => {
-  const paragraphs = Array.from({ length: 4 }, (_, i) => createParagraph(i * 10, 5)).join('\n\n')
-  expect(compileArticle(`## A\n\n${paragraphs}`).isMostlyProse).toBe(true)
-  expect(compileArticle(`---\ndensity: reading\n---\n\n## A\n\n${paragraphs}`).isMostlyProse).toBe(false)
-  expect(compileArticle(`## A\n\n- one\n- two\n\n<!-- note: ${paragraphs} -->`).isMostlyProse).toBe(false)
-})

@@ -31,6 +31,7 @@ import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
+import { summarizeText } from './summarize-text.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
 /**
@@ -108,7 +109,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     title: deck.title,
     slides: deck.slides.length,
     minutes: deck.minutes,
-    isMostlyProse: deck.isMostlyProse,
+    textSummary: summarizeText(deck, sources, options),
     links: deck.links,
     linkTargets: deck.linkTargets,
     dependencies,

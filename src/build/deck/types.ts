@@ -24,8 +24,8 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   title: string
   slides: number
   minutes: number
-  /** The slides leave most of the article's prose to the notes. */
-  isMostlyProse: boolean
+  /** Lines that say how much of the article's text is on slides. */
+  textSummary: string[]
   /** `file:line: message`, in line order. */
   warnings: string[]
   /** `file:line: note: message`. Unlike warnings, they never fail `--strict`. */

@@ -53,7 +53,7 @@ export default defineSubcommand({
           logSummary(
             `${folder}/  ${deck.title}, ${formatCount(deck.slides, 'slide')}${course ? `, from ${deck.article}` : ''}`,
           )
-          if (!course) summarizeDownloads(deck).forEach(logSummary)
+          if (!course) [...deck.textSummary, ...summarizeDownloads(deck)].forEach(logSummary)
         }
       })
     assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))

@@ -184,6 +184,7 @@ export default defineSubcommand({
     reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))
     summary.forEach(logSummary)
+    if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)
     logSummary(
       problems.length === 0
         ? `No problems found in ${decks.map(({ article }) => article).join(', ')}`

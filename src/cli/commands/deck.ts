@@ -138,6 +138,7 @@ export default defineSubcommand({
     })
     for (const { entry, slides, minutes } of decks)
       logSummary(`${relative('.', entry)}: ${formatCount(slides, 'slide')}, ${formatCount(minutes, 'minute')}`)
+    if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)
     if (articles.length > 1) logSummary(`${decks.length} of ${articles.length} articles compiled`)
     reportWarnings(decks, strict || check)
   },

@@ -3,7 +3,7 @@ import type { Exporter, ExportFormat, FormatFlag } from '../../build/exporters.t
 import { basename, extname, join } from 'node:path'
 import { getSiblingPath, withDecks } from '../../build/deck/with-decks.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../build/exporters.ts'
-import { logProgress, logSummary, logWarning } from '../../build/log.ts'
+import { logSummary, logWarning } from '../../build/log.ts'
 import { withOutputWarnings } from '../../build/output-warnings.ts'
 import { withRendererPreload } from '../../build/pdf/prebuilt/renderer-folder.ts'
 import { withProgress } from '../../build/progress.ts'
@@ -92,10 +92,7 @@ export default defineSubcommand({
         logSummary(`${path}  ${summary}`)
         if (Object.keys(deck.downloads ?? {}).length > 0)
           logSummary('An export has no downloads, so their links are text. To offer the files, run "podium build"')
-        if (article !== undefined && !deck.config && deck.isMostlyProse)
-          logProgress(
-            'This article is mostly prose, so its slides are excerpts. To write your own, run "podium outline"',
-          )
+        deck.textSummary.forEach(logSummary)
       }
     }
 

@@ -8,6 +8,7 @@ import { findProjectConfig, getOutputFolder, loadProject, selectDecks } from '..
 import { listRootPaths } from '../../build/deck/slidev-root.ts'
 import { createWarmCompiler } from '../../build/deck/warm-compiler.ts'
 import { reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
+import { logSummary } from '../../build/log.ts'
 import { serveEditor } from '../../build/site/editor-server.ts'
 import { withReusableFolder } from '../../build/temporary-folder.ts'
 import { isImported } from '../../converters/accepted-files.ts'
@@ -85,6 +86,7 @@ export default defineSubcommand({
       }
       const compiler = createWarmCompiler()
       let files: string[] = []
+      let isSummarized = false
       // The editor can write the article, so it is disabled with --remote. It writes only Markdown.
       const editor =
         remote === undefined && !isImported(article)
@@ -111,6 +113,8 @@ export default defineSubcommand({
           const inputs = [...files, ...deck.slidevRoots.flatMap(listRootPaths)]
           watched.push(...inputs.filter(path => !watched.includes(path)))
           reportNotices([deck])
+          if (!isSummarized) deck.textSummary.forEach(logSummary)
+          isSummarized = true
           return strict ? reportWarnings([deck], true)[0]!.warnings : deck.warnings
         },
         watch: watched,

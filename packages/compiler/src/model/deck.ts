@@ -1,4 +1,5 @@
 import type { RootContent } from 'mdast'
+import type { ArticleMeta } from './article-meta.ts'
 import type { Diagnostic } from './diagnostics.ts'
 import type { RemoteImage } from './image-lookup.ts'
 import type { Slide } from './slide.ts'
@@ -27,8 +28,9 @@ export interface Deck {
   remoteImages: RemoteImage[]
   /** Source ranges of the slides removed by `slide: this, hide`. */
   hidden: Slide['source'][]
-  /** Most of the article is prose that its slides leave out, so an outline would make a better talk. */
-  isMostlyProse: boolean
+  /** The share of the article's public text that is on slides, from 0 to 1. */
+  textShare: number
+  density: ArticleMeta['density']
   /** Speaking time, in minutes. */
   minutes: number
   warnings: Diagnostic[]

@@ -208,7 +208,6 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   const fromArticle = summarizeArticleWarnings(cited)
   return {
     ...deck,
-    isMostlyProse: false,
     linkTargets: mapLinkTargets(cited.passages, findCitingSlide),
     links: cited.blocks.flatMap(({ node }) => listRelativeLinks(node)),
     remoteImages: [...deck.remoteImages, ...cited.remoteImages],

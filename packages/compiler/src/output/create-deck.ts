@@ -7,11 +7,11 @@ import type { Slide } from '../model/slide.ts'
 import { listSlideDrawings, reportDrawings } from '../layout/checks/report-drawings.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from '../layout/links/link-targets.ts'
 import { createAnchorResolver } from '../layout/links/route-aliases.ts'
-import { isMostlyProse } from '../layout/selection/select-text.ts'
 import { getSlideTimings } from '../layout/slides/timing.ts'
 import { locateLine } from '../model/article.ts'
 import { getLineRange, getStartLine } from '../model/nodes.ts'
 import { createPublicFilter } from '../transform/public-content.ts'
+import { measureTextShare } from './measure-text-share.ts'
 import { assertPublicSceneFiles } from './privacy/assert-public-scene-files.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { reportRemoteImages } from './report-remote-images.ts'
@@ -46,6 +46,7 @@ export function createDeck(
 
   const filter = createPublicFilter(deck.article, hidden)
   const publicBlocks = filter.filterBlocks(deck.article.tree.children)
+  const sectionBlocks = [...structure.sections.flatMap(({ blocks }) => blocks), ...structure.closingBlocks]
   assertPublicSceneFiles(article, hidden, filter.isVisible)
   reportExposedContent(article, {
     source: original.source,
@@ -69,7 +70,8 @@ export function createDeck(
     links: publicBlocks.flatMap(block => listRelativeLinks(block)),
     remoteImages,
     hidden,
-    isMostlyProse: isMostlyProse(slides),
+    textShare: measureTextShare(filter.filterBlocks(sectionBlocks), slides),
+    density: article.meta.density,
     minutes,
     warnings: [...configWarnings, ...report.warnings],
     notices: report.notices,

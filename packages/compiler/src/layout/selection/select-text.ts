@@ -1,7 +1,6 @@
 /** How much of a section's text is on its slides. */
 import type { Paragraph, RootContent } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
-import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import type { ContentSplit } from './excerpts.ts'
 import { isNotesOnly, isProse } from '../../model/blocks.ts'
@@ -63,14 +62,6 @@ export function selectDescription(blocks: RootContent[], context: SlideContext):
 
   const isWhole = !context.rules.shortensDescriptions || countBlockWords(blocks) <= MAX_SLIDE_WORDS
   return isWhole ? { shown: blocks, notes: [] } : excerptParagraphs(blocks.filter(isParagraph), context)
-}
-
-/** Whether the slides show less of the article than the paragraphs that they had to shorten or leave out. */
-export function isMostlyProse(slides: Slide[]): boolean {
-  const unseen = countBlockWords(
-    slides.flatMap(({ notes }) => notes.filter(isProse).filter(({ data }) => data?.selection !== undefined)),
-  )
-  return unseen > WORDS_PER_SLIDE && unseen > countBlockWords(slides.flatMap(({ body }) => body))
 }
 
 /** A key sentence captions a figure that is at most this many blocks below it. */

@@ -4,7 +4,7 @@ import type { ArticleOptions } from './types.ts'
 import { isImported } from '../../converters/accepted-files.ts'
 
 /** With less of its text on slides, an article makes a better talk as an outline. */
-const MIN_SHARE_WITHOUT_OUTLINE = 2 / 3
+const MIN_SHARE_WITHOUT_OUTLINE = 0.8
 
 const SETTING = '"density: reading"'
 

@@ -107,7 +107,7 @@ describe('a text slide', () => {
     expect(getTexts(`## Locks\n\n${paragraphs.join('\n\n')}`)).toEqual([paragraphs.join(' ')])
   })
 
-  it('is made for every 120 words, under the heading and without a counter', () => {
+  it('is made for every 130 words, under the heading and without a counter', () => {
     const paragraphs = Array.from({ length: 6 }, (_, i) => createParagraph(i * 10, 4))
     const slides = compileArticle(`## Beds\n\n${paragraphs.join('\n\n')}`).slides.slice(1, -1)
     expect(slides.map(({ title, alias }) => [toPlainText(title), alias])).toEqual([

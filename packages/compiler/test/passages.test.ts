@@ -129,3 +129,7 @@ it('keeps a list item that ends with a colon above the code below its list', () 
     expect.stringMatching(/^The last .*: win\(0\)/),
   ])
 })
+
+it('gives text no slide of its own below slide: picture alone', () => {
+  expect(getTexts(`<!-- slide: picture alone -->\n\n${FILLER} ${FILLER}\n\n![Beds](a.png)`)).toEqual(['Beds'])
+})

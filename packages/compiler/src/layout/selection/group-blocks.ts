@@ -1,8 +1,7 @@
 import type { Paragraph, RootContent } from 'mdast'
 import type { ImageBlock } from '../../model/blocks.ts'
 import type { SlideConfig } from '../../model/deck-config.ts'
-import type { Section } from '../../model/section.ts'
-import type { SlideContext } from '../slides/create-slide.ts'
+import type { SectionInput, SlideContext } from '../slides/create-slide.ts'
 import type { SlideText } from './select-text.ts'
 import { getBlockKind, isImageBlock, isLabel, isLeadIn, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
@@ -25,14 +24,16 @@ export interface BlockGroup {
 /** Groups blocks into slides. With `showsAll`, no text is left for the notes. */
 export function groupBlocks(
   blocks: RootContent[],
-  section: Section,
-  context: SlideContext,
+  { section, config, context }: SectionInput,
   showsAll: boolean,
 ): BlockGroup[] {
   const { title = '', description = '' } = context.article.meta
   const text = blocks.filter(block => isProse(block) || block.type === 'list').map(block => toPlainText(block))
   const weights = weighTerms(text.join(' '), toPlainText(section.title), `${title} ${description}`)
-  const select = context.rules.usesV09Layout ? selectPassages : selectSentences
+
+  // These options were chosen for the slides that the section had, so it must not gain any.
+  const isArranged = config.layout !== undefined || config.picture !== undefined || config.lead !== undefined
+  const select = context.rules.usesV09Layout && !isArranged ? selectPassages : selectSentences
 
   return splitAtLabels(blocks).flatMap(part => {
     const visible = part.filter(block => !isNotesOnly(block))

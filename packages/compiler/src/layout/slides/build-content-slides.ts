@@ -69,7 +69,7 @@ function buildUnmergedSlides(blocks: RootContent[], input: SectionInput, showsAl
   const { section, config, illustration, context } = input
 
   function buildGroups(run: RootContent[]): Slide[] {
-    const groups = groupBlocks(skipDuplicateCode(run), section, context, showsAll)
+    const groups = groupBlocks(skipDuplicateCode(run), input, showsAll)
     return groups.flatMap(group => buildGroupSlides(group, input))
   }
 

@@ -99,7 +99,7 @@ function continuePassage(slide: Slide, language: string): Slide[] {
   const blocks = sortByOrder(getSlideBlocks(slide))
   const paragraphs = blocks.filter(isProse)
   const isSelected = paragraphs.length > 0 && paragraphs.every(({ data }) => data?.passage !== undefined && !data.keys)
-  const isPlaced = slide.config.layout ?? slide.config.picture ?? slide.slots.some(({ name }) => name !== 'picture')
+  const isPlaced = slide.slots.some(({ name }) => name !== 'picture')
   if (!isSelected || isPlaced || slide.layout === 'names' || isIllustrated(slide)) return [slide]
 
   const isText = paragraphs.length === blocks.length
@@ -111,7 +111,7 @@ function continuePassage(slide: Slide, language: string): Slide[] {
 function isResultOf(code: Slide, result: Slide): boolean {
   const figure = code.body.at(-1)
   const [first, second] = sortByOrder(getSlideBlocks(result))
-  if (figure?.type !== 'code' || !first || !isMergeable(code) || result.config.layout) return false
+  if (figure?.type !== 'code' || !first || !isMergeable(code)) return false
 
   const passage = figure.data?.passage
   return passage !== undefined && first.data?.passage === passage && startsResult(first, second)

@@ -4,7 +4,7 @@ import { normalizeTransform } from './normalize-transform.ts'
 import { isInRange, readAttribute, readProperty, rejectAttribute } from './parse-svg.ts'
 import { readTextPaint } from './visibility.ts'
 
-export const HUES = 'blue teal purple orange pink gold yellow red green focus good bad muted'.split(' ')
+export const HUES = 'blue teal purple orange pink gold yellow red green focus contrast good bad muted'.split(' ')
 /** Of several kinds on one element, the first in this list applies. */
 const KINDS = ['arrow', 'line', 'code', 'group', 'tint', 'solid', 'box']
 const SIZES = ['large', 'small']

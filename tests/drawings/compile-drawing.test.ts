@@ -167,6 +167,7 @@ describe('reading', () => {
   })
 
   it.each([
+    ['dr-box dr-contrast', `<g class="contrast">${BOX}</g>`],
     ['dr-line', '<g class="box"><path d="M9 9H99V99"/></g>'],
     ['dr-box', '<g class="box"><path d="m9 9h90v90z"/></g>'],
     ['dr-line', `<rect class="box" fill="none" ${AREA}/>`],

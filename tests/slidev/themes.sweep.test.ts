@@ -20,7 +20,7 @@ import { toHex, toOklch } from '../../src/slidev/shared/oklch.ts'
 import { resolveTheme } from '../../src/slidev/shared/themes.ts'
 
 const SYNTAX = ['keyword', 'function', 'string', 'number', 'type']
-const PAPER_TEXT = ['ink', 'ink-soft', 'part-0', 'good', 'bad']
+const PAPER_TEXT = ['ink', 'ink-soft', 'part-0', 'contrast', 'good', 'bad']
 const PANEL_TEXT = ['panel-ink', 'panel-soft', 'panel-accent', ...SYNTAX]
 /** The text colours that layouts put on each background. */
 const TEXT_BY_BACKGROUND = {
@@ -29,8 +29,8 @@ const TEXT_BY_BACKGROUND = {
   'card': PAPER_TEXT,
   'tint': PAPER_TEXT,
   'part-0': ['accent-ink'],
-  'field': ['field-ink', 'field-soft', 'field-accent', 'field-display'],
-  'panel': [...PANEL_TEXT, 'field-display'],
+  'field': ['field-ink', 'field-soft', 'field-accent', 'field-display', 'field-contrast'],
+  'panel': [...PANEL_TEXT, 'field-display', 'field-contrast'],
   'panel-mark': PANEL_TEXT,
 }
 
@@ -64,6 +64,18 @@ describe('theme colours', () => {
       fc.property(anyColour, brand => void expect(findFailures(brand)).toEqual([])),
       { seed: 1, numRuns: sampleRuns(1000) },
     )
+  })
+
+  it.each(THEME_NAMES)('%s pairs any accent with a contrast of another hue', name => {
+    const checkHues = (brand?: string): void => {
+      for (const tokens of Object.values(resolveTheme(name, [brand]))) {
+        const accent = toOklch(tokens['part-0']!)
+        const degrees = (Math.acos(Math.cos(accent.h - toOklch(tokens.contrast!).h)) * 180) / Math.PI
+        expect(accent.c < 0.05 || degrees > 60, `${brand}: ${degrees}`).toBe(true)
+      }
+    }
+    checkHues()
+    fc.assert(fc.property(anyColour, checkHues), { seed: 1, numRuns: sampleRuns(400) })
   })
 
   it.each(['#ffd23f', '#ffff00', '#f5a623'])('gives %s a neutral cover instead of a brown one', brand => {

@@ -72,6 +72,22 @@ describe('the cover', () => {
     expect(getCover('title: T\nimage: chart.png', 'Text.', { findImage }).props.coverImage).toBe('whole')
   })
 
+  it('puts a square drawing beside the title, and a wide one below a short title', () => {
+    const getPlace = (title: string, width: number) => {
+      const drawing = { name: 'drawing-1', file: 'a.drawing.svg', labels: [], clicks: 0, problems: [] }
+      const findImage = (url: string) => ({ url, width, height: 330, drawing })
+      return getCover(`title: ${title}\nauthor: Ann Lee\nimage: a.drawing.svg`, 'Text.', { findImage }).props.coverImage
+    }
+    expect(getPlace('Retries', 330)).toBe('whole')
+    expect(getPlace('Retries', 868)).toBe('wide')
+    expect(getPlace(`Retries\ndescription: ${'word '.repeat(40)}`, 868)).toBe('whole')
+  })
+
+  it('lists the names of one `author` separately, so that lines break between them', () => {
+    const { props } = getCover('title: T\nauthor: Ann Lee (Mill, Leeds), Bo Li (Oven)', 'Text.')
+    expect(props.authors).toEqual(['Ann Lee (Mill, Leeds)', 'Bo Li (Oven)'])
+  })
+
   it.each(['gone.jpg', 'https://example.org/a.jpg', 'false', '{ src: a.jpg }'])('ignores image: %s', image => {
     const { slides, warnings } = compileDeck(`title: T\nimage: ${image}`, 'Text.', {
       findImage: () => ({ problem: 'not found' }),

@@ -5,9 +5,9 @@ import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 import { useSlideContext } from './client.ts'
 import QrCode from './QrCode.vue'
 import SlideByline from './SlideByline.vue'
+import SlideImprint from './SlideImprint.vue'
 import { splitTitle } from './split-title.ts'
 import { getTitleSlideStyle } from './title-slide.ts'
-import { useByline } from './useByline.ts'
 import { useItemClicks } from './useItemClicks.ts'
 
 /** The last slide. A link gets a column of its own, with a QR code and the authors. */
@@ -15,7 +15,6 @@ defineProps<{ layout: 'end' | 'takeaways' }>()
 const slots = defineSlots<{ default?: () => VNode[]; link?: () => VNode[] }>()
 
 const { $frontmatter } = useSlideContext()
-const { authors, date } = useByline()
 const { hidePendingItems } = useItemClicks()
 
 const Content: FunctionalComponent = () => {
@@ -34,16 +33,15 @@ const Content: FunctionalComponent = () => {
     :data-footer-end="$frontmatter.qrCode ? 'paper' : 'field'"
   >
     <div class="end-text">
-      <SlideByline v-if="layout === 'end' && !$frontmatter.qrCode" />
+      <SlideByline v-if="layout === 'end' && !$frontmatter.qrCode">
+        <SlideImprint />
+      </SlideByline>
       <Content />
     </div>
     <div v-if="$frontmatter.qrCode" class="end-link on-paper">
       <QrCode :address="$frontmatter.qrCode" />
       <slot name="link" />
-      <p class="cover-imprint">
-        <b v-if="authors">{{ authors }}</b>
-        <span v-if="date">{{ date }}</span>
-      </p>
+      <SlideImprint />
     </div>
   </div>
 </template>

@@ -24,12 +24,12 @@ function formatDate(date: unknown): string {
     : text
 }
 
-/** The slide's authors and date, as text. Each is empty if unknown. */
-export function useByline(): { authors: ComputedRef<string>; date: ComputedRef<string> } {
+/** The slide's authors and date. Each is empty if unknown. */
+export function useByline(): { authors: ComputedRef<string[]>; date: ComputedRef<string> } {
   const { $frontmatter } = useSlideContext()
   const t = useMessages('slide.cover')
   return {
-    authors: computed(() => [$frontmatter.authors ?? configs().author ?? []].flat().filter(Boolean).join(', ')),
+    authors: computed(() => [$frontmatter.authors ?? configs().author ?? []].flat().filter(Boolean).map(String)),
     date: computed(() => {
       const { date, updated } = $frontmatter
       return formatDate(date) + (date && updated ? `, ${t('updated', { date: formatDate(updated) })}` : '')

@@ -125,7 +125,7 @@ function paintNode(node: SVGGElement, style: PartStyle, areas: Area[]): void {
   const isHollow = node.matches('.plain, .muted, .optional')
   const fills = fill ? [...below, fill] : isHollow ? below : []
   // These are filled with a colour of the theme, which isn't known here.
-  const color = !fill && node.matches('.focus, .running') ? undefined : style.color
+  const color = !fill && node.matches('.focus, .contrast, .running') ? undefined : style.color
 
   // A step must not change the background that the label's colour was chosen for.
   if (color || fills.length > 0) setStyle(node, '.box', { fill: 'var(--tint, var(--face, var(--paper)))' })

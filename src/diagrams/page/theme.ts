@@ -108,13 +108,14 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
   }
 }
 
-/** Shows Podium's five classes in Mermaid's drawing, unless the author defines them. */
+/** Shows Podium's classes in Mermaid's drawing, unless the author defines them. */
 export function createClassStyles(source: string, scheme: Scheme): string {
   const { hues, ink } = schemes[scheme]
   const outline = (style: string): string => `> rect, & > path, & > polygon, & > circle, & > g > path { ${style} }`
   const mark = (sign: string): string => `.nodeLabel p::before { content: "${sign} " }`
   const rules = {
     focus: [outline(`stroke: ${hues[0]}; stroke-width: 5px`)],
+    contrast: [outline(`stroke: ${hues[1]}; stroke-width: 5px`)],
     good: [outline(`stroke: ${hues[2]}; stroke-width: 3px`), mark('✓')],
     bad: [outline(`stroke: ${scheme === 'dark' ? '#ff9a90' : '#a82a20'}; stroke-width: 3px`), mark('✕')],
     muted: [outline(`fill: none; stroke: ${ink}; stroke-dasharray: 5 4`)],

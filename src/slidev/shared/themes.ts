@@ -9,9 +9,17 @@ import { toHex, toOklch } from './oklch.ts'
 /** CSS custom properties, by name without the dashes. */
 export type Tokens = Record<string, string>
 
+/** A second colour, in a shade for light backgrounds and in one for dark backgrounds and fills. */
+interface ContrastColour {
+  deep: string
+  bright: string
+}
+
 interface Theme {
   /** The colour that `color:` replaces. */
   brand: string
+  /** The brand is paired with one of these. Neither is red or green, which mean failure and success. */
+  contrasts: Record<'warm' | 'cool', ContrastColour>
   /** Every theme has night's colours in dark mode. */
   createLightColours: (brand: string) => Tokens
   style: Tokens
@@ -19,6 +27,9 @@ interface Theme {
 
 /** WCAG 2.2, 1.4.3: for text of any size. */
 const MIN_CONTRAST = 4.5
+
+/** A colour with less chroma reads as grey. */
+const MIN_CHROMA = 0.04
 
 /** Oklch hues in degrees. Dark shades from orange to lime are brown or olive. */
 const HUES = { orange: 40, amber: 65, lime: 125 }
@@ -62,7 +73,7 @@ function createDarkAccent(brand: string): string {
 function darkensToBrown(brand: string, minHue: number): boolean {
   const { l, c, h } = toOklch(brand)
   const hue = (h * 180) / Math.PI
-  return l > 0.62 && c > 0.04 && hue >= minHue && hue <= HUES.lime
+  return l > 0.62 && c > MIN_CHROMA && hue >= minHue && hue <= HUES.lime
 }
 
 function createLightAccent(brand: string): string {
@@ -187,16 +198,41 @@ const PRINT_NEUTRALS = {
   'panel-mark': '#e0e0e0',
 }
 
+/** Chooses the contrast whose hue is further from the brand's. A grey has no hue, and gets the warm one. */
+function chooseContrast(brand: string, { warm, cool }: Theme['contrasts']): ContrastColour {
+  const { c, h } = toOklch(brand)
+  const getLikeness = ({ bright }: ContrastColour): number => Math.cos(toOklch(bright).h - h)
+  return c < MIN_CHROMA || getLikeness(warm) <= getLikeness(cool) ? warm : cool
+}
+
+function addContrast(tokens: Tokens, { deep, bright }: ContrastColour): Tokens {
+  const isLight = (name: string): boolean => toOklch(tokens[name]!).l > 0.7
+  const { l, c } = toOklch(bright)
+  return {
+    ...tokens,
+    'contrast': isLight('paper') ? deep : bright,
+    'contrast-fill': bright,
+    'field-contrast': isLight('field') ? deep : createTextShade(bright, l, c, tokens.field!),
+  }
+}
+
 /** tokens.css has paper's values. The compiler measures titles with the same fonts, weights and scales. */
 const THEMES: Record<ThemeName, Theme> = {
-  paper: { brand: '#143db8', createLightColours: createPaperColours, style: {} },
+  paper: {
+    brand: '#143db8',
+    contrasts: { warm: { deep: '#ab4400', bright: '#ffa552' }, cool: { deep: '#145cc4', bright: '#80b8ff' } },
+    createLightColours: createPaperColours,
+    style: {},
+  },
   night: {
     brand: '#4fe3b5',
+    contrasts: { warm: { deep: '#965200', bright: '#ffb454' }, cool: { deep: '#0063a3', bright: '#6cc0ff' } },
     createLightColours: createPaperColours,
     style: { 'title-weight': '560', 'light-weight': '400', 'slide-radius': '8px' },
   },
   journal: {
     brand: '#922130',
+    contrasts: { warm: { deep: '#875700', bright: '#e8b455' }, cool: { deep: '#14628a', bright: '#7fbfe0' } },
     createLightColours: brand => createPaleColours(brand, JOURNAL_NEUTRALS),
     style: {
       'title-font': "'Newsreader Variable', var(--font-sans)",
@@ -217,11 +253,11 @@ export function resolveTheme(
   name: ThemeName = 'paper',
   brands: readonly (string | undefined)[] = [],
 ): Record<'light' | 'dark' | 'print', Tokens> {
-  const { brand, createLightColours, style } = THEMES[name]
+  const { brand, contrasts, createLightColours, style } = THEMES[name]
   const [light = brand, dark = light] = brands
   return {
-    light: { ...createLightColours(light), ...style },
-    dark: createNightColours(dark),
-    print: createPaleColours(light, PRINT_NEUTRALS),
+    light: { ...addContrast(createLightColours(light), chooseContrast(light, contrasts)), ...style },
+    dark: addContrast(createNightColours(dark), chooseContrast(dark, contrasts)),
+    print: addContrast(createPaleColours(light, PRINT_NEUTRALS), chooseContrast(light, contrasts)),
   }
 }

@@ -6,8 +6,8 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 
 | For | Classes |
 | --- | --- |
-| Who it is | \`blue\` \`orange\` \`teal\` \`purple\` \`pink\` \`gold\` (or \`yellow\`) \`red\` \`green\`, on any element or \`g\`. Without one, it is neutral |
-| How it is | \`good\` works (green), \`bad\` fails (red), \`muted\` is empty or gone (dashed), \`focus\` is the theme's accent (blue) |
+| Colour | \`focus\` the theme's accent, and \`contrast\` the colour that the theme pairs with it, on any element or \`g\`. Without one, it is neutral |
+| State | \`good\` works (green), \`bad\` fails (red), \`muted\` is empty or gone (dashed) |
 | Shapes | \`box\` a thing, \`solid\` a thing that stands out or a bar, \`tint\` an area with no outline, \`group\` a container, \`code\` a dark panel. Corners are rounded for you |
 | Lines | \`line\`, and \`arrow\`, which gets a head at its end. Add \`thick\`, \`dashed\` or \`both\` |
 | Text | 22 px by default, \`small\` 18 px for notes, \`large\` 44 px for a key figure. Add \`mono\` or \`bold\` |
@@ -15,22 +15,24 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 - Text is centred on its \`x\` and \`y\`, unless it has the class \`start\` or \`end\`. It doesn't wrap: write one \`text\` for
   each line, 26–30 apart. Allow 12 for each character, \`small\` 9.5, \`large\` 26, \`mono\` 13.2 and \`small mono\` 10.8, plus
   12 on each side in a box.
-- Text and icons take a readable colour from the shape below them. Colour single words with \`<tspan class="teal">\`.
+- Text and icons take a readable colour from the shape below them. Colour single words with \`<tspan class="focus">\`.
 - \`H<tspan baseline-shift="sub">2</tspan>O\` has a subscript, and \`baseline-shift="super"\` makes a superscript.
 - \`mono\` text on a \`code\` panel is code: copy it exactly, and mark a cut with \`…\`.
 - \`<use href="#ph-lock" x="20" y="20" width="40"/>\` is a Phosphor icon, placed by its top left corner. Any name works,
   such as user, users, laptop, browser, hard-drives, database, cloud, globe, cpu, memory, cube, package, stack, file-text,
   folder, gear, key, shield-check, clock, hourglass, envelope, magnifying-glass, git-branch, bug, warning, check and x.
-- For many small things, put one row in \`defs\` and repeat it with \`<use href="#row" y="40" class="teal"/>\`.
+- For many small things, put one row in \`defs\` and repeat it with \`<use href="#row" y="40" class="focus"/>\`.
 - \`data-click="1"\`, \`"2"\` and so on reveal parts in order. \`data-click="1-2"\` shows a part only during those
   clicks. The last state must make sense on its own.
 - Later shapes cover earlier ones, so draw arrows last. Overlapping \`tint\` shapes mix, as in a Venn diagram.
 
 Composition:
 
-1. **Cast first.** Give each of the talk's two to five main things one hue and one icon, and keep them on every slide,
-   in code too. Everything else is neutral. Use at most four hues on a slide. A thing that the article calls red is
-   \`red\`, and so on. Otherwise green and red only mean works and fails, and come with a word or an icon.
+1. **Two colours for the whole talk.** \`focus\` is what the talk is about, and \`contrast\` is the one thing that it is
+   set against: the old way, the other side or the cost. Keep both meanings on every slide, in code too. Everything else
+   is neutral, which is most of a drawing. Tell things apart by icon: give each main thing one, and keep it. Use \`good\`
+   and \`bad\` only for an outcome, with a word or an icon. Only a thing that the article calls by a colour takes that
+   class: \`red\`, \`green\`, \`blue\`, \`teal\`, \`purple\`, \`pink\`, \`orange\` or \`yellow\`.
 2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one.
 3. **Draw the thing, not its name.** A queue is a row of items, a limit is a line that something crosses, and twice as
    long is twice as wide. Put the article's real values in it. Sentences in boxes are not a drawing.
@@ -41,7 +43,8 @@ Composition:
 6. **To show a change, copy the file.** Keep things in place, change only what changes, and remove what the step no
    longer needs. To compare, use two aligned rows or halves with one scale. Give a new topic a different composition.
 7. **Mark invented values as examples.** If the article gives no values, invent a few. Write "example" beside them, and
-   list each value, or whole line of code, in the slide's \`<!-- adds: … -->\`. List an axis's ticks there too.
+   list each value, or whole line of code, in the slide's \`<!-- adds: … -->\`. List an axis's ticks there too. Steps
+   numbered from 1, as digits in small circles, need no \`adds:\`.
 
 \`\`\`markdown
 ## Only the public key leaves your laptop
@@ -56,30 +59,35 @@ A break-in on the server **can't reveal your private key**.
 \`\`\`svg [keys.drawing.svg]
 <svg viewBox="0 0 868 330">
   <rect class="code" width="868" height="56"/>
-  <text class="mono start" x="24" y="28">$ ssh-copy-id <tspan class="purple">ada@build</tspan></text>
+  <text class="mono start" x="24" y="28">$ ssh-copy-id ada@build</text>
   <text class="small end" x="844" y="28">example</text>
   <g transform="translate(0 80)">
-    <rect class="group blue" width="320" height="244"/>
+    <rect class="group" width="320" height="244"/>
     <use href="#ph-laptop" x="20" y="16" width="36"/><text class="start" x="66" y="34">Your laptop</text>
-    <rect class="box teal" x="20" y="68" width="280" height="70"/>
+    <rect class="box focus" x="20" y="68" width="280" height="70"/>
     <use href="#ph-lock" x="36" y="83" width="40"/><text class="start" x="90" y="103">Public key</text>
-    <rect class="box gold" x="20" y="154" width="280" height="70"/>
+    <rect class="box contrast" x="20" y="154" width="280" height="70"/>
     <use href="#ph-key" x="36" y="169" width="40"/><text class="start" x="90" y="177">Private key</text>
     <text class="small start" x="90" y="202">never leaves</text>
   </g>
   <g transform="translate(548 80)">
-    <rect class="group purple" width="320" height="244"/>
+    <rect class="group" width="320" height="244"/>
     <use href="#ph-hard-drives" x="20" y="16" width="36"/><text class="start" x="66" y="34">Build server</text>
     <g data-click="1">
-      <rect class="solid teal" x="20" y="68" width="280" height="70"/>
+      <rect class="solid focus" x="20" y="68" width="280" height="70"/>
       <use href="#ph-lock" x="36" y="83" width="40"/><text class="start" x="90" y="103">Public key</text>
     </g>
     <rect class="box muted" x="20" y="154" width="280" height="70"/>
     <text class="small" x="160" y="189">no secret to steal</text>
   </g>
-  <g class="teal" data-click="1"><path class="arrow thick" d="M308 183H560"/><text x="434" y="160">copies</text></g>
+  <g class="focus" data-click="1"><path class="arrow thick" d="M308 183H560"/><text x="434" y="160">copies</text></g>
 </svg>
 \`\`\`
+
+The cover's drawing, \`cover.drawing.svg\`, has \`viewBox="0 0 330 330"\`. Podium enlarges it beside the title, on the cover's
+own background, so draw no background or frame. Make it a poster of the talk's main idea that fills the square: a few
+large \`solid\` shapes or a pattern of many small ones, \`thick\` lines, icons 60–140 wide, and both colours. It has no clicks,
+and at most three words.
 
 Podium checks a drawing's numbers, names and code like any others, and reports text that is too small, leaves its box or
 overlaps. If you can render the slides, look at each one and fix what is crowded, lopsided or unclear.`

@@ -3,6 +3,7 @@ import type { SectionList } from '../../../components/slide/title-slide.ts'
 import { computed } from 'vue'
 import { useSlideContext } from '../../../components/slide/client.ts'
 import SlideByline from '../../../components/slide/SlideByline.vue'
+import SlideImprint from '../../../components/slide/SlideImprint.vue'
 import { getTitleSlideStyle } from '../../../components/slide/title-slide.ts'
 
 defineOptions({ inheritAttrs: false })
@@ -27,8 +28,11 @@ const isIllustrated = computed(() => slots.picture !== undefined && !$frontmatte
       <p v-if="subtitle" class="cover-subtitle">
         {{ subtitle }}
       </p>
+      <SlideImprint v-if="!isIllustrated" />
     </div>
-    <SlideByline />
+    <SlideByline>
+      <SlideImprint v-if="isIllustrated" />
+    </SlideByline>
     <div v-if="$frontmatter.coverImage" class="cover-image" :class="$frontmatter.coverImage">
       <slot name="picture" />
     </div>

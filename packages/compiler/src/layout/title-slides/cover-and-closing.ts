@@ -13,6 +13,7 @@ import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { attachSpeakerNotes } from '../slides/attach-speaker-notes.ts'
 import { findCaptionList, readCaptionCues, readCaptions } from '../slides/captions.ts'
 import { createEmptySlide, getSlideConfig } from '../slides/create-slide.ts'
+import { splitNames } from './authors.ts'
 
 /** Puts the cover before the sections' slides, and the closing slide between them and the appendix. */
 export function addCoverAndClosing(body: Slide[], structure: ArticleStructure, context: DeckContext): Slide[] {
@@ -32,7 +33,8 @@ function createCoverSlide(structure: ArticleStructure, context: DeckContext): Sl
   const { meta, bodyLine } = context.article
   const props: { [key: string]: Json } = {}
   if (meta.subtitle) props.subtitle = meta.subtitle
-  if (meta.authors.length > 0) props.authors = meta.authors
+  if (meta.authors.length > 0) props.authors = splitNames(meta.authors)
+  if (meta.affiliations) props.affiliations = meta.affiliations
   if (meta.date) props.date = meta.date
   if (meta.updated && meta.updated !== meta.date) props.updated = meta.updated
   if (meta.draft) props.draft = true

@@ -1,22 +1,25 @@
 /** Chooses the cover's variant and font sizes. The lengths, in px, are those of title-slides.css. */
 import type { Article } from '../../model/article.ts'
-import type { ImageLookup } from '../../model/image-lookup.ts'
+import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SectionList } from './list-sections.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { columns } from '../../text/measure/geometry.ts'
-import { countLines, measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
+import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
+import { countNameLines } from './authors.ts'
 import { countTextLines, createTitleProps, measureTitle, truncateToFit } from './measure.ts'
 
-/** The area for the byline, the title and the subtitle. */
+/** The area for all of the cover's text. */
 interface CoverBox {
   width: number
   height: number
   titleSizes: number[]
   subtitleSizes: number[]
   maxSubtitleLines: number
+  /** The authors, affiliations and date share a line if they fit. */
+  hasImprintRow?: boolean
 }
 
 const PLAIN: CoverBox = {
@@ -29,33 +32,68 @@ const PLAIN: CoverBox = {
 const BESIDE_IMAGE: CoverBox = {
   width: 444,
   height: 450,
-  titleSizes: [88, 72, 56, 44, 38],
+  titleSizes: [72, 56, 44, 38],
   subtitleSizes: [25, 22, 20],
   maxSubtitleLines: 5,
+}
+const ABOVE_DRAWING: CoverBox = {
+  width: columns.full,
+  height: 196,
+  titleSizes: [72, 56, 44],
+  subtitleSizes: [25, 22],
+  maxSubtitleLines: 2,
+  hasImprintRow: true,
 }
 const ABOVE_AGENDA: CoverBox = { ...PLAIN, titleSizes: [88, 72, 56, 44, 38], subtitleSizes: [25, 22, 20] }
 
 const AGENDA = { sizes: [25, 22, 20], lineHeight: 1.22, maxLines: 3, gap: 20, padding: 104, minItems: 3, maxItems: 5 }
-const BYLINE = { size: 20, lineHeight: 27, gap: 20, marginBottom: 32, maxLines: 4, logo: 140, text: 250, date: 190 }
+const BYLINE = { size: 20, lineHeight: 27, marginBottom: 20, width: 250, maxLines: 3 }
+const IMPRINT = { size: 18, lineHeight: 25, marginTop: 26, rowMarginTop: 14, gap: 20, date: 170 }
+const MAX_LINES = { authors: 4, affiliations: 2 }
 const SUBTITLE = { lineHeight: 1.25, marginTop: 20 }
+
+/** A drawing of this aspect ratio is larger below the title than beside it. */
+const WIDE_RATIO = 1.8
 
 const RE_PHOTO = /\.jpe?g$/i
 
-/** Counts the lines of the authors and the date, beside the logo and the footer's text. */
-function countBylineLines({ authors, date, updated }: Slide['props'], { meta }: Article, width: number): number {
+function readNames(value: Slide['props'][string] | undefined): string[] {
+  return Array.isArray(value) ? value.map(String) : []
+}
+
+function countAuthorLines(names: string[], width: number): number {
+  return countNameLines(names, IMPRINT.size, width)
+}
+
+function countAffiliationLines(names: string[], width: number): number {
+  return names.length > 0 ? countTextLines(names.join(' · '), IMPRINT.size, width) : 0
+}
+
+/** Measures the top line, which has the logo and the footer's text. */
+function measureByline({ meta }: Article, { width }: CoverBox): number {
   const text = width === columns.full ? meta.footer : undefined
-  const room = width - (meta.look?.logo ? BYLINE.logo : 0) - (text ? BYLINE.text : 0) - BYLINE.gap
-  const names = toTextRuns([createText(Array.isArray(authors) ? authors.join(', ') : '')], BYLINE.size, 600)
+  const lines = text ? countTextLines(text, BYLINE.size, BYLINE.width, 600) : Number(Boolean(meta.look?.logo))
+  return Math.min(lines, BYLINE.maxLines) * BYLINE.lineHeight + BYLINE.marginBottom
+}
+
+/** Measures the authors, their affiliations and the date, below the title. */
+function measureImprint(props: Slide['props'], { width, hasImprintRow }: CoverBox): number {
+  const authors = readNames(props.authors)
+  const affiliations = readNames(props.affiliations)
   // The component formats the dates.
-  const dates = (date ? BYLINE.date : 0) + (date && updated ? 1.6 * BYLINE.date : 0)
+  const dateWidth = props.date ? IMPRINT.date * (props.updated ? 2.6 : 1) : 0
   const lines =
-    measureContentWidths(names).max + BYLINE.gap + dates <= room ? 1 : countLines(names, room) + Math.ceil(dates / room)
-  return Math.max(lines, Math.min(3, countTextLines(text ?? '', BYLINE.size, BYLINE.text, 600)))
+    countAuthorLines(authors, width) + countAffiliationLines(affiliations, width) + Math.ceil(dateWidth / width)
+  if (lines === 0) return 0
+  if (!hasImprintRow) return lines * IMPRINT.lineHeight + IMPRINT.marginTop
+
+  const isOneLine = countAuthorLines([...authors, ...affiliations], width - dateWidth - 2 * IMPRINT.gap) <= 1
+  return (isOneLine ? 1 : lines) * IMPRINT.lineHeight + IMPRINT.rowMarginTop
 }
 
 /** Returns the largest sizes at which the cover's text fits in a box. */
 function fitCover({ title, props }: Slide, article: Article, box: CoverBox): Slide['props'] | undefined {
-  const bylineHeight = countBylineLines(props, article, box.width) * BYLINE.lineHeight + BYLINE.marginBottom
+  const bylineHeight = measureByline(article, box) + measureImprint(props, box)
   const subtitle = typeof props.subtitle === 'string' ? props.subtitle : ''
   const countSubtitleLines = (size: number) => (subtitle ? countTextLines(subtitle, size, box.width) : 0)
   for (const titleSize of box.titleSizes) {
@@ -74,6 +112,13 @@ function withProps(slide: Slide, props: Slide['props']): Slide {
   return { ...slide, props: { ...slide.props, ...props } }
 }
 
+/** Returns undefined unless the image is a wide drawing, and the text fits above it. */
+function fitAboveDrawing(cover: Slide, article: Article, image: FoundImage): Slide['props'] | undefined {
+  const isWide = image.drawing !== undefined && image.width >= image.height * WIDE_RATIO
+  const sizes = isWide ? fitCover(cover, article, ABOVE_DRAWING) : undefined
+  return sizes && { ...sizes, coverImage: 'wide' }
+}
+
 /** An image that is missing or not downloaded is ignored without a warning, because site generators have this key too. */
 function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slide | undefined {
   const { image } = article.meta
@@ -81,8 +126,9 @@ function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slid
   const found = sizes ? (article.meta.coverImage ?? findImage?.(image)) : undefined
   if (!sizes || !found || 'problem' in found) return undefined
   const data = { hasLightInk: found.hasLightInk, drawing: found.drawing?.name, svgDrawing: found.drawing }
+  const beside = { ...sizes, coverImage: RE_PHOTO.test(found.url) ? 'cropped' : 'whole' }
   return {
-    ...withProps(cover, { ...sizes, coverImage: RE_PHOTO.test(found.url) ? 'cropped' : 'whole' }),
+    ...withProps(cover, fitAboveDrawing(cover, article, found) ?? beside),
     slots: [{ name: 'picture', nodes: [createParagraph([{ type: 'image', url: found.url, alt: '', data }])] }],
   }
 }
@@ -106,7 +152,15 @@ function addAgenda(cover: Slide, article: Article, sections?: SectionList): Slid
   return undefined
 }
 
-/** Shortens a description or a list of authors that would leave no room for the title. */
+/** Replaces the last names with an ellipsis until the list fits. The first one always stays. */
+function truncateNames(names: string[], fits: (names: string[]) => boolean): string[] {
+  let shown = names
+  let count = Math.min(names.length, 50)
+  while (count > 1 && !fits(shown)) shown = [...names.slice(0, --count), '…']
+  return shown
+}
+
+/** Shortens a description or a list of names that would leave no room for the title. */
 function shortenCover(cover: Slide, article: Article): Slide {
   const props = { ...cover.props }
   if (typeof props.subtitle === 'string')
@@ -114,12 +168,19 @@ function shortenCover(cover: Slide, article: Article): Slide {
       props.subtitle,
       text => countTextLines(text, 20, PLAIN.width) <= PLAIN.maxSubtitleLines,
     )
-  const { authors } = article.meta
-  let count = Math.min(authors.length, 50)
-  while (count > 1 && countBylineLines(props, article, PLAIN.width) > BYLINE.maxLines)
-    props.authors = [...authors.slice(0, --count), '…']
-  if (props.subtitle !== cover.props.subtitle || props.authors !== cover.props.authors)
-    article.report.notify(1, 'the description or the list of authors is cut to fit the cover', 'text-shortened')
+
+  let isCut = props.subtitle !== cover.props.subtitle
+  for (const key of ['authors', 'affiliations'] as const) {
+    const countLines = key === 'authors' ? countAuthorLines : countAffiliationLines
+    const names = readNames(props[key])
+    const shown = truncateNames(names, some => countLines(some, PLAIN.width) <= MAX_LINES[key])
+    if (shown === names) continue
+    props[key] = shown
+    isCut = true
+  }
+
+  if (isCut)
+    article.report.notify(1, 'the description, authors or affiliations are cut to fit the cover', 'text-shortened')
   return { ...cover, props }
 }
 

@@ -15,7 +15,8 @@ import { sum } from '../layouts/measure.ts'
 import { getRole } from '../layouts/registry.ts'
 import { normalizeBlocks } from '../sections/normalize-blocks.ts'
 import { isOptionalSection } from '../selection/optional-sections.ts'
-import { countTextLines, createTitleProps, measureTitle, NOTE_TYPE } from './measure.ts'
+import { countNameLines, splitNames } from './authors.ts'
+import { createTitleProps, measureTitle, NOTE_TYPE } from './measure.ts'
 
 const HEIGHT = 444
 /** The text's width next to the column with the QR code, and that column's. */
@@ -72,8 +73,9 @@ function extractLink(slide: Slide): Slide {
 
 /** A long list of authors is only on the cover. */
 function createByline({ meta: { authors, date } }: Article): Slide['props'] {
-  const fits = countTextLines(authors.join(', '), 20, WIDTHS.link, 600) <= 3
-  return { ...(authors.length > 0 && { authors: fits ? authors : [] }), ...(date && { date }) }
+  const names = splitNames(authors)
+  const fits = countNameLines(names, 20, WIDTHS.link) <= 3
+  return { ...(names.length > 0 && { authors: fits ? names : [] }), ...(date && { date }) }
 }
 
 function getTextWidth({ props }: Slide): number {

@@ -10,6 +10,8 @@ type TextLine = Pick<TextPart, 'line' | 'style' | 'origin' | 'spans'>
 type EnterNode = (node: Node, parent: PartStyle, depth: number) => PartStyle | undefined
 
 const FONT_SIZES: Record<string, number> = { small: 18, normal: 22, large: 44 }
+/** Light enough for `bold` to stand out. */
+const REGULAR_WEIGHT = 500
 /** In em. */
 const SCRIPT_SHIFTS: Record<string, number> = { sub: 0.3, super: -0.3 }
 const SCRIPT_SCALE = 0.8
@@ -31,8 +33,7 @@ function getBaseSize({ size = 'normal' }: PartStyle): number {
 
 export function getFont(style: PartStyle): { size: number; weight: number; isMono: boolean } {
   const isMono = style.modifiers.includes('mono')
-  const isLight = isMono || style.size === 'small'
-  const regularWeight = isLight ? 500 : weights.strong
+  const regularWeight = style.size === 'large' && !isMono ? weights.strong : REGULAR_WEIGHT
   const weight = style.modifiers.includes('bold') ? weights.title : regularWeight
   return { size: getBaseSize(style) * SCRIPT_SCALE ** style.scripts.length, weight, isMono }
 }

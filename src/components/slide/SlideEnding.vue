@@ -2,6 +2,7 @@
 import type { FunctionalComponent, VNode } from 'vue'
 import { h } from 'vue'
 import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
+import { breakUrls } from './break-urls.ts'
 import { useSlideContext } from './client.ts'
 import QrCode from './QrCode.vue'
 import SlideByline from './SlideByline.vue'
@@ -22,6 +23,7 @@ const Content: FunctionalComponent = () => {
   const blocks = rest.map(hidePendingItems).map(preventHyphenBreaks)
   return [...title, ...blocks.map(block => (block.type === 'table' ? h('div', { class: 'slide-text' }, block) : block))]
 }
+const LinkText: FunctionalComponent = () => slots.link?.().map(breakUrls)
 </script>
 
 <template>
@@ -40,7 +42,7 @@ const Content: FunctionalComponent = () => {
     </div>
     <div v-if="$frontmatter.qrCode" class="end-link on-paper">
       <QrCode :address="$frontmatter.qrCode" />
-      <slot name="link" />
+      <LinkText />
       <SlideImprint />
     </div>
   </div>

@@ -61,7 +61,7 @@ function addRightChoices(slide: Slide): Slide {
 
 /** Puts a label above each titled code block that shares its slide. The code layouts have a bar for theirs. */
 function addCodeTitles(slide: Slide): Slide {
-  if (slide.layout !== 'stack' && slide.layout !== 'comparison') return slide
+  if (!['stack', 'comparison', 'code-pair'].includes(slide.layout)) return slide
   const addTitles = (blocks: RootContent[]) =>
     blocks.flatMap((block, at): RootContent[] => {
       const title = findCodeLabel(block, blocks[at - 1])

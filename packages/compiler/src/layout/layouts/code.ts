@@ -1,9 +1,10 @@
 import type { Code } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { createText } from '../../model/nodes.ts'
 import { getCodeFileName } from '../../text/code/file-name.ts'
 import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
-import { code as codeType, columns } from '../../text/measure/geometry.ts'
-import { countCodeColumns } from '../../text/measure/text-metrics.ts'
+import { code as codeType, columns, padding } from '../../text/measure/geometry.ts'
+import { countCodeColumns, countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { findSideTitleSize, getFigureHeight, measureClosing } from './measure.ts'
 
 /** The height that the bar with the file name adds. */
@@ -60,4 +61,21 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
   const title = fitsBelow && !space.isRequested ? undefined : findSideTitleSize(content, space, TALL.title, [38, 32])
   const codeFile = getCodeFileName(code)
   return title ? { sizes: { title, code: size }, props: codeFile ? { codeFile } : {} } : undefined
+}
+
+const PAIR = { gap: 24, titleSize: 20, titleHeight: 30 }
+
+/** An outline's two narrow code blocks, side by side. An article's are steps, which read from top to bottom. */
+export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { figures } = content
+  if (!space.isVerbatim || figures.length !== 2 || !figures.every(block => block.type === 'code')) return undefined
+
+  const width = (columns.full - PAIR.gap) / 2
+  const titles = figures.flatMap(code => getCodeFileName(code) ?? [])
+  if (titles.some(title => countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1)) return undefined
+
+  const height = getFigureHeight(content, space) - 2 * padding.code.y - (titles.length > 0 ? PAIR.titleHeight : 0)
+  const sizes = figures.map(code => findSize(code, [28, 25, 22, 20, 18, 16], width - 2 * padding.code.x, height) ?? 0)
+  const size = Math.min(...sizes)
+  return size ? { sizes: { code: size } } : undefined
 }

@@ -10,6 +10,7 @@ import { RE_HEDGE } from '../../text/word-lists/hedges.ts'
 import { findFlatList, readBoldItems, writeItems } from './items.ts'
 import { findSizes, getFigureHeight, measureText } from './measure.ts'
 import { isDate } from './timeline.ts'
+import { isVersionList } from './versions.ts'
 
 /** A number, with a sign or currency before it and a short unit after it: `−3.5 %`, `$1.2M`, `18 min`, `3 of 4`. */
 const RE_FIGURE =
@@ -41,7 +42,7 @@ function splitHedge({ name, text }: Item): Figure {
 }
 
 function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Figure[] | undefined {
-  if (!flat || (flat.list.ordered && !isRequested)) return undefined
+  if (!flat || ((flat.list.ordered || isVersionList(flat)) && !isRequested)) return undefined
   const items = readBoldItems({ ...flat, rows: flat.rows.map(joinHedge) })?.map(splitHedge)
   if (!getRules(flat.list).readsHedgedFigures && items?.some(({ hedge }) => hedge) && !isRequested) return undefined
   const isFigure = (name: string) =>

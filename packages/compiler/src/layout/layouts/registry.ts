@@ -10,7 +10,7 @@ import { pickQuote, pickSentences, pickStatement } from '../selection/pick-block
 import { NOTE_TYPE } from '../title-slides/measure.ts'
 import { arrangeBars } from './bars.ts'
 import { arrangeCards } from './cards.ts'
-import { arrangeTallCode, arrangeTerminal } from './code.ts'
+import { arrangeCodePair, arrangeTallCode, arrangeTerminal } from './code.ts'
 import { parseContent } from './content.ts'
 import { arrangeFigure, arrangeFigures } from './figures.ts'
 import { arrangeFormula } from './formula.ts'
@@ -113,6 +113,7 @@ export const LAYOUTS: LayoutTable = {
     arrange: arrangeTallCode,
     hasCaption: true,
   }),
+  'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true }),
   'code': defineLayout({
     needs: 'a code block',
     matches: ({ figure }) => figure?.type === 'code',

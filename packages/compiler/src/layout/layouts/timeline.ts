@@ -4,6 +4,7 @@ import { toPlainText } from '../../model/nodes.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { findFlatList, readBoldItems, readNamedItems, writeItems } from './items.ts'
 import { findSizes, getFigureHeight, measureDisplay, measureText } from './measure.ts'
+import { isVersionList } from './versions.ts'
 
 const RE_YEAR_OR_TIME = /(?<![\d.,])(?:1\d|20)\d\d(?!\d)|^\d\d?[:h]\d\d(?!\d)|\.(?:19|20)\d\d$/
 const RE_DATE_WORD = /^(?:[qhtг]|st|nd|rd|th|er|de|early|mid|late|am|pm|utc|[年月日代년월일]+)$/u
@@ -41,7 +42,7 @@ export function arrangeTimeline(content: SlideContent, space: SlideSpace): Arran
   const hasDates = items
     .map(({ name }) => toPlainText(name))
     .every((name, index) => isDate(name, space.language) || (index === items.length - 1 && !/\d/.test(name)))
-  if (!hasDates && !space.isRequested) return undefined
+  if (!hasDates && !isVersionList(flat) && !space.isRequested) return undefined
   const width = (2 * columns.full) / (items.length + 1) - PADDING.x
   const height = getFigureHeight(content, space) / 2 - PADDING.name - PADDING.line
   const sizes = findSizes([44, 38, 32, 28, 25], [25, 22, 20], (name, text) => {

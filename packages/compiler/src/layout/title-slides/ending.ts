@@ -2,12 +2,13 @@
 import type { List, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
+import type { SizeName } from '../../text/measure/heights.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { findLinks, getBlockKind, isLinkList, isNotesOnly, isText } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { isIllustrated, isParagraph } from '../../model/slide.ts'
-import { columns } from '../../text/measure/geometry.ts'
-import { measureBlocks, measureColumns, measureInlineHeight } from '../../text/measure/heights.ts'
+import { columns, table } from '../../text/measure/geometry.ts'
+import { getFontSize, measureBlocks, measureColumns, measureInlineHeight } from '../../text/measure/heights.ts'
 import { countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { parseContent } from '../layouts/content.ts'
@@ -32,14 +33,18 @@ const TAKEAWAY_SIZES = [
   { title: 38, text: 22, gap: 10 },
   { title: 32, text: 22, gap: 10 },
 ]
-/** The title's size in px, and the table's. */
-const TABLE_SIZES = [
-  [56, 'huge'],
-  [44, 'huge'],
-  [44, 'large'],
-  [38, 'normal'],
-  [32, 'small'],
-] as const
+/** The title's size in px and the table's, from the largest. `text` enlarges the table's type beyond its named size. */
+const TABLE_SIZES: { title: number; size: SizeName; text?: number }[] = [
+  { title: 56, size: 'huge', text: 32 },
+  { title: 44, size: 'huge', text: 32 },
+  { title: 56, size: 'huge', text: 28 },
+  { title: 44, size: 'huge', text: 28 },
+  { title: 56, size: 'huge' },
+  { title: 44, size: 'huge' },
+  { title: 44, size: 'large' },
+  { title: 38, size: 'normal' },
+  { title: 32, size: 'small' },
+]
 const CLOSING_SIZES = [112, 88, 72, 56, 44, 38]
 const BYLINE_HEIGHT = 113
 const ITEMS = { min: 2, max: 4 }
@@ -103,15 +108,18 @@ function fitTable(slide: Slide): Slide | undefined {
   if (figure?.type !== 'table' || !slide.isVerbatim || !slide.props.qrCode) return undefined
   const width = getTextWidth(slide)
   const room = HEIGHT - 20 - measureNotes([...lead, ...closing], width)
-  const [title, size] =
-    TABLE_SIZES.find(
-      ([title, size]) =>
-        sum(measureColumns(figure, size).map(({ min }) => min)) <= width &&
-        measureTitle(slide.title, title, width, 2) + measureBlocks([figure], width, NOTE_TYPE, size) <= room,
-    ) ?? []
-  return title && size
-    ? { ...slide, props: { ...slide.props, ...createTitleProps(slide.title, title), size } }
-    : undefined
+  const sizes = TABLE_SIZES.find(({ title, size, text }) => {
+    // Larger type wraps as the named size does in a narrower box.
+    const scale = text ? text / getFontSize(table, size) : 1
+    const height = measureBlocks([figure], width / scale, NOTE_TYPE, size) * scale
+    const minWidth = sum(measureColumns(figure, size).map(({ min }) => min)) * scale
+    return minWidth <= width && measureTitle(slide.title, title, width, 2) + height <= room
+  })
+  if (!sizes) return undefined
+
+  const { title, size, text } = sizes
+  const props = { ...createTitleProps(slide.title, title), size, ...(text && { itemSize: text }) }
+  return { ...slide, props: { ...slide.props, ...props } }
 }
 
 /** Returns undefined if the slide isn't a short list, with at most a line before and after it. */

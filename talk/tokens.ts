@@ -16,7 +16,10 @@ function createColours({ paper, raised, line, ink, soft, literal }: Neutrals): R
     ...assign(paper, 'paper card accent-ink'),
     ...assign(raised, 'raised tint field panel'),
     ...assign(line, 'line panel-mark'),
-    ...assign(ink, 'ink field-ink field-accent field-display field-contrast panel-ink panel-accent keyword function type'),
+    ...assign(
+      ink,
+      'ink field-ink field-accent field-display field-contrast panel-ink panel-accent keyword function type',
+    ),
     ...assign(soft, 'ink-soft field-soft panel-soft'),
     ...assign(literal, 'string number'),
   ])

@@ -97,7 +97,7 @@ it("draws classes, grids and an outline's subtitles and highlight", async () => 
   const sources = [
     'flowchart LR\n  a[Cache<br>in memory]:::good --> b["x < 5"]:::optional',
     'stateDiagram-v2\n  Open --> Shut\n  class Shut bad',
-    'block-beta\n  columns 2\n  block:g["Page"]:2\n  a["A"] b["B"]\n  end\n  class a focus',
+    'block-beta\n  columns 2\n  block:g["Page"]:2\n  a["A"] b["B"]\n  end\n  class a focus\n  class b contrast',
     'block-beta\n  a b c\n  a --> c',
     retry,
   ]
@@ -105,7 +105,7 @@ it("draws classes, grids and an outline's subtitles and highlight", async () => 
   expect(classes).toMatch(/class="node good".*class="detail"[^>]*>in memory<.*class="badge"/)
   expect(classes).toMatch(/class="node optional".*>x &lt; 5</)
   expect(state).toMatch(/class="node bad".*>Shut<.*class="badge"/)
-  expect(grid).toMatch(/class="group-name".*>Page<[\s\S]*class="node focus"/)
+  expect(grid).toMatch(/class="group-name".*>Page<[\s\S]*class="node focus"[\s\S]*class="node contrast"/)
   expect(crossed).toContain('foreign-diagram')
   expect(sequence).toMatch(/class="highlight"[\s\S]*class="edge bad.*>It’s lost<[\s\S]*class="edge focused".*>Again</)
   // In an article, the colour of a `rect` is the author's.

@@ -310,3 +310,9 @@ describe('allowlist', () => {
     )
   })
 })
+
+it('sets bold text clearly heavier than the default', () => {
+  const getWeight = (classes: string) =>
+    Number(/font-weight="(\d+)"/.exec(draw(`<text class="${classes}">Cold</text>`).svg)![1])
+  expect(getWeight('bold') - getWeight('')).toBeGreaterThan(150)
+})

@@ -51,17 +51,24 @@ function readColours(paper: string): { name: string; ink: string; surface: strin
 }
 
 describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
-  it.each(['light', 'dark', 'print'] as const)(
-    'has a contrast of 4.5:1 for every hue on every surface: %s',
-    async scheme => {
+  it.each([
+    ['light', 'paper'],
+    ['dark', 'paper'],
+    ['print', 'paper'],
+    ['light', 'field'],
+    ['dark', 'field'],
+  ] as const)(
+    'has a contrast of 4.5:1 for every hue on every surface: %s, on %s',
+    async (scheme, background) => {
       const tokens = resolveTheme(theme)[scheme]
       const style = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
       const page = await browser.newPage()
-      await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${DRAWINGS.join('')}</html>`)
+      const body = `<body class="on-${background}">${DRAWINGS.join('')}</body>`
+      await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${body}</html>`)
       await page.addStyleTag({ path: 'src/styles/tokens.css' })
       await page.addStyleTag({ path: 'src/styles/drawing.css' })
 
-      const colours = await page.evaluate(readColours, tokens.paper!)
+      const colours = await page.evaluate(readColours, tokens[background]!)
       await page.close()
       expect(colours).toHaveLength(STACKS.length * ALL_HUES.length)
       expect(

@@ -35,7 +35,8 @@ const SAMPLES: Record<string, Sample> = {
     takeaway: 'Wiederholen Sie nur in einer einzigen Schicht, die dem Benutzer nahe ist',
   },
   'French with an image': {
-    frontmatter: 'lang: fr\ncolor: "#ff8800"\nimage: red.png\nlogo: red.png\nauthor: Votre nom\nupdated: 2027-09-30',
+    frontmatter:
+      'lang: fr\ncolor: "#ff8800"\nimage: red.png\nlogo: red.png\nauthor: Votre nom\ninstitute: Université du Nord\nupdated: 2027-09-30',
     title: 'Comment éviter que les nouvelles tentatives ne transforment un incident en panne',
     description: 'Retour d’expérience sur cinq années d’exploitation d’une plateforme de commerce distribuée',
     sections: Array.from(

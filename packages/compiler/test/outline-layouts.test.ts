@@ -40,13 +40,23 @@ it('shows the titles of two code blocks as text', () => {
   expect(text).toMatch(/code-title">Before<[\s\S]*select 1[\s\S]*code-title">&#123;&#123; After[\s\S]*select 2/)
 })
 
+it('puts two narrow code blocks side by side in large type, and stacks wide ones', () => {
+  const toPair = (line: string) => `\`\`\`js [Before]\n${`${line}\n`.repeat(5)}\`\`\`\n\n`.repeat(2)
+  expect(compileSlide(`${toPair('slice(rye)')}Now we **slice**.`)).toMatchObject({
+    layout: 'code-pair',
+    props: { codeSize: 28, closing: 1 },
+    warnings: [],
+  })
+  expect(compileSlide(toPair('slice(rye) '.repeat(5))).layout).toBe('stack')
+})
+
 it('ends with a table and the QR code of the link below it', () => {
   const ending = toSlide(`${toTable(['Pin it', 'Test it'])}\n\n<https://example.org/lock>`, 'Who does what')
   const { slides } = compileSlides(toSlide('One.') + toSlide('Two.') + ending)
   expect(slides.at(-1)).toMatchObject({
     layout: 'takeaways',
     body: [{ type: 'table' }],
-    props: { qrCode: 'https://example.org/lock' },
+    props: { qrCode: 'https://example.org/lock', itemSize: 32 },
   })
 })
 

@@ -88,6 +88,14 @@ describe('the cover', () => {
     expect(props.authors).toEqual(['Ann Lee (Mill, Leeds)', 'Bo Li (Oven)'])
   })
 
+  it('cuts a very long list of affiliations, and says so', () => {
+    const institutes = Array.from({ length: 30 }, (_, index) => `Northfield College ${index}`)
+    const { slides, notices } = compileDeck(`title: T\nauthor: Ann Lee\ninstitute: [${institutes}]`, 'Text.')
+    const shown = slides[0]!.props.affiliations as string[]
+    expect(shown).toEqual([...institutes.slice(0, Math.max(2, shown.length - 1)), '…'])
+    expect(notices).toMatchObject([{ code: 'text-shortened' }])
+  })
+
   it.each(['gone.jpg', 'https://example.org/a.jpg', 'false', '{ src: a.jpg }'])('ignores image: %s', image => {
     const { slides, warnings } = compileDeck(`title: T\nimage: ${image}`, 'Text.', {
       findImage: () => ({ problem: 'not found' }),

@@ -12,7 +12,8 @@ const toSet = (names: string) => new Set(names.split(/\s+/))
 const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hide hideInToc lang layout level name
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
-const PODIUM_KEYS = toSet(`actor affiliations articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
+const PODIUM_KEYS =
+  toSet(`actor affiliations articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
   cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date
   denseCode description footnoteHeight formulaScale framed gallery grid itemClicks kicker kind missing nameSize night
   opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections size source subtitle textSize

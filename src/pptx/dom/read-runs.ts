@@ -132,7 +132,7 @@ function readNode(node: Node, resolveLink: LinkResolver): TextRun[] {
   if (node.matches(':not(pre) > code')) return keepLeftToRight(runs, parent)
   // The layout separates these from their neighbours.
   if (node.matches('.cover-imprint > :not(:last-child)'))
-    return [...runs, createRun(parent.closest('.end-link') ? '\n' : '  ', parent, resolveLink)]
+    return [...runs, createRun(getComputedStyle(parent).flexDirection === 'column' ? '\n' : '  ', parent, resolveLink)]
   const isBlock = !node.closest('pre') && /^(?:block|flex|grid)$/.test(getComputedStyle(node).display)
   if (!isBlock || !node.nextSibling) return runs
   return [...runs, createRun(getComputedStyle(parent).display.includes('flex') ? ' ' : '\n', parent, resolveLink)]

@@ -4,7 +4,15 @@ import type { SelectableLayout } from './selectable-layouts.ts'
 /** A JSON value, as passed to scenes and components. */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 
-export type LayoutName = SelectableLayout | 'cover' | 'placeholder' | 'comparison' | 'code-pair' | 'stack' | 'end' | 'takeaways'
+export type LayoutName =
+  | SelectableLayout
+  | 'cover'
+  | 'placeholder'
+  | 'comparison'
+  | 'code-pair'
+  | 'stack'
+  | 'end'
+  | 'takeaways'
 
 /** A text in one or more languages, keyed by language code. */
 export type LocalizedText = Record<string, string>

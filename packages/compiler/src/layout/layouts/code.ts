@@ -72,7 +72,8 @@ export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arran
 
   const width = (columns.full - PAIR.gap) / 2
   const titles = figures.flatMap(code => getCodeFileName(code) ?? [])
-  if (titles.some(title => countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1)) return undefined
+  if (titles.some(title => countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1))
+    return undefined
 
   const height = getFigureHeight(content, space) - 2 * padding.code.y - (titles.length > 0 ? PAIR.titleHeight : 0)
   const sizes = figures.map(code => findSize(code, [28, 25, 22, 20, 18, 16], width - 2 * padding.code.x, height) ?? 0)

@@ -38,8 +38,8 @@ const BESIDE_IMAGE: CoverBox = {
 }
 const ABOVE_DRAWING: CoverBox = {
   width: columns.full,
-  height: 196,
-  titleSizes: [72, 56, 44],
+  height: 188,
+  titleSizes: [56, 44],
   subtitleSizes: [25, 22],
   maxSubtitleLines: 2,
   hasImprintRow: true,
@@ -84,8 +84,8 @@ function measureImprint(props: Slide['props'], { width, hasImprintRow }: CoverBo
   const dateWidth = props.date ? IMPRINT.date * (props.updated ? 2.6 : 1) : 0
   const lines =
     countAuthorLines(authors, width) + countAffiliationLines(affiliations, width) + Math.ceil(dateWidth / width)
-  if (lines === 0) return 0
-  if (!hasImprintRow) return lines * IMPRINT.lineHeight + IMPRINT.marginTop
+  // Without any, a deck config's credit may take one line.
+  if (!hasImprintRow) return Math.max(lines, 1) * IMPRINT.lineHeight + IMPRINT.marginTop
 
   const isOneLine = countAuthorLines([...authors, ...affiliations], width - dateWidth - 2 * IMPRINT.gap) <= 1
   return (isOneLine ? 1 : lines) * IMPRINT.lineHeight + IMPRINT.rowMarginTop

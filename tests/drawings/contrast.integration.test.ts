@@ -57,23 +57,20 @@ describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
     ['print', 'paper'],
     ['light', 'field'],
     ['dark', 'field'],
-  ] as const)(
-    'has a contrast of 4.5:1 for every hue on every surface: %s, on %s',
-    async (scheme, background) => {
-      const tokens = resolveTheme(theme)[scheme]
-      const style = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
-      const page = await browser.newPage()
-      const body = `<body class="on-${background}">${DRAWINGS.join('')}</body>`
-      await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${body}</html>`)
-      await page.addStyleTag({ path: 'src/styles/tokens.css' })
-      await page.addStyleTag({ path: 'src/styles/drawing.css' })
+  ] as const)('has a contrast of 4.5:1 for every hue on every surface: %s, on %s', async (scheme, background) => {
+    const tokens = resolveTheme(theme)[scheme]
+    const style = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
+    const page = await browser.newPage()
+    const body = `<body class="on-${background}">${DRAWINGS.join('')}</body>`
+    await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${body}</html>`)
+    await page.addStyleTag({ path: 'src/styles/tokens.css' })
+    await page.addStyleTag({ path: 'src/styles/drawing.css' })
 
-      const colours = await page.evaluate(readColours, tokens[background]!)
-      await page.close()
-      expect(colours).toHaveLength(STACKS.length * ALL_HUES.length)
-      expect(
-        colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5).map(({ name }) => name),
-      ).toEqual([])
-    },
-  )
+    const colours = await page.evaluate(readColours, tokens[background]!)
+    await page.close()
+    expect(colours).toHaveLength(STACKS.length * ALL_HUES.length)
+    expect(colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5).map(({ name }) => name)).toEqual(
+      [],
+    )
+  })
 })

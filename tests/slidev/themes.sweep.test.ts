@@ -67,14 +67,14 @@ describe('theme colours', () => {
   })
 
   it.each(THEME_NAMES)('%s pairs any accent with a contrast of another hue', name => {
-    const checkHues = (brand?: string): void => {
+    const checkHues = (brand: string | undefined): void => {
       for (const tokens of Object.values(resolveTheme(name, [brand]))) {
         const accent = toOklch(tokens['part-0']!)
         const degrees = (Math.acos(Math.cos(accent.h - toOklch(tokens.contrast!).h)) * 180) / Math.PI
         expect(accent.c < 0.05 || degrees > 60, `${brand}: ${degrees}`).toBe(true)
       }
     }
-    checkHues()
+    checkHues(undefined)
     fc.assert(fc.property(anyColour, checkHues), { seed: 1, numRuns: sampleRuns(400) })
   })
 

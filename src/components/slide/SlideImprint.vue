@@ -8,7 +8,7 @@ const { authors, date } = useByline()
 </script>
 
 <template>
-  <p v-if="authors.length > 0 || date || $frontmatter.affiliations || $frontmatter.credit" class="cover-imprint">
+  <p class="cover-imprint">
     <b v-if="authors.length > 0">
       <template v-for="(name, index) of authors" :key="index">
         {{ index > 0 ? ' ' : '' }}<span class="author">{{ index < authors.length - 1 ? `${name},` : name }}</span>

@@ -1,4 +1,4 @@
-import type { VNode } from 'vue'
+import type { VNode, VNodeArrayChildren } from 'vue'
 import { Fragment, h, isVNode } from 'vue'
 import { getChildren } from './vnodes.ts'
 
@@ -10,7 +10,7 @@ export function breakUrls(node: VNode): VNode {
   if (node.type === Fragment) return h(Fragment, getChildren(node).filter(isVNode).map(breakUrls))
   if (typeof node.type !== 'string') return node
 
-  const children = getChildren(node).flatMap(child => {
+  const children = getChildren(node).flatMap((child): VNodeArrayChildren => {
     if (typeof child !== 'string') return [isVNode(child) ? breakUrls(child) : child]
     return child.split(RE_URL_BREAK).flatMap((part, index) => (index > 0 ? [h('wbr'), part] : [part]))
   })

@@ -44,7 +44,12 @@ const ABOVE_DRAWING: CoverBox = {
   maxSubtitleLines: 2,
   hasImprintRow: true,
 }
-const ABOVE_AGENDA: CoverBox = { ...PLAIN, titleSizes: [88, 72, 56, 44, 38], subtitleSizes: [25, 22, 20] }
+const ABOVE_AGENDA: CoverBox = {
+  ...PLAIN,
+  titleSizes: [88, 72, 56, 44, 38],
+  subtitleSizes: [25, 22, 20],
+  hasImprintRow: true,
+}
 
 const AGENDA = { sizes: [25, 22, 20], lineHeight: 1.22, maxLines: 3, gap: 20, padding: 104, minItems: 3, maxItems: 5 }
 const BYLINE = { size: 20, lineHeight: 27, marginBottom: 20, width: 250, maxLines: 3 }

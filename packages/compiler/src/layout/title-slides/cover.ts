@@ -102,7 +102,7 @@ function fitCover({ title, props }: Slide, article: Article, box: CoverBox): Sli
   const subtitle = typeof props.subtitle === 'string' ? props.subtitle : ''
   const countSubtitleLines = (size: number) => (subtitle ? countTextLines(subtitle, size, box.width) : 0)
   for (const titleSize of box.titleSizes) {
-    const sizes = box.subtitleSizes.filter(size => size <= titleSize * 0.66)
+    const sizes = box.subtitleSizes.filter(size => size <= titleSize * 0.63)
     const textSize = sizes.find(size => countSubtitleLines(size) <= 2) ?? Math.min(...sizes)
     const lines = countSubtitleLines(textSize)
     const subtitleHeight = lines && lines * textSize * SUBTITLE.lineHeight + SUBTITLE.marginTop

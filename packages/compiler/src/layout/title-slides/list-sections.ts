@@ -84,5 +84,5 @@ export function listSections(slides: Slide[], sections: Section[], parents: stri
   // An introduction or a conclusion often lacks the number that the dividers have.
   const dividerCount = openings.filter(slide => getRole(slide) === 'divider').length
   const numbered = items.filter(({ title }) => RE_OWN_NUMBER.test(title))
-  return { items, isNumbered: items.length > 1 && numbered.length * 2 <= dividerCount }
+  return { items, isNumbered: items.length > 1 && numbered.length < 2 && numbered.length * 2 <= dividerCount }
 }

@@ -44,9 +44,15 @@ describe.each(sampleCases(files).map(file => [basename(file), file]))('%s', (nam
 
   it('loses no word, and keeps their order', () => {
     const { slides } = compile(source, { file: name })
-    const deck = listPlacedContent(slides)
-      .flat()
-      .flatMap(({ text }) => splitWords(text))
+    const named = new Set<string>()
+    const deck = listPlacedContent(slides).flatMap((entries, index) => {
+      // A heading without a slide appears in the footer of its first subsection.
+      const { section, title } = slides[index]!
+      const headings = section.filter(heading => !named.has(heading))
+      for (const heading of [...section, toPlainText(title)]) named.add(heading)
+
+      return [...headings, ...entries.map(({ text }) => text)].flatMap(text => splitWords(text))
+    })
     const article = getArticleWords(source, name)
     if (REORDERED.includes(name)) {
       const left = new Set(deck)

@@ -202,7 +202,10 @@ it('keeps a marked slide with a fragment whole, even if it opens a part', async 
     markdown('### Detail\n\nText.', slideType('subslide')),
   ]
   const { slides } = compile((await importCells(...part('One'), ...part('Two'))).text, { file: 'a.md' })
-  expect(slides.filter(({ id }) => id === 'one')).toMatchObject([{ props: { blockClicks: [1] } }])
+  expect(slides.filter(({ id }) => id === 'one')).toMatchObject([
+    { layout: 'section', body: [] },
+    { props: { blockClicks: [1] } },
+  ])
 })
 
 it('keeps a cell whole between a long introduction and a credit', async () => {

@@ -72,7 +72,7 @@ $$ (width)`,
 
 describe('a heading in a container', () => {
   const createArticle = (heading: string) =>
-    '# Bread\n\n## Knead\n\nTen minutes, see [hands](#wet-hands).\n\n::: callout\n' +
+    '# Bread\n\n## Knead\n\nTen minutes, see [hands](#wet-hands).\n\n::: tip\n' +
     `${heading}\n\nThey keep the dough off.\n:::\n\n## Rise\n\nAn hour.`
   const getTitles = (markdown: string, options = {}) =>
     compile(markdown, { file: 'a.md', ...options })

@@ -43,7 +43,7 @@ describe('a short talk', () => {
   const article = [
     '# Ponds\n',
     ...['Depth', 'Width', 'Fish'].map(name => createSection(name)),
-    '## Rarely\n',
+    '## Rarely\n\n<!-- slide: layout section -->\n',
     createSection('Ice', '###'),
     createSection('References'),
     createSection('Licence'),

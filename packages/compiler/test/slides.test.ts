@@ -61,7 +61,7 @@ describe('layouts', () => {
     expect(getLayouts('## A\n\n> said')).toEqual(['quote'])
     expect(getLayouts('## A\n\n- **Wrong** – this\n- **Right** – that')).toEqual(['comparison'])
     expect(getLayouts('## A\n\n- <https://a.io>\n- [b](https://b.io)\n- [c](https://c.io)')).toEqual(['links'])
-    expect(getLayouts('## A\n\n### B\n\ntext\n\n## C\n\ntext')).toEqual(['section', 'statement', 'statement'])
+    expect(getLayouts('## A\n\n### B\n\ntext\n\n## C\n\ntext')).toEqual(['statement', 'statement'])
     const createPart = (name: string) => `## ${name}\n\nshort intro\n\n### ${name}1\n\ntext\n\n`
     expect(getLayouts(createPart('A') + createPart('B'))).toEqual(['section', 'statement', 'section', 'statement'])
   })

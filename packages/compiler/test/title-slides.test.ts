@@ -46,13 +46,16 @@ describe('the cover', () => {
     ['no subsections', '## Jitter\n\nText.'],
     ['several parts', `## Jitter\n\n${'- An item that takes a good part of one line on the slide\n'.repeat(20)}`],
     ['a hidden first slide', '## Jitter\n\n<!-- slide: this, hide -->\n\n- One\n- Two\n\n### Full\n\nText.'],
-  ])('lists a chapter with %s, as the dividers do', (_, chapter) => {
+  ])('lists a chapter with %s, as the dividers do', (name, chapter) => {
     const { slides } = compileDeck(
       'title: T',
       `Intro.\n\n${createParts(['A'])}\n\n${chapter}\n\n${createParts(['B', 'C'])}`,
     )
     const sections = { items: ['A', 'Jitter', 'B', 'C'].map((title, index) => ({ title, number: index + 1 })) }
-    expect(slides.flatMap(({ props }) => props.sections ?? [])).toMatchObject([sections, sections, sections, sections])
+    const lists = slides.flatMap(({ props }) => props.sections ?? [])
+    // The cover and each divider. A heading whose own text is all left out has no slide.
+    const count = name.includes('badge') ? 4 : 5
+    expect(lists).toMatchObject(Array.from({ length: count }).fill(sections))
   })
 
   it("doesn't list the slides between dividers of their own level, or a hidden chapter", () => {

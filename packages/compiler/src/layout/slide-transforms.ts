@@ -7,6 +7,7 @@ import { resolveLinks } from './links/resolve-links.ts'
 import { assignRouteAliases } from './links/route-aliases.ts'
 import { showLinkAddresses } from './links/show-link-addresses.ts'
 import { selectShortVersion } from './selection/select-short-version.ts'
+import { addDividers } from './slides/add-dividers.ts'
 import { addDrawingCues } from './slides/captions.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
 import { finalizeSlides } from './slides/finalize-slides.ts'
@@ -34,6 +35,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   reserveFootnoteSpace,
   finalizeSlides,
   showLinkAddresses,
+  addDividers,
   applyLayouts,
   addFootnotes,
   addItemClicks,

@@ -4,7 +4,7 @@ import catalogs from './labels.json' with { type: 'json' }
 /** Text that the compiler adds to slides and notes. It reads no files, so all its languages share one catalogue. */
 const CATALOGS: Record<string, Partial<Record<LabelKey, string>>> = catalogs
 
-type LabelKey = keyof typeof catalogs.en
+export type LabelKey = keyof typeof catalogs.en
 type LabelParams = Record<string, string | number>
 
 const formats = new Map<string, IntlMessageFormat>()

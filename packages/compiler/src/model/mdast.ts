@@ -56,6 +56,13 @@ export interface IncludeOrigin {
   range?: { first: number; last: number }
 }
 
+/** A fenced div of a lesson, such as `::: challenge`. */
+export interface LessonDiv {
+  name: string
+  /** Its position among the file's divs. */
+  index: number
+}
+
 declare module 'mdast' {
   interface BlockContentMap {
     math: Math
@@ -93,6 +100,10 @@ declare module 'mdast' {
     rules?: LayoutRules
     /** The group of tabs or columns that a block is in, and the index of its pane. */
     side?: { group: number; at: number }
+    /** The lesson's divs around the block, outermost first. */
+    divs?: LessonDiv[]
+    /** The heading or label of its innermost div. */
+    isDivTitle?: boolean
     /** The includes that the node's content comes from, outermost first. */
     includes?: IncludeOrigin[]
     /** The IDs of its HTML anchors (`<a id="x"></a>`), so that links can be resolved to their slide. */
@@ -125,7 +136,7 @@ declare module 'mdast' {
     isTitle?: boolean
     /** The IDs of the headings on the page that became the cover. */
     coverIds?: string[]
-    /** The ID of the heading that this label was. */
+    /** The ID of the heading that this text was in an earlier release. */
     formerId?: string
     /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
     follows?: 'pause' | 'solution' | 'break'

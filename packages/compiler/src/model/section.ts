@@ -1,6 +1,7 @@
 import type { PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from './deck-config.ts'
 import type { PositionedDirective } from './directive.ts'
+import type { LessonDiv } from './mdast.ts'
 
 /** What directives set for one or more slides. */
 export interface SectionOptions {
@@ -33,6 +34,10 @@ export interface Section extends SectionOptions {
   isActivity?: boolean
   /** The ids of its subsections, if all are quizzes or exercises. */
   activityIds?: string[]
+  /** The lesson's divs around its heading. */
+  divs?: LessonDiv[]
+  /** Whether its chapter starts with a divider. If undefined, that depends only on its own content. */
+  hasDivider?: boolean
   firstLine: number
   lastLine: number
   /** It follows a `slide: break`. */

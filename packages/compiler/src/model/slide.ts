@@ -23,6 +23,8 @@ export interface Slide {
   id: string
   /** Ids of the sections merged into it. */
   mergedIds?: string[]
+  /** The chapters that it is in and that `addDividers` gives a divider, outermost first. */
+  chapterIds?: string[]
   /** Its route alias, unique in the deck. */
   alias: string
   /** Lines of the article that it comes from. `file` is set if that is the base article. */

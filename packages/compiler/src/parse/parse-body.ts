@@ -23,6 +23,7 @@ import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './r
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 import { assignPanes } from './tree-passes/assign-panes.ts'
 import { markEscapedHeadings, markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
+import { markLessonDivs } from './tree-passes/mark-lesson-divs.ts'
 import { removeLinePlaceholders } from './tree-passes/remove-line-placeholders.ts'
 import { unwrapBlockTables } from './tree-passes/unwrap-block-tables.ts'
 
@@ -57,6 +58,7 @@ const TREE_PASSES: TreePass[] = [
   assignPanes,
   markTableCaptions,
   markSolutions,
+  markLessonDivs,
   // Last, so that a note doesn't separate a table from its caption.
   insertSpeakerNotes,
 ]

@@ -20,7 +20,7 @@ import { isDecksetFile } from './speaker-notes/is-deck.ts'
 import { inferHeadings } from './tree-passes/infer-headings.ts'
 import { preserveVerse } from './tree-passes/preserve-verse.ts'
 
-type ArticlePass = (blocks: RootContent[], article: Article, rules: LayoutRules) => RootContent[]
+type ArticlePass = (blocks: RootContent[], article: Article, context: ReadContext) => RootContent[]
 
 /** These need the whole article, so they don't run on each included file or note. */
 const ARTICLE_PASSES: ArticlePass[] = [
@@ -87,10 +87,8 @@ export function readArticle(
     embeddedImages,
     citations,
   }
-  article.tree = {
-    ...tree,
-    children: ARTICLE_PASSES.reduce((blocks, pass) => pass(blocks, article, rules), tree.children),
-  }
+  const children = ARTICLE_PASSES.reduce((blocks, pass) => pass(blocks, article, context), tree.children)
+  article.tree = { ...tree, children }
 
   reportFrontmatterValues(article)
   reportUnclosedFences(article)

@@ -13,6 +13,7 @@ import { keepHeadingIds } from './keep-heading-ids.ts'
 import { numberFigures } from './number-figures.ts'
 import { resolveSpeakerNotes } from './resolve-speaker-notes.ts'
 import { skipTableOfContents } from './skip-table-of-contents.ts'
+import { titleLessonDivs } from './title-lesson-divs.ts'
 
 type NormalizeOptions = Omit<NormalizeContext, 'rules'> & { rules?: LayoutRules }
 
@@ -25,6 +26,7 @@ const ARTICLE_TRANSFORMS: readonly ArticleTransform[] = [
   numberFigures,
   keepHeadingIds,
   ...CONTENT_TRANSFORMS,
+  titleLessonDivs,
   resolveSpeakerNotes,
   // The offsets of key sentences are valid only once the text is final.
   resolveSentinels,

@@ -1,3 +1,4 @@
+import type { DeckEntry } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import GithubSlugger, { slug } from 'github-slugger'
@@ -29,18 +30,19 @@ export function findMovedSections(
   { sections, coverIds }: ArticleStructure,
   slides: Slide[],
   hidden: Slide['source'][],
+  bareHeadings: DeckEntry['bareHeadings'],
 ): Record<string, string> {
   const taken = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
-  const entries = sections.flatMap(({ id, level, blocks, firstLine, lastLine }, at) => {
-    // A heading above a quiz or an exercise was a divider in earlier releases.
-    const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity
+  const entries = sections.flatMap(({ id, level, blocks, hasChildren, firstLine, lastLine }, at) => {
+    // A heading with subsections was a divider in earlier releases.
+    const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity || (hasChildren && bareHeadings !== 'kicker')
     const name = slug(toRouteName(id))
     const isHidden = hidden.some(({ first, last }) => first <= lastLine && last >= firstLine)
     const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
     return target && hadSlide && !isHidden && !taken.has(id) && !taken.has(name) ? [[name, target.alias] as const] : []
   })
   const labels = slides.flatMap(slide =>
-    getSlideBlocks(slide).flatMap(({ data }) =>
+    [...getSlideBlocks(slide), ...slide.notes.filter(({ data }) => !data?.private)].flatMap(({ data }) =>
       data?.formerId && !taken.has(toRouteAlias(data.formerId))
         ? [[toRouteAlias(data.formerId), slide.alias] as const]
         : [],

@@ -168,6 +168,7 @@ function createSection(entry: OutlineEntry, articleTitle: string, article: Artic
     hasChildren: hasSubsections(entry),
     ...(isEmptied(entry, article) && { isEmptied: true }),
     ...(heading?.data?.isActivity && { isActivity: true }),
+    divs: heading?.data?.divs,
     firstLine: entry.firstLine,
     lastLine: getEndLine(blocks.at(-1) ?? heading!, article),
     config: {},

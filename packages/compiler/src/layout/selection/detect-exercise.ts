@@ -24,8 +24,13 @@ function startsWithLabel(node: RootContent): boolean {
   return RE_LABEL.test(toPlainText(label?.type === 'strong' ? label : node))
 }
 
+function isInChallenge({ data }: RootContent): boolean {
+  return data?.divs?.some(({ name }) => name === 'challenge' || name === 'discussion') ?? false
+}
+
 function hasExercise({ title, above, blocks }: Section): boolean {
-  return [...above, toPlainText(title)].some(heading => RE_HEADING.test(heading)) || blocks.some(startsWithLabel)
+  const hasHeading = [...above, toPlainText(title)].some(heading => RE_HEADING.test(heading))
+  return hasHeading || blocks.some(block => startsWithLabel(block) || isInChallenge(block))
 }
 
 /** An exercise isn't summarized, unless its author has prepared the slide with key sentences or a deck config. */

@@ -4,15 +4,14 @@ import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { PartStructure, SectionInput, SlideContext } from './create-slide.ts'
 import { findLinks, getBlockKind, isFurtherReading, isNotesOnly } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
-import { sortByOrder } from '../../model/slide.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { createParagraph, sortByOrder } from '../../model/slide.ts'
 import { mergeShellSessions } from '../../text/code/shell-sessions.ts'
 import { getRole } from '../layouts/registry.ts'
 import { normalizeBlocks } from '../sections/normalize-blocks.ts'
-import { selectLead } from '../selection/excerpts.ts'
-import { shortenDividerText } from '../selection/shorten-text.ts'
 import { skipEmptyBlocks, skipFinalLeadIn } from '../selection/skip-boilerplate.ts'
 import { buildContentSlides } from './build-content-slides.ts'
+import { buildDivider } from './build-divider.ts'
 import { attachDrawingCaptions, findCaptionList } from './captions.ts'
 import { createSlide, findIllustration, isIntroduction, resolveSectionConfig } from './create-slide.ts'
 
@@ -66,11 +65,26 @@ function buildOpenQuestion(blocks: RootContent[], { section, config }: SectionIn
   return isTextOnly ? [createSlide(section, config, { layout: 'question', notes: blocks }, section)] : undefined
 }
 
-function buildBareHeading(blocks: RootContent[], { section, config, context }: SectionInput): Slide[] | undefined {
+function buildBareHeading(blocks: RootContent[], input: SectionInput): Slide[] | undefined {
+  const { section, config, context } = input
   if (blocks.length > 0) return undefined
   if (section.activityIds || isLabelOnly(section, config, context) || isEmptySection(section, config)) return []
 
-  return [createSlide(section, config, { layout: 'section' }, section)]
+  if (section.hasDivider !== false || getRole(config) === 'divider')
+    return [createSlide(section, config, { layout: 'section' }, section)]
+
+  // The slides of its subsections name it.
+  return section.hasChildren ? [] : [createHeadingStatement(input)]
+}
+
+/** Shows an empty heading as text below the heading above it, so that it doesn't seem to start a chapter. */
+function createHeadingStatement({ section, config, structure }: SectionInput): Slide {
+  const part = {
+    title: [createText(section.above.at(-1) ?? structure.title)],
+    section: section.above.slice(0, -1),
+    body: [createParagraph(section.title)],
+  }
+  return createSlide(section, config, part, section)
 }
 
 /** A section without options or directives is omitted if it has nothing to show. */
@@ -99,33 +113,4 @@ function isLabelOnly(section: Section, config: SlideConfig, { deckConfig: deck }
  */
 function isEmptySection({ isEmptied, hasChildren, annotations }: Section, config: SlideConfig): boolean {
   return isEmptied === true && !hasChildren && annotations.length === 0 && Object.keys(config).length === 0
-}
-
-/** Whether a section's heading is at a level that divides the talk, and has subsections. */
-function canOpenPart({ hasChildren, level, activityIds }: Section, slideLevel: number): boolean {
-  return hasChildren && !activityIds && level > 0 && level <= slideLevel
-}
-
-function isShortIntroduction(blocks: RootContent[]): boolean {
-  return blocks.length <= 2 && blocks.every(block => getBlockKind(block) === 'prose')
-}
-
-/** A deck needs at least two parts: a single divider would only interrupt the talk. */
-export function hasParts(sections: Section[], slideLevel: number): boolean {
-  const candidates = sections.filter(section => canOpenPart(section, slideLevel))
-  return candidates.filter(({ blocks }) => isShortIntroduction(normalizeBlocks(blocks))).length > 1
-}
-
-/** Builds the slide of a section that opens a part of the talk, or that asks for a divider. */
-function buildDivider(blocks: RootContent[], input: SectionInput): Slide[] | undefined {
-  const { section, config, structure, context } = input
-  // A divider can't reveal text on a click.
-  const hasPause = blocks.slice(1).some(({ data }) => data?.follows === 'pause')
-  const opensPart =
-    structure.hasParts && canOpenPart(section, structure.slideLevel) && isShortIntroduction(blocks) && !hasPause
-  if (!opensPart && getRole(config) !== 'divider') return undefined
-
-  const { shown, notes } = selectLead(blocks, context)
-  const slide = createSlide(section, config, { layout: 'section', body: shown, notes }, section)
-  return [shortenDividerText(slide, context.language)]
 }

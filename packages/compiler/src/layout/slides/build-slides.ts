@@ -6,33 +6,47 @@ import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
 import { overlaps } from '../../model/slide.ts'
 import { reuseResult } from '../section-cache.ts'
+import { normalizeBlocks } from '../sections/normalize-blocks.ts'
+import { planDividers } from '../sections/plan-dividers.ts'
 import { applyExerciseDensity } from '../selection/detect-exercise.ts'
 import { applyActivityTitles, markActivityHeadings } from '../titles/activity-headings.ts'
+import { includeDivTitle, splitAtTitles } from '../titles/split-at-titles.ts'
+import { markChapters } from './add-dividers.ts'
 import { buildSlidesWithNotes } from './attach-speaker-notes.ts'
-import { buildSectionSlides, hasParts } from './build-section-slides.ts'
+import { hasParts, opensPart } from './build-divider.ts'
+import { buildSectionSlides } from './build-section-slides.ts'
 import { mergeSections } from './merge-on-request.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
 export function buildSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
   const { article, language } = context
-  const { slideLevel } = structure
+  const { title, slideLevel } = structure
 
   const sections = markActivityHeadings(structure.sections, context)
   const parts: PartStructure = {
+    title,
     slideLevel,
     hasParts: hasParts(sections, slideLevel),
     hasHeadings: sections.some(({ level }) => level > 0),
   }
 
-  function buildOrReuse(section: Section): Slide[] {
-    return reuseSectionSlides(section, context, parts, own =>
-      buildSectionSlides(section, parts, applyExerciseDensity(section, own)),
-    )
+  function isDivider(section: Section): boolean {
+    const blocks = section.hasChildren ? normalizeBlocks(section.blocks) : undefined
+    return blocks !== undefined && (blocks.length === 0 || opensPart(section, blocks, parts))
   }
 
-  const slides = buildSlidesWithNotes(sections, language, buildOrReuse)
+  function buildOrReuse(section: Section): Slide[] {
+    const slides = reuseSectionSlides(section, context, parts, own =>
+      buildSectionSlides(section, parts, applyExerciseDensity(section, own)),
+    )
+    return includeDivTitle(slides, section, context)
+  }
+
+  const planned = planDividers(sections, context, isDivider)
+  const slides = buildSlidesWithNotes(splitAtTitles(planned, title, context), language, buildOrReuse)
   const titled = applyActivityTitles(slides, sections, language)
-  return mergeSections(titled, structure.sections, { language, report: article.report })
+  const merged = mergeSections(titled, structure.sections, { language, report: article.report })
+  return markChapters(merged, planned)
 }
 
 /**

@@ -79,7 +79,7 @@ export function createSlide(section: Section, config: SlideConfig, part: Partial
 }
 
 /** What a section's slides need to know about the other sections. */
-export interface PartStructure extends Pick<ArticleStructure, 'slideLevel'> {
+export interface PartStructure extends Pick<ArticleStructure, 'title' | 'slideLevel'> {
   /** The headings divide the talk into parts. */
   hasParts: boolean
   hasHeadings: boolean

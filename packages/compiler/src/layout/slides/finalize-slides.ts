@@ -9,17 +9,20 @@ import { fitWithPinnedText } from '../fit/keep-pinned-text.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 import { trimToDuration } from '../selection/trim-to-duration.ts'
 import { numberParts } from '../titles/number-parts.ts'
+import { addDividers } from './add-dividers.ts'
 import { applySlideDirectives, removeExcludedSlides } from './single-slide-directives.ts'
 import { getTotalMinutes } from './timing.ts'
 
 /** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */
-export function finalizeSlides(fitted: Slide[], { article, language, report, options }: TransformContext): Slide[] {
+export function finalizeSlides(fitted: Slide[], transformContext: TransformContext): Slide[] {
+  const { article, language, report, options } = transformContext
   const { slideDirectives } = article
   const context: FitContext = { language, report, slideDirectives }
+  const estimateMinutes = (slides: Slide[]) =>
+    getTotalMinutes(addDividers(removeExcludedSlides(slides), transformContext))
+
   const numbered = numberParts(
-    options.minutes === undefined
-      ? fitted
-      : trimToDuration(fitted, options.minutes, some => getTotalMinutes(removeExcludedSlides(some)), report),
+    options.minutes === undefined ? fitted : trimToDuration(fitted, options.minutes, estimateMinutes, report),
   )
   if (slideDirectives.length === 0) return numbered.map(finalizeSlide)
   // A longer title leaves less room, so the slide is fitted again.

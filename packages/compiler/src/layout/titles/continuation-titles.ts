@@ -1,4 +1,5 @@
 import type { Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
@@ -26,10 +27,14 @@ export function assignContinuationTitles(slides: Slide[], language: string, isFi
   function retitleAt(slide: Slide, i: number): Slide {
     if (i === 0) return (isFirstContinuation && keepIfTitleFits(deriveSlideTitle(slide))) || slide
     if (slide.id !== slides[0]!.id) return slide
-    const { ask, notes, minutes, ...config } = slide.config
-    const later = { ...slide, config: minutes === undefined ? config : { ...config, minutes: 0 } }
+    const later = { ...slide, config: toContinuationConfig(slide.config) }
     return keepIfTitleFits(deriveSlideTitle(later)) ?? later
   }
+}
+
+/** A section's question, notes and minutes belong to its first slide. */
+export function toContinuationConfig({ ask, notes, minutes, ...config }: SlideConfig): SlideConfig {
+  return minutes === undefined ? config : { ...config, minutes: 0 }
 }
 
 /** Whether two slides show parts of the same diagram. */

@@ -13,7 +13,7 @@ export function createHeadmatter(
   configured?: Headmatter,
 ): Headmatter {
   const { article, language, structure, hidden, options } = context
-  const moved = options.short ? {} : findMovedSections(structure, slides, hidden)
+  const moved = options.short ? {} : findMovedSections(structure, slides, hidden, options.deckConfig?.bareHeadings)
 
   return {
     ...createDefaults(article.meta, language),

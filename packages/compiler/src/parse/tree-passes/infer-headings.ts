@@ -1,9 +1,19 @@
 import type { Heading, Paragraph, RootContent, Text } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import type { ReadContext } from '../context.ts'
+import { slug } from 'github-slugger'
+import { toPlainText, withData } from '../../model/nodes.ts'
+import { countWords } from '../../text/prose/terms.ts'
 
 const MAX_HEADING_LENGTH = 60
 const RE_SENTENCE = /[.!:;,…。！：][\])"'”»]?$/u
+
+/** Such a directive applies from heading to heading, so the headings decide what is private. */
+const RE_HIDES_SECTION = /<!--\s*slides?\s*:(?!\s*(?:this|hide[ -](?:start|end))\b)[^>]*\b(?:hide|skip|text)\b/i
+/** A longer line above a lowercase word is the start of that sentence. */
+const MAX_WORDS_ABOVE_LOWERCASE = 3
+
+type BlockTest = (block: RootContent) => boolean
 
 function isHeadingText(line: string): boolean {
   return (
@@ -71,9 +81,10 @@ function toHeading(line: Paragraph, depth: Heading['depth']): Heading {
 }
 
 /** If the title is the only heading, as in many Word files, two or more bold lines become section headings. */
-function inferBoldHeadings(blocks: RootContent[]): RootContent[] {
+function inferBoldHeadings(blocks: RootContent[], isText: BlockTest): RootContent[] {
   const next = mapNextBlocks(blocks)
-  const isHeading = (block: RootContent): block is Paragraph => isBold(block) && canFollowHeading(next.get(block))
+  const isHeading = (block: RootContent): block is Paragraph =>
+    isBold(block) && !isText(block) && canFollowHeading(next.get(block))
   const count = blocks.filter(isHeading).length
   return count < 2 ? blocks : blocks.map(block => (isHeading(block) ? toHeading(block, 2) : block))
 }
@@ -82,13 +93,44 @@ function inferBoldHeadings(blocks: RootContent[]): RootContent[] {
  * Infers headings for text without Markdown headings, from short plain or bold lines above other content. Such a line
  * at the very start is the title.
  */
-export function inferHeadings(input: RootContent[], { meta }: Article): RootContent[] {
+export function inferHeadings(blocks: RootContent[], article: Article, context: ReadContext): RootContent[] {
+  const released = convertLines(blocks, article, () => false)
+  if (released === blocks || !context.rules.usesV09Layout || RE_HIDES_SECTION.test(article.text)) return released
+
+  const headings = released.filter(({ type }) => type === 'heading')
+  const ids = new Map(headings.map(heading => [heading.position?.start.offset, slug(toPlainText(heading))]))
+  const findId = (block: RootContent) => ids.get(block.position?.start.offset)
+  const next = mapNextBlocks(blocks)
+
+  function isText(block: RootContent): boolean {
+    if (context.configuredIds.has(findId(block) ?? '')) return false
+
+    const isLoneLeadIn = headings.length === 1 && /[?？]$/.test(toPlainText(block)) && next.get(block)?.type === 'list'
+    return block.data?.divs !== undefined || isLoneLeadIn || isWrappedSentence(block)
+  }
+
+  return convertLines(blocks, article, isText).map(block =>
+    block.type === 'paragraph' && findId(block) ? withData(block, { formerId: findId(block) }) : block,
+  )
+}
+
+/** Whether a paragraph's first sentence goes on in its second line. */
+function isWrappedSentence(block: RootContent): boolean {
+  const [first] = block.type === 'paragraph' ? block.children : []
+  const [line = '', next = ''] = first?.type === 'text' ? first.value.split('\n') : []
+  return /^\p{Ll}/u.test(next) && countWords(line) > MAX_WORDS_ABOVE_LOWERCASE
+}
+
+/** Converts the lines that look like headings, except in the blocks that are known to be text. */
+function convertLines(input: RootContent[], { meta }: Article, isText: BlockTest): RootContent[] {
   const headings = input.filter(({ type }) => type === 'heading') as Heading[]
-  if (headings.length === 1 && headings[0]!.depth === 1) return inferBoldHeadings(input)
+  if (headings.length === 1 && headings[0]!.depth === 1) return inferBoldHeadings(input, isText)
   if (headings.length > 0) return input
 
   const below = mapNextBlocks(input)
-  const blocks = input.flatMap(block => splitFirstLine(unwrapNumberedHeading(block, below.get(block))))
+  const blocks = input.flatMap(block =>
+    isText(block) ? [block] : splitFirstLine(unwrapNumberedHeading(block, below.get(block))),
+  )
   const next = mapNextBlocks(blocks)
   const contentBlocks = [...next.keys()]
   const isAboveText = (block: RootContent | undefined) => isHeadingCandidate(block) && canFollowHeading(next.get(block))
@@ -112,7 +154,9 @@ export function inferHeadings(input: RootContent[], { meta }: Article): RootCont
       return isAboveText(block) ? [[block, parts.has(contentBlocks[at - 1]!) ? 3 : 2]] : []
     }),
   )
-  return blocks.map(block => (depths.has(block) ? toHeading(block as Paragraph, depths.get(block)!) : block))
+  return blocks.map(block =>
+    depths.has(block) && !isText(block) ? toHeading(block as Paragraph, depths.get(block)!) : block,
+  )
 }
 
 /** Whether a line is a formula typed without TeX: `CO₂ + H₂O → H₂CO₃`, `a = 4 + 2n`. */

@@ -1,6 +1,6 @@
 import type { Blockquote, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
+import type { ReadContext } from '../context.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { hasNode } from '../../model/tree.ts'
 
@@ -39,7 +39,7 @@ function isVerse(lines: string[], lineWidth: number): boolean {
 }
 
 /** Preserves the line breaks of poems by turning each stanza into a blockquote. */
-export function preserveVerse(blocks: RootContent[], { text }: Article, rules: LayoutRules): RootContent[] {
+export function preserveVerse(blocks: RootContent[], { text }: Article, { rules }: ReadContext): RootContent[] {
   const lineWidth = Math.max(DEFAULT_LINE_WIDTH, ...text.split('\n').map(({ length }) => length))
 
   return blocks.map(block => {

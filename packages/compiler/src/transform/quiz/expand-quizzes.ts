@@ -1,8 +1,9 @@
 import type { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
+import { slug } from 'github-slugger'
 import { isLabel, isText } from '../../model/blocks.ts'
-import { createText, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { createText, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
 import { markAsAnswer } from '../../parse/speaker-notes/note-nodes.ts'
@@ -46,6 +47,8 @@ export function expandQuizzes(article: Article): Article {
     if (block.type === 'heading') {
       ;[parentHeading, isAfterQuiz, depth] = [block, false, block.depth]
       blocks.push(block)
+    } else if (group?.length === 3 && isSolutionHeading(children[at + 2]!, block)) {
+      blocks.push(withData(block, { formerId: slug(toPlainText(block)) }))
     } else if (group) {
       for (const { prompt, options, answer } of group.questions) {
         addDirective(prompt, { layout: 'question' })
@@ -137,6 +140,12 @@ export function parseQuiz(
     options,
     ...(hasAnswerItem ? [...answer, ...after.filter(block => !answers.includes(block))] : after),
   ]
+}
+
+/** The heading of a `::: solution` has no answer itself, and the question belongs to its challenge. */
+function isSolutionHeading(block: RootContent, prompt: RootContent): boolean {
+  const isNested = (block.data?.divs?.length ?? 0) > (prompt.data?.divs?.length ?? 0)
+  return isNested && block.type === 'paragraph' && block.children.slice(1).every(({ type }) => type === 'html')
 }
 
 /** Whether a block after the choices gives the answer or its explanation. */

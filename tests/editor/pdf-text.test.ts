@@ -29,10 +29,11 @@ it('edits slides of text that was copied from a PDF', () => {
   expect(deck.slides.map(({ frontmatter: { title } }) => title).slice(0, -1)).toEqual([
     'Tea Through the Ages',
     'A discovery in China',
+    'A discovery in China',
     'Tea comes to Europe',
     'Tea today',
   ])
-  const outcomes = [1, 2, 3].flatMap(at => {
+  const outcomes = [1, 2, 3, 4].flatMap(at => {
     const actions = getSlideActions(text, deck, at)!
     return [
       actions.setTitle('Leaves'),

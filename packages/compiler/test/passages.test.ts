@@ -133,3 +133,10 @@ it('keeps a list item that ends with a colon above the code below its list', () 
 it('gives text no slide of its own below slide: picture alone', () => {
   expect(getTexts(`<!-- slide: picture alone -->\n\n${FILLER} ${FILLER}\n\n![Beds](a.png)`)).toEqual(['Beds'])
 })
+
+it('lets slide: this 2 target the second slide of a paragraph', () => {
+  const source = `## Beds\n\n<!-- slide: this 2, title Later -->\n\n${FILLER} ${FILLER}`
+  const { slides, warnings, notices } = compile(source, { file: 'a.md', language: 'en' })
+  expect(slides.slice(1, -1).map(({ title }) => toPlainText(title))).toEqual(['Beds', 'Later'])
+  expect([...warnings, ...notices]).toEqual([])
+})

@@ -98,9 +98,16 @@ export function getPositions(blocks: RootContent[]): Position[] {
     .flatMap(({ position, data }) => (position && !data?.footnote && !data?.isSpeakerNote ? [position] : []))
 }
 
-/** Splits a slide into one slide per body. The first keeps the notes. */
+/** Splits a slide into one slide per body. The first keeps the notes, except those after the start of a passage's part. */
 export function splitSlide(slide: Slide, bodies: RootContent[][]): Slide[] {
   const above = getLineOffsetOfBody(slide)
+  const starts = bodies.map(([first]) => (first?.data?.passage === undefined ? Infinity : (first.data.order ?? 0)))
+  const findPart = ({ data }: RootContent) =>
+    Math.max(
+      0,
+      starts.findLastIndex(start => start < (data?.order ?? 0)),
+    )
+
   return bodies.map((body, i): Slide => {
     const positions = getPositions(body)
     const source =
@@ -110,7 +117,7 @@ export function splitSlide(slide: Slide, bodies: RootContent[][]): Slide[] {
             last: Math.max(...positions.map(({ end }) => end.line)) + above,
           }
         : slide.source
-    return { ...slide, body, source, notes: i === 0 ? slide.notes : [] }
+    return { ...slide, body, source, notes: slide.notes.filter(note => findPart(note) === i) }
   })
 }
 

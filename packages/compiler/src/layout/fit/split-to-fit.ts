@@ -32,9 +32,21 @@ export function splitToFit(slides: Slide[], { article, language, report }: Trans
 
   const shortened = slides.map(slide => reuseFit('caption', shortenCaption, slide, context))
   const keyed = shortened.map(slide => ({ ...slide, originalKey: getPartKey(slide) }))
+  const fitted: Slide[] = []
 
-  return disambiguateTitles(keyed, hasShortTitle).flatMap(slide => {
+  for (const slide of disambiguateTitles(keyed, hasShortTitle)) {
     const parts = reuseFit('fit', fitAsParts, slide, context)
-    return parts.map((part, at) => ({ ...part, split: { nth: at + 1, line: parts[0]!.source.first } }))
-  })
+    const previous = fitted.at(-1)
+    const continued = previous && continuesParagraph(previous, slide) ? previous.split : undefined
+    const { nth, line } = continued ?? { nth: 0, line: parts[0]!.source.first }
+    for (const [index, part] of parts.entries()) fitted.push({ ...part, split: { nth: nth + index + 1, line } })
+  }
+
+  return fitted
+}
+
+/** No directive fits inside a paragraph, so `slide: this 2` must be able to target its second slide. */
+function continuesParagraph(previous: Slide, { id, body: [first] }: Slide): boolean {
+  if (previous.id !== id || first?.data?.passage === undefined || first.type !== 'paragraph') return false
+  return previous.body.some(({ position }) => position?.start.offset === first.position?.start.offset)
 }

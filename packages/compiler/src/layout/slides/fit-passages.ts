@@ -22,15 +22,10 @@ const MAX_DENSE_WORDS = 40
 /** What stays above a figure when the rest of its text gets a slide. */
 const IDEAL_CAPTION_WORDS = 20
 
-/** Gives each body a slide, with the notes that follow its start. */
-function splitWithNotes(slide: Slide, first: RootContent[], second: RootContent[]): Slide[] {
-  const start = second[0]!.data?.order ?? 0
-  const isLater = (note: RootContent) => (note.data?.order ?? 0) > start
-
-  return splitSlide(slide, [first, second]).map((part, index) => {
-    const own = { ...part, props: {}, notes: slide.notes.filter(note => isLater(note) === index > 0) }
-    return slide.listKey ? own : placeBlocks(own, part.body)
-  })
+/** The slides of a list's named item keep their layout. */
+function splitInTwo(slide: Slide, first: RootContent[], second: RootContent[]): Slide[] {
+  const parts = splitSlide({ ...slide, props: {} }, [first, second])
+  return slide.listKey ? parts : parts.map(part => placeBlocks(part, part.body))
 }
 
 /** Counts the slides that the fitter needs for a figure and its text. Infinite if there is too much text. */
@@ -56,7 +51,7 @@ function splitText(slide: Slide, paragraphs: Paragraph[], language: string): Sli
   if (countBlockWords(paragraphs) <= MAX_PASSAGE_SLIDE_WORDS) return undefined
 
   const found = findTextBreak(paragraphs, countLaterHalf, language)
-  return found && splitWithNotes(slide, found.before, found.after)
+  return found && splitInTwo(slide, found.before, found.after)
 }
 
 /** Moves text off a figure's slide if there is too much of it, or if it would split the figure. */
@@ -70,17 +65,17 @@ function splitOffText(slide: Slide, blocks: RootContent[], language: string): Sl
   const inCaption = findTextBreak(caption, countWordsAfterCaption, language)
   if (inCaption) {
     const withFigure = [...lead.slice(0, -1), ...inCaption.before, ...figures]
-    return splitWithNotes(slide, withFigure, [...inCaption.after, ...closing])
+    return splitInTwo(slide, withFigure, [...inCaption.after, ...closing])
   }
 
   const withShorterLead = listLeadBreaks(lead, language)
-    .map(({ before, after }) => splitWithNotes(slide, before, [...after, ...figures, ...closing]))
+    .map(({ before, after }) => splitInTwo(slide, before, [...after, ...figures, ...closing]))
     .find(([, rest]) => countParts(rest!, language) < parts)
   if (withShorterLead || closing.length === 0) return withShorterLead
 
   // A figure with no text above it keeps the start of the text below.
   const found = lead.length === 0 ? findTextBreak(closing, countWordsAfterCaption, language) : undefined
-  return splitWithNotes(slide, [...lead, ...figures, ...(found?.before ?? [])], found?.after ?? closing)
+  return splitInTwo(slide, [...lead, ...figures, ...(found?.before ?? [])], found?.after ?? closing)
 }
 
 /** Those that leave the most text with the figure come first. A lead-in or a caption always stays. */
@@ -132,13 +127,13 @@ function joinResult(code: Slide, result: Slide, language: string): Slide[] | und
   if (whole) return [whole]
 
   const { lead, figures, closing } = parseContent(blocks)
-  const [cell = joined, ...after] = closing.length > 0 ? splitWithNotes(joined, [...lead, ...figures], closing) : []
+  const [cell = joined, ...after] = closing.length > 0 ? splitInTwo(joined, [...lead, ...figures], closing) : []
   const withLead = closing.length > 0 && keepTogether(cell, [...lead, ...figures], language)
   if (withLead) return [withLead, ...after]
 
   for (const found of listLeadBreaks(lead, language)) {
     const rest = [...found.after, ...figures]
-    const [before, shorter] = splitWithNotes(cell, found.before, rest)
+    const [before, shorter] = splitInTwo(cell, found.before, rest)
     const together = keepTogether(shorter!, rest, language)
     if (together) return [before!, together, ...after]
   }

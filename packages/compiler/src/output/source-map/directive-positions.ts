@@ -109,10 +109,11 @@ function isContinuation({ split }: Slide): boolean {
   return split !== undefined && split.nth > 1
 }
 
-/** Whether an earlier slide starts on the same line, and so would get a directive there. */
+/** Whether an earlier slide has the line on which this one starts, and so would get a directive there. */
 function sharesFirstLine(slide: Slide, previous: Slide | undefined): boolean {
   const line = slide.source.first
   if (isContinuation(slide) && slide.split?.line === line) return true
+  if (isContinuation(slide) && slide.body[0]?.type === 'paragraph' && line <= (previous?.source.last ?? 0)) return true
   return previous !== undefined && getRole(previous) !== 'cover' && previous.source.first === line
 }
 

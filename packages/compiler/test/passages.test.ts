@@ -140,3 +140,28 @@ it('lets slide: this 2 target the second slide of a paragraph', () => {
   expect(slides.slice(1, -1).map(({ title }) => toPlainText(title))).toEqual(['Beds', 'Later'])
   expect([...warnings, ...notices]).toEqual([])
 })
+
+describe('slide: this, hide only', () => {
+  it('hides the rest of a paragraph whose opening was alone on the hidden slide', () => {
+    const code = createFence(
+      'js',
+      Array.from({ length: 9 }, (_, row) => `run(${row})`),
+    )
+    const secret = [19, 17, 12, 22, 5].map((words, id) => createSentence(id, 'Secret', words)).join(' ')
+    const source = `# T\n\n## Beds\n\n${code}\n\n<!-- slide: this, hide only -->\n\n${secret}\n\n${createSentence(9)}`
+    const { text } = compile(source, { file: 'a.md', language: 'en' })
+    expect(text).not.toContain('Secret')
+    expect(text).toContain('run(8)')
+  })
+
+  it('gets no warning if only an earlier release had the slide that it names', () => {
+    const write = (count: number, id: number) => `The bed${id} ${'water the long beds '.repeat(count)}now.`
+    const lead = [5, 2, 2, 2].map(write).join(' ')
+    const list = [1, 5, 1, 1, 4, 3, 3, 1, 1].map((count, id) => `- ${write(count, 10 + id)}`).join('\n')
+    const closing = `This ${[4, 1, 2, 3].map(write).join(' ')}`
+    const source = `---\ndensity: reading\n---\n# T\n\n## Beds\n\n<!-- slide: this 2, hide only -->\n\n${lead}\n\n${list}\n\n${closing}`
+    const { text, warnings } = compile(source, { file: 'a.md', language: 'en' })
+    expect(text).not.toContain('bed18')
+    expect(warnings).toEqual([])
+  })
+})

@@ -54,7 +54,10 @@ function findMovedExtents(slides: Slide[], previous: HidingResult): HiddenExtent
   })
 }
 
-/** A placeholder is only in the notes, so its image can get a new slide inside the lines of one that is still hidden. */
+/**
+ * What a hidden slide had only in its notes, such as a placeholder's image or the rest of a paragraph, can get a new slide
+ * while the hidden one stays the same.
+ */
 export function coverNewSlides(slides: Slide[], previous: HidingResult): HidingResult {
   const known = new Set(previous.slides.map(getFingerprint))
   const added = slides.filter(slide => !known.has(getFingerprint(slide)) && !findHideDirective(slide))

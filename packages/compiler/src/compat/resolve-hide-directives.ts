@@ -84,7 +84,7 @@ export function resolveHideDirectives(
   }
 
   function apply(slides: Slide[], article: Article): HidingResult {
-    const result = hideSlides(slides, hasRemoteImages ? coverNewSlides(slides, previous) : previous, article)
+    const result = hideSlides(slides, coverNewSlides(slides, previous), article)
     reportHiddenSlides(result, article)
     return result
   }

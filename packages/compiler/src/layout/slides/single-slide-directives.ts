@@ -85,12 +85,12 @@ export function markHiddenSlides(
     ...slides.filter(findHideDirective).map(({ source }) => source),
   )
 
-  const applied = new Set([
-    ...slides.flatMap(slide => slide.directives ?? []),
-    ...extents.map(extent => extent.directive),
-  ])
+  // An extent has the directive as an earlier release read it, which is another object.
+  const applied = new Set(slides.flatMap(slide => slide.directives ?? []))
+  const hidingLines = new Set(extents.map(({ directive }) => directive.line))
   for (const directive of article.slideDirectives) {
-    if (!applied.has(directive)) reportUnmatched(directive, report)
+    const isApplied = applied.has(directive) || (directive.hide && hidingLines.has(directive.line))
+    if (!isApplied) reportUnmatched(directive, report)
   }
 
   return slides

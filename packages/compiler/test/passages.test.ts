@@ -165,3 +165,16 @@ describe('slide: this, hide only', () => {
     expect(warnings).toEqual([])
   })
 })
+
+it('shows the paragraph before a pause, which the revealed text builds on', () => {
+  const question = [20, 21, 22].map(id => createSentence(id, 'Visitors')).join(' ')
+  const texts = getTexts(`${FILLER}\n\n${question}\n\n<!-- slide: pause -->\n\nThis keeps the soil cool.`)
+  expect(texts.join(' ')).toMatch(/S20.*S22.*This keeps/)
+})
+
+it.each([2, 3, 4])('keeps or drops all slides of a passage to fit %i minutes', minutes => {
+  const limit = [20, 21, 22].map(id => createSentence(id, id === 20 ? 'However,' : 'Gardeners')).join(' ')
+  const source = `# T\n\n## Beds\n\n${FILLER}\n\n${limit}\n\n## Pots\n\nPots dry out.\n\n## Paths\n\nPaths need gravel.`
+  const shown = compile(source, { file: 'a.md', language: 'en', minutes }).slides.map(getText).join(' ')
+  expect(shown.includes('However')).toBe(shown.includes('S10'))
+})

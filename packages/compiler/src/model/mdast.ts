@@ -140,6 +140,8 @@ declare module 'mdast' {
     formerId?: string
     /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
     follows?: 'pause' | 'solution' | 'break'
+    /** The last block before a pause, which the revealed text answers or builds on. */
+    precedesPause?: boolean
     /** Appears on a click, together with the blocks after it. */
     startsClick?: boolean
     /** The text that followed the next images in their paragraph. */

@@ -73,6 +73,10 @@ export function createParagraph(children: PhrasingContent[], from?: RootContent,
   return inheritRules<Paragraph>({ type: 'paragraph', children, position: from?.position, data }, from)
 }
 
+export function listPassageIds(slide: Slide): number[] {
+  return [...new Set(getSlideBlocks(slide).flatMap(({ data }) => data?.passage ?? []))]
+}
+
 export function overlaps(a: Slide['source'], b: Slide['source']): boolean {
   return a.first <= b.last && b.first <= a.last
 }

@@ -103,6 +103,10 @@ function pickBest(passages: Passage[], weights: TermWeights, slides: number, ope
   return picked
 }
 
+function isRequested(passage: Passage, context: SlideContext): boolean {
+  return passage.some(block => block.data?.precedesPause || isMarked(block, context))
+}
+
 /** Every figure, what the author marked, and the best of the other text. */
 function pickPassages(passages: Passage[], weights: TermWeights, context: SlideContext): Set<Passage> {
   const picked = new Set(passages.filter(passage => !isText(passage)))
@@ -118,7 +122,7 @@ function pickPassages(passages: Passage[], weights: TermWeights, context: SlideC
 
   // Marks come last, so that marking one paragraph never changes what is shown of another.
   for (const passage of passages) {
-    if (passage.some(block => isMarked(block, context))) picked.add(passage)
+    if (isRequested(passage, context)) picked.add(passage)
   }
   return picked
 }
@@ -180,8 +184,7 @@ export function selectPassages(
 
   const passages = joinShortPassages(grouped, COMFORTABLE_WORDS)
   const picked = pickPassages(passages, weights, context)
-  const isTooLong = (passage: Passage) =>
-    countBlockWords(passage) > MAX_TEXT_WORDS && !passage.some(block => isMarked(block, context))
+  const isTooLong = (passage: Passage) => countBlockWords(passage) > MAX_TEXT_WORDS && !isRequested(passage, context)
 
   return passages
     .filter(passage => picked.has(passage))

@@ -3,7 +3,7 @@ import type { Reporter } from '../../model/diagnostics.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph } from '../../model/slide.ts'
+import { createParagraph, listPassageIds } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { isInAppendix } from '../slides/timing.ts'
@@ -26,11 +26,12 @@ export function trimToDuration(
   report: Reporter,
 ): Slide[] {
   const ratings = rateSlides(slides)
-  const order = slides
-    .map((slide, at) => ({ at, worth: isInAppendix(slides, at) ? Infinity : getPriority(slide, ratings[at] ?? 0) }))
+  const getWorth = (at: number) => (isInAppendix(slides, at) ? Infinity : getPriority(slides[at]!, ratings[at] ?? 0))
+  const order = groupByPassage(slides)
+    .map(indexes => ({ indexes, worth: Math.max(...indexes.map(getWorth)) }))
     .filter(({ worth }) => worth < Infinity)
-    .toSorted((a, b) => a.worth - b.worth || b.at - a.at)
-    .map(({ at }) => at)
+    .toSorted((a, b) => a.worth - b.worth || b.indexes[0]! - a.indexes[0]!)
+    .map(({ indexes }) => indexes)
   const isEmptied = (at: number, dropped: Set<number>) => {
     const depth = slides[at]!.section.length
     const next = slides.findIndex(
@@ -40,7 +41,7 @@ export function trimToDuration(
     return sectionSlides.length > 0 && sectionSlides.every((_, i) => dropped.has(at + 1 + i))
   }
   const dropSlides = (count: number) => {
-    const dropped = new Set(order.slice(0, count))
+    const dropped = new Set(order.slice(0, count).flat())
     // Iterate backwards, because sections can be nested.
     for (let at = slides.length - 1; at >= 0; at--) {
       if (count > 0 && isEmptySectionSlide(slides[at]!) && !isPinned(slides[at]!) && isEmptied(at, dropped))
@@ -75,6 +76,24 @@ export function trimToDuration(
     report.notify(1, message, 'over-minutes')
   }
   return out
+}
+
+/** Groups the indexes of the slides that share a passage. The rest of a long list or code block can go on its own. */
+function groupByPassage(slides: Slide[]): number[][] {
+  const groups: number[][] = []
+  const byPassage = new Map<string, number[]>()
+
+  for (const [at, slide] of slides.entries()) {
+    const isRest = (slide.split?.nth ?? 1) > 1 && !slide.body.some(isProse)
+    const keys = isRest || slide.listKey ? [] : listPassageIds(slide).map(passage => `${slide.id} ${passage}`)
+    const group = keys.map(key => byPassage.get(key)).find(Boolean) ?? []
+
+    if (group.length === 0) groups.push(group)
+    group.push(at)
+    for (const key of keys) byPassage.set(key, group)
+  }
+
+  return groups
 }
 
 /** Whether the author configured the slide or it has a custom illustration. */

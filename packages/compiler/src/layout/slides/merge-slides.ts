@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
-import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
+import { getSlideBlocks, isIllustrated, listPassageIds } from '../../model/slide.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
@@ -40,10 +40,6 @@ export function mergeSlides(slides: Slide[]): Slide[] {
       return mergeIntoStack(a, b)
     return isUnbroken(a, b) ? mergeBesideImage(a, b) : undefined
   })
-}
-
-function listPassageIds(slide: Slide): number[] {
-  return [...new Set(getSlideBlocks(slide).flatMap(({ data }) => data?.passage ?? []))]
 }
 
 /** Finds the passages whose figures are on several slides, such as a query and a result that is too tall to join it. */

@@ -47,6 +47,11 @@ function splitIntoSteps(blocks: RootContent[]): Step[] {
   return steps
 }
 
+function markBeforePause(blocks: RootContent[]): RootContent[] {
+  const last = blocks.findLastIndex(block => !isNotesOnly(block))
+  return blocks.map((block, at) => (at === last ? withData(block, { precedesPause: true }) : block))
+}
+
 /**
  * Builds the slides of each step. A step joins the previous slide if it fits there and no `slide: this` directive
  * targets it.
@@ -58,8 +63,11 @@ export function buildSlidesWithPauses(
 ): Slide[] {
   const isTargeted = ({ source }: Slide) => directives.some(({ line }) => line >= source.first && line <= source.last)
   const slides: Slide[] = []
-  for (const step of splitIntoSteps(blocks)) {
-    const [first, ...rest] = buildSlides(step.blocks)
+  const steps = splitIntoSteps(blocks)
+  for (const [at, step] of steps.entries()) {
+    const [first, ...rest] = buildSlides(
+      steps[at + 1]?.follows === 'pause' ? markBeforePause(step.blocks) : step.blocks,
+    )
     if (!first) continue
     const last = slides.at(-1)
     const merged = last && step.follows === 'pause' && !isTargeted(first) && mergeAfterPause(last, first)

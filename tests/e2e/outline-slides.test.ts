@@ -28,8 +28,8 @@ function readStyle(locator: Locator, property: string, pseudo?: string): Promise
     })
 }
 
-async function writeOutline(folder: string): Promise<string> {
-  const slides = Object.entries(SLIDES).map(([title, body]) => `## ${title}\n<!-- from: none -->\n\n${body}\n`)
+async function writeOutline(folder: string, bodies: Record<string, string> = SLIDES): Promise<string> {
+  const slides = Object.entries(bodies).map(([title, body]) => `## ${title}\n<!-- from: none -->\n\n${body}\n`)
   const outline = join(folder, 'garden.outline.md')
 
   await writeFile(join(folder, 'label.svg'), LABEL)
@@ -62,5 +62,22 @@ it('fits and styles the slides of an outline', async () => {
       expect(await checkSlideGeometry(page, { root }), id).toEqual([])
       expect(await findLowContrast(page, root, ['light', 'dark']), id).toEqual([])
     }
+  })
+})
+
+it('keeps a closing table above the margin when its title has two lines', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'outline-slides-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const outline = await writeOutline(folder, {
+    'Sow': 'Sow early.',
+    'Water': 'Water often.',
+    'Pick the right plant for the garden': `${SLIDES['A choice']}\n\nhttps://example.org/plants`,
+  })
+  const { entry } = await compileArticle(outline, { outDir: join(folder, 'deck') })
+
+  await withPrintView({ entry, out: 'garden' }, async ({ page }) => {
+    await showPage(page, (await listPageIds(page)).at(-1)!)
+    const ending = page.locator('.takeaways:has(table)')
+    expect(await ending.evaluate(layout => layout.scrollHeight - layout.clientHeight)).toBe(0)
   })
 })

@@ -99,6 +99,18 @@ describe('the cover', () => {
     expect(notices).toMatchObject([{ code: 'text-shortened' }])
   })
 
+  it('keeps the image if the affiliations leave no room for it, and says so', () => {
+    const findImage = (url: string) => ({ url, width: 1200, height: 800 })
+    const authors = Array.from({ length: 8 }, (_, index) => `Ann Example ${index}`)
+    const institutes = Array.from({ length: 8 }, (_, index) => `Northfield College ${index}`)
+    const title = 'A rather long study of how common swifts choose their nesting sites in northern cities'
+    const frontmatter = `title: ${title}\ndescription: ${'word '.repeat(16)}\nimage: sea.jpg\nauthor: [${authors}]`
+    const { slides, notices } = compileDeck(`${frontmatter}\ninstitute: [${institutes}]`, 'Text.', { findImage })
+    expect(slides[0]!.props).toMatchObject({ coverImage: 'cropped', authors })
+    expect(slides[0]!.props.affiliations).toBeUndefined()
+    expect(notices).toMatchObject([{ code: 'text-shortened', message: expect.stringContaining('beside') }])
+  })
+
   it.each(['gone.jpg', 'https://example.org/a.jpg', 'false', '{ src: a.jpg }'])('ignores image: %s', image => {
     const { slides, warnings } = compileDeck(`title: T\nimage: ${image}`, 'Text.', {
       findImage: () => ({ problem: 'not found' }),

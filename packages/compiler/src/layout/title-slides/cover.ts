@@ -138,6 +138,18 @@ function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slid
   }
 }
 
+/** The author's image matters more than the affiliations that leave no room for it. */
+function replaceAffiliationsWithImage(cover: Slide, article: Article, findImage?: ImageLookup): Slide | undefined {
+  const { affiliations, ...props } = cover.props
+  const withImage = affiliations ? addImage({ ...cover, props }, article, findImage) : undefined
+  if (withImage) {
+    const message =
+      "the affiliations don't fit beside the cover's image. Shorten them or description:, or remove image:"
+    article.report.notify(1, message, 'text-shortened')
+  }
+  return withImage
+}
+
 function addAgenda(cover: Slide, article: Article, sections?: SectionList): Slide | undefined {
   const count = sections?.items.length ?? 0
   if (!sections || count < AGENDA.minItems || count > AGENDA.maxItems) return undefined
@@ -194,6 +206,7 @@ export function arrangeCover(input: Slide, article: Article, sections?: SectionL
   const cover = shortenCover(input, article)
   return (
     addImage(cover, article, findImage) ??
+    replaceAffiliationsWithImage(cover, article, findImage) ??
     addAgenda(cover, article, sections) ??
     withProps(cover, fitCover(cover, article, PLAIN) ?? { ...createTitleProps(cover.title, 32), subtitleSize: 20 })
   )

@@ -75,6 +75,11 @@ describe('the cover', () => {
     expect(getCover('title: T\nimage: chart.png', 'Text.', { findImage }).props.coverImage).toBe('whole')
   })
 
+  it('fits a tall image by its height, so that no plate shows beside it', () => {
+    const findImage = (url: string) => ({ url, width: 400, height: 1200 })
+    expect(getCover('title: T\nimage: phone.png', 'Text.', { findImage }).props.coverImage).toBe('tall')
+  })
+
   it('puts a square drawing beside the title, and a wide one below a short title', () => {
     const getPlace = (title: string, width: number) => {
       const drawing = { name: 'drawing-1', file: 'a.drawing.svg', labels: [], clicks: 0, problems: [] }

@@ -59,6 +59,8 @@ const SUBTITLE = { lineHeight: 1.25, marginTop: 20 }
 
 /** A drawing of this aspect ratio is larger below the title than beside it. */
 const WIDE_RATIO = 1.8
+/** The aspect ratio of the room beside the title. A narrower image is limited by its height. */
+const TALL_RATIO = 432 / 472
 
 const RE_PHOTO = /\.jpe?g$/i
 
@@ -124,6 +126,11 @@ function fitAboveDrawing(cover: Slide, article: Article, image: FoundImage): Sli
   return sizes && { ...sizes, coverImage: 'wide' }
 }
 
+function chooseImageFit({ url, width, height, drawing }: FoundImage): 'cropped' | 'tall' | 'whole' {
+  if (RE_PHOTO.test(url)) return 'cropped'
+  return !drawing && width < height * TALL_RATIO ? 'tall' : 'whole'
+}
+
 /** An image that is missing or not downloaded is ignored without a warning, because site generators have this key too. */
 function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slide | undefined {
   const { image } = article.meta
@@ -131,7 +138,7 @@ function addImage(cover: Slide, article: Article, findImage?: ImageLookup): Slid
   const found = sizes ? (article.meta.coverImage ?? findImage?.(image)) : undefined
   if (!sizes || !found || 'problem' in found) return undefined
   const data = { hasLightInk: found.hasLightInk, drawing: found.drawing?.name, svgDrawing: found.drawing }
-  const beside = { ...sizes, coverImage: RE_PHOTO.test(found.url) ? 'cropped' : 'whole' }
+  const beside = { ...sizes, coverImage: chooseImageFit(found) }
   return {
     ...withProps(cover, fitAboveDrawing(cover, article, found) ?? beside),
     slots: [{ name: 'picture', nodes: [createParagraph([{ type: 'image', url: found.url, alt: '', data }])] }],

@@ -103,7 +103,7 @@ describe('the authors on the cover', () => {
       '<a href="https://example.org/~ada/">Ada Moreau</a>, <a href="/lin">Lin Okafor</a>, and <a>Tom Ritter</a>',
       ['Ada Moreau', 'Lin Okafor', 'Tom Ritter'],
     ],
-    ['Ada Moreau<sup>1</sup>, <b>Lin Okafor</b>', ['Ada Moreau, Lin Okafor']],
+    ['Ada Moreau<sup>1</sup>, <b>Lin Okafor</b>', ['Ada Moreau', 'Lin Okafor']],
     ['Zoé Le Gall et [Lin Okafor](x) (hôte)', ['Zoé Le Gall', 'Lin Okafor']],
     ['Ada Moreau <ada@example.org>', ['Ada Moreau']],
   ])('are reduced to names: %s', (author, names) => {

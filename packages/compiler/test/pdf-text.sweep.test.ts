@@ -70,7 +70,8 @@ describe('text copied from a PDF', () => {
     const text = pages.map(printPage).join('')
     const slides = compileSlides(text)
     const deckText = slides.map(getSlideText).join('\n')
-    expect(slides.map(({ title }) => toPlainText(title))).toEqual(titles)
+    // A long section continues under the same title.
+    expect([...new Set(slides.map(({ title }) => toPlainText(title)))]).toEqual(titles)
     expect(deckText).toContain('follow her in the dark and feel where the flowers are.')
     expect(deckText).toContain('Find out which plants')
     expect(deckText).not.toMatch(/Biology|Page \d|bees\.html|^\d+$/m)
@@ -90,7 +91,8 @@ describe('text copied from a PDF', () => {
     ]
     const text = cut.reduce((text, [whole, part]) => text.replace(whole, part), pages.join('\n').replaceAll('•', '–'))
     const slides = compileSlides(text)
-    expect(slides[2]!.body.map(({ type }) => type)).toEqual(['list'])
+    const products = slides.find(({ title }) => toPlainText(title) === 'What they make')
+    expect(products!.body.map(({ type }) => type)).toEqual(['list'])
     const deckText = slides.map(getSlideText).join('\n')
     expect(deckText).toContain('builds combs, and protects the door')
     expect(deckText).toContain('the sun and well-known flowers')

@@ -70,7 +70,7 @@ function buildBareHeading(blocks: RootContent[], input: SectionInput): Slide[] |
   if (blocks.length > 0) return undefined
   if (section.activityIds || isLabelOnly(section, config, context) || isEmptySection(section, config)) return []
 
-  if (section.hasDivider !== false || getRole(config) === 'divider')
+  if (section.hasDivider !== false || section.level === 0 || getRole(config) === 'divider')
     return [createSlide(section, config, { layout: 'section' }, section)]
 
   // The slides of its subsections name it.

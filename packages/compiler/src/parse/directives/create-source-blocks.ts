@@ -16,11 +16,11 @@ import { getSpan } from '../scanner/spans.ts'
 import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
 import { parseDirective } from './parse-directive.ts'
 
-export type ParsedBody = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'>
+export type BodyTree = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'>
 
 /** The state while a body's blocks are read in order. */
 interface Extraction {
-  body: ParsedBody
+  body: BodyTree
   /** From the current block. */
   found: Pick<SourceBlock, 'directives' | 'slideDirectives' | 'speakerNotes'>
   /** A `slide: key` on its own line marks the next paragraph. */
@@ -32,7 +32,7 @@ interface Extraction {
 const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tableCell'])
 
 /** Takes the directives and speaker notes out of each top-level block. */
-export function createSourceBlocks(body: ParsedBody): SourceBlock[] {
+export function createSourceBlocks(body: BodyTree): SourceBlock[] {
   const blocks = moveHeadingsToSlideStart(body).flatMap(splitAtSkip)
   const found: Extraction['found'] = { directives: [], slideDirectives: [], speakerNotes: [] }
   const state: Extraction = { body, found, isKeyNext: false, isIncludedInNote: false }
@@ -127,7 +127,7 @@ function addDirective(
 }
 
 /** Returns the line of the content right below a standalone directive, unless it is a heading. */
-function findNextContentLine(offset: number, body: ParsedBody): number | undefined {
+function findNextContentLine(offset: number, body: BodyTree): number | undefined {
   const { children } = body.tree
   const index = children.findLastIndex(({ position }) => (position?.start.offset ?? Infinity) <= offset)
   const next = children[index]?.type === 'html' ? children.slice(index).find(({ type }) => type !== 'html') : undefined
@@ -144,7 +144,7 @@ function isNoteOrComment(block: RootContent): boolean {
  * Images and notes between a slide separator and a heading belong to that heading: `![bg](pond.png)` in Marp and
  * Deckset. A note is assigned to a slide by its line, so it takes the heading's position.
  */
-function moveHeadingsToSlideStart(article: ParsedBody): RootContent[] {
+function moveHeadingsToSlideStart(article: BodyTree): RootContent[] {
   const blocks = [...article.tree.children]
   blocks.forEach((block, at) => {
     if (!isSlideBreak(block, article)) return
@@ -160,6 +160,6 @@ function moveHeadingsToSlideStart(article: ParsedBody): RootContent[] {
 }
 
 /** Whether a block is `---`, Slidev's slide separator. Other rules only separate paragraphs. */
-function isSlideBreak({ type, position }: RootContent, { text: markdown }: ParsedBody): boolean {
+function isSlideBreak({ type, position }: RootContent, { text: markdown }: BodyTree): boolean {
   return type === 'thematicBreak' && position !== undefined && markdown.startsWith('---', position.start.offset)
 }

@@ -1,4 +1,4 @@
-import type { ParsedBody } from '../directives/create-source-blocks.ts'
+import type { BodyTree } from '../directives/create-source-blocks.ts'
 import type { ClassifiedSource } from './classify.ts'
 import type { SourceBlock } from './source-block.ts'
 import { createSourceBlocks } from '../directives/create-source-blocks.ts'
@@ -26,7 +26,7 @@ function findPrivateBlocks(section: SourceBlock[], next: SourceBlock | undefined
   return isAllPrivate && !hasSubsections ? section : found
 }
 
-export function listPublicLines(classified: ClassifiedSource, body: ParsedBody): string[] {
+export function listPublicLines(classified: ClassifiedSource, body: BodyTree): string[] {
   const { text, commentLines } = classified
   const lines = text.split('\n').map((line, index) => (commentLines.has(index) ? '' : line))
 

@@ -3,7 +3,7 @@ import type { Reporter } from '../../model/diagnostics.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph, listPassageIds } from '../../model/slide.ts'
+import { createParagraph, getSlideBlocks, listPassageIds, sortByOrder } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { isInAppendix } from '../slides/timing.ts'
@@ -84,9 +84,14 @@ function groupByPassage(slides: Slide[]): number[][] {
   const byPassage = new Map<string, number[]>()
 
   for (const [at, slide] of slides.entries()) {
-    const isRest = (slide.split?.nth ?? 1) > 1 && !slide.body.some(isProse)
-    const keys = isRest || slide.listKey ? [] : listPassageIds(slide).map(passage => `${slide.id} ${passage}`)
-    const group = keys.map(key => byPassage.get(key)).find(Boolean) ?? []
+    const isLaterPart = (slide.split?.nth ?? 1) > 1
+    const isRest = isLaterPart && !slide.body.some(isProse)
+    const keys = isRest || slide.listKey ? [] : listPassageIds(slide).map(id => `${slide.id} ${id}`)
+
+    // The IDs of passages start again after a break.
+    const { order, passage } = sortByOrder(getSlideBlocks(slide))[0]?.data ?? {}
+    const isStart = !isLaterPart && order === passage
+    const group = (isStart ? undefined : keys.map(key => byPassage.get(key)).find(Boolean)) ?? []
 
     if (group.length === 0) groups.push(group)
     group.push(at)

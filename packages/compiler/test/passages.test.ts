@@ -154,6 +154,15 @@ describe('slide: this, hide only', () => {
     expect(text).toContain('run(8)')
   })
 
+  it.each([
+    ['in the notes of another slide', ''],
+    ['above a paragraph that takes two slides', `${FILLER} ${FILLER}`],
+  ])('hides a row of badges and links that would be %s', (_, rest) => {
+    const row = '[![CI](https://img.shields.io/badge/a.svg)](https://example.org) [Secret](https://example.org/a)'
+    const source = `# T\n\n## Beds\n\n<!-- slide: this, hide only -->\n\n${row}\n\n${rest}\n\n## Pots\n\nPots dry out.`
+    expect(compile(source, { file: 'a.md', language: 'en' }).text).not.toContain('Secret')
+  })
+
   it('gets no warning if only an earlier release had the slide that it names', () => {
     const write = (count: number, id: number) => `The bed${id} ${'water the long beds '.repeat(count)}now.`
     const lead = [5, 2, 2, 2].map(write).join(' ')
@@ -177,4 +186,10 @@ it.each([2, 3, 4])('keeps or drops all slides of a passage to fit %i minutes', m
   const source = `# T\n\n## Beds\n\n${FILLER}\n\n${limit}\n\n## Pots\n\nPots dry out.\n\n## Paths\n\nPaths need gravel.`
   const shown = compile(source, { file: 'a.md', language: 'en', minutes }).slides.map(getText).join(' ')
   expect(shown.includes('However')).toBe(shown.includes('S10'))
+})
+
+it('gives each slide of a paragraph its line, also below text that is only in the notes', () => {
+  const row = '[![CI](https://img.shields.io/badge/a.svg)](https://example.org) [Docs](https://example.org/a)'
+  const { slides } = compile(`# T\n\n## Beds\n\n${row}\n\n${FILLER} ${FILLER}`, { file: 'a.md', language: 'en' })
+  expect(slides.slice(1, -1).map(({ source }) => source.first)).toEqual([7, 7])
 })

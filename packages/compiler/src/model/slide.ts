@@ -29,6 +29,8 @@ export interface Slide {
   alias: string
   /** Lines of the article that it comes from. `file` is set if that is the base article. */
   source: { first: number; last: number; file?: string }
+  /** The number of file lines before the Markdown body. */
+  lineOffset?: number
   /** Usually a lead paragraph and a figure. */
   body: RootContent[]
   slots: Slot[]
@@ -91,7 +93,10 @@ export function sortByOrder<T extends RootContent>(blocks: T[]): T[] {
 }
 
 /** Returns the number of file lines before the Markdown body, to convert block positions to file lines. */
-export function getLineOffsetOfBody({ body, slots, notes, source }: Slide): number {
+export function getLineOffsetOfBody({ body, slots, notes, source, lineOffset }: Slide): number {
+  if (lineOffset !== undefined) return lineOffset
+
+  // How releases up to 0.8.0 inferred it. This is wrong if a note starts above `source`.
   const positions = getPositions([...body, ...slots.flatMap(({ nodes }) => nodes), ...notes])
   return positions.length > 0 ? source.first - Math.min(...positions.map(({ start }) => start.line)) : 0
 }

@@ -101,7 +101,8 @@ export function isIntroduction({ section, structure }: SectionInput): boolean {
 /** Creates a slide of the section, whose source is the lines of `blocks`. */
 export function createSlideFrom(blocks: RootContent[], input: SectionInput, part: Partial<Slide>): Slide {
   const { section, config, context } = input
-  return createSlide(section, config, part, getLineSpan(blocks, section, context))
+  const slide = createSlide(section, config, part, getLineSpan(blocks, section, context))
+  return context.rules.usesV09Layout ? { ...slide, lineOffset: context.article.bodyLine - 1 } : slide
 }
 
 /** What the slides of one group of blocks are built from, besides its figure. */

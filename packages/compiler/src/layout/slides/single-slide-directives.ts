@@ -1,9 +1,10 @@
 /** `slide: this` directives, which target one slide and leave the rest of the deck unchanged. */
+import type { RootContent } from 'mdast'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
-import { createText, toPlainText } from '../../model/nodes.ts'
+import { createText, getLineRange, toPlainText } from '../../model/nodes.ts'
 import { isIllustrated } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { findDirectiveTitle } from '../sections/split-sections.ts'
@@ -93,7 +94,15 @@ export function markHiddenSlides(
     if (!isApplied) reportUnmatched(directive, report)
   }
 
-  return slides
+  // A slide's notes can come from outside its own lines. `addFootnotes` removes hidden footnotes.
+  const isHidden = (note: RootContent) => {
+    if (!note.position || note.data?.footnote !== undefined || note.data?.private) return false
+    const { first, last } = getLineRange(note, article)
+    return hidden.some(range => range.first <= first && last <= range.last)
+  }
+  return hidden.length > 0
+    ? slides.map(slide => ({ ...slide, notes: slide.notes.filter(note => !isHidden(note)) }))
+    : slides
 }
 
 /** Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes. */

@@ -193,3 +193,11 @@ it('gives each slide of a paragraph its line, also below text that is only in th
   const { slides } = compile(`# T\n\n## Beds\n\n${row}\n\n${FILLER} ${FILLER}`, { file: 'a.md', language: 'en' })
   expect(slides.slice(1, -1).map(({ source }) => source.first)).toEqual([7, 7])
 })
+
+it('fits two long sections with code on the slide that slide: together asks for', () => {
+  const createSection = (name: string) => `${FILLER}\n\n${FILLER} Run it:\n\n${createFence('js', [`${name}()`])}`
+  const source = `## Beds\n\n<!-- slide: together -->\n\n${createSection('dig')}\n\n## Pots\n\n${createSection('fill')}`
+  const { slides, warnings } = compile(source, { file: 'a.md', language: 'en' })
+  expect(slides).toHaveLength(3)
+  expect(warnings).toEqual([])
+})

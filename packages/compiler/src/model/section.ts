@@ -11,6 +11,8 @@ export interface SectionOptions {
   annotations: PositionedDirective[]
   /** The line of the `slide: together` directive. */
   together?: number
+  /** It has `slide: together`, or follows a section that does. */
+  sharesSlide?: boolean
 }
 
 /** A heading with the blocks that follow it, up to the next heading. */

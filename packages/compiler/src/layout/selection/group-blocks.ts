@@ -32,7 +32,7 @@ export function groupBlocks(
   const weights = weighTerms(text.join(' '), toPlainText(section.title), `${title} ${description}`)
 
   // These options were chosen for the slides that the section had, so it must not gain any.
-  const isArranged = config.layout !== undefined || config.picture !== undefined || config.lead !== undefined
+  const isArranged = [config.layout, config.picture, config.lead, section.sharesSlide].some(set => set !== undefined)
   const select = context.rules.usesV09Layout && !isArranged ? selectPassages : selectSentences
 
   return splitAtLabels(blocks).flatMap(part => {

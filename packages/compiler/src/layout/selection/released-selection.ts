@@ -1,6 +1,6 @@
 /**
  * How releases up to 0.8.0 chose sentences. It still decides what their `slide: this, hide` hid, and the text of a
- * section with a requested layout, so don't change it.
+ * section that the author has arranged, so don't change it.
  */
 import type { Paragraph, RootContent } from 'mdast'
 import type { TermWeights } from '../../text/prose/terms.ts'

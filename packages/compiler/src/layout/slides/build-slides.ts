@@ -15,14 +15,14 @@ import { markChapters } from './add-dividers.ts'
 import { buildSlidesWithNotes } from './attach-speaker-notes.ts'
 import { hasParts, opensPart } from './build-divider.ts'
 import { buildSectionSlides } from './build-section-slides.ts'
-import { mergeSections } from './merge-on-request.ts'
+import { markSharedSlides, mergeSections } from './merge-on-request.ts'
 
 /** Builds the slides of every section. They aren't fitted yet, and their aliases aren't unique yet. */
 export function buildSlides(structure: ArticleStructure, context: SlideContext): Slide[] {
   const { article, language } = context
   const { title, slideLevel } = structure
 
-  const sections = markActivityHeadings(structure.sections, context)
+  const sections = markActivityHeadings(markSharedSlides(structure.sections), context)
   const parts: PartStructure = {
     title,
     slideLevel,

@@ -14,6 +14,13 @@ import { isPanorama } from '../layouts/images.ts'
 import { shortenToSentences } from '../selection/shorten-text.ts'
 import { joinSlides, rejoinLists } from './merge-slides.ts'
 
+export function markSharedSlides(sections: Section[]): Section[] {
+  return sections.map((section, index) => {
+    const isShared = section.together !== undefined || sections[index - 1]?.together !== undefined
+    return isShared ? { ...section, sharesSlide: true } : section
+  })
+}
+
 /** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
 export function mergeSections(slides: Slide[], sections: Section[], context: FitContext): Slide[] {
   const { report } = context

@@ -1,6 +1,6 @@
 import type { Image, Link, List, ListItem, Nodes, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
-import { SKIP, visit } from 'unist-util-visit'
 import { createText, toPlainText } from './nodes.ts'
+import { findNodes } from './tree.ts'
 
 /** The block categories that layout selection distinguishes. */
 export type BlockKind = 'prose' | 'aside' | 'list' | 'table' | 'code' | 'quote' | 'picture' | 'formula'
@@ -119,12 +119,7 @@ export function isFurtherReading(block: RootContent): block is Paragraph {
 
 /** HTML can put a link inside another, which doesn't count. */
 export function findLinks(node: Nodes): Link[] {
-  const links: Link[] = []
-  visit(node, 'link', link => {
-    links.push(link)
-    return SKIP
-  })
-  return links
+  return findNodes(node, 'link', ({ type }) => type === 'link')
 }
 
 /** Whether a paragraph is only page navigation, such as "Previous | Next". */

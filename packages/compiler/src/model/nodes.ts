@@ -22,11 +22,12 @@ export function withData<T extends Nodes>(node: T, data: T['data']): T {
   return { ...node, data: { ...node.data, ...data } }
 }
 
+/** Skips single spaces, which are most of the matches and need no change. */
+const RE_COLLAPSIBLE = /[ \t\n\f\r]{2,}|[\t\n\f\r]/g
+
 /** Returns a node's visible text, with breakable white space collapsed. Images contribute their alt text. */
 export function toPlainText(node: Nodes | Nodes[]): string {
-  return collectText(node)
-    .replace(/[ \t\n\f\r]+/g, ' ')
-    .replace(/^ | $/g, '')
+  return collectText(node).replace(RE_COLLAPSIBLE, ' ').replace(/^ | $/g, '')
 }
 
 const RE_VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}\p{Cc}\p{Cf}\p{Cs}]/u

@@ -21,14 +21,18 @@ function toList(tree: Tree): readonly Nodes[] {
   return 'type' in tree ? [tree] : tree
 }
 
-/** Lists the nodes of a type in source order, including the given ones. */
-export function findNodes<T extends Nodes['type']>(tree: Tree, type: T): (Nodes & { type: T })[] {
+/** Lists the nodes of a type in source order, including the given ones. It doesn't look inside those that are opaque. */
+export function findNodes<T extends Nodes['type']>(
+  tree: Tree,
+  type: T,
+  isOpaque?: (node: Nodes) => boolean | undefined,
+): (Nodes & { type: T })[] {
   const found: Nodes[] = []
 
   // Most passes call this, and `visit` is many times slower: it creates and names a function for each node.
   function collect(node: Nodes): void {
     if (node.type === type) found.push(node)
-    if (isParent(node)) node.children.forEach(collect)
+    if (isParent(node) && !isOpaque?.(node)) node.children.forEach(collect)
   }
 
   toList(tree).forEach(collect)

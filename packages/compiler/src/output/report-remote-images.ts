@@ -7,9 +7,12 @@ import { locateLine } from '../model/article.ts'
 import { isMediaFile } from '../model/media.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../model/remote-url.ts'
+import { hasNode } from '../model/tree.ts'
 import { truncateUrl } from '../transform/images/resolve-images.ts'
 
 function findPlaceholders(block: RootContent): { node: Nodes; url: string }[] {
+  if (!hasNode(block, ({ data }) => data?.remoteImages !== undefined)) return []
+
   const placeholders: { node: Nodes; url: string }[] = []
   visit(block, node => {
     if (!node.data?.remoteImages) return CONTINUE

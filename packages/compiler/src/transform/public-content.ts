@@ -1,7 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { Slide } from '../model/slide.ts'
-import { SKIP, visit } from 'unist-util-visit'
 import { getEndLine, getStartLine } from '../model/nodes.ts'
 import { findNodes, rewriteTree } from '../model/tree.ts'
 
@@ -71,10 +70,6 @@ export function findFootnoteNumbers(tree: Nodes | Nodes[]): number[] {
 
 /** Lists the outermost nodes of a type, outside private blocks. */
 export function findPublicNodes<T extends Nodes['type']>(tree: Nodes, type: T): (Nodes & { type: T })[] {
-  const found: Nodes[] = []
-  visit(tree, node => {
-    if (node.type === type && !node.data?.private) found.push(node)
-    return node.type === type || node.data?.private ? SKIP : undefined
-  })
-  return found as (Nodes & { type: T })[]
+  const found = findNodes(tree, type, node => node.type === type || node.data?.private)
+  return found.filter(({ data }) => !data?.private)
 }

@@ -4,19 +4,14 @@ import type { Illustration } from '../../model/illustration-types.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
-import { SKIP, visit } from 'unist-util-visit'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks, overlaps } from '../../model/slide.ts'
+import { findNodes } from '../../model/tree.ts'
 
 function findUnskippedImages(block: Nodes): Image[] {
-  const images: Image[] = []
-  visit(block, node => {
-    if (node.type === 'image') images.push(node)
-    return node.data?.skipped ? SKIP : undefined
-  })
-  return images
+  return findNodes(block, 'image', ({ data }) => data?.skipped)
 }
 
 /** The same file can be in the article twice. */

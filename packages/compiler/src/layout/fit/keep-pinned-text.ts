@@ -7,6 +7,7 @@ import { toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks, splitSlide } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { getRole, placeBlocks } from '../layouts/registry.ts'
+import { replayDiagnostics } from '../section-cache.ts'
 import { fitSlide } from './fit-slide.ts'
 import { headingToLabel } from './fit-stacked-blocks.ts'
 
@@ -35,9 +36,14 @@ export function fitWithPinnedText(slide: Slide, context: FitContext): Slide[] {
     .flatMap(findParagraphs)
   if (pinned.length === 0 || slide.isVerbatim || !['content', 'divider'].includes(getRole(slide)))
     return fitSlide(slide, context)
-  const fitted = fitSlide(slide, { ...context, report: createReporter('') })
+
+  const report = createReporter('')
+  const fitted = fitSlide(slide, { ...context, report })
   const parts = showsWhole(fitted, pinned) ? [] : splitOffText(slide, context.language)
-  return parts.length > 0 ? parts.flatMap(part => fitWithPinnedText(part, context)) : fitSlide(slide, context)
+  if (parts.length > 0) return parts.flatMap(part => fitWithPinnedText(part, context))
+
+  replayDiagnostics(report, context.report)
+  return fitted
 }
 
 /** Separates the text from the figure or divider, or else halves it. Returns nothing if it can't be divided. */

@@ -59,9 +59,11 @@ export function measureDisplay(
   width: number,
   { leading = title.lineHeight, weight = 'title', maxLines = Infinity, canBreakWords = false }: DisplayOptions = {},
 ): number {
-  if (!canBreakWords && measureDisplayWidths(children, size, weight).min > width) return Infinity
   const lines = countDisplayLines(children, size, getUsableWidth(children, size, width), weight)
-  return lines > maxLines ? Infinity : (lines * leading + measureExtraHeight(children, lines, leading)) * size
+  if (lines > maxLines) return Infinity
+  if (!canBreakWords && measureDisplayWidths(children, size, weight).min > width) return Infinity
+
+  return (lines * leading + measureExtraHeight(children, lines, leading)) * size
 }
 
 export function sum(numbers: number[]): number {

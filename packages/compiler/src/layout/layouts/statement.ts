@@ -13,9 +13,9 @@ export function getDisplayLeading(size: number): number {
   return 1 + 8 / size
 }
 
-function findStatementSize({ children }: Paragraph, space: SlideSpace): number | undefined {
+function findStatementSize({ children }: Paragraph, space: SlideSpace, sizes = SIZES): number | undefined {
   const height = getFullHeight(space) - measureLabel(space, columns.full)
-  return SIZES.find(
+  return sizes.find(
     size =>
       measureDisplay(children, size, columns.full, {
         weight: 'light',
@@ -27,7 +27,13 @@ function findStatementSize({ children }: Paragraph, space: SlideSpace): number |
 }
 
 export function isShortStatement(block: Paragraph, space: SlideSpace): boolean {
-  return (findStatementSize(block, space) ?? 0) >= MIN_SHORT_SIZE
+  return (
+    findStatementSize(
+      block,
+      space,
+      SIZES.filter(size => size >= MIN_SHORT_SIZE),
+    ) !== undefined
+  )
 }
 
 export function arrangeStatement({ lead, figures }: SlideContent, space: SlideSpace): Arrangement | undefined {

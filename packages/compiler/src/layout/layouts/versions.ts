@@ -14,8 +14,8 @@ function isNextVersion(previous: string, next: string): boolean {
   return nextMajor === major ? nextMinor > minor : nextMajor > major && nextMinor === 0
 }
 
-/** A measurement's text says what it measures, as in "**0.95** recall", and a version's starts anew. */
-function startsAnew({ text }: Item): boolean {
+/** A measurement's text continues it, as in "**0.95** recall". A version's text starts a sentence. */
+function startsSentence({ text }: Item): boolean {
   return !RE_LOWER_CASE.test(toPlainText(text))
 }
 
@@ -27,5 +27,5 @@ export function isVersionList(flat: FlatList): boolean {
   if (!names.every(name => RE_DECIMAL.test(name))) return true
 
   const isSequence = names.length > 1 && names.slice(1).every((name, index) => isNextVersion(names[index]!, name))
-  return isSequence && named !== undefined && named.every(startsAnew)
+  return isSequence && named !== undefined && named.every(startsSentence)
 }

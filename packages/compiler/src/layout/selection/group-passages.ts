@@ -3,8 +3,9 @@ import type { Paragraph, RootContent } from 'mdast'
 import { getBlockKind, isCaption, isImageBlock, isLabel, isProse, isUnfinishedSentence } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
-import { continuesSentence, listSentences } from '../../text/prose/list-sentences.ts'
+import { continuesSentence } from '../../text/prose/list-sentences.ts'
 import { dependsOnPrevious, limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
+import { splitSentences } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { resultWords } from '../../text/word-lists/passages.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
@@ -15,6 +16,8 @@ import { MAX_CAPTION_DISTANCE, MAX_PASSAGE_SLIDE_WORDS } from './select-text.ts'
 const MAX_RESULT_LABEL_WORDS = 20
 /** A lead-in this short, such as "The syntax is:", doesn't name its subject. */
 const MAX_FRAGMENT_WORDS = 7
+/** In characters. The words that link a sentence to the one before it come early. */
+const MAX_OPENING_LENGTH = 200
 const RE_RESULT_WORD = new RegExp(`(?<!\\p{L})${buildWordPattern(resultWords)}(?!\\p{L})`, 'iu')
 
 /** Neighbouring paragraphs and figures. */
@@ -48,7 +51,8 @@ function isLong(block: Paragraph): boolean {
 }
 
 function getOpening(block: Paragraph, language: string): string {
-  return listSentences(block, language)[0]?.text ?? ''
+  const text = toPlainText(block).slice(0, MAX_OPENING_LENGTH)
+  return text.slice(0, splitSentences(text, language)[0]?.end)
 }
 
 function refersBack(block: Paragraph, language: string): boolean {

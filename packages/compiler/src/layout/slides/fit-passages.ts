@@ -21,6 +21,7 @@ const MAX_CAPTION_WORDS = 60
 const MAX_DENSE_WORDS = 40
 /** What stays above a figure when the rest of its text gets a slide. */
 const IDEAL_CAPTION_WORDS = 20
+const MAX_SHORT_CODE_LINES = 8
 
 /** The slides of a list's named item keep their layout. */
 function splitInTwo(slide: Slide, first: RootContent[], second: RootContent[]): Slide[] {
@@ -54,9 +55,17 @@ function splitText(slide: Slide, paragraphs: Paragraph[], language: string): Sli
   return found && splitInTwo(slide, found.before, found.after)
 }
 
+function isLongCode(block: RootContent): boolean {
+  return block.type === 'code' && block.value.split('\n').length > MAX_SHORT_CODE_LINES
+}
+
 /** Moves text off a figure's slide if there is too much of it, or if it would split the figure. */
 function splitOffText(slide: Slide, blocks: RootContent[], language: string): Slide[] | undefined {
   const { lead, figures, closing } = parseContent(blocks)
+  // Only keeping long code whole is worth a slide for a line or two of text. A list or a table reads well in parts.
+  const isShort = countBlockWords([...lead, ...closing]) <= IDEAL_CAPTION_WORDS
+  if (isShort && !figures.some(isLongCode)) return undefined
+
   const parts = countParts(slide, language)
   if (parts === 1) return undefined
 

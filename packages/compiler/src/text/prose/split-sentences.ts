@@ -108,7 +108,7 @@ export function flattenInline(children: PhrasingContent[]): string {
 
 /** The dot of ".NET" would end a sentence too. */
 function flattenText(node: Text): string {
-  const text = node.value.replace(/\s/g, ' ')
+  const text = node.value.replace(/[^\S ]/g, ' ')
   return getRules(node).usesV09Layout ? text.replace(/(?<= )\.(?=\p{Lu})/gu, 'x') : text
 }
 

@@ -2,6 +2,8 @@
 
 /** Two characters of a script without spaces count as a word, or five in scripts with an alphabet. */
 const RE_UNSPACED_WORD = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}]{1,5}/gu
+/** From a word's first letter or digit to its end. */
+const RE_WORD = /[\p{L}\p{N}]\S*/gu
 const RE_TERM = /[\p{L}\p{M}\p{N}]+/gu
 /** Dropping short words replaces a stop list. */
 const RE_SIGNIFICANT = /.{4}|\p{Lu}{2}|[\d\p{sc=Han}\p{sc=Hangul}]/u
@@ -15,9 +17,7 @@ function separateWords(text: string): string {
 }
 
 export function countWords(text: string): number {
-  return separateWords(text)
-    .split(/\s+/)
-    .filter(word => /[\p{L}\p{N}]/u.test(word)).length
+  return separateWords(text).match(RE_WORD)?.length ?? 0
 }
 
 export function getTerms(text: string): string[] {

@@ -81,6 +81,47 @@ describe('a passage', () => {
     expect(dependsOnPrevious(`${opening} the beds.`)).toBe(false)
   })
 
+  it('does not leave a claim alone on the slide before its contrast', () => {
+    const code = createFence(
+      'js',
+      Array.from({ length: 16 }, (_, row) => `run(${row})`),
+    )
+    const claim = createSentence(0, 'Gardeners', 40)
+    const texts = getTexts(`${claim}\n\n${createSentence(1, 'However,')} For example, consider a timer:\n\n${code}`)
+    expect(texts).toEqual([expect.stringMatching(/S0.* However/), expect.stringMatching(/^For example/)])
+  })
+
+  it('keeps the title from its bold opening on its later slides', () => {
+    const source = `## Beds\n\n${createFence('js', ['dig()'])}\n\n**Drip lines:** ${FILLER} ${FILLER}`
+    const { slides } = compile(source, { file: 'a.md', language: 'en' })
+    expect(slides.slice(1, -1).map(({ section, title }) => [...section, toPlainText(title)].join(' / '))).toEqual([
+      'Beds',
+      'Beds / Drip lines',
+      'Beds / Drip lines',
+    ])
+  })
+
+  it('moves to the notes as a whole with slide: this, text', () => {
+    const source = `## Beds\n\nDig them.\n\n## Pots\n\n<!-- slide: this, text -->\n\n${FILLER} ${FILLER.replaceAll('S1', 'S2')}`
+    const { slides } = compile(source, { file: 'a.md', language: 'en' })
+    expect(slides.slice(1, -1).map(getText)).toEqual(['Dig them.'])
+    expect(toPlainText(slides[1]!.notes)).toMatch(/S10.*S22/)
+  })
+
+  it('introduces an image that links to its full size', () => {
+    const result = 'Drip lines use a third of the water.'
+    const texts = getTexts(`${FILLER}\n\n${FILLER}\n\n${result}\n\n[![Chart](small.png)](https://example.org/a.png)`)
+    expect(texts.at(-1)).toBe(`${result} Chart`)
+  })
+
+  it.each(['<center><ins>Our beds</ins></center>', '<p align="center">Our beds</p>'])(
+    'does not start with the caption %s',
+    caption => {
+      const texts = getTexts(`Look:\n\n![](a.png)\n${caption}\n\nThen we planted them:\n\n![](b.png)`)
+      expect(texts).toEqual(['Look: Our beds', 'Then we planted them:'])
+    },
+  )
+
   it('does not break at the dot of .NET', () => {
     const text = `${createSentence(1, 'Gardeners', 40)} We use .NET ${'for beds '.repeat(24)}daily.`
     expect(getTexts(text).at(-1)).toMatch(/^We use \.NET/)

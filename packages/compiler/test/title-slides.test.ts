@@ -28,6 +28,17 @@ describe('the cover', () => {
       expect(compileDeck(`title: "${code}"`, 'Text.').title).toBe(code)
   })
 
+  it('shows the code in the title, which is plain text elsewhere', () => {
+    const { title, slides } = compileDeck('title: "New **`sum()`** and `mean()`"\ndescription: "In `stats`"', 'Text.')
+    expect(title).toBe('New sum() and mean()')
+    expect(slides[0]).toMatchObject({
+      title: [{}, { type: 'strong', children: [{ type: 'inlineCode' }] }, {}, { type: 'inlineCode', value: 'mean()' }],
+      props: { subtitle: 'In stats' },
+    })
+    for (const text of ['It`s what you`d expect', 'The ` and the ` keys'])
+      expect(compileDeck(`title: "${text}"`, 'Text.').title).toBe(text)
+  })
+
   it('has an agenda of three to five short sections', () => {
     const getAgenda = (titles: string[]) => getCover('title: T', createParts(titles)).props.sections
     expect(getAgenda(['A', 'B', 'C'])).toMatchObject({ items: [{ title: 'A' }, { title: 'B' }, { title: 'C' }] })

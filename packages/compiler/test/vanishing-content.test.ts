@@ -99,6 +99,14 @@ describe('captions', () => {
     ])
   })
 
+  it.each(['a.png "Queues (2024)"', "a.png 'Queues'", '<my plots/a.png>', 'plots(2)/a.png'])(
+    'get their number from the attributes after (%s)',
+    destination => {
+      const source = `# T\n\n## A\n\n![Queues](${destination}){ #fig:queue width=80% }\n\n## B\n\nSee @fig:queue.`
+      expect(compileSlides(source).slides.slice(1, 3)).toEqual(['A: Figure 1. Queues / [a.png]', 'B: See Figure 1.'])
+    },
+  )
+
   it("number tables in the article's language", () => {
     const source = '# T\n\n## A\n\n| a |\n| - |\n| b |\n\n: Les étangs {#tbl-a}\n\n## B\n\nVoir @tbl-a.'
     expect(compileSlides(source, { language: 'fr' }).slides.slice(1, 3)).toEqual([

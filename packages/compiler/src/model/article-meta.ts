@@ -12,7 +12,7 @@ export interface FrontmatterWarning {
 /** An article's frontmatter. Other keys are ignored. */
 export interface ArticleMeta {
   title?: string
-  /** The title with its `**bold**` markers, if it has any. */
+  /** The title with the markers of its bold text and code, if it has any. */
   markedTitle?: string
   /** The cover's image, as written. */
   image?: string

@@ -56,7 +56,7 @@ export function readArticle(
 ): Article {
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
   const source = normalizeSource(rawText)
-  const split = splitFrontMatter(source, file)
+  const split = splitFrontMatter(source, file, rules)
   assertHasContent(split, file)
 
   const { meta, body, bodyLine } = split

@@ -5,6 +5,9 @@ import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { canShareSlide, containsImage } from '../layouts/gallery.ts'
+import { skipBlock } from '../selection/skip-boilerplate.ts'
+
+const RE_IMAGE_URL = /\.(?:png|jpe?g|gif|svg|webp|avif)(?:$|[?#])/i
 
 /** Splits a paragraph into its text, then one block per image. */
 export function splitImages(block: Paragraph): RootContent[] {
@@ -58,7 +61,13 @@ function extractImages(block: Paragraph): RootContent[] {
   if (!link) return [createImageBlock(onlyImage, block)]
 
   const textLink = { ...link, children: [createText(onlyImage.alt || link.url, link)] }
-  return placeTextAboveImages({ ...block, children: [textLink] }, images, block)
+  const linkBlock = { ...block, children: [textLink] }
+
+  // A link to the full-size image would take the place of the text that introduces it.
+  if (RE_IMAGE_URL.test(link.url) && getRules(block).usesV09Layout)
+    return [skipBlock(linkBlock), createImageBlock(onlyImage, block)]
+
+  return placeTextAboveImages(linkBlock, images, block)
 }
 
 function placeTextAboveImages(text: Paragraph, images: Image[], original: Paragraph): RootContent[] {

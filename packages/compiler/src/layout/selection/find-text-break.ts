@@ -5,12 +5,18 @@ import { dependsOnPrevious, limitsPrevious, pointsAhead } from '../../text/prose
 import { sliceInline } from '../../text/prose/split-sentences.ts'
 
 /** In words of distance from the ideal break. */
-const COSTS = { inParagraph: 20, linked: 12 }
+const COSTS = { inParagraph: 20, dependent: 12, contrast: 60 }
 
 /** A way to continue some text on the next slide. */
 export interface TextBreak {
   before: Paragraph[]
   after: Paragraph[]
+}
+
+/** A claim that is alone on its slide says too much, so a break before its contrast is the last resort. */
+function getLinkCost(sentence: string): number {
+  if (limitsPrevious(sentence)) return COSTS.contrast
+  return dependsOnPrevious(sentence) ? COSTS.dependent : 0
 }
 
 /** Breaks between sentences. `getWordsAfter` says how many of all words should follow the break. */
@@ -27,9 +33,8 @@ export function findTextBreak(
   for (const [index, sentence] of sentences.entries()) {
     const previous = sentences[index - 1]
     if (previous && !isLabel(previous.block) && !pointsAhead(previous.text)) {
-      const isLinked = dependsOnPrevious(sentence.text) || limitsPrevious(sentence.text)
       const cost =
-        Math.abs(left - words) + (sentence.opensParagraph ? 0 : COSTS.inParagraph) + (isLinked ? COSTS.linked : 0)
+        Math.abs(left - words) + (sentence.opensParagraph ? 0 : COSTS.inParagraph) + getLinkCost(sentence.text)
       if (!best || cost < best.cost) best = { index, cost }
     }
     left -= sentence.words

@@ -4,8 +4,9 @@ import type { Reporter } from '../../model/diagnostics.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
+import { isProse } from '../../model/blocks.ts'
 import { createText, getLineRange, toPlainText } from '../../model/nodes.ts'
-import { isIllustrated } from '../../model/slide.ts'
+import { getSlideBlocks, isIllustrated, listPassageIds } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { findDirectiveTitle } from '../sections/split-sections.ts'
 import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
@@ -105,15 +106,32 @@ export function markHiddenSlides(
     : slides
 }
 
-/** Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes. */
+/** Whether a slide has only more text of the passage that `previous` ends with, and no directive of its own. */
+function continuesText(slide: Slide, previous: Slide): boolean {
+  const [passage] = listPassageIds(slide)
+  const isSamePassage = passage !== undefined && slide.id === previous.id && listPassageIds(previous).at(-1) === passage
+  return isSamePassage && getSlideBlocks(slide).every(isProse) && !slide.directives?.length
+}
+
+/**
+ * Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes, and so does the
+ * rest of its passage.
+ */
 export function removeExcludedSlides(slides: Slide[]): Slide[] {
-  return slides.reduce<Slide[]>((out, slide) => {
-    const before = out.at(-1)
-    if (findHideDirective(slide)) return out
-    if (before && slide.directives?.some(({ text }) => text))
-      return [...out.slice(0, -1), { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }]
-    return [...out, slide]
-  }, [])
+  const kept: Slide[] = []
+  let lastMoved: Slide | undefined
+
+  for (const slide of slides.filter(slide => !findHideDirective(slide))) {
+    const before = kept.at(-1)
+    const isMoved = slide.directives?.some(({ text }) => text) || (lastMoved && continuesText(slide, lastMoved))
+
+    lastMoved = isMoved ? slide : undefined
+    if (before && isMoved)
+      kept[kept.length - 1] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
+    else kept.push(slide)
+  }
+
+  return kept
 }
 
 const RE_PART = / \(\d+\/\d+\)$/

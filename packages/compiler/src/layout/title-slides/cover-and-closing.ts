@@ -6,7 +6,7 @@ import type { DeckContext } from '../slides/create-slide.ts'
 import { getBlockKind } from '../../model/blocks.ts'
 import { findLabel } from '../../model/generated-labels.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
-import { emphasizeTitle } from '../../parse/frontmatter/inline-markup.ts'
+import { formatTitle } from '../../parse/frontmatter/inline-markup.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
@@ -41,7 +41,7 @@ function createCoverSlide(structure: ArticleStructure, context: DeckContext): Sl
 
   const title =
     structure.ends.cover.title === undefined
-      ? (emphasizeTitle(structure.title, meta.markedTitle) ?? structure.heading ?? [createText(structure.title)])
+      ? (formatTitle(structure.title, meta.markedTitle) ?? structure.heading ?? [createText(structure.title)])
       : [createText(structure.ends.cover.title)]
   const source = { first: 1, last: Math.max(1, bodyLine - 1) }
 

@@ -3,7 +3,7 @@ import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
-import { getSlideBlocks, isParagraph } from '../../model/slide.ts'
+import { getSlideBlocks, isParagraph, listPassageIds } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { title } from '../../text/measure/geometry.ts'
@@ -19,16 +19,30 @@ import { getCodeTitle } from './code-title.ts'
  * With `isFirstContinuation`, the first slide also continues a section and has no title from the author.
  */
 export function assignContinuationTitles(slides: Slide[], language: string, isFirstContinuation = false): Slide[] {
+  const labelsByPassage = new Map<number, Pick<Slide, 'title' | 'section'>>()
   const retitled = slides.map((slide, i) => removeRepeatedTitle(retitleAt(slide, i), language))
   return retitled.map((slide, i) =>
     prefixDiagramTitle(slide, retitled[slides.findIndex(other => isSameDiagram(other, slides[i]!))]),
   )
 
   function retitleAt(slide: Slide, i: number): Slide {
-    if (i === 0) return (isFirstContinuation && keepIfTitleFits(deriveSlideTitle(slide))) || slide
+    if (i === 0) return isFirstContinuation ? retitle(slide) : slide
     if (slide.id !== slides[0]!.id) return slide
-    const later = { ...slide, config: toContinuationConfig(slide.config) }
-    return keepIfTitleFits(deriveSlideTitle(later)) ?? later
+    return retitle({ ...slide, config: toContinuationConfig(slide.config) })
+  }
+
+  /** A label also titles the later slides of its passage. */
+  function retitle(slide: Slide): Slide {
+    // One image of several can't title them all.
+    if (slide.props.gallery) return slide
+
+    const [passage] = listPassageIds(slide)
+    const labelled = titleByLabel(slide)
+    const titled = keepIfTitleFits(labelled ?? titleByFigure(slide))
+    if (passage === undefined) return titled ?? slide
+
+    if (titled && labelled) labelsByPassage.set(passage, { title: titled.title, section: titled.section })
+    return titled ?? { ...slide, ...labelsByPassage.get(passage) }
   }
 }
 
@@ -56,11 +70,13 @@ function keepIfTitleFits(slide: Slide | undefined): Slide | undefined {
   return slide && countTitleLines(slide) <= title.maxLines ? slide : undefined
 }
 
-function deriveSlideTitle(slide: Slide): Slide | undefined {
-  const section = [...slide.section, toPlainText(slide.title)]
+/** Moves the slide's heading above its new title. */
+function setTitle(slide: Slide, title: PhrasingContent[]): Slide {
+  return { ...slide, title, section: [...slide.section, toPlainText(slide.title)] }
+}
+
+function titleByLabel(slide: Slide): Slide | undefined {
   const [first] = slide.body
-  // One image of several can't title them all.
-  if (slide.props.gallery) return undefined
   // The name of a programming language is not a topic.
   if (
     first &&
@@ -68,27 +84,26 @@ function deriveSlideTitle(slide: Slide): Slide | undefined {
     slide.body.length + slide.slots.length > 1 &&
     !getLanguageDisplayName(toPlainText(first))
   ) {
-    return {
-      ...slide,
-      title: stripTrailingColon(first.children[0]),
-      section,
-      body: slide.body.slice(1),
-      notes: [...slide.notes, first],
-    }
+    const titled = setTitle(slide, stripTrailingColon(first.children[0]))
+    return { ...titled, body: slide.body.slice(1), notes: [...slide.notes, first] }
   }
+
   const paragraphs = slide.body.filter(isProse)
   const [opening] = [...slide.notes.filter(isProse), ...paragraphs].filter(
     ({ data }) => data?.order === first?.data?.order,
   )
   const runIn = opening && !opening.data?.keys && paragraphs.length === 1 && getRunInHeading(opening)
-  if (runIn) return { ...slide, title: runIn, section }
+  return runIn ? setTitle(slide, runIn) : undefined
+}
+
+function titleByFigure(slide: Slide): Slide | undefined {
   const blocks = getSlideBlocks(slide)
   const figures = blocks.filter(block => !isParagraph(block) || isImageBlock(block))
   const [figure] = figures
   // One of several figures can't title them all.
   if (!figure || figures.length > 1 || slide.slots.length > 1) return undefined
   const figureTitle = getFigureTitle(figure)
-  return figureTitle && { ...slide, title: figureTitle, section }
+  return figureTitle && setTitle(slide, figureTitle)
 }
 
 /** Maximum length of a derived title, in characters. */

@@ -124,7 +124,7 @@ const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
  * Rewrites inline syntax such as wikilinks, highlights, footnotes, superscripts and subscripts. Skips code, URLs and
  * HTML.
  */
-export function rewriteInline(text: string, { collected, privateIds }: BodyContext): string {
+export function rewriteInline(text: string, { collected, privateIds, rules }: BodyContext): string {
   const found = inlineRules.flatMap(({ pattern, replace }) =>
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
@@ -136,6 +136,7 @@ export function rewriteInline(text: string, { collected, privateIds }: BodyConte
     text,
     collected,
     lineAt: createLineLookup(text),
+    rules,
     getTitles: () => (titles ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
   }
 

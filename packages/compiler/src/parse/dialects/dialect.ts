@@ -61,6 +61,7 @@ export interface InlineMatch {
   text: string
   collected: CollectedContent
   lineAt: (offset: number) => number
+  rules: LayoutRules
   /** Returns the titles of public headings by explicit ID. */
   getTitles: () => Map<string, string>
 }

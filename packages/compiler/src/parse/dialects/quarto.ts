@@ -7,6 +7,8 @@ import {
   FORMULA_START,
   ID_END,
 } from '../../model/sentinel-characters.ts'
+import { ATTRIBUTES_START, canReadAttributes } from './shared/link-attributes.ts'
+
 /** Cross-reference prefixes of Quarto and pandoc-crossref: `fig-map`, `sec:intro`. */
 const KIND = '(?:fig|tbl|tab|sec|eq|lst|thm|lem|def|exm|exr|prp|cor)[-:]'
 const LABEL = `${KIND}[\\w:-]*\\w`
@@ -56,8 +58,11 @@ export const quarto: Dialect = {
       },
     },
     {
-      pattern: /(?<=(\]\([^()\s]*\)))\{(?:[^{}#\n]* )?#(fig[-:][\w:-]*\w)/g,
-      replace({ match: { 1: destination = '', 2: id, index } }) {
+      pattern: new RegExp(String.raw`${ATTRIBUTES_START}(?:[^{}#\n]* )?#(fig[-:][\w:-]*\w)`, 'g'),
+      replace(found) {
+        if (!canReadAttributes(found)) return undefined
+
+        const { 1: destination = '', 2: id, index } = found.match
         const altEnd = index - destination.length
         return { start: altEnd, end: altEnd, replacement: `${FIGURE_ID}${id}${ID_END}` }
       },

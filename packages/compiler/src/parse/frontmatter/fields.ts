@@ -1,4 +1,5 @@
 import type { FrontmatterWarning } from '../../model/article-meta.ts'
+import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { isObject } from '../../model/is-object.ts'
@@ -13,6 +14,7 @@ export interface FrontmatterFields {
   renamed: string[]
   fence: FrontmatterBlock
   file: string
+  rules: LayoutRules
 }
 
 const RE_TEMPLATE_PLACEHOLDER = /^(?:\{\{[^{}]*\}\}|<%[^%]*%>)$/

@@ -1,6 +1,5 @@
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { FrontmatterFields } from './fields.ts'
-import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { parseLanguageTag } from '../../text/prose/language-tag.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
 import { listAffiliations } from './affiliations.ts'
@@ -8,7 +7,7 @@ import { parseAuthorNames } from './author-names.ts'
 import { parseDate } from './dates.ts'
 import { listHideNames, readExtends } from './extends.ts'
 import { createTypeError, createWarning, findKeyLine, readIfText, readNames, readText } from './fields.ts'
-import { parseFooter, parseTitle } from './inline-markup.ts'
+import { parseFooter, removeMarkup } from './inline-markup.ts'
 import { normalizeKeys } from './normalize-keys.ts'
 import { readBranding } from './read-branding.ts'
 import { readDeckSettings } from './slidev-headmatter.ts'
@@ -49,9 +48,12 @@ const RE_UNPUBLISHED = /^(?:false|no|off)$/i
  * Validates parsed front matter.
  * @throws {ArticleError} for a value of the wrong type, unless a warning is enough
  */
-export function readMeta(written: Record<string, unknown>, fence: FrontmatterBlock, file: string): ArticleMeta {
+export function readMeta(
+  written: Record<string, unknown>,
+  context: Pick<FrontmatterFields, 'fence' | 'file' | 'rules'>,
+): ArticleMeta {
   const { data, renamed } = normalizeKeys(written)
-  const parts = FIELD_READERS.map(read => read({ data, renamed, fence, file }))
+  const parts = FIELD_READERS.map(read => read({ ...context, data, renamed }))
 
   const meta: ArticleMeta = { authors: [], tags: [], draft: false }
   Object.assign(meta, ...parts)
@@ -155,10 +157,15 @@ function isPathList(value: unknown): value is string[] {
 }
 
 function readTitles(fields: FrontmatterFields): Partial<ArticleMeta> {
-  const titles = parseTitle(readText(fields, 'title'))
-  const description = readText(fields, 'description')
-  const subtitle = parseTitle(readIfText(fields, 'subtitle')).title || description
-  return { ...titles, subtitle, description }
+  const readsCode = fields.rules.usesV09Layout
+  const markedTitle = readText(fields, 'title')
+  const title = removeMarkup(markedTitle, readsCode)
+
+  const markedDescription = readText(fields, 'description')
+  const description = readsCode ? removeMarkup(markedDescription) : markedDescription
+  const subtitle = removeMarkup(readIfText(fields, 'subtitle'), readsCode) || description
+
+  return { title, ...(title !== markedTitle && { markedTitle }), subtitle, description }
 }
 
 function createDateReader(key: 'date' | 'updated'): FieldReader {

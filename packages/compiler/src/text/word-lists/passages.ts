@@ -31,8 +31,10 @@ export const pointingWords = {
 
 /** Openings that draw a conclusion, or take the next step. */
 export const sequenceOpenings = {
-  en: 'that, it, he, she, and, or, so, then, thus, second, secondly, third, to see why, as you can see, as we can see, note how, notice, here, for example, in fact, indeed',
-  fr: `il, ils, elle, elles, et, puis, ensuite, en effet, c'est pourquoi, deuxièmement`,
+  en: `that, it, he, she, and, or, so, then, thus, second, secondly, third, the first, the second, the third, to see why,
+    as you can see, as we can see, note how, notice, here, for example, in fact, indeed`,
+  fr: `il, ils, elle, elles, et, puis, ensuite, en effet, c'est pourquoi, deuxièmement, le premier, la première,
+    le second, la seconde, le deuxième, la deuxième`,
   de: 'das heißt, und, dann, also, zweitens',
   es: 'y, entonces, así, luego, por eso, por ejemplo',
 }

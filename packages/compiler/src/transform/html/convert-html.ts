@@ -6,6 +6,7 @@ import { ArticleError } from '../../model/diagnostics.ts'
 import { getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { restoreEmbeddedImages } from '../../parse/embedded-images.ts'
+import { markCentredCaption } from './centred-captions.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
 import { parseFigureMarkdown } from './figure-markdown.ts'
 import { toBlocks } from './html-to-blocks.ts'
@@ -39,7 +40,10 @@ function convertBlocks(article: Article, closed: Set<string>, rules: LayoutRules
   // Less text can move a slide break, and `slide: this, hide` must hide what it hid in earlier releases.
   const canCollapse = (closed.has('svg') || closed.has('math')) && !article.slideDirectives.some(({ hide }) => hide)
   const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
-  return tree.children.flatMap(block => convertBlock(block, article, closed, rules))
+  const converted = tree.children.map(block => convertBlock(block, article, closed, rules))
+  if (!rules.usesV09Layout) return converted.flat()
+
+  return converted.flatMap((blocks, at) => markCentredCaption(blocks, tree.children[at]!, converted[at - 1]?.at(-1)))
 }
 
 function convertBlock(block: RootContent, article: Article, closed: Set<string>, rules: LayoutRules): RootContent[] {

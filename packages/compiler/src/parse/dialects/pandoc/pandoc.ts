@@ -5,6 +5,7 @@ import { PAUSE_SENTINEL } from '../../../model/sentinel-characters.ts'
 import { visitFences } from '../../scanner/visit-fences.ts'
 import { isInHeading } from '../dialect.ts'
 import { collectFootnote } from '../shared/collected-content.ts'
+import { ATTRIBUTES_START, canReadAttributes } from '../shared/link-attributes.ts'
 import { convertDefinitionLists, RE_DEFINITIONS } from './definition-lists.ts'
 import { convertGridTables, RE_GRID_TABLE } from './grid-tables.ts'
 import { convertSimpleTables, RE_SIMPLE_TABLE } from './simple-tables.ts'
@@ -68,7 +69,10 @@ export const pandoc: Dialect = {
     },
     // Attributes of spans, links, images, headings and inline code.
     { pattern: /(?<![\]!\\])\[([^[\]\n]+)\]\{[.#:][^{}\n]*\}/g, replace: ({ match }) => match[1] },
-    { pattern: /(?<=\]\([^()\s]*\))\{[^{}\n]*\}/g, replace: () => '' },
+    {
+      pattern: new RegExp(String.raw`${ATTRIBUTES_START}[^{}\n]*\}`, 'g'),
+      replace: found => (canReadAttributes(found) ? '' : undefined),
+    },
     {
       pattern: /\{(?:-|[. ][^{}\n]*|[^{}#=\n]*=[^{}\n]*)\}(?=[ \t]*$)/gm,
       replace: found =>

@@ -1,0 +1,27 @@
+/** Markdown has no captions, so many authors centre a line below an image instead. */
+import type { Nodes, RootContent } from 'mdast'
+import { isText } from '../../model/blocks.ts'
+import { hasVisibleText, toPlainText, withData } from '../../model/nodes.ts'
+import { hasNode } from '../../model/tree.ts'
+
+const RE_CENTRED = /^\s*<(?:center\b|(?:p|div)\s[^<>]*align\s*[:=]\s*["']?center)/i
+/** In characters. */
+const MAX_CAPTION_LENGTH = 200
+
+function hasImage(block: RootContent): boolean {
+  return hasNode(block, ({ type }) => type === 'image')
+}
+
+function isVisibleText(node: Nodes): boolean {
+  return node.type === 'text' && hasVisibleText(node.value)
+}
+
+/** Marks `converted`, which was made of `source`, as a caption if it is centred and `above` is only images. */
+export function markCentredCaption(converted: RootContent[], source: RootContent, above?: RootContent): RootContent[] {
+  const [block, ...others] = converted
+  if (source.type !== 'html' || !RE_CENTRED.test(source.value) || !block || others.length > 0) return converted
+
+  const isBelowImage = above?.type === 'paragraph' && hasImage(above) && !hasNode(above, isVisibleText)
+  const isShortText = isText(block) && !hasImage(block) && toPlainText(block).length <= MAX_CAPTION_LENGTH
+  return isBelowImage && isShortText ? [withData(block, { caption: true })] : converted
+}

@@ -97,3 +97,16 @@ it("keeps other slides' images and edited images when it exports a range", async
   // The image that stayed is still Podium's to replace.
   await expect(exportPng({ entry, out, range: '1' })).resolves.toBe(1)
 })
+
+it('numbers equations across slides', async () => {
+  const article = join(folder, 'equations.md')
+  const out = join(folder, 'equations.pdf')
+  const createSection = (name: string) => `## ${name}\n\n$$\n\\begin{equation}x = y\\end{equation}\n$$\n`
+  await writeFile(article, ['---\nlang: en\n---', ...['First', 'Second'].map(createSection)].join('\n'))
+
+  const deck = await compileArticle(article, { outDir: join(folder, 'equations') })
+  await exportPdf({ entry: deck.entry, out })
+
+  const pages = await readPdfText(await readFile(out))
+  expect(pages.flatMap(text => text.replaceAll(' ', '').match(/\(\d\)/g) ?? [])).toEqual(['(1)', '(2)'])
+})

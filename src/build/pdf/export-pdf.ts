@@ -18,7 +18,7 @@ import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
 import { findRenderedErrors } from './find-rendered-errors.ts'
 import { replaceImagesWithStills } from './image-stills.ts'
-import { findBrokenSlideNumbers, prepareForPrint } from './prepare-for-print.ts'
+import { findBrokenSlideNumbers, prepareForPrint, skipOffscreenLayout } from './prepare-for-print.ts'
 import { getPrintPageOptions } from './print-page-options.ts'
 import { startPrintSource } from './print-source.ts'
 import { formatCutOffWarnings, readPrintedSlides } from './read-printed-slides.ts'
@@ -190,9 +190,12 @@ function printSlides(path: string, options: PrintViewOptions): Promise<number> {
   let loading: ReturnType<typeof importPdfTools> | undefined
   const loadTools = () => (loading ??= importPdfTools())
   const onRendering = () => void loadTools().catch(() => {})
-  return withPrintView({ ...options, onRendering }, async ({ page, pages: expected, facts, assertNoFailures }) => {
+  return withPrintView({ ...options, onRendering }, async view => {
+    const { page, pages: expected, facts, renderer, assertNoFailures } = view
     // Chromium prints all pages in one call, and doesn't report its progress.
     onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
+    // With Slidev, an author's component may react to leaving the viewport.
+    if (renderer === 'prebuilt') await skipOffscreenLayout(page)
     await replaceVariableFonts(page)
     const printing = page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
     // The pause lets Playwright send the command before the imports block the thread.

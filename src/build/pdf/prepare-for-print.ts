@@ -118,3 +118,15 @@ export async function prepareForPrint(page: Page, { aliases, slides }: PrintPrep
     { aliases, slides, ...SLIDEV_SELECTORS },
   )
 }
+
+/**
+ * Chromium lays out every slide for the screen after a change of fonts, and again after printing. With this, it lays out
+ * those outside the viewport only for the PDF.
+ */
+export async function skipOffscreenLayout(page: Page): Promise<void> {
+  await page.evaluate(printed => {
+    // Containment would restart the numbers of equations on each slide.
+    for (const container of document.querySelectorAll<HTMLElement>(`${printed}:not(:has(.eqn-num))`))
+      container.style.contentVisibility = 'auto'
+  }, SLIDEV_SELECTORS.printed)
+}

@@ -5,6 +5,8 @@ import type { Article } from './model/article.ts'
 import type { CompileOptions } from './model/compile-options.ts'
 import type { DeckEntry } from './model/deck-config.ts'
 import type { Deck } from './model/deck.ts'
+import type { LayoutVersion } from './model/layout-rules.ts'
+import { demoteTogetherWarnings } from './compat/demote-together-warnings.ts'
 import { rereadArticle } from './compat/reread-article.ts'
 import { resolveHideDirectives } from './compat/resolve-hide-directives.ts'
 import { checkSlideOptions } from './layout/check-slide-options.ts'
@@ -69,13 +71,15 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const context: DeckContext = { article, language, deckConfig, illustrations, rules: CURRENT_RULES }
 
   // The slides of an outline break only at its headings, under any rules.
-  const hideDirectives = resolveHideDirectives(
-    context,
-    version => (hooks.createSlides ? article : rereadArticle(source, options, language, version)),
-    release => (hooks.createSlides ? [] : splitIntoSlides(release, options, hooks)),
-  )
+  const isOutline = hooks.createSlides !== undefined
+  const readVersion = (version: LayoutVersion) =>
+    isOutline ? article : rereadArticle(source, options, language, version)
+  const splitRelease = (release: DeckContext) => (isOutline ? [] : splitIntoSlides(release, options, hooks))
+
+  const hideDirectives = resolveHideDirectives(context, readVersion, splitRelease)
   const frontMatterImages = trackFrontMatterImages(article, findImage)
   const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, hooks, hideDirectives)
+  if (!isOutline) demoteTogetherWarnings(context, readVersion, splitRelease)
 
   const deck = createDeck(layout, context, options, { source, article: original })
   return { ...deck, isLanguageGuessed, remoteImages: [...frontMatterImages.missing, ...deck.remoteImages] }

@@ -18,16 +18,17 @@ const BLOCK_NAMES: Partial<Record<RootContent['type'], string>> = {
 
 /** Reports each directive that hides more than one slide, or more than a release may have hidden. */
 function reportWidened({ slides, extents }: HidingResult, article: Article): void {
-  for (const directive of new Set(extents.map(extent => extent.directive))) {
-    const own = extents.filter(extent => extent.directive === directive)
-    const hidden = slides.filter(slide => slide.directives?.includes(directive))
+  // Each release reads the directive into an object of its own.
+  for (const [line, directive] of new Map(extents.map(({ directive }) => [directive.line, directive]))) {
+    const own = extents.filter(extent => extent.directive.line === line)
+    const hidden = slides.filter(slide => slide.directives?.some(other => other.hide && other.line === line))
     if (hidden.length <= 1 && !own.some(({ isUncertain }) => isUncertain)) continue
 
     const ranges = [...own, ...hidden.map(({ source }) => source)]
     const first = locateLine(article, Math.min(...ranges.map(range => range.first))).line
     const last = locateLine(article, Math.max(...ranges.map(range => range.last))).line
     article.report.notify(
-      directive.line,
+      line,
       `slide: this, hide${directive.isExact ? ' only' : ''} hides lines ${first}–${last}, ` +
         `which an earlier release may have put on one slide. To choose the lines, put them ${EXACT_FORM} instead`,
       'ambiguous-hide',

@@ -39,15 +39,19 @@ function restoreDrawingImage(node: Nodes): Image | undefined {
   return { ...node, data: { ...data, ...svgDrawing.statedSize } }
 }
 
-/** Returns a copy whose diagnostics are discarded. */
-function applyRules(article: Article, rules: LayoutRules): Article {
+/** Returns a copy with a reporter of its own. */
+export function applyRules(article: Article, rules: LayoutRules): Article {
   const { tree } = rules.numbersFigures ? article : removeFigureNumbers(article)
   const restored = rules.compilesDrawings ? tree : rewriteTree(tree, { enter: restoreDrawingImage })
   return { ...article, tree: attachRules(restored, rules), report: createReporter(article.file) }
 }
 
+function isDownloadedImage(node: Nodes): boolean {
+  return node.type === 'image' && node.data?.isDownloaded === true
+}
+
 function isRemoteImage(node: Nodes): boolean {
-  return Boolean(node.data?.remoteImages) || (node.type === 'image' && node.data?.isDownloaded === true)
+  return Boolean(node.data?.remoteImages) || isDownloadedImage(node)
 }
 
 /**
@@ -71,7 +75,9 @@ export function resolveHideDirectives(
   const releases = RELEASED_VERSIONS.map(createRelease)
   // The latest release can have downloaded an image that is now left out, such as a dark variant.
   const hasRemoteImages = [deck, releases.at(-1)!].some(({ article }) => hasNode(article.tree, isRemoteImage))
-  if (hasRemoteImages) releases.push(...DOWNLOAD_VERSIONS.map(createRelease))
+  // Each layout can hide more. Without downloads these are left out, so that a download never hides less.
+  const downloads = hasRemoteImages ? DOWNLOAD_VERSIONS.map(createRelease) : []
+  if ([deck, ...downloads].some(({ article }) => hasNode(article.tree, isDownloadedImage))) releases.push(...downloads)
 
   const hiddenLines = withCodeRules(releases[0]!.rules, () => findHiddenExtents(releases[0]!.article, deck.language))
 

@@ -134,6 +134,15 @@ describe('slide actions', () => {
     expect(verify(deck, compileEditorDeck(article.replace(/## Knead[\s\S]*?(?=## Bake)/, '')))).toBe(false)
   })
 
+  it('keep a paragraph that takes two slides as text', () => {
+    const long = `## Knead\n\nFold it.\n\n## Wait\n\n${'The dough rises in a warm place for an hour. '.repeat(8)}\n`
+    const deck = compileEditorDeck(long)
+    const { text, verify } = getSlideActions(long, deck, 2)!.keepAsText!()
+    const after = compileEditorDeck(text)
+    expect([deck.slides.length, after.slides.length]).toEqual([5, 3])
+    expect(verify(deck, after)).toBe(true)
+  })
+
   it('pass verification when the cover art appears or disappears', () => {
     const deck = compileEditorDeck(article)
     const { text, verify } = getSlideActions(article, deck, 2)!.keepAsText!()

@@ -146,11 +146,11 @@ ${body}`).slice(1),
   })
 
   it('is titled by its bold opening, which it does not repeat', () => {
-    const source = `## A\n\n${IMAGE}\n\n${createCode(1)}\n\n**Too much — far too much:** ${createParagraph(0, 4)} Nobody asked for all of that.`
-    const slide = compileArticle(source).slides.at(-2)
-    expect(slide && [toPlainText(slide.title), getText(slide)]).toEqual([
-      'Too much — far too much',
-      expect.stringMatching(/^Sentence S0/),
+    const source = `## A\n\n${IMAGE}\n\n${createCode(1)}\n\n**Too much — far too much:** ${createParagraph(0, 6)}`
+    const slides = compileArticle(source).slides.slice(-3, -1)
+    expect(slides.map(slide => [toPlainText(slide.title), getText(slide)])).toEqual([
+      ['Too much — far too much', expect.stringMatching(/^Sentence S0/)],
+      ['Too much — far too much', expect.stringMatching(/^Sentence S3/)],
     ])
   })
 
@@ -178,7 +178,7 @@ describe('a caption', () => {
   })
 
   it('follows an image that has no text before it', () => {
-    expect(getTexts(`## A\n\n${IMAGE}\n\n${createParagraph(0, 6)}`).map(findIds)).toEqual([[0], [1, 2, 3, 4, 5]])
+    expect(getTexts(`## A\n\n${IMAGE}\n\n${createParagraph(0, 6)}`).map(findIds)).toEqual([[0], [1, 2], [3, 4, 5]])
   })
 
   it('includes the rest of a sentence that a formula interrupts', () => {
@@ -286,8 +286,10 @@ describe('slide: this, hide', () => {
   })
 
   it('hides one slide with only', () => {
-    const all = getTexts(`## A\n\n${paragraphs.join('\n\n')}`)
-    const deck = compileArticle(`## A\n\n<!-- slide: this, hide only -->\n\n${paragraphs.join('\n\n')}`)
+    const text = [0, 10, 20, 30].map(id => createParagraph(id, 4)).join('\n\n')
+    const all = getTexts(`## A\n\n${text}`)
+    const deck = compileArticle(`## A\n\n<!-- slide: this, hide only -->\n\n${text}`)
+    expect(all.length).toBeGreaterThan(1)
     expect(deck.slides.slice(1, -1).map(getText)).toEqual(all.slice(1))
     expect(deck.notices).toEqual([])
   })

@@ -46,6 +46,14 @@ describe('images side by side', () => {
 })
 
 describe('the title of a continuation slide', () => {
+  it('is not a bold link', () => {
+    const code = `\`\`\`js\n${'dig()\n'.repeat(12)}\`\`\``
+    const { slides } = compileTopic(
+      `${code}\n\n**[You can find all the code here](https://example.org)**\n\n${code}\n\nThe end.`,
+    )
+    expect(slides.map(({ title }) => toPlainText(title))).toEqual(['Topic', 'Topic'])
+  })
+
   const getTitles = (markdown: string) => compileTopic(markdown).slides.map(({ title }) => toPlainText(title))
   const image = '![c](c.png)'
   const code = `\`\`\`\n${'1 + 1\n'.repeat(12)}\`\`\``

@@ -88,7 +88,7 @@ It grows by the minute, and half of all take it.
 
 ![Downloads of the second package](b.png)
 
-The second package was stopped by itself.`,
+Downloads stopped in May.`,
       { file: 'a.md', findImage },
     )
     const last = slides.at(-2)!

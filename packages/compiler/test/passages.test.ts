@@ -91,6 +91,11 @@ describe('a passage', () => {
     expect(texts).toEqual([expect.stringMatching(/S0.* However/), expect.stringMatching(/^For example/)])
   })
 
+  it('breaks inside a run of questions', () => {
+    const questions = [1, 2, 3, 4, 5].map(id => createSentence(id).replace('.', '?')).join(' ')
+    expect(getTexts(questions)).toEqual([expect.stringMatching(/^Gardeners S1/), expect.stringMatching(/S5.*\?$/)])
+  })
+
   it('keeps the title from its bold opening on its later slides', () => {
     const source = `## Beds\n\n${createFence('js', ['dig()'])}\n\n**Drip lines:** ${FILLER} ${FILLER}`
     const { slides } = compile(source, { file: 'a.md', language: 'en' })
@@ -106,6 +111,16 @@ describe('a passage', () => {
     const { slides } = compile(source, { file: 'a.md', language: 'en' })
     expect(slides.slice(1, -1).map(getText)).toEqual(['Dig them.'])
     expect(toPlainText(slides[1]!.notes)).toMatch(/S10.*S22/)
+  })
+
+  it('ends at a slide: break, so slide: this, text leaves the next slide', () => {
+    const body = `Dig them.\n\n## Pots\n\n<!-- slide: this, text -->\n\n${FILLER} ${FILLER}\n\n<!-- slide: break -->\n\nFill them.`
+    expect(getTexts(body)).toEqual(['Dig them.', 'Fill them.'])
+  })
+
+  it('starts with a centred lead-in below an image', () => {
+    const texts = getTexts(`![](a.png)\n\n<center>Now run this:</center>\n\n${createFence('js', ['dig()'])}`)
+    expect(texts).toEqual(['', 'Now run this: dig()'])
   })
 
   it('introduces an image that links to its full size', () => {
@@ -135,6 +150,7 @@ describe('a result', () => {
     ['a table', '| bed |\n|-|\n| north |', 'north'],
     ['output', createFence('', ['north']), 'north'],
     ['labelled output', `Output:\n\n${createFence('sql', ['north'])}`, 'north'],
+    ['a line of inline code', `\`north\`\n\n${FILLER}`, 'north'],
     ['a plot', '![north](a.png)', 'north'],
   ])('shares a slide with its code, if it is %s', (_, result, text) => {
     const texts = getTexts(
@@ -182,7 +198,25 @@ it('lets slide: this 2 target the second slide of a paragraph', () => {
   expect([...warnings, ...notices]).toEqual([])
 })
 
+it.each([
+  ['a paragraph that continues', 1, ['Mine (1/2)', 'Mine (2/2)']],
+  ['the paragraph after it', 2, ['Beds', 'Mine']],
+])('lets slide: this target the slide on which %s starts', (_, at, titles) => {
+  const long = [1, 2, 3, 4].map(id => createSentence(id, id === 1 ? 'This' : 'Gardeners')).join(' ')
+  const blocks = ['Beds need water.', long, 'This is all.'].toSpliced(at, 0, '<!-- slide: this, title Mine -->')
+  const { slides } = compile(`## Beds\n\n${blocks.join('\n\n')}`, { file: 'a.md', language: 'en' })
+  expect(slides.slice(1, -1).map(({ title }) => toPlainText(title))).toEqual(titles)
+})
+
 describe('slide: this, hide only', () => {
+  it('hides a bold label that would title a later slide', () => {
+    const hidden = `<!-- slide: this, hide only -->\n\n**Secret plan:** ${createSentence(1)}\n\n- Dig\n- Sow`
+    const body = [createFence('js', ['dig()']), hidden, `${createSentence(9, 'However,')} ${FILLER}`].join('\n\n')
+    const { text } = compile(`# T\n\n## Beds\n\n${body}`, { file: 'a.md', language: 'en' })
+    expect(text).toContain('However')
+    expect(text).not.toContain('Secret')
+  })
+
   it('hides the rest of a paragraph whose opening was alone on the hidden slide', () => {
     const code = createFence(
       'js',
@@ -241,4 +275,17 @@ it('fits two long sections with code on the slide that slide: together asks for'
   const { slides, warnings } = compile(source, { file: 'a.md', language: 'en' })
   expect(slides).toHaveLength(3)
   expect(warnings).toEqual([])
+})
+
+it.each([
+  [
+    'a notice if it worked in 0.8.0',
+    '### Links\n\n**Contents**\n\n- [A](#beds)\n- [B](#beds)\n- [C](#beds)',
+    'notices',
+  ],
+  ['a warning if it never worked', '', 'warnings'],
+])('gives a slide: this, together without a next slide %s', (_, rest, list) => {
+  const source = `# T\n\n## Beds\n\n<!-- slide: this, together -->\n\nBeds need water.\n\n${rest}`
+  const deck = compile(source, { file: 'a.md', language: 'en' })
+  expect(deck).toMatchObject({ warnings: [], notices: [], [list]: [{ code: 'directive-not-applied' }] })
 })

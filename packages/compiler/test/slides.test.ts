@@ -56,7 +56,7 @@ describe('layouts', () => {
     expect(getLayouts('## A\n\ntext')).toEqual(['statement'])
     expect(getLayouts('## A\n\n- one\n- two')).toEqual(['short-list'])
     expect(getLayouts('## A\n\n```js\nx\n```')).toEqual(['code'])
-    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['long-list', 'code'])
+    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['statement', 'statement', 'code'])
     expect(getLayouts('## A\n\n| a | b |\n| - | - |\n| 1 | 2 |')).toEqual(['table'])
     expect(getLayouts('## A\n\n> said')).toEqual(['quote'])
     expect(getLayouts('## A\n\n- **Wrong** – this\n- **Right** – that')).toEqual(['comparison'])

@@ -216,6 +216,11 @@ describe('content omitted from slides', () => {
     expect(toPlainText(compileSlides(`${sentence} And more is said.`)[0]!.body)).toContain(sentence)
   })
 
+  it('omits the bold label of a table of contents', () => {
+    const shown = compileSlides('One thing.\n\n**Contents**\n\n- [A](#a)\n- [B](#b)\n- [C](#c)')
+    expect(shown.map(({ body }) => toPlainText(body))).toEqual(['One thing.'])
+  })
+
   it("omits a list of links to the article's own headings", () => {
     expect(getTitles('- [B](#b)\n- [C](#c)\n- [D](#d)\n\n## B\n\none\n\n## C\n\ntwo\n\n## D\n\nthree')).toEqual([
       'B',

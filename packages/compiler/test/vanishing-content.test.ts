@@ -107,6 +107,12 @@ describe('captions', () => {
     },
   )
 
+  it('are not the centred line that a pause reveals', () => {
+    const source = '# T\n\n## A\n\n![](a.png)\n\n<!-- slide: pause -->\n\n<center>A heron</center>'
+    const { slides } = compile(source, { file: 'a.md', findImage: url => ({ url, width: 800, height: 500 }) })
+    expect(slides[1]!.body).toMatchObject([{ data: { startsClick: true } }])
+  })
+
   it("number tables in the article's language", () => {
     const source = '# T\n\n## A\n\n| a |\n| - |\n| b |\n\n: Les étangs {#tbl-a}\n\n## B\n\nVoir @tbl-a.'
     expect(compileSlides(source, { language: 'fr' }).slides.slice(1, 3)).toEqual([
@@ -202,5 +208,15 @@ describe('front matter', () => {
       'A: Small wins (Roe 2020).',
       'References: Roe, J. (2020) Caches.',
     ])
+  })
+})
+
+describe('attributes after a link with a title', () => {
+  it.each([
+    ['[Docs](https://example.org "Manual"){#manual}', 'manual'],
+    ['[API](https://example.org "Manual"){target=_blank} notes', 'apitarget_blank-notes'],
+  ])('keep the released URL of the heading %s', (heading, alias) => {
+    const { slides } = compile(`# T\n\n## ${heading}\n\nText.`, { file: 'a.md' })
+    expect(slides[1]!.alias).toBe(alias)
   })
 })

@@ -50,13 +50,17 @@ export function createTitleCheck(at: number, title: string): EditCheck {
   }
 }
 
-/** Checks that slide `at`, and no other, was removed. */
+/** Checks that slide `at` was removed, and no other except those that continue its paragraph. */
 export function createRemovalCheck(at: number): EditCheck {
   return (before, after) => {
-    const others = before.slides.filter((_, i) => i !== at)
+    const count = before.slides.length - after.slides.length
+    const removed = before.slides.slice(at, at + count)
+    const continuesPrevious = ({ lines: [first] }: EditorSlide, i: number) => first <= removed[i]!.lines[1]
+
     return (
-      after.slides.length === others.length &&
-      others.every((slide, i) => getBodyText(slide) === getBodyText(after.slides[i]!))
+      count > 0 &&
+      removed.slice(1).every(continuesPrevious) &&
+      before.slides.toSpliced(at, count).every((slide, i) => getBodyText(slide) === getBodyText(after.slides[i]!))
     )
   }
 }

@@ -17,6 +17,7 @@ import { attachSlideDirectives, markHiddenSlides, mergeWithNextSlide } from './s
 import { inheritClocks } from './slides/timing.ts'
 import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
 import { endWithTakeaways } from './title-slides/ending.ts'
+import { repeatLabelTitles } from './titles/repeat-label-titles.ts'
 
 export type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
@@ -34,6 +35,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   markHiddenSlides,
   reserveFootnoteSpace,
   finalizeSlides,
+  repeatLabelTitles,
   showLinkAddresses,
   addDividers,
   applyLayouts,

@@ -47,6 +47,8 @@ export interface Slide {
   publishedFiles?: PublishedFile[]
   /** Its part key before it was retitled. Route aliases are numbered by this key. */
   originalKey?: string
+  /** Its title was a bold label in its text. */
+  hasLabelTitle?: boolean
   /** Its text follows the figure in the source, so it doesn't introduce it. */
   hasTextAfterFigure?: boolean
   /** Its 1-based index among the slides that one slide was split into, and the line on which the first starts. */
@@ -77,6 +79,12 @@ export function createParagraph(children: PhrasingContent[], from?: RootContent,
 
 export function listPassageIds(slide: Slide): number[] {
   return [...new Set(getSlideBlocks(slide).flatMap(({ data }) => data?.passage ?? []))]
+}
+
+/** Whether a slide starts in the middle of a passage's paragraph. */
+export function continuesParagraph(previous: Slide, { id, body: [first] }: Slide): boolean {
+  if (previous.id !== id || first?.data?.passage === undefined || first.type !== 'paragraph') return false
+  return previous.body.some(({ position }) => position?.start.offset === first.position?.start.offset)
 }
 
 export function overlaps(a: Slide['source'], b: Slide['source']): boolean {

@@ -1,6 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import { isLeadIn } from '../model/blocks.ts'
+import type { NormalizeContext } from './article-transform.ts'
+import { isLabel, isLeadIn } from '../model/blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 
@@ -22,9 +23,11 @@ function isPageNavigation(block: RootContent): boolean {
 }
 
 /** Skips a table of contents or a "back to top" link: a deck has its own overview. */
-export function skipTableOfContents(article: Article): Article {
+export function skipTableOfContents(article: Article, { rules }: NormalizeContext): Article {
   const blocks = article.tree.children
   const isSkipped = blocks.map(block => !block.data?.skipped && isPageNavigation(block))
+  // Releases gave a bold "Contents" a slide, which `slide: this, hide` may name.
+  const canSkipLabel = rules.usesV09Layout && !article.slideDirectives.some(({ hide }) => hide)
 
   const children = blocks.map((block, index): RootContent => {
     const data = { ...block.data, skipped: true }
@@ -33,7 +36,7 @@ export function skipTableOfContents(article: Article): Article {
 
     // "Table of contents:" is skipped with its list. So is a heading that contains nothing else.
     const isItsHeading = block.type === 'heading' && (blocks[index + 2]?.type ?? 'heading') === 'heading'
-    const isItsLeadIn = block.type === 'paragraph' && isLeadIn(block)
+    const isItsLeadIn = block.type === 'paragraph' && (isLeadIn(block) || (canSkipLabel && isLabel(block)))
     return isItsHeading || isItsLeadIn
       ? { type: 'paragraph', children: block.children, position: block.position, data }
       : block

@@ -3,6 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import type { FitContext } from './context.ts'
 import { createReporter } from '../../model/diagnostics.ts'
+import { continuesParagraph } from '../../model/slide.ts'
 import { title as titleType } from '../../text/measure/geometry.ts'
 import { replayDiagnostics } from '../section-cache.ts'
 import { shortenCaption } from '../selection/shorten-caption.ts'
@@ -37,16 +38,11 @@ export function splitToFit(slides: Slide[], { article, language, report }: Trans
   for (const slide of disambiguateTitles(keyed, hasShortTitle)) {
     const parts = reuseFit('fit', fitAsParts, slide, context)
     const previous = fitted.at(-1)
+    // No directive fits inside a paragraph, so `slide: this 2` must be able to target its second slide.
     const continued = previous && continuesParagraph(previous, slide) ? previous.split : undefined
     const { nth, line } = continued ?? { nth: 0, line: parts[0]!.source.first }
     for (const [index, part] of parts.entries()) fitted.push({ ...part, split: { nth: nth + index + 1, line } })
   }
 
   return fitted
-}
-
-/** No directive fits inside a paragraph, so `slide: this 2` must be able to target its second slide. */
-function continuesParagraph(previous: Slide, { id, body: [first] }: Slide): boolean {
-  if (previous.id !== id || first?.data?.passage === undefined || first.type !== 'paragraph') return false
-  return previous.body.some(({ position }) => position?.start.offset === first.position?.start.offset)
 }

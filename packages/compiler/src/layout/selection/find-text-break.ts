@@ -13,6 +13,13 @@ export interface TextBreak {
   after: Paragraph[]
 }
 
+const RE_QUESTION = /[?？؟]["”»)\s]*$/u
+
+/** Whether a sentence is what the one before it announces or asks. A run of questions can break anywhere. */
+function answers(sentence: string, previous: string): boolean {
+  return pointsAhead(previous) && !(RE_QUESTION.test(previous) && RE_QUESTION.test(sentence))
+}
+
 /** A claim that is alone on its slide says too much, so a break before its contrast is the last resort. */
 function getLinkCost(sentence: string): number {
   if (limitsPrevious(sentence)) return COSTS.contrast
@@ -32,7 +39,7 @@ export function findTextBreak(
 
   for (const [index, sentence] of sentences.entries()) {
     const previous = sentences[index - 1]
-    if (previous && !isLabel(previous.block) && !pointsAhead(previous.text)) {
+    if (previous && !isLabel(previous.block) && !answers(sentence.text, previous.text)) {
       const cost =
         Math.abs(left - words) + (sentence.opensParagraph ? 0 : COSTS.inParagraph) + getLinkCost(sentence.text)
       if (!best || cost < best.cost) best = { index, cost }

@@ -32,6 +32,7 @@ function isOutput(block: RootContent | undefined): boolean {
 /** Whether the blocks after some code are its result, directly or below a line such as "This prints:". */
 export function startsResult(block: RootContent, next: RootContent | undefined): boolean {
   if (!isProse(block)) return isOutput(block)
+  if (block.children.every(({ type }) => type === 'inlineCode')) return true
 
   const text = toPlainText(block)
   if (!RE_RESULT_WORD.test(text)) return false

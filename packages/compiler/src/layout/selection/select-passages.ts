@@ -16,9 +16,7 @@ import { countBlockWords, isMarked, MAX_PASSAGE_SLIDE_WORDS, MAX_SLIDE_WORDS, WH
 
 /** A section gets one text slide for this many words that lead to no figure. */
 const WORDS_PER_SLIDE = 130
-/** Neighbouring passages share a slide up to this many words. */
-const COMFORTABLE_WORDS = 60
-/** The same, with a figure. */
+/** Text shares a slide with the next figure up to this many words. */
 const SHORT_CAPTION_WORDS = 40
 /** Fewer words say too little for a slide. */
 const MIN_WORDS = 12
@@ -47,7 +45,7 @@ function hasRunInHeading([first]: Passage): boolean {
 }
 
 /** Joins text with the next passage if they fit on a slide together. */
-function joinShortPassages(passages: Passage[], maxWords: number): Passage[] {
+function joinShortPassages(passages: Passage[]): Passage[] {
   const joined: Passage[] = []
 
   for (const passage of passages) {
@@ -56,7 +54,7 @@ function joinShortPassages(passages: Passage[], maxWords: number): Passage[] {
     const isBetweenFigures = !isText(passage) && !isText(joined.at(-2) ?? [])
     const canJoin = last && isText(last) && !isBetweenFigures && !hasRunInHeading(passage)
 
-    const limit = isText(passage) ? maxWords : SHORT_CAPTION_WORDS
+    const limit = isText(passage) ? MAX_PASSAGE_SLIDE_WORDS : SHORT_CAPTION_WORDS
     if (canJoin && countBlockWords([...last, ...passage.filter(isProse)]) <= limit)
       joined[joined.length - 1] = [...last, ...passage]
     else joined.push(passage)
@@ -164,7 +162,7 @@ function selectOpening(passage: Paragraph[], language: string): SlideText {
     paragraphWords = sentence.words + (sentence.opensParagraph ? 0 : paragraphWords)
 
     const isLimited = end < (lastContrasts.get(block) ?? 0) || limitsPrevious(sentences[index + 1]?.text ?? '')
-    const isEnough = closesParagraph ? words >= COMFORTABLE_WORDS : paragraphWords >= MAX_OPENING_WORDS
+    const isEnough = closesParagraph ? words >= MAX_PASSAGE_SLIDE_WORDS : paragraphWords >= MAX_OPENING_WORDS
     if (isEnough && !isLimited && !pointsAhead(text)) break
   }
 
@@ -178,11 +176,10 @@ export function selectPassages(
   context: SlideContext,
   showsAll: boolean,
 ): SlideText[] {
-  const grouped = groupPassages(blocks, context.language)
+  const passages = joinShortPassages(groupPassages(blocks, context.language))
   const fitsWhole = isText(blocks) && countBlockWords(blocks) <= MAX_SLIDE_WORDS
-  if (showsAll || fitsWhole) return joinShortPassages(grouped, MAX_PASSAGE_SLIDE_WORDS).flatMap(assignToFigures)
+  if (showsAll || fitsWhole) return passages.flatMap(assignToFigures)
 
-  const passages = joinShortPassages(grouped, COMFORTABLE_WORDS)
   const picked = pickPassages(passages, weights, context)
   const isTooLong = (passage: Passage) => countBlockWords(passage) > MAX_TEXT_WORDS && !isRequested(passage, context)
 

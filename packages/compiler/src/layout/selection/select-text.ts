@@ -14,7 +14,7 @@ export const WORDS_PER_SLIDE = 120
 /** The most prose that one slide shows in full, in words. */
 export const MAX_SLIDE_WORDS = 80
 /** A longer passage continues on the next slide. */
-export const MAX_PASSAGE_SLIDE_WORDS = 70
+export const MAX_PASSAGE_SLIDE_WORDS = 60
 /** Up to this many paragraphs after a section's last columns go to the notes. */
 const MAX_TRAILING_PARAGRAPHS = 2
 

@@ -6,7 +6,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { isProse } from '../../model/blocks.ts'
 import { createText, getLineRange, toPlainText } from '../../model/nodes.ts'
-import { getSlideBlocks, isIllustrated, listPassageIds } from '../../model/slide.ts'
+import { continuesParagraph, getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { findDirectiveTitle } from '../sections/split-sections.ts'
 import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
@@ -16,12 +16,22 @@ export function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))
 }
 
+/** Returns the first line on which a directive targets a slide. A paragraph belongs to the slide on which it starts. */
+function getTargetLine(slide: Slide, previous: Slide | undefined): number {
+  if (isBoundary(slide)) return Infinity
+  if (!previous || !continuesParagraph(previous, slide)) return slide.source.first
+
+  return slide.source.last > previous.source.last ? previous.source.last + 1 : Infinity
+}
+
 /**
  * Returns the index of the targeted slide, or -1: the last slide that starts at or before the directive (the first, if
  * several start together), or its nth continuation.
  */
 function findTargetSlide(slides: Slide[], { line, nthSlide = 1 }: PositionedDirective): number {
-  const starts = slides.map(slide => (isBoundary(slide) || slide.source.first > line ? 0 : slide.source.first))
+  const starts = slides
+    .map((slide, at) => getTargetLine(slide, slides[at - 1]))
+    .map(start => (start > line ? 0 : start))
   const latest = Math.max(...starts)
   const first = latest === 0 ? -1 : starts.indexOf(latest)
   const at = first + nthSlide - 1
@@ -106,16 +116,14 @@ export function markHiddenSlides(
     : slides
 }
 
-/** Whether a slide has only more text of the passage that `previous` ends with, and no directive of its own. */
+/** Whether a slide has only text, which starts inside a paragraph, and no directive of its own. */
 function continuesText(slide: Slide, previous: Slide): boolean {
-  const [passage] = listPassageIds(slide)
-  const isSamePassage = passage !== undefined && slide.id === previous.id && listPassageIds(previous).at(-1) === passage
-  return isSamePassage && getSlideBlocks(slide).every(isProse) && !slide.directives?.length
+  return continuesParagraph(previous, slide) && getSlideBlocks(slide).every(isProse) && !slide.directives?.length
 }
 
 /**
  * Removes slides with `hide` or `text`. For `text`, the content moves to the previous slide's notes, and so does the
- * rest of its passage.
+ * rest of its last paragraph.
  */
 export function removeExcludedSlides(slides: Slide[]): Slide[] {
   const kept: Slide[] = []

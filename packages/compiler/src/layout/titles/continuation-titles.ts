@@ -1,9 +1,10 @@
 import type { Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
-import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
+import { findLinks, isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
+import { getRules } from '../../model/layout-rules.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
-import { getSlideBlocks, isParagraph, listPassageIds } from '../../model/slide.ts'
+import { getSlideBlocks, isParagraph } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { title } from '../../text/measure/geometry.ts'
@@ -19,7 +20,6 @@ import { getCodeTitle } from './code-title.ts'
  * With `isFirstContinuation`, the first slide also continues a section and has no title from the author.
  */
 export function assignContinuationTitles(slides: Slide[], language: string, isFirstContinuation = false): Slide[] {
-  const labelsByPassage = new Map<number, Pick<Slide, 'title' | 'section'>>()
   const retitled = slides.map((slide, i) => removeRepeatedTitle(retitleAt(slide, i), language))
   return retitled.map((slide, i) =>
     prefixDiagramTitle(slide, retitled[slides.findIndex(other => isSameDiagram(other, slides[i]!))]),
@@ -30,20 +30,14 @@ export function assignContinuationTitles(slides: Slide[], language: string, isFi
     if (slide.id !== slides[0]!.id) return slide
     return retitle({ ...slide, config: toContinuationConfig(slide.config) })
   }
+}
 
-  /** A label also titles the later slides of its passage. */
-  function retitle(slide: Slide): Slide {
-    // One image of several can't title them all.
-    if (slide.props.gallery) return slide
+function retitle(slide: Slide): Slide {
+  // One image of several can't title them all.
+  if (slide.props.gallery) return slide
 
-    const [passage] = listPassageIds(slide)
-    const labelled = titleByLabel(slide)
-    const titled = keepIfTitleFits(labelled ?? titleByFigure(slide))
-    if (passage === undefined) return titled ?? slide
-
-    if (titled && labelled) labelsByPassage.set(passage, { title: titled.title, section: titled.section })
-    return titled ?? { ...slide, ...labelsByPassage.get(passage) }
-  }
+  const labelled = titleByLabel(slide)
+  return keepIfTitleFits(labelled ? { ...labelled, hasLabelTitle: true } : titleByFigure(slide)) ?? slide
 }
 
 /** A section's question, notes and minutes belong to its first slide. */
@@ -75,15 +69,15 @@ function setTitle(slide: Slide, title: PhrasingContent[]): Slide {
   return { ...slide, title, section: [...slide.section, toPlainText(slide.title)] }
 }
 
+/** The name of a programming language is not a topic, and neither is a link. */
+function isTopicLabel(block: RootContent): block is Paragraph {
+  const isLink = getRules(block).usesV09Layout && toPlainText(findLinks(block)) === toPlainText(block)
+  return isLabel(block) && !isLink && !getLanguageDisplayName(toPlainText(block))
+}
+
 function titleByLabel(slide: Slide): Slide | undefined {
   const [first] = slide.body
-  // The name of a programming language is not a topic.
-  if (
-    first &&
-    isLabel(first) &&
-    slide.body.length + slide.slots.length > 1 &&
-    !getLanguageDisplayName(toPlainText(first))
-  ) {
+  if (first && isTopicLabel(first) && slide.body.length + slide.slots.length > 1) {
     const titled = setTitle(slide, stripTrailingColon(first.children[0]))
     return { ...titled, body: slide.body.slice(1), notes: [...slide.notes, first] }
   }

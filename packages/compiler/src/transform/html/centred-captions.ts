@@ -1,6 +1,7 @@
 /** Markdown has no captions, so many authors centre a line below an image instead. */
 import type { Nodes, RootContent } from 'mdast'
-import { isText } from '../../model/blocks.ts'
+import type { PositionedDirective } from '../../model/directive.ts'
+import { isLeadIn, isText } from '../../model/blocks.ts'
 import { hasVisibleText, toPlainText, withData } from '../../model/nodes.ts'
 import { hasNode } from '../../model/tree.ts'
 
@@ -16,12 +17,25 @@ function isVisibleText(node: Nodes): boolean {
   return node.type === 'text' && hasVisibleText(node.value)
 }
 
+/** A caption moves above its image, so it would appear before the click. */
+function isAfterPause(block: RootContent, above: RootContent, directives: PositionedDirective[]): boolean {
+  const from = above.position?.start.offset ?? 0
+  const to = block.position?.start.offset ?? 0
+  return directives.some(({ pause, offset }) => pause && from < offset && offset <= to)
+}
+
 /** Marks `converted`, which was made of `source`, as a caption if it is centred and `above` is only images. */
-export function markCentredCaption(converted: RootContent[], source: RootContent, above?: RootContent): RootContent[] {
+export function markCentredCaption(
+  converted: RootContent[],
+  source: RootContent,
+  above: RootContent | undefined,
+  directives: PositionedDirective[],
+): RootContent[] {
   const [block, ...others] = converted
   if (source.type !== 'html' || !RE_CENTRED.test(source.value) || !block || others.length > 0) return converted
 
   const isBelowImage = above?.type === 'paragraph' && hasImage(above) && !hasNode(above, isVisibleText)
   const isShortText = isText(block) && !hasImage(block) && toPlainText(block).length <= MAX_CAPTION_LENGTH
-  return isBelowImage && isShortText ? [withData(block, { caption: true })] : converted
+  const isCaption = isBelowImage && isShortText && !isLeadIn(block) && !isAfterPause(block, above, directives)
+  return isCaption ? [withData(block, { caption: true })] : converted
 }

@@ -43,7 +43,9 @@ function convertBlocks(article: Article, closed: Set<string>, rules: LayoutRules
   const converted = tree.children.map(block => convertBlock(block, article, closed, rules))
   if (!rules.usesV09Layout) return converted.flat()
 
-  return converted.flatMap((blocks, at) => markCentredCaption(blocks, tree.children[at]!, converted[at - 1]?.at(-1)))
+  return converted.flatMap((blocks, at) =>
+    markCentredCaption(blocks, tree.children[at]!, converted[at - 1]?.at(-1), article.directives),
+  )
 }
 
 function convertBlock(block: RootContent, article: Article, closed: Set<string>, rules: LayoutRules): RootContent[] {

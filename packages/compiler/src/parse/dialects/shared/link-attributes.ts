@@ -1,5 +1,6 @@
 /** Pandoc's attributes after a link or an image: `![Map](map.png "Our sites"){#fig-map width=80%}`. */
 import type { InlineMatch } from '../dialect.ts'
+import { isInHeading } from '../dialect.ts'
 
 const DESTINATION = String.raw`<[^<>\n]*>|(?:[^()\s]|\([^()\s]*\))*`
 const TITLE = String.raw`[ \t]+(?:"[^"\n]*"|'[^'\n]*')`
@@ -8,7 +9,10 @@ const RE_PLAIN_LINK_END = /^\]\([^()\s]*\)$/
 /** Matches the opening brace. Group 1 is the link from its closing bracket on. */
 export const ATTRIBUTES_START: string = String.raw`\{(?<=(\]\((?:${DESTINATION})(?:${TITLE})?\))\{)`
 
-/** Releases showed the attributes as text if the link had a title, parentheses or spaces. */
-export function canReadAttributes({ match, rules }: InlineMatch): boolean {
-  return rules.usesV09Layout || RE_PLAIN_LINK_END.test(match[1]!)
+/**
+ * Releases left the attributes in the text if the link had a title, parentheses or spaces. A heading keeps them, because
+ * its slide's URL comes from them.
+ */
+export function canReadAttributes(found: InlineMatch): boolean {
+  return RE_PLAIN_LINK_END.test(found.match[1]!) || (found.rules.usesV09Layout && !isInHeading(found))
 }

@@ -78,9 +78,10 @@ async function waitForTime(page: Page, time: () => number | false): Promise<numb
 }
 
 async function measureLargestPaint(page: Page): Promise<number> {
+  // A locator runs Playwright's scripts in the page, which would delay the first paint.
+  await page.waitForLoadState('load', { timeout: 60_000 })
   // A page of slides is complete when Slidev has rendered, which is after the load event.
   await page.locator('#slide-content .slidev-layout:visible, .passage:visible').first().waitFor({ timeout: 60_000 })
-  await page.waitForLoadState('load')
   await page.waitForTimeout(1000)
   return page.evaluate(
     () =>

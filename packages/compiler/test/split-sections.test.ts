@@ -221,6 +221,11 @@ describe('content omitted from slides', () => {
     expect(shown.map(({ body }) => toPlainText(body))).toEqual(['One thing.'])
   })
 
+  it.each(['[Back to top](#a)', '- [A](#a)\n- [B](#b)\n- [C](#c)'])('keeps any other bold line above %j', links => {
+    const shown = compileSlides(`What is the default port?\n\n**Answer: 8080**\n\n${links}`)
+    expect(toPlainText(shown.flatMap(({ body }) => body))).toContain('Answer: 8080')
+  })
+
   it("omits a list of links to the article's own headings", () => {
     expect(getTitles('- [B](#b)\n- [C](#c)\n- [D](#d)\n\n## B\n\none\n\n## C\n\ntwo\n\n## D\n\nthree')).toEqual([
       'B',

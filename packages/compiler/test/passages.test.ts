@@ -209,6 +209,17 @@ it.each([
 })
 
 describe('slide: this, hide only', () => {
+  it('says so if its slide has text that 0.8.0 showed on another', () => {
+    const code = createFence(
+      'js',
+      Array.from({ length: 12 }, (_, row) => `dig(${row})`),
+    )
+    const source = `# T\n\n## Beds\n\nRun it:\n\n${code}\n\n<!-- slide: this, hide only -->\n\n\`Secret\`\n\n${FILLER} ${FILLER}`
+    const { text, notices } = compile(source, { file: 'a.md', language: 'en' })
+    expect(text).not.toMatch(/Secret|dig/)
+    expect(notices).toMatchObject([{ code: 'ambiguous-hide', message: expect.stringContaining('lines 5–24') }])
+  })
+
   it('hides a bold label that would title a later slide', () => {
     const hidden = `<!-- slide: this, hide only -->\n\n**Secret plan:** ${createSentence(1)}\n\n- Dig\n- Sow`
     const body = [createFence('js', ['dig()']), hidden, `${createSentence(9, 'However,')} ${FILLER}`].join('\n\n')

@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { HidingResult } from '../model/hide-directives.ts'
+import type { Slide } from '../model/slide.ts'
 import { findHideDirective, isBoundary } from '../layout/slides/single-slide-directives.ts'
 import { locateLine } from '../model/article.ts'
 import { getLineRange } from '../model/nodes.ts'
@@ -16,13 +17,25 @@ const BLOCK_NAMES: Partial<Record<RootContent['type'], string>> = {
   paragraph: 'paragraph',
 }
 
+function listHiddenRanges({ slides, extents }: HidingResult): Slide['source'][] {
+  return [...extents, ...slides.filter(findHideDirective).map(({ source }) => source)]
+}
+
 /** Reports each directive that hides more than one slide, or more than a release may have hidden. */
-function reportWidened({ slides, extents }: HidingResult, article: Article): void {
+function reportWidened({ slides, extents }: HidingResult, released: HidingResult, article: Article): void {
+  const releasedRanges = listHiddenRanges(released)
+  const isWider = ({ source }: Slide) =>
+    !releasedRanges.some(({ first, last }) => first <= source.first && source.last <= last)
+  const directives = [
+    ...extents.map(({ directive }) => directive),
+    ...slides.flatMap(slide => findHideDirective(slide) ?? []),
+  ]
+
   // Each release reads the directive into an object of its own.
-  for (const [line, directive] of new Map(extents.map(({ directive }) => [directive.line, directive]))) {
+  for (const [line, directive] of new Map(directives.map(directive => [directive.line, directive]))) {
     const own = extents.filter(extent => extent.directive.line === line)
     const hidden = slides.filter(slide => slide.directives?.some(other => other.hide && other.line === line))
-    if (hidden.length <= 1 && !own.some(({ isUncertain }) => isUncertain)) continue
+    if (hidden.length <= 1 && !hidden.some(isWider) && !own.some(({ isUncertain }) => isUncertain)) continue
 
     const ranges = [...own, ...hidden.map(({ source }) => source)]
     const first = locateLine(article, Math.min(...ranges.map(range => range.first))).line
@@ -30,16 +43,16 @@ function reportWidened({ slides, extents }: HidingResult, article: Article): voi
     article.report.notify(
       line,
       `slide: this, hide${directive.isExact ? ' only' : ''} hides lines ${first}–${last}, ` +
-        `which an earlier release may have put on one slide. To choose the lines, put them ${EXACT_FORM} instead`,
+        `which this or an earlier release may have put on one slide. To choose the lines, put them ${EXACT_FORM} instead`,
       'ambiguous-hide',
     )
   }
 }
 
 /** Reports each block that is on a hidden slide and on a visible one. */
-function reportPartlyHidden({ slides, extents }: HidingResult, article: Article): void {
-  const hidden = [...extents, ...slides.filter(findHideDirective).map(({ source }) => source)]
-  const visible = slides.filter(slide => !findHideDirective(slide) && !isBoundary(slide))
+function reportPartlyHidden(result: HidingResult, article: Article): void {
+  const hidden = listHiddenRanges(result)
+  const visible = result.slides.filter(slide => !findHideDirective(slide) && !isBoundary(slide))
 
   for (const block of article.tree.children) {
     const name = BLOCK_NAMES[block.type]
@@ -56,7 +69,7 @@ function reportPartlyHidden({ slides, extents }: HidingResult, article: Article)
   }
 }
 
-export function reportHiddenSlides(result: HidingResult, article: Article): void {
-  reportWidened(result, article)
+export function reportHiddenSlides(result: HidingResult, released: HidingResult, article: Article): void {
+  reportWidened(result, released, article)
   if (article.slideDirectives.some(({ isExact }) => isExact)) reportPartlyHidden(result, article)
 }

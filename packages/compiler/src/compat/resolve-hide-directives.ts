@@ -91,7 +91,7 @@ export function resolveHideDirectives(
 
   function apply(slides: Slide[], article: Article): HidingResult {
     const result = hideSlides(slides, coverNewSlides(slides, previous), article)
-    reportHiddenSlides(result, article)
+    reportHiddenSlides(result, previous, article)
     return result
   }
 

@@ -30,10 +30,11 @@ it('edits slides of text that was copied from a PDF', () => {
     'Tea Through the Ages',
     'A discovery in China',
     'A discovery in China',
+    'A discovery in China',
     'Tea comes to Europe',
     'Tea today',
   ])
-  const outcomes = [1, 2, 3, 4].flatMap(at => {
+  const outcomes = [1, 2, 3, 4, 5].flatMap(at => {
     const actions = getSlideActions(text, deck, at)!
     return [
       actions.setTitle('Leaves'),

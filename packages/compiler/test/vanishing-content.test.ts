@@ -113,6 +113,11 @@ describe('captions', () => {
     expect(slides[1]!.body).toMatchObject([{ data: { startsClick: true } }])
   })
 
+  it('leave braces that hold no attributes after a link with a title', () => {
+    const source = '# T\n\n## A\n\nThe [set](https://example.org "Sets"){1, 2} is small.'
+    expect(compileSlides(source).slides[1]).toBe('A: The set{1, 2} is small.')
+  })
+
   it("number tables in the article's language", () => {
     const source = '# T\n\n## A\n\n| a |\n| - |\n| b |\n\n: Les étangs {#tbl-a}\n\n## B\n\nVoir @tbl-a.'
     expect(compileSlides(source, { language: 'fr' }).slides.slice(1, 3)).toEqual([

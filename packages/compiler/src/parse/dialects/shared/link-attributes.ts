@@ -5,6 +5,8 @@ import { isInHeading } from '../dialect.ts'
 const DESTINATION = String.raw`<[^<>\n]*>|(?:[^()\s]|\([^()\s]*\))*`
 const TITLE = String.raw`[ \t]+(?:"[^"\n]*"|'[^'\n]*')`
 const RE_PLAIN_LINK_END = /^\]\([^()\s]*\)$/
+/** An ID, a class or a key, as opposed to text such as `{1, 2}`. */
+const RE_ATTRIBUTE = /^\{:?\s*(?:[#.]\w|[\w-]+=)/
 
 /** Matches the opening brace. Group 1 is the link from its closing bracket on. */
 export const ATTRIBUTES_START: string = String.raw`\{(?<=(\]\((?:${DESTINATION})(?:${TITLE})?\))\{)`
@@ -14,5 +16,8 @@ export const ATTRIBUTES_START: string = String.raw`\{(?<=(\]\((?:${DESTINATION})
  * its slide's URL comes from them.
  */
 export function canReadAttributes(found: InlineMatch): boolean {
-  return RE_PLAIN_LINK_END.test(found.match[1]!) || (found.rules.usesV09Layout && !isInHeading(found))
+  const { match, rules } = found
+  if (RE_PLAIN_LINK_END.test(match[1]!)) return true
+
+  return rules.usesV09Layout && RE_ATTRIBUTE.test(match[0]) && !isInHeading(found)
 }

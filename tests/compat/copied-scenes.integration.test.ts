@@ -18,7 +18,8 @@ function copyScripts(talk: string, clone: string, names: string[]): void {
 }
 
 function copyCaptions(talk: string, clone: string, scenes: string[]): void {
-  for (const file of ['talk/locales/en.yaml', 'talk/locales/fr.yaml']) {
+  for (const catalog of fs.readdirSync(join(talk, 'talk/locales'))) {
+    const file = `talk/locales/${catalog}`
     const [released, current] = [parse(readText(talk, file)), parse(readText(clone, file))]
     for (const name of scenes) current.scenes[`my-${name}`] = released.scenes[name]
     fs.writeFileSync(join(clone, file), stringify(current))
@@ -30,7 +31,8 @@ describe.each(Object.entries(releasedSteps))("a user's copies of the scenes of %
 
   it.each([
     { helpers: "the talk's current helpers", copiesHelpers: false },
-    { helpers: 'their own copies of the helpers', copiesHelpers: true },
+    // The helpers of 1d1ddcb0 aren't stored. imports.json lists what they import.
+    ...(release === '1d1ddcb0' ? [] : [{ helpers: 'their own copies of the helpers', copiesHelpers: true }]),
   ])('play and draw with $helpers', ({ copiesHelpers }) => {
     const talk = getReleasedTalk(release)
     const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))

@@ -4,38 +4,59 @@ import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileCourse } from '../../src/build/course/compile-course.ts'
 import { resolveMovedSlide } from '../../src/slidev/client/resolve-moved-slide.ts'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject, readProject } from '../cli/run-podium.ts'
 import { FIXTURES } from './upgraded-clone.ts'
 
-/** By lesson URL: the slide URLs, which stored progress also names, and text that each slide showed. */
-const LESSONS = {
-  'replicas/': {
-    'why': 'One pod can fail',
-    'scale': '<Scene name="block-',
-    'practice': 'Your turn',
-    'scale-web-to-five-pods': 'id="five-pods"',
-  },
-  'replicas.fr/': { why: 'Un pod peut tomber' },
-  'builds/': {
-    'a-shared-cache-made-builds-3-faster': '18 min',
-    'how-it-works': 'How it works',
-    'every-build-takes-two-steps': 'Unpack the matching archive',
-    'try-it-on-1-project-first': 'Start with your slowest build.',
-    'what-to-copy': 'Never cache secrets',
-  },
-  'metrics/': { 'what-to-count': 'Count the requests that fail.' },
+interface ReleasedCourse {
+  folder: string
+  title: string
+  /** By lesson URL: the slide URLs, which stored progress also names, and text that each slide showed. */
+  lessons: Record<string, Record<string, string>>
 }
 
-it('publishes a course and an outline of 8beba6ae at the same URLs, without a warning', async () => {
-  const { course, decks, problems } = await compileCourse([join(FIXTURES, '8beba6ae/course')], {
+const WEB_SERVICES: ReleasedCourse = {
+  folder: '8beba6ae/course',
+  title: 'Running web services',
+  lessons: {
+    'replicas/': {
+      'why': 'One pod can fail',
+      'scale': '<Scene name="block-',
+      'practice': 'Your turn',
+      'scale-web-to-five-pods': 'id="five-pods"',
+    },
+    'replicas.fr/': { why: 'Un pod peut tomber' },
+    'builds/': {
+      'a-shared-cache-made-builds-3-faster': '18 min',
+      'how-it-works': 'How it works',
+      'every-build-takes-two-steps': 'Unpack the matching archive',
+      'try-it-on-1-project-first': 'Start with your slowest build.',
+      'what-to-copy': 'Never cache secrets',
+    },
+    'metrics/': { 'what-to-count': 'Count the requests that fail.' },
+  },
+}
+
+/** Each lesson has its own folder. */
+const GARDENING: ReleasedCourse = {
+  folder: '1d1ddcb0/project/lessons',
+  title: 'Gardening',
+  lessons: {
+    'soil/': { 'sand-drains-faster': 'Measured at Rothamsted', 'worms-need-compost': 'says Rothamsted' },
+    'seeds/': { sowing: 'href="../soil/"' },
+    'pods/': { placement: `:captions='[null,"Which nodes remain?"]'` },
+  },
+}
+
+it.each([WEB_SERVICES, GARDENING])('publishes $folder at the same URLs, without a warning', async released => {
+  const { course, decks, problems } = await compileCourse([join(FIXTURES, released.folder)], {
     outDir: createProject(),
   })
   expect(
     [...problems, ...decks.flatMap(deck => deck.problems)].filter(({ severity }) => severity !== 'notice'),
   ).toEqual([])
-  expect(course[0]).toMatchObject({ language: 'en', title: 'Running web services' })
-  expect(decks.map(({ lesson }) => lesson.folder)).toEqual(Object.keys(LESSONS))
-  for (const [index, shown] of Object.values(LESSONS).entries()) {
+  expect(course[0]).toMatchObject({ language: 'en', title: released.title })
+  expect(decks.map(({ lesson }) => lesson.folder)).toEqual(Object.keys(released.lessons))
+  for (const [index, shown] of Object.values(released.lessons).entries()) {
     const { entry } = decks[index]!
     const { slides } = parseSync(readFileSync(entry, 'utf8'), entry)
     const contents = Object.fromEntries(slides.map(({ frontmatter, content }) => [frontmatter.routeAlias, content]))
@@ -45,4 +66,20 @@ it('publishes a course and an outline of 8beba6ae at the same URLs, without a wa
     }
     expect(Object.values(contents).join('\n')).not.toContain('PRIVATE')
   }
+})
+
+it('shows the affiliations and the cover drawing of 1d1ddcb0', async () => {
+  const outDir = createProject()
+  await compileCourse([join(FIXTURES, GARDENING.folder)], { outDir })
+  const files = readProject(outDir)
+  const getCover = (path: string) => parseSync(files[path]!, path).slides[0]!
+
+  const cover = getCover('soil/soil.md')
+  expect(cover.frontmatter.affiliations).toEqual(['Kew Gardens', 'Wisley College'])
+  expect(getCover('seeds/seeds.md').frontmatter.affiliations).toEqual(['Millennium Seed Bank'])
+
+  const name = /<Diagram name="(drawing-\w+)"/.exec(cover.content)?.[1]
+  const drawing = files[`soil/images/${name}.svg`]
+  expect(drawing).toMatch(/dr-blended dr-contrast/)
+  expect(drawing).toMatch(/ dy="[1-9][\d.]*">2</)
 })

@@ -2,11 +2,18 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { collectAssetRequests, compile } from '#compiler'
+import { checkSlideOptions, collectAssetRequests, compile } from '#compiler'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { loadCommand } from '../../src/cli/command-list.ts'
 import { resolveProjectPath } from '../../src/paths.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { createProject, readProject, runPodium } from '../cli/run-podium.ts'
+import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
+
+/** The options of each command in 1d1ddcb0. */
+const releasedOptions: Record<string, string> = JSON.parse(readText(FIXTURES, '1d1ddcb0/commands.json'))
 
 const getRequests = (body: string) => collectAssetRequests(`# A\n\n## B\n\n${body}\n`, 'a.md').requests
 
@@ -25,6 +32,44 @@ it('leaves other code that is labelled exercise as code, without a warning', () 
   expect(warnings).toEqual([])
 })
 
+it.each(Object.entries(releasedOptions))('podium %s still takes %s', async (name, options) => {
+  const command = await loadCommand(name)
+  for (const option of options.split(' ').filter(Boolean)) {
+    // The first unknown option is reported, before the command runs.
+    await expect(command.execute([option, '1', '--last']), option).rejects.toThrow('unknown option "--last"')
+  }
+})
+
+it('prints the released fields and codes with check --json', () => {
+  const { status, stdout } = runPodium('check lessons --json --strict', join(FIXTURES, '1d1ddcb0/project'))
+  const { ok, problems, notices, decks } = JSON.parse(stdout)
+  const outline = join('lessons', '01-soil', 'index.outline.md')
+  const message = expect.any(String)
+
+  expect({ status, ok, problems }).toEqual({ status: 0, ok: true, problems: [] })
+  expect(notices).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ code: 'author-addition', file: outline, line: 13, message }),
+      expect.objectContaining({ code: 'lesson-skipped', file: join('lessons', '04-exam', 'README.md'), message }),
+    ]),
+  )
+  expect(decks[0]).toMatchObject({
+    article: outline,
+    source: join('lessons', '01-soil', 'index.md'),
+    title: 'Soil',
+    language: 'en',
+    slides: 5,
+    minutes: 1.5,
+  })
+  expect(decks[0].slideList[2]).toMatchObject({
+    title: 'Sand drains faster',
+    line: 11,
+    layout: expect.any(String),
+    words: 8,
+    cites: [{ first: 11, last: 11 }],
+  })
+})
+
 it('runs commands and options under their released names', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'released-names-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -35,4 +80,37 @@ it('runs commands and options under their released names', async () => {
   expect(readFileSync(page, 'utf8')).toContain('One night')
   await expect((await loadCommand('watch')).execute(['--keep', article])).rejects.toThrow('already exists')
   expect(await loadCommand('tasks')).toBe(await loadCommand('exercises'))
+})
+
+it('takes keyStep in a config', () => {
+  const deckConfig = { article: 'a.md', language: 'en', output: 'b.md', slides: { b: { keyStep: 2 } } }
+  expect(checkSlideOptions(deckConfig).problems).toEqual([])
+})
+
+/** Compiles an article, which must have no warning. */
+async function compileWithoutWarning(article: string) {
+  const folder = createProject({ 'a.md': article })
+  const outDir = join(folder, 'deck')
+  const { entry, problems } = await compileArticle(join(folder, 'a.md'), { outDir })
+  expect(problems.filter(({ severity }) => severity !== 'notice')).toEqual([])
+
+  const ids: string[] = (await readSlides(entry)).map(({ frontmatter }) => frontmatter.routeAlias)
+  return { ids, files: readProject(outDir) }
+}
+
+it('colours a diagram’s contrast class', async () => {
+  const diagram = '```mermaid\nflowchart LR\n  tray --> bed:::contrast\n```'
+  const { files } = await compileWithoutWarning(`---\nlang: en\n---\n\n# A\n\n## B\n\n${diagram}\n`)
+  const [, svg] = Object.entries(files).find(([path]) => path.endsWith('.svg'))!
+  expect(svg).toMatch(/class="[^"]*contrast/)
+})
+
+it('finds every section of the talk that an adaptation can name', async () => {
+  const { ids } = await compileWithoutWarning(readText(FIXTURES, '1d1ddcb0/every-section.md'))
+  expect(ids).not.toContain('etcd-watch')
+})
+
+it('hides the same slides with the chapter control-plane-failure', async () => {
+  const { ids } = await compileWithoutWarning('---\nextends: kubernetes\nhide: [control-plane-failure]\n---\n')
+  expect(['map-solutions', 'own-nodes', 'who-runs-what'].filter(id => ids.includes(id))).toEqual(['who-runs-what'])
 })

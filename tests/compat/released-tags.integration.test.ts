@@ -1,23 +1,48 @@
 /** The tags that a custom slide or a saved deck of 8beba6ae or a later release can contain. */
 import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileScript, parse } from 'vue/compiler-sfc'
-import { parse as parseYaml } from 'yaml'
+import { Document, parse as parseYaml } from 'yaml'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { findComponentFile } from '../../src/component-files.ts'
-import { listSceneNames } from '../../src/kubernetes/scenes/find-scene-files.ts'
+import { drawScene } from '../../src/kubernetes/view/draw/scene.ts'
 import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
-import { simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
+import { simulateChapter, simulateStory } from '../../src/kubernetes/vite/simulate-scene.ts'
+import { flattenMessages, readMessages } from '../../src/locales/read.ts'
+import { createTranslator } from '../../src/locales/translate.ts'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
+import { createProject } from '../cli/run-podium.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */
-const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f'].flatMap(release =>
+const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f', '1d1ddcb0'].flatMap(release =>
   Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
 )
 
-const sceneTags = ['9d3ebe8a', '1b90522f'].flatMap((release): { tag: string; steps: string }[] =>
+const sceneTags = ['9d3ebe8a', '1b90522f', '1d1ddcb0'].flatMap((release): { tag: string; steps: string }[] =>
   parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
 )
+
+/** The built-in scenes had the same steps up to 1d1ddcb0. */
+const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
+
+/** The messages that 1d1ddcb0 added or changed, by key. A user may have reworded or translated them. */
+const releasedMessages: Record<string, string> = Object.assign(
+  {},
+  ...['src', 'talk'].map(folder =>
+    flattenMessages(parseYaml(readText(FIXTURES, '1d1ddcb0', folder, 'locales/en.yaml'))),
+  ),
+)
+
+/** Creates a translator for a catalogue that has the released messages. */
+function createReleasedTranslator() {
+  const catalog = new Document(readMessages('en'))
+  for (const [key, message] of Object.entries(releasedMessages)) catalog.setIn(key.split('.'), message)
+  return createTranslator('en', catalog.toJS())
+}
+
+const translateAsReleased = createReleasedTranslator()
 
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {
@@ -48,9 +73,10 @@ it('finds the snippets', () => {
   expect(files.filter(file => !existsSync(resolveProjectPath(`snippets/${file}`)))).toEqual([])
 })
 
-it('finds every scene', () => {
-  const released = Object.keys(JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae'])
-  expect(listSceneNames()).toEqual(expect.arrayContaining(released))
+// A slide's `captions`, `keyStep` and numbered clicks all count steps.
+it.each(Object.entries(sceneSteps))('plays the released steps of the scene %s', async (name, steps) => {
+  const { frames } = (await simulateChapter(name)).value.chapter
+  expect(frames.map(({ caption }) => caption.key.split('.').at(-1)).join(' ')).toBe(steps)
 })
 
 it('plays a compiled scene block', async () => {
@@ -67,4 +93,24 @@ it.each(sceneTags)('plays the released steps of $tag', async ({ tag, steps }) =>
   const captions = chapters.flatMap(({ frames }) => frames.map(({ caption }) => caption))
   const played = captions.map(({ key, params }) => [key.split('.').at(-1), params?.node].filter(Boolean).join(':'))
   expect(played.join(' ')).toBe(steps)
+
+  // Throws if a released message no longer gets one of its parameters.
+  expect(() => drawScene(chapters[0]!.frames, translateAsReleased)).not.toThrow()
+})
+
+it('accepts the released tags on a custom slide without a warning', async () => {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Talk\n\n## Scenes\n\n<!-- slide: file scenes.slide.md -->\n',
+    'scenes.slide.md': sceneTags.map(({ tag }) => tag).join('\n\n---\n\n'),
+  })
+  const { problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck'), check: true })
+  expect(problems.filter(({ severity }) => severity !== 'notice')).toEqual([])
+})
+
+it('has every released locale key', () => {
+  const current = flattenMessages(readMessages('en'))
+  expect(
+    Object.keys(releasedMessages).filter(key => !(key in current)),
+    'A new key loses the user’s translation. Remove a key from the fixture only if its text is no longer shown',
+  ).toEqual([])
 })

@@ -3,12 +3,13 @@ import { execFile, spawn } from 'node:child_process'
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { basename, delimiter, join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { promisify, stripVTControlCharacters } from 'node:util'
 import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it, onTestFailed, onTestFinished } from 'vitest'
+import { parse } from 'yaml'
 import { launchChromium } from '../../src/build/chromium.ts'
 import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
 import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
@@ -306,6 +307,31 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
     const { stdout } = await run('node', ['--input-type=module', '-e', program], { cwd: directory, ...execOptions })
     expect(JSON.parse(stdout)).toEqual(['Ponds', 'ArticleError', { decks: [] }, 2, 3])
   })
+})
+
+/** Its package.json and workflow are as `podium init` wrote them. Its lockfile is cut down to five packages. */
+it('updates a project of 1d1ddcb0 as the guide says, and runs its workflow', async () => {
+  const directory = join(folder, 'garden')
+  const options = { cwd: directory, ...execOptions }
+  const vendored = `./vendor/${basename(await getTarball())}`
+  await cp(join(FIXTURES, '1d1ddcb0/project'), directory, { recursive: true })
+  await cp(await getTarball(), join(directory, vendored))
+
+  await run('npm', ['install', '--save-dev', vendored], options)
+  await run('npm', ['ci', '--dry-run'], options)
+  await run('npm', ['run', 'check', '--', '--strict'], options)
+
+  const { steps } = parse(readText(directory, '.github/workflows/pages.yml')).jobs.build
+  const build = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
+  await run('sh', ['-c', build.run], { ...options, env: { ...environment, SITE_URL: 'https://example.org/garden' } })
+  expect(await readdir(join(directory, 'dist'), { recursive: true })).toEqual(
+    expect.arrayContaining(['index.html', 'soil/index.html', 'soil/slides.pdf', 'pods/index.html']),
+  )
+
+  // The project's AGENTS.md names these.
+  expect(await readdir(join(directory, 'node_modules/podium-slides'), { recursive: true })).toEqual(
+    expect.arrayContaining(['skills/podium/SKILL.md', 'docs/guide/kubernetes-talk.md']),
+  )
 })
 
 it('packs the cluster as a small package that runs on its own', async () => {

@@ -3,6 +3,7 @@ export { collectAssetRequests, listAssetRequests } from './src/asset-requests.ts
 export type { ReadingOptions } from './src/build-reading-view.ts'
 export { buildReadingView } from './src/build-reading-view.ts'
 export { compile } from './src/compile.ts'
+export type { PublicIncludes } from './src/find-public-includes.ts'
 export { findPublicIncludes } from './src/find-public-includes.ts'
 export { checkSlideOptions } from './src/layout/check-slide-options.ts'
 export { splitEvenly } from './src/layout/fit/split-evenly.ts'
@@ -27,6 +28,7 @@ export type { DiagnosticCode } from './src/model/diagnostic-codes.ts'
 export { DIAGNOSTIC_CODES } from './src/model/diagnostic-codes.ts'
 export type { Diagnostic } from './src/model/diagnostics.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
+export type { HiddenParts } from './src/model/hidden-parts.ts'
 export type { Illustration } from './src/model/illustration-types.ts'
 export type {
   DrawingLabel,

@@ -102,8 +102,8 @@ describe('holding a lesson back', () => {
 
   it('never makes its index.md the course’s', async () => {
     const course = createCourse('w1/index.md', { 'w2/index.md': TEXT })
-    const { indexes, summary } = await listLessons(['w1', 'w2', 'index.md'].map(name => join(course, name)))
+    const { indexes, reportIncludes } = await listLessons(['w1', 'w2', 'index.md'].map(name => join(course, name)))
     expect(indexes.map(({ path }) => path)).toEqual([join(course, 'index.md')])
-    expect(summary).toEqual([`Not published: ${join(course, 'w2/index.md')}`])
+    expect((await reportIncludes()).summary).toEqual([`Not published: ${join(course, 'w2/index.md')}`])
   })
 })

@@ -30,7 +30,9 @@ function formatProblems(problems: Problem[], wanted: Problem['severity']): strin
 }
 
 async function readFolder(folder: string, names = ['']) {
-  const { lessons, problems, summary } = await listLessons(names.map(name => join(folder, name)))
+  const { lessons, reportIncludes, ...files } = await listLessons(names.map(name => join(folder, name)))
+  const { summary, ...includes } = await reportIncludes()
+  const problems = [...includes.problems, ...files.problems]
   const shorten = (text: string) => text.replaceAll(folder + sep, '').replaceAll(sep, '/')
   return {
     published: lessons.map(({ article }) => shorten(article)),

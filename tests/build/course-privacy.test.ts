@@ -23,7 +23,8 @@ async function select(files: Files, pattern?: RegExp) {
   if ('4-exam.docx' in files)
     writeFileSync(join(folder, '4-exam.docx'), readFileSync('tests/fixtures/word/private.docx'))
   const paths = pattern ? readdirSync(folder).flatMap(name => (pattern.test(name) ? join(folder, name) : [])) : [folder]
-  const { lessons, problems } = await listLessons(paths)
+  const { lessons, reportIncludes, ...course } = await listLessons(paths)
+  const problems = [...(await reportIncludes()).problems, ...course.problems]
   const format = (severity: string) =>
     problems
       .filter(({ code }) => code !== 'lesson-list')

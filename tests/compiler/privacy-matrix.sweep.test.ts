@@ -90,7 +90,7 @@ function render(source: string, includes: Record<string, string> = {}) {
     lesson: JSON.stringify(buildLesson(deck)),
     ...renderOutline(source, options),
   }
-  const exercises = JSON.stringify(findPublicExercises(source, 'ponds.md', findText))
+  const exercises = JSON.stringify(findPublicExercises(source, { file: 'ponds.md', findText }))
   return { deck, texts, exercises, assets: JSON.stringify([images, requests]) }
 }
 

@@ -1,9 +1,10 @@
 import type { CompileOptions } from './model/compile-options.ts'
-import type { Deck } from './model/deck.ts'
 import type { OutlinePassage } from './model/outline-passage.ts'
 import type { ReadingView } from './output/reading-view/create-reading-view.ts'
 import type { HtmlRenderOptions } from './output/reading-view/render-html.ts'
-import { compile } from './compile.ts'
+import { findHiddenParts } from './compat/find-hidden-parts.ts'
+import { removeHiddenOpenings } from './compat/remove-hidden-config.ts'
+import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { createReadingView } from './output/reading-view/create-reading-view.ts'
 import { readArticle } from './parse/read-article.ts'
 import { adaptArticle } from './transform/adaptation/adapt-article.ts'
@@ -14,7 +15,7 @@ export interface ReadingOptions
   extends
     Omit<HtmlRenderOptions, 'resolveAnchor'>,
     Pick<CompileOptions, 'file' | 'language' | 'deckConfig' | 'base' | 'defaults' | 'diagrams'>,
-    Pick<CompileOptions, 'findImage' | 'findText' | 'findFont'> {
+    Pick<CompileOptions, 'findImage' | 'findText' | 'findFont' | 'hiddenParts'> {
   /** The pictures and quizzes of an outline that cites the article. */
   outlinePassages?: readonly OutlinePassage[]
 }
@@ -30,15 +31,10 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const language = options.deckConfig?.language ?? original.meta.language ?? options.language ?? 'en'
 
   const normalized = normalizeArticle(original, { language, findImage, diagrams })
-  const { article: adapted, deckConfig } = adaptArticle(normalized, language, options)
-  const article = joinCjkLines(adapted, language)
+  const adapted = adaptArticle(normalized, language, options)
+  const hiddenParts = findHiddenParts(source, adapted.article, options)
+  const article = joinCjkLines(removeHiddenParts(adapted.article, hiddenParts, 'text'), language)
+  const deckConfig = removeHiddenOpenings(adapted.deckConfig, hiddenParts)
 
-  const hidden = article.slideDirectives.some(({ hide }) => hide) ? findHiddenLines(source, options) : []
-  return createReadingView({ article, language, deckConfig, outlinePassages, hidden }, options)
-}
-
-/** The extent of a hidden slide is only known after compiling the deck. */
-function findHiddenLines(source: string, options: ReadingOptions): Deck['hidden'] {
-  const { file, language, deckConfig, base, findImage, findText, findFont, defaults, diagrams } = options
-  return compile(source, { file, language, deckConfig, base, findImage, findText, findFont, defaults, diagrams }).hidden
+  return createReadingView({ article, language, deckConfig, outlinePassages }, options)
 }

@@ -5,15 +5,13 @@ import type { Article } from './model/article.ts'
 import type { CompileOptions } from './model/compile-options.ts'
 import type { DeckEntry } from './model/deck-config.ts'
 import type { Deck } from './model/deck.ts'
-import type { LayoutVersion } from './model/layout-rules.ts'
-import { demoteTogetherWarnings } from './compat/demote-together-warnings.ts'
-import { rereadArticle } from './compat/reread-article.ts'
-import { resolveHideDirectives } from './compat/resolve-hide-directives.ts'
+import { findHiddenParts } from './compat/find-hidden-parts.ts'
+import { removeHiddenConfig } from './compat/remove-hidden-config.ts'
+import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { checkSlideOptions } from './layout/check-slide-options.ts'
-import { layOutDeck, splitIntoSlides } from './layout/lay-out-deck.ts'
+import { layOutDeck } from './layout/lay-out-deck.ts'
 import { rotateSectionCache } from './layout/section-cache.ts'
 import { ArticleError } from './model/diagnostics.ts'
-import { CURRENT_RULES } from './model/layout-rules.ts'
 import { toPlainText } from './model/nodes.ts'
 import { createDeck } from './output/create-deck.ts'
 import { trackFrontMatterImages } from './output/report-remote-images.ts'
@@ -66,23 +64,23 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage, diagrams }),
   )
-  const { article, deckConfig, hiddenIds } = adaptArticle(normalized, language, options)
-  const illustrations = adaptIllustrations(options.illustrations ?? new Map(), article, hiddenIds)
-  const context: DeckContext = { article, language, deckConfig, illustrations, rules: CURRENT_RULES }
+  const adapted = adaptArticle(normalized, language, options)
+  const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
-  // The slides of an outline break only at its headings, under any rules.
-  const isOutline = hooks.createSlides !== undefined
-  const readVersion = (version: LayoutVersion) =>
-    isOutline ? article : rereadArticle(source, options, language, version)
-  const splitRelease = (release: DeckContext) => (isOutline ? [] : splitIntoSlides(release, options, hooks))
+  const hiddenParts = findHiddenParts(source, adapted.article, { ...options, isOutline: Boolean(hooks.createSlides) })
+  const article = removeHiddenParts(adapted.article, hiddenParts, 'deck')
+  const context: DeckContext = {
+    article,
+    language,
+    ...removeHiddenConfig({ deckConfig: adapted.deckConfig, illustrations }, hiddenParts),
+  }
 
-  const hideDirectives = resolveHideDirectives(context, readVersion, splitRelease)
   const frontMatterImages = trackFrontMatterImages(article, findImage)
-  const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, hooks, hideDirectives)
-  if (!isOutline) demoteTogetherWarnings(context, readVersion, splitRelease)
+  const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, hooks)
 
-  const deck = createDeck(layout, context, options, { source, article: original })
-  return { ...deck, isLanguageGuessed, remoteImages: [...frontMatterImages.missing, ...deck.remoteImages] }
+  const fullText = removeHiddenParts(adapted.article, hiddenParts, 'text')
+  const deck = createDeck(layout, context, options, { source, article: original, fullText })
+  return { ...deck, isLanguageGuessed, hiddenParts, remoteImages: [...frontMatterImages.missing, ...deck.remoteImages] }
 }
 
 function resolveLanguage(article: Article, options: CompileOptions): Pick<Deck, 'language' | 'isLanguageGuessed'> {

@@ -1,13 +1,14 @@
 import type { Root, RootContent } from 'mdast'
-import type { TextLookup } from './model/compile-options.ts'
+import type { HidingOptions } from './compat/find-hidden-parts.ts'
 import type { NamedFile } from './parse/includes/list-named-files.ts'
 import { visit } from 'unist-util-visit'
-import { compileWithHooks } from './compile.ts'
+import { findHiddenParts } from './compat/find-hidden-parts.ts'
+import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { getStartLine } from './model/nodes.ts'
 import { listNamedFiles } from './parse/includes/list-named-files.ts'
 import { readArticle } from './parse/read-article.ts'
 import { extractDirectives } from './transform/directives/extract-directives.ts'
-import { createPublicFilter } from './transform/public-content.ts'
+import { listPublicBlocks } from './transform/public-content.ts'
 
 export interface PublicIncludes {
   /** The files whose content is public, at any depth, each with the article's line that includes it. */
@@ -30,14 +31,12 @@ function listAddresses(block: RootContent): string[] {
  * Finds the includes in an article's public text.
  * @throws {ArticleError} for an article that can't be read
  */
-export function findPublicIncludes(source: string, file: string, findText: TextLookup): PublicIncludes {
-  const article = extractDirectives(readArticle(source, file, findText))
-  const hasHiddenSlides = article.slideDirectives.some(({ hide }) => hide) && !article.meta.extends
-  const hidden = hasHiddenSlides ? compileWithHooks(source, { file, findText }, {}).hidden : []
-  const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
-  const blocks = filterBlocks(article.tree.children)
+export function findPublicIncludes(source: string, options: HidingOptions): PublicIncludes {
+  const whole = extractDirectives(readArticle(source, options.file, options.findText))
+  const article = removeHiddenParts(whole, findHiddenParts(source, whole, options), 'text')
+  const blocks = listPublicBlocks(article)
 
-  const texts = article.directives.flatMap(({ line, code }) => (code && isVisible(line) ? code : []))
+  const texts = article.directives.flatMap(({ code }) => code ?? [])
   visit({ type: 'root', children: blocks } satisfies Root, node => {
     if ('value' in node && node.type !== 'html') texts.push(node.value)
   })

@@ -1,6 +1,7 @@
-import type { TextLookup } from './model/compile-options.ts'
+import type { HidingOptions } from './compat/find-hidden-parts.ts'
 import type { Exercise } from './model/exercise-schema.ts'
-import { compileWithHooks } from './compile.ts'
+import { findHiddenParts } from './compat/find-hidden-parts.ts'
+import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { readArticle } from './parse/read-article.ts'
 import { extractDirectives } from './transform/directives/extract-directives.ts'
 
@@ -8,12 +9,9 @@ import { extractDirectives } from './transform/directives/extract-directives.ts'
  * Finds the exercises that a site offers: those that are neither hidden nor only for the presenter.
  * @throws {ArticleError} for an article that can't be read
  */
-export function findPublicExercises(source: string, file: string, findText?: TextLookup): Exercise[] {
-  const { directives, slideDirectives } = extractDirectives(readArticle(source, file, findText))
-  const hiddenSlides = slideDirectives.some(({ hide }) => hide)
-    ? compileWithHooks(source, { file, findText }, {}).hidden
-    : []
-  return directives
-    .filter(({ line }) => !hiddenSlides.some(({ first, last }) => line >= first && line <= last))
-    .flatMap(({ config: { task } }) => (typeof task === 'object' ? [task] : []))
+export function findPublicExercises(source: string, options: HidingOptions): Exercise[] {
+  const whole = extractDirectives(readArticle(source, options.file, options.findText))
+  const { directives } = removeHiddenParts(whole, findHiddenParts(source, whole, options), 'deck')
+
+  return directives.flatMap(({ config: { task } }) => (typeof task === 'object' ? [task] : []))
 }

@@ -276,7 +276,7 @@ describe('slide: this, hide', () => {
           .match(/first|second|secret|third/g),
       ),
     ).toEqual(new Set(['first', 'third']))
-    expect(deck.notices).toEqual([])
+    expect(deck.notices).toMatchObject([{ code: 'ambiguous-hide' }])
   })
 
   it('hides all of a code block whose second slide it hid', () => {
@@ -291,7 +291,7 @@ describe('slide: this, hide', () => {
     const deck = compileArticle(`## A\n\n<!-- slide: this, hide only -->\n\n${text}`)
     expect(all.length).toBeGreaterThan(1)
     expect(deck.slides.slice(1, -1).map(getText)).toEqual(all.slice(1))
-    expect(deck.notices).toEqual([])
+    expect(deck.notices).toMatchObject([{ code: 'ambiguous-hide' }])
   })
 
   it('keeps the text out of the notes of a shortened talk, and a byline off the cover', () => {

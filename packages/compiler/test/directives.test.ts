@@ -68,13 +68,17 @@ describe('slide: this', () => {
     expect(getWarnings(code('<!-- slide: this 99, hide -->'))[0]).toContain('slide: this 99 matches no slide')
   })
 
-  it('merges a slide with the next, or warns if they do not fit', () => {
+  it('merges a slide with the next, or gives a notice if they do not fit', () => {
     expect(getTitles('## A\n\n<!-- slide: this, together -->\n\none\n\n## B\n\ntwo')).toEqual(['A'])
-    expect(
-      getWarnings(
-        article('<!-- slide: this, together -->').replace('three', `\`\`\`js\n${createCodeLines('three')}\n\`\`\``),
-      )[0],
-    ).toContain(`can't fit "C"`)
+
+    const source = article('<!-- slide: this, together -->').replace(
+      'three',
+      `\`\`\`js\n${createCodeLines('three')}\n\`\`\``,
+    )
+    expect(compile(source, { file: 'a.md', language: 'en' })).toMatchObject({
+      warnings: [],
+      notices: [{ message: expect.stringContaining(`can't fit "C"`) }],
+    })
   })
 
   it('rejects directives that apply to a whole section', () => {
@@ -147,11 +151,15 @@ describe('a comment that begins with slide:', () => {
     expect(compileDeck(article).text).toContain('[four](/a)')
   })
 
-  it('warns and keeps both slides if two sections do not fit on one', () => {
+  it('gives a notice and keeps both slides if two sections do not fit on one', () => {
     const long = Array.from({ length: 8 }, (_, i) => `- item ${i}`).join('\n')
-    expect(getWarnings(`## A\n\n${long}\n\n<!-- slide: together -->\n\n## B\n\n${long}`)).toEqual([
-      expect.stringMatching(/^12: slide: together can't fit "B" on this slide\. Shorten/),
-    ])
+    expect(
+      compile(`## A\n\n${long}\n\n<!-- slide: together -->\n\n## B\n\n${long}`, { file: 'a.md', language: 'en' }),
+    ).toMatchObject({
+      slides: [{}, { id: 'a' }, { id: 'b' }, {}],
+      warnings: [],
+      notices: [{ line: 12, message: expect.stringMatching(/^slide: together can't fit "B" on this slide\. Shorten/) }],
+    })
     expect(getWarnings('## A\n\n<!-- slide: together -->\n\none')).toEqual([
       '3: slide: together needs another heading after this one. Remove the directive',
     ])

@@ -46,9 +46,15 @@ describe('slide: this, hide only', () => {
       const { source, findImage } = createArticle(seed)
       const { publicMarkers } = compileArticle(source, findImage)
       const wasHidden = (marker: string) => recorded.split(' ').includes(marker.slice(1, -1))
+      // The recording is of `publicBlocks`, whose headings weren't those of the outputs. `hidden-slides` tests them.
+      const markers = listMarkers(source.replaceAll(/^#.*/gm, ''))
 
-      leaks.push(...publicMarkers.filter(wasHidden).map(marker => `${seed}: ${marker}`))
-      if (listMarkers(source).some(marker => !wasHidden(marker) && !publicMarkers.includes(marker))) widened++
+      leaks.push(
+        ...markers
+          .filter(marker => wasHidden(marker) && publicMarkers.includes(marker))
+          .map(marker => `${seed}: ${marker}`),
+      )
+      if (markers.some(marker => !wasHidden(marker) && !publicMarkers.includes(marker))) widened++
     }
 
     expect(leaks).toEqual([])
@@ -58,13 +64,19 @@ describe('slide: this, hide only', () => {
   it('hides all of a list that only its footnotes would split', () => {
     const body = `${createList(9, at => (at < 3 ? `[^${at}]` : ''))}\n\n[^0]: A.\n[^1]: B.\n[^2]: C.`
     expect(compileArticle(`# T\n\n## A\n\n${body}`).slides).toHaveLength(4)
-    expect(compileArticle(`# T\n\n## A\n\n${HIDE}\n\n${body}`)).toMatchObject({ slideMarkers: [], notices: [] })
+    expect(compileArticle(`# T\n\n## A\n\n${HIDE}\n\n${body}`)).toMatchObject({
+      slideMarkers: [],
+      notices: [{ code: 'ambiguous-hide' }],
+    })
   })
 
   it('reports a list that it hides only in part', () => {
     const { slideMarkers, notices, warnings } = compileArticle(`# T\n\n## A\n\n${HIDE}\n\n${createList(12)}`)
     expect(slideMarkers).toEqual(['m6m', 'm7m', 'm8m', 'm9m', 'm10m', 'm11m'])
-    expect({ notices, warnings }).toMatchObject({ notices: [{ code: 'partly-hidden', line: 7 }], warnings: [] })
+    expect({ notices, warnings }).toMatchObject({
+      notices: [{ code: 'ambiguous-hide' }, { code: 'partly-hidden', line: 7 }],
+      warnings: [],
+    })
   })
 
   it("keeps the footnote of a hidden part out of the other part's notes", () => {

@@ -1,6 +1,4 @@
 import { expect, it } from 'vitest'
-import { attachRules } from '../src/compat/resolve-hide-directives.ts'
-import { RELEASED_RULES } from '../src/model/layout-rules.ts'
 import { measureContentWidths, toTextRuns } from '../src/text/measure/text-metrics.ts'
 import { compileSlides } from './outline-fixtures.ts'
 
@@ -96,12 +94,10 @@ it('makes Japanese text smaller instead of breaking a phrase', () => {
   expect([getSize('値を送る'), getSize('データベースサーバーが送る')]).toEqual([25, 20])
 })
 
-it('measures a hyphenated word of code as unbreakable, except by the rules of 8beba6ae', () => {
+it('measures a hyphenated word of code as unbreakable', () => {
   const code = { type: 'inlineCode', value: 'kube-proxy' } as const
-  const current = measureContentWidths(toTextRuns([code], 20))
-  const released = measureContentWidths(toTextRuns([attachRules(code, RELEASED_RULES[0]!)], 20))
-  expect(current.min).toBe(current.max)
-  expect(released.min).toBeLessThan(current.max)
+  const { min, max } = measureContentWidths(toTextRuns([code], 20))
+  expect(min).toBe(max)
 })
 
 it('keeps a last quiz a quiz', () => {

@@ -289,14 +289,10 @@ it('fits two long sections with code on the slide that slide: together asks for'
 })
 
 it.each([
-  [
-    'a notice if it worked in 0.8.0',
-    '### Links\n\n**Contents**\n\n- [A](#beds)\n- [B](#beds)\n- [C](#beds)',
-    'notices',
-  ],
-  ['a warning if it never worked', '', 'warnings'],
-])('gives a slide: this, together without a next slide %s', (_, rest, list) => {
+  ['is left off the slides', '### Links\n\n**Contents**\n\n- [A](#beds)\n- [B](#beds)\n- [C](#beds)'],
+  ['is missing', ''],
+])('gives a slide: this, together a notice if the text after it %s', (_, rest) => {
   const source = `# T\n\n## Beds\n\n<!-- slide: this, together -->\n\nBeds need water.\n\n${rest}`
   const deck = compile(source, { file: 'a.md', language: 'en' })
-  expect(deck).toMatchObject({ warnings: [], notices: [], [list]: [{ code: 'directive-not-applied' }] })
+  expect(deck).toMatchObject({ warnings: [], notices: [{ code: 'directive-not-applied' }] })
 })

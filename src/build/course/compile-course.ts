@@ -4,7 +4,7 @@ import type { Problem } from '../format-problems.ts'
 import type { CourseIndex, SiteLesson } from '../site/site.ts'
 import type { Lesson } from './assign-folders.ts'
 import type { CompiledIndex } from './course-index.ts'
-import type { CourseFiles } from './list-lessons.ts'
+import type { IncludeReport } from './list-lessons.ts'
 import { basename, dirname, join, resolve } from 'node:path'
 import { ArticleError } from '#compiler'
 import { compileArticle } from '../deck/compile.ts'
@@ -20,7 +20,7 @@ export interface CompiledLesson extends CompiledDeck {
   lesson: SiteLesson
 }
 
-export interface CompiledCourse extends Pick<CourseFiles, 'summary'> {
+export interface CompiledCourse extends Pick<IncludeReport, 'summary'> {
   decks: CompiledLesson[]
   course: CourseIndex[]
   /** About the course itself. Each deck has its own. */
@@ -142,12 +142,18 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   }
   const [first = '.'] = paths
   const course = describeCourse(decks, indexes, resolve(isFolder(first) ? first : dirname(first)))
-  const problems = [...indexes.flatMap(index => index.problems), ...files.problems, ...checkTranslations(targets)]
+  const includes = await files.reportIncludes(decks.flatMap(deck => [deck, deck.citedArticle ?? []].flat()))
+  const problems = [
+    ...indexes.flatMap(index => index.problems),
+    ...files.problems,
+    ...includes.problems,
+    ...checkTranslations(targets),
+  ]
   return {
     decks,
     course,
     problems,
-    summary: addDownloads(files.summary, decks),
+    summary: addDownloads(includes.summary, decks),
     errors: [...errors, ...findDuplicateLanguages(decks)],
   }
 }

@@ -1,3 +1,4 @@
+import type { CompiledSource } from '../deck/types.ts'
 import type { Problem } from '../format-problems.ts'
 import type { Lesson } from './assign-folders.ts'
 import type { CourseFile } from './course-file.ts'
@@ -13,6 +14,7 @@ import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { assignFolders } from './assign-folders.ts'
 import { createNotice, listWithArticle, readCourseFile, readText } from './course-file.ts'
 import { formatLessonList } from './format-lesson-list.ts'
+import { createIncludeReader } from './include-reader.ts'
 import { hasLessonName, isIndex, isReadme, parseLessonName } from './lesson-name.ts'
 import { listDocuments, listFolders, listNestedDocuments } from './list-documents.ts'
 import { findMainIndex, readLessonLists } from './read-lesson-lists.ts'
@@ -20,14 +22,20 @@ import { resolveLessonList } from './resolve-lesson-list.ts'
 import { selectPublished } from './select-published.ts'
 import { listHeldBack, summarizeDocuments } from './summarize-documents.ts'
 
+export interface IncludeReport {
+  problems: Problem[]
+  /** A line for each document that a lesson includes, and for each one that isn't published. */
+  summary: string[]
+}
+
 export interface CourseFiles {
   lessons: Lesson[]
   /** index.md and its translations. */
   indexes: CourseFile[]
   /** About what is published and what isn't. */
   problems: Problem[]
-  /** A line for each document that a lesson includes, and for each one that isn't published. */
-  summary: string[]
+  /** Pass the compiled lessons and their cited articles: a hidden slide can have an include. */
+  reportIncludes: (compiled?: CompiledSource[]) => Promise<IncludeReport>
   /** Real paths of the documents next to the lessons that aren't published. */
   heldBack: string[]
 }
@@ -198,5 +206,14 @@ export async function listLessons(paths: readonly string[]): Promise<CourseFiles
     ...folder.nested,
   ]
   const heldBack = listHeldBack(published, folder.documents)
-  return { lessons, indexes, problems, heldBack, summary: await summarizeDocuments(published, documents, includes) }
+
+  async function reportIncludes(compiled: CompiledSource[] = []): Promise<IncludeReport> {
+    const readIncludes = createIncludeReader(compiled)
+    return {
+      problems: await selection.checkIncludes(readIncludes),
+      summary: await summarizeDocuments(published, documents, includes, readIncludes),
+    }
+  }
+
+  return { lessons, indexes, problems, heldBack, reportIncludes }
 }

@@ -1,20 +1,13 @@
 /** Decides which of a course's candidates are published. In doubt, a file is held back. See docs/reference/course-files.md. */
 import type { Problem } from '../format-problems.ts'
 import type { CourseFile } from './course-file.ts'
+import type { IncludeReader } from './include-reader.ts'
 import type { TracedInclude } from './trace-includes.ts'
 import { basename, dirname, extname } from 'node:path'
-import { findPublicIncludes } from '#compiler'
 import { isArticle, isOutline, isPandocDocument } from '../../converters/accepted-files.ts'
 import { isWithin } from '../../paths.ts'
-import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
-import {
-  canBeLesson,
-  createNotice,
-  createWarning,
-  ignoreInvalid,
-  listOriginals,
-  listWithArticle,
-} from './course-file.ts'
+import { findIncludedFile } from '../deck/include-lookup.ts'
+import { canBeLesson, createNotice, createWarning, listOriginals, listWithArticle } from './course-file.ts'
 import { findNameMatches } from './find-name-matches.ts'
 import { hasLessonName, hasSameName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
 import { hasDocumentExtension } from './list-documents.ts'
@@ -29,6 +22,8 @@ export interface Selection {
   /** The published files that have a held-back lesson's name. */
   doubtful: CourseFile[]
   includes: TracedInclude[]
+  /** Returns the warnings about private text that an include publishes. */
+  checkIncludes: (readIncludes: IncludeReader) => Promise<Problem[]>
 }
 
 export interface CourseFolder {
@@ -138,12 +133,11 @@ async function checkIncludes(
   includes: TracedInclude[],
   isPublic: (file: CourseFile) => boolean,
   isDraft: (file: CourseFile) => boolean,
+  readIncludes: IncludeReader,
 ): Promise<Problem[]> {
   const doubtful = includes.filter(one => one.owner === owner && (isPublic(one.file) || isDraft(one.file)))
   if (doubtful.length === 0) return []
-  const found = isPublic(owner)
-    ? await ignoreInvalid(() => findPublicIncludes(owner.text ?? '', owner.article, createTextLookup(owner.path)))
-    : { included: [], quoted: [] as string[] }
+  const found = isPublic(owner) ? await readIncludes(owner) : { included: [], quoted: [] as string[] }
   if (!found) return []
   return doubtful.flatMap(({ file, line, address }) => {
     const shown = found.included.find(
@@ -218,10 +212,16 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
     (hasDocumentExtension(file.path) && (isWithdrawnLesson(file, folder) || isWithdrawnOriginal(file, folder))) ||
     (canBeLesson(file) && documents.includes(file) && explainDraft(file, folder, heldBack) !== undefined)
 
+  const owners = documents.filter(
+    file => isPublic(file) || (heldBack.includes(file) && (file.isNumbered || canBeLesson(file))),
+  )
+  async function checkAllIncludes(readIncludes: IncludeReader): Promise<Problem[]> {
+    const found = owners.map(owner => checkIncludes(owner, folder.includes, isPublic, isDraft, readIncludes))
+    return (await Promise.all(found)).flat()
+  }
+
   const problems: Problem[] = []
   for (const file of documents) {
-    if (isPublic(file) || (heldBack.includes(file) && (file.isNumbered || canBeLesson(file))))
-      problems.push(...(await checkIncludes(file, folder.includes, isPublic, isDraft)))
     if (!isPublic(file) || !file.draft) continue
     const message = `"${file.draft.text}" doesn't hold this lesson back here. To do so, write draft: true in its front matter; otherwise remove it`
     problems.push(createWarning(file, file.draft.line, message, 'draft-marker'))
@@ -241,6 +241,7 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
     problems: [...notices, ...problems, ...guesses.problems],
     doubtful: guesses.doubtful,
     includes: folder.includes,
+    checkIncludes: checkAllIncludes,
     firstReason: first && `${first[0].article} is skipped, because ${first[1]}`,
   }
 }

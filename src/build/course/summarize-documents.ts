@@ -1,12 +1,12 @@
 import type { CompiledDeck } from '../deck/types.ts'
 import type { CourseFile } from './course-file.ts'
+import type { IncludeReader } from './include-reader.ts'
 import type { TracedInclude } from './trace-includes.ts'
 import { basename } from 'node:path'
-import { findPublicIncludes } from '#compiler'
-import { createTextLookup, findIncludedFile } from '../deck/include-lookup.ts'
+import { findIncludedFile } from '../deck/include-lookup.ts'
 import { summarizeDownloads } from '../deck/summarize-downloads.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
-import { ignoreInvalid, listWithArticle } from './course-file.ts'
+import { listWithArticle } from './course-file.ts'
 import { hasDocumentExtension } from './list-documents.ts'
 
 /** Lock files, and what a lesson can use without an include: custom slides and plain text. */
@@ -19,13 +19,15 @@ interface IncludedDocuments {
   inNotes: CourseFile[]
 }
 
-async function listIncludedDocuments(owner: CourseFile, includes: TracedInclude[]): Promise<IncludedDocuments> {
+async function listIncludedDocuments(
+  owner: CourseFile,
+  includes: TracedInclude[],
+  readIncludes: IncludeReader,
+): Promise<IncludedDocuments> {
   const named = includes.filter(include => include.owner === owner && hasDocumentExtension(include.file.path))
   if (named.length === 0) return { inText: [], inNotes: [] }
 
-  const found = await ignoreInvalid(() =>
-    findPublicIncludes(owner.text ?? '', owner.article, createTextLookup(owner.path)),
-  )
+  const found = await readIncludes(owner)
   const findFiles = (addresses: string[] = []) => {
     const paths = new Set(addresses.map(address => findIncludedFile(owner.path, address)))
     return named.map(({ file }) => file).filter(({ path }) => paths.has(resolveRealPath(path)))
@@ -38,16 +40,20 @@ async function listIncludedDocuments(owner: CourseFile, includes: TracedInclude[
  * @param lessons those that are published
  * @param documents all of the course's, except its indexes
  * @param includes what they include
+ * @param readIncludes tells which of those are public
  */
 export async function summarizeDocuments(
   lessons: CourseFile[],
   documents: CourseFile[],
   includes: TracedInclude[],
+  readIncludes: IncludeReader,
 ): Promise<string[]> {
   const lines: string[] = []
   const publicPaths = new Set(lessons.map(({ path }) => resolveRealPath(path)))
   for (const lesson of lessons) {
-    const found = await Promise.all(listWithArticle(lesson).map(file => listIncludedDocuments(file, includes)))
+    const found = await Promise.all(
+      listWithArticle(lesson).map(file => listIncludedDocuments(file, includes, readIncludes)),
+    )
     const parts = [lesson.cited ?? [], ...found.map(({ inText }) => inText)].flat()
     for (const file of new Set([...parts, ...found.flatMap(({ inNotes }) => inNotes)])) {
       const label = parts.includes(file) ? 'Included' : 'Included only with --notes'

@@ -3,6 +3,7 @@ import type { ArticleSource } from './project-config.ts'
 import { dirname, isAbsolute, join, relative } from 'node:path'
 import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
+import { splitDiagramContext } from '#compiler/utils'
 import { isArticle, isImported } from '../../converters/accepted-files.ts'
 import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
@@ -76,8 +77,9 @@ export async function loadCitedArticle(
   const textFiles = createSiteResolver(path)
   const findText = createTextLookup(path, textFiles)
   // The size of a diagram can change what `slide: this, hide` hides.
-  const requests = withDiagrams || /\bhid/i.test(text) ? collectAssetRequests(text, file, findText).diagrams : []
-  const { diagrams } = await renderArticleDiagrams(requests, file, unwritten)
+  const requests = collectAssetRequests(text, file, findText).diagrams
+  const needsSizes = requests.some(({ source }) => splitDiagramContext(source).keepsReleasedRenderer)
+  const { diagrams } = await renderArticleDiagrams(withDiagrams || needsSizes ? requests : [], file, unwritten)
   const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
   const { find: findFont } = createFontLookup(path, unwritten)
   const options = { file, deckConfig, language, findImage, findFont, findText, diagrams, isImported: isImported(file) }

@@ -104,6 +104,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     article,
     path,
     config: sources.config,
+    hiddenParts: deck.hiddenParts,
     entry: output,
     language: deck.language,
     title: deck.title,

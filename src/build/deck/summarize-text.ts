@@ -10,7 +10,7 @@ const SETTING = '"density: reading"'
 
 /** Returns the lines that say how much of an article is on its slides, and how to show more. */
 export function summarizeText(
-  { textShare, density, hidden }: Pick<Deck, 'textShare' | 'density' | 'hidden'>,
+  { textShare, density, hiddenParts }: Pick<Deck, 'textShare' | 'density' | 'hiddenParts'>,
   { article, config, outline }: Pick<DeckSources, 'article' | 'config' | 'outline'>,
   { minutes }: Pick<ArticleOptions, 'minutes'>,
 ): string[] {
@@ -27,10 +27,9 @@ export function summarizeText(
   if (isImported(article)) return [share, ...tip]
 
   // The setting moves slide breaks, and so changes what these directives hide.
-  const fix =
-    hidden.length > 0
-      ? `first replace each "slide: this, hide" with "slide: hide start" and "slide: hide end", or hidden text can ` +
-        `become public. Then add ${SETTING} to the front matter`
-      : `add ${SETTING} to the front matter`
+  const fix = hiddenParts
+    ? `first replace each "slide: this, hide" with "slide: hide start" and "slide: hide end", or hidden text can ` +
+      `become public. Then add ${SETTING} to the front matter`
+    : `add ${SETTING} to the front matter`
   return [`${share}. To show all of it, ${fix}`, ...tip]
 }

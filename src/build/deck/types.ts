@@ -1,4 +1,4 @@
-import type { CompileOptions, Deck, DownloadLink, OutlinePassage } from '#compiler'
+import type { CompileOptions, Deck, DownloadLink, HiddenParts, OutlinePassage } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { Problem } from '../format-problems.ts'
@@ -17,7 +17,12 @@ export interface OutlineContent {
   diagrams: ArticleDiagrams
 }
 
-export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkTargets'> {
+export interface CompiledSource extends ArticleSource {
+  /** What its `slide: this, hide` hides, in every output. */
+  hiddenParts?: HiddenParts
+}
+
+export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'linkTargets'> {
   /** Absolute path of the deck. */
   entry: string
   language: string
@@ -37,7 +42,7 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   /** With `check`, which writes no file. */
   text?: string
   /** The article that an outline cites. */
-  citedArticle?: ArticleSource
+  citedArticle?: CompiledSource
   outline?: OutlineContent
   /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
   dependencies: string[]

@@ -1,7 +1,6 @@
 import type { SlideInfo } from '@slidev/types'
 import type { BrandingConfig } from '../../slidev/shared/branding-css.ts'
-import type { ArticleSource } from '../deck/project-config.ts'
-import type { OutlineContent } from '../deck/types.ts'
+import type { CompiledSource, OutlineContent } from '../deck/types.ts'
 import type { SiteLesson } from '../site/site.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
@@ -9,7 +8,6 @@ import { basename, dirname, join } from 'node:path'
 import { collectAssetRequests } from '#compiler'
 import { loadSlides, readSlides } from '../../slidev/node/restore-deck.ts'
 import { loadBaseArticle } from '../deck/base-article.ts'
-import { createFontLookup } from '../deck/font-lookup.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { resolveArticle } from '../deck/project-config.ts'
@@ -22,12 +20,12 @@ import { indexSlides } from './index-slides.ts'
 import { loadOutlineAssets } from './outline-assets.ts'
 
 /** A compiled deck and its article. */
-export interface ReadableDeck extends Partial<ArticleSource>, Pick<ReadingViewOptions, 'downloads'> {
+export interface ReadableDeck extends Partial<CompiledSource>, Pick<ReadingViewOptions, 'downloads'> {
   entry: string
   article: string
   language: string
   /** For an outline: the article to show. */
-  citedArticle?: ArticleSource
+  citedArticle?: CompiledSource
   outline?: OutlineContent
   lesson?: SiteLesson
 }
@@ -45,10 +43,11 @@ export async function prepareDeckReading(
   { entry, language, citedArticle, outline, lesson, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
-  const { article, path, config } =
+  const { article, path, config, hiddenParts }: CompiledSource =
     citedArticle ??
     (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
-  const { source, embedded } = await readSource(path, article)
+  const { source: saved, embedded } = await readSource(path, article)
+  const source = hiddenParts?.source ?? saved
   const page = join(dirname(entry), 'index.html')
   const { find, files, drawings } = createImageLookup(path, page, embedded)
   const extended = await loadBaseArticle(source, { article, config }, language)
@@ -59,8 +58,6 @@ export async function prepareDeckReading(
   const slides = indexSlides(deck, citedArticle !== undefined)
   const look = (deck[0]?.look ?? {}) as BrandingConfig
   const branding = createBrandingAssets(look, dirname(entry), !siteOptions)
-  // The font decides what a hidden slide holds. The deck has a copy of it, even if a course chose it.
-  const fontFile = !citedArticle && Array.isArray(look.font) ? look.font[0]?.file : undefined
   const diagrams = await loadArticleDiagrams(drawn, article, siteOptions !== undefined)
   const added = outline && (await loadOutlineAssets(outline, { entry, ...located }, siteOptions !== undefined))
   // The lookup adds the article's drawings later, while it compiles.
@@ -72,8 +69,7 @@ export async function prepareDeckReading(
     deckConfig: extended?.config ?? config,
     base: extended?.base,
     findImage: find,
-    findFont: url => createFontLookup(url === fontFile ? entry : path, page).find(url),
-    defaults: fontFile ? [{ look: { font: { name: fontFile, line: 1 } } }] : [],
+    hiddenParts,
     findText,
     lessonLinks: lesson?.links,
     downloads: located.downloads,

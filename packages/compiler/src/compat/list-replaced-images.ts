@@ -1,12 +1,16 @@
 import type { Image, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
+import type { HiddenParts } from '../model/hidden-parts.ts'
 import type { ImageLookup } from '../model/image-lookup.ts'
-import type { PublicFilter } from '../transform/public-content.ts'
 import { createReporter } from '../model/diagnostics.ts'
-import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { getStartLine } from '../model/nodes.ts'
+import { isRemoteUrl } from '../model/remote-url.ts'
 import { findNodes } from '../model/tree.ts'
-import { normalizeArticle } from '../transform/normalize-article.ts'
+import { applyTransforms } from '../transform/article-transform.ts'
+import { removeDarkVariants } from '../transform/images/dark-variants.ts'
+import { ARTICLE_TRANSFORMS } from '../transform/normalize-article.ts'
+import { listPublicBlocks } from '../transform/public-content.ts'
+import { removeHiddenParts } from './remove-hidden-parts.ts'
 
 export interface ReplacedImage {
   image: Image
@@ -17,7 +21,21 @@ export interface ReplacedImage {
 interface ReplacedImageOptions {
   language: string
   findImage: ImageLookup
-  filterBlocks: PublicFilter['filterBlocks']
+  hiddenParts: HiddenParts | undefined
+}
+
+/** Repeats each image in a paragraph of its own, where no pass takes it for a variant or a badge of its neighbour. */
+function repeatImages(article: Article): Article {
+  const children = article.tree.children.flatMap((block): RootContent[] => [
+    block,
+    ...findNodes(block, 'image').map((image): RootContent => ({
+      type: 'paragraph',
+      children: [{ ...image }],
+      position: image.position ?? block.position,
+      data: block.data,
+    })),
+  ])
+  return { ...article, tree: { ...article.tree, children } }
 }
 
 /**
@@ -29,16 +47,20 @@ interface ReplacedImageOptions {
 export function listReplacedImages(
   original: Article,
   blocks: RootContent[],
-  { language, findImage, filterBlocks }: ReplacedImageOptions,
+  { language, findImage, hiddenParts }: ReplacedImageOptions,
 ): ReplacedImage[] {
-  const rules = { ...CURRENT_RULES, usesV09Layout: false }
-  const report = createReporter(original.file)
-  const released = normalizeArticle({ ...original, report }, { language, findImage, diagrams: new Map(), rules })
-  const shown = new Set(blocks.flatMap(block => findNodes(block, 'image')).map(({ url }) => url))
+  const transforms = ARTICLE_TRANSFORMS.map(transform => (transform === removeDarkVariants ? repeatImages : transform))
+  const findLocalImage: ImageLookup = url => (isRemoteUrl(url) ? { problem: 'is remote' } : findImage(url))
+  const shown = new Set(findNodes(blocks, 'image').map(({ url }) => url))
 
-  return filterBlocks(released.tree.children).flatMap(block =>
-    findNodes(block, 'image')
-      .filter(({ url }) => !shown.has(url))
-      .map(image => ({ image, line: getStartLine(block, released) })),
-  )
+  return [findImage, findLocalImage].flatMap(lookup => {
+    const unreported = { ...original, report: createReporter(original.file) }
+    const article = applyTransforms(unreported, transforms, { language, findImage: lookup, diagrams: new Map() })
+
+    return listPublicBlocks(removeHiddenParts(article, hiddenParts, 'text')).flatMap(block =>
+      findNodes(block, 'image')
+        .filter(({ url }) => !shown.has(url))
+        .map(image => ({ image, line: getStartLine(block, article) })),
+    )
+  })
 }

@@ -4,15 +4,12 @@ import type { Article } from '../model/article.ts'
 import type { FontFace } from '../model/branding.ts'
 import type { CompileOptions } from '../model/compile-options.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
-import type { HideDirectives } from '../model/hide-directives.ts'
 import type { Slide } from '../model/slide.ts'
 import type { ArticleStructure } from './sections/build-structure.ts'
 import type { SlideTransform } from './slide-transforms.ts'
 import type { DeckContext } from './slides/create-slide.ts'
 import type { TransformContext } from './transform-context.ts'
 import { resolveBranding } from '../model/branding.ts'
-import { getLineRange } from '../model/nodes.ts'
-import { overlaps } from '../model/slide.ts'
 import { applyDefaults } from '../parse/frontmatter/apply-defaults.ts'
 import { withAuthorFont } from '../text/measure/author-font.ts'
 import { joinCjkLines } from '../transform/join-cjk-lines.ts'
@@ -22,7 +19,7 @@ import { buildStructure } from './sections/build-structure.ts'
 import { joinDeckPages } from './sections/join-deck-pages.ts'
 import { isMarked } from './selection/select-text.ts'
 import { skipBoilerplate } from './selection/skip-boilerplate.ts'
-import { SLIDE_TRANSFORMS, SPLIT_TRANSFORMS } from './slide-transforms.ts'
+import { SLIDE_TRANSFORMS } from './slide-transforms.ts'
 import { buildSlides } from './slides/build-slides.ts'
 import { getTotalMinutes } from './slides/timing.ts'
 import { addCoverAndClosing } from './title-slides/cover-and-closing.ts'
@@ -56,17 +53,15 @@ export interface DeckLayout extends Pick<Draft, 'context' | 'branding'> {
 }
 
 /** Turns a normalized article into slides. */
-export function layOutDeck(
-  deck: DeckContext,
-  options: CompileOptions,
-  hooks: LayoutHooks,
-  hideDirectives?: HideDirectives,
-): DeckLayout {
+export function layOutDeck(deck: DeckContext, options: CompileOptions, hooks: LayoutHooks): DeckLayout {
   const { finishSlides = slides => slides, getMinutes = getTotalMinutes } = hooks
-  const draft = createDraft({ ...deck, hiddenLines: hideDirectives?.hiddenLines }, options, hooks)
-  const context = { ...draft.context, hideDirectives }
+  const draft = createDraft(deck, options, hooks)
+  const { faces, context } = draft
 
-  const slides = applyTransforms([...SLIDE_TRANSFORMS, finishSlides], { ...draft, context })
+  const transforms: SlideTransform[] = [...SLIDE_TRANSFORMS, finishSlides]
+  const slides = withAuthorFont(faces, () =>
+    transforms.reduce((current, transform) => transform(current, context), draft.slides),
+  )
   reportOmittedContent(slides, draft.slides, deck.illustrations, context)
 
   return {
@@ -78,50 +73,35 @@ export function layOutDeck(
   }
 }
 
-/** Stops once each `slide: this` has its slide. */
-export function splitIntoSlides(deck: DeckContext, options: CompileOptions, hooks: LayoutHooks): Slide[] {
-  return applyTransforms(SPLIT_TRANSFORMS, createDraft(deck, options, hooks))
-}
-
-function applyTransforms(transforms: readonly SlideTransform[], { slides, faces, context }: Draft): Slide[] {
-  return withAuthorFont(faces, () => transforms.reduce((current, transform) => transform(current, context), slides))
-}
-
 function createDraft(deck: DeckContext, options: CompileOptions, hooks: LayoutHooks): Draft {
-  const { language, deckConfig, rules, hiddenLines = [] } = deck
+  const { language, deckConfig } = deck
   const { createSlides = createDraftSlides } = hooks
 
-  const joinsPages = rules.joinsMarpPages && !hooks.createSlides
-  const paged = joinsPages ? joinDeckPages(deck.article, hiddenLines, deckConfig?.slides) : deck.article
+  const paged = hooks.createSlides ? deck.article : joinDeckPages(deck.article, deckConfig?.slides)
   const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== deck.article
-  const joined = rules.joinsCjkLines ? joinCjkLines(paged, language) : paged
-  const { article, structure } = prepareSections(joined, hiddenLines, keepsBoilerplate, options.defaults)
+  const joined = joinCjkLines(paged, language)
+  const { article, structure } = prepareSections(joined, keepsBoilerplate, options.defaults)
   const { report } = article
 
-  const { faces: authorFaces, ...branding } = resolveBranding(article.meta.look, options, report.warn)
-  const faces = rules.measuresAuthorFont ? authorFaces : []
+  const { faces, ...branding } = resolveBranding(article.meta.look, options, report.warn)
   const slides = withAuthorFont(faces, () => createSlides(structure, { ...deck, article }))
 
   return {
     slides,
     faces,
     branding,
-    context: { article, report, structure, language, options, hiddenLines, hidden: [] },
+    context: { article, report, structure, language, options },
   }
 }
 
 /** Splits the article into sections, and moves a byline to its authors. */
 function prepareSections(
   article: Article,
-  hiddenLines: Slide['source'][],
   keepsBoilerplate: boolean,
   defaults: readonly ArticleDefaults[] = [],
 ): Pick<TransformContext, 'article' | 'structure'> {
   const structure = buildStructure(article)
-  const isKept = (block: RootContent) =>
-    keepsBoilerplate ||
-    isMarked(block, { article }) ||
-    hiddenLines.some(lines => overlaps(lines, getLineRange(block, article)))
+  const isKept = (block: RootContent) => keepsBoilerplate || isMarked(block, { article })
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
   const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })
   return { article: { ...article, meta }, structure: { ...structure, sections } }

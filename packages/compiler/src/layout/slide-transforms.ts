@@ -13,7 +13,7 @@ import { insertCustomSlides } from './slides/custom-slides.ts'
 import { finalizeSlides } from './slides/finalize-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { addBlockClicks } from './slides/pauses.ts'
-import { attachSlideDirectives, markHiddenSlides, mergeWithNextSlide } from './slides/single-slide-directives.ts'
+import { attachSlideDirectives, mergeWithNextSlide } from './slides/single-slide-directives.ts'
 import { inheritClocks } from './slides/timing.ts'
 import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
 import { endWithTakeaways } from './title-slides/ending.ts'
@@ -21,18 +21,12 @@ import { repeatLabelTitles } from './titles/repeat-label-titles.ts'
 
 export type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
-/** The steps that decide which slide a `slide: this` targets. */
-export const SPLIT_TRANSFORMS: readonly SlideTransform[] = [
+/** The steps from draft slides to final slides, in order. */
+export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   endWithTakeaways,
   mergeWithNextSlide,
   splitToFit,
   attachSlideDirectives,
-]
-
-/** The steps from draft slides to final slides, in order. */
-export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
-  ...SPLIT_TRANSFORMS,
-  markHiddenSlides,
   reserveFootnoteSpace,
   finalizeSlides,
   repeatLabelTitles,

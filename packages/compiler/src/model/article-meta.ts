@@ -58,7 +58,7 @@ export interface ArticleMeta {
   headmatter?: { [key: string]: Json }
   /** Warnings about unsupported or invalid keys. */
   refused?: FrontmatterWarning[]
-  /** A key was written in another letter case. */
+  /** A key was written in another letter case, on which an outline's `slide: this, hide` depends. */
   hasNormalizedKeys?: true
 }
 

@@ -76,7 +76,7 @@ function parseNamedItem(item: ListItem): NamedItem | undefined {
   const match = first.type === 'text' ? RE_PLAIN_NAME.exec(first.value) : null
   if (!match || first.type !== 'text' || match[1]!.split(/\s+/).length > MAX_NAME_WORDS) return undefined
   return {
-    name: [createText(match[1]!, first)],
+    name: [createText(match[1]!)],
     description: trimStart(first, match[0].length, head.children.slice(1)),
     rest,
     item,
@@ -85,7 +85,7 @@ function parseNamedItem(item: ListItem): NamedItem | undefined {
 
 function trimStart(text: Text, length: number, others: PhrasingContent[]): PhrasingContent[] {
   const value = text.value.slice(length)
-  return value === '' ? others : [createText(value, text), ...others]
+  return value === '' ? others : [createText(value), ...others]
 }
 
 /** Whether every item of a list is a link and little else. */

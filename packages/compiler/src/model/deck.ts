@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { ArticleMeta } from './article-meta.ts'
 import type { Diagnostic } from './diagnostics.ts'
+import type { HiddenParts } from './hidden-parts.ts'
 import type { RemoteImage } from './image-lookup.ts'
 import type { Slide } from './slide.ts'
 
@@ -26,8 +27,8 @@ export interface Deck {
   links: string[]
   /** Its public images on other sites that have no copy. */
   remoteImages: RemoteImage[]
-  /** Source ranges of the slides removed by `slide: this, hide`. */
-  hidden: Slide['source'][]
+  /** Set if the article has a `slide: this, hide`. Pass it to the other outputs. */
+  hiddenParts?: HiddenParts
   /** The share of the article's public text that is on slides, from 0 to 1. */
   textShare: number
   density: ArticleMeta['density']

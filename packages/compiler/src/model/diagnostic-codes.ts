@@ -56,7 +56,7 @@ export const DIAGNOSTIC_CODES = {
   'outline-name': 'A file has citations, but its name doesn’t end with `.outline.md`',
   'over-minutes': '`--minutes` can’t remove enough slides',
   'over-time': 'Outline: the slides take longer than `minutes`',
-  'partly-hidden': 'A `slide: this, hide only` hides only some slides of a list, a table or a code block',
+  'partly-hidden': 'A `slide: this, hide only` hides only a part of a paragraph, a list, a table or a code block',
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
   'possible-secret': 'Public content has a string that is shaped like an API key',
   'private-reference': 'An include or a cross-reference names private text, which is left out',

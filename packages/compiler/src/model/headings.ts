@@ -1,6 +1,7 @@
-import type GithubSlugger from 'github-slugger'
-import type { Heading, PhrasingContent } from 'mdast'
-import { hasVisibleText, toPlainText } from './nodes.ts'
+import type { Heading, PhrasingContent, RootContent } from 'mdast'
+import type { Article } from './article.ts'
+import GithubSlugger, { slug } from 'github-slugger'
+import { hasVisibleText, toPlainText, withData } from './nodes.ts'
 
 const RE_HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/
 
@@ -51,4 +52,21 @@ export function createUniqueSlug(slugger: GithubSlugger, text: string, id?: stri
     return id
   }
   return slugger.slug(text) || slugger.slug('slide')
+}
+
+/** Returns a heading's ID, unless an earlier heading has the same. */
+export function getHeadingId(heading: Heading): string {
+  return parseHeading(heading).id ?? slug(getSlugText(heading))
+}
+
+/** Numbers repeated headings, so that they keep their IDs when others are removed. */
+export function pinHeadingIds(article: Article): Article {
+  const slugger = new GithubSlugger()
+  const children = article.tree.children.map((block): RootContent => {
+    if (block.type !== 'heading' || getHeadingId(block) === '') return block
+
+    const slugText = createUniqueSlug(slugger, getSlugText(block), parseHeading(block).id)
+    return slugText === getHeadingId(block) ? block : withData(block, { slugText })
+  })
+  return { ...article, tree: { ...article.tree, children } }
 }

@@ -30,7 +30,7 @@ export interface FoundDrawing {
   clicks: number
   /** Markers in its source that leave text public. */
   leaks?: Leak[]
-  /** Its size as an ordinary image. */
+  /** Its size as an ordinary image, on which `slide: this, hide` depends. */
   statedSize?: { width: number; height: number }
   problems: DrawingProblem[]
 }

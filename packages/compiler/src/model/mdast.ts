@@ -1,7 +1,6 @@
 /** The node types and fields that the compiler adds to mdast. */
 import type { Literal, Parent, PhrasingContent } from 'mdast'
 import type { FoundDrawing } from './image-lookup.ts'
-import type { LayoutRules } from './layout-rules.ts'
 
 /** A superscript or subscript, as in 10⁹ or H₂O. */
 export interface ScriptNode extends Parent {
@@ -96,8 +95,6 @@ declare module 'mdast' {
     of?: RootContent
     /** For the presenter only: never published. */
     private?: boolean
-    /** The rules to lay this node out by, unless they are the current ones. */
-    rules?: LayoutRules
     /** The group of tabs or columns that a block is in, and the index of its pane. */
     side?: { group: number; at: number }
     /** The lesson's divs around the block, outermost first. */
@@ -132,11 +129,13 @@ declare module 'mdast' {
     listItem?: List
     /** Replaces a heading's text as the source of its ID. */
     slugText?: string
-    /** The heading is the cover's title. */
+    /** Whether the heading is the cover's title. By default, that depends on the other headings. */
     isTitle?: boolean
+    /** The heading only names the slides below it, because its own is hidden. */
+    hasNoSlide?: boolean
     /** The IDs of the headings on the page that became the cover. */
     coverIds?: string[]
-    /** The ID of the heading that this text was in an earlier release. */
+    /** The ID that this text would have as a heading, whose URL still leads to it. */
     formerId?: string
     /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
     follows?: 'pause' | 'solution' | 'break'
@@ -161,8 +160,6 @@ declare module 'mdast' {
   interface CodeData {
     /** Set on the source of a diagram that was rendered. */
     drawn?: boolean
-    /** It was rendered as several images. */
-    isSplit?: boolean
     /** Number of the first line, when lines are numbered. */
     startLine?: number
     /** The line range of this part within the full code block. */
@@ -205,8 +202,6 @@ declare module 'mdast' {
   interface ListData {
     /** Whether each of a quiz's choices is correct. */
     answerKey?: boolean[]
-    /** Only a question above it and a single tick make it a quiz. */
-    isChecklist?: boolean
     /** Follows `slide: captions`. */
     isCaptions?: boolean
   }

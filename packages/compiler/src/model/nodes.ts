@@ -1,5 +1,4 @@
 import type { Nodes, PhrasingContent, Text } from 'mdast'
-import { inheritRules } from './layout-rules.ts'
 import { toSubscript, toSuperscript } from './superscripts-and-subscripts.ts'
 import { isParent, rewriteTree } from './tree.ts'
 
@@ -84,9 +83,8 @@ export function setPosition<T extends Nodes>(blocks: T[], position: Nodes['posit
   return rewriteTree(blocks, { exit: node => ({ ...node, position }) })
 }
 
-/** Pass the node that the text comes from, if any, so that it is measured by the same rules. */
-export function createText(value: string, from?: Pick<Nodes, 'data'>): Text {
-  return inheritRules<Text>({ type: 'text', value }, from)
+export function createText(value: string): Text {
+  return { type: 'text', value }
 }
 
 /** Merges adjacent text nodes and removes empty ones. */
@@ -95,7 +93,7 @@ export function mergeTextNodes(children: PhrasingContent[]): PhrasingContent[] {
   for (const child of children) {
     const last = joined.at(-1)
     if (child.type === 'text' && last?.type === 'text')
-      joined[joined.length - 1] = inheritRules({ ...last, value: last.value + child.value }, child)
+      joined[joined.length - 1] = { ...last, value: last.value + child.value }
     else if (child.type !== 'text' || child.value !== '') joined.push(child)
   }
   return joined

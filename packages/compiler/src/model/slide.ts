@@ -3,7 +3,6 @@ import type { Position } from 'unist'
 import type { PublishedFile } from './compile-options.ts'
 import type { Json, LayoutName, SlideConfig } from './deck-config.ts'
 import type { PositionedDirective } from './directive.ts'
-import { inheritRules } from './layout-rules.ts'
 
 /** A named slot of a layout. */
 export interface Slot {
@@ -74,7 +73,7 @@ export interface Slide {
 /** Creates a paragraph with the position and order of `from`. */
 export function createParagraph(children: PhrasingContent[], from?: RootContent, excerpt = false): Paragraph {
   const data = { order: from?.data?.order, ...(excerpt && { excerpt }) }
-  return inheritRules<Paragraph>({ type: 'paragraph', children, position: from?.position, data }, from)
+  return { type: 'paragraph', children, position: from?.position, data }
 }
 
 export function listPassageIds(slide: Slide): number[] {
@@ -104,7 +103,7 @@ export function sortByOrder<T extends RootContent>(blocks: T[]): T[] {
 export function getLineOffsetOfBody({ body, slots, notes, source, lineOffset }: Slide): number {
   if (lineOffset !== undefined) return lineOffset
 
-  // How releases up to 0.8.0 inferred it. This is wrong if a note starts above `source`.
+  // This is wrong if a note starts above `source`.
   const positions = getPositions([...body, ...slots.flatMap(({ nodes }) => nodes), ...notes])
   return positions.length > 0 ? source.first - Math.min(...positions.map(({ start }) => start.line)) : 0
 }

@@ -103,7 +103,7 @@ export function buildOutlineSlides(structure: ArticleStructure, context: DeckCon
   const { language } = context
   const sections = markActivityHeadings(structure.sections, context)
   const slides = buildSlidesWithNotes(sections, language, section =>
-    section.level > 1 && section.activityIds && section.blocks.length === 0
+    (section.hasNoSlide || (section.level > 1 && section.activityIds)) && section.blocks.length === 0
       ? []
       : [buildSlide(section, context, altTexts)],
   )

@@ -4,10 +4,11 @@ import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions, TextLookup } from '../model/compile-options.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
+import type { HiddenParts } from '../model/hidden-parts.ts'
 import type { FoundDrawing, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
-import type { PublicFilter } from '../transform/public-content.ts'
+import { findHiddenParts } from '../compat/find-hidden-parts.ts'
 import { listReplacedImages } from '../compat/list-replaced-images.ts'
-import { compile } from '../compile.ts'
+import { removeHiddenParts } from '../compat/remove-hidden-parts.ts'
 import { mapAnchorsToPassages } from '../layout/links/link-targets.ts'
 import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { skipBoilerplate } from '../layout/selection/skip-boilerplate.ts'
@@ -22,7 +23,7 @@ import { guessLanguage } from '../text/prose/guess-language.ts'
 import { foldText, getLeafText, listLeaves } from '../text/prose/words.ts'
 import { normalizeArticle } from '../transform/normalize-article.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
-import { createPublicFilter } from '../transform/public-content.ts'
+import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
 
 /** A public block of the article. */
 export interface CitableBlock {
@@ -56,6 +57,7 @@ export interface CitedArticle {
   passages: Map<string, string>
   /** Each image's URL as an outline must write it, by its resolved URL. */
   imagePaths: Map<string, string>
+  hiddenParts?: HiddenParts
   /** The images that an outline may show, although the article no longer does. */
   replacedImages: ReplacedImage[]
   /** The article and its included files, private text included. Only for detecting leaks: never print it. */
@@ -97,8 +99,8 @@ function findPrivateDrawings(text: string, blocks: CitableBlock[], findImage?: I
 }
 
 /** The warning about a hidden slide's image isn't one of them, because it quotes the file's name. */
-function findMissingImages(article: Article, filter: PublicFilter): Diagnostic[] {
-  const published = listPublishedText(filter.filterBlocks(article.tree.children), article, filter)
+function findMissingImages(article: Article): Diagnostic[] {
+  const published = listPublishedText(listPublicBlocks(article), article)
   return article.report.warnings.filter(
     ({ code, line = 0 }) =>
       code === 'image-not-loaded' && published.some(({ first, last }) => first <= line && line <= last),
@@ -128,20 +130,19 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const sample = original.tree.children.slice(0, 200).filter(({ type }) => type !== 'code')
   const language =
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
-  // A citation quotes the source, which has no figure numbers.
-  const article = reportInlineLimits(source, file, () =>
-    removeFigureNumbers(normalizeArticle(original, { language, findImage, diagrams: new Map() })),
+  const whole = reportInlineLimits(source, file, () =>
+    normalizeArticle(original, { language, findImage, diagrams: new Map() }),
   )
-  // The extent of a hidden slide is only known after compiling the article's own deck.
-  const hidden = article.slideDirectives.some(({ hide }) => hide) ? compile(source, options).hidden : []
-  const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
+  const hiddenParts = findHiddenParts(source, whole, options)
+  // A citation quotes the source, which has no figure numbers.
+  const article = removeFigureNumbers(removeHiddenParts(whole, hiddenParts, 'text'))
+  const filterBlocks = createPublicFilter(article)
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const blocks: CitableBlock[] = []
   for (const section of sections) {
     const content = filterBlocks(section.blocks)
     // The heading of a private section is private too.
-    if (content.length === 0 && !section.hasChildren && (section.blocks.length > 0 || !isVisible(section.firstLine)))
-      continue
+    if (content.length === 0 && !section.hasChildren && section.blocks.length > 0) continue
     const headings = [...section.above, toPlainText(section.title)]
     const addBlock = (node: RootContent, first: number, last: number, depth?: number) => {
       const text = listLeaves(node).map(getLeafText).join('\n')
@@ -164,9 +165,9 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     for (const node of content.filter(({ data }) => !data?.missing && (!data?.skipped || data.footnote !== undefined)))
       addBlock(node, getStartLine(node, article), getEndLine(node, article))
   }
-  reportExposedContent(article, { source, findText: options.findText, filter: { filterBlocks, isVisible } })
-  const remoteImages = reportRemoteImages(article, { filterBlocks, isVisible })
-  const missingImages = findMissingImages(article, { filterBlocks, isVisible })
+  reportExposedContent(article, { source, findText: options.findText })
+  const remoteImages = reportRemoteImages(article)
+  const missingImages = findMissingImages(article)
   const publicSections = sections.map(section => ({ ...section, blocks: filterBlocks(section.blocks) }))
   const meta = { ...article.meta, authors: skipBoilerplate(publicSections, article.meta.authors, () => false).authors }
   return {
@@ -175,9 +176,10 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     language,
     meta,
     blocks,
-    passages: mapAnchorsToPassages({ sections, coverAnchors }, { filterBlocks, isVisible }),
+    passages: mapAnchorsToPassages({ sections, coverAnchors }, filterBlocks),
     imagePaths,
-    replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, filterBlocks }),
+    hiddenParts,
+    replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, hiddenParts }),
     unfilteredText: texts.join('\n'),
     privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findPrivateImage),
     remoteImages,

@@ -7,12 +7,12 @@ import type { Slide } from '../model/slide.ts'
 import { listSlideDrawings, reportDrawings } from '../layout/checks/report-drawings.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from '../layout/links/link-targets.ts'
 import { createAnchorResolver } from '../layout/links/route-aliases.ts'
+import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { getSlideTimings } from '../layout/slides/timing.ts'
 import { locateLine } from '../model/article.ts'
 import { getLineRange, getStartLine } from '../model/nodes.ts'
-import { createPublicFilter } from '../transform/public-content.ts'
+import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
 import { measureTextShare } from './measure-text-share.ts'
-import { assertPublicSceneFiles } from './privacy/assert-public-scene-files.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { reportRemoteImages } from './report-remote-images.ts'
 import { createHeadmatter } from './slidev/headmatter.ts'
@@ -24,6 +24,8 @@ interface OriginalArticle {
   source: string
   /** Before normalization. */
   article: Article
+  /** Normalized, for the outputs that show all of its text. Only around a hidden slide does it differ from the deck's. */
+  fullText: Article
 }
 
 /** Writes the Slidev Markdown, and checks what is about to be published. */
@@ -34,7 +36,7 @@ export function createDeck(
   original: OriginalArticle,
 ): Omit<Deck, 'isLanguageGuessed'> {
   const { slides, minutes, configWarnings } = layout
-  const { article, structure, hidden, language, report } = layout.context
+  const { article, structure, language, report } = layout.context
 
   const headmatter = createHeadmatter(layout, deck.deckConfig?.headmatter)
   const timings = getSlideTimings(slides)
@@ -44,19 +46,29 @@ export function createDeck(
   )
   assertChangesReadBack(texts, options.file)
 
-  const filter = createPublicFilter(deck.article, hidden)
-  const publicBlocks = filter.filterBlocks(deck.article.tree.children)
+  const { fullText } = original
+  const isSameText = fullText === deck.article
+  const filterBlocks = createPublicFilter(deck.article)
+  const publicBlocks = listPublicBlocks(fullText)
   const sectionBlocks = [...structure.sections.flatMap(({ blocks }) => blocks), ...structure.closingBlocks]
-  assertPublicSceneFiles(article, hidden, filter.isVisible)
+  const passages = mapAnchorsToPassages(
+    isSameText ? structure : splitIntoSections(fullText),
+    createPublicFilter(fullText),
+  )
+
+  const sources = { source: original.source, findText: options.findText, illustrations: options.illustrations }
   reportExposedContent(article, {
-    source: original.source,
-    findText: options.findText,
-    filter,
-    illustrations: options.illustrations,
+    ...sources,
     files: [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))],
     drawings: listSlideDrawings(slides),
   })
-  const remoteImages = reportRemoteImages(deck.article, filter)
+  if (!isSameText) reportExposedContent(fullText, sources)
+
+  const remoteImages = reportRemoteImages(fullText)
+  if (!isSameText)
+    remoteImages.push(
+      ...reportRemoteImages(deck.article).filter(({ url }) => remoteImages.every(other => other.url !== url)),
+    )
   reportDrawings(slides, publicBlocks, report)
 
   return {
@@ -66,11 +78,10 @@ export function createDeck(
     slides: located,
     blocks: locateBlocks(article, original.article),
     publicBlocks: publicBlocks.map(block => ({ block, ...getLineRange(block, article) })),
-    linkTargets: mapLinkTargets(mapAnchorsToPassages(structure, filter), createAnchorResolver(slides, structure)),
+    linkTargets: mapLinkTargets(passages, createAnchorResolver(slides, structure)),
     links: publicBlocks.flatMap(block => listRelativeLinks(block)),
     remoteImages,
-    hidden,
-    textShare: measureTextShare(filter.filterBlocks(sectionBlocks), slides),
+    textShare: measureTextShare(filterBlocks(sectionBlocks), slides),
     density: article.meta.density,
     minutes,
     warnings: [...configWarnings, ...report.warnings],

@@ -1,7 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { ImageLookup, RemoteImage } from '../model/image-lookup.ts'
-import type { PublicFilter } from '../transform/public-content.ts'
 import { CONTINUE, SKIP, visit } from 'unist-util-visit'
 import { locateLine } from '../model/article.ts'
 import { isMediaFile } from '../model/media.ts'
@@ -9,6 +8,7 @@ import { getStartLine } from '../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../model/remote-url.ts'
 import { hasNode } from '../model/tree.ts'
 import { truncateUrl } from '../transform/images/resolve-images.ts'
+import { createPublicFilter, listAnswers } from '../transform/public-content.ts'
 
 function findPlaceholders(block: RootContent): { node: Nodes; url: string }[] {
   if (!hasNode(block, ({ data }) => data?.remoteImages !== undefined)) return []
@@ -47,18 +47,16 @@ function reportImage(article: Article, node: Nodes, url: string): RemoteImage[] 
 }
 
 /** Reports the public remote images that have no copy, and returns them. */
-export function reportRemoteImages(article: Article, { filterBlocks, isVisible }: PublicFilter): RemoteImage[] {
+export function reportRemoteImages(article: Article): RemoteImage[] {
+  const filterBlocks = createPublicFilter(article)
   const { children } = article.tree
-  // The filter keeps the heading of a section whose slides are all hidden, but no output shows it.
+  // The filter keeps the heading of a section whose text is all private, but no output shows it.
   const blocks = children.filter(block => {
     const content = findPlaceholders(block).length > 0 ? listBlocksBelow(block, children) : []
     return content.length === 0 || filterBlocks(content).length > 0
   })
-  const answers = article.directives
-    .filter(({ line }) => isVisible(line))
-    .flatMap(({ notes = [] }) => notes.filter(({ data }) => data?.answer))
 
-  return [...filterBlocks(blocks), ...answers]
+  return [...filterBlocks(blocks), ...listAnswers(article)]
     .flatMap(findPlaceholders)
     .flatMap(({ node, url }) => reportImage(article, node, url))
 }

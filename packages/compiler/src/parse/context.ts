@@ -3,13 +3,11 @@ import type { Root } from 'mdast'
 import type { DeckTool } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { TextLookup } from '../model/compile-options.ts'
-import type { LayoutRules } from '../model/layout-rules.ts'
 import type { PrivateIds } from './dialects/dialect.ts'
 import type { CollectedContent } from './dialects/shared/collected-content.ts'
 import type { SplitArticle } from './frontmatter/frontmatter.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
 import { createReporter } from '../model/diagnostics.ts'
-import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { hidesChunksByDefault } from './privacy/private-code-chunks.ts'
 
 /** What all bodies of an article add to, and the files that they can read. */
@@ -33,7 +31,6 @@ export interface ReadContext extends SharedState {
   isNote?: boolean
   tool?: DeckTool
   isDeckset?: boolean
-  rules: LayoutRules
 }
 
 /** Passes get these from their context, because importing them would be circular. */
@@ -78,7 +75,6 @@ export function createReadContext({ meta, body, bodyLine, raw = '' }: SplitArtic
     configuredIds: new Set(),
     hidesChunks: hidesChunksByDefault(raw, body),
     tool: meta.tool,
-    rules: CURRENT_RULES,
   }
 }
 

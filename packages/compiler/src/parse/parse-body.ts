@@ -72,7 +72,7 @@ export interface ParsedBody {
 
 /** Separates private content, converts other tools' syntax, parses the Markdown and resolves includes. */
 export function parseBody(source: string, options: ReadContext & BodyReaders, privateIds: PrivateIds): ParsedBody {
-  const { rules, isNote } = options
+  const { isNote } = options
   const isArticle = options.depth === 0 && !isNote
   const tool = isArticle ? options.tool : undefined
 
@@ -80,18 +80,16 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
     privateIds,
     isNote,
     tool,
-    rules,
   })
-  if (rules.usesV09Layout) collectHiddenMacros(classified.hiddenText, options.hiddenMacros)
+  collectHiddenMacros(classified.hiddenText, options.hiddenMacros)
   collectNearMisses(classified.nearMisses, options)
 
-  const { text: publicText, warnings } =
-    isArticle && rules.readsSlidevPages ? convertSlidevPages(classified, tool === 'slidev') : classified
+  const { text: publicText, warnings } = isArticle ? convertSlidevPages(classified, tool === 'slidev') : classified
   const collected = createCollectedContent(options.citations)
   const context: BodyContext = { ...options, privateIds, classified, publicText, collected }
 
   const markdown = TEXT_PASSES.reduce((text, pass) => pass(text, context), publicText)
-  const text = rules.keepsPlaceholders ? escapePlaceholders(markdown, source) : markdown
+  const text = escapePlaceholders(markdown, source)
   const tree = text === markdown ? parseMarkdown(text) : markEscapedHeadings(parseMarkdown(text), markdown)
   reportTextProblems(warnings, context)
 

@@ -3,11 +3,9 @@ import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { TextLookup } from '../model/compile-options.ts'
 import type { DeckEntry } from '../model/deck-config.ts'
-import type { LayoutRules } from '../model/layout-rules.ts'
 import type { ReadContext } from './context.ts'
 import type { SplitArticle } from './frontmatter/frontmatter.ts'
 import { ArticleError } from '../model/diagnostics.ts'
-import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { createCitations } from './citations/citations.ts'
 import { createReadContext } from './context.ts'
 import { extractEmbeddedImages, restoreEmbeddedImages } from './embedded-images.ts'
@@ -44,7 +42,6 @@ export function readArticleMeta(source: string, file: string): ArticleMeta {
  * @param file the name to use in diagnostics
  * @param findText loads included files; without it, nothing is included
  * @param config slide options by heading id
- * @param rules those of a release, to read the article as it did
  * @throws {ArticleError} for invalid frontmatter
  */
 export function readArticle(
@@ -52,11 +49,10 @@ export function readArticle(
   file: string,
   findText: TextLookup = () => undefined,
   config: DeckEntry['slides'] = {},
-  rules: LayoutRules = CURRENT_RULES,
 ): Article {
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
   const source = normalizeSource(rawText)
-  const split = splitFrontMatter(source, file, rules)
+  const split = splitFrontMatter(source, file)
   assertHasContent(split, file)
 
   const { meta, body, bodyLine } = split
@@ -67,7 +63,7 @@ export function readArticle(
 
   const citations = createCitations(meta, findText, report)
   const configuredIds = new Set(Object.keys(config).map(key => key.split('/')[0]!))
-  const context: ReadContext = { ...base, findText, rules, citations, configuredIds, isDeckset: isDecksetFile(source) }
+  const context: ReadContext = { ...base, findText, citations, configuredIds, isDeckset: isDecksetFile(source) }
   const { text, tree } = reportInlineLimits(source, file, () => readBody(body, context))
 
   const article: Article = {

@@ -1,14 +1,12 @@
 import type { Article } from '../model/article.ts'
 import type { RenderedDiagrams } from '../model/compile-options.ts'
 import type { ImageLookup } from '../model/image-lookup.ts'
-import type { LayoutRules } from '../model/layout-rules.ts'
 
 /** What the passes of `normalizeArticle` know besides the article. */
 export interface NormalizeContext {
   language: string
   findImage?: ImageLookup
   diagrams: RenderedDiagrams
-  rules: LayoutRules
 }
 
 export type ArticleTransform = (article: Article, context: NormalizeContext) => Article

@@ -1,6 +1,5 @@
 import type { Nodes, Table, TableCell, TableRow } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { NormalizeContext } from './article-transform.ts'
 import { getStartLine, hasVisibleText } from '../model/nodes.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { removeTrailingComment } from '../parse/scanner/table-comments.ts'
@@ -39,9 +38,7 @@ function widenTable(table: Table, article: Article): Table {
 }
 
 /** GFM drops the cells that have no header. This adds columns for them, and reports their rows. */
-export function keepExcessCells(article: Article, { rules }: NormalizeContext): Article {
-  if (!rules.keepsExcessCells) return article
-
+export function keepExcessCells(article: Article): Article {
   const enter = (node: Nodes) => (node.type === 'table' ? widenTable(node, article) : undefined)
   return { ...article, tree: rewriteTree(article.tree, { enter }) }
 }

@@ -1,7 +1,5 @@
 import type { Article } from '../model/article.ts'
-import type { LayoutRules } from '../model/layout-rules.ts'
 import type { ArticleTransform, NormalizeContext } from './article-transform.ts'
-import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { applyTransforms } from './article-transform.ts'
 import { resolveCitations } from './citations/resolve-citations.ts'
 import { CONTENT_TRANSFORMS } from './content-transforms.ts'
@@ -15,10 +13,8 @@ import { resolveSpeakerNotes } from './resolve-speaker-notes.ts'
 import { skipTableOfContents } from './skip-table-of-contents.ts'
 import { titleLessonDivs } from './title-lesson-divs.ts'
 
-type NormalizeOptions = Omit<NormalizeContext, 'rules'> & { rules?: LayoutRules }
-
 /** The passes from a parsed article to a normalized one, in order. */
-const ARTICLE_TRANSFORMS: readonly ArticleTransform[] = [
+export const ARTICLE_TRANSFORMS: readonly ArticleTransform[] = [
   // First, so that no other pass reads a hidden section.
   extractDirectives,
   keepExcessCells,
@@ -35,6 +31,6 @@ const ARTICLE_TRANSFORMS: readonly ArticleTransform[] = [
 ]
 
 /** Prepares an article for slides and the reading view. */
-export function normalizeArticle(article: Article, { rules = CURRENT_RULES, ...options }: NormalizeOptions): Article {
-  return applyTransforms(article, ARTICLE_TRANSFORMS, { ...options, rules })
+export function normalizeArticle(article: Article, context: NormalizeContext): Article {
+  return applyTransforms(article, ARTICLE_TRANSFORMS, context)
 }

@@ -1,56 +1,32 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { Slide } from '../model/slide.ts'
-import { getEndLine, getStartLine } from '../model/nodes.ts'
-import { findNodes, rewriteTree } from '../model/tree.ts'
+import { findNodes } from '../model/tree.ts'
 
-const CONTAINER_TYPES = new Set(['list', 'listItem', 'blockquote'])
+/** Drops private blocks, and the footnotes that only they refer to. */
+export type PublicFilter = (blocks: RootContent[]) => RootContent[]
 
-/** Selects the public content of an article, for the outputs that show its text rather than its slides. */
-export interface PublicFilter {
-  /** Drops private blocks, and the items, rows and lines of code that are on hidden slides. */
-  filterBlocks: (blocks: RootContent[]) => RootContent[]
-  /** Whether a heading, a directive or an answer is on a slide that isn't hidden. */
-  isVisible: (line: number) => boolean
+function removePrivateBlocks(blocks: RootContent[]): RootContent[] {
+  return blocks.filter(({ data }) => !data?.private)
 }
 
-/**
- * @param article the normalized article
- * @param hiddenSlides line ranges of the slides with `slide: this, hide`, which only the slide layout can determine
- */
-export function createPublicFilter(article: Article, hiddenSlides: Slide['source'][]): PublicFilter {
-  const isHidden = (from: number, to = from) => hiddenSlides.some(({ first, last }) => from >= first && to <= last)
-  const isOnHiddenSlide = (node: Nodes) => isHidden(getStartLine(node, article), getEndLine(node, article))
+/** For the outputs that show a normalized article's text rather than its slides. */
+export function createPublicFilter({ tree }: Pick<Article, 'tree'>): PublicFilter {
+  const body = tree.children.filter(({ data }) => !data?.footnote)
+  const orphans = findOrphanedFootnotes(tree.children, removePrivateBlocks(body))
 
-  function trimBlock(node: Nodes): Nodes | Nodes[] | undefined {
-    if (node.data?.private || isOnHiddenSlide(node)) return []
-    if (hiddenSlides.length === 0) return node
-
-    if (node.type === 'code') {
-      const start = getStartLine(node, article) + 1
-      const lines = node.value.split('\n').filter((_, index) => !isHidden(start + index))
-      return { ...node, value: lines.join('\n') }
-    }
-    if (node.type === 'table')
-      return { ...node, children: node.children.filter((row, index) => index === 0 || !isOnHiddenSlide(row)) }
-
-    return CONTAINER_TYPES.has(node.type) ? undefined : node
-  }
-  const trim = (blocks: RootContent[]) => rewriteTree(blocks, { enter: trimBlock })
-
-  const body = article.tree.children.filter(({ data }) => !data?.footnote)
-  const orphans = findOrphanedFootnotes(article.tree.children, trim(body))
-
-  return {
-    filterBlocks: blocks => trim(blocks.filter(({ data }) => !orphans.has(data?.footnote ?? 0))),
-    isVisible(line) {
-      const owner = hiddenSlides.length > 0 && body.findLast(block => getStartLine(block, article) <= line)
-      return !owner || !isOnHiddenSlide(owner)
-    },
-  }
+  return blocks => removePrivateBlocks(blocks.filter(({ data }) => !orphans.has(data?.footnote ?? 0)))
 }
 
-/** Returns the numbers of the footnotes that only hidden text refers to. */
+export function listPublicBlocks(article: Pick<Article, 'tree'>): RootContent[] {
+  return createPublicFilter(article)(article.tree.children)
+}
+
+/** Unlike other notes, answers are in the reading view. */
+export function listAnswers({ directives }: Pick<Article, 'directives'>): RootContent[] {
+  return directives.flatMap(({ notes = [] }) => notes.filter(({ data }) => data?.answer))
+}
+
+/** Returns the numbers of the footnotes that only private text refers to. */
 function findOrphanedFootnotes(blocks: RootContent[], publicBody: RootContent[]): Set<number> {
   const footnotes = blocks.filter(({ data }) => data?.footnote)
   if (footnotes.length === 0) return new Set()

@@ -2,8 +2,6 @@ import type { Nodes, Paragraph, Parents, PhrasingContent, RootContent } from 'md
 import type { Article, Macros, SourceFormula } from '../model/article.ts'
 import type { InlineMath, Math } from '../model/mdast.ts'
 import type { GuessedMacro } from '../text/math/render-formula.ts'
-import type { NormalizeContext } from './article-transform.ts'
-import { CURRENT_RULES } from '../model/layout-rules.ts'
 import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../model/sentinel-characters.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
@@ -13,10 +11,7 @@ import { extractMacros, renderFormula, stackLines } from '../text/math/render-fo
 const RE_PLACEHOLDER = new RegExp(`${FORMULA_START}(\\d+)${FORMULA_END}(?:\\s*${FORMULA_LINE})*`, 'g')
 
 /** Replaces placeholders in the tree with math nodes. Formulas that KaTeX rejects become code, with a warning. */
-export function restoreFormulas(
-  article: Article,
-  { rules }: Pick<NormalizeContext, 'rules'> = { rules: CURRENT_RULES },
-): Article {
+export function restoreFormulas(article: Article): Article {
   const { formulas } = article
   if (formulas.length === 0) return article
   // A public definition replaces a hidden one.
@@ -35,7 +30,7 @@ export function restoreFormulas(
 
   const renderPlaceholder = (formula: SourceFormula, node: Nodes): Nodes[] => {
     if (formula.tex.trim() === '') return []
-    const stacked = rules.usesV09Layout ? stackLines(formula) : undefined
+    const stacked = stackLines(formula)
     const result = (stacked && renderFormula(stacked, macros)) ?? renderFormula(formula, macros)
     if (result) {
       const { guesses, ...rendered } = result

@@ -1,6 +1,5 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { NormalizeContext } from './article-transform.ts'
 import { isLabel, isLeadIn } from '../model/blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
@@ -30,11 +29,9 @@ function isContentsLabel(block: RootContent): boolean {
 }
 
 /** Skips a table of contents or a "back to top" link: a deck has its own overview. */
-export function skipTableOfContents(article: Article, { rules }: NormalizeContext): Article {
+export function skipTableOfContents(article: Article): Article {
   const blocks = article.tree.children
   const isSkipped = blocks.map(block => !block.data?.skipped && isPageNavigation(block))
-  // Releases gave a bold "Contents" a slide, which `slide: this, hide` may name.
-  const canSkipLabel = rules.usesV09Layout && !article.slideDirectives.some(({ hide }) => hide)
 
   const children = blocks.map((block, index): RootContent => {
     const data = { ...block.data, skipped: true }
@@ -43,7 +40,7 @@ export function skipTableOfContents(article: Article, { rules }: NormalizeContex
 
     // "Table of contents:" is skipped with its list. So is a heading that contains nothing else.
     const isItsHeading = block.type === 'heading' && (blocks[index + 2]?.type ?? 'heading') === 'heading'
-    const isItsLeadIn = block.type === 'paragraph' && (isLeadIn(block) || (canSkipLabel && isContentsLabel(block)))
+    const isItsLeadIn = block.type === 'paragraph' && (isLeadIn(block) || isContentsLabel(block))
     return isItsHeading || isItsLeadIn
       ? { type: 'paragraph', children: block.children, position: block.position, data }
       : block

@@ -1,29 +1,32 @@
-import type { ExerciseBlock, TextLookup } from '#compiler'
+import type { ExerciseBlock } from '#compiler'
 import type { Exercise } from '#compiler/exercises'
+import type { CompiledSource } from '../../../build/deck/types.ts'
 import { resolve } from 'node:path'
 import { findExercises, findPublicExercises, readArticle } from '#compiler'
 import { createTextLookup } from '../../../build/deck/include-lookup.ts'
 import { readSource } from '../../../build/deck/read-source.ts'
-
-async function loadArticle(
-  article: string,
-  path: string,
-): Promise<[source: string, file: string, findText: TextLookup]> {
-  return [(await readSource(path, article)).source, article, createTextLookup(path)]
-}
 
 /**
  * Reads all exercises of an article.
  * @throws {ArticleError} if the article is invalid
  */
 export async function readExercises(article: string): Promise<ExerciseBlock[]> {
-  return findExercises(readArticle(...(await loadArticle(article, resolve(article)))))
+  const path = resolve(article)
+  const { source } = await readSource(path, article)
+
+  return findExercises(readArticle(source, article, createTextLookup(path)))
 }
 
 /**
  * Reads the exercises that a site may publish: not those that are hidden or only for the presenter.
  * @throws {ArticleError} if the article is invalid
  */
-export async function readPublicExercises(article: string, path: string = resolve(article)): Promise<Exercise[]> {
-  return findPublicExercises(...(await loadArticle(article, path)))
+export async function readPublicExercises({
+  article,
+  path = resolve(article),
+  hiddenParts,
+}: Partial<CompiledSource> & { article: string }): Promise<Exercise[]> {
+  const { source } = hiddenParts ?? (await readSource(path, article))
+
+  return findPublicExercises(source, { file: article, findText: createTextLookup(path), hiddenParts })
 }

@@ -7,7 +7,7 @@ import type { TransformContext } from '../transform-context.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
-import { getSlideBlocks, overlaps } from '../../model/slide.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
 
 function findUnskippedImages(block: Nodes): Image[] {
@@ -20,8 +20,9 @@ function getImageKey({ url, position }: Image): string {
 }
 
 /** Whether the author or a rule keeps all of a section's content off the slides. */
-function isSkipped({ blocks, isEmptied }: Section): boolean {
-  return isEmptied === true || (blocks.length > 0 && blocks.every(({ data }) => data?.skipped || data?.isUnreferenced))
+function isSkipped({ blocks, isEmptied, hasNoSlide }: Section): boolean {
+  if (isEmptied || hasNoSlide) return true
+  return blocks.length > 0 && blocks.every(({ data }) => data?.skipped || data?.isUnreferenced)
 }
 
 /**
@@ -36,28 +37,30 @@ export function reportOmittedContent(
   illustrations: ReadonlyMap<string, Illustration>,
   context: TransformContext,
 ): void {
-  const { article, structure, hidden, report, options } = context
+  const { article, structure, report, options } = context
   // `--short`, `--minutes` and `slide: this, text` remove slides on request.
   const isTrimmed = options.short || options.minutes !== undefined || article.slideDirectives.some(({ text }) => text)
   const slides = isTrimmed ? [...finalSlides, ...drafts] : finalSlides
-  const isHidden = (first: number, last = first) => hidden.some(range => overlaps(range, { first, last }))
   const warn = (line: number, what: string, fix: string) =>
     report.warn(line, `this ${what} is on no slide. ${fix}`, 'content-omitted')
   const ids = new Set(slides.flatMap(({ id, mergedIds = [] }) => [id, id.split('/')[0], ...mergedIds]))
   const images = new Set(slides.flatMap(getSlideBlocks).flatMap(findUnskippedImages).map(getImageKey))
   const markups = new Set(slides.flatMap(({ slots }) => slots.map(({ markup }) => markup)))
-  const closingLine = article.directives.find(({ end }) => end)?.line ?? Infinity
+  // A heading above `slide: end` keeps the footnotes of the closing slide's text.
+  const closingLine = article.directives.find(({ end }) => end)?.line ?? 0
+  const closingSection = structure.sections.findLast(({ firstLine }) => firstLine <= closingLine)
 
   for (const section of structure.sections) {
-    const { id, level, firstLine, lastLine, hasChildren, blocks } = section
+    const { id, level, firstLine, hasChildren, blocks } = section
     // The title is on the cover, and a heading with subsections is in their footer.
-    const needsSlide = level > 0 && !hasChildren && !isSkipped(section) && !isHidden(firstLine, lastLine)
+    const isClosing = section === closingSection && blocks.length > 0 && blocks.every(({ data }) => data?.footnote)
+    const needsSlide = level > 0 && !hasChildren && !isSkipped(section) && !isClosing
     if (needsSlide && !ids.has(id)) warn(firstLine, `heading, “${toPlainText(section.title)}”,`, 'Add text below it')
     // The deck config's illustration replaces a section's images.
     if (illustrations.has(id)) continue
     for (const image of blocks.filter(block => !isNotesOnly(block)).flatMap(findUnskippedImages)) {
       const line = getStartLine(image, article)
-      if (!images.has(getImageKey(image)) && !isHidden(line))
+      if (!images.has(getImageKey(image)))
         warn(line, image.data?.drawing ? 'diagram' : 'image', 'Move it below a heading of its own')
     }
   }
@@ -68,10 +71,6 @@ export function reportOmittedContent(
   for (const { config, line } of article.directives) {
     const illustration = illustrations.get(getIllustrationKey(config) ?? '')
     const kind = config.task === undefined ? 'scene' : 'exercise'
-    const isAfterEnd = line >= closingLine && line < (structure.appendix ?? Infinity)
-    const section = structure.sections.findLast(({ firstLine }) => firstLine <= line)
-    const isExcluded = section && !isAfterEnd && isHidden(section.firstLine, Math.max(line, section.lastLine))
-    if (illustration && !markups.has(illustration.markup) && !isExcluded)
-      warn(line, kind, 'Move it below a heading of its own')
+    if (illustration && !markups.has(illustration.markup)) warn(line, kind, 'Move it below a heading of its own')
   }
 }

@@ -1,4 +1,3 @@
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
@@ -34,7 +33,7 @@ export interface CodeLayout {
 }
 
 /** Keeps the code on one slide, or splits it if the font would otherwise be too small. */
-export function planCodeLayout(text: CodeLines, lead: Lead, availableHeight: number, rules: LayoutRules): CodeLayout {
+export function planCodeLayout(text: CodeLines, lead: Lead, availableHeight: number): CodeLayout {
   const size = findCodeFontSize(text.lines, availableHeight - lead.height, false)
   const cost = size === undefined ? Infinity : PART_COST + getFontSizeCost(size)
   const whole: CodeLayout = { text, isTruncated: false, lead, parts: [[0, text.lines.length]], cost }
@@ -50,7 +49,7 @@ export function planCodeLayout(text: CodeLines, lead: Lead, availableHeight: num
       sizes.find(({ size, rows }) => fitsAtSize(sliceRange(rows), sliceRange(maxRows), size, left))?.price ?? Infinity
     )
   }
-  const split = splitCode(lines, getPartCost, rules)
+  const split = splitCode(lines, getPartCost)
   const isTruncated = lines.some((line, i) => line !== text.lines[i])
   return cost <= split.cost ? whole : { text: { ...text, lines }, isTruncated, lead, ...split }
 }

@@ -5,7 +5,6 @@ import type { CodeLayout } from './code-layout.ts'
 import type { FitContext } from './context.ts'
 import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../../model/slide.ts'
 import { getCodeFileName } from '../../text/code/file-name.ts'
@@ -69,7 +68,7 @@ function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
   const texts = [getCodeLines(code), shortenComments(getCodeLines(code).lines, code.lang ?? '')]
   const layouts = texts.flatMap((text, isShort) =>
     leads.map((lead, canMoveLead): CodeLayout => {
-      const layout = planCodeLayout(text, lead, availableHeight, getRules(code))
+      const layout = planCodeLayout(text, lead, availableHeight)
       return { ...layout, cost: layout.cost + isShort * CODE_COSTS.comments + canMoveLead * CODE_COSTS.lead }
     }),
   )
@@ -147,7 +146,7 @@ function fitTerminalTable(
     )
     return height + (from === 0 ? lead.height : 0) <= availableHeight ? 0 : Infinity
   }
-  const { parts } = splitCode(cut, getPartCost, getRules(code))
+  const { parts } = splitCode(cut, getPartCost)
   return parts.map(([from, to], i) => {
     const part: Code = { ...short, value: cut.slice(from, to).join('\n') }
     return setCodeFontSize(

@@ -1,5 +1,5 @@
 /** Footnotes and image credits appear at the foot of the slide that has their mark. The lengths are those of footer.css. */
-import type { Code, List, Nodes, Paragraph, PhrasingContent, RootContent } from 'mdast'
+import type { Code, List, Nodes, Paragraph, PhrasingContent } from 'mdast'
 import type { Math } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
@@ -12,7 +12,7 @@ import { measureInlineHeight } from '../../text/measure/heights.ts'
 import { sliceInline } from '../../text/prose/split-sentences.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
-import { createPublicFilter, findFootnoteNumbers } from '../../transform/public-content.ts'
+import { findFootnoteNumbers, listPublicBlocks } from '../../transform/public-content.ts'
 import { getRole } from '../layouts/registry.ts'
 import { fitsOnOneSlide } from './fit-slide.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
@@ -30,10 +30,10 @@ const LENGTH_CAPS = [Infinity, 500, 340, 220, 160, 105, 70, 40]
 type FootnoteTexts = ReadonlyMap<number, PhrasingContent[]>
 
 /** Returns each public footnote as one paragraph that starts with its number. */
-function collectTexts({ article, hidden }: TransformContext): FootnoteTexts {
+function collectTexts({ article }: TransformContext): FootnoteTexts {
   const texts = new Map<number, PhrasingContent[]>()
   if (!article.tree.children.some(({ data }) => data?.footnote)) return texts
-  for (const block of createPublicFilter(article, hidden).filterBlocks(article.tree.children)) {
+  for (const block of listPublicBlocks(article)) {
     const number = block.data?.footnote
     if (number === undefined || block.data?.isUnreferenced) continue
     const content = flattenToLine(replaceImagesWithAlt(block))
@@ -87,17 +87,14 @@ function refitAboveFootnotes(slide: Slide, { language }: { language: string }): 
   return report.warnings.length === 0 ? parts : undefined
 }
 
-/**
- * Makes room for footnotes, and splits a slide further if necessary. `slide: this` directives have their slides by now,
- * so a footnote never changes what they hide.
- */
+/** Makes room for footnotes, and splits a slide further if necessary. `slide: this` directives have their slides by now. */
 export function reserveFootnoteSpace(slides: Slide[], context: TransformContext): Slide[] {
   const texts = collectTexts(context)
   return slides.flatMap(slide => {
     const footnotes = listFootnotes(slide, texts)
     // Title slides and scenes need their whole height.
     const hasFrame = ['content', 'question'].includes(getRole(slide)) && !isIllustrated(slide)
-    const isShown = !slide.directives?.some(({ hide, text }) => hide || text)
+    const isShown = !slide.directives?.some(({ text }) => text)
     const footnoteHeight = footnotes.length > 0 && hasFrame && isShown && layOutFootnotes(footnotes, MAX_HEIGHT)?.height
     const parts = footnoteHeight && reuseFit('footnotes', refitAboveFootnotes, { ...slide, footnoteHeight }, context)
     return parts ? parts.map((part, at) => ({ ...part, directives: at === 0 ? slide.directives : [] })) : [slide]
@@ -107,11 +104,7 @@ export function reserveFootnoteSpace(slides: Slide[], context: TransformContext)
 /** Puts the footnotes in the space that was reserved for them, and reports those that it can't hold. */
 export function addFootnotes(slides: Slide[], context: TransformContext): Slide[] {
   const texts = collectTexts(context)
-  // The first part of a split list has the footnotes of all parts, even of a hidden one.
-  const isHidden = ({ data }: RootContent) =>
-    data?.footnote !== undefined && !data.isUnreferenced && !data.private && !texts.has(data.footnote)
-  return slides.map(input => {
-    const slide = context.hidden.length > 0 ? { ...input, notes: input.notes.filter(block => !isHidden(block)) } : input
+  return slides.map(slide => {
     const footnotes = listFootnotes(slide, texts)
     if (footnotes.length === 0) return slide
     const { paragraphs = [], height } = layOutFootnotes(footnotes, slide.footnoteHeight ?? 0) ?? {}

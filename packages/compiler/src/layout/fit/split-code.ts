@@ -1,6 +1,3 @@
-import type { LayoutRules } from '../../model/layout-rules.ts'
-import { CURRENT_RULES } from '../../model/layout-rules.ts'
-
 /** A range of code lines. The end is exclusive. */
 export type LineRange = [from: number, to: number]
 export interface CodeSplit {
@@ -31,16 +28,11 @@ const MIN_PART_LINES = 4
  * and at low nesting depth. Blank lines between parts are dropped.
  * @param lines the code
  * @param getCost font size penalty for showing a range on one slide; Infinity if it doesn't fit
- * @param rules the release to break as
  */
-export function splitCode(
-  lines: string[],
-  getCost: (from: number, to: number) => number,
-  rules: LayoutRules = CURRENT_RULES,
-): CodeSplit {
+export function splitCode(lines: string[], getCost: (from: number, to: number) => number): CodeSplit {
   const starts = findNonBlankLines(lines)
-  const depths = getIndentDepths(rules.keepsKeysWithValues ? lines.map(indentListItem) : lines)
-  const openKeys = rules.keepsKeysWithValues ? findOpenKeys(lines) : []
+  const depths = getIndentDepths(lines.map(indentListItem))
+  const openKeys = findOpenKeys(lines)
   // Dynamic programming: the cheapest split of the code from each line on.
   const bestSplits: { cost: number; to: number }[] = Array.from({ length: lines.length + 1 }, () => ({
     cost: 0,

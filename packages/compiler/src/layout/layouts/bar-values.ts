@@ -1,12 +1,10 @@
 /** Reads a table's second column as the lengths of bars. */
 import type { Nodes, RootContent } from 'mdast'
-import { getRules } from '../../model/layout-rules.ts'
 import { hasMergedCells } from '../../model/merged-cells.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { hasNode, isParent } from '../../model/tree.ts'
 import { readUnit } from '../../text/prose/numbers.ts'
 import { isMeasurement } from './bar-units.ts'
-import { readReleasedBarValues } from './released-bar-values.ts'
 
 export interface BarValues {
   /** Of the largest value. Undefined if the values can't be compared. */
@@ -122,7 +120,6 @@ function readShares(amounts: Amount[], language: string): BarValues {
 export function readBarValues(block: RootContent | undefined, language: string): BarValues {
   const cells = listValueCells(block)
   if (block?.type !== 'table' || !cells) return {}
-  if (!getRules(block).readsPlainBarValues) return readReleasedBarValues(block, language)
 
   const [header, ...nodes] = block.children.map(row => row.children[1]!)
   const amounts: Amount[] = []

@@ -2,7 +2,6 @@
 import type { PhrasingContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import type { FlatList, Item } from './items.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { measureDisplayWidths } from '../../text/measure/display-text.ts'
 import { columns } from '../../text/measure/geometry.ts'
@@ -38,13 +37,12 @@ function splitHedge({ name, text }: Item): Figure {
   const [first, ...rest] = name
   const value = first?.type === 'text' ? first.value : ''
   const [hedge = ''] = RE_HEDGE.exec(value) ?? []
-  return { hedge, text, name: hedge ? mergeTextNodes([createText(value.slice(hedge.length), first), ...rest]) : name }
+  return { hedge, text, name: hedge ? mergeTextNodes([createText(value.slice(hedge.length)), ...rest]) : name }
 }
 
 function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Figure[] | undefined {
   if (!flat || ((flat.list.ordered || isVersionList(flat)) && !isRequested)) return undefined
   const items = readBoldItems({ ...flat, rows: flat.rows.map(joinHedge) })?.map(splitHedge)
-  if (!getRules(flat.list).readsHedgedFigures && items?.some(({ hedge }) => hedge) && !isRequested) return undefined
   const isFigure = (name: string) =>
     name.length <= MAX_FIGURE_LENGTH && RE_FIGURE.test(name) && !RE_NUMBERED_NAME.test(name) && !isDate(name, language)
   return isRequested || items?.every(({ name }) => isFigure(toPlainText(name))) ? items : undefined

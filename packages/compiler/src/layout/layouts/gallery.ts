@@ -38,12 +38,11 @@ function fitsBelowImage(caption: PhrasingContent[], count: number): boolean {
 export function captionWithAltText(images: ImageBlock[]): GalleryItem[] {
   const texts = images.map(image => toPlainText(image))
   const isUsable = texts.every(
-    text =>
-      text !== '' && !RE_PLACEHOLDER_ALT.test(text) && fitsBelowImage([createText(text, images[0])], images.length),
+    text => text !== '' && !RE_PLACEHOLDER_ALT.test(text) && fitsBelowImage([createText(text)], images.length),
   )
   return images.map((image, i) => ({
     image,
-    caption: { type: 'paragraph', children: isUsable ? [createText(texts[i]!, image)] : [], data: { excerpt: true } },
+    caption: { type: 'paragraph', children: isUsable ? [createText(texts[i]!)] : [], data: { excerpt: true } },
   }))
 }
 

@@ -41,7 +41,7 @@ export function readBoldItems({ rows }: FlatList): Item[] | undefined {
     if (second?.type !== 'text') return { name, text: second ? [second, ...rest] : [] }
     const value = second.value.replace(/^\s*(?:[:：–—]|-(?=\s))?\s*/, '')
     // In "**64×**, because…" the sentence runs on.
-    return /^[,.;)，。]/.test(value) ? undefined : { name, text: mergeTextNodes([createText(value, second), ...rest]) }
+    return /^[,.;)，。]/.test(value) ? undefined : { name, text: mergeTextNodes([createText(value), ...rest]) }
   })
   return items.every(item => item !== undefined) ? items : undefined
 }

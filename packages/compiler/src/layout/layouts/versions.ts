@@ -1,5 +1,4 @@
 import type { FlatList, Item } from './items.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { readBoldItems, readNamedItems } from './items.ts'
 
@@ -23,7 +22,7 @@ function startsSentence({ text }: Item): boolean {
 export function isVersionList(flat: FlatList): boolean {
   const named = readNamedItems(flat)
   const names = (named ?? readBoldItems(flat))?.map(({ name }) => toPlainText(name))
-  if (!getRules(flat.list).usesV09Layout || !names?.every(name => RE_VERSION.test(name))) return false
+  if (!names?.every(name => RE_VERSION.test(name))) return false
   if (!names.every(name => RE_DECIMAL.test(name))) return true
 
   const isSequence = names.length > 1 && names.slice(1).every((name, index) => isNextVersion(names[index]!, name))

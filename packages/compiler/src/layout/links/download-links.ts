@@ -3,7 +3,7 @@ import type { DownloadLink } from '../../model/compile-options.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
 import { findNodes } from '../../model/tree.ts'
-import { createPublicFilter } from '../../transform/public-content.ts'
+import { listAnswers, listPublicBlocks } from '../../transform/public-content.ts'
 
 const RE_SUFFIX = /[?#]/
 const RE_CURRENT_FOLDER = /^\.\//
@@ -36,13 +36,11 @@ export function toDownloadNode(link: Link, { href, name }: DownloadLink): Link {
 export function createDownloadResolver(
   context: TransformContext,
 ): (url: string) => { link?: DownloadLink } | undefined {
-  const { article, hidden, options, report } = context
+  const { article, options, report } = context
   const { downloads } = article.meta
   if (!downloads) return () => undefined
 
-  const { filterBlocks, isVisible } = createPublicFilter(article, hidden)
-  const notes = article.directives.flatMap(directive => (isVisible(directive.line) ? (directive.notes ?? []) : []))
-  const blocks = [...filterBlocks(article.tree.children), ...notes.filter(({ data }) => data?.answer)]
+  const blocks = [...listPublicBlocks(article), ...listAnswers(article)]
   const publicUrls = new Set(blocks.flatMap(block => findNodes(block, 'link')).map(({ url }) => url))
 
   return url => {

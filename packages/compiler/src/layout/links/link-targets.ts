@@ -8,15 +8,12 @@ import { toExternalUrl } from './resolve-links.ts'
 /** Maps the anchors of an article's public sections to their passages in the reading view. */
 export function mapAnchorsToPassages(
   { sections, coverAnchors }: Pick<ArticleStructure, 'sections' | 'coverAnchors'>,
-  filter: PublicFilter,
+  filterBlocks: PublicFilter,
 ): Map<string, string> {
   return new Map([
     ...coverAnchors.map(anchor => [anchor, 'top'] as const),
     ...sections
-      .filter(
-        ({ blocks, hasChildren, firstLine }) =>
-          hasChildren || (blocks.length > 0 ? filter.filterBlocks(blocks).length > 0 : filter.isVisible(firstLine)),
-      )
+      .filter(({ blocks, hasChildren }) => hasChildren || blocks.length === 0 || filterBlocks(blocks).length > 0)
       .flatMap(({ id, anchors }) => [id, ...anchors].map(anchor => [anchor, id] as const)),
   ])
 }

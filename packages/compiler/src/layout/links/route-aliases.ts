@@ -29,17 +29,17 @@ function toRouteName(id: string): string {
 export function findMovedSections(
   { sections, coverIds }: ArticleStructure,
   slides: Slide[],
-  hidden: Slide['source'][],
   bareHeadings: DeckEntry['bareHeadings'],
 ): Record<string, string> {
   const taken = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
-  const entries = sections.flatMap(({ id, level, blocks, hasChildren, firstLine, lastLine }, at) => {
+  const entries = sections.flatMap(({ id, level, blocks, hasChildren, hasNoSlide, firstLine }, at) => {
     // A heading with subsections was a divider in earlier releases.
     const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity || (hasChildren && bareHeadings !== 'kicker')
     const name = slug(toRouteName(id))
-    const isHidden = hidden.some(({ first, last }) => first <= lastLine && last >= firstLine)
     const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
-    return target && hadSlide && !isHidden && !taken.has(id) && !taken.has(name) ? [[name, target.alias] as const] : []
+    return target && hadSlide && !hasNoSlide && !taken.has(id) && !taken.has(name)
+      ? [[name, target.alias] as const]
+      : []
   })
   const labels = slides.flatMap(slide =>
     [...getSlideBlocks(slide), ...slide.notes.filter(({ data }) => !data?.private)].flatMap(({ data }) =>

@@ -8,7 +8,6 @@ import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
 import { createUniqueSlug, getSlugText, parseHeading, splitHeadingId } from '../../model/headings.ts'
 import { OPEN_COMMENT_PATTERN } from '../../model/html-comments.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { applyDirectives } from './apply-directives.ts'
@@ -42,7 +41,6 @@ const RE_RULE = /^ {0,3}[-*_][-*_ ]{2,}$/gm
 /** Whether the Markdown below a heading has content, up to the next section that is hidden. */
 function hasContent(markdown: string, heading: Heading): boolean {
   const text = markdown.replace(RE_RULE, '')
-  if (!getRules(heading).ignoresCommentsInEmptySections) return text.trim() !== ''
   const [own = ''] = text.split(new RegExp(`\\n#{1,${heading.depth}}[ \\t]`), 1)
   return own.replace(RE_NO_CONTENT, '').trim() !== ''
 }
@@ -52,7 +50,7 @@ function findStartOffset(section: RawSection | undefined): number | undefined {
   if (!section?.heading) return undefined
 
   const { heading, blocks } = section
-  const images = getRules(heading).readsSlidevPages ? blocks.slice(0, 1).filter(isImageBlock) : []
+  const images = blocks.slice(0, 1).filter(isImageBlock)
   return Math.min(...[heading, ...images].map(({ position }) => position?.start.offset ?? Infinity))
 }
 
@@ -159,7 +157,7 @@ function createSection(entry: OutlineEntry, articleTitle: string, article: Artic
   const { heading, blocks, title, above } = entry
 
   return {
-    title: title.length > 0 ? title : [createText(above.at(-1) ?? articleTitle, article.tree)],
+    title: title.length > 0 ? title : [createText(above.at(-1) ?? articleTitle)],
     level: entry.isTitle ? 0 : entry.level,
     id: entry.id,
     anchors: listAnchors(entry),
@@ -168,6 +166,7 @@ function createSection(entry: OutlineEntry, articleTitle: string, article: Artic
     hasChildren: hasSubsections(entry),
     ...(isEmptied(entry, article) && { isEmptied: true }),
     ...(heading?.data?.isActivity && { isActivity: true }),
+    ...(heading?.data?.hasNoSlide && { hasNoSlide: true }),
     divs: heading?.data?.divs,
     firstLine: entry.firstLine,
     lastLine: getEndLine(blocks.at(-1) ?? heading!, article),
@@ -227,7 +226,7 @@ function findTitleHeading(sections: RawSection[]): RawSection | undefined {
   const { depth } = first.heading!
   const isLone = rest.every(({ heading }) => heading!.depth > depth)
   const isTitleSlide = depth === 1 && first.blocks.length === 0 && rest[0]?.heading!.depth === 1 && rest.length > 1
-  return isLone || isTitleSlide || first.heading!.data?.isTitle ? first : undefined
+  return (first.heading!.data?.isTitle ?? (isLone || isTitleSlide)) ? first : undefined
 }
 
 /** A subheading below the opening text names only its section, so a file name like time-server.md is preferred. */

@@ -3,16 +3,12 @@ import type { Heading, Nodes, Paragraph, PhrasingContent, RootContent } from 'md
 import type { Article } from '../../model/article.ts'
 import type { DeckEntry } from '../../model/deck-config.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
-import type { Slide } from '../../model/slide.ts'
-import GithubSlugger, { slug } from 'github-slugger'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
-import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
+import { getHeadingId, parseHeading, pinHeadingIds } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { isMediaFile } from '../../model/media.ts'
-import { createText, getEndLine, getLineRange, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
+import { createText, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
-import { overlaps } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { getAlternativeSlugs } from './build-structure.ts'
@@ -36,7 +32,7 @@ function splitIntoPages({ meta, tree, text }: Article): Page[] {
   for (const [index, block] of tree.children.entries()) {
     // A page's image is written above its heading.
     const next = tree.children[index + 1]
-    const image = next && isImageBlock(next) && getRules(tree).readsSlidevPages ? next : undefined
+    const image = next && isImageBlock(next) ? next : undefined
     const offset = Math.min(getOffset(block) ?? 0, getOffset(image) ?? Infinity)
     // A hidden section takes the rule at its end with it.
     const lostRule = block.type === 'heading' && RE_FINAL_RULE.test(text.slice(Math.max(0, offset - 40), offset))
@@ -61,24 +57,13 @@ function listStarts(pages: Page[]): number[] {
   return pages.map(({ rule, blocks }, index) => (index === 0 ? 0 : (getOffset(rule ?? blocks[0]) ?? 0)))
 }
 
-/** Numbers repeated headings as the reading view does, before some of them become labels. */
-function pinHeadingIds(article: Article): Article {
-  const slugger = new GithubSlugger()
-  const children = article.tree.children.map((block): RootContent => {
-    if (block.type !== 'heading' || getId(block) === '') return block
-
-    const slugText = createUniqueSlug(slugger, getSlugText(block), parseHeading(block).id)
-    return slugText === getId(block) ? block : withData(block, { slugText })
-  })
-  return { ...article, tree: { ...article.tree, children } }
-}
-
 /** Returns no pages for an article, which can have Slidev's settings and a few rules too. */
 function listSlidevPages(article: Article): Page[] {
-  const { meta, text, tree } = article
+  const { meta, text } = article
   const hasSyntax = meta.tool === 'slidev' || text.includes(SLOT_MARKER)
-  if (!hasSyntax || meta.extends || !getRules(tree).readsSlidevPages) return []
+  if (!hasSyntax || meta.extends) return []
 
+  // Some headings become labels, but the reading view numbers them all.
   const plainPages = splitIntoPages(pinHeadingIds(article))
   const starts = listStarts(plainPages)
   const pages = plainPages.map(({ rule, blocks }, index) => ({
@@ -94,12 +79,8 @@ function needsHeadings({ skip, text, end, together, title, config }: PositionedD
   return Boolean(skip || text || end || together || title || config.layout || getIllustrationKey(config))
 }
 
-function getId(heading: Heading): string {
-  return parseHeading(heading).id ?? slug(getSlugText(heading))
-}
-
 function toLabel(heading: Heading): Paragraph {
-  const id = getId(heading)
+  const id = getHeadingId(heading)
   const { title } = parseHeading(heading)
   const alternatives = getAlternativeSlugs(toPlainText(title))
 
@@ -116,7 +97,7 @@ function keepLineBreaks(block: RootContent): RootContent {
   if (block.type !== 'paragraph' || block.children.some(({ type }) => type === 'image')) return block
   const children = block.children.flatMap((node): PhrasingContent[] =>
     node.type === 'text' && node.value.includes('\n')
-      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part, node)))
+      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part)))
       : [node],
   )
   return { ...block, children }
@@ -127,9 +108,9 @@ function addColumnsTitle(blocks: RootContent[], isConfigured: (id: string) => bo
   const [left] = blocks
   const right = blocks.find(({ data }) => data?.side?.at === 1)
   if (left?.type !== 'heading' || right?.type !== 'heading') return blocks
-  if (left.data?.side?.at !== 0 || left.depth !== right.depth || isConfigured(getId(right))) return blocks
+  if (left.data?.side?.at !== 0 || left.depth !== right.depth || isConfigured(getHeadingId(right))) return blocks
 
-  const id = createText(` {#${getId(left)}}`)
+  const id = createText(` {#${getHeadingId(left)}}`)
   const children = [...parseHeading(left).title, createText(' · '), ...parseHeading(right).title, id]
   return [{ ...left, children }, { ...toLabel(left), data: left.data }, ...blocks.slice(1)]
 }
@@ -139,7 +120,7 @@ function joinHeadings(blocks: RootContent[], isConfigured: (id: string) => boole
   const title = blocks.find(block => block.type === 'heading')
   const rest = blocks
     .filter(block => block !== title)
-    .map(block => (block.type === 'heading' && !isConfigured(getId(block)) ? toLabel(block) : block))
+    .map(block => (block.type === 'heading' && !isConfigured(getHeadingId(block)) ? toLabel(block) : block))
   return title ? [title, ...rest] : rest
 }
 
@@ -182,8 +163,6 @@ function readCover([heading, ...blocks]: RootContent[], { meta }: Article): Arti
 
 /** What joining one page needs to know about the deck. */
 interface PageContext {
-  article: Article
-  hidden: Slide['source'][]
   isMarp: boolean
   /** Whether the deck config has an entry for a heading or one of its items. */
   isConfigured: (id: string) => boolean
@@ -198,41 +177,32 @@ function listPageDirectives(article: Article, start: number, end = Infinity): Pa
 }
 
 function joinPage(blocks: RootContent[], own: PageDirectives, context: PageContext): RootContent[] {
-  const { article, hidden, isMarp, isConfigured } = context
+  const { isMarp, isConfigured } = context
   const lines = isMarp ? blocks.map(keepLineBreaks) : blocks
   if (own.directives.some(needsHeadings)) return lines
-
-  // The first heading would name the rest of the page, even if its own slide is hidden.
-  const isHidden = (block: RootContent) => hidden.some(range => overlaps(range, getLineRange(block, article)))
-  const hasHiddenSlide = blocks.some(isHidden) || own.slideDirectives.some(({ hide }) => hide)
-  if (hasHiddenSlide && getRules(article.tree).keepsHeadingsOfHiddenPages) return lines
 
   return joinHeadings(isMarp ? lines : addColumnsTitle(lines, isConfigured), isConfigured)
 }
 
 function listHeadingIds({ blocks }: Page): string[] {
-  return blocks.filter(block => block.type === 'heading').map(getId)
+  return blocks.filter(block => block.type === 'heading').map(getHeadingId)
 }
 
 /** Whether no directive, config entry or later page needs the first page to stay a section. */
 function canBecomeCover(page: Page, next: Page, own: PageDirectives, context: PageContext): boolean {
-  const { article, hidden, isMarp, isConfigured } = context
+  const { isMarp, isConfigured } = context
   if (own.directives.some(needsHeadings) || own.slideDirectives.length > 0) return false
 
   const isContinued = !next.blocks.some(({ type }) => type === 'heading')
-  if (!isMarp && (isContinued || listHeadingIds(page).some(isConfigured))) return false
-
-  const last = Math.max(...page.blocks.map(block => getEndLine(block, article)))
-  return !hidden.some(range => overlaps(range, { first: 1, last }))
+  return isMarp || !(isContinued || listHeadingIds(page).some(isConfigured))
 }
 
 /**
  * Makes one section of each page of a Marp or Slidev deck, and the cover of its first page.
  * @param article any normalized article
- * @param hidden the lines that `slide: this, hide` covers
  * @param config slide options by heading ID
  */
-export function joinDeckPages(article: Article, hidden: Slide['source'][], config: DeckEntry['slides'] = {}): Article {
+export function joinDeckPages(article: Article, config: DeckEntry['slides'] = {}): Article {
   const isMarp = article.meta.tool === 'marp'
   const pages = isMarp ? splitIntoPages(article) : listSlidevPages(article)
   if (pages.length < 2) return article
@@ -241,7 +211,7 @@ export function joinDeckPages(article: Article, hidden: Slide['source'][], confi
   const itemKeys = isMarp ? [] : Object.keys(config).filter(key => key.includes('/'))
   const density = itemKeys.length > 0 ? 'reading' : 'slides'
   const isConfigured = (id: string) => Object.hasOwn(config, id) || itemKeys.some(key => key.startsWith(`${id}/`))
-  const context: PageContext = { article, hidden, isMarp, isConfigured }
+  const context: PageContext = { isMarp, isConfigured }
 
   const starts = listStarts(pages)
   const directives = [...article.directives]

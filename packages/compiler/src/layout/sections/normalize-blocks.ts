@@ -54,7 +54,7 @@ function splitBlock(block: RootContent): RootContent[] {
       return [block]
     default: {
       const text = toPlainText(block)
-      return text === '' ? [] : [{ type: 'paragraph', children: [createText(text, block)], position: block.position }]
+      return text === '' ? [] : [{ type: 'paragraph', children: [createText(text)], position: block.position }]
     }
   }
 }

@@ -24,8 +24,6 @@ export function planDividers(
   context: SlideContext,
   isDivider: (section: Section) => boolean,
 ): Section[] {
-  if (!context.rules.usesV09Layout) return sections
-
   // In a deck, the author has already decided on each slide.
   const { article, deckConfig } = context
   if (article.meta.density === 'slides' || deckConfig?.bareHeadings === 'kicker') {
@@ -101,6 +99,8 @@ function isFlatDivider({ blocks, above }: Section, siblings: Chapter[]): boolean
 
 /** Whether a directive or the deck config refers to the slide of a heading without text, or turns it off. */
 function isLeftToAuthor(section: Section, next: Section | undefined, context: SlideContext): boolean {
+  if (section.hasNoSlide) return true
+
   const config = resolveSectionConfig(section, context)
   if (section.blocks.length > 0) return config.slide === false
 

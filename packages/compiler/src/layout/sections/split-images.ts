@@ -1,7 +1,6 @@
 import type { Image, Link, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ImageBlock } from '../../model/blocks.ts'
 import { isCredit } from '../../model/blocks.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { canShareSlide, containsImage } from '../layouts/gallery.ts'
@@ -21,7 +20,7 @@ export function createImageBlock(image: Image, from: RootContent): ImageBlock {
 /** Whether a paragraph has an image before any text, so that its text is a caption. */
 function startsWithImage(block: Paragraph): boolean {
   const first = block.children.find(child => child.type === 'image' || toPlainText(child).trim() !== '')
-  return first?.type === 'image' && getRules(block).captionsLeadingImages
+  return first?.type === 'image'
 }
 
 /** Splits a paragraph of images and captions before each image that starts a line after a caption. */
@@ -60,12 +59,11 @@ function extractImages(block: Paragraph): RootContent[] {
   const link = block.children.find((child): child is Link => child.type === 'link' && containsImage(child))
   if (!link) return [createImageBlock(onlyImage, block)]
 
-  const textLink = { ...link, children: [createText(onlyImage.alt || link.url, link)] }
+  const textLink = { ...link, children: [createText(onlyImage.alt || link.url)] }
   const linkBlock = { ...block, children: [textLink] }
 
   // A link to the full-size image would take the place of the text that introduces it.
-  if (RE_IMAGE_URL.test(link.url) && getRules(block).usesV09Layout)
-    return [skipBlock(linkBlock), createImageBlock(onlyImage, block)]
+  if (RE_IMAGE_URL.test(link.url)) return [skipBlock(linkBlock), createImageBlock(onlyImage, block)]
 
   return placeTextAboveImages(linkBlock, images, block)
 }

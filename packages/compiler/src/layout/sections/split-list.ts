@@ -1,6 +1,5 @@
 import type { List, ListItem, Nodes, RootContent } from 'mdast'
 import { getBlockKind, isNotesOnly } from '../../model/blocks.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
@@ -41,7 +40,7 @@ export function splitList(list: List, normalizeFigure: (block: RootContent) => R
 export function splitOffLeadingItems(blocks: RootContent[]): RootContent[] {
   return blocks.flatMap((list, index) => {
     const next = blocks[index + 1]
-    if (list.type !== 'list' || !getRules(list).usesV09Layout || list.data?.leads || isNotesOnly(list)) return list
+    if (list.type !== 'list' || list.data?.leads || isNotesOnly(list)) return list
 
     const hasFigure = next && ['code', 'table', 'picture', 'formula'].includes(getBlockKind(next))
     if (!hasFigure || !/[:：]$/.test(toPlainText(list.children.slice(-1)))) return list

@@ -66,7 +66,7 @@ export function splitSection(section: Section, directives: PositionedDirective[]
     return {
       ...section,
       ...mergeDirectives(partDirectives),
-      ...(title === undefined ? {} : { title: [createText(title, section.title[0])], isNamed: true }),
+      ...(title === undefined ? {} : { title: [createText(title)], isNamed: true }),
       ...(opens
         ? { id: title === undefined ? section.id : `${section.id}/${i + 1}`, anchors: [], firstLine: opens.line }
         : {}),

@@ -5,7 +5,6 @@ import type { Sentence } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { isLabel, isProse } from '../../model/blocks.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph, isIllustrated, sortByOrder } from '../../model/slide.ts'
 import { isShort } from '../../text/prose/is-short.ts'
@@ -83,7 +82,7 @@ function selectContent(block: Paragraph, language: string): PhrasingContent[] | 
   if (isShort(children)) return children
   const opening = selectOpening(block, language)
   const range = findBoldSentence(block, language) ?? (opening && { start: 0, end: opening.last.end })
-  return range && sliceRange(children, getRules(block).usesV09Layout ? includeContrast(block, range, language) : range)
+  return range && sliceRange(children, includeContrast(block, range, language))
 }
 
 /** Extends a range of sentences over any later one that limits it. */

@@ -8,8 +8,8 @@ import { toPlainText, withData } from '../../model/nodes.ts'
 import { weighTerms } from '../../text/prose/terms.ts'
 import { getRole } from '../layouts/registry.ts'
 import { hasKeySentences } from './excerpts.ts'
-import { selectSentences } from './released-selection.ts'
 import { selectPassages } from './select-passages.ts'
+import { selectSentences } from './select-sentences.ts'
 import { isMarked } from './select-text.ts'
 
 /** The content of one slide: at most one figure, and the text around it. Each paragraph has its `selection`. */
@@ -33,7 +33,7 @@ export function groupBlocks(
 
   // These options were chosen for the slides that the section had, so it must not gain any.
   const isArranged = [config.layout, config.picture, config.lead, section.sharesSlide].some(set => set !== undefined)
-  const select = context.rules.usesV09Layout && !isArranged ? selectPassages : selectSentences
+  const select = isArranged ? selectSentences : selectPassages
 
   return splitAtLabels(blocks).flatMap(part => {
     const visible = part.filter(block => !isNotesOnly(block))

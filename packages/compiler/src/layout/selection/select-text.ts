@@ -57,10 +57,10 @@ export function isShortRemainder(blocks: RootContent[], context: SlideContext): 
 
 /** An item's description that is too long for a text slide shows its opening, like any other paragraph. */
 export function selectDescription(blocks: RootContent[], context: SlideContext): ContentSplit {
-  if (context.rules.usesV09Layout && !blocks.filter(isProse).some(hasKeySentences))
+  if (!blocks.filter(isProse).some(hasKeySentences))
     return { shown: blocks.map(block => withData(block, { passage: 0 })), notes: [] }
 
-  const isWhole = !context.rules.shortensDescriptions || countBlockWords(blocks) <= MAX_SLIDE_WORDS
+  const isWhole = countBlockWords(blocks) <= MAX_SLIDE_WORDS
   return isWhole ? { shown: blocks, notes: [] } : excerptParagraphs(blocks.filter(isParagraph), context)
 }
 

@@ -3,7 +3,6 @@ import type { Paragraph } from 'mdast'
 import type { ParagraphSentence } from '../../text/prose/list-sentences.ts'
 import type { TermWeights } from '../../text/prose/terms.ts'
 import { findLinks } from '../../model/blocks.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { continuesSentence, listSentences } from '../../text/prose/list-sentences.ts'
 import { getTerms, scoreTerms } from '../../text/prose/terms.ts'
@@ -50,15 +49,15 @@ export function listRuns(paragraphs: Paragraph[], language: string): SentenceRun
   })
 }
 
-function opensWithLinkingAdverb({ text, block }: ParagraphSentence): boolean {
-  return getRules(block).readsLinkingAdverbs && RE_LINKING_ADVERB.test(text)
+function opensWithLinkingAdverb({ text }: ParagraphSentence): boolean {
+  return RE_LINKING_ADVERB.test(text)
 }
 
 /** Whether a sentence misleads without the one before it. With a final colon, "this way" points ahead instead. */
 export function needsPrevious(sentence: ParagraphSentence): boolean {
-  const { text, block, opensParagraph } = sentence
+  const { text, opensParagraph } = sentence
   const pointsBack = RE_BACK_PHRASE.test(text) || (!opensParagraph && opensWithLinkingAdverb(sentence))
-  return getRules(block).keepsDependentSentences && pointsBack && !/[:：]$/.test(text)
+  return pointsBack && !/[:：]$/.test(text)
 }
 
 function refersBack({ first }: SentenceRun): boolean {

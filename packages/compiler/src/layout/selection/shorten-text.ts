@@ -1,9 +1,7 @@
 import type { List, Paragraph, RootContent, Table } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import { isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
-import { isShort } from '../../text/prose/is-short.ts'
 import { listSentences } from '../../text/prose/list-sentences.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
@@ -57,12 +55,6 @@ export function shortenToSentences(slide: Slide, language: string): Slide {
   })
   const moved = slide.body.filter((block, i) => block !== body[i] && !block.data?.excerpt)
   return { ...slide, body, notes: sortByOrder([...slide.notes, ...moved]) }
-}
-
-/** A divider's text is read at a glance, so it keeps one sentence of each paragraph unless all are short. */
-export function shortenDividerText(slide: Slide, language: string): Slide {
-  const areAllShort = slide.body.filter(isProse).every(({ children }) => isShort(children))
-  return areAllShort ? slide : shortenToSentences(slide, language)
 }
 
 /** Whether text only continues the formula above it. "where n is …" is no slide of its own. */

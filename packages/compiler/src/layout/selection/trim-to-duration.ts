@@ -58,14 +58,12 @@ export function trimToDuration(
   const kept = new Set(dropSlides(low))
   const out: Slide[] = []
   for (const slide of slides) {
-    // A hidden slide's notes are removed with it.
-    const at = out.findLastIndex(({ directives }) => !directives?.some(({ hide }) => hide))
-    const before = out[at]
+    const before = out.at(-1)
     if (kept.has(slide) || !before) {
       out.push(slide)
       continue
     }
-    out[at] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
+    out[out.length - 1] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
     const message = `to fit ${minutes} min, a slide of "${toPlainText(slide.title)}" was removed`
     report.notify(slide.source.first, message, 'slide-dropped')
   }

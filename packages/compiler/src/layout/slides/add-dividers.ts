@@ -1,12 +1,11 @@
 /**
- * The dividers of chapters that begin with content. They are added once hidden slides are gone, so they move no slide
- * break, take no directive or note from the chapter's first slide, and never announce a chapter that isn't shown.
+ * The dividers of chapters that begin with content. They are added late, so they move no slide break, take no directive
+ * or note from the chapter's first slide, and never announce a chapter that isn't shown.
  */
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { createReporter } from '../../model/diagnostics.ts'
-import { overlaps } from '../../model/slide.ts'
 import { fitSlide } from '../fit/fit-slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { listChapters } from '../sections/plan-dividers.ts'
@@ -36,10 +35,9 @@ export function addDividers(slides: Slide[], context: TransformContext): Slide[]
   })
 }
 
-function createDivider(id: string, { structure, hidden, language }: TransformContext): Slide[] {
+function createDivider(id: string, { structure, language }: TransformContext): Slide[] {
   const section = structure.sections.find(section => section.id === id)!
   const source = { first: section.firstLine, last: section.firstLine }
-  if (hidden.some(lines => overlaps(lines, source))) return []
 
   // The chapter's first slide keeps the heading's URL.
   const divider = createSlide(section, {}, { layout: 'section', alias: `${id}-section`, source }, section)

@@ -14,7 +14,7 @@ import { continuePassages, joinResults } from './fit-passages.ts'
 import { createIllustratedSlide } from './illustrated-slide.ts'
 import { keepSectionWhole } from './keep-section-whole.ts'
 import { mergeSlides } from './merge-slides.ts'
-import { breakAtHiddenText, buildSlidesWithPauses } from './pauses.ts'
+import { buildSlidesWithPauses } from './pauses.ts'
 import { createCodePairSlide, createRequestedSlide } from './requested-layout.ts'
 import { splitAtColumns } from './split-at-columns.ts'
 
@@ -38,17 +38,16 @@ export function buildContentSlides(blocks: RootContent[], input: SectionInput): 
 /** Breaks at pauses and hidden text. With `density: slides`, tries to keep the section on one slide. */
 function buildSlidesInSteps(blocks: RootContent[], input: SectionInput): Slide[] {
   const { context } = input
-  const { article, language, hiddenLines = [] } = context
+  const { article, language } = context
 
-  const steps = breakAtHiddenText(blocks, hiddenLines, article)
-  const slides = buildSlidesWithPauses(steps, article.slideDirectives, step => buildMergedSlides(step, input))
+  const slides = buildSlidesWithPauses(blocks, article.slideDirectives, step => buildMergedSlides(step, input))
   if (article.meta.density !== 'slides') return slides
 
   const isSplit = slides.length > 1 || slides.some(slide => !fitsOnOneSlide(slide, language))
   if (!isSplit) return slides
 
   const empty = createSlideFrom(blocks, input, {})
-  const whole = keepSectionWhole(empty, steps, context)
+  const whole = keepSectionWhole(empty, blocks, context)
   return whole ? [whole] : slides
 }
 

@@ -7,7 +7,6 @@ import { toPlainText, withData } from '../../model/nodes.ts'
 import { getRole } from '../layouts/registry.ts'
 import { normalizeBlocks } from '../sections/normalize-blocks.ts'
 import { hasKeySentences, isReading, selectLead } from '../selection/excerpts.ts'
-import { shortenDividerText } from '../selection/shorten-text.ts'
 import { toContinuationConfig } from '../titles/continuation-titles.ts'
 import { buildContentSlides } from './build-content-slides.ts'
 import { createSlide } from './create-slide.ts'
@@ -51,10 +50,9 @@ export function buildDivider(blocks: RootContent[], input: SectionInput): Slide[
 
   const createDivider = (part: Partial<Slide>) => createSlide(section, config, { layout: 'section', ...part }, section)
   const isChosenByAuthor = isReading(context) || blocks.filter(isProse).some(hasKeySentences)
-  if (!context.rules.usesV09Layout || isChosenByAuthor) {
+  if (isChosenByAuthor) {
     const { shown, notes } = selectLead(blocks, context)
-    const slide = createDivider({ body: shown, notes })
-    return [context.rules.usesV09Layout ? slide : shortenDividerText(slide, context.language)]
+    return [createDivider({ body: shown, notes })]
   }
 
   const shown = blocks.filter(block => !isNotesOnly(block))

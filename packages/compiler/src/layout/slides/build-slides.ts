@@ -4,7 +4,6 @@ import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { PartStructure, SlideContext } from './create-slide.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
-import { overlaps } from '../../model/slide.ts'
 import { reuseResult } from '../section-cache.ts'
 import { normalizeBlocks } from '../sections/normalize-blocks.ts'
 import { planDividers } from '../sections/plan-dividers.ts'
@@ -56,7 +55,7 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
  */
 function reuseSectionSlides(
   section: Section,
-  { article, language, deckConfig, illustrations, rules, hiddenLines = [] }: SlideContext,
+  { article, language, deckConfig, illustrations }: SlideContext,
   shared: unknown,
   build: (context: SlideContext) => Slide[],
 ): Slide[] {
@@ -82,18 +81,15 @@ function reuseSectionSlides(
     slides: Object.fromEntries(Object.entries(deckConfig.slides ?? {}).filter(isOwn)),
   }
   const shown = [...illustrations].filter(isOwn)
-  const hidden = hiddenLines.filter(range => overlaps(range, lines))
   return reuseResult(
     `build ${section.id}`,
-    { section, own, language, config, shown, rules, hidden: hidden.map(source => ({ source })), shared },
+    { section, own, language, config, shown, shared },
     report =>
       build({
         article: { ...own, report },
         language,
         deckConfig: config,
         illustrations: new Map(shown),
-        rules,
-        hiddenLines: hidden,
       }),
     article.report,
   )

@@ -5,8 +5,8 @@ import type { Illustration } from '../../model/illustration-types.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { isCaptionList, isImageBlock } from '../../model/blocks.ts'
-import { getLineRange, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
-import { getSlideBlocks, overlaps } from '../../model/slide.ts'
+import { getStartLine, toPlainText, withData } from '../../model/nodes.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 
 /** Returns the caption list right below a block, if the block is a drawing. */
 export function findDrawingCaptions(block: RootContent, next: RootContent | undefined): List | undefined {
@@ -79,16 +79,11 @@ function checkCaptionCount(list: List, counts: number[], article: Pick<Article, 
   article.report.warn(getStartLine(list, article), message, 'caption-count')
 }
 
-function isHidden(block: RootContent, { article, hiddenLines = [] }: SlideContext): boolean {
-  const lines = getLineRange(block, article)
-  return hiddenLines.some(extent => overlaps(extent, lines))
-}
-
 function addCaptionList(block: ImageBlock, list: List, { article }: SlideContext): RootContent {
   const [image] = block.children
   checkCaptionCount(list, [image.data!.svgDrawing!.clicks + 1], article)
 
-  // The block spans the list's lines, so that hiding its slide hides the captions too.
+  // The block spans the list's lines, so that the editor hides the captions with their slide.
   const position = block.position && { ...block.position, end: (list.position ?? block.position).end }
   return { ...block, position, children: [withData(image, { captionList: list })] }
 }
@@ -100,7 +95,7 @@ export function attachDrawingCaptions(blocks: RootContent[], context: SlideConte
   return blocks.flatMap((block, index) => {
     if (attached.has(block)) return []
     const list = findDrawingCaptions(block, blocks[index + 1])
-    if (!list || !isImageBlock(block) || isHidden(block, context) !== isHidden(list, context)) return [block]
+    if (!list || !isImageBlock(block)) return [block]
 
     attached.add(list)
     return [addCaptionList(block, list, context)]

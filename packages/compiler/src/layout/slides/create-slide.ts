@@ -3,7 +3,6 @@ import type { Article } from '../../model/article.ts'
 import type { ImageBlock } from '../../model/blocks.ts'
 import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
@@ -20,9 +19,6 @@ export interface SlideContext {
   deckConfig: Pick<DeckEntry, 'slides' | 'bareHeadings'> | undefined
   /** Rendered diagrams, scenes and components, by key. */
   illustrations: ReadonlyMap<string, Illustration>
-  rules: LayoutRules
-  /** The lines that `slide: this, hide` covers. */
-  hiddenLines?: Slide['source'][]
 }
 
 /** The context of all sections. */
@@ -102,7 +98,7 @@ export function isIntroduction({ section, structure }: SectionInput): boolean {
 export function createSlideFrom(blocks: RootContent[], input: SectionInput, part: Partial<Slide>): Slide {
   const { section, config, context } = input
   const slide = createSlide(section, config, part, getLineSpan(blocks, section, context))
-  return context.rules.usesV09Layout ? { ...slide, lineOffset: context.article.bodyLine - 1 } : slide
+  return { ...slide, lineOffset: context.article.bodyLine - 1 }
 }
 
 /** What the slides of one group of blocks are built from, besides its figure. */

@@ -21,7 +21,7 @@ export function markSharedSlides(sections: Section[]): Section[] {
   })
 }
 
-/** Applies `slide: together`, which puts two sections on one slide. Warns if that isn't possible. */
+/** Applies `slide: together`, which puts two sections on one slide. Reports it if that isn't possible. */
 export function mergeSections(slides: Slide[], sections: Section[], context: FitContext): Slide[] {
   const { report } = context
   return sections.reduce((all, section, i) => {
@@ -39,9 +39,10 @@ export function mergeSections(slides: Slide[], sections: Section[], context: Fit
       return warnAndSkip("can't merge a scene or a diagram from the deck config. Remove the directive")
     const merged = mergeOnRequest([...current, ...others], section.together, context)
     if (!merged) {
-      return warnAndSkip(
-        `can't fit "${toPlainText(next.title)}" on this slide. Shorten either slide, or remove the directive`,
-      )
+      // Slide breaks move, and no content is lost.
+      const message = `slide: together can't fit "${toPlainText(next.title)}" on this slide. Shorten either slide, or remove the directive`
+      report.notify(section.together, message, 'directive-not-applied')
+      return all
     }
     return all.flatMap(slide =>
       slide === current[0]

@@ -1,33 +1,15 @@
 /** Divides a section into steps: after `slide: pause`, at a solution, and around hidden text. */
 import type { RootContent } from 'mdast'
-import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
-import { getLineRange, withData } from '../../model/nodes.ts'
-import { overlaps } from '../../model/slide.ts'
+import { withData } from '../../model/nodes.ts'
 import { mergeAfterPause } from './merge-slides.ts'
 
 /** Blocks that appear together. */
 interface Step {
   blocks: RootContent[]
   follows?: 'pause' | 'solution' | 'break'
-}
-
-/** Ends a slide wherever hidden text starts or ends, so that hiding it takes no other text along. */
-export function breakAtHiddenText(
-  blocks: RootContent[],
-  extents: Slide['source'][],
-  article: Pick<Article, 'bodyLine'>,
-): RootContent[] {
-  let wasHidden = false
-  return blocks.map(block => {
-    if (!block.position || isNotesOnly(block)) return block
-    const lines = getLineRange(block, article)
-    if (extents.some(extent => overlaps(extent, lines)) === wasHidden) return block
-    wasHidden = !wasHidden
-    return withData(block, { follows: 'break' })
-  })
 }
 
 /** Notes never start a step. One HTML block can yield several marked blocks, which stay together. */

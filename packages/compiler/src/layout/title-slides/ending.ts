@@ -150,10 +150,7 @@ function isDefaultEnding({ config, slots }: Slide, { directives }: Article): boo
 }
 
 /** Ends the deck with the last section, instead of the default closing slide, if it is a short list or a table. */
-export function endWithTakeaways(
-  slides: Slide[],
-  { structure, article, hiddenLines, language }: TransformContext,
-): Slide[] {
+export function endWithTakeaways(slides: Slide[], { structure, article, language }: TransformContext): Slide[] {
   const closing = slides.find(slide => getRole(slide) === 'ending')
   const section = structure.sections.at(-1)
   const body = slides.filter(slide => slide !== closing)
@@ -166,7 +163,6 @@ export function endWithTakeaways(
   const isSubsection = first.section.length > 0 && !first.isVerbatim
   const hasOptions = Object.keys(first.config).some(key => !NEUTRAL_OPTIONS.has(key))
   const hasDirectives =
-    hiddenLines.some(({ last }) => last >= section.firstLine) ||
     article.slideDirectives.some(({ line, together }) => together || line >= section.firstLine) ||
     article.directives.some(({ line, file }) => file !== undefined && line >= section.firstLine)
   if (before.size < MIN_SECTIONS_BEFORE || isSubsection || section.isContinued || hasOptions || hasDirectives)

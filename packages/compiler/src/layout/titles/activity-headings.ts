@@ -7,15 +7,9 @@ import { toPlainText } from '../../model/nodes.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
 
 /** Sets `activityIds`, unless the author gave the heading's own slide a directive. */
-export function markActivityHeadings(sections: Section[], { article, rules }: SlideContext): Section[] {
+export function markActivityHeadings(sections: Section[], { article }: SlideContext): Section[] {
   return sections.map((section, at) => {
-    if (
-      !rules.titlesActivities ||
-      !section.hasChildren ||
-      !sections[at + 1]?.isActivity ||
-      Object.keys(section.config).length > 0
-    )
-      return section
+    if (!section.hasChildren || !sections[at + 1]?.isActivity || Object.keys(section.config).length > 0) return section
     const end = sections.findIndex(({ level }, other) => other > at && level <= section.level)
     const children = sections.slice(at + 1, end < 0 ? undefined : end)
     const isTargeted = article.slideDirectives.some(

@@ -1,5 +1,4 @@
 import type { Code, PhrasingContent } from 'mdast'
-import { inheritRules } from '../../model/layout-rules.ts'
 import { createText } from '../../model/nodes.ts'
 
 const RE_COMMENT = /^\s*(?:\/{2,}|#+|--|;+|\/\*+|<!--)\s*(["'`“]?\p{L}.*)$/u
@@ -19,11 +18,7 @@ const RE_FILE = /^[\w./-]+\.\w{1,5}$/
 const RE_KIND = /^kind:\s*([A-Z]\w+)/gm
 
 /** Derives a title from an opening comment, or from the only thing that the code defines. */
-export function getCodeTitle({ value, data }: Pick<Code, 'value' | 'data'>): PhrasingContent[] | undefined {
-  return findTitle(value)?.map(node => inheritRules(node, { data }))
-}
-
-function findTitle(value: string): PhrasingContent[] | undefined {
+export function getCodeTitle({ value }: Pick<Code, 'value'>): PhrasingContent[] | undefined {
   const lines = value.split('\n').filter(line => line.trim() !== '')
   const name = findOnlyDefinition(lines)
   const comment = parseComment(lines[0] ?? '') ?? ''

@@ -2,7 +2,6 @@ import type { Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import { findLinks, isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks, isParagraph } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
@@ -71,7 +70,7 @@ function setTitle(slide: Slide, title: PhrasingContent[]): Slide {
 
 /** The name of a programming language is not a topic, and neither is a link. */
 function isTopicLabel(block: RootContent): block is Paragraph {
-  const isLink = getRules(block).usesV09Layout && toPlainText(findLinks(block)) === toPlainText(block)
+  const isLink = toPlainText(findLinks(block)) === toPlainText(block)
   return isLabel(block) && !isLink && !getLanguageDisplayName(toPlainText(block))
 }
 
@@ -118,7 +117,7 @@ function getImageTitle(image: Image): PhrasingContent[] | undefined {
   const phrase = image.alt?.replace(/\s+/g, ' ').trim() ?? ''
   const name = phrase.replace(RE_ENDING, '')
   const isName = /\p{L}{2,}\s+\p{L}/u.test(name) && getWeightedLength(name) <= MAX_TITLE && !RE_PLACEHOLDER.test(name)
-  return isName ? capitalizeInline([createText(name, image)]) : undefined
+  return isName ? capitalizeInline([createText(name)]) : undefined
 }
 
 function stripTrailingColon(bold: PhrasingContent | undefined): PhrasingContent[] {

@@ -26,9 +26,6 @@ interface Scope {
 
 /** Splits sections wherever the title changes. The parts keep their section's ID, and so its URLs. */
 export function splitAtTitles(sections: Section[], articleTitle: string, context: SlideContext): Section[] {
-  // `slide: this, hide` may cover a title, which the slides after it would show.
-  if (!context.rules.usesV09Layout || context.article.slideDirectives.some(({ hide }) => hide)) return sections
-
   const scope: Scope = { heading: { title: [createText(articleTitle)], above: [] }, divs: new Map() }
   return sections.flatMap(section => {
     const div = section.divs?.at(-1)

@@ -1,6 +1,5 @@
 import type { Data, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { PublicFilter } from '../../transform/public-content.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
 import { isParent } from '../../model/tree.ts'
 import { RE_MARKDOWN } from '../../parse/includes/resolve-includes.ts'
@@ -51,11 +50,9 @@ function listTexts(node: Nodes, parent: Origin, article: Article): PublishedText
 }
 
 /** Lists the text of the public blocks, and of the answers, scenes and exercises that directives hold. */
-export function listPublishedText(blocks: RootContent[], article: Article, filter: PublicFilter): PublishedText[] {
+export function listPublishedText(blocks: RootContent[], article: Article): PublishedText[] {
   const fromDirectives = article.directives.flatMap(({ code, notes = [], line }): PublishedText[] => {
     const answers = notes.filter(({ data }) => data?.answer)
-    if ((code === undefined && answers.length === 0) || !filter.isVisible(line)) return []
-
     if (code === undefined) return answers.flatMap(answer => listTexts(answer, { first: line, last: line }, article))
     return [{ text: `\n${code}`, kind: 'code', first: line, last: line + code.split('\n').length }]
   })

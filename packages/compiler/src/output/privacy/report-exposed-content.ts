@@ -4,7 +4,6 @@ import type { Article } from '../../model/article.ts'
 import type { PublishedFile } from '../../model/compile-options.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
 import type { FoundDrawing } from '../../model/image-lookup.ts'
-import type { PublicFilter } from '../../transform/public-content.ts'
 import type { ArticleSources } from './report-leftover-markers.ts'
 import { slug } from 'github-slugger'
 import { visit } from 'unist-util-visit'
@@ -14,6 +13,7 @@ import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { findNodes, isParent } from '../../model/tree.ts'
 import { privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
+import { listPublicBlocks } from '../../transform/public-content.ts'
 import { findFileLeaks } from './find-file-leaks.ts'
 import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
 import { listPublishedText } from './list-published-text.ts'
@@ -29,7 +29,6 @@ const PRIVATE_TITLE_WARNING =
 const SOLUTION_WARNING = 'this solution is public: its markers work only in notebooks. Remove it'
 
 interface ExposureOptions extends ArticleSources {
-  filter: PublicFilter
   /** A scene's markup has only the part of its input that is published. */
   illustrations?: ReadonlyMap<string, Illustration> | undefined
   /** The deck's custom slides, and their code snippets. */
@@ -40,12 +39,12 @@ interface ExposureOptions extends ArticleSources {
 
 /** Warns about public content that looks private, and about the markers that were meant to hide it. */
 export function reportExposedContent(article: Article, options: ExposureOptions): void {
-  const { filter, files = [], drawings = [] } = options
+  const { files = [], drawings = [] } = options
   const { report } = article
-  const blocks = filter.filterBlocks(article.tree.children)
+  const blocks = listPublicBlocks(article)
 
   for (const { line, message } of article.nearMisses) report.warn(line, message, 'not-hidden', article.file)
-  reportLeftoverMarkers(listPublishedText(blocks, article, filter), article, options)
+  reportLeftoverMarkers(listPublishedText(blocks, article), article, options)
   reportIgnoredHide(blocks, article)
   reportPrivateLookingText(blocks, article, options)
 
@@ -60,19 +59,14 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
 }
 
 /** Warns about keys, solutions, and titles such as "Instructor notes". */
-function reportPrivateLookingText(
-  blocks: RootContent[],
-  article: Article,
-  { filter, illustrations }: ExposureOptions,
-): void {
+function reportPrivateLookingText(blocks: RootContent[], article: Article, { illustrations }: ExposureOptions): void {
   const { report, meta } = article
   if (findSecrets(`${meta.title} ${meta.subtitle} ${meta.description}`).length > 0) reportSecret(1, article)
 
   for (const { code = '', config, line } of article.directives) {
     const markup = illustrations?.get(getIllustrationKey(config) ?? '')?.markup
     const [secret] = findSecrets(code || (markup ?? JSON.stringify(config.input ?? '')))
-    if (secret !== undefined && filter.isVisible(line))
-      reportSecret(code ? line + code.slice(0, secret).split('\n').length : line, article)
+    if (secret !== undefined) reportSecret(code ? line + code.slice(0, secret).split('\n').length : line, article)
   }
 
   for (const [index, block] of blocks.entries()) {

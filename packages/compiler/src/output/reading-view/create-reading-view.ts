@@ -2,7 +2,6 @@ import type { Code, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { Article } from '../../model/article.ts'
 import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
-import type { Deck } from '../../model/deck.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { OutlinePassage } from '../../model/outline-passage.ts'
 import type { Section } from '../../model/section.ts'
@@ -72,14 +71,11 @@ export interface ReadingView {
 }
 
 /** A normalized article, and what is needed to render it. */
-interface ReadingInput extends Pick<ReadingContext, 'article' | 'language' | 'deckConfig' | 'outlinePassages'> {
-  /** The lines that `slide: this, hide` covers. */
-  hidden: Deck['hidden']
-}
+type ReadingInput = Pick<ReadingContext, 'article' | 'language' | 'deckConfig' | 'outlinePassages'>
 
 /** Converts all public content of an article to passages, in source order. */
 export function createReadingView(
-  { hidden, ...input }: ReadingInput,
+  input: ReadingInput,
   renderOptions: Omit<HtmlRenderOptions, 'resolveAnchor'>,
 ): ReadingView {
   const { article, language } = input
@@ -92,7 +88,7 @@ export function createReadingView(
 
   const context: ReadingContext = {
     ...input,
-    ...createPublicFilter(article, hidden),
+    filterBlocks: createPublicFilter(article),
     levels,
     renderOptions: {
       ...renderOptions,
@@ -111,7 +107,8 @@ export function createReadingView(
   }
 }
 
-interface ReadingContext extends PublicFilter {
+interface ReadingContext {
+  filterBlocks: PublicFilter
   article: Article
   language: string
   deckConfig?: DeckEntry
@@ -122,13 +119,12 @@ interface ReadingContext extends PublicFilter {
 
 /** Returns the section's passage, and a second one for content after `slide: end`. */
 function buildPassages(section: Section, end: number, context: ReadingContext): ReadingPassage[] {
-  const directives = context.article.directives
-    .filter(({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end)
-    .filter(directive => directive.end || context.isVisible(directive.line))
+  const directives = context.article.directives.filter(
+    ({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end,
+  )
   const blocks = context.filterBlocks(section.blocks)
   // A private section's heading is removed too.
-  const isRemoved = section.blocks.length > 0 || !context.isVisible(section.firstLine)
-  if (blocks.length === 0 && isRemoved && !section.hasChildren) return []
+  if (blocks.length === 0 && section.blocks.length > 0 && !section.hasChildren) return []
   const closing = directives.findIndex(directive => directive.end)
   const inserted = context.outlinePassages.filter(({ after }) => after.sectionId === section.id)
   if (closing < 0) return insertOutlinePassages(section, blocks, directives, inserted, context)

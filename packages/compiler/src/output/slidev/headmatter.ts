@@ -12,8 +12,8 @@ export function createHeadmatter(
   { slides, minutes, branding, context }: DeckLayout,
   configured?: Headmatter,
 ): Headmatter {
-  const { article, language, structure, hidden, options } = context
-  const moved = options.short ? {} : findMovedSections(structure, slides, hidden, options.deckConfig?.bareHeadings)
+  const { article, language, structure, options } = context
+  const moved = options.short ? {} : findMovedSections(structure, slides, options.deckConfig?.bareHeadings)
 
   return {
     ...createDefaults(article.meta, language),

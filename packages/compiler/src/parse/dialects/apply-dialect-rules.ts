@@ -1,4 +1,3 @@
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { BodyContext } from '../context.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
@@ -14,12 +13,12 @@ import { formatTitleLine } from './shared/format-markdown.ts'
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
  */
-export function rewriteBlocks(text: string, privateIds: PrivateIds, rules: LayoutRules): string {
+export function rewriteBlocks(text: string, privateIds: PrivateIds): string {
   return dialects
     .flatMap(({ blocks = [] }) => blocks)
     .reduce((text, { detect, rewrite }) => {
       const isDetected = typeof detect === 'function' ? detect(text) : detect.test(text)
-      return isDetected ? rewrite(text, { isCode: createCodeLineTest(text), privateIds, rules }) : text
+      return isDetected ? rewrite(text, { isCode: createCodeLineTest(text), privateIds }) : text
     }, text)
 }
 
@@ -124,7 +123,7 @@ const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
  * Rewrites inline syntax such as wikilinks, highlights, footnotes, superscripts and subscripts. Skips code, URLs and
  * HTML.
  */
-export function rewriteInline(text: string, { collected, privateIds, rules }: BodyContext): string {
+export function rewriteInline(text: string, { collected, privateIds }: BodyContext): string {
   const found = inlineRules.flatMap(({ pattern, replace }) =>
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
@@ -136,7 +135,6 @@ export function rewriteInline(text: string, { collected, privateIds, rules }: Bo
     text,
     collected,
     lineAt: createLineLookup(text),
-    rules,
     getTitles: () => (titles ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
   }
 

@@ -1,4 +1,3 @@
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
@@ -26,7 +25,6 @@ export interface Dialect {
 export interface BlockContext {
   isCode: CodeLineTest
   privateIds: PrivateIds
-  rules: LayoutRules
 }
 
 export interface TagContext {
@@ -61,7 +59,6 @@ export interface InlineMatch {
   text: string
   collected: CollectedContent
   lineAt: (offset: number) => number
-  rules: LayoutRules
   /** Returns the titles of public headings by explicit ID. */
   getTitles: () => Map<string, string>
 }

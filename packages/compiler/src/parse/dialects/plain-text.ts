@@ -18,7 +18,7 @@ function mayHaveLiteralPipes(text: string): boolean {
 }
 
 /** Escapes pipes in comments and inline code (`ps | grep`) in rows that would otherwise have too many cells. */
-function escapeTablePipes(text: string, { isCode, rules }: BlockContext): string {
+function escapeTablePipes(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
   let columns = 0
   return lines
@@ -28,7 +28,7 @@ function escapeTablePipes(text: string, { isCode, rules }: BlockContext): string
       else if (line.trim() === '') columns = 0
       if (columns === 0 || countCells(line) <= columns) return line
 
-      const row = rules.keepsExcessCells && !isCode(i) ? escapePipesInComments(line) : line
+      const row = isCode(i) ? line : escapePipesInComments(line)
       const escaped = row.replace(RE_CODE_IN_ROW, code => code.replace(RE_PIPE, '\\|'))
       return countCells(escaped) >= columns ? escaped : row
     })

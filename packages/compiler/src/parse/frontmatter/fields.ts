@@ -1,5 +1,4 @@
 import type { FrontmatterWarning } from '../../model/article-meta.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { isObject } from '../../model/is-object.ts'
@@ -14,7 +13,6 @@ export interface FrontmatterFields {
   renamed: string[]
   fence: FrontmatterBlock
   file: string
-  rules: LayoutRules
 }
 
 const RE_TEMPLATE_PLACEHOLDER = /^(?:\{\{[^{}]*\}\}|<%[^%]*%>)$/

@@ -1,10 +1,8 @@
 import type { ArticleMeta } from '../../model/article-meta.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { FrontmatterBlock } from './find-frontmatter.ts'
 import { parse as parseToml, TomlError } from 'smol-toml'
 import { isMap, LineCounter, parseDocument } from 'yaml'
 import { ArticleError } from '../../model/diagnostics.ts'
-import { CURRENT_RULES } from '../../model/layout-rules.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { normalizeKeySpaces } from '../normalize-source.ts'
 import { findRangeMarkers } from '../privacy/range-markers.ts'
@@ -38,14 +36,14 @@ const CROSSING_RANGE_WARNING =
  * between `---` (also below the title), Pandoc title blocks and unfenced `key: value` lines.
  * @throws {ArticleError} for an unclosed fence, invalid syntax or a value of the wrong type
  */
-export function splitFrontMatter(source: string, file: string, rules: LayoutRules = CURRENT_RULES): SplitArticle {
+export function splitFrontMatter(source: string, file: string): SplitArticle {
   const lines = source.split('\n')
   const written = findFrontmatter(lines, file)
   const fence = written && { ...written, raw: removeClosedRanges(written.raw) }
   const parsed = fence && (fence.kind === 'TOML' ? readToml(fence, file) : readYaml(fence, file))
   if (!fence || !parsed) return { meta: { authors: [], tags: [], draft: false }, body: source, bodyLine: 1 }
 
-  const meta = readMeta(parsed.data, { fence, file, rules })
+  const meta = readMeta(parsed.data, { fence, file })
   meta.refused?.unshift(...parsed.quoted.map(line => ({ line, message: UNQUOTED_WARNING })))
   if (findRangeMarkers(lines.slice(0, fence.bodyLine - 1).join('\n')).ranges.some(({ unclosed }) => unclosed))
     meta.refused?.push({ line: fence.firstLine, message: CROSSING_RANGE_WARNING })

@@ -10,9 +10,8 @@ const RE_IMAGE = /!\[[^[\]]*\]\([^()]*\)/g
 const RE_LINK = /\[([^[\]]*)\]\([^()]*\)/g
 
 /** Removes the markers of bold text and code. */
-export function removeMarkup(text: string | undefined, readsCode = true): string | undefined {
-  const unmarked = text?.replace(RE_BOLD, '$1')
-  return readsCode ? unmarked?.replace(RE_CODE, '$1') : unmarked
+export function removeMarkup(text: string | undefined): string | undefined {
+  return text?.replace(RE_BOLD, '$1').replace(RE_CODE, '$1')
 }
 
 function parseCode(text: string): PhrasingContent[] {

@@ -50,7 +50,7 @@ const RE_UNPUBLISHED = /^(?:false|no|off)$/i
  */
 export function readMeta(
   written: Record<string, unknown>,
-  context: Pick<FrontmatterFields, 'fence' | 'file' | 'rules'>,
+  context: Pick<FrontmatterFields, 'fence' | 'file'>,
 ): ArticleMeta {
   const { data, renamed } = normalizeKeys(written)
   const parts = FIELD_READERS.map(read => read({ ...context, data, renamed }))
@@ -157,13 +157,11 @@ function isPathList(value: unknown): value is string[] {
 }
 
 function readTitles(fields: FrontmatterFields): Partial<ArticleMeta> {
-  const readsCode = fields.rules.usesV09Layout
   const markedTitle = readText(fields, 'title')
-  const title = removeMarkup(markedTitle, readsCode)
+  const title = removeMarkup(markedTitle)
 
-  const markedDescription = readText(fields, 'description')
-  const description = readsCode ? removeMarkup(markedDescription) : markedDescription
-  const subtitle = removeMarkup(readIfText(fields, 'subtitle'), readsCode) || description
+  const description = removeMarkup(readText(fields, 'description'))
+  const subtitle = removeMarkup(readIfText(fields, 'subtitle')) || description
 
   return { title, ...(title !== markedTitle && { markedTitle }), subtitle, description }
 }

@@ -1,8 +1,6 @@
 import type { SourceFormula } from '../../model/article.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import type { BodyContext } from '../context.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
-import { CURRENT_RULES } from '../../model/layout-rules.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START, stripPlaceholders } from '../../model/sentinel-characters.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
 
@@ -23,8 +21,6 @@ interface Delimiter {
   /** Finds the end, given the text after the opening delimiter. */
   end: (rest: string, opening: string) => FormulaEnd | undefined
   isDisplay: boolean | 'alone'
-  /** The rule that added it. */
-  rule?: keyof LayoutRules
 }
 
 const RE_BLANK = /\n[ \t>]*\n/
@@ -56,7 +52,6 @@ const delimiters: Delimiter[] = [
     opens: /\\\(/y,
     end: rest => keepIfBracketed(readUntil(rest, /(?<!\\)\\\)/, MAX_INLINE)),
     isDisplay: false,
-    rule: 'usesV09Layout',
   },
   {
     opens: /\\begin\{(?:equation|align|alignat|gather|eqnarray|multline|displaymath|flalign)\*?\}/y,
@@ -71,14 +66,8 @@ const delimiters: Delimiter[] = [
  * @param text Markdown
  * @param findCodeEnd returns the end of the code containing an offset; code is skipped
  * @param first index of the first formula
- * @param rules decide which delimiters apply
  */
-export function extractFormulas(
-  text: string,
-  findCodeEnd: SpanLookup,
-  first = 0,
-  rules = CURRENT_RULES,
-): ExtractedFormulas {
+export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0): ExtractedFormulas {
   const formulas: SourceFormula[] = []
   let out = ''
   let from = 0
@@ -88,7 +77,7 @@ export function extractFormulas(
       at = Math.max(code, at + 1)
       continue
     }
-    const found = parseFormulaAt(text, at, rules)
+    const found = parseFormulaAt(text, at)
     if (!found) {
       // Skip an escaped character or the rest of a run of dollars.
       at += /^(?:\\.|\$+)/s.exec(text.slice(at, at + 20))?.[0].length ?? 1
@@ -110,9 +99,8 @@ function findNextStart(text: string, from: number): number {
   return found.exec(text)?.index ?? text.length
 }
 
-function parseFormulaAt(text: string, at: number, rules: LayoutRules): SourceFormula | undefined {
-  for (const { opens, end, isDisplay, rule } of delimiters) {
-    if (rule && !rules[rule]) continue
+function parseFormulaAt(text: string, at: number): SourceFormula | undefined {
+  for (const { opens, end, isDisplay } of delimiters) {
     opens.lastIndex = at
     const opening = opens.exec(text)?.[0]
     const found =
@@ -214,10 +202,10 @@ function readEnvironment(rest: string, opening: string): FormulaEnd | undefined 
 const RE_FORMULA_START = /\$|\\[([]|\\begin\{/
 
 /** Replaces each formula with a placeholder, and adds it to the article's formulas. */
-export function maskFormulas(text: string, { formulas, rules }: BodyContext): string {
+export function maskFormulas(text: string, { formulas }: BodyContext): string {
   if (!RE_FORMULA_START.test(text)) return text
 
-  const extracted = extractFormulas(text, createCodeLookup(text, 'parsed'), formulas.length, rules)
+  const extracted = extractFormulas(text, createCodeLookup(text, 'parsed'), formulas.length)
   for (const formula of extracted.formulas)
     formulas.push({ ...formula, tex: stripPlaceholders(formula.tex), source: stripPlaceholders(formula.source) })
 

@@ -63,8 +63,8 @@ export function classifySource(source: string, options: ClassifyOptions): Classi
   return { ...findings, text, hiddenText, privateFootnotes }
 }
 
-function convertToMarkdown(text: string, { privateIds, rules, tool, findings }: PrivacyContext): string {
-  const converted = rewriteBlocks(text, privateIds, rules)
+function convertToMarkdown(text: string, { privateIds, tool, findings }: PrivacyContext): string {
+  const converted = rewriteBlocks(text, privateIds)
   findings.conversion = { before: text, after: markDeckComments(converted, tool) }
   return findings.conversion.after
 }

@@ -146,7 +146,7 @@ function createWarnings({ ranges, strayEnds }: RangeMarkers, dependents: Span[])
   ]
 }
 
-/** Up to release 9d3ebe8a, each marker hid its whole section. Reports the first range that hides less. */
+/** Each marker once hid its whole section, which an author may rely on. Reports the first range that hides less. */
 function createPartialNotice(text: string, outside: string, ranges: Span[]): SourceWarning[] {
   const content = blankMarkers(text)
   const partial = ranges.find(

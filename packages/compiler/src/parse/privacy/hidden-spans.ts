@@ -2,7 +2,6 @@
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
 import type { PrivacyContext, SourceWarning } from './context.ts'
 import type { SourceLayers } from './near-misses.ts'
-import { CURRENT_RULES } from '../../model/layout-rules.ts'
 import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
@@ -44,7 +43,7 @@ interface FoundSpans {
 
 export function removeHiddenSpans(text: string, context: PrivacyContext): string {
   const { findings, hidden } = context
-  const { spans, hiddenBlocks, htmlComments, layers, commentWarnings } = findHiddenSpans(text, context.rules)
+  const { spans, hiddenBlocks, htmlComments, layers, commentWarnings } = findHiddenSpans(text)
   const remaining = spans.length > 0 ? removeSpans(text, spans) : text
   const outermost = mergeSpans(spans)
   const lineAt = createLineLookup(text)
@@ -69,10 +68,10 @@ export function removeHiddenSpans(text: string, context: PrivacyContext): string
   return remaining
 }
 
-function findHiddenSpans(text: string, rules = CURRENT_RULES): FoundSpans {
+function findHiddenSpans(text: string): FoundSpans {
   const { code, comments, withoutCode } = scanSource(text)
   const markup = maskSpans(withoutCode, [...comments.hidden, ...comments.html])
-  const splitComments = findSplitComments(text, rules.hidesCommentsAcrossCells ? comments.html : [])
+  const splitComments = findSplitComments(text, comments.html)
 
   const hiddenBlocks = [...findHiddenFences(text, code.blocks), ...FINDERS.flatMap(find => find(markup))]
   const inHtmlComments = comments.html.flatMap(comment =>

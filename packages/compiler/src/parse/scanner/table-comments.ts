@@ -1,6 +1,6 @@
 /**
  * GFM splits a row into cells before it reads comments, so a comment with a pipe or a line break would be published as
- * text. Three passes prevent that, in this order. They stay apart because the releases differ in which ones they have.
+ * text. Three passes prevent that, in this order.
  */
 import type { Nodes, TableCell, TableRow } from 'mdast'
 import type { Span } from './spans.ts'

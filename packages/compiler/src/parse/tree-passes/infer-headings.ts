@@ -94,10 +94,10 @@ function inferBoldHeadings(blocks: RootContent[], isText: BlockTest): RootConten
  * at the very start is the title.
  */
 export function inferHeadings(blocks: RootContent[], article: Article, context: ReadContext): RootContent[] {
-  const released = convertLines(blocks, article, () => false)
-  if (released === blocks || !context.rules.usesV09Layout || RE_HIDES_SECTION.test(article.text)) return released
+  const converted = convertLines(blocks, article, () => false)
+  if (converted === blocks || RE_HIDES_SECTION.test(article.text)) return converted
 
-  const headings = released.filter(({ type }) => type === 'heading')
+  const headings = converted.filter(({ type }) => type === 'heading')
   const ids = new Map(headings.map(heading => [heading.position?.start.offset, slug(toPlainText(heading))]))
   const findId = (block: RootContent) => ids.get(block.position?.start.offset)
   const next = mapNextBlocks(blocks)

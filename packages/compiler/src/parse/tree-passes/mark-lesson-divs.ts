@@ -18,8 +18,8 @@ interface DivRange extends LessonDiv {
 }
 
 /** Records the divs around each block. The dialects remove the fences, so they are read from the text before that. */
-export function markLessonDivs(blocks: RootContent[], { publicText, rules }: BodyContext): RootContent[] {
-  if (!rules.usesV09Layout || !publicText.includes(':::')) return blocks
+export function markLessonDivs(blocks: RootContent[], { publicText }: BodyContext): RootContent[] {
+  if (!publicText.includes(':::')) return blocks
 
   const ranges = findDivs(publicText)
   const separated = blocks.flatMap(block => (block.type === 'list' ? splitAtFences(block, ranges) : [block]))

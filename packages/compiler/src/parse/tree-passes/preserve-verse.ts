@@ -1,6 +1,5 @@
 import type { Blockquote, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { ReadContext } from '../context.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { hasNode } from '../../model/tree.ts'
 
@@ -39,13 +38,13 @@ function isVerse(lines: string[], lineWidth: number): boolean {
 }
 
 /** Preserves the line breaks of poems by turning each stanza into a blockquote. */
-export function preserveVerse(blocks: RootContent[], { text }: Article, { rules }: ReadContext): RootContent[] {
+export function preserveVerse(blocks: RootContent[], { text }: Article): RootContent[] {
   const lineWidth = Math.max(DEFAULT_LINE_WIDTH, ...text.split('\n').map(({ length }) => length))
 
   return blocks.map(block => {
     if (block.type !== 'paragraph') return block
     // Badges are often written one per line.
-    if (rules.usesV09Layout && hasNode(block, ({ type }) => type === 'image' || type === 'imageReference')) return block
+    if (hasNode(block, ({ type }) => type === 'image' || type === 'imageReference')) return block
 
     const lines = splitLines(block)
     const texts = lines.map(line => toPlainText(line))

@@ -2,7 +2,6 @@ import type { List, ListItem, Nodes, PhrasingContent, RootContent, Table } from 
 import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { isParent } from '../../model/tree.ts'
 import { findCodeLabel } from '../code/file-name.ts'
 import { getHangingIndent } from '../code/hanging-indent.ts'
@@ -176,17 +175,17 @@ export function measureColumns(table: Table, size: SizeName): { min: number; max
 }
 
 /** The header doesn't shrink in a dense stack. */
-function getHeaderSize(header: Nodes, font: number): number {
-  return getRules(header).scalesTableHeaders ? Math.max(font, tableType.small) : tableType.small
+function getHeaderSize(font: number): number {
+  return Math.max(font, tableType.small)
 }
 
 /** The header and the first column use a heavier weight. */
 function getCellRuns(cell: Nodes | undefined, font: number, head: boolean, first: boolean): TextRun[] {
   if (!cell || cell.type !== 'tableCell') return []
   const runs = head
-    ? toTextRuns(cell.children, getHeaderSize(cell, font), 500)
+    ? toTextRuns(cell.children, getHeaderSize(font), 500)
     : toTextRuns(cell.children, font, first ? 560 : weights.text)
-  return getRules(cell).breaksLongTableWords ? runs.flatMap(splitRun) : runs
+  return runs.flatMap(splitRun)
 }
 
 function splitRun(run: TextRun): TextRun[] {
@@ -214,7 +213,7 @@ function measureMinTableWidth(table: Table, size: SizeName): number {
 /** Whether the blocks contain a table that fits `width` px only if words break. */
 export function hasCrowdedTable(blocks: RootContent[], width: number, size: SizeName): boolean {
   return blocks.some(block => {
-    if (block.type === 'table') return getRules(block).breaksLongTableWords && measureMinTableWidth(block, size) > width
+    if (block.type === 'table') return measureMinTableWidth(block, size) > width
     return isParent(block) && hasCrowdedTable(block.children, width - indents.quote, size)
   })
 }
@@ -246,7 +245,7 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
     )
     const readings = row.children.map((cell, column) => measureReadings(cell.children, lines[column]!))
     return (
-      Math.max(1, ...lines) * (i === 0 ? getHeaderSize(row, font) : font) * tableType.lineHeight +
+      Math.max(1, ...lines) * (i === 0 ? getHeaderSize(font) : font) * tableType.lineHeight +
       Math.max(0, ...readings) * font +
       2 * paddingY +
       1
@@ -261,7 +260,7 @@ export function measureBlocks(blocks: RootContent[], width: number, type: TypeSc
   return blocks.reduce((sum, block, i) => {
     const spacious = block.type === 'paragraph' && blocks[i - 1]?.type === 'paragraph' ? gaps.paragraph : gaps.block
     const gap = i === 0 ? 0 : size === 'dense' ? denseSpacing.block : spacious
-    const label = getRules(block).labelsCodeBlocks && findCodeLabel(block, blocks[i - 1]) ? CODE_LABEL_HEIGHT : 0
+    const label = findCodeLabel(block, blocks[i - 1]) ? CODE_LABEL_HEIGHT : 0
     return sum + gap + label + measureBlock(block, width, type, size)
   }, 0)
 }

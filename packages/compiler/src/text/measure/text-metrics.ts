@@ -1,6 +1,5 @@
 import type { Nodes, PhrasingContent } from 'mdast'
 import type { FontVariant } from './font-metrics.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { isParent } from '../../model/tree.ts'
 import { getAuthorFont, measureInAuthorFont } from './author-font.ts'
 import { isCodeSymbol } from './code-symbols.ts'
@@ -90,7 +89,7 @@ export function toTextRuns(children: PhrasingContent[], size: number, weight: nu
 function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[] {
   switch (node.type) {
     case 'text': {
-      const hasPhrases = RE_KANA.test(node.value) && getRules(node).wrapsJapanesePhrases
+      const hasPhrases = RE_KANA.test(node.value)
       return [{ text: node.value, face: getFontVariant('sans', weight, size), size, pad: 0, hasPhrases }]
     }
     case 'inlineCode':
@@ -100,8 +99,8 @@ function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[]
           face: getFontVariant('mono', weights.code, size),
           size: size * inlineCodeScale,
           pad: 2 * padding.inlineCode,
-          hasPhrases: RE_KANA.test(node.value) && getRules(node).wrapsJapanesePhrases,
-          hasCodeWords: getRules(node).keepsCodeWordsWhole,
+          hasPhrases: RE_KANA.test(node.value),
+          hasCodeWords: true,
         },
       ]
     case 'inlineMath':

@@ -1,6 +1,5 @@
 import type { Nodes, PhrasingContent, Text } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
-import { getRules } from '../../model/layout-rules.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { isParent } from '../../model/tree.ts'
 
@@ -108,8 +107,7 @@ export function flattenInline(children: PhrasingContent[]): string {
 
 /** The dot of ".NET" would end a sentence too. */
 function flattenText(node: Text): string {
-  const text = node.value.replace(/[^\S ]/g, ' ')
-  return getRules(node).usesV09Layout ? text.replace(/(?<= )\.(?=\p{Lu})/gu, 'x') : text
+  return node.value.replace(/[^\S ]/g, ' ').replace(/(?<= )\.(?=\p{Lu})/gu, 'x')
 }
 
 function flattenNode(node: Nodes): string {
@@ -131,7 +129,7 @@ export function sliceInline(children: PhrasingContent[], start: number, end: num
     const to = Math.min(end - at, length)
     at += length
     if (to <= from && !(length === 0 && at > start && at <= end)) continue
-    if (child.type === 'text') out.push(createText(child.value.slice(from, to), child))
+    if (child.type === 'text') out.push(createText(child.value.slice(from, to)))
     // A reading belongs to its whole text.
     else if (isParent(child) && child.type !== 'ruby')
       out.push({ ...child, children: sliceInline(child.children as PhrasingContent[], from, to) } as PhrasingContent)

@@ -150,7 +150,10 @@ function hideEmptyGroups(parts: NamedPart[]): void {
 }
 
 /** Changes the targets of a part's `#id` links. A link whose target becomes undefined is replaced by its text. */
-function rewriteLinks<T extends Part>(part: T, rewrite: (id: string) => string | undefined): T {
+export function rewriteLinks<T extends Pick<Part, 'blocks' | 'directives'>>(
+  part: T,
+  rewrite: (id: string) => string | undefined,
+): T {
   function exit(node: Nodes): Nodes | Nodes[] | undefined {
     if (node.type !== 'link' || !node.url.startsWith('#')) return undefined
 

@@ -1,7 +1,5 @@
 import type { Html, Nodes, Paragraph, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { LayoutRules } from '../../model/layout-rules.ts'
-import type { NormalizeContext } from '../article-transform.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
@@ -24,9 +22,9 @@ const RE_ID = /\s(?:id|name)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/i
  * the like are dropped with a warning, comments silently. Works block by block, so an unclosed tag can't swallow what
  * follows.
  */
-export function convertHtml(article: Article, { rules }: NormalizeContext): Article {
+export function convertHtml(article: Article): Article {
   const htmlNodes = findNodes(article.tree, 'html')
-  const blocks = htmlNodes.length > 0 ? convertBlocks(article, listClosedTags(htmlNodes), rules) : article.tree.children
+  const blocks = htmlNodes.length > 0 ? convertBlocks(article, listClosedTags(htmlNodes)) : article.tree.children
   return { ...article, tree: { ...article.tree, children: restoreEmbeddedImages(blocks, article) } }
 }
 
@@ -36,19 +34,17 @@ function listClosedTags(nodes: Html[]): Set<string> {
   )
 }
 
-function convertBlocks(article: Article, closed: Set<string>, rules: LayoutRules): RootContent[] {
-  // Less text can move a slide break, and `slide: this, hide` must hide what it hid in earlier releases.
-  const canCollapse = (closed.has('svg') || closed.has('math')) && !article.slideDirectives.some(({ hide }) => hide)
+function convertBlocks(article: Article, closed: Set<string>): RootContent[] {
+  const canCollapse = closed.has('svg') || closed.has('math')
   const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
-  const converted = tree.children.map(block => convertBlock(block, article, closed, rules))
-  if (!rules.usesV09Layout) return converted.flat()
+  const converted = tree.children.map(block => convertBlock(block, article, closed))
 
   return converted.flatMap((blocks, at) =>
     markCentredCaption(blocks, tree.children[at]!, converted[at - 1]?.at(-1), article.directives),
   )
 }
 
-function convertBlock(block: RootContent, article: Article, closed: Set<string>, rules: LayoutRules): RootContent[] {
+function convertBlock(block: RootContent, article: Article, closed: Set<string>): RootContent[] {
   const found = findNodes(block, 'html')
   if (found.length === 0) return [block]
   if (found.every(node => isCommentOnly(node.value)))
@@ -63,9 +59,7 @@ function convertBlock(block: RootContent, article: Article, closed: Set<string>,
   })
   assertDepth(findNodes(sanitized, 'html'), block, article)
 
-  const parsed = sanitized.flatMap(node =>
-    node.type === 'html' && rules.usesV09Layout ? parseFigureMarkdown(node) : node,
-  )
+  const parsed = sanitized.flatMap(node => (node.type === 'html' ? parseFigureMarkdown(node) : node))
   return copyPosition(toBlocks(parsed), block, anchors)
 }
 

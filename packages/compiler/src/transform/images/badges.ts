@@ -1,6 +1,5 @@
 /** README status badges, such as build status or version. */
 import type { Heading, Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
-import type { LayoutRules } from '../../model/layout-rules.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
@@ -16,10 +15,10 @@ const RE_BADGE_WORD = /badges?(?![a-z])|\/actions\/workflows\//i
 const RE_PHOTO = /\.(?:jpe?g|webp|avif)$/i
 const RE_SCREENSHOT = /\.(?:png|gif)$/i
 
-export function isBadge(image: Image, rules: LayoutRules): boolean {
+export function isBadge(image: Image): boolean {
   const url = normalizeRemoteUrl(image.url)
   if (!isRemoteUrl(url) || !RE_BADGE_HINT.test(url)) return false
-  if (!rules.parsesBadgeUrls || !URL.canParse(url)) return true
+  if (!URL.canParse(url)) return true
 
   const { hostname, pathname, search } = new URL(url)
   if (RE_PHOTO.test(pathname)) return false
@@ -31,20 +30,20 @@ export function isBadge(image: Image, rules: LayoutRules): boolean {
 }
 
 /** One known badge identifies a row of remote images, since many badge services are not listed. */
-export function hasOnlyBadges(block: RootContent, rules: LayoutRules): boolean {
+export function hasOnlyBadges(block: RootContent): boolean {
   const images = block.type === 'paragraph' || block.type === 'blockquote' ? findNodes(block, 'image') : []
-  if (!images.some(image => isBadge(image, rules)) || !images.every(({ url }) => isRemoteUrl(url))) return false
+  if (!images.some(isBadge) || !images.every(({ url }) => isRemoteUrl(url))) return false
 
   const countCharacters = (text: string) => text.replace(/\s/g, '').length
   return countCharacters(toPlainText(block)) === countCharacters(images.map(({ alt }) => alt).join(''))
 }
 
 /** Removes a heading's badges and the links around them, unless it has no other text. */
-export function removeBadges(heading: Heading, rules: LayoutRules): Heading {
+export function removeBadges(heading: Heading): Heading {
   const children = rewriteTree(heading.children, {
     enter(node) {
       if (node.type === 'link' && node.children.length > 0) return undefined
-      return node.type === 'image' && isBadge(node, rules) ? [] : node
+      return node.type === 'image' && isBadge(node) ? [] : node
     },
     exit: node => (isParent(node) && node.children.length === 0 ? [] : undefined),
   })
@@ -54,11 +53,11 @@ export function removeBadges(heading: Heading, rules: LayoutRules): Heading {
 const RE_WORD = /[\p{L}\p{N}]/u
 
 /** Removes the badges that share a paragraph with links or text. The other links of a row stay off the slides. */
-export function removeBlockBadges(block: RootContent, rules: LayoutRules): RootContent {
-  if (!hasBadge(block, rules)) return block
+export function removeBlockBadges(block: RootContent): RootContent {
+  if (!hasBadge(block)) return block
 
   const rest = rewriteTree(block, {
-    enter: node => (node.type === 'paragraph' ? removeParagraphBadges(node, rules) : undefined),
+    enter: node => (node.type === 'paragraph' ? removeParagraphBadges(node) : undefined),
   })
   return rest.type === 'paragraph' && rest.children.every(node => isTextLink(node) || isSeparator(node))
     ? withData(rest, { skipped: true })
@@ -73,16 +72,16 @@ function isSeparator(node: PhrasingContent): boolean {
   return node.type === 'break' || (node.type === 'text' && !RE_WORD.test(node.value))
 }
 
-function hasBadge(block: RootContent, rules: LayoutRules): boolean {
-  return findNodes(block, 'image').some(image => isBadge(image, rules))
+function hasBadge(block: RootContent): boolean {
+  return findNodes(block, 'image').some(isBadge)
 }
 
 /** A badge in a sentence stays, as its alt text. */
-function removeParagraphBadges(paragraph: Paragraph, rules: LayoutRules): Paragraph {
-  if (!hasBadge(paragraph, rules)) return paragraph
+function removeParagraphBadges(paragraph: Paragraph): Paragraph {
+  if (!hasBadge(paragraph)) return paragraph
 
   const { children } = paragraph
-  const isRemoved = (index: number) => isRowImage(children[index], rules) && !isInSentence(children, index)
+  const isRemoved = (index: number) => isRowImage(children[index]) && !isInSentence(children, index)
   const kept = children.filter((node, index) => !isRemoved(index) && !(isSeparator(node) && isRemoved(index - 1)))
 
   const end = isRemoved(children.length - 1) ? kept.findLastIndex(node => !isSeparator(node)) + 1 : kept.length
@@ -90,12 +89,12 @@ function removeParagraphBadges(paragraph: Paragraph, rules: LayoutRules): Paragr
 }
 
 /** Beside a known badge, any remote image that isn't a bitmap is taken for one. */
-function isRowImage(node: PhrasingContent | undefined, rules: LayoutRules): boolean {
-  if (node?.type === 'link') return node.children.length === 1 && isRowImage(node.children[0], rules)
+function isRowImage(node: PhrasingContent | undefined): boolean {
+  if (node?.type === 'link') return node.children.length === 1 && isRowImage(node.children[0])
   if (node?.type !== 'image') return false
 
   const path = node.url.replace(/[?#].*/, '')
-  return isBadge(node, rules) || (isRemoteUrl(node.url) && !RE_PHOTO.test(path) && !RE_SCREENSHOT.test(path))
+  return isBadge(node) || (isRemoteUrl(node.url) && !RE_PHOTO.test(path) && !RE_SCREENSHOT.test(path))
 }
 
 /** Whether the line of a child has words outside links. */

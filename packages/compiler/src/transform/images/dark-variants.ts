@@ -75,7 +75,7 @@ function trimChildren(node: Nodes): Nodes | Nodes[] | undefined {
 /** Removes each dark variant that has a light one next to it. */
 export function removeDarkVariants(article: Article, context: NormalizeContext): Article {
   const paired = new Set<Nodes>()
-  if (context.rules.usesV09Layout) pairVariants(article.tree, paired)
+  pairVariants(article.tree, paired)
   if (paired.size === 0) return article
 
   function removeVariant(node: Nodes): Nodes | Nodes[] | undefined {

@@ -58,7 +58,7 @@ export function replaceDiagrams(article: Article, { diagrams }: NormalizeContext
     const drawings = diagrams.get(sources.get(node)!) ?? withoutContext.get(getDiagramSource(node))
     if (!drawings) return { ...node, value: stripComments(node.value) }
 
-    const data = { ...node.data, drawn: true, skipped: true, isSplit: drawings.length > 1 }
+    const data = { ...node.data, drawn: true, skipped: true }
     return [...drawings.map(drawing => createDiagramImage(drawing, node)), { ...node, data }]
   }
 
@@ -77,11 +77,6 @@ function isDiagram(node: Nodes): node is Code {
   return (
     node.type === 'code' && /^(?:language-)?mermaid$|^\{\.?mermaid\b/i.test(node.lang ?? '') && node.value.trim() !== ''
   )
-}
-
-/** Whether a block is a diagram that is shown as code. */
-export function isUndrawnDiagram(node: Nodes): boolean {
-  return isDiagram(node) && !node.data?.drawn
 }
 
 /** Appends the fence's highlight ranges (`{6-7|8-11|all}`) as a comment, because they affect rendering. */

@@ -20,11 +20,11 @@ export const RE_CROP = /#xywh=.*/
  * Rewrites the URLs of local images for the deck and turns remote images without a copy into links. A missing image
  * becomes its alt text, below a "missing" label if it was alone in its paragraph.
  */
-export function resolveImages(article: Article, { language, rules, findImage }: NormalizeContext): Article {
+export function resolveImages(article: Article, { language, findImage }: NormalizeContext): Article {
   const locate: ImageLookup = findImage ?? (() => ({ problem: "can't be found" }))
-  const badgeRows = new Set(article.tree.children.filter(block => hasOnlyBadges(block, rules)))
+  const badgeRows = new Set(article.tree.children.filter(hasOnlyBadges))
   const badgeRowImages = new Set(findNodes([...badgeRows], 'image'))
-  const isDropped = (image: Image) => isBadge(image, rules) || badgeRowImages.has(image)
+  const isDropped = (image: Image) => isBadge(image) || badgeRowImages.has(image)
   const getRemoteUrl = ({ url }: Image) => normalizeRemoteUrl(restoreFormulaSource(url, article.formulas))
 
   const findDownloaded = (image: Image): FoundImage | undefined => {
@@ -51,8 +51,7 @@ export function resolveImages(article: Article, { language, rules, findImage }: 
     return linked ? text : markLink({ type: 'link', url, children: [text], position: image.position }, [image])
   }
   const replaceWithLocalMatch = (image: Image): Image | undefined => {
-    if (!isRemoteUrl(image.url) || isBadge(image, rules)) return undefined
-    if (rules.usesV09Layout && findDownloaded(image)) return undefined
+    if (!isRemoteUrl(image.url) || isBadge(image) || findDownloaded(image)) return undefined
 
     const match = findLocalMatch(image.url, locate)
     if (!match) return undefined
@@ -103,9 +102,9 @@ export function resolveImages(article: Article, { language, rules, findImage }: 
     return { ...node, children: [replaceImage(image, false)], data: { ...node.data, missing: true } }
   }
   const dropBadges = (block: RootContent): RootContent => {
-    if (block.type === 'heading') return removeBadges(block, rules)
+    if (block.type === 'heading') return removeBadges(block)
     if (badgeRows.has(block)) return withData(block, { skipped: true })
-    return rules.usesV09Layout ? removeBlockBadges(block, rules) : block
+    return removeBlockBadges(block)
   }
 
   const children = rewriteTree(article.tree.children.map(dropBadges), { enter: node => resolveNode(node, false) })

@@ -109,10 +109,7 @@ function findQuestionsAt(blocks: RootContent[], at: number): { questions: QuizQu
     block.type === 'paragraph' && length > (hasOneTick ? 1 : 2)
       ? parseQuestion(blocks.slice(at, at + length))
       : undefined
-  if (!question) return undefined
-
-  const options = { ...question.options, data: { ...question.options.data, isChecklist: length === 2 } }
-  return { questions: [{ ...question, options }], length }
+  return question && { questions: [question], length }
 }
 
 /**

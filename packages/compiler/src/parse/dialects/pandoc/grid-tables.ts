@@ -1,4 +1,3 @@
-import type { LayoutRules } from '../../../model/layout-rules.ts'
 import type { BlockContext } from '../dialect.ts'
 import { isInHtmlComment } from '../../../model/html-comments.ts'
 import { formatTable } from '../shared/format-markdown.ts'
@@ -43,13 +42,6 @@ function joinCellLines(lines: string[]): string {
   return blocks.join('<br>')
 }
 
-function joinWithSpaces(lines: string[]): string {
-  return lines
-    .map(line => line.trim())
-    .filter(Boolean)
-    .join(' ')
-}
-
 function splitAtBars(line: string): string[] {
   return line.replace(RE_OUTER_BARS, '').split('|')
 }
@@ -64,7 +56,7 @@ function splitAtCorners(line: string, rule: string): string[] {
 }
 
 /** Returns the lines of each cell of each row. */
-function parseRows(lines: string[], rules: LayoutRules): string[][][] {
+function parseRows(lines: string[]): string[][][] {
   const rows: string[][][] = []
   let rule = ''
 
@@ -76,16 +68,15 @@ function parseRows(lines: string[], rules: LayoutRules): string[][][] {
     }
 
     const row = rows.at(-1)!
-    const cells = rules.readsGridCells ? splitAtCorners(line, rule) : splitAtBars(line)
+    const cells = splitAtCorners(line, rule)
     for (const [column, text] of cells.entries()) (row[column] ??= []).push(text)
   }
   return rows.filter(row => row.length > 0)
 }
 
 /** Converts Pandoc and reStructuredText grid tables to pipe tables. */
-export function convertGridTables(text: string, { isCode, rules }: BlockContext): string {
+export function convertGridTables(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
-  const joinLines = rules.readsGridCells ? joinCellLines : joinWithSpaces
 
   for (let start = 0; start < lines.length; start++) {
     if (!RE_RULE.test(lines[start]!.trim()) || !lines[start + 1]?.startsWith('|') || isCode(start)) continue
@@ -93,8 +84,8 @@ export function convertGridTables(text: string, { isCode, rules }: BlockContext)
     let end = start
     while (RE_TABLE_LINE.test(lines[end + 1] ?? '')) end++
 
-    const rows = parseRows(lines.slice(start, end + 1), rules)
-    const table = formatTable(rows.map(cells => cells.map(joinLines)))
+    const rows = parseRows(lines.slice(start, end + 1))
+    const table = formatTable(rows.map(cells => cells.map(joinCellLines)))
 
     for (let line = start; line <= end; line++) lines[line] = table[line - start] ?? ''
     start = end

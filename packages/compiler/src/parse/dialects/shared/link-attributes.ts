@@ -11,13 +11,10 @@ const RE_ATTRIBUTE = /^\{:?\s*(?:[#.]\w|[\w-]+=)/
 /** Matches the opening brace. Group 1 is the link from its closing bracket on. */
 export const ATTRIBUTES_START: string = String.raw`\{(?<=(\]\((?:${DESTINATION})(?:${TITLE})?\))\{)`
 
-/**
- * Releases left the attributes in the text if the link had a title, parentheses or spaces. A heading keeps them, because
- * its slide's URL comes from them.
- */
+/** After a link with a title, parentheses or spaces, a heading keeps them as text, because its URL comes from them. */
 export function canReadAttributes(found: InlineMatch): boolean {
-  const { match, rules } = found
+  const { match } = found
   if (RE_PLAIN_LINK_END.test(match[1]!)) return true
 
-  return rules.usesV09Layout && RE_ATTRIBUTE.test(match[0]) && !isInHeading(found)
+  return RE_ATTRIBUTE.test(match[0]) && !isInHeading(found)
 }

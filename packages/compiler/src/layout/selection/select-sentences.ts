@@ -1,7 +1,4 @@
-/**
- * How releases up to 0.8.0 chose sentences. It still decides what their `slide: this, hide` hid, and the text of a
- * section that the author has arranged, so don't change it.
- */
+/** Selects the text of a section that the author has arranged: single sentences, which add no slide. */
 import type { Paragraph, RootContent } from 'mdast'
 import type { TermWeights } from '../../text/prose/terms.ts'
 import type { SlideContext } from '../slides/create-slide.ts'

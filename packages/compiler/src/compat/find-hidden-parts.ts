@@ -1,0 +1,64 @@
+/**
+ * `slide: this, hide` names a slide, so what it hides depends on where slides break. The compiler of 0.9.0 decides that
+ * for good. It runs as a bundle, and today's layout gets only what is left.
+ */
+import type { Article } from '../model/article.ts'
+import type { CompileOptions } from '../model/compile-options.ts'
+import type { HiddenParts } from '../model/hidden-parts.ts'
+import { locateLine } from '../model/article.ts'
+import { ArticleError } from '../model/diagnostics.ts'
+import { getLoadedBibtexParser } from '../parse/citations/bibliography.ts'
+import * as bundle from './v0.9/bundle.js'
+
+export const RANGE_MARKERS = '<!-- slide: hide start --> and <!-- slide: hide end -->'
+
+export type HidingOptions = Pick<
+  CompileOptions,
+  | 'file'
+  | 'language'
+  | 'deckConfig'
+  | 'base'
+  | 'defaults'
+  | 'diagrams'
+  | 'illustrations'
+  | 'findText'
+  | 'findImage'
+  | 'findFont'
+  | 'hiddenParts'
+> & { isOutline?: boolean }
+
+function runBundle(source: string, { meta }: Article, options: HidingOptions): HiddenParts {
+  const { file, language, deckConfig, base, defaults, diagrams, illustrations, findText, findImage, findFont } = options
+  const input = { file, language, deckConfig, base, defaults, diagrams, illustrations, findText, findImage, findFont }
+
+  const { title, bibliography, hasNormalizedKeys } = meta
+  const outlineMeta = options.isOutline ? { title, bibliography, hasNormalizedKeys } : undefined
+
+  const parts = bundle.findHiddenParts(source, {
+    ...input,
+    outlineMeta,
+    bibtexParser: getLoadedBibtexParser(),
+  })
+  if (!parts) throw new Error('0.9.0 does not read this directive')
+  return parts
+}
+
+/**
+ * Returns undefined for an article without a `slide: this, hide`.
+ * @param source the whole file
+ * @param article the same, once its directives are extracted
+ * @param options everything that can move a slide break
+ * @throws {ArticleError} if there is no answer, because publishing the article could then leak
+ */
+export function findHiddenParts(source: string, article: Article, options: HidingOptions): HiddenParts | undefined {
+  const directive = article.slideDirectives.find(({ hide }) => hide)
+  if (!directive) return undefined
+
+  try {
+    return options.hiddenParts?.source === source ? options.hiddenParts : runBundle(source, article, options)
+  } catch (cause) {
+    const { file, line } = locateLine(article, directive.line)
+    const message = `can't tell what slide: this, hide hides here. Remove it, and put the text between ${RANGE_MARKERS}`
+    throw Object.assign(new ArticleError(file, line, message, 'ambiguous-hide'), { cause })
+  }
+}

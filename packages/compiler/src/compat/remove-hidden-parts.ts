@@ -1,0 +1,92 @@
+import type { Nodes, RootContent } from 'mdast'
+import type { Article } from '../model/article.ts'
+import type { HiddenLines, HiddenParts, HidingTarget, LeafId, LineId, PublicExcerpt } from '../model/hidden-parts.ts'
+import type { Leaf } from './leaves.ts'
+import type { TrimmedLeaves } from './trim-blocks.ts'
+import { pinHeadingIds } from '../model/headings.ts'
+import { getStartLine, withData } from '../model/nodes.ts'
+import { findFootnoteNumbers } from '../transform/public-content.ts'
+import { assertPublicSceneFiles } from './assert-public-scene-files.ts'
+import { getLeafText, getLineId, indexLeaves, listLeaves, listLineIds } from './leaves.ts'
+import { removeHiddenDirectives } from './remove-hidden-directives.ts'
+import { keepTitle, removeDeadLinks } from './removed-headings.ts'
+import { reportHiddenLines, reportUnmatched } from './report-hidden-lines.ts'
+import { trimBlocks } from './trim-blocks.ts'
+
+function toKey({ line, index }: LeafId): string {
+  return `${line}/${index}`
+}
+
+/** Anything on a hidden line is hidden, unless it still is what the excerpt describes. */
+function findTrimmedLeaves(leaves: Leaf[], article: Article, hidden: HiddenLines): TrimmedLeaves {
+  const content = new Set(hidden.content)
+  const excerpts = new Map(hidden.excerpts.map(excerpt => [toKey(excerpt), excerpt]))
+  const trimmed = new Map<Nodes, PublicExcerpt['ranges']>()
+
+  for (const [leaf, id] of indexLeaves(leaves, article)) {
+    if (!listLineIds(article, leaf).some(line => content.has(line))) continue
+
+    const { length } = getLeafText(leaf.node)
+    const excerpt = excerpts.get(toKey(id))
+    const ranges = excerpt?.length === length ? excerpt.ranges : []
+    if (!ranges.some(({ start, end }) => end - start === length)) trimmed.set(leaf.node, ranges)
+  }
+
+  return trimmed
+}
+
+/** The text on both sides of a hidden slide was on different slides, and stays there. */
+function removeContent(article: Article, leaves: Leaf[], trimmed: TrimmedLeaves, labels: Set<LineId>): RootContent[] {
+  const touched = new Set(leaves.filter(({ node }) => trimmed.has(node)).map(({ block }) => block))
+  let followsGap = false
+
+  return article.tree.children.flatMap(block => {
+    const remaining = touched.has(block) ? trimBlocks([block], trimmed) : [block]
+    if (block.data?.footnote) return remaining
+
+    const startsSlide = followsGap || touched.has(block)
+    followsGap = touched.has(block)
+    if (block.type !== 'heading')
+      return startsSlide ? remaining.map(part => withData(part, { follows: 'break' })) : remaining
+
+    const isLabel = labels.has(getLineId(article, getStartLine(block, article)))
+    return isLabel ? remaining.map(heading => withData(heading, { hasNoSlide: true })) : remaining
+  })
+}
+
+/** Puts each footnote after the first remaining block that refers to it, and drops it if there is none. */
+function placeFootnotes(blocks: RootContent[]): RootContent[] {
+  const isFootnote = ({ data }: RootContent) => data?.footnote !== undefined && !data.isUnreferenced
+  const unplaced = new Set(blocks.filter(isFootnote))
+
+  function appendFootnotes(block: RootContent): RootContent[] {
+    const numbers = findFootnoteNumbers(block)
+    const own = numbers.length > 0 ? [...unplaced].filter(({ data }) => numbers.includes(data!.footnote!)) : []
+    for (const footnote of own) unplaced.delete(footnote)
+
+    return [block, ...own.flatMap(appendFootnotes)]
+  }
+
+  return blocks.filter(block => !isFootnote(block)).flatMap(appendFootnotes)
+}
+
+/**
+ * Removes what `slide: this, hide` hides, and the directive itself.
+ * @throws {ArticleError} if a scene that stays reads a hidden code block
+ */
+export function removeHiddenParts(whole: Article, parts: HiddenParts | undefined, target: HidingTarget): Article {
+  if (!parts) return whole
+
+  const article = pinHeadingIds(whole)
+  const leaves = listLeaves(article.tree.children, article)
+  const trimmed = findTrimmedLeaves(leaves, article, parts[target])
+  const blocks = removeContent(article, leaves, trimmed, new Set(parts.labels))
+  const { removed, ...directives } = removeHiddenDirectives(article, trimmed, parts, target)
+
+  assertPublicSceneFiles({ ...article, ...directives }, trimmed)
+  reportUnmatched(article, parts)
+  if (target === 'deck') reportHiddenLines(article, { leaves, trimmed, directives: removed }, parts)
+
+  const remaining = { ...article, ...directives, tree: { ...article.tree, children: placeFootnotes(blocks) } }
+  return removeDeadLinks(article, keepTitle(article, remaining))
+}

@@ -1,0 +1,1 @@
+export { findHiddenParts } from './index.ts'

@@ -1,0 +1,70 @@
+/** Bundles the compiler of 0.9.0, which defines what `slide: this, hide` hides. Needs the git history. */
+import type { Plugin } from 'rolldown'
+import { isAbsolute, join, relative } from 'node:path'
+import { build } from 'rolldown'
+import { normalizePath } from 'vite'
+import { resolveProjectPath } from '../src/paths.ts'
+import { extractCompiler } from './extract-compiler.ts'
+
+const COMMIT = '1d1ddcb0'
+const FOLDER = resolveProjectPath('packages/compiler/src/compat/v0.9')
+const RELEASE_ID = '\0release'
+
+/** The exports that `release.d.ts` declares, by module. */
+const EXPORTS = {
+  'compat/reread-article.ts': ['rereadArticle'],
+  'compat/resolve-hide-directives.ts': ['resolveHideDirectives'],
+  'compile.ts': ['resolveLanguage'],
+  'layout/lay-out-deck.ts': ['layOutDeck', 'splitIntoSlides'],
+  'layout/section-cache.ts': ['rotateSectionCache'],
+  'layout/sections/build-structure.ts': ['splitIntoSections'],
+  'layout/slides/single-slide-directives.ts': ['isBoundary', 'removeExcludedSlides'],
+  'model/illustration-types.ts': ['getIllustrationKey'],
+  'model/layout-rules.ts': ['CURRENT_RULES'],
+  'model/nodes.ts': ['toPlainText'],
+  'model/slide.ts': ['getSlideBlocks'],
+  'outline/build-outline-slides.ts': ['buildOutlineSlides'],
+  'outline/compile-outline.ts': ['demoteHeading'],
+  'parse/citations/bibliography.ts': ['setBibtexParser'],
+  'parse/read-article.ts': ['readArticle'],
+  'transform/adaptation/adapt-article.ts': ['adaptArticle', 'adaptIllustrations'],
+  'transform/normalize-article.ts': ['normalizeArticle'],
+  'transform/public-content.ts': ['createPublicFilter', 'findFootnoteNumbers'],
+}
+
+/** The only changes to that commit: exports that it lacks. */
+const ADDITIONS: Partial<Record<string, string>> = {
+  'compile.ts': 'export { resolveLanguage }',
+  'outline/compile-outline.ts': 'export { demoteHeading }',
+  'parse/citations/bibliography.ts': 'export function setBibtexParser(loaded) { parser = loaded }',
+}
+
+function createReleasePlugin(sources: string): Plugin {
+  const index = Object.entries(EXPORTS).map(
+    ([file, names]) => `export { ${names.join(', ')} } from ${JSON.stringify(join(sources, file))}`,
+  )
+
+  return {
+    name: 'podium:release',
+    resolveId: id => (id === './release.js' ? RELEASE_ID : undefined),
+    load: id => (id === RELEASE_ID ? index.join('\n') : undefined),
+    transform(code, id) {
+      const addition = ADDITIONS[normalizePath(relative(sources, id))]
+      return addition && `${code}\n${addition}\n`
+    },
+  }
+}
+
+await build({
+  input: join(FOLDER, 'index.ts'),
+  platform: 'neutral',
+  external: id => !id.startsWith('.') && !isAbsolute(id) && !id.startsWith('\0'),
+  plugins: [createReleasePlugin(join(extractCompiler(COMMIT), 'src'))],
+  treeshake: { moduleSideEffects: false },
+  transform: { target: 'node20' },
+  output: {
+    file: join(FOLDER, 'bundle.js'),
+    minify: true,
+    postBanner: `// Generated from commit ${COMMIT} by scripts/build-hide-bundle.ts. Do not edit.`,
+  },
+})

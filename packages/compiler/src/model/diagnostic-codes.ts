@@ -96,6 +96,7 @@ export const DIAGNOSTIC_CODES = {
   'unknown-tag': 'A tag in a hand-written slide is neither an element nor a component',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',
+  'unused-option': 'An option of a code block, a mark in code, or an attribute of a medium has no effect',
 } as const
 
 export type DiagnosticCode = keyof typeof DIAGNOSTIC_CODES

@@ -62,6 +62,14 @@ export interface LessonDiv {
   index: number
 }
 
+/** A fence option, a mark in code, or an attribute of a medium. */
+export interface NodeOption {
+  /** As the author wrote it. */
+  name: string
+  /** Empty for a flag. */
+  value: string
+}
+
 declare module 'mdast' {
   interface BlockContentMap {
     math: Math
@@ -155,6 +163,8 @@ declare module 'mdast' {
     isPinned?: boolean
     /** The `order` of the first block of its passage, which fitting never shortens. */
     passage?: number
+    /** The options that no pass has taken yet. */
+    options?: NodeOption[]
   }
 
   interface CodeData {

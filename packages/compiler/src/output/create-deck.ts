@@ -15,6 +15,7 @@ import { createPublicFilter, listPublicBlocks } from '../transform/public-conten
 import { measureTextShare } from './measure-text-share.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { reportRemoteImages } from './report-remote-images.ts'
+import { reportUnusedOptions } from './report-unused-options.ts'
 import { createHeadmatter } from './slidev/headmatter.ts'
 import { serializeDeck, serializeSlide } from './slidev/serialize-deck.ts'
 import { assertChangesReadBack } from './slidev/verify-round-trip.ts'
@@ -70,6 +71,7 @@ export function createDeck(
       ...reportRemoteImages(deck.article).filter(({ url }) => remoteImages.every(other => other.url !== url)),
     )
   reportDrawings(slides, publicBlocks, report)
+  reportUnusedOptions(fullText)
 
   return {
     text: serializeDeck(texts),

@@ -5,6 +5,8 @@ import type { LineProblem } from './dialects/shared/collected-content.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
 import { guardInlineDirectives, replaceSentinels } from '../model/sentinel-characters.ts'
 import { getLineOffsets } from '../text/line-lookup.ts'
+import { applyCodeOptions } from './code/apply-code-options.ts'
+import { stripCodeAnnotations } from './code/strip-code-annotations.ts'
 import { toArticleLine } from './context.ts'
 import { appendInlineFootnotes, rewriteInline, rewriteLines, rewriteTags } from './dialects/apply-dialect-rules.ts'
 import { createCollectedContent } from './dialects/shared/collected-content.ts'
@@ -13,7 +15,6 @@ import { resolveIncludes, stripDanglingReferences } from './includes/resolve-inc
 import { escapePlaceholders } from './markdown/escape-placeholders.ts'
 import { maskFormulas } from './markdown/extract-formulas.ts'
 import { parseMarkdown } from './markdown/parse.ts'
-import { stripCodeAnnotations } from './markdown/strip-code-annotations.ts'
 import { unwrapIndentedFences } from './markdown/unwrap-indented-fences.ts'
 import { normalizeMarkerSpaces } from './normalize-source.ts'
 import { classifySource, restoreCommentLines } from './privacy/classify.ts'
@@ -52,6 +53,7 @@ const TREE_PASSES: TreePass[] = [
   removePrivateFootnotes,
   // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.
   resolveIncludes,
+  applyCodeOptions,
   stripDanglingReferences,
   // It writes pane markers.
   unwrapBlockTables,

@@ -3,6 +3,7 @@ import type { TreeContext } from '../context.ts'
 import { withData } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { isPrivateChunk } from '../privacy/private-code-chunks.ts'
+import { parseChunkOptions, parseFenceOptions } from './parse-fence-options.ts'
 
 /** The info string of an executable R Markdown or Quarto chunk, and its option lines. */
 const RE_CHUNK = /^\{\.?[a-z]\w*/i
@@ -30,10 +31,15 @@ function stripBlockAnnotations(code: Code, hidesChunks: boolean): Code {
     .replace(RE_HIGHLIGHT_LINE, '')
     .replace(RE_HIGHLIGHT_SUFFIX, '')
     .replace(code.value.includes('*!*') ? RE_HIGHLIGHT_DELIMITER : '', '')
-  const options = RE_OPTIONS.exec(value)?.[0] ?? ''
-  const isHidden = isPrivateChunk(code, options, hidesChunks)
-  if (!isHidden && !RE_CHUNK.test(code.lang ?? '')) return value === code.value ? code : { ...code, value }
+  const header = RE_OPTIONS.exec(value)?.[0] ?? ''
+  const isHidden = isPrivateChunk(code, header, hidesChunks)
+  const isChunk = isHidden || RE_CHUNK.test(code.lang ?? '')
+  const stripped = isChunk ? { ...code, value: value.slice(header.length) || value } : { ...code, value }
+  if (isHidden) return withData(stripped, { skipped: true, private: true })
 
-  const stripped = { ...code, value: value.slice(options.length) || value }
-  return isHidden ? withData(stripped, { skipped: true, private: true }) : stripped
+  const options = [
+    ...parseFenceOptions(`${code.lang ?? ''} ${code.meta ?? ''}`),
+    ...parseChunkOptions(isChunk ? header : ''),
+  ]
+  return options.length > 0 ? withData(stripped, { options }) : stripped
 }

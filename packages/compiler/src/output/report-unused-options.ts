@@ -1,0 +1,52 @@
+import type { Nodes } from 'mdast'
+import type { Article } from '../model/article.ts'
+import { locateLine } from '../model/article.ts'
+import { normalizeOptionName } from '../model/node-options.ts'
+import { getStartLine } from '../model/nodes.ts'
+import { isParent } from '../model/tree.ts'
+import { listAnswers, listPublicBlocks } from '../transform/public-content.ts'
+
+/** Options that can't matter on a slide, by their normalized names. */
+const IRRELEVANT_OPTIONS = [
+  // A web page's anchors, buttons and scrolling.
+  'id|name|label|class|style|(?:no|code)?copy|frame|wrap|maxheight|codeoverflow|(?:line)?anchors?(?:linenos)?',
+  // How a tool runs or tests the code, and prints its results.
+  'echo|eval|output|results|warning|message|error|cache|tags|(?:fig|out)(?:width|height|align)',
+  String.raw`run|norun|ignore|shouldpanic|compilefail|editable|noplayground|edition\d+`,
+]
+const RE_IRRELEVANT = new RegExp(`^(?:${IRRELEVANT_OPTIONS.join('|')})$`)
+
+interface UnusedOption {
+  name: string
+  line: number
+}
+
+/** A node without a position is on its parent's line. */
+function listOptions(node: Nodes, parentLine: number, article: Article): UnusedOption[] {
+  if (node.data?.private) return []
+
+  const line = node.position ? getStartLine(node, article) : parentLine
+  const own = (node.data?.options ?? []).map(({ name }) => ({ name, line }))
+  return isParent(node) ? [...own, ...node.children.flatMap(child => listOptions(child, line, article))] : own
+}
+
+/** Gives each file one notice, which names the options of public content that no pass has taken. */
+export function reportUnusedOptions(article: Article): void {
+  const unused = [...listPublicBlocks(article), ...listAnswers(article)]
+    .flatMap(block => listOptions(block, article.bodyLine, article))
+    .filter(({ name }) => !RE_IRRELEVANT.test(normalizeOptionName(name)))
+    .map(({ name, line }) => ({ name, ...locateLine(article, line) }))
+    .toSorted((a, b) => a.line - b.line)
+
+  for (const file of new Set(unused.map(option => option.file))) {
+    const firstLines = new Map<string, number>()
+    for (const option of unused) {
+      if (option.file === file && !firstLines.has(option.name)) firstLines.set(option.name, option.line)
+    }
+
+    const [firstLine = 1] = firstLines.values()
+    const names = Array.from(firstLines, ([name, line]) => (line === firstLine ? name : `${name} (line ${line})`))
+    const subject = names.length > 1 ? 'these options have' : 'this option has'
+    article.report.notify(firstLine, `${subject} no effect in Podium: ${names.join(', ')}`, 'unused-option', file)
+  }
+}

@@ -44,16 +44,13 @@ describe('slide: this, hide only', () => {
 
     for (const [seed, recorded] of cases) {
       const { source, findImage } = createArticle(seed)
-      const { publicMarkers } = compileArticle(source, findImage)
+      const { publicMarkers, slideMarkers } = compileArticle(source, findImage)
       const wasHidden = (marker: string) => recorded.split(' ').includes(marker.slice(1, -1))
-      // The recording is of `publicBlocks`, whose headings weren't those of the outputs. `hidden-slides` tests them.
+      // The recording is of `publicBlocks`. They kept an emptied heading, and dropped one that the slides below it show.
       const markers = listMarkers(source.replaceAll(/^#.*/gm, ''))
+      const exposed = publicMarkers.filter(marker => markers.includes(marker) || !slideMarkers.includes(marker))
 
-      leaks.push(
-        ...markers
-          .filter(marker => wasHidden(marker) && publicMarkers.includes(marker))
-          .map(marker => `${seed}: ${marker}`),
-      )
+      leaks.push(...exposed.filter(wasHidden).map(marker => `${seed}: ${marker}`))
       if (markers.some(marker => !wasHidden(marker) && !publicMarkers.includes(marker))) widened++
     }
 

@@ -57,7 +57,7 @@ export function removeHiddenDirectives(
     if (hide || findTargeted(parts.slideDirectives, directive, article)) return undefined
 
     const moved = findTargeted(parts.movedDirectives, directive, article)
-    if (moved) return { ...directive, line: line + moved.shift, nthSlide: 1 }
+    if (moved) return { ...directive, line: line + moved.to.shift, nthSlide: moved.to.nthSlide }
     return contentLines.has(getLineId(article, line)) ? undefined : directive
   }
 

@@ -43,8 +43,8 @@ export interface HiddenParts extends Record<HidingTarget, HiddenLines> {
   labels: LineId[]
   /** The directives of hidden slides. */
   slideDirectives: TargetedDirective[]
-  /** The directives of visible slides that count from a hidden one, and how many lines further their slide starts. */
-  movedDirectives: (TargetedDirective & { shift: number })[]
+  /** The directives of visible slides that count from a hidden one, and how many lines further they count from now. */
+  movedDirectives: (TargetedDirective & { to: { shift: number; nthSlide: number } })[]
   /** The `hide` directives that name no slide. */
   unmatched: TargetedDirective[]
   /** The keys of the deck config that only hidden slides have. */

@@ -1,6 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { HiddenLines, HidingTarget, LineId } from '../../model/hidden-parts.ts'
-import type { Leaf } from '../leaves.ts'
+import type { Leaf, Lines } from '../leaves.ts'
 import type { Ranges } from './find-public-ranges.ts'
 import type { ReleasedLayout } from './lay-out-article.ts'
 import type { Section, Slide } from './release.js'
@@ -113,7 +113,22 @@ export function findLabels(layout: ReleasedLayout): LineId[] {
   })
 }
 
-export function findHiddenContent(layout: ReleasedLayout, target: HidingTarget): Omit<HiddenLines, 'directives'> {
+/** Lists the lines of hidden slides and sections. A later release may find content on those where 0.9.0 had none. */
+function listClosedLines(leaves: Leaf[], { article, hiddenLines }: ReleasedLayout, { trimmed }: Removal): Lines[] {
+  const headings = leaves.filter(({ block }) => block.type === 'heading')
+  const sections = headings.flatMap((heading, index) => {
+    const last = (headings[index + 1]?.first ?? article.lines + 1) - 1
+    return trimmed.has(heading) ? [{ first: heading.first, last }] : []
+  })
+
+  return [...hiddenLines, ...sections]
+}
+
+/** `trimmedLines` are those of the leaves that lose text. */
+export function findHiddenContent(
+  layout: ReleasedLayout,
+  target: HidingTarget,
+): Omit<HiddenLines, 'directives'> & { trimmedLines: LineId[] } {
   const { article } = layout
   const leaves = listLeaves(article.tree.children, article)
   const body = leaves.filter(({ block }) => block.type !== 'heading')
@@ -124,7 +139,9 @@ export function findHiddenContent(layout: ReleasedLayout, target: HidingTarget):
   removeOrphanedFootnotes(publicLeaves, layout, removal)
   removeEmptiedHeadings(leaves, layout, removal)
 
-  const content = new Set([...removal.trimmed.keys()].flatMap(leaf => listLineIds(article, leaf)))
+  const listIds = (ranges: Lines[]) => ranges.flatMap(lines => listLineIds(article, lines))
+  const trimmedLines = listIds([...removal.trimmed.keys()])
+  const content = new Set([...trimmedLines, ...listIds(listClosedLines(leaves, layout, removal))])
   const excerpts = [...indexLeaves(leaves, article)].flatMap(([leaf, id]) => {
     if (!listLineIds(article, leaf).some(line => content.has(line))) return []
 
@@ -133,5 +150,5 @@ export function findHiddenContent(layout: ReleasedLayout, target: HidingTarget):
     return ranges.length > 0 ? [{ ...id, length, ranges }] : []
   })
 
-  return { content: [...content], excerpts }
+  return { content: [...content], excerpts, trimmedLines }
 }

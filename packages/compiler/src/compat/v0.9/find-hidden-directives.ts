@@ -98,12 +98,12 @@ function createOptionTest(layout: ReleasedLayout, target: HidingTarget): Directi
 }
 
 /** A pause would otherwise pass to the next visible block. */
-function createPauseTest({ article }: ReleasedLayout, content: Set<LineId>): DirectiveTest {
+function createPauseTest({ article }: ReleasedLayout, trimmedLines: Set<LineId>): DirectiveTest {
   const leaves = listLeaves(article.tree.children, article).filter(({ block }) => !block.data?.footnote)
 
   return ({ pause, line }) => {
     const next = pause && leaves.find(({ first }) => first > line)
-    return next ? content.has(getLineId(article, next.first)) : false
+    return next ? trimmedLines.has(getLineId(article, next.first)) : false
   }
 }
 
@@ -111,7 +111,10 @@ function toTargeted({ line, nthSlide = 1 }: Directive, { article }: ReleasedLayo
   return { line: getLineId(article, line), nthSlide }
 }
 
-/** The slide of a `this, text` goes with its lines. One without a slide, such as a `this 2` after the last, would count from another slide now. */
+/**
+ * The slide of a `this, text` goes with its lines too. A directive without a slide, such as a `this 2` on the last one,
+ * would count from another slide now.
+ */
 function isHiddenSlideDirective(directive: Directive, layout: ReleasedLayout): boolean {
   const slide = layout.slides.find(({ directives }) => directives?.includes(directive))
   if (slide)
@@ -130,19 +133,22 @@ function findMovedDirectives(layout: ReleasedLayout, content: Set<LineId>): Hidd
 
     return (slide.directives ?? []).flatMap(directive => {
       const { line, nthSlide = 1 } = directive
-      const isLost =
-        slides.slice(index + 1 - nthSlide, index).some(isHiddenSlide) || content.has(getLineId(article, line))
-      return isLost ? [{ ...toTargeted(directive, layout), shift: slide.source.first - line }] : []
+      const counted = slides.slice(index + 1 - nthSlide, index + 1)
+      const remaining = counted.slice(counted.findLastIndex(isHiddenSlide) + 1)
+      if (remaining.length === nthSlide && !content.has(getLineId(article, line))) return []
+
+      const to = { shift: remaining[0]!.source.first - line, nthSlide: remaining.length }
+      return [{ ...toTargeted(directive, layout), to }]
     })
   })
 }
 
 /** Returns the lines of the hidden directives, other than `slide: this`. */
-export function findHiddenDirectives(layout: ReleasedLayout, target: HidingTarget, content: LineId[]): LineId[] {
+export function findHiddenDirectives(layout: ReleasedLayout, target: HidingTarget, trimmedLines: LineId[]): LineId[] {
   const { article } = layout
   const isHiddenNote = createNoteTest(layout)
   const isHiddenOption = createOptionTest(layout, target)
-  const isHiddenPause = createPauseTest(layout, new Set(content))
+  const isHiddenPause = createPauseTest(layout, new Set(trimmedLines))
 
   const hidden = article.directives.filter(directive =>
     directive.notes ? isHiddenNote(directive) : isHiddenOption(directive) || isHiddenPause(directive),

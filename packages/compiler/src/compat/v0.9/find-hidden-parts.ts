@@ -24,8 +24,8 @@ function findHiddenKeys(
 }
 
 function findHiddenLines(layout: ReleasedLayout, target: HidingTarget): HiddenLines {
-  const { content, excerpts } = findHiddenContent(layout, target)
-  return { content, excerpts, directives: findHiddenDirectives(layout, target, content) }
+  const { content, excerpts, trimmedLines } = findHiddenContent(layout, target)
+  return { content, excerpts, directives: findHiddenDirectives(layout, target, trimmedLines) }
 }
 
 /** The bundle's one question. Returns undefined if 0.9.0 finds no `slide: this, hide` in the article. */

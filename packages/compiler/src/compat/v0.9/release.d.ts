@@ -17,6 +17,7 @@ export interface Directive {
 export interface Article extends LineSource {
   meta: { title?: string }
   tree: Root
+  lines: number
   directives: Directive[]
   slideDirectives: Directive[]
 }

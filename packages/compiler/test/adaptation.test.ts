@@ -85,6 +85,17 @@ describe('hide', () => {
     expect(deck.text).toContain('Alpha leads to the last topic.')
   })
 
+  it('also hides the sections that an ID once covered, unless show names them', () => {
+    const base = { ...options.base, formerSections: { two: ['one'] } }
+    const { deck, reading, ids, warnings } = adapt('hide: [two]', '', { base })
+
+    expect({ ids, warnings }).toEqual({ ids: 'cover recap end appendix', warnings: [] })
+    expect(JSON.stringify(reading.passages)).not.toMatch(/Alpha|Beta/)
+    expect(deck.notices).toMatchObject([{ line: 3, message: expect.stringContaining('add show: [alpha, beta]') }])
+    expect(adapt('hide: [two]\nshow: [beta]', '', { base }).ids).toBe('cover beta recap end appendix')
+    expect(adapt('hide: [two, beta]\nshow: [beta]', '', { base }).ids).toBe('cover recap end appendix')
+  })
+
   it('prefers a current section to a renamed ID', () => {
     expect(adapt('hide: [one]').ids).toBe('cover gamma recap end appendix')
   })

@@ -2,6 +2,7 @@ import type { BaseArticle, IllustrationRequest, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { ArticleSource } from './project-config.ts'
 import { basename, relative } from 'node:path'
+import { parse } from 'yaml'
 import { ArticleError, collectAssetRequests, readArticleMeta } from '#compiler'
 import { resolveProjectPath } from '../../paths.ts'
 import { createTextLookup } from './include-lookup.ts'
@@ -32,12 +33,17 @@ const BASE_PREFIX = 'podium:'
 /** By path. The talk is parsed once, however often the article that extends it is saved. */
 const parsedBases = new Map<string, Pick<LoadedBase, 'base' | 'requests'>>()
 
+/** Beside the talk's article. */
+const FORMER_SECTIONS_FILE = 'former-sections.yaml'
+
 async function readBase(path: string, file: string): Promise<Pick<LoadedBase, 'base' | 'requests'>> {
   const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
   let parsed = parsedBases.get(path)
   if (parsed?.base.source !== source) {
     const findText = createTextLookup(path)
-    parsed = { base: { source, file, findText }, requests: collectAssetRequests(source, file, findText).requests }
+    const formerSections = parse(findText(FORMER_SECTIONS_FILE) ?? '{}') as BaseArticle['formerSections']
+    const { requests } = collectAssetRequests(source, file, findText)
+    parsed = { base: { source, file, findText, formerSections }, requests }
     parsedBases.set(path, parsed)
   }
   return parsed

@@ -82,6 +82,8 @@ export interface BaseArticle {
   file: string
   /** Loads the files that it includes. */
   findText?: TextLookup
+  /** By ID, the sections that it once contained. Hiding it hides them too. */
+  formerSections?: Record<string, string[]>
 }
 
 /** A rendered diagram, or one part of it. */

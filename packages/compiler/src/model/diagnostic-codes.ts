@@ -83,7 +83,7 @@ export const DIAGNOSTIC_CODES = {
   'scene-text-cut': 'A scene’s caption, or a command or its output in a `scene` block, doesn’t fit',
   'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',
   'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',
-  'subsections-hidden': 'A `slide: hide` also hides subsections',
+  'subsections-hidden': 'A `slide: hide` also hides subsections, or an ID in `hide:` also hides what it once covered',
   'template-tag-omitted': 'A site generator’s tag is left out',
   'text-around-outline': 'Outline: the file also has a chat model’s remarks or code fence',
   'text-shortened': 'Text is cut on the slide, and complete in presenter mode and the reading view',

@@ -1,4 +1,4 @@
-import type { ArticleMeta } from '../../model/article-meta.ts'
+import type { ArticleMeta, Extends } from '../../model/article-meta.ts'
 import type { FrontmatterFields } from './fields.ts'
 import { closestMatch } from 'leven'
 import { extractId } from '../directives/value-parsers.ts'
@@ -19,9 +19,24 @@ export function listHideNames(hide: unknown): string[] {
     .filter(name => name !== '' && !MKDOCS_PARTS.has(name))
 }
 
-/** Reads `extends:` and `hide:`. A value that is nearly the name of a base article yields `misspeltExtends`. */
+function readIds(fields: FrontmatterFields, key: 'hide' | 'show'): Extends['hide'] {
+  const first = findKeyLine(fields, key)
+  const lines = fields.fence.raw.split('\n').slice(first - fields.fence.firstLine)
+  const findLine = (id: string) => lines.findIndex(text => text.split(/[^\w-]+/).includes(id))
+
+  const value = fields.data[key]
+  // `show: true` is a site generator's key.
+  return [key === 'show' && typeof value === 'boolean' ? [] : (value ?? [])]
+    .flat()
+    .flatMap(item => (typeof item === 'string' ? item.split(/[\s,]+/) : JSON.stringify(item)))
+    .map(extractId)
+    .filter(Boolean)
+    .map(id => ({ id, line: first + Math.max(0, findLine(id)) }))
+}
+
+/** Reads `extends:`, `hide:` and `show:`. A value that is nearly the name of a base article yields `misspeltExtends`. */
 export function readExtends(fields: FrontmatterFields): Pick<ArticleMeta, 'extends' | 'misspeltExtends'> {
-  const { extends: value, hide } = fields.data
+  const { extends: value } = fields.data
   if (typeof value !== 'string') return {}
 
   const name = value.trim().toLowerCase()
@@ -32,13 +47,5 @@ export function readExtends(fields: FrontmatterFields): Pick<ArticleMeta, 'exten
     return closest ? { misspeltExtends: { line, message } } : {}
   }
 
-  const first = findKeyLine(fields, 'hide')
-  const lines = fields.fence.raw.split('\n').slice(first - fields.fence.firstLine)
-  const ids = [hide ?? []]
-    .flat()
-    .flatMap(item => (typeof item === 'string' ? item.split(/[\s,]+/) : JSON.stringify(item)))
-    .map(extractId)
-    .filter(Boolean)
-  const findLine = (id: string) => lines.findIndex(text => text.split(/[^\w-]+/).includes(id))
-  return { extends: { name, line, hide: ids.map(id => ({ id, line: first + Math.max(0, findLine(id)) })) } }
+  return { extends: { name, line, hide: readIds(fields, 'hide'), show: readIds(fields, 'show') } }
 }

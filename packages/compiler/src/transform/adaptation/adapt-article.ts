@@ -7,7 +7,8 @@ import type { Article } from '../../model/article.ts'
 import type { BaseArticle } from '../../model/compile-options.ts'
 import type { DeckEntry } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
-import type { Part } from './split-into-parts.ts'
+import type { SectionFinder } from './hide-sections.ts'
+import type { NamedPart, Part } from './split-into-parts.ts'
 import GithubSlugger from 'github-slugger'
 import { closestMatch } from 'leven'
 import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
@@ -16,7 +17,8 @@ import { createText, getStartLine } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../normalize-article.ts'
-import { joinParts, splitIntoParts } from './split-into-parts.ts'
+import { hideSections } from './hide-sections.ts'
+import { findSubtreeEnd, joinParts, splitIntoParts } from './split-into-parts.ts'
 
 interface AdaptOptions {
   base?: BaseArticle
@@ -28,12 +30,6 @@ export interface AdaptedArticle {
   /** Without the entries and redirects of hidden slides. */
   deckConfig?: DeckEntry
   hiddenIds: ReadonlySet<string>
-}
-
-interface NamedPart extends Part {
-  id: string
-  hadChildren: boolean
-  isHidden?: boolean
 }
 
 /** A caller that compiles on every save passes the same object, for one language. */
@@ -53,16 +49,10 @@ function readParts(article: Article): [preamble: Part, sections: NamedPart[]] {
   return [preamble!, sections]
 }
 
-/** Returns the index after a section and its subsections. */
-function findSubtreeEnd(parts: Part[], at: number): number {
-  const end = parts.findIndex(({ depth }, i) => i > at && depth <= parts[at]!.depth)
-  return end < 0 ? parts.length : end
-}
-
 /** Returns a function that finds the section of an ID from a URL, and warns if there is none. */
-function createSectionFinder(parts: NamedPart[], moved: Record<string, string>, { report }: Article) {
+function createSectionFinder(parts: NamedPart[], moved: Record<string, string>, { report }: Article): SectionFinder {
   const find = (id?: string) => parts.find(part => (id === 'end' ? isClosing(part) : part.id === id))
-  return (id: string, line: number, key: string): NamedPart | undefined => {
+  return (id, line, key) => {
     const current = find(id)
     const renamed = current || !Object.hasOwn(moved, id) ? undefined : find(moved[id]?.split('?')[0])
     if (renamed)
@@ -73,20 +63,6 @@ function createSectionFinder(parts: NamedPart[], moved: Record<string, string>, 
     const fix = closest ? `Did you mean "${closest}"?` : "Use the ID in the slide's URL"
     report.warn(line, `${key} no section has the ID "${id}". ${fix}`, 'unknown-section')
     return undefined
-  }
-}
-
-type SectionFinder = ReturnType<typeof createSectionFinder>
-
-function hideSections(parts: NamedPart[], findSection: SectionFinder, { meta, report }: Article): void {
-  for (const { id, line } of meta.extends?.hide ?? []) {
-    if (id === 'cover') {
-      report.warn(line, "hide: the cover can't be hidden. Set title and description to change it", 'unknown-section')
-      continue
-    }
-    const section = findSection(id, line, 'hide:')
-    const at = section ? parts.indexOf(section) : -1
-    if (section) parts.slice(at, findSubtreeEnd(parts, at)).forEach(part => (part.isHidden = true))
   }
 }
 
@@ -204,7 +180,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
   const findSection = createSectionFinder(parts, moved, own)
   const closing = parts.find(isClosing)
   const hasOwnClosing = sections.some(isClosing)
-  hideSections(parts, findSection, own)
+  hideSections(parts, findSection, own, base)
   if (closing && hasOwnClosing) closing.isHidden = true
   const taken = new Set(['cover', 'end', ...parts.flatMap(({ id, isHidden }) => (isHidden ? [] : id))])
   const renamed = renameDuplicates([...title, ...sections], taken)

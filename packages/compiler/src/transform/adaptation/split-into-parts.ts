@@ -21,9 +21,21 @@ export interface Part {
   end: Place
 }
 
+export interface NamedPart extends Part {
+  id: string
+  hadChildren: boolean
+  isHidden?: boolean
+}
+
 type Place = Required<Pick<Point, 'line' | 'offset'>>
 
 const findPart = (parts: Part[], line: number) => parts.findLast(({ start }) => start.line <= line) ?? parts[0]!
+
+/** Returns the index after a section and its subsections. */
+export function findSubtreeEnd(parts: Part[], at: number): number {
+  const end = parts.findIndex(({ depth }, i) => i > at && depth <= parts[at]!.depth)
+  return end < 0 ? parts.length : end
+}
 
 /** The first part is what precedes the first heading. The headings of an included file share a line, and so a part. */
 export function splitIntoParts(article: Article): Part[] {

@@ -47,9 +47,10 @@ async function exportWith(content: string) {
   return { warnings, text: (await readPdfText(await readFile(out))).join(' ') }
 }
 
-it('finds nothing missing with text that ends in an ellipsis, or a Mermaid shape that has a shadow', async () => {
+it('finds nothing missing with text that ends in an ellipsis or is in closed details, or a Mermaid shape that has a shadow', async () => {
   const style = 'width: 200px; overflow: hidden; white-space: nowrap; text-overflow: ellipsis'
-  const { warnings, text } = await exportWith(`<div style="${style}">${LONG_TITLE}</div>`)
+  const details = '<details><summary>Hint</summary>Nobody prints these folded words</details>'
+  const { warnings, text } = await exportWith(`<div style="${style}">${LONG_TITLE}</div>${details}`)
   expect(warnings).toEqual([])
   expect(text).toContain('Public gateway')
 })

@@ -21,6 +21,20 @@ function collectFormulas(markdown: string): { inline: string[]; display: string[
   return found
 }
 
+it.each([
+  ['a built-in command', '$\\let\\p\\pi$ It is $\\p$.', 'It is π.'],
+  ['a macro', '$\\newcommand{\\a}{\\pi} \\let\\p=\\a \\renewcommand{\\a}{2}$ It is $\\a\\p$.', 'It is 2π.'],
+  [
+    'a command that is then redefined',
+    '$\\let\\old\\pi \\renewcommand{\\pi}{2\\old}$ It is $\\old + \\pi$.',
+    'It is π+2π.',
+  ],
+  ['a command, in hidden text', '::: {.hidden}\n$\\let\\p\\pi$\n:::\n\nIt is $\\p$.', 'It is π.'],
+])('reads \\let for %s', (_, text, shown) => {
+  const { slides, warnings } = compileDeck(`## A\n\n${text}`)
+  expect({ shown: toPlainText(slides[1]!.body), warnings }).toEqual({ shown, warnings: [] })
+})
+
 describe('math', () => {
   it('attaches trailing punctuation, so that no line starts with a comma', () => {
     const {

@@ -114,3 +114,12 @@ describe('a heading above', () => {
     expect(layouts).toEqual(['question', 'question', 'statement', 'question'])
   })
 })
+
+it.each([
+  ['a quiz', 'Which is highest?\n\n- [x] Cirrus\n- [ ] Stratus\n\nNext week: wind.'],
+  ['an exercise', '```exercise\ngoal: Run it.\nsolved: [pod/a ready]\n```\n\nNext week: wind.'],
+  ['a scene', '- Wind\n- Rain\n\n```scene\nkubectl run a --image=nginx\n```'],
+])('doesn’t take a heading with an ID for a duplicate when %s repeats it', (_, text) => {
+  const { warnings } = compile(`# Clouds\n\n## Check yourself {#check}\n\n${text}`, { file: 'a.md' })
+  expect(warnings.map(({ code }) => code)).not.toContain('duplicate-id')
+})

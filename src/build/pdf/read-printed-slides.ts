@@ -59,7 +59,8 @@ function readSlides(printed: string): PrintedSlide[] {
     const walker = document.createTreeWalker(container, NodeFilter.SHOW_TEXT)
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const [text, parent] = [node.textContent!.trim(), node.parentElement!]
-      if (text === '' || !isVisible(parent)) continue
+      // A closed `<details>` is visible, but its own text isn't.
+      if (text === '' || !isVisible(parent) || parent.matches('details:not([open])')) continue
       range.selectNode(node)
       const lines = [...range.getClientRects()]
       const unclipped = lines.filter(line => listInnerClips(parent).every(clip => isLineInside(line, clip)))

@@ -70,3 +70,8 @@ export function pinHeadingIds(article: Article): Article {
   })
   return { ...article, tree: { ...article.tree, children } }
 }
+
+/** Returns a copy of a heading that goes right above a later block. */
+export function repeatHeading(heading: Heading, { position }: RootContent): Heading {
+  return { ...withData(heading, { isRepeated: true }), position }
+}

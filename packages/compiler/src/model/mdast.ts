@@ -186,6 +186,8 @@ declare module 'mdast' {
   interface HeadingData {
     /** Generated for a quiz or an exercise. */
     isActivity?: boolean
+    /** A copy of an earlier heading, for the content after a quiz, an exercise or a scene. */
+    isRepeated?: boolean
   }
 
   interface HtmlData {

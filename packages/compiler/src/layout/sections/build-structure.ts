@@ -135,7 +135,7 @@ function createIdAssigner(article: Article): (heading: Heading | undefined, line
     const explicitId = heading && splitHeadingId(heading).id
     const id = createUniqueSlug(slugger, heading ? getSlugText(heading) : '', explicitId)
 
-    if (explicitId !== undefined && id !== explicitId) {
+    if (explicitId !== undefined && id !== explicitId && !heading?.data?.isRepeated) {
       const firstUse = locateLine(article, linesById.get(explicitId) ?? 1)
       const message = `id ${explicitId} is already used on line ${firstUse.line}, so this heading gets ${id}. Rename one of them`
       article.report.warn(line, message, 'duplicate-id')

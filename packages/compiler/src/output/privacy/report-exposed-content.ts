@@ -7,11 +7,12 @@ import type { FoundDrawing } from '../../model/image-lookup.ts'
 import type { ArticleSources } from './report-leftover-markers.ts'
 import { slug } from 'github-slugger'
 import { visit } from 'unist-util-visit'
+import { isLabel } from '../../model/blocks.ts'
 import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { findNodes, isParent } from '../../model/tree.ts'
-import { privateTitles } from '../../text/word-lists/privacy.ts'
+import { privateQualifiers, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { listPublicBlocks } from '../../transform/public-content.ts'
 import { findFileLeaks } from './find-file-leaks.ts'
@@ -23,6 +24,9 @@ const RE_PRIVATE_TITLE = new RegExp(
   `^(?:\\p{L}+: )?\\P{L}{0,9}${buildWordPattern(privateTitles)}(?:\\s?[:(].*|\\P{L}{0,9})$`,
   'iu',
 )
+const QUALIFIER = buildWordPattern(privateQualifiers)
+/** `Answers (teachers only)`, `Answers – do not publish` and `[Teachers only] Answers`. */
+const RE_QUALIFIED_TITLE = new RegExp(`(?:[([]|[:,–—-] )${QUALIFIER}[!.]?[)\\]]?\\s?:?$|^[([]${QUALIFIER}[)\\]]`, 'iu')
 const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
 const PRIVATE_TITLE_WARNING =
   'the text below this title is public. To make it speaker notes, start it with "Speaker notes:"'
@@ -133,10 +137,14 @@ function isPrivateTitle(block: RootContent, next: RootContent | undefined): bool
   const firstLine = first?.type === 'text' && /^(.*)\n/.exec(first.value)?.[1]
   if (firstLine) return RE_PRIVATE_TITLE.test(firstLine.trim())
 
-  const title = toPlainText(isRunIn ? first : block).trim()
+  const title = toPlainText(block.type === 'heading' ? parseHeading(block).title : isRunIn ? first : block).trim()
   // A bold phrase can also be the subject of a sentence.
   if (isRunIn && rest[0]?.type === 'text' && !title.endsWith(':') && !/^\s?[:\n]/.test(rest[0].value)) return false
 
   const isLast = !next || (next.type === 'heading' && (block.type !== 'heading' || next.depth <= block.depth))
-  return RE_PRIVATE_TITLE.test(title) && (isRunIn || !isLast || (block.type === 'paragraph' && /:\s*\S/.test(title)))
+  // A sentence can end with the same words.
+  const isTitle = block.type === 'heading' || isRunIn || isLabel(block) || title.endsWith(':')
+  const isPrivate = RE_PRIVATE_TITLE.test(title) || (isTitle && RE_QUALIFIED_TITLE.test(title))
+
+  return isPrivate && (isRunIn || !isLast || (block.type === 'paragraph' && /:\s*\S/.test(title)))
 }

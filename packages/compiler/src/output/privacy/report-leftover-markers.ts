@@ -9,7 +9,7 @@ import type { StrayArrow } from '../../parse/privacy/find-stray-arrows.ts'
 import type { PublishedText } from './list-published-text.ts'
 import { locateLine } from '../../model/article.ts'
 import { extractEmbeddedImages } from '../../parse/embedded-images.ts'
-import { findMarkers } from '../../parse/privacy/find-markers.ts'
+import { findMarkers, isEscapedByAccident } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows, findUnopenedArrow } from '../../parse/privacy/find-stray-arrows.ts'
 import { findCode } from '../../parse/scanner/find-code.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
@@ -22,8 +22,9 @@ export interface ArticleSources {
 
 /** The markers and arrows of a file, in order, with their lines from 1. */
 interface SourceIndex {
-  markers: (Marker & { line: number })[]
+  markers: (Marker & { line: number; isAccident: boolean })[]
   arrows: (StrayArrow & { line: number; openingLine: number })[]
+  inlineArrows: SourceIndex['arrows']
 }
 
 interface LineRange {
@@ -32,19 +33,30 @@ interface LineRange {
 }
 
 const PRIVACY_CODES = new Set(['ambiguous-comment', 'not-hidden', 'unclosed-comment'])
+const ESCAPED_MESSAGE =
+  'is escaped, so it is published as text and hides nothing. Write it as <!-- … -->, or in backticks to show it'
 const RANGE_FIX = 'put <!-- slide: hide start --> and <!-- slide: hide end --> around the block, unindented'
 
 function indexSource(source: string): SourceIndex {
   const text = extractEmbeddedImages(source).text.replace(/\r\n?/g, '\n')
   const lineAt = createLineLookup(text)
+  const markers = findMarkers(text)
+  const lastEnd = markers.findLast(({ name }) => name === 'slide: hide end')?.offset ?? -1
+
+  const arrows = findStrayArrows(text, findCode(text)).map(arrow => ({
+    ...arrow,
+    line: lineAt(arrow.offset) + 1,
+    openingLine: lineAt(arrow.opening) + 1,
+  }))
 
   return {
-    markers: findMarkers(text).map(marker => ({ ...marker, line: lineAt(marker.offset) + 1 })),
-    arrows: findStrayArrows(text, findCode(text)).map(arrow => ({
-      ...arrow,
-      line: lineAt(arrow.offset) + 1,
-      openingLine: lineAt(arrow.opening) + 1,
+    markers: markers.map(marker => ({
+      ...marker,
+      line: lineAt(marker.offset) + 1,
+      isAccident: marker.isEscaped && isEscapedByAccident(text, marker, marker.offset < lastEnd),
     })),
+    arrows,
+    inlineArrows: arrows.filter(({ isInline }) => isInline),
   }
 }
 
@@ -106,17 +118,20 @@ export function reportLeftoverMarkers(texts: PublishedText[], article: Article, 
     for (const marker of markers) {
       const written = findNearest(getIndex(published).markers, range, lineAt(marker.offset))
       if (!written?.isExempt) addDiagnostic(published, written?.line, describeMarker(marker, published))
+      else if (written.isAccident && published.kind === 'prose')
+        addDiagnostic(published, written.line, `${marker.name} ${ESCAPED_MESSAGE}`)
     }
   }
 
   /** Returns whether the text has the end of a comment. */
   function reportArrow(published: PublishedText): boolean {
     const { text, kind, include } = published
-    const offset = kind === 'example' ? undefined : findUnopenedArrow(text)
-    if (offset === undefined) return false
+    const found = kind === 'example' ? undefined : findUnopenedArrow(text)
+    if (!found || (found.isInline && kind !== 'prose')) return false
 
     const range = getSourceRange(published, article)
-    const arrow = findNearest(getIndex(published).arrows, range, createLineLookup(text)(offset))
+    const { arrows, inlineArrows } = getIndex(published)
+    const arrow = findNearest(found.isInline ? inlineArrows : arrows, range, createLineLookup(text)(found.offset))
     if (!arrow) return false
 
     if (include || !warnedLines.has(arrow.openingLine)) addDiagnostic(published, arrow.line, arrow.message)

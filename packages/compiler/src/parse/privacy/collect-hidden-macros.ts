@@ -4,7 +4,7 @@ import { extractFormulas } from '../markdown/extract-formulas.ts'
 import { findCode } from '../scanner/find-code.ts'
 import { maskSpans } from '../scanner/spans.ts'
 
-const RE_ANY_DEFINITION = /\\(?:(?:new|renew|provide)command|[gx]?def|DeclareMathOperator)/
+const RE_ANY_DEFINITION = /\\(?:(?:new|renew|provide)command|[gx]?def|let\b|DeclareMathOperator)/
 /** Pandoc also accepts definitions outside a formula, as a paragraph of their own. */
 const RE_BARE_DEFINITIONS = new RegExp(`^[ \\t]*${RE_ANY_DEFINITION.source}.*(?:\\n.+){0,200}`, 'gm')
 const RE_CODE_FENCE = /^[`~]{3,}(?![`~]|[ {]*math\b)/

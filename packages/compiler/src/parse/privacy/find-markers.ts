@@ -5,10 +5,11 @@ export interface Marker {
   name: 'slide: hide start' | 'slide: hide end' | 'slide: hide' | 'slide: skip' | '<!-- note:'
   /** It is escaped on purpose, or ends a range whose start stands for both. */
   isExempt: boolean
+  isEscaped: boolean
 }
 
-/** These start a comment anywhere in a line. */
-const OPENING = String.raw`<!--|//[/!]?|[/(]\*{1,2}|\{#-|\{-|\{\{!|#[|=]|--(?:\[\[)?|[#%;]|"""|'''`
+/** These start a comment anywhere in a line. `--slide: hide;` is a custom property of CSS. */
+const OPENING = String.raw`<!--|//[/!]?|[/(]\*{1,2}|\{#-|\{-|\{\{!|#[|=]|--(?!slides?:[^\n]{0,80}[;}])(?:\[\[)?|[#%;]|"""|'''`
 /** These are also operators, quotes or words, so they count only at the start of a line, or between spaces. */
 const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|@?rem\b)|(?<=[ \t])['!](?=[ \t])`
 /** A range marker is unmistakable, so any symbols can be its comment syntax if the line has nothing else. */
@@ -45,10 +46,34 @@ export function findMarkers(text: string): Marker[] {
 
     const name = getName(groups)
     const isEscaped = match.startsWith('&') || RE_ESCAPE.test(text.slice(Math.max(0, offset - 5), offset))
-    markers.push({ offset, name, isExempt: isEscaped || (name === 'slide: hide end' && hasStart) })
+    markers.push({ offset, name, isEscaped, isExempt: isEscaped || (name === 'slide: hide end' && hasStart) })
     hasStart ||= name === 'slide: hide start'
   }
   return markers
+}
+
+const RE_LINE_PREFIX = /^[ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:\\?<|&lt;)?\\?!?\\?$/
+const RE_UP_TO_COMMENT_END = /^[\s\S]*?(?:-\\?-(?:\\?>|&gt;)|$)/
+/** What a sentence about the two markers has between them. */
+const RE_BETWEEN_EXAMPLES = /^\W*(?:(?:and|or|to|before|above|at|then|et|ou|avant|puis)\b|$)/i
+
+/**
+ * Whether an escaped marker was meant to work. A converter such as pandoc escapes the comments in a document's text, and
+ * an author escapes those that a sentence mentions.
+ */
+export function isEscapedByAccident(text: string, { offset, name }: Marker, hasRangeEnd: boolean): boolean {
+  const before = text
+    .slice(Math.max(0, offset - 80), offset)
+    .split('\n')
+    .at(-1)!
+  const after = text.slice(offset, offset + 2000).replace(RE_UP_TO_COMMENT_END, '')
+  if (name === 'slide: hide end') return false
+
+  const isAlone = RE_LINE_PREFIX.test(before) && /^[ \t\\]*(?:\n|$)/.test(after)
+  if (isAlone) return name !== 'slide: hide start' || hasRangeEnd
+
+  const [between = '', next] = after.split(/(?:\\?<|&lt;)\\?!\\?-\\?-/, 2)
+  return name === 'slide: hide start' && /^\s*slide: hide end/.test(next ?? '') && !RE_BETWEEN_EXAMPLES.test(between)
 }
 
 /** Whether the words of a comment are `slide: hide`, `slide: hide start` or `slide: skip`. */
@@ -59,5 +84,5 @@ export function isHidingDirective(words: string): boolean {
 
 /** Whether markers are examples in a code block with this language. */
 export function isMarkdownLanguage(language: string): boolean {
-  return /^[{. ]*(?:mdx?|markdown)\b/i.test(language)
+  return /^[{. ]*(?:[qr]?md[cx]?|mkd|r?markdown|mdown|commonmark|gfm|quarto|myst)\b/i.test(language)
 }

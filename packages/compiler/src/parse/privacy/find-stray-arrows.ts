@@ -8,6 +8,8 @@ export interface StrayArrow {
   opening: number
   /** No other arrow ends that comment, so this one is public only if Markdown doesn't read the comment as one. */
   isPaired: boolean
+  /** Text follows it on its line. */
+  isInline?: boolean
   message: string
 }
 
@@ -32,10 +34,15 @@ const MESSAGES = {
 
 /** Autocorrection turns `--` into a dash. */
 const RE_DELIMITER = /<!(?:--|[–—])|(?<!\\)-->/g
+const RE_DIRECTIVE = /<!--\s*slide:/y
 const RE_FENCE = /^[ \t>]*(?:<!--[ \t]*)?(?:`{3}|~{3})/gm
 const RE_LINE_END = /[ \t]*$/my
 /** The end of a table cell, an element or emphasis. */
 const RE_TEXT_END = /[ \t]*(?:$|[|<\\]|[*_]+[ \t]*$)/my
+/** A blank line, a table cell, or a line that starts another block. */
+const RE_PARAGRAPH_END = /\||\n[ \t>]*(?:[\n<#]|[-*+] |\d+[.)] |`{3}|~{3})/
+/** Not a part of `<-->` or `-->>`. */
+const RE_WHOLE_ARROW = /(?<![<-])-->(?!>)/y
 const RE_CELL_END = /[|\n]/
 const RE_LINE_START = /(?<=^[ \t>]{0,80})/my
 /** A table about syntax can have the delimiter alone in a cell. */
@@ -52,18 +59,22 @@ function readComment(source: string, start: number, end: number): Comment {
   const text = source.slice(start, end)
   const hasOpenFence = (text.match(RE_FENCE)?.length ?? 0) % 2 === 1
   const isMultiline = text.includes('\n')
-  const isBlock = isMultiline || (matchesAt(RE_LINE_START, source, start) && !/^<!--\s*slide:/.test(text))
+  const isBlock = isMultiline || (matchesAt(RE_LINE_START, source, start) && !matchesAt(RE_DIRECTIVE, source, start))
   const isCut = hasOpenFence || (isBlock && !matchesAt(RE_LINE_END, source, end))
 
   return { start, end, isMultiline, hasOpenFence, isCut }
 }
 
-/** Finds the arrows that end a line of text and follow a comment. Any of them may still be hidden in another way. */
+/**
+ * Finds the arrows that follow a comment, and end a line of text or are in its paragraph. Any of them may still be hidden
+ * in another way.
+ */
 export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
   const withoutBlocks = maskSpans(source, code.blocks)
   const withoutCode = maskSpans(withoutBlocks, code.inline)
   const findHeading = createSearch(withoutCode, RE_NEXT_HEADING)
   const findCellEnd = createSearch(withoutCode, RE_CELL_END)
+  const findParagraphEnd = createSearch(withoutCode, RE_PARAGRAPH_END)
   const arrows: StrayArrow[] = []
   const open: number[] = []
   let previous: Comment | undefined
@@ -101,6 +112,14 @@ export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
     return isInSameSection || mayBeCut || matchesAt(RE_LINE_START, source, offset) ? previous : undefined
   }
 
+  /** A directive has no arrow of its own, and a comment on lines of its own is in no paragraph. */
+  function isInParagraphOf({ start, end }: Comment, offset: number): boolean {
+    const isBlock = matchesAt(RE_LINE_START, source, start) && matchesAt(RE_LINE_END, source, end)
+    if (isBlock || matchesAt(RE_DIRECTIVE, source, start) || withoutCode[offset] === MASK) return false
+
+    return matchesAt(RE_WHOLE_ARROW, source, offset) && offset < (findParagraphEnd(end)?.start ?? Infinity)
+  }
+
   for (const { 0: delimiter, index: offset } of source.matchAll(RE_DELIMITER)) {
     if (delimiter !== '-->') {
       if (isOpening(offset)) open.push(offset)
@@ -113,19 +132,26 @@ export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
       const message = owner.hasOpenFence ? MESSAGES.diagram : MESSAGES.text
       arrows.push({ offset, opening: owner.start, isPaired: false, message })
       previous = cut = undefined
+    } else if (previous && isInParagraphOf(previous, offset)) {
+      arrows.push({ offset, opening: previous.start, isPaired: false, isInline: true, message: MESSAGES.text })
     }
   }
-  return arrows
+
+  // One arrow stands for its comment: the one that ends a line, or else the last.
+  const lastArrows = new Map(arrows.map(arrow => [arrow.opening, arrow]))
+  return arrows.filter(arrow => !arrow.isInline || lastArrows.get(arrow.opening) === arrow)
 }
 
-/** Finds the first `-->` that ends a line of published text and has no opener in it. */
-export function findUnopenedArrow(text: string): number | undefined {
+/** Finds a `-->` of published text that has no opener in it: the first that ends a line, or else the first. */
+export function findUnopenedArrow(text: string): { offset: number; isInline: boolean } | undefined {
   if (!text.includes('-->')) return undefined
+  const arrows: { offset: number; isInline: boolean }[] = []
   let isOpen = false
 
-  for (const { 0: delimiter, index } of text.matchAll(/<!--|-->/g)) {
-    if (delimiter === '-->' && !isOpen && matchesAt(RE_LINE_END, text, index + delimiter.length)) return index
+  for (const { 0: delimiter, index: offset } of text.matchAll(/<!--|-->/g)) {
+    if (delimiter === '-->' && !isOpen)
+      arrows.push({ offset, isInline: !matchesAt(RE_LINE_END, text, offset + delimiter.length) })
     isOpen = delimiter === '<!--'
   }
-  return undefined
+  return arrows.find(({ isInline }) => !isInline) ?? arrows[0]
 }

@@ -41,6 +41,11 @@ const MARKUP: [pattern: RegExp, message: string][] = [
     'this class or tag hides nothing, so its content is public. Use the class hidden, or notes for speaker notes',
   ],
   [
+    // A callout of the type `secret` can be about secrets.
+    new RegExp(`^[ \\t>]*(?:\\[!|[!?]{3}\\+?[ \\t]+)(?!secret\\b)(?:${CLASS_NAME}|hidden)(?![\\w-])`, 'gim'),
+    'this callout hides nothing, so its text is public. To make it speaker notes, start it with "Speaker notes:"',
+  ],
+  [
     /^[ \t>]*\\begin\{solution(?:or\w+|box)?\}|\\ifprintanswers\b/gm,
     'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}',
   ],

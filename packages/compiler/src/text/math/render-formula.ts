@@ -16,7 +16,10 @@ export interface GuessedMacro {
 type GuessedFormula = RenderedFormula & { guesses: GuessedMacro[] }
 
 const RE_DEFINITION =
-  /\\(?:re)?newcommand\*?\s*\{?(\\?[a-z]+)\}?(?:\[\d\])?\s*|\\(?:g|x)?def\s*(\\[a-z]+)(?:#\d)*\s*|\\DeclareMathOperator\*?\s*\{?(\\[a-z]+)\}?\s*/gi
+  /\\(?:re)?newcommand\*?\s*\{?(\\?[a-z]+)\}?(?:\[\d\])?\s*|\\(?:g|x)?def\s*(\\[a-z]+)(?:#\d)*\s*|\\DeclareMathOperator\*?\s*\{?(\\[a-z]+)\}?\s*/i
+/** `\let\new\old`, also with an equals sign. */
+const RE_ALIAS = /(?:\\global\s*)?\\let\s*(?<alias>\\[a-z]+)\s*(?:=\s*)?(?<target>\\[a-z]+)/
+const RE_DEFINITION_OR_ALIAS = new RegExp(`${RE_DEFINITION.source}|${RE_ALIAS.source}`, 'gi')
 /** Replacements for LaTeX syntax that KaTeX doesn't support. */
 const KATEX_REPLACEMENTS: [RegExp, string][] = [
   [/(?<!\\)%.*$/gm, ''],
@@ -62,7 +65,16 @@ const cache = new Map<string, RenderedFormula | { unknown?: string }>()
 export function extractMacros(tex: string, macros: Macros): string {
   let out = ''
   let from = 0
-  for (const match of tex.matchAll(RE_DEFINITION)) {
+  for (const match of tex.matchAll(RE_DEFINITION_OR_ALIAS)) {
+    const { alias, target = '' } = match.groups!
+    if (alias) {
+      if (match.index < from) continue
+      macros.set(alias, formatAlias(alias, target, macros))
+      out += tex.slice(from, match.index)
+      from = match.index + match[0].length
+      continue
+    }
+
     const name = `\\${(match[1] ?? match[2] ?? match[3]!).replace('\\', '')}`
     const start = match.index + match[0].length
     const end = findGroupEnd(tex, start)
@@ -81,6 +93,11 @@ export function extractMacros(tex: string, macros: Macros): string {
 /** Uses `\def`, which overrides KaTeX's built-in commands. */
 function formatDefinition(name: string, expansion: string, parameters = 0): string {
   return `\\def${name}${Array.from({ length: parameters }, (_, i) => `#${i + 1}`).join('')}${expansion}`
+}
+
+/** An alias keeps the meaning that its target has now, because it often precedes a new definition of that. */
+function formatAlias(alias: string, target: string, macros: Macros): string {
+  return macros.get(target)?.replace(/^(\\(?:def|let))\\[a-z]+/i, `$1${alias}`) ?? `\\let${alias}${target} `
 }
 
 function findGroupEnd(tex: string, start: number): number | undefined {
@@ -167,7 +184,10 @@ function collectDefinitions(tex: string, macros: Macros): string {
     }
   }
   addDefinitions(tex)
-  return [...needed].join('')
+
+  // An alias of a built-in command must come before any new definition of that.
+  const isAlias = (definition: string) => definition.startsWith('\\let')
+  return [...needed].sort((a, b) => Number(isAlias(b)) - Number(isAlias(a))).join('')
 }
 
 /** Runs KaTeX with Slidev's settings. */

@@ -12,11 +12,22 @@ export const hidingWords = {
 /** Titles of text that isn't meant for the audience. */
 export const privateTitles = {
   en: `speaker note, speaker notes, speaker's notes, presenter note, presenter notes, presenter's notes, private note,
-    private notes, note to self, notes to self, teacher notes, teacher's notes, instructor note, instructor notes,
-    instructor's notes, facilitator notes, do not publish, don't publish, teacher only, teachers only, instructor only,
-    instructors only`,
+    private notes, note to self, notes to self, teacher note, teacher notes, teacher's note, teacher's notes,
+    teachers' notes, note to teachers, notes for teachers, instructor note, instructor notes, instructor's note,
+    instructor's notes, note to instructors, notes for instructors, facilitator note, facilitator notes, do not publish,
+    don't publish, teacher only, teachers only, instructor only, instructors only`,
   fr: `note de l'orateur, notes de l'orateur, notes de l'oratrice, notes d'orateur, notes pour l'orateur,
-    notes du présentateur, notes de la présentatrice, notes privées, notes pour l'enseignant, ne pas publier`,
+    notes du présentateur, notes de la présentatrice, note privée, notes privées, note pour l'enseignant,
+    notes pour l'enseignant, ne pas publier`,
   de: 'sprechernotizen, referentennotizen, private notizen',
   es: 'notas del orador, notas del presentador, notas privadas',
+}
+
+/** What any title can have in brackets, to say that its text isn't for the audience. */
+export const privateQualifiers = {
+  en: `do not publish, don't publish, not for publication, not for students, teacher only, teachers only,
+    for teachers only, instructor only, instructors only, for instructors only`,
+  fr: "ne pas publier, ne pas diffuser, réservé aux enseignants, réservé à l'enseignant, enseignants uniquement",
+  de: 'nicht veröffentlichen, nur für lehrkräfte',
+  es: 'no publicar, solo para docentes',
 }

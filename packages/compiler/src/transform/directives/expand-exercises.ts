@@ -4,6 +4,7 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import type { Exercise } from '../../model/exercise-schema.ts'
 import GithubSlugger from 'github-slugger'
 import { ExerciseError, parseExercise } from '../../model/exercise-schema.ts'
+import { repeatHeading } from '../../model/headings.ts'
 import { getStartLine, setPosition } from '../../model/nodes.ts'
 import { parseMarkdown } from '../../parse/markdown/parse.ts'
 import { addDirectives, hasEndBetween } from './add-directives.ts'
@@ -86,7 +87,7 @@ export function expandExercises(article: Article): Article {
     isAfterExercise &&= !hasEndBetween(blocks[at - 1], block, article)
     // Repeat the parent heading so that the following content isn't part of the exercise.
     const repeatedHeading =
-      isAfterExercise && parentHeading && block.type !== 'html' ? [{ ...parentHeading, position: block.position }] : []
+      isAfterExercise && parentHeading && block.type !== 'html' ? [repeatHeading(parentHeading, block)] : []
     isAfterExercise &&= block.type === 'html'
     return [...repeatedHeading, block]
   })

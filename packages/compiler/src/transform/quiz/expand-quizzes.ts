@@ -3,6 +3,7 @@ import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import { slug } from 'github-slugger'
 import { isLabel, isText } from '../../model/blocks.ts'
+import { repeatHeading } from '../../model/headings.ts'
 import { createText, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
@@ -66,8 +67,7 @@ export function expandQuizzes(article: Article): Article {
     } else {
       isAfterQuiz &&= !hasEndBetween(children[at - 1], block, article)
       // Repeat the enclosing heading so that the following content isn't part of the last question.
-      if (isAfterQuiz && parentHeading && block.type !== 'html')
-        blocks.push({ ...parentHeading, position: block.position })
+      if (isAfterQuiz && parentHeading && block.type !== 'html') blocks.push(repeatHeading(parentHeading, block))
       isAfterQuiz &&= block.type === 'html'
       blocks.push(block)
     }

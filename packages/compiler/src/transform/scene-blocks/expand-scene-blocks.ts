@@ -46,7 +46,8 @@ export function expandSceneBlocks(article: Article): Article {
     section = { offset: getOffset(block), hasFigure: false, hasScene: false }
     const fallback = heading?.children ?? [createText(article.meta.title ?? 'kubectl')]
     const depth = heading && !isArticleTitle(heading, blocks) ? heading.depth : 2
-    return { type: 'heading', depth, children: title ? [createText(title)] : fallback, position: block.position }
+    const children = title ? [createText(title)] : fallback
+    return { type: 'heading', depth, children, position: block.position, data: { isRepeated: !title } }
   }
 
   function expandBlock(block: Code): RootContent[] {

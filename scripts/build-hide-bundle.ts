@@ -1,6 +1,7 @@
-/** Bundles the compiler of 0.9.0, which defines what `slide: this, hide` hides. Needs the git history. */
+/** Bundles the compiler of 0.9.0, which defines what `slide: this, hide` hides. Needs the git history. Usage: `[OUTPUT]`. */
 import type { Plugin } from 'rolldown'
 import { isAbsolute, join, relative } from 'node:path'
+import process from 'node:process'
 import { build } from 'rolldown'
 import { normalizePath } from 'vite'
 import { resolveProjectPath } from '../src/paths.ts'
@@ -63,7 +64,7 @@ await build({
   treeshake: { moduleSideEffects: false },
   transform: { target: 'node20' },
   output: {
-    file: join(FOLDER, 'bundle.js'),
+    file: process.argv[2] ?? join(FOLDER, 'bundle.js'),
     minify: true,
     postBanner: `// Generated from commit ${COMMIT} by scripts/build-hide-bundle.ts. Do not edit.`,
   },

@@ -34,7 +34,8 @@ function listAddresses(block: RootContent): string[] {
 export function findPublicIncludes(source: string, options: HidingOptions): PublicIncludes {
   const whole = extractDirectives(readArticle(source, options.file, options.findText))
   const article = removeHiddenParts(whole, findHiddenParts(source, whole, options), 'text')
-  const blocks = listPublicBlocks(article)
+  // Of a hidden file, a heading can stay for the sections after it.
+  const blocks = listPublicBlocks(article).filter(({ data }) => !data?.hasNoSlide)
 
   const texts = article.directives.flatMap(({ code }) => code ?? [])
   visit({ type: 'root', children: blocks } satisfies Root, node => {

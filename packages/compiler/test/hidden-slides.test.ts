@@ -58,11 +58,11 @@ describe('what goes with a hidden slide', () => {
 
   it('leaves its slide: text in the reading view, and off the other slides', () => {
     const { text, reading } = publish(
-      `## First\n\nOne.\n\n## Aside\n\n${HIDE}\n\nZQ\n\n<!-- slide: text -->\n\nFor readers.`,
+      `## First\n\n[One](#aside).\n\n## Aside\n\n${HIDE}\n\nZQ\n\n<!-- slide: text -->\n\nFor readers.`,
     )
 
     expect(text).not.toMatch(/ZQ|readers|aside/i)
-    expect(reading).toMatch(/Aside.*For readers/)
+    expect(reading).toMatch(/#aside.*Aside.*For readers/)
   })
 
   it('leaves a heading that has subsections, without a divider', () => {
@@ -98,6 +98,12 @@ describe('the other sections', () => {
     expect({ text, warnings }).toEqual({ text: expect.stringContaining('See the exam.'), warnings: [] })
   })
 
+  it('keep the redirect of a heading above quizzes', () => {
+    const quiz = (name: string) => `Which ${name}?\n\n- [x] Yes\n- [ ] No`
+    const { text } = publish(`## Quiz\n\n${quiz('a')}\n\n${HIDE_ONLY}\n\n${quiz('ZQ')}\n\n${quiz('c')}`)
+    expect(text).toContain('moved: { quiz: which-a }')
+  })
+
   it('keep a footnote that they share with it', () => {
     const { outputs, text } = publish(`## ZQ\n\n${HIDE}\n\nZQ[^1]\n\n## B\n\nText[^1].\n\n[^1]: Ashley, 1944.`)
 
@@ -113,6 +119,12 @@ describe('a block that takes several slides', () => {
 
     expect(text).toMatch(/# The rest\s+7\. Step 7 /)
     expect(text).not.toContain('Step 6')
+  })
+
+  it('keeps its lead-in on its first slide', () => {
+    const code = `~~~\n${repeatLines(40, index => `tie(${index})`)}\n~~~`
+    const { slides } = publish(`## A\n\nRun this script:\n\n<!-- slide: this 2, hide only -->\n\n${code}`)
+    expect(slides[1]!.body.map(({ type }) => type)).toEqual(['paragraph', 'code'])
   })
 
   it('keeps the other sentences of a line', () => {
@@ -159,10 +171,39 @@ describe('the notice', () => {
         file: 'a.md',
         line: 13,
         message:
-          'slide: this, hide hides lines 11–18. To choose the text yourself, remove the directive, and put them ' +
+          'slide: this, hide hides lines 11–18. To choose the text yourself, remove the directive, and put the text ' +
           'between <!-- slide: hide start --> and <!-- slide: hide end -->',
       },
     ])
+  })
+
+  it.each([
+    ['a grid table', '+----+\n| A  |\n+====+\n| ZQ |\n+----+\n| ZQ |\n+----+\n| ZQ |\n+----+'],
+    ['details', '<details>\n<summary>ZQ</summary>\n\nZQ\n\n</details>'],
+    ['an admonition', ':::tip ZQ\n\nZQ\n\n:::'],
+    ['a definition', 'ZQ\n: ZQ'],
+    ['a MyST figure', '```{figure} ZQ.png\n:alt: ZQ\n\nZQ\n```'],
+  ])('gives a range that hides all of %s', (_, block) => {
+    const findImage = (url: string) => ({ url, width: 800, height: 500 })
+    const { source, notices } = publish(`## A\n\nShown.\n\n---\n\n${HIDE}\n\n${block}\n\n## B\n\nToo.`, { findImage })
+    const [, first, last] = /lines (\d+)–(\d+)\./.exec(notices[0]!.message)!.map(Number)
+
+    const lines = source.replace(HIDE, '').split('\n')
+    lines.splice(last!, 0, '<!-- slide: hide end -->')
+    lines.splice(first! - 1, 0, '<!-- slide: hide start -->')
+    const { text, warnings } = compile(lines.join('\n'), { file: 'a.md', findImage })
+
+    expect(text).toMatch(/Shown\.[\s\S]*Too\./)
+    expect(text).not.toMatch(/ZQ|:::|details/)
+    expect(warnings).toEqual([])
+  })
+
+  it.each([
+    ['the title', `## Knots\n\n${HIDE}\n\nZQ\n\n## B\n\nText.`, 'hides line 5.'],
+    ['text for readers', `# T\n\n## A\n\n${HIDE}\n\nZQ\n\n<!-- slide: text -->\n\nText.`, 'hides line 7.'],
+    ['the rest of a block', `## A\n\n${HIDE_ONLY}\n\n~~~\n${'tie()\n'.repeat(40)}~~~`, 'hides a part of lines 5–46.'],
+  ])('leaves out %s, which is public', (_, source, expected) => {
+    expect(compile(source, { file: 'a.md', language: 'en' }).notices[0]!.message).toContain(expected)
   })
 
   it('has the lines of the file, in an adapted talk', () => {

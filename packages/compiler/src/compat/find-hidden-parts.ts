@@ -34,7 +34,7 @@ function runBundle(source: string, { meta }: Article, options: HidingOptions): H
   const { title, bibliography, hasNormalizedKeys } = meta
   const outlineMeta = options.isOutline ? { title, bibliography, hasNormalizedKeys } : undefined
 
-  const parts = bundle.findHiddenParts(source, {
+  const parts = bundle.resolveHiddenParts(source, {
     ...input,
     outlineMeta,
     bibtexParser: getLoadedBibtexParser(),

@@ -33,7 +33,7 @@ export function listLineIds(article: LineSource, { first, last }: Lines): LineId
 }
 
 /** A node without a position is on the lines of `parent`. */
-export function listLeaves(blocks: readonly RootContent[], { bodyLine }: LineSource, parent?: Lines): Leaf[] {
+export function listSourceLeaves(blocks: readonly RootContent[], { bodyLine }: LineSource, parent?: Lines): Leaf[] {
   function collect(node: Nodes, block: RootContent, around: Lines): Leaf[] {
     const { start, end } = node.position ?? {}
     const lines = start && end ? { first: start.line + bodyLine - 1, last: end.line + bodyLine - 1 } : around
@@ -60,12 +60,12 @@ export function indexLeaves(leaves: Leaf[], article: LineSource): Map<Leaf, Leaf
 }
 
 /** Returns the text to which an excerpt's offsets refer. An image or a footnote's mark is one character. */
-export function getLeafText(node: Nodes, nameImage: (image: Image) => string = () => OBJECT_CHARACTER): string {
+export function getExcerptText(node: Nodes, nameImage: (image: Image) => string = () => OBJECT_CHARACTER): string {
   if ('value' in node) return node.value
   if (node.type === 'break') return '\n'
   if (node.type === 'image') return nameImage(node)
   if (node.type === 'ruby' || !('children' in node)) return OBJECT_CHARACTER
 
-  const texts = node.children.map(child => getLeafText(child, nameImage))
+  const texts = node.children.map(child => getExcerptText(child, nameImage))
   return texts.join(node.type === 'tableRow' ? '|' : '')
 }

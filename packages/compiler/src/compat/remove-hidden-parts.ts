@@ -1,13 +1,13 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { HiddenLines, HiddenParts, HidingTarget, LeafId, LineId, PublicExcerpt } from '../model/hidden-parts.ts'
+import type { HiddenLines, HiddenParts, HidingTarget, LeafId, PublicExcerpt } from '../model/hidden-parts.ts'
 import type { Leaf } from './leaves.ts'
 import type { TrimmedLeaves } from './trim-blocks.ts'
 import { pinHeadingIds } from '../model/headings.ts'
 import { getStartLine, withData } from '../model/nodes.ts'
 import { findFootnoteNumbers } from '../transform/public-content.ts'
 import { assertPublicSceneFiles } from './assert-public-scene-files.ts'
-import { getLeafText, getLineId, indexLeaves, listLeaves, listLineIds } from './leaves.ts'
+import { getExcerptText, getLineId, indexLeaves, listLineIds, listSourceLeaves } from './leaves.ts'
 import { removeHiddenDirectives } from './remove-hidden-directives.ts'
 import { keepTitle, removeDeadLinks } from './removed-headings.ts'
 import { reportHiddenLines, reportUnmatched } from './report-hidden-lines.ts'
@@ -26,7 +26,7 @@ function findTrimmedLeaves(leaves: Leaf[], article: Article, hidden: HiddenLines
   for (const [leaf, id] of indexLeaves(leaves, article)) {
     if (!listLineIds(article, leaf).some(line => content.has(line))) continue
 
-    const { length } = getLeafText(leaf.node)
+    const { length } = getExcerptText(leaf.node)
     const excerpt = excerpts.get(toKey(id))
     const ranges = excerpt?.length === length ? excerpt.ranges : []
     if (!ranges.some(({ start, end }) => end - start === length)) trimmed.set(leaf.node, ranges)
@@ -35,23 +35,45 @@ function findTrimmedLeaves(leaves: Leaf[], article: Article, hidden: HiddenLines
   return trimmed
 }
 
+/** Returns the blocks that lose their start, and those that lose their end. */
+function findCutBlocks(leaves: Leaf[], trimmed: TrimmedLeaves): Record<'atStart' | 'atEnd', Set<RootContent>> {
+  const cut = { atStart: new Set<RootContent>(), atEnd: new Set<RootContent>() }
+
+  for (const [index, { node, block }] of leaves.entries()) {
+    const ranges = trimmed.get(node)
+    if (!ranges) continue
+
+    if (leaves[index - 1]?.block !== block && ranges[0]?.start !== 0) cut.atStart.add(block)
+    if (leaves[index + 1]?.block !== block && ranges.at(-1)?.end !== getExcerptText(node).length) cut.atEnd.add(block)
+  }
+
+  return cut
+}
+
 /** The text on both sides of a hidden slide was on different slides, and stays there. */
-function removeContent(article: Article, leaves: Leaf[], trimmed: TrimmedLeaves, labels: Set<LineId>): RootContent[] {
+function removeContent(article: Article, leaves: Leaf[], trimmed: TrimmedLeaves): RootContent[] {
   const touched = new Set(leaves.filter(({ node }) => trimmed.has(node)).map(({ block }) => block))
+  const { atStart, atEnd } = findCutBlocks(leaves, trimmed)
   let followsGap = false
 
   return article.tree.children.flatMap(block => {
     const remaining = touched.has(block) ? trimBlocks([block], trimmed) : [block]
     if (block.data?.footnote) return remaining
 
-    const startsSlide = followsGap || touched.has(block)
-    followsGap = touched.has(block)
-    if (block.type !== 'heading')
-      return startsSlide ? remaining.map(part => withData(part, { follows: 'break' })) : remaining
-
-    const isLabel = labels.has(getLineId(article, getStartLine(block, article)))
-    return isLabel ? remaining.map(heading => withData(heading, { hasNoSlide: true })) : remaining
+    const startsSlide = block.type !== 'heading' && (followsGap || atStart.has(block))
+    followsGap = atEnd.has(block)
+    return remaining.map((part, index) => (index > 0 || startsSlide ? withData(part, { follows: 'break' }) : part))
   })
+}
+
+function markHeadingsWithoutSlide(blocks: RootContent[], article: Article, parts: HiddenParts): RootContent[] {
+  const lines = new Set(parts.headingsWithoutSlide)
+
+  return blocks.map(block =>
+    block.type === 'heading' && lines.has(getLineId(article, getStartLine(block, article)))
+      ? withData(block, { hasNoSlide: true })
+      : block,
+  )
 }
 
 /** Puts each footnote after the first remaining block that refers to it, and drops it if there is none. */
@@ -78,15 +100,20 @@ export function removeHiddenParts(whole: Article, parts: HiddenParts | undefined
   if (!parts) return whole
 
   const article = pinHeadingIds(whole)
-  const leaves = listLeaves(article.tree.children, article)
+  const leaves = listSourceLeaves(article.tree.children, article)
   const trimmed = findTrimmedLeaves(leaves, article, parts[target])
-  const blocks = removeContent(article, leaves, trimmed, new Set(parts.labels))
+  const blocks = markHeadingsWithoutSlide(removeContent(article, leaves, trimmed), article, parts)
   const { removed, ...directives } = removeHiddenDirectives(article, trimmed, parts, target)
 
   assertPublicSceneFiles({ ...article, ...directives }, trimmed)
   reportUnmatched(article, parts)
-  if (target === 'deck') reportHiddenLines(article, { leaves, trimmed, directives: removed }, parts)
+  if (target === 'deck') {
+    const text = findTrimmedLeaves(leaves, article, parts.text)
+    const removedFromText = new Set(removeHiddenDirectives(article, text, parts, 'text').removed)
+    const hidden = removed.filter(directive => removedFromText.has(directive))
+    reportHiddenLines(article, { leaves, deck: trimmed, text, directives: hidden }, parts)
+  }
 
   const remaining = { ...article, ...directives, tree: { ...article.tree, children: placeFootnotes(blocks) } }
-  return removeDeadLinks(article, keepTitle(article, remaining))
+  return removeDeadLinks(article, keepTitle(article, remaining), target)
 }

@@ -1,21 +1,24 @@
 /** Tells the author which lines each `slide: this, hide` hides, so that they can write a range instead. */
 import type { Article } from '../model/article.ts'
 import type { PositionedDirective } from '../model/directive.ts'
-import type { HiddenParts } from '../model/hidden-parts.ts'
+import type { HiddenParts, HidingTarget } from '../model/hidden-parts.ts'
 import type { Leaf, Lines } from './leaves.ts'
 import type { TrimmedLeaves } from './trim-blocks.ts'
-import { locateLine } from '../model/article.ts'
-import { getEndLine } from '../model/nodes.ts'
-import { createLineLookup } from '../text/line-lookup.ts'
+import { parseHeading } from '../model/headings.ts'
+import { getStartLine, toPlainText } from '../model/nodes.ts'
 import { RANGE_MARKERS } from './find-hidden-parts.ts'
+import { createDirectiveLocator, listHiddenRanges, toOwnLines } from './list-hidden-ranges.ts'
 import { findTargeted } from './remove-hidden-directives.ts'
+import { readStructure } from './removed-headings.ts'
 
-interface Removal {
+interface Removal extends Record<HidingTarget, TrimmedLeaves> {
   /** All of the article's. */
   leaves: Leaf[]
-  trimmed: TrimmedLeaves
+  /** Those of which nothing stays. */
   directives: PositionedDirective[]
 }
+
+type HiddenRange = Lines & { isPartial?: boolean }
 
 const BLOCK_NAMES: Partial<Record<string, string>> = {
   list: 'list',
@@ -24,51 +27,55 @@ const BLOCK_NAMES: Partial<Record<string, string>> = {
   blockquote: 'quotation',
 }
 
-/** Returns a function that finds where a directive is written. The `line` of a `slide: this` is that of its slide. */
-function createDirectiveLocator(article: Article): (directive: PositionedDirective) => Lines {
-  const { text, bodyLine } = article
-  const lineAt = createLineLookup(text)
+/** Lists the leaves that lose text in every output. The first heading stays on the cover if it is the title. */
+function listTrimmedLeaves(article: Article, { leaves, deck, text }: Removal): Leaf[] {
+  const { title } = readStructure(article)
+  const isTitle = ({ node }: Leaf) =>
+    node.type === 'heading' && !article.meta.title && toPlainText(parseHeading(node).title) === title
+  const titleLeaf = leaves.find(isTitle)
 
-  return ({ line, offset, nthSlide, notes, code }) => {
-    if (notes) return { first: line, last: Math.max(line, ...notes.map(note => getEndLine(note, article))) }
-    if (code !== undefined) return { first: line, last: line + code.split('\n').length + 1 }
-
-    const end = text.startsWith('<!--', offset) ? text.indexOf('-->', offset) : -1
-    if (end < 0) return { first: line, last: line }
-    return { first: nthSlide ? Math.min(line, lineAt(offset) + bodyLine) : line, last: lineAt(end) + bodyLine }
-  }
+  return leaves.filter(leaf => deck.has(leaf.node) && text.has(leaf.node) && leaf !== titleLeaf)
 }
 
-/** The sections of an adapted talk come from two files, and in another order. */
-function areInOrder(first: number, second: number, article: Article): boolean {
-  const start = locateLine(article, first)
-  const end = locateLine(article, second)
-  return start.file === end.file && end.line - start.line === second - first
+function listRanges(article: Article, source: string, removal: Removal): HiddenRange[] {
+  // A range takes the footnotes of its text along.
+  const isListed = ({ block }: Leaf) => !block.data?.footnote || block.data.isUnreferenced
+  const trimmed = listTrimmedLeaves(article, removal).filter(isListed)
+  const isRemoved = ({ node }: Leaf) => removal.deck.get(node)!.length + removal.text.get(node)!.length === 0
+  const removed = new Set<Leaf | PositionedDirective>([...trimmed.filter(isRemoved), ...removal.directives])
+
+  const selectItems = (isHidden: boolean) => ({
+    leaves: removal.leaves.filter(leaf => isListed(leaf) && removed.has(leaf) === isHidden),
+    directives: [...article.directives, ...article.slideDirectives].filter(
+      directive => !directive.hide && removed.has(directive) === isHidden,
+    ),
+  })
+  const partial = trimmed.filter(leaf => !isRemoved(leaf)).flatMap(leaf => toOwnLines(leaf, article))
+
+  return [
+    ...listHiddenRanges(article, source, selectItems(true), selectItems(false)),
+    ...partial.map(lines => ({ ...lines, isPartial: true })),
+  ]
 }
 
-/** Joins the hidden lines between which nothing stays. */
-function joinRanges(hidden: Lines[], kept: Lines[], article: Article): Lines[] {
-  const ranges: Lines[] = []
-
-  for (const { first, last } of hidden.toSorted((a, b) => a.first - b.first)) {
-    const previous = ranges.at(-1)
-    const isApart =
-      !previous ||
-      kept.some(lines => previous.last < lines.first && lines.first < first) ||
-      !areInOrder(previous.last, first, article)
-
-    if (isApart) ranges.push({ first, last })
-    else previous.last = Math.max(previous.last, last)
-  }
-
-  return ranges
+function formatLines(ranges: Lines[]): string {
+  const texts = new Set(ranges.map(({ first, last }) => (last > first ? `${first}–${last}` : `${first}`)))
+  const list = [...texts].join(', ')
+  return `${/\D/.test(list) ? 'lines' : 'line'} ${list}`
 }
 
-function formatRange({ first, last }: Lines, article: Article): string {
-  const start = locateLine(article, first)
-  const end = start.line + last - first
-  const lines = end > start.line ? `${start.line}–${end}` : `${start.line}`
-  return start.file === article.file ? lines : `${lines} of ${start.file}`
+function formatTarget({ nthSlide = 1 }: PositionedDirective): string {
+  return nthSlide > 1 ? `slide: this ${nthSlide}` : 'slide: this'
+}
+
+function describeRanges(directive: PositionedDirective, ranges: HiddenRange[]): string {
+  const name = `${formatTarget(directive)}, hide${directive.isExact ? ' only' : ''}`
+  const whole = ranges.filter(({ isPartial }) => !isPartial)
+  const partial = ranges.filter(({ isPartial }) => isPartial)
+  const hidden = [whole.length > 0 && formatLines(whole), partial.length > 0 && `a part of ${formatLines(partial)}`]
+
+  const fix = `To choose the text yourself, remove the directive, and put the text between ${RANGE_MARKERS}`
+  return `${name} hides ${hidden.filter(Boolean).join(' and ')}. ${fix}`
 }
 
 function measureDistance(line: number, { first, last }: Lines): number {
@@ -79,48 +86,19 @@ function findClosest<T>(items: T[], measure: (item: T) => number): T | undefined
   return items.reduce((closest, item) => (measure(item) < measure(closest!) ? item : closest), items[0])
 }
 
-function reportPartlyHidden(article: Article, { leaves, trimmed }: Removal): void {
-  const hiddenBlocks = new Set(leaves.filter(({ node }) => trimmed.has(node)).map(({ block }) => block))
+function reportPartlyHidden(article: Article, { leaves, deck }: Removal): void {
+  const hiddenBlocks = new Set(leaves.filter(({ node }) => deck.has(node)).map(({ block }) => block))
 
-  for (const { node, block, first } of leaves) {
-    if (trimmed.get(node)?.length === 0 || !hiddenBlocks.delete(block)) continue
+  for (const { node, block } of leaves) {
+    if (deck.get(node)?.length === 0 || !hiddenBlocks.delete(block)) continue
 
     article.report.notify(
-      block.position ? block.position.start.line + article.bodyLine - 1 : first,
+      getStartLine(block, article),
       `slide: this, hide only leaves a part of this ${BLOCK_NAMES[block.type] ?? 'paragraph'} public. ` +
         `To hide all of it, put it between ${RANGE_MARKERS} instead`,
       'partly-hidden',
     )
   }
-}
-
-function listHiddenRanges(article: Article, removal: Removal): Lines[] {
-  const locate = createDirectiveLocator(article)
-  const removed = new Set(removal.directives)
-  const directives = [...article.directives, ...article.slideDirectives].filter(({ hide }) => !hide)
-  // A range takes the footnotes of its text along.
-  const leaves = removal.leaves.filter(({ block }) => !block.data?.footnote || block.data.isUnreferenced)
-
-  const listLines = (isHidden: boolean) => [
-    ...leaves.filter(({ node }) => removal.trimmed.has(node) === isHidden),
-    ...directives.filter(directive => removed.has(directive) === isHidden).map(locate),
-  ]
-  return joinRanges(listLines(true), listLines(false), article)
-}
-
-function formatTarget({ nthSlide = 1 }: PositionedDirective): string {
-  return nthSlide > 1 ? `slide: this ${nthSlide}` : 'slide: this'
-}
-
-function describeRanges(directive: PositionedDirective, ranges: Lines[], article: Article): string {
-  const name = `${formatTarget(directive)}, hide${directive.isExact ? ' only' : ''}`
-  const lines = ranges.map(range => formatRange(range, article)).join(', ')
-  const isOneLine = ranges.length === 1 && ranges[0]!.first === ranges[0]!.last
-
-  return (
-    `${name} hides ${isOneLine ? 'line' : 'lines'} ${lines}. ` +
-    `To choose the text yourself, remove the directive, and put ${isOneLine ? 'it' : 'them'} between ${RANGE_MARKERS}`
-  )
 }
 
 export function reportUnmatched(article: Article, { unmatched }: HiddenParts): void {
@@ -133,19 +111,26 @@ export function reportUnmatched(article: Article, { unmatched }: HiddenParts): v
 }
 
 /** Each range goes to the closest directive, and each directive gets at least its closest range. */
-export function reportHiddenLines(article: Article, removal: Removal, { unmatched }: HiddenParts): void {
+export function reportHiddenLines(article: Article, removal: Removal, { source, unmatched }: HiddenParts): void {
   const locate = createDirectiveLocator(article)
-  const ranges = listHiddenRanges(article, removal)
-  const hiding = article.slideDirectives.filter(
-    directive => directive.hide && !findTargeted(unmatched, directive, article),
-  )
-  const owners = ranges.map(range => findClosest(hiding, ({ line }) => measureDistance(line, range)))
+  const ranges = listRanges(article, source, removal)
 
-  for (const directive of hiding) {
-    const closest = findClosest(ranges, range => measureDistance(directive.line, range))
+  // A directive above an include has a copy for the included file.
+  const directives = article.slideDirectives.filter(
+    (directive, index, all) =>
+      directive.hide &&
+      !findTargeted(unmatched, directive, article) &&
+      all.findIndex(({ offset }) => offset === directive.offset) === index,
+  )
+  const hiding = directives.flatMap(directive =>
+    toOwnLines(locate(directive), article).map(({ first }) => ({ directive, line: first })),
+  )
+  const owners = ranges.map(range => findClosest(hiding, ({ line }) => measureDistance(line, range))?.directive)
+
+  for (const { directive, line } of hiding) {
+    const closest = findClosest(ranges, range => measureDistance(line, range))
     const own = ranges.filter((range, index) => owners[index] === directive || range === closest)
-    if (closest)
-      article.report.notify(locate(directive).first, describeRanges(directive, own, article), 'ambiguous-hide')
+    if (closest) article.report.notify(line, describeRanges(directive, own), 'ambiguous-hide', article.file)
   }
 
   reportPartlyHidden(article, removal)

@@ -4,7 +4,7 @@ import type { PublicExcerpt } from '../model/hidden-parts.ts'
 import { countHeaderRows } from '../model/merged-cells.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
 import { flattenInline } from '../text/prose/split-sentences.ts'
-import { getLeafText } from './leaves.ts'
+import { getExcerptText } from './leaves.ts'
 
 type Range = PublicExcerpt['ranges'][number]
 
@@ -15,7 +15,7 @@ function sliceChildren(children: PhrasingContent[], { start, end }: Range): Phra
   let offset = 0
 
   return children.flatMap((child): PhrasingContent[] => {
-    const { length } = getLeafText(child)
+    const { length } = getExcerptText(child)
     const range = { start: Math.max(0, start - offset), end: Math.min(length, end - offset) }
     offset += length
 

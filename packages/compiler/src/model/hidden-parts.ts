@@ -40,7 +40,7 @@ export interface HiddenParts extends Record<HidingTarget, HiddenLines> {
   /** The article that the rest refers to. Its file may have been saved again since. */
   source: string
   /** The headings that stay, but get no slide of their own. */
-  labels: LineId[]
+  headingsWithoutSlide: LineId[]
   /** The directives of hidden slides. */
   slideDirectives: TargetedDirective[]
   /** The directives of visible slides that count from a hidden one, and how many lines further they count from now. */

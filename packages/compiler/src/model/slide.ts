@@ -103,7 +103,7 @@ export function sortByOrder<T extends RootContent>(blocks: T[]): T[] {
 export function getLineOffsetOfBody({ body, slots, notes, source, lineOffset }: Slide): number {
   if (lineOffset !== undefined) return lineOffset
 
-  // This is wrong if a note starts above `source`.
+  // Only slides that are built from a section's blocks have it. For others, infer it from their first block.
   const positions = getPositions([...body, ...slots.flatMap(({ nodes }) => nodes), ...notes])
   return positions.length > 0 ? source.first - Math.min(...positions.map(({ start }) => start.line)) : 0
 }

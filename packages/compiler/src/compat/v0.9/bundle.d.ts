@@ -1,1 +1,1 @@
-export { findHiddenParts } from './index.ts'
+export { resolveHiddenParts } from './index.ts'

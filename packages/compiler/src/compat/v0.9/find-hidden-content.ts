@@ -4,7 +4,7 @@ import type { Leaf, Lines } from '../leaves.ts'
 import type { Ranges } from './find-public-ranges.ts'
 import type { ReleasedLayout } from './lay-out-article.ts'
 import type { Section, Slide } from './release.js'
-import { getLeafText, getLineId, indexLeaves, listLeaves, listLineIds } from '../leaves.ts'
+import { getExcerptText, getLineId, indexLeaves, listLineIds, listSourceLeaves } from '../leaves.ts'
 import { findPublicRanges, overlaps } from './find-public-ranges.ts'
 import * as release from './release.js'
 
@@ -24,7 +24,7 @@ interface Removal {
 function createSlideTest(slides: Slide[], { article }: ReleasedLayout): (leaf: Leaf) => boolean {
   const blocks = slides.flatMap(slide => [...release.getSlideBlocks(slide), ...slide.notes])
   const own = blocks.filter(({ data }) => !data?.isSpeakerNote)
-  const lines = new Set(listLeaves(own, article).flatMap(leaf => listLineIds(article, leaf)))
+  const lines = new Set(listSourceLeaves(own, article).flatMap(leaf => listLineIds(article, leaf)))
 
   return leaf => listLineIds(article, leaf).some(line => lines.has(line))
 }
@@ -99,7 +99,7 @@ function removeEmptiedHeadings(leaves: Leaf[], layout: ReleasedLayout, { target,
 }
 
 /** Finds the headings around hidden slides that have no visible slide of their own. */
-export function findLabels(layout: ReleasedLayout): LineId[] {
+export function findHeadingsWithoutSlide(layout: ReleasedLayout): LineId[] {
   const { article, parts, hiddenLines, finalSlides } = layout
   const sections = listSections(layout)
   const findEnd = (next: Section | undefined) => (next?.firstLine ?? Infinity) - 1
@@ -130,7 +130,7 @@ export function findHiddenContent(
   target: HidingTarget,
 ): Omit<HiddenLines, 'directives'> & { trimmedLines: LineId[] } {
   const { article } = layout
-  const leaves = listLeaves(article.tree.children, article)
+  const leaves = listSourceLeaves(article.tree.children, article)
   const body = leaves.filter(({ block }) => block.type !== 'heading')
   const publicLeaves = body.filter(({ block }) => !block.data?.private)
 
@@ -145,7 +145,7 @@ export function findHiddenContent(
   const excerpts = [...indexLeaves(leaves, article)].flatMap(([leaf, id]) => {
     if (!listLineIds(article, leaf).some(line => content.has(line))) return []
 
-    const { length } = getLeafText(leaf.node)
+    const { length } = getExcerptText(leaf.node)
     const ranges = removal.trimmed.get(leaf) ?? [{ start: 0, end: length }]
     return ranges.length > 0 ? [{ ...id, length, ranges }] : []
   })

@@ -2,7 +2,7 @@ import type { HiddenParts, HidingTarget, LineId, TargetedDirective } from '../..
 import type { Lines } from '../leaves.ts'
 import type { ReleasedLayout } from './lay-out-article.ts'
 import type { Directive, Slide } from './release.js'
-import { getLineId, listLeaves } from '../leaves.ts'
+import { getLineId, listSourceLeaves } from '../leaves.ts'
 import { overlaps } from './find-public-ranges.ts'
 import { isHiddenSlide } from './lay-out-article.ts'
 import * as release from './release.js'
@@ -99,7 +99,7 @@ function createOptionTest(layout: ReleasedLayout, target: HidingTarget): Directi
 
 /** A pause would otherwise pass to the next visible block. */
 function createPauseTest({ article }: ReleasedLayout, trimmedLines: Set<LineId>): DirectiveTest {
-  const leaves = listLeaves(article.tree.children, article).filter(({ block }) => !block.data?.footnote)
+  const leaves = listSourceLeaves(article.tree.children, article).filter(({ block }) => !block.data?.footnote)
 
   return ({ pause, line }) => {
     const next = pause && leaves.find(({ first }) => first > line)

@@ -4,7 +4,7 @@ import type { HidingTarget, PublicExcerpt } from '../../model/hidden-parts.ts'
 import type { Leaf, Lines } from '../leaves.ts'
 import type { ReleasedLayout } from './lay-out-article.ts'
 import type { Slide } from './release.js'
-import { getLeafText, listLeaves } from '../leaves.ts'
+import { getExcerptText, listSourceLeaves } from '../leaves.ts'
 import { isHiddenSlide } from './lay-out-article.ts'
 import * as release from './release.js'
 
@@ -118,8 +118,8 @@ function listWords(text: string): string[] {
 function createShownTest({ article, visibleSlides }: ReleasedLayout, nameImage: ImageNamer) {
   const listSlideWords = (slide: Slide) => {
     const title: RootContent = { type: 'paragraph', children: slide.title }
-    const texts = listLeaves([title, ...release.getSlideBlocks(slide)], article).map(({ node }) =>
-      getLeafText(node, nameImage),
+    const texts = listSourceLeaves([title, ...release.getSlideBlocks(slide)], article).map(({ node }) =>
+      getExcerptText(node, nameImage),
     )
     return new Set(listWords([...texts, JSON.stringify(slide.props.captions)].join(' ')))
   }
@@ -141,16 +141,16 @@ export function findPublicRanges(leaves: Leaf[], layout: ReleasedLayout, target:
   const nameImage = createImageNamer()
   const isShown = createShownTest({ ...layout, visibleSlides }, nameImage)
   const isNearHiddenLines = (lines: Lines) => hiddenLines.some(hidden => overlaps(hidden, lines))
-  const candidates = new Map(leaves.filter(isNearHiddenLines).map(leaf => [leaf, getLeafText(leaf.node, nameImage)]))
+  const candidates = new Map(leaves.filter(isNearHiddenLines).map(leaf => [leaf, getExcerptText(leaf.node, nameImage)]))
 
   const decided = slides.filter(slide => isHiddenSlide(slide) || visibleSlides.includes(slide))
   const pieces = decided.flatMap(slide => {
-    return listLeaves(release.getSlideBlocks(slide), article, slide.source)
+    return listSourceLeaves(release.getSlideBlocks(slide), article, slide.source)
       .filter(isNearHiddenLines)
       .map(({ node, first, last }) => ({
         first,
         last,
-        text: getLeafText(node, nameImage),
+        text: getExcerptText(node, nameImage),
         isHidden: isHiddenSlide(slide),
       }))
   })

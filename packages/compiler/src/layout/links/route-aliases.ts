@@ -25,6 +25,12 @@ function toRouteName(id: string): string {
   return /^\d+$/.test(name) ? `s-${name}` : name
 }
 
+function isInChapter(line: number, index: number, sections: ArticleStructure['sections']): boolean {
+  const { firstLine, level } = sections[index]!
+  const next = sections.slice(index + 1).find(section => section.level <= level && !section.isContinued)
+  return firstLine <= line && line < (next?.firstLine ?? Infinity)
+}
+
 /** Maps each section that has text but no slide to the closest slide, so that its URL keeps working. */
 export function findMovedSections(
   { sections, coverIds }: ArticleStructure,
@@ -36,10 +42,10 @@ export function findMovedSections(
     // A heading with subsections was a divider in earlier releases.
     const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity || (hasChildren && bareHeadings !== 'kicker')
     const name = slug(toRouteName(id))
+    const isHidden =
+      hasNoSlide && !slides.some(({ source, id: own }) => own !== 'end' && isInChapter(source.first, at, sections))
     const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
-    return target && hadSlide && !hasNoSlide && !taken.has(id) && !taken.has(name)
-      ? [[name, target.alias] as const]
-      : []
+    return target && hadSlide && !isHidden && !taken.has(id) && !taken.has(name) ? [[name, target.alias] as const] : []
   })
   const labels = slides.flatMap(slide =>
     [...getSlideBlocks(slide), ...slide.notes.filter(({ data }) => !data?.private)].flatMap(({ data }) =>

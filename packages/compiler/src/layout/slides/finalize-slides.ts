@@ -10,7 +10,7 @@ import { LAYOUTS } from '../layouts/registry.ts'
 import { trimToDuration } from '../selection/trim-to-duration.ts'
 import { numberParts } from '../titles/number-parts.ts'
 import { addDividers } from './add-dividers.ts'
-import { applySlideDirectives, removeExcludedSlides } from './single-slide-directives.ts'
+import { applySlideDirectives, moveTextSlidesToNotes } from './single-slide-directives.ts'
 import { getTotalMinutes } from './timing.ts'
 
 /** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */
@@ -19,7 +19,7 @@ export function finalizeSlides(fitted: Slide[], transformContext: TransformConte
   const { slideDirectives } = article
   const context: FitContext = { language, report, slideDirectives }
   const estimateMinutes = (slides: Slide[]) =>
-    getTotalMinutes(addDividers(removeExcludedSlides(slides), transformContext))
+    getTotalMinutes(addDividers(moveTextSlidesToNotes(slides), transformContext))
 
   const numbered = numberParts(
     options.minutes === undefined ? fitted : trimToDuration(fitted, options.minutes, estimateMinutes, report),

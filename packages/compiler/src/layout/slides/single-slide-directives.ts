@@ -95,7 +95,7 @@ function continuesText(slide: Slide, previous: Slide): boolean {
 }
 
 /** Moves each slide with `text` to the previous slide's notes, and the rest of its last paragraph too. */
-export function removeExcludedSlides(slides: Slide[]): Slide[] {
+export function moveTextSlidesToNotes(slides: Slide[]): Slide[] {
   const kept: Slide[] = []
   let lastMoved: Slide | undefined
 

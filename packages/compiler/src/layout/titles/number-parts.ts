@@ -1,7 +1,7 @@
 import type { Slide } from '../../model/slide.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { appendToTitle, countTitleLines } from '../fit/fit-title.ts'
-import { removeExcludedSlides } from '../slides/single-slide-directives.ts'
+import { moveTextSlidesToNotes } from '../slides/single-slide-directives.ts'
 import { disambiguateTitles } from './disambiguate-titles.ts'
 
 /** Slides with the same section and title are parts of one slide. */
@@ -23,7 +23,7 @@ function countParts(slides: Slide[]): Map<string | undefined, number> {
 
 /** Gives slides with the same title distinct titles, or part numbers if none can be derived. */
 export function numberParts(slides: Slide[]): Slide[] {
-  const disambiguated = removeExcludedSlides(
+  const disambiguated = moveTextSlidesToNotes(
     disambiguateTitles(
       numberAliases(slides),
       (slide, title) => countTitleLines({ ...slide, title, isPart: false }) <= countTitleLines(slide),

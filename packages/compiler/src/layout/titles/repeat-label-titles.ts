@@ -11,7 +11,7 @@ function continuesText(previous: Slide, slide: Slide): boolean {
   return order === passage ? continuesParagraph(previous, slide) : listPassageIds(previous).at(-1) === passage
 }
 
-/** Gives the title from a bold label to the later slides of its passage. Hidden slides must be gone by now. */
+/** Gives the title from a bold label to the later slides of its passage. */
 export function repeatLabelTitles(slides: Slide[]): Slide[] {
   const titled: Slide[] = []
 

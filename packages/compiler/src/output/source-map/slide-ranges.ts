@@ -55,7 +55,10 @@ export function findSlideRanges(
     getLine: line => lines[line - 1] ?? '',
     bodyLine: passages[0]?.first ?? 1,
     lineCount: lines.length,
-    containers: findContainers(lines, passages),
+    containers: findContainers(
+      lines,
+      passages.filter(({ kind }) => kind === 'code'),
+    ),
     headings: findHeadings(passages, deck),
     atoms: findAtoms(passages, deck),
   }
@@ -86,7 +89,7 @@ const RE_DIV_FENCE = /^\s*:{3,}(?!:)\s*(\S)?/
 const RE_TAG_LINE = /^\s*(?:<|\{\{[<%]\s*|\{%-?\s*)(\/|end)?([a-z][\w-]*)(?![\w-])[^<]*$/i
 
 /** Finds `:::` blocks, and elements whose tags have lines of their own. */
-function findContainers(lines: string[], passages: SourcePassage[]): Lines[] {
+export function findContainers(lines: string[], codeBlocks: Lines[]): Lines[] {
   const containers: Lines[] = []
   const open: { name: string; first: number }[] = []
   for (const [index, text] of lines.entries()) {
@@ -94,7 +97,7 @@ function findContainers(lines: string[], passages: SourcePassage[]): Lines[] {
     const tag = RE_TAG_LINE.exec(text)
     const name = fence ? ':::' : tag?.[2]
     const line = index + 1
-    if (!name || passages.some(passage => passage.kind === 'code' && contains(passage, line))) continue
+    if (!name || codeBlocks.some(code => contains(code, line))) continue
 
     const isOpening = fence ? fence[1] : !tag?.[1]
     const depth = open.findLastIndex(container => container.name === name)

@@ -1,4 +1,4 @@
-/** Word lists for deciding where a passage goes on. They add to those in sentences.ts, which releases used. */
+/** Word lists for deciding where a passage goes on. They add to those in sentences.ts. */
 
 /** Openings that limit or contradict the text before them. */
 export const contrastOpenings = {

@@ -1,7 +1,7 @@
 import type { HiddenLines, HiddenParts, HidingTarget } from '../../model/hidden-parts.ts'
 import type { ReleasedLayout, ReleaseOptions } from './lay-out-article.ts'
 import type { Slide } from './release.js'
-import { findHiddenContent, findLabels } from './find-hidden-content.ts'
+import { findHeadingsWithoutSlide, findHiddenContent } from './find-hidden-content.ts'
 import { findHiddenDirectives, resolveSlideDirectives } from './find-hidden-directives.ts'
 import { layOutArticle } from './lay-out-article.ts'
 
@@ -29,7 +29,7 @@ function findHiddenLines(layout: ReleasedLayout, target: HidingTarget): HiddenLi
 }
 
 /** The bundle's one question. Returns undefined if 0.9.0 finds no `slide: this, hide` in the article. */
-export function findHiddenParts(source: string, options: ReleaseOptions): HiddenParts | undefined {
+export function resolveHiddenParts(source: string, options: ReleaseOptions): HiddenParts | undefined {
   const layout = layOutArticle(source, options)
   if (!layout) return undefined
 
@@ -38,7 +38,7 @@ export function findHiddenParts(source: string, options: ReleaseOptions): Hidden
     source,
     deck,
     text: findHiddenLines(layout, 'text'),
-    labels: findLabels(layout),
+    headingsWithoutSlide: findHeadingsWithoutSlide(layout),
     ...resolveSlideDirectives(layout, deck.content),
     ...findHiddenKeys(layout, options.deckConfig?.slides),
   }

@@ -6,6 +6,7 @@ import {
   nowrapOptionsTransformer,
 } from '../src/slidev/shared/code-wrapping.ts'
 import { continuedCommandsTransformer } from '../src/slidev/shared/continued-commands.ts'
+import { diffSignsTransformer } from '../src/slidev/shared/diff-signs.ts'
 
 /** The TextMate scopes that each token of the theme colours. */
 const SCOPES_BY_TOKEN = {
@@ -65,6 +66,7 @@ const outputTransformer: ShikiTransformer = {
 export default defineShikiSetup(() => ({
   transformers: [
     outputTransformer,
+    diffSignsTransformer,
     continuedCommandsTransformer,
     breakPathsTransformer,
     nowrapOptionsTransformer,

@@ -1,4 +1,4 @@
 export { insertNonBreakingSpaces } from './src/model/non-breaking-spaces.ts'
 /** Text helpers that slides also need in the browser. */
-export { getHangingIndent } from './src/text/code/hanging-indent.ts'
+export { DIFF_FLAG, getHangingIndent } from './src/text/code/line-start.ts'
 export { splitLongWords } from './src/text/measure/split-long-words.ts'

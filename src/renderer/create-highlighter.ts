@@ -9,11 +9,17 @@ interface ShikiOptions {
   transformers: ShikiTransformer[]
 }
 
+interface HighlightOptions {
+  /** The rest of the fence's info string. */
+  meta?: string
+  transformer?: ShikiTransformer
+}
+
 export interface Highlighter {
   /** Ignores an unknown language. */
   loadLanguage: (name: string) => Promise<void>
   /** Returns a `<pre>` element with the colours of both schemes. A language that isn't loaded is plain text. */
-  highlight: (code: string, language: string, ...transformers: ShikiTransformer[]) => string
+  highlight: (code: string, language: string, options?: HighlightOptions) => string
   /** Frees the grammars. */
   dispose: () => void
 }
@@ -30,13 +36,14 @@ export async function createHighlighter(
       if (!isLoaded(name) && Object.hasOwn(bundledLanguages, name))
         await shiki.loadLanguage(bundledLanguages[name as keyof typeof bundledLanguages])
     },
-    highlight: (code, language, ...extra) =>
+    highlight: (code, language, { meta, transformer = {} } = {}) =>
       shiki.codeToHtml(code, {
         lang: isLoaded(language) ? language : 'text',
         themes: { light: 'podium-light', dark: 'podium-dark' },
         defaultColor: false,
         tokenizeTimeLimit: 0,
-        transformers: [...transformers, ...extra],
+        meta: { __raw: meta },
+        transformers: [...transformers, transformer],
       }),
     dispose: () => shiki.dispose(),
   }

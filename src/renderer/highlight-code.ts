@@ -13,8 +13,8 @@ const slidevTransformer: ShikiTransformer = {
 let highlighter: Promise<Highlighter> | undefined
 
 /** Returns a slide's `<pre>` element, with the colours of both schemes. */
-export async function highlightCode(code: string, language: string): Promise<string> {
+export async function highlightCode(code: string, language: string, meta?: string): Promise<string> {
   const { loadLanguage, highlight } = await (highlighter ??= createHighlighter())
   await loadLanguage(language)
-  return highlight(code.replace(/\n$/, ''), language, slidevTransformer)
+  return highlight(code.replace(/\n$/, ''), language, { meta, transformer: slidevTransformer })
 }

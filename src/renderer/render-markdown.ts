@@ -45,7 +45,7 @@ addLineRule('display_formula', /^\$\$ (.+) \$\$$/, (token, tex) => {
 
 /** Renders a fence such as `ts {1|4-6}` or `ts {*}{lines:true,startLine:12}`. */
 async function renderFence(code: string, info: string, highlight: typeof highlightCode): Promise<string> {
-  const html = await highlight(code, /^[\w'+#.-]+/.exec(info)?.[0] ?? 'text')
+  const html = await highlight(code, /^[\w'+#.-]+/.exec(info)?.[0] ?? 'text', info)
   const ranges = /\{([\w,|*-]+)\}/.exec(info)?.[1]?.split('|') ?? []
   const start = /startLine:(\d+)/.exec(info)?.[1]
   const startLine = start ? ` :start-line='${start}'` : ''

@@ -104,10 +104,11 @@ describe('real-world Markdown', () => {
       ['The studio', 'It needs quiet and the list. / liquidsoap radio.liq / Microphone Mixer'],
       ['The tower', 'Part Weight Mast 40 kg'],
     ])
-    const { slides } = compileFixture('myst')
+    const { slides, text } = compileFixture('myst')
     expect(summarizeSlides(slides)).toEqual([
-      ['Threads', 'Set it once. / threads = n ** 2 / Be careful More is not faster. / See Tuning and intro.'],
+      ['Threads', 'Set it once. /  / threads = n ** 2 / Be careful More is not faster. / See Tuning and intro.'],
     ])
+    expect(text).toContain('<p class="code-title">set.py</p>\n\n```python {*}{lines:true,startLine:1}')
   })
 
   it('converts Org saved as Markdown', () => {

@@ -29,9 +29,10 @@ $$\\frac{dN}{dt} = rN$$
 
 ## Code
 
-\`\`\`js {2}
+\`\`\`js {2} showLineNumbers=9
 if (pond) {
 \tcount()
+\trest() // [!code --]
 }
 \`\`\`
 
@@ -77,9 +78,14 @@ export function expectPondSlides(bytes: Uint8Array): void {
   ])
   expect(formula!.images.map(({ alt }) => alt)).toEqual(['\\frac{dN}{dt} = rN'])
   expect(imageSize(formula!.images[0]!.bytes).height).toBeGreaterThan(100)
-  expect(readParagraphs(code!.root)).toEqual(expect.arrayContaining(['if (pond) {', '  count()', '}']))
+  expect(readParagraphs(code!.root)).toEqual(
+    expect.arrayContaining([' 9    if (pond) {', '10      count()', '12    }']),
+  )
   const highlighted = findAll(code!.root, 'a:p').map(line => findAll(line, 'a:highlight').length > 0)
-  expect(readParagraphs(code!.root).filter((_, index) => highlighted[index])).toEqual(['  count()'])
+  expect(readParagraphs(code!.root).filter((_, index) => highlighted[index])).toEqual([
+    '10      count()',
+    '11  -   rest()',
+  ])
   expect(night!.body).toEqual(['Owls', 'Bats'])
   expect(readAttributes(night!.root, 'a:buAutoNum', 'type')).toEqual(['alphaLcParenR', 'alphaLcParenR'])
   expect(readAttributes(findAll(theme, 'a:accent1')[0]!, 'a:srgbClr', 'val')).toEqual(['A4123F'])

@@ -5,8 +5,10 @@ import type { HtmlRenderOptions } from './output/reading-view/render-html.ts'
 import { findHiddenParts } from './compat/find-hidden-parts.ts'
 import { removeHiddenOpenings } from './compat/remove-hidden-config.ts'
 import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
+import { findNodes } from './model/tree.ts'
 import { createReadingView } from './output/reading-view/create-reading-view.ts'
 import { readArticle } from './parse/read-article.ts'
+import { resolveBlockLanguage } from './text/code/resolve-language.ts'
 import { adaptArticle } from './transform/adaptation/adapt-article.ts'
 import { joinCjkLines } from './transform/join-cjk-lines.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
@@ -18,6 +20,11 @@ export interface ReadingOptions
     Pick<CompileOptions, 'findImage' | 'findText' | 'findFont' | 'hiddenParts'> {
   /** The pictures and quizzes of an outline that cites the article. */
   outlinePassages?: readonly OutlinePassage[]
+}
+
+/** Lists the languages that `highlight` may be called with, so that their grammars can be loaded first. */
+export function listCodeLanguages(source: string, { file, findText }: ReadingOptions): string[] {
+  return findNodes(readArticle(source, file, findText).tree, 'code').map(resolveBlockLanguage)
 }
 
 /**

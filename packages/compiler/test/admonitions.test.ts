@@ -18,7 +18,7 @@ describe('admonitions', () => {
     const deck = getSectionMarkdown(
       '````warn header="`lock` comes first"\nTwice:\n\n```js run\n*!*lock*/!*()\n\n*!*\nlock()\n*/!*\n```\n````',
     )
-    expect(deck).toContain('```js\nlock()\n\nlock()\n```')
+    expect(deck).toContain('```js {1,3}\nlock()\n\nlock()\n```')
     expect(getSectionMarkdown('````md\n```admonish\nIt is wet.\n```\n````')).toContain(
       '````md\n```admonish\nIt is wet.\n```\n````',
     )

@@ -40,7 +40,7 @@ describe('template tags', () => {
   })
 
   it.each([
-    ['{{< highlight go "linenos=true" >}}\na := *b*\n{{< /highlight >}}'],
+    ['{{< highlight go "linenos=false" >}}\na := *b*\n{{< /highlight >}}'],
     ['{% highlight go %}\na := *b*\n{% endhighlight %}'],
     ['{% codeblock lang:go %}\na := *b*\n{% endcodeblock %}'],
   ])('converts to a code fence: %s', tag => {

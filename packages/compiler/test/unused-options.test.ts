@@ -14,7 +14,7 @@ describe('fence options', () => {
   it.each([
     ['js', ''],
     ['c++', ''],
-    ['{r setup, fig.width = 6}', 'fig.width=6'],
+    ['{r setup, fig.width = 6}', 'label=setup; fig.width=6'],
     ['js{1,3} [a b.js]', 'highlight=1,3; title=a b.js'],
     ['{all|2}', 'highlight=all|2'],
     ['title="a.js"', 'title=a.js'],

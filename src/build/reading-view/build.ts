@@ -4,7 +4,7 @@ import type { ArticleSvgs } from './article-pictures.ts'
 import type { PageContext } from './page.ts'
 import { copyFile, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { buildReadingView } from '#compiler'
+import { buildReadingView, listCodeLanguages } from '#compiler'
 import extension from '#extension'
 import legacy from '#extension/captions'
 import { resolveLanguage } from '../../locales/messages.ts'
@@ -68,10 +68,7 @@ export async function prepareReading({
   findOutlineText,
   ...options
 }: ReadingViewOptions): Promise<PreparedReading> {
-  const fences = [...source.matchAll(/^[ \t>]*(?:`{3,}|~{3,})\s*\{?\.?([\w#+-]+)/gm)].map(match =>
-    match[1]!.toLowerCase(),
-  )
-  const highlight = await createCodeHighlighter(fences)
+  const highlight = await createCodeHighlighter(listCodeLanguages(source, options))
   const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), highlight })
   highlight.dispose()
   const passages = article.passages.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)

@@ -1,4 +1,7 @@
+import type { ShikiTransformer } from 'shiki'
+import type { CodeDecorations } from '#compiler'
 import { bundledLanguages, createOnigurumaEngine } from 'shiki'
+import { DIFF_FLAG } from '#compiler/typography'
 import { createHighlighter } from '../../renderer/create-highlighter.ts'
 import { findContinuedLines } from '../../slidev/shared/continued-commands.ts'
 
@@ -55,8 +58,19 @@ function renderSession(code: string): string {
 /** Code with line drawings must not wrap. */
 const RE_ASCII_ART = /[\u2500-\u257F]|[+|]--|--[+|>]/
 
+/** Does for a page what Slidev's code block does on a slide. The styles show the numbers, so that they aren't copied. */
+function createLineTransformer({ startLine, highlighted }: CodeDecorations): ShikiTransformer {
+  const indexes = new Set(highlighted)
+  return {
+    line(node, number) {
+      if (indexes.has(number - 1)) this.addClassToHast(node, 'highlighted')
+      if (startLine !== undefined) node.properties['data-number'] = startLine + number - 1
+    },
+  }
+}
+
 interface CodeHighlighter {
-  (code: string, language: string): string
+  (code: string, language: string, decorations?: CodeDecorations): string
   /** Frees the grammars, which would otherwise pile up in a course's build. */
   dispose: () => void
 }
@@ -71,10 +85,13 @@ export async function createCodeHighlighter(requested: Iterable<string>): Promis
   const engine = languages.length > 0 ? await createOnigurumaEngine(import('shiki/wasm')) : undefined
   const highlighter = await createHighlighter(engine)
   for (const language of languages) await highlighter.loadLanguage(language)
-  const highlight = (code: string, language: string) => {
-    if (SESSION_LANGUAGES.includes(language) && /^\$ /m.test(code)) return renderSession(code)
+  const highlight = (code: string, language: string, decorations: CodeDecorations = {}) => {
+    const { hasSigns, startLine, highlighted } = decorations
+    const isPlain = !hasSigns && startLine === undefined && !highlighted
+    if (isPlain && SESSION_LANGUAGES.includes(language) && /^\$ /m.test(code)) return renderSession(code)
+
     return highlighter
-      .highlight(code, language)
+      .highlight(code, language, { meta: hasSigns ? DIFF_FLAG : '', transformer: createLineTransformer(decorations) })
       .replace(/^<pre class="[^"]*" style="[^"]*"/, `<pre class="code${RE_ASCII_ART.test(code) ? ' drawn' : ''}"`)
   }
   return Object.assign(highlight, { dispose: highlighter.dispose })

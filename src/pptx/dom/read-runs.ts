@@ -50,9 +50,12 @@ export function listNonTextElements(nodes: readonly Node[]): Element[] {
   })
 }
 
-/** Returns the colour behind marked text or a highlighted line of code. */
+/** Returns the colour behind marked text or a marked line of code. */
 function readHighlight(element: Element): string | undefined {
-  const [mark, line] = [element.closest('mark'), element.closest('.slidev-code-highlighted')]
+  const [mark, line] = [
+    element.closest('mark'),
+    element.closest('.slidev-code-highlighted, .line.added, .line.removed'),
+  ]
   if (!line) return mark ? getFill(mark) : undefined
   const band = getComputedStyle(line, '::after')
   return band.content === 'none' ? undefined : toHexColor(band.backgroundColor, getBackground(line))

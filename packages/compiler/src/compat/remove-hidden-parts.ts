@@ -7,11 +7,11 @@ import { pinHeadingIds } from '../model/headings.ts'
 import { getStartLine, withData } from '../model/nodes.ts'
 import { findFootnoteNumbers } from '../transform/public-content.ts'
 import { assertPublicSceneFiles } from './assert-public-scene-files.ts'
-import { getExcerptText, getLineId, indexLeaves, listLineIds, listSourceLeaves } from './leaves.ts'
+import { getLineId, indexLeaves, listLineIds, listSourceLeaves } from './leaves.ts'
 import { removeHiddenDirectives } from './remove-hidden-directives.ts'
 import { keepTitle, removeDeadLinks } from './removed-headings.ts'
 import { reportHiddenLines, reportUnmatched } from './report-hidden-lines.ts'
-import { trimBlocks } from './trim-blocks.ts'
+import { measureLeaf, trimBlocks } from './trim-blocks.ts'
 
 function toKey({ line, index }: LeafId): string {
   return `${line}/${index}`
@@ -26,7 +26,7 @@ function findTrimmedLeaves(leaves: Leaf[], article: Article, hidden: HiddenLines
   for (const [leaf, id] of indexLeaves(leaves, article)) {
     if (!listLineIds(article, leaf).some(line => content.has(line))) continue
 
-    const { length } = getExcerptText(leaf.node)
+    const length = measureLeaf(leaf.node)
     const excerpt = excerpts.get(toKey(id))
     const ranges = excerpt?.length === length ? excerpt.ranges : []
     if (!ranges.some(({ start, end }) => end - start === length)) trimmed.set(leaf.node, ranges)
@@ -44,7 +44,7 @@ function findCutBlocks(leaves: Leaf[], trimmed: TrimmedLeaves): Record<'atStart'
     if (!ranges) continue
 
     if (leaves[index - 1]?.block !== block && ranges[0]?.start !== 0) cut.atStart.add(block)
-    if (leaves[index + 1]?.block !== block && ranges.at(-1)?.end !== getExcerptText(node).length) cut.atEnd.add(block)
+    if (leaves[index + 1]?.block !== block && ranges.at(-1)?.end !== measureLeaf(node)) cut.atEnd.add(block)
   }
 
   return cut

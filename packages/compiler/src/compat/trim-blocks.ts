@@ -3,6 +3,7 @@ import type { Code, List, Nodes, Paragraph, PhrasingContent, RootContent, Table 
 import type { PublicExcerpt } from '../model/hidden-parts.ts'
 import { countHeaderRows } from '../model/merged-cells.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
+import { sliceCodeLines } from '../text/code/line-marks.ts'
 import { flattenInline } from '../text/prose/split-sentences.ts'
 import { getExcerptText } from './leaves.ts'
 
@@ -35,15 +36,26 @@ function sliceParagraph(paragraph: Paragraph, range: Range): Paragraph {
   return { ...paragraph, children, data: { ...paragraph.data, keys: keys?.length ? keys : undefined } }
 }
 
-function sliceCode(code: Code, { start, end }: Range): Code {
-  const value = code.value.slice(start, end)
-  if (!code.position) return { ...code, value }
+/** Returns the length of the text to which an excerpt's offsets refer. It has a blank line for each dropped one. */
+export function measureLeaf(node: Nodes): number {
+  return getExcerptText(node).length + (node.type === 'code' ? (node.data?.droppedBreaks?.length ?? 0) : 0)
+}
+
+function sliceCode(code: Code, range: Range): Code {
+  const toOffset = (offset: number) =>
+    offset - (code.data?.droppedBreaks ?? []).filter((dropped, index) => dropped + index < offset).length
+  const start = toOffset(range.start)
+  const value = code.value.slice(start, toOffset(range.end))
+  const skipped = countBreaks(code.value.slice(0, start))
+
+  const part = sliceCodeLines(code, value.split('\n'), skipped)
+  if (!code.position) return part
 
   // The lines of converted HTML aren't those of its code.
-  const first = Math.min(code.position.end.line, code.position.start.line + countBreaks(code.value.slice(0, start)))
+  const first = Math.min(code.position.end.line, code.position.start.line + skipped)
   const last = Math.min(code.position.end.line, first + countBreaks(value) + 2)
   const position = { start: { ...code.position.start, line: first }, end: { ...code.position.end, line: last } }
-  return { ...code, value, position }
+  return { ...part, position }
 }
 
 function countBreaks(text: string): number {

@@ -70,6 +70,14 @@ export interface NodeOption {
   value: string
 }
 
+/** Lines of a code block, by their index in its `value`. */
+export interface LineMarks {
+  added: number[]
+  removed: number[]
+  /** The highlighted lines at each click. A click may have none. */
+  highlights: number[][]
+}
+
 declare module 'mdast' {
   interface BlockContentMap {
     math: Math
@@ -172,6 +180,12 @@ declare module 'mdast' {
     drawn?: boolean
     /** Number of the first line, when lines are numbered. */
     startLine?: number
+    title?: string
+    marks?: LineMarks
+    /** The offsets in `value` at which a line went that had only a mark. A hidden slide's excerpts count its break. */
+    droppedBreaks?: number[]
+    /** Why the file that it names isn't in it. */
+    problem?: string
     /** The line range of this part within the full code block. */
     part?: { first: number; last: number }
   }

@@ -35,6 +35,8 @@ export const PAUSE_SENTINEL = '\uFDDB'
 export const LINE_JOINER = '\uFDDC'
 /** Starts a comment that has a Slidev slot's name. A page with front matter opens the slot `default`. */
 export const SLOT_MARKER = '<!--\uFDDD'
+/** Precedes the index of a code block, which replaces its language during the HTML conversion. */
+export const CODE_INDEX = '\uFDDE'
 
 /** Around the index of a citation. */
 export const CITATION_START = '\uFDE0'

@@ -16,6 +16,7 @@ import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { listPublishedText } from '../output/privacy/list-published-text.ts'
 import { reportExposedContent } from '../output/privacy/report-exposed-content.ts'
+import { reportCodeBlocks } from '../output/report-code-blocks.ts'
 import { reportRemoteImages } from '../output/report-remote-images.ts'
 import { reportInlineLimits } from '../parse/markdown/inline-limits.ts'
 import { readArticle } from '../parse/read-article.ts'
@@ -166,6 +167,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
       addBlock(node, getStartLine(node, article), getEndLine(node, article))
   }
   reportExposedContent(article, { source, findText: options.findText })
+  reportCodeBlocks(article)
   const remoteImages = reportRemoteImages(article)
   const missingImages = findMissingImages(article)
   const publicSections = sections.map(section => ({ ...section, blocks: filterBlocks(section.blocks) }))

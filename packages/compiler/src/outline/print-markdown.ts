@@ -1,7 +1,9 @@
 /** Prints blocks as plain Markdown for people and models to read and copy. Slides use `serialize/`, which escapes far more. */
-import type { Nodes } from 'mdast'
+import type { Code, Nodes } from 'mdast'
 import { toPlainText } from '../model/nodes.ts'
 import { isParent } from '../model/tree.ts'
+import { formatLineSteps } from '../text/code/line-ranges.ts'
+import { resolveCodeLanguage } from '../text/code/resolve-language.ts'
 
 export interface PrintOptions {
   /** Each image's URL as an outline must write it, by its resolved URL. */
@@ -80,7 +82,7 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
     }
     case 'code': {
       const fence = createFence(node.value, 3)
-      return `${fence}${node.lang ?? ''}\n${node.value}\n${fence}`
+      return `${fence}${printFenceInfo(node)}\n${node.value}\n${fence}`
     }
     case 'blockquote':
       return printChildren('\n\n').replace(/^/gm, '> ').replace(/ $/gm, '')
@@ -102,4 +104,18 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
     default:
       return printText(toPlainText(node))
   }
+}
+
+/** Without its marks, a diff would read as one version of the code. */
+function printFenceInfo({ lang, data }: Code): string {
+  const { added = [], removed = [], highlights = [] } = data?.marks ?? {}
+  const options = [
+    highlights.length > 0 && formatLineSteps(highlights),
+    removed.length > 0 && `del=${formatLineSteps([removed])}`,
+    added.length > 0 && `ins=${formatLineSteps([added])}`,
+    data?.startLine !== undefined && `showLineNumbers=${data.startLine}`,
+  ].filter(Boolean)
+
+  // `lang` can have options of its own, as in `js{2}`.
+  return options.length > 0 ? [resolveCodeLanguage(lang ?? '') ?? 'text', ...options].join(' ') : (lang ?? '')
 }

@@ -14,6 +14,7 @@ import { getLineRange, getStartLine } from '../model/nodes.ts'
 import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
 import { measureTextShare } from './measure-text-share.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
+import { reportCodeBlocks } from './report-code-blocks.ts'
 import { reportRemoteImages } from './report-remote-images.ts'
 import { reportUnusedOptions } from './report-unused-options.ts'
 import { createHeadmatter } from './slidev/headmatter.ts'
@@ -71,6 +72,7 @@ export function createDeck(
       ...reportRemoteImages(deck.article).filter(({ url }) => remoteImages.every(other => other.url !== url)),
     )
   reportDrawings(slides, publicBlocks, report)
+  reportCodeBlocks(fullText)
   reportUnusedOptions(fullText)
 
   return {

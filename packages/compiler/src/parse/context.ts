@@ -13,6 +13,8 @@ import { hidesChunksByDefault } from './privacy/private-code-chunks.ts'
 /** What all bodies of an article add to, and the files that they can read. */
 interface SharedState extends Pick<Article, 'report' | 'formulas' | 'hiddenMacros' | 'nearMisses' | 'citations'> {
   findText: TextLookup
+  /** Whether a Markdown file has text that a copy of it would publish. */
+  hasPrivateText: (source: string, file: string) => boolean
 }
 
 export interface ReadContext extends SharedState {
@@ -63,6 +65,7 @@ export function createSharedState(file: string): SharedState {
     nearMisses: [],
     citations: undefined,
     findText: () => undefined,
+    hasPrivateText: () => true,
   }
 }
 

@@ -10,6 +10,7 @@ import { createCitations } from './citations/citations.ts'
 import { createReadContext } from './context.ts'
 import { extractEmbeddedImages, restoreEmbeddedImages } from './embedded-images.ts'
 import { splitFrontMatter } from './frontmatter/frontmatter.ts'
+import { hasPrivateText } from './has-private-text.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { normalizeSource } from './normalize-source.ts'
 import { readBody } from './read-body.ts'
@@ -63,7 +64,14 @@ export function readArticle(
 
   const citations = createCitations(meta, findText, report)
   const configuredIds = new Set(Object.keys(config).map(key => key.split('/')[0]!))
-  const context: ReadContext = { ...base, findText, citations, configuredIds, isDeckset: isDecksetFile(source) }
+  const context: ReadContext = {
+    ...base,
+    findText,
+    hasPrivateText,
+    citations,
+    configuredIds,
+    isDeckset: isDecksetFile(source),
+  }
   const { text, tree } = reportInlineLimits(source, file, () => readBody(body, context))
 
   const article: Article = {

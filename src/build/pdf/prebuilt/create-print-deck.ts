@@ -21,8 +21,8 @@ const RE_VUE_SYNTAX =
   /<(?:[A-Z]|v-|script|style|template)|<[\w-]+(?:\s+[^\s"'=>]+(?:="[^"]*"|='[^']*')?)*?\s(?:v-(?!pre\b)|[@#])/
 
 /** Most articles have no code, and Shiki is slow to load. */
-const highlightLazily: typeof highlightCode = async (code, language) =>
-  (await import('../../../renderer/highlight-code.ts')).highlightCode(code, language)
+const highlightLazily: typeof highlightCode = async (...args) =>
+  (await import('../../../renderer/highlight-code.ts')).highlightCode(...args)
 
 async function readDrawings(markup: string, folder: string, language?: string): Promise<PrintDeck['drawings']> {
   const files = findDrawingFiles(markup, folder, language)

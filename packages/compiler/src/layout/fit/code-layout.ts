@@ -1,6 +1,8 @@
+import type { Code } from 'mdast'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
+import { countGutterColumns } from '../../text/code/line-marks.ts'
 import { codeSizes, code as codeType, columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeRows, getCodeHeight, getCodeLineLength } from '../../text/measure/heights.ts'
 import { sum } from '../layouts/measure.ts'
@@ -33,14 +35,15 @@ export interface CodeLayout {
 }
 
 /** Keeps the code on one slide, or splits it if the font would otherwise be too small. */
-export function planCodeLayout(text: CodeLines, lead: Lead, availableHeight: number): CodeLayout {
-  const size = findCodeFontSize(text.lines, availableHeight - lead.height, false)
+export function planCodeLayout(code: Code, text: CodeLines, lead: Lead, availableHeight: number): CodeLayout {
+  const size = findCodeFontSize(text.lines, availableHeight - lead.height, countGutterColumns(code))
   const cost = size === undefined ? Infinity : PART_COST + getFontSizeCost(size)
   const whole: CodeLayout = { text, isTruncated: false, lead, parts: [[0, text.lines.length]], cost }
   if (cost === PART_COST) return whole
-  const lines = truncateLongLines(text.lines)
-  const maxRows = getMaxRows(lines, true)
-  const sizes = CODE_COSTS.sizes.map(([size, price]) => ({ size, price, rows: countWrappedRows(lines, size, true) }))
+  const gutter = countGutterColumns(code, true)
+  const lines = truncateLongLines(text.lines, gutter)
+  const maxRows = getMaxRows(lines, gutter)
+  const sizes = CODE_COSTS.sizes.map(([size, price]) => ({ size, price, rows: countWrappedRows(lines, size, gutter) }))
   const first = lines.findIndex(line => line.trim() !== '')
   const getPartCost = (from: number, to: number): number => {
     const left = availableHeight - (from <= first ? lead.height : 0)
@@ -60,8 +63,8 @@ export function splitsInsideBlock({ text: { lines }, parts }: CodeLayout): boole
 }
 
 /** Whether the lines fit at the smallest font size with tight spacing. */
-export function fitsDensely(lines: string[], availableHeight: number): boolean {
-  const rows = countWrappedRows(lines, codeType.small, false)
+export function fitsDensely(lines: string[], availableHeight: number, gutter: number): boolean {
+  const rows = countWrappedRows(lines, codeType.small, gutter)
   const height = sum(rows) * codeType.small * DENSE_LINE_HEIGHT
   return rows.every(count => count <= MAX_ROWS) && height + 2 * padding.code.y <= availableHeight
 }
@@ -74,19 +77,19 @@ export function getFontSizeCost(size: number): number {
 export function findCodeFontSize(
   lines: string[],
   availableHeight: number,
-  numbered: boolean,
+  gutter: number,
   largest = Infinity,
 ): number | undefined {
-  const maxRows = getMaxRows(lines, numbered)
+  const maxRows = getMaxRows(lines, gutter)
   return codeSizes.find(
-    size => size <= largest && fitsAtSize(countWrappedRows(lines, size, numbered), maxRows, size, availableHeight),
+    size => size <= largest && fitsAtSize(countWrappedRows(lines, size, gutter), maxRows, size, availableHeight),
   )
 }
 
 /** A larger font must not wrap a line that fits at the default size. A one-line comment may take one extra row. */
-function getMaxRows(lines: string[], numbered: boolean): number[] {
+function getMaxRows(lines: string[], gutter: number): number[] {
   const isComment = (at: number) => isCommentLine(lines[at] ?? '')
-  return countWrappedRows(lines, codeType.size, numbered).map((count, i) =>
+  return countWrappedRows(lines, codeType.size, gutter).map((count, i) =>
     count > 1 ? MAX_ROWS : isComment(i) && !isComment(i - 1) && !isComment(i + 1) ? 2 : 1,
   )
 }
@@ -98,8 +101,8 @@ function fitsAtSize(rows: number[], maxRows: number[], size: number, availableHe
 }
 
 /** Counts the rows that each line wraps to at full slide width. */
-function countWrappedRows(lines: string[], size: number, numbered: boolean): number[] {
-  const perLine = getCodeLineLength(CODE_WIDTH, size, numbered)
+function countWrappedRows(lines: string[], size: number, gutter: number): number[] {
+  const perLine = getCodeLineLength(CODE_WIDTH, size, gutter)
   return lines.map(line => countCodeRows(line, perLine))
 }
 
@@ -108,8 +111,8 @@ export function getWrappedCodeHeight(rows: number[], size: number): number {
 }
 
 /** Truncates lines that take too many rows at any size, adding an ellipsis. */
-function truncateLongLines(lines: string[]): string[] {
-  const perLine = getCodeLineLength(CODE_WIDTH, codeType.small, true)
+function truncateLongLines(lines: string[], gutter: number): string[] {
+  const perLine = getCodeLineLength(CODE_WIDTH, codeType.small, gutter)
   const isLong = (line: string) => countCodeRows(line, perLine) > MAX_ROWS
   return lines.map(line => (isLong(line) ? `${[...line].slice(0, perLine * (MAX_ROWS - 2)).join('')}…` : line))
 }

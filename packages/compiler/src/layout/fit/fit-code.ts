@@ -7,7 +7,7 @@ import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getLineOffsetOfBody, sortByOrder } from '../../model/slide.ts'
-import { getCodeFileName } from '../../text/code/file-name.ts'
+import { countGutterColumns, replaceCodeLines, sliceCodeLines } from '../../text/code/line-marks.ts'
 import { code as codeType, padding } from '../../text/measure/geometry.ts'
 import { countCodeRows, getCodeLineLength } from '../../text/measure/heights.ts'
 import { measureFileBar, RE_BLANK_RUN } from '../layouts/code.ts'
@@ -35,12 +35,23 @@ const MAX_PART_FONT_SIZE = 20
 export function fitCode(slide: Slide, context: FitContext): Slide[] {
   const code = slide.body.find((block): block is Code => block.type === 'code')
   if (!code) return [slide]
-  if (code.value.search(RE_BLANK_RUN) >= 0) {
-    const dense = { ...code, value: code.value.replaceAll(RE_BLANK_RUN, '\n\n').trim() }
+  // Numbered lines all stay, because the text refers to their numbers.
+  if (code.value.search(RE_BLANK_RUN) >= 0 && code.data?.startLine === undefined) {
+    const dense = collapseBlankRuns(code)
     return fitCode({ ...slide, body: slide.body.map(block => (block === code ? dense : block)) }, context)
   }
-  const codeFile = getCodeFileName(code)
+  const codeFile = code.data?.title
   return fitCodeBlock(codeFile ? { ...slide, props: { ...slide.props, codeFile } } : slide, code, context)
+}
+
+function collapseBlankRuns(code: Code): Code {
+  const lines = code.value.replaceAll(RE_BLANK_RUN, '\n\n').trim().split('\n')
+  const written = getCodeLines(code).lines
+  const filled = written.flatMap((line, index) => (line.trim() === '' ? [] : index))
+
+  let next = 0
+  const sourceIndexes = lines.map(line => (line.trim() === '' ? -1 : filled[next++]!))
+  return replaceCodeLines(code, lines, sourceIndexes)
 }
 
 /** The panel reaches beyond the body, so the code's padding takes none of its height. */
@@ -65,10 +76,10 @@ function fitCodeBlock(slide: Slide, code: Code, context: FitContext): Slide[] {
   const leads = canMoveLead
     ? [lead, { shown: [], moved: [...excludeExcerpts(lead.shown), ...lead.moved], height: 0 }]
     : [lead]
-  const texts = [getCodeLines(code), shortenComments(getCodeLines(code).lines, code.lang ?? '')]
+  const texts = [getCodeLines(code), shortenComments(code)]
   const layouts = texts.flatMap((text, isShort) =>
     leads.map((lead, canMoveLead): CodeLayout => {
-      const layout = planCodeLayout(text, lead, availableHeight)
+      const layout = planCodeLayout(code, text, lead, availableHeight)
       return { ...layout, cost: layout.cost + isShort * CODE_COSTS.comments + canMoveLead * CODE_COSTS.lead }
     }),
   )
@@ -86,9 +97,10 @@ export function hasPartDirective({ source }: Slide, { slideDirectives = [] }: Fi
 /** Keeps code on one slide, with tight spacing if necessary. Uses the first of `leads` that leaves enough room. */
 function fitWhole(slide: Slide, code: Code, leads: Lead[], availableHeight: number): Slide | undefined {
   const { lines } = getCodeLines(code)
-  const lead = leads.find(({ height }) => fitsDensely(lines, availableHeight - height))
+  const gutter = countGutterColumns(code)
+  const lead = leads.find(({ height }) => fitsDensely(lines, availableHeight - height, gutter))
   if (!lead) return undefined
-  const size = findCodeFontSize(lines, availableHeight - lead.height, false)
+  const size = findCodeFontSize(lines, availableHeight - lead.height, gutter)
   const props = size ? slide.props : { ...slide.props, denseCode: true }
   const notes = sortByOrder([...slide.notes, ...lead.moved])
   return setCodeFontSize({ ...slide, body: [...lead.shown, code], notes, props }, size ?? codeType.small)
@@ -121,7 +133,7 @@ function fitTerminalTable(
   availableHeight: number,
   { report }: FitContext,
 ): Slide[] | undefined {
-  const widest = getCodeLineLength(CODE_WIDTH, codeType.small, false)
+  const widest = getCodeLineLength(CODE_WIDTH, codeType.small, countGutterColumns(code))
   const lines = code.value.split('\n')
   if (lines.every(line => countCodeRows(line, widest) === 1)) return undefined
   const cut = lines.map(line =>
@@ -148,14 +160,14 @@ function fitTerminalTable(
   }
   const { parts } = splitCode(cut, getPartCost)
   return parts.map(([from, to], i) => {
-    const part: Code = { ...short, value: cut.slice(from, to).join('\n') }
+    const part = sliceCodeLines(short, cut.slice(from, to), from)
     return setCodeFontSize(
       {
         ...slide,
         source: parts.length > 1 ? getPartSource(slide, code, i, [from, to - 1]) : slide.source,
         body: [
           ...(i === 0 ? lead.shown : []),
-          { ...part, data: { ...short.data, part: { first: from + 1, last: to } } },
+          { ...part, data: { ...part.data, part: { first: from + 1, last: to } } },
         ],
         notes: i === 0 ? notes : [],
       },
@@ -191,30 +203,30 @@ function buildCodeSlides(
     return [
       setCodeFontSize(
         { ...slide, body: [...lead.shown, code] },
-        findCodeFontSize(lines, availableHeight - lead.height, false)!,
+        findCodeFontSize(lines, availableHeight - lead.height, countGutterColumns(code))!,
       ),
     ]
   const isNumbered = parts.length > 1 && !isShort
   return parts.map(([from, to], i): Slide => {
     const shown = lines.slice(from, to)
+    const part = replaceCodeLines(code, shown, sourceIndexes.slice(from, to))
     const [first, last] = [sourceIndexes[from]!, to < lines.length ? sourceIndexes[to]! - 1 : all.length - 1]
     const titleOverride = i > 0 ? getTitleOverride(slide, getCodePartTitle(lines, from, to)) : {}
+    const startLine = part.data?.startLine ?? (isNumbered ? first + 1 : undefined)
+    const gutter = countGutterColumns(part, startLine !== undefined)
     const findSize = (availableHeight: number) =>
-      findCodeFontSize(shown, availableHeight, isNumbered, parts.length > 1 ? MAX_PART_FONT_SIZE : undefined)
+      findCodeFontSize(shown, availableHeight, gutter, parts.length > 1 ? MAX_PART_FONT_SIZE : undefined)
     const usual = findSize(availableHeight - (i === 0 ? lead.height : 0)) ?? codeType.small
     // A title that wraps leaves less height.
     const below = i > 0 ? findSize(getCodeHeight({ ...slide, ...titleOverride }, code)) : usual
     const isTitled = below !== undefined && getFontSizeCost(below) - getFontSizeCost(usual) <= CODE_COSTS.lead
-    const place = { startLine: isNumbered ? first + 1 : undefined, part: { first: first + 1, last: last + 1 } }
+    const place = { startLine, part: { first: first + 1, last: last + 1 } }
     return setCodeFontSize(
       {
         ...slide,
         ...(isTitled ? titleOverride : {}),
         source: parts.length > 1 ? getPartSource(original, code, i, [first, last]) : slide.source,
-        body: [
-          ...(i === 0 ? lead.shown : []),
-          { ...code, value: shown.join('\n'), data: { ...code.data, ...place, excerpt } },
-        ],
+        body: [...(i === 0 ? lead.shown : []), { ...part, data: { ...part.data, ...place, excerpt } }],
         notes: i === 0 ? slide.notes : [],
       },
       isTitled ? below : usual,

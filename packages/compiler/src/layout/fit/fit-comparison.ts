@@ -5,13 +5,7 @@ import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { isParagraph, sortByOrder } from '../../model/slide.ts'
 import { code, columns, comparison } from '../../text/measure/geometry.ts'
-import {
-  countCodeRows,
-  getCodeLineLength,
-  getFontSize,
-  hasCrowdedTable,
-  measureBlocks,
-} from '../../text/measure/heights.ts'
+import { fitsWithoutWrapping, getFontSize, hasCrowdedTable, measureBlocks } from '../../text/measure/heights.ts'
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { measureCaption } from '../layouts/measure.ts'
 import { condense } from '../selection/shorten-text.ts'
@@ -75,9 +69,7 @@ export function fitsBeside(slide: Slide, canWrapCode = false): boolean {
   const lead = measureCaption(slide.body.filter(isParagraph))
   const height = getAvailableHeight({ ...slide, isPart: true }) - lead
   const isWhole = (node: RootContent) =>
-    canWrapCode ||
-    node.type !== 'code' ||
-    node.value.split('\n').every(line => countCodeRows(line, getCodeLineLength(columns.half, code.small, false)) === 1)
+    canWrapCode || node.type !== 'code' || fitsWithoutWrapping(node, columns.half, code.small)
   return (
     lead <= height / 2 &&
     slide.slots.every(

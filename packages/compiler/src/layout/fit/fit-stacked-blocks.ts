@@ -6,13 +6,7 @@ import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
 import { createParagraph, sortByOrder, splitSlide } from '../../model/slide.ts'
 import { body, code, columns, gaps, MIN_DRAWING_SCALE } from '../../text/measure/geometry.ts'
-import {
-  countCodeRows,
-  getCodeLineLength,
-  getFontSize,
-  hasCrowdedTable,
-  measureBlocks,
-} from '../../text/measure/heights.ts'
+import { fitsWithoutWrapping, getFontSize, hasCrowdedTable, measureBlocks } from '../../text/measure/heights.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
 import { condense, explainsFormula, isAuthorsChoice } from '../selection/shorten-text.ts'
 import { reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
@@ -28,10 +22,8 @@ const sizes: readonly SizeName[] = ['huge', 'large', 'medium', 'normal', 'small'
 
 /** Whether a stack has only code, none of which wraps at the largest size. */
 function isShortCode(slide: Slide): boolean {
-  const length = getCodeLineLength(columns.full, getFontSize(code, 'huge'), false)
-  return slide.body.every(
-    block => block.type === 'code' && block.value.split('\n').every(line => countCodeRows(line, length) === 1),
-  )
+  const size = getFontSize(code, 'huge')
+  return slide.body.every(block => block.type === 'code' && fitsWithoutWrapping(block, columns.full, size))
 }
 
 /** Stacks blocks at the largest size at which all fit. Returns undefined if they don't. */

@@ -1,7 +1,7 @@
 import type { Code } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { createText } from '../../model/nodes.ts'
-import { getCodeFileName } from '../../text/code/file-name.ts'
+import { countGutterColumns } from '../../text/code/line-marks.ts'
 import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
 import { code as codeType, columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeColumns, countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
@@ -11,7 +11,7 @@ import { findSideTitleSize, getFigureHeight, measureClosing } from './measure.ts
 const FILE_BAR_HEIGHT = 38
 
 export function measureFileBar(code: Code): number {
-  return getCodeFileName(code) ? FILE_BAR_HEIGHT : 0
+  return code.data?.title ? FILE_BAR_HEIGHT : 0
 }
 
 /** Matches a run of blank lines too long for a slide. */
@@ -23,10 +23,11 @@ function findWholeCode({ figure }: SlideContent): Code | undefined {
 }
 
 /** Finds the largest size at which the code fits without wrapping a line. */
-function findSize({ value }: Code, sizes: number[], width: number, height: number, leading = codeType.lineHeight) {
-  const lines = value.split('\n')
+function findSize(code: Code, sizes: number[], width: number, height: number, leading = codeType.lineHeight) {
+  const lines = code.value.split('\n')
+  const gutter = countGutterColumns(code)
   const tall = sizes.filter(size => lines.length * size * leading <= height)
-  return tall.find(size => lines.every(line => countCodeColumns(line) * size * 0.6 <= width))
+  return tall.find(size => lines.every(line => (gutter + countCodeColumns(line)) * size * 0.6 <= width))
 }
 
 const TERMINAL = { x: 28, y: 16, leading: 1.5 }
@@ -34,7 +35,7 @@ const TERMINAL = { x: 28, y: 16, leading: 1.5 }
 export function arrangeTerminal(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const code = findWholeCode(content)
   const isSession = code && ['console', 'shellsession'].includes(resolveCodeLanguage(code.lang ?? '') ?? '')
-  if (!code || !(space.isRequested || (isSession && !getCodeFileName(code)))) return undefined
+  if (!code || !(space.isRequested || (isSession && !code.data?.title))) return undefined
   const height = getFigureHeight(content, space) - 2 * TERMINAL.y
   const size = findSize(code, [28, 25, 22, 20, 18], columns.full - 2 * TERMINAL.x, height, TERMINAL.leading)
   return size ? { sizes: { code: size } } : undefined
@@ -59,7 +60,7 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
     getFigureHeight(content, space) - bar,
   )
   const title = fitsBelow && !space.isRequested ? undefined : findSideTitleSize(content, space, TALL.title, [38, 32])
-  const codeFile = getCodeFileName(code)
+  const codeFile = code.data?.title
   return title ? { sizes: { title, code: size }, props: codeFile ? { codeFile } : {} } : undefined
 }
 
@@ -71,7 +72,7 @@ export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arran
   if (!space.isVerbatim || figures.length !== 2 || !figures.every(block => block.type === 'code')) return undefined
 
   const width = (columns.full - PAIR.gap) / 2
-  const titles = figures.flatMap(code => getCodeFileName(code) ?? [])
+  const titles = figures.flatMap(code => code.data?.title ?? [])
   if (titles.some(title => countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1))
     return undefined
 

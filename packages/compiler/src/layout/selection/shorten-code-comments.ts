@@ -1,3 +1,5 @@
+import type { Code } from 'mdast'
+import { listMarkedLines } from '../../text/code/line-marks.ts'
 import { splitSentences } from '../../text/prose/split-sentences.ts'
 
 /** Code lines, with each line's index in the original block. */
@@ -26,14 +28,18 @@ const RE_HASH_NOT_COMMENT = /^(?:sh|shell|bash|zsh|console|terminal|shell-?sessi
 
 /**
  * Shortens long comments to their first sentence plus "…". Keeps comments that are not prose or that introduce the
- * following lines with a colon.
+ * following lines with a colon, and those whose lines the author has marked or numbered.
  */
-export function shortenComments(lines: string[], language: string): CodeLines {
+export function shortenComments(code: Code): CodeLines {
+  const lines = code.value.split('\n')
+  const marked = new Set(code.data?.startLine === undefined ? listMarkedLines(code) : lines.keys())
+
   const shown: CodeLines = { lines: [], sourceIndexes: [] }
   for (let at = 0; at < lines.length;) {
-    const end = findCommentEnd(lines, at, language)
+    const end = findCommentEnd(lines, at, code.lang ?? '')
     const comment = lines.slice(at, end)
-    const short = comment.length >= LONG_COMMENT.minLines ? shortenComment(comment) : undefined
+    const canShorten = comment.length >= LONG_COMMENT.minLines && !comment.some((_, i) => marked.has(at + i))
+    const short = canShorten ? shortenComment(comment) : undefined
     const outputLines = short && comment.length - short.length >= LONG_COMMENT.minSavedLines ? short : comment
     shown.lines.push(...outputLines)
     shown.sourceIndexes.push(...outputLines.map((_, i) => at + i))

@@ -30,6 +30,7 @@ export function skipEmptyBlocks(blocks: RootContent[]): RootContent[] {
   const isEmpty = (block: RootContent) =>
     block.data?.missing ||
     isNavigation(block) ||
+    (block.type === 'code' && block.value.trim() === '') ||
     (isParagraph(block) && toPlainText(block) === '' && !isImageBlock(block))
   return blocks.every(isEmpty) ? blocks : blocks.map(block => (isEmpty(block) ? skipBlock(block) : block))
 }

@@ -13,11 +13,22 @@ import { hasOwnMarkers } from '../../model/list-markers.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { rewriteTree } from '../../model/tree.ts'
+import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
+import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { describeDrawing } from '../describe-drawing.ts'
+
+/** What a code block shows beside its text. */
+export interface CodeDecorations {
+  /** Each line starts with its sign in a diff. */
+  hasSigns?: boolean
+  startLine?: number
+  /** Indexes of lines. */
+  highlighted?: number[]
+}
 
 export interface HtmlRenderOptions {
   /** Returns a complete highlighted HTML element. Without it, code is plain. */
-  highlight?: (code: string, language: string) => string
+  highlight?: (code: string, language: string, decorations: CodeDecorations) => string
   /** Returns the SVG of a rendered diagram by name, or one for each state of a drawing. */
   drawing?: (name: string) => string | string[] | undefined
   /** Whether a diagram or a drawing has steps. The caller then shows it: see `ReadingPassage.figures`. */
@@ -88,6 +99,21 @@ function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementConten
   return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, className }, [])
 }
 
+function renderCode(node: Code, { highlight }: HtmlRenderOptions): ElementContent[] {
+  const { title, startLine, marks } = node.data ?? {}
+  const value = getSignedText(node)
+  if (value.trim() === '') return []
+
+  // A page has no clicks, so only a highlight that never changes is shown.
+  const highlighted = marks?.highlights.length === 1 ? marks.highlights[0] : undefined
+  const decorations = { hasSigns: hasDiffMarks(node), startLine, highlighted }
+  const block = highlight
+    ? createRawNode(highlight(value, resolveBlockLanguage(node), decorations))
+    : createElement('pre', {}, [createElement('code', {}, [{ type: 'text', value }])])
+
+  return title ? [createElement('p', { className: ['code-title'] }, [{ type: 'text', value: title }]), block] : [block]
+}
+
 /** Renders blocks as HTML. Text is escaped: the only markup is what the Markdown structure produces. */
 export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOptions): string {
   const handlers = {
@@ -99,12 +125,7 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
     paragraph: (state: State, node: Paragraph) =>
       node.data?.marker ? createRawNode(node.data.marker) : defaultHandlers.paragraph(state, node),
     image: (_: State, node: Image) => renderImage(node, options),
-    code: (_: State, { value, lang, data }: Code) =>
-      data?.drawn
-        ? undefined
-        : options.highlight
-          ? createRawNode(options.highlight(value, (lang ?? '').toLowerCase()))
-          : createElement('pre', {}, [createElement('code', {}, [{ type: 'text', value }])]),
+    code: (_: State, node: Code) => (node.data?.drawn ? undefined : renderCode(node, options)),
     list(state: State, node: List) {
       const list = defaultHandlers.list(state, node)
       if (node.data?.isCaptions) list.properties.className = ['captions']

@@ -25,7 +25,10 @@ import { getItemMarker, hasOwnMarkers, separateNestedList } from '../../model/li
 import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
+import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
+import { formatLineSteps } from '../../text/code/line-ranges.ts'
+import { DIFF_FLAG } from '../../text/code/line-start.ts'
+import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { escapeHtml } from '../../text/escape-html.ts'
 import { describeDrawing } from '../describe-drawing.ts'
 import { escapeText } from './escape.ts'
@@ -232,7 +235,7 @@ const RE_TRIGGER = /<Tweet\b|<BlueSky\b|^```mermaid|\{monaco/m
 function createCodeHandler(target: TextTarget): Handle {
   return (node: Code) => {
     // eslint-disable-next-line no-control-regex
-    const value = node.value.replace(/[\u0000-\u0008\v\f\u000E-\u001F\u007F]/g, '')
+    const value = getSignedText(node).replace(/[\u0000-\u0008\v\f\u000E-\u001F\u007F]/g, '')
     if (node.data?.drawn)
       return `<details><summary>Mermaid</summary><pre><code>${escapeHtml(value)}</code></pre></details>`
     if (target === 'notes' || RE_TRIGGER.test(value) || hasOpenComment(value))
@@ -250,22 +253,25 @@ function hasOpenComment(code: string): boolean {
 /** A diagram that wasn't rendered is shown as text. Slidev would otherwise render it in the browser or on a server. */
 const DIAGRAM_LANGUAGES = new Set(['mermaid', 'mmd'])
 
-/** Line highlighting after the language: `{3}`, `{1,4-6}`, or per click, `{1|4-6}`. */
-const RE_HIGHLIGHTED_LINES = /\{(\d[\d,|\- ]*(?:\|all)?)\}/
+/** Slidev reads a language up to its first symbol, and then no options. */
+const PLAIN_NAMES = new Map([
+  ['c++', 'cpp'],
+  ['c#', 'csharp'],
+  ['f#', 'fsharp'],
+])
 
+/** Writes `ts {10|12-14}{lines:true,startLine:9} podium-diff`. */
 function formatFenceInfo(node: Code): string {
   // Shiki's other name for plain text, which setup/shiki.ts styles as a cell's output.
   if (node.meta === 'output' && node.lang === 'text') return 'txt'
-  const language = resolveCodeLanguage(`${node.lang ?? ''} ${node.meta ?? ''}`) ?? 'text'
-  const known = DIAGRAM_LANGUAGES.has(language) ? 'text' : language
-  const highlighted = node.data?.excerpt
-    ? undefined
-    : RE_HIGHLIGHTED_LINES.exec(`${node.lang ?? ''} ${node.meta ?? ''}`)?.[1]
-  return node.data?.startLine
-    ? `${known} {*}{lines:true,startLine:${node.data.startLine}}`
-    : highlighted
-      ? `${known} {${highlighted}}`
-      : known
+  const language = resolveBlockLanguage(node)
+  const name = DIAGRAM_LANGUAGES.has(language) ? 'text' : (PLAIN_NAMES.get(language) ?? language)
+
+  const { startLine, marks } = node.data ?? {}
+  const steps = marks?.highlights.length ? formatLineSteps(marks.highlights, startLine) : ''
+  const lines = startLine === undefined ? steps : `${steps || '{*}'}{lines:true,startLine:${startLine}}`
+
+  return [name, lines, hasDiffMarks(node) ? DIFF_FLAG : ''].filter(Boolean).join(' ')
 }
 
 /** Markdown tables can't merge cells. Inside HTML, Markdown is parsed only between blank lines. */

@@ -2,8 +2,16 @@ import type { NodeOption } from '../../model/mdast.ts'
 
 /** `js`, `{.js` or `{r`, unless it is the name of an option. */
 const RE_LANGUAGE = /^(?:\{\s*\.?(?!(?:all|none|hide)\s*[|}])[a-z])?[^\s,:={}[\]"']*(?=[\s,:{}[]|$)/i
-/** knitr's `{r setup}`. */
-const RE_CHUNK_LABEL = /^(\{[a-z]\w*)[ ,]+[\w.-]+(?=\s*[,}])/i
+const SHORTHANDS: [pattern: RegExp, replacement: string][] = [
+  // knitr's `{r setup}`.
+  [/^(\{[a-z]\w*)[ ,]+([\w.-]+)(?=\s*[,}])/i, '$1 label=$2'],
+  // HackMD's `js=` and `js=9`.
+  [/^(\w+)=(\d*)$/, '$1 line-numbers=$2'],
+  // Rehype Pretty Code's first number.
+  [/\bshowLineNumbers\{(\d+)\}/, 'showLineNumbers=$1'],
+  // Expressive Code's label for marked lines, which becomes an option of its own.
+  [/(?<!\S)(\w+=)?\{\s*("[^"]*"|'[^']*')\s*:(?=[\d\s,-]*\})/g, '$2 $1{'],
+]
 
 const QUOTED = String.raw`"[^"]*"|'[^']*'`
 const VALUE = [
@@ -27,6 +35,9 @@ const RE_OPTION = new RegExp(
 /** reveal.js's highlights, after an optional first line number: `[9: 1-2|3]`. */
 const RE_REVEAL_LINES = /^(?:\s*(\d+):)?([\d\s,|-]*)$/
 
+/** Each range is applied to every line, so their number is limited. */
+const MAX_OPTIONS_LENGTH = 1000
+
 function unquote(value: string): string {
   return /^(["']).*\1$/.test(value) ? value.slice(1, -1) : value
 }
@@ -42,7 +53,9 @@ function parseBrackets(text: string): NodeOption[] {
 }
 
 /** Parses options without a language: `{2|4} title="a.js" wrap`. Ranges in braces are named `highlight`. */
-function parseOptions(text: string): NodeOption[] {
+export function parseOptions(text: string): NodeOption[] {
+  if (text.length > MAX_OPTIONS_LENGTH) return [{ name: `${text.trim().slice(0, 40)}…`, value: '' }]
+
   return [...text.matchAll(RE_OPTION)].flatMap(({ groups = {} }) => {
     const { lines, bracketed, pattern, name = '', value = '' } = groups
     if (lines !== undefined) return lines.trim() ? { name: 'highlight', value: lines } : []
@@ -55,7 +68,8 @@ function parseOptions(text: string): NodeOption[] {
 
 /** Parses all that follows the language in a fence's info string, in the syntax of any tool. */
 export function parseFenceOptions(info: string): NodeOption[] {
-  return parseOptions(info.trim().replace(RE_CHUNK_LABEL, '$1').replace(RE_LANGUAGE, ''))
+  const regular = SHORTHANDS.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), info.trim())
+  return parseOptions(regular.replace(RE_LANGUAGE, ''))
 }
 
 /** Parses the option lines of an executable chunk: `#| code-line-numbers: true`. */

@@ -1,10 +1,16 @@
 import type { List, ListItem } from 'mdast'
 import type { Fence } from '../scanner/visit-fences.ts'
 import type { BlockContext, Dialect } from './dialect.ts'
+import { getFileLanguage } from '../includes/parse-include.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
-import { formatCaptionedImage, formatContainerOpening, formatTable } from './shared/format-markdown.ts'
+import {
+  formatCaptionedImage,
+  formatContainerOpening,
+  formatFenceOptions,
+  formatTable,
+} from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
 
 /** Detects MyST directives, as used by Jupyter Book and Sphinx: ```` ```{note} ````. */
@@ -67,16 +73,19 @@ function rewriteDirective(lines: string[], { at, indent, marker, info, end }: Fe
   const argument = raw.trim()
   const options = extractOptions(lines, at + 1)
   if (CODE.has(name)) {
-    const content = lines.slice(at + 1 + options.size, end)
+    const body = lines.slice(at + 1 + options.size, end)
+    // Line numbers don't count the blank line below the options.
+    const countsLines = [...options.keys()].some(option => option.includes('line'))
+    const content = countsLines && body[0]?.trim() === '' ? body.slice(1) : body
     // Pad after the closing fence, so that the code has no extra blank lines.
     const fence = isColons ? '```' : marker
     lines.splice(
       at,
       end - at + 1,
-      `${indent}${fence}${name === 'mermaid' ? name : argument}`,
+      `${indent}${fence}${formatFenceInfo(name, argument, options)}`,
       ...content,
       `${indent}${fence}`,
-      ...Array.from<string>({ length: options.size }).fill(''),
+      ...Array.from<string>({ length: end - at - 1 - content.length }).fill(''),
     )
     return true
   }
@@ -108,6 +117,15 @@ function rewriteDirective(lines: string[], { at, indent, marker, info, end }: Fe
     lines[end] = `${indent}:::`
   }
   return false
+}
+
+/** Writes a code directive's argument and options as those of a fence. */
+function formatFenceInfo(name: string, argument: string, options: Map<string, string>): string {
+  const isFile = name === 'literalinclude'
+  const language =
+    options.get('language') ?? (isFile ? getFileLanguage(argument) : name === 'mermaid' ? name : argument)
+  const entries = [...(isFile ? [['file', argument] as const] : []), ...options].filter(([key]) => key !== 'language')
+  return entries.length > 0 ? `${language || 'text'} ${formatFenceOptions(entries)}` : language
 }
 
 /** Reads a directive's option lines and blanks them. */

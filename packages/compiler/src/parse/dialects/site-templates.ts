@@ -6,7 +6,7 @@ import type { TemplateTag } from './shared/template-tags.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { parseInclude } from '../includes/parse-include.ts'
 import { collectFootnote, collectInclude, omitTag } from './shared/collected-content.ts'
-import { formatBoldTitle, formatPaneStart } from './shared/format-markdown.ts'
+import { formatBoldTitle, formatFenceOptions, formatPaneStart } from './shared/format-markdown.ts'
 import { findLineStart, getLinePrefix, isAloneOnLine } from './shared/lines.ts'
 import {
   getTabNames,
@@ -195,10 +195,18 @@ function getVerbatimDelimiters({ name, args, isAlone }: TemplateTag, inner: stri
         args.named.get('language') ??
         args.positional.find(value => /^[a-z][\w+#-]*$/i.test(value)) ??
         '')
+  const options = name === 'highlight' ? formatHighlightOptions(args, language) : ''
   return {
-    opens: `${fence}${language}${/^[ \t]*\n/.test(inner) ? '' : '\n'}`,
+    opens: `${fence}${language}${options && ` ${options}`}${/^[ \t]*\n/.test(inner) ? '' : '\n'}`,
     closes: `${/\n[ \t]*$/.test(inner) ? '' : '\n'}${fence}`,
   }
+}
+
+/** Hugo has its options in one string, and Jekyll as arguments. */
+function formatHighlightOptions({ named, positional }: TemplateTag['args'], language: string): string {
+  const words = positional.filter(value => value !== language).map(value => value.replaceAll(/[`\n]/g, ' '))
+  const pairs = [...named].filter(([, value]) => value !== language)
+  return [...words, formatFenceOptions(pairs)].join(' ').trim()
 }
 
 function getVideoLink(name: string, { named, positional }: TemplateTag['args']): string | undefined {

@@ -27,6 +27,8 @@ const RE_INCLUDE = new RegExp(
     // MDX, knitr, Slidev, Docsify, and embeds in the syntax of images.
     String.raw`(?:\bimport \w{1,99} from|\bchild\s?[=:]|^src:)${PATH}`,
     String.raw`\]\([^)\n]{1,300} ["']:include|!\[[^[\]\n]{0,300}\]\([^)\n]{1,300}`,
+    // An empty fence or chunk that names a file.
+    String.raw`(?:(?:\x60{3}|~~~).{0,300}?\b(?:file|include)\s?=|#\|\s?file:).{1,300}(?=\n[\s>]{0,99}(?:\x60{3}|~~~|#\|))`,
     // Custom slides, and the files of a scene's ConfigMap.
     String.raw`(?:slide:.{0,99}?\bfile |--from-(?:env-)?file)${PATH}`,
   ].join('|'),

@@ -8,6 +8,8 @@ export interface Include {
   part?: string
   /** The code language, if specified. */
   lang?: string
+  /** Fence options for the code. */
+  options?: string
   /** The original syntax, for warnings. */
   tag: string
   /** 0-based. */
@@ -27,7 +29,7 @@ const INCLUDE_SYNTAXES = [
   // mdBook
   `\\{\\{#(?:include|rustdoc_include|playground|playpen)\\s+${PATH}(?::(?<part>[\\w:-]*))?[^}]*\\}\\}`,
   // VitePress and Slidev
-  `<<<\\s*["']?${PATH}["']?(?:#(?<part>[\\w-]+))?(?:\\s*\\{[^}]*\\})*(?:\\s*(?<lang>[a-zA-Z][\\w+#-]*))?.*`,
+  `<<<\\s*["']?${PATH}["']?(?:#(?<part>[\\w-]+))?(?<options>(?:\\s*\\{[^}]*\\})*(?:\\s*(?<lang>[a-zA-Z][\\w+#-]*))?.*)`,
   `<!--\\s*@include:\\s*${PATH}(?:#[\\w-]+)?(?:\\{(?<part>[\\d,]+)\\})?\\s*-->`,
   // VuePress
   `@\\[code(?:\\{(?<part>[\\d:-]+)\\})?(?:\\s+(?<lang>[\\w-]+))?\\]\\(${PATH}\\)`,
@@ -48,10 +50,22 @@ const INCLUDE_SYNTAXES = [
 /** Parses a line as an include in any supported syntax. */
 export function parseInclude(source: string, line: number): Include | undefined {
   const tag = source.trim()
-  const { address, part, lang } = INCLUDE_SYNTAXES.map(form => form.exec(tag)?.groups).find(Boolean) ?? {}
+  const { address, part, lang, options } = INCLUDE_SYNTAXES.map(form => form.exec(tag)?.groups).find(Boolean) ?? {}
   return address === undefined
     ? undefined
-    : { address, part: part?.replace(/^(\d+)[-,](\d*)$/, '$1:$2'), lang, tag, line }
+    : { address, part: part?.replace(/^(\d+)[-,](\d*)$/, '$1:$2'), lang, options, tag, line }
+}
+
+export const RE_MARKDOWN: RegExp = /\.(?:md|mdx|markdown|mkd|qmd|rmd)$/i
+
+export function describeUnreadable(address: string): string {
+  return `can't read ${address} in the article's folder or site. Check the path`
+}
+
+export function describeMissingPart(address: string, part: string): string {
+  return /^[\d:]*$/.test(part)
+    ? `${address} has no such lines. Check their numbers`
+    : `${address} has no such region. Start it with a comment that says "#region ${part}"`
 }
 
 export function getFileLanguage(address: string): string {

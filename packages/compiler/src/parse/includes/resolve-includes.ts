@@ -3,20 +3,32 @@ import type { IncludeOrigin } from '../../model/mdast.ts'
 import type { BodyContext } from '../context.ts'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { Include, RegionLine } from './parse-include.ts'
+import { createOptionReader } from '../../model/node-options.ts'
 import { createText, getEndLine, getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
 import { rewriteTree } from '../../model/tree.ts'
+import { replaceCodeLines } from '../../text/code/line-marks.ts'
+import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
+import { parseOptions } from '../code/parse-fence-options.ts'
+import { readCodeMarks } from '../code/read-code-marks.ts'
 import { toArticleLine } from '../context.ts'
 import { splitFrontMatter } from '../frontmatter/frontmatter.ts'
 import { normalizeSource } from '../normalize-source.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
 import { balanceRangeMarkers } from '../privacy/range-markers.ts'
 import { reportTag } from '../report-problems.ts'
-import { extractRegion, getFileLanguage, parseInclude } from './parse-include.ts'
+import {
+  describeMissingPart,
+  describeUnreadable,
+  extractRegion,
+  getFileLanguage,
+  parseInclude,
+  RE_MARKDOWN,
+} from './parse-include.ts'
+import { readFenceFile } from './read-fence-file.ts'
 
 const RE_PLACEHOLDER = new RegExp(`${INCLUDE_START}(\\d+)${INCLUDE_END}`, 'g')
 const RE_BLOCK_PLACEHOLDER = new RegExp(`^<!--${INCLUDE_START}(\\d+)${INCLUDE_END}-->$`)
-export const RE_MARKDOWN: RegExp = /\.(?:md|mdx|markdown|mkd|qmd|rmd)$/i
 /** Include syntax inside code blocks, and the languages in which it may be a literal example. */
 const RE_IN_CODE = /^(?:\{\{#|;?-+8<|\{[!*])/
 const RE_EXAMPLE_LANGUAGE = /^(?:$|te?xt|plain|md|markdown|html)/i
@@ -37,6 +49,7 @@ export function resolveIncludes(blocks: RootContent[], body: BodyContext): RootC
 
 function resolveNode(node: Nodes, context: IncludeContext): Nodes[] | undefined {
   if (node.type === 'code' && /\{\{#|-8<-|\{[!*]/.test(node.value)) return includeInCode(node, context)
+  if (node.type === 'code' && node.data?.options) return [includeInFence(node, context)]
   if (node.type === 'text' && node.value.includes(INCLUDE_START)) return [includeInText(node, context)]
 
   const index = node.type === 'html' ? RE_BLOCK_PLACEHOLDER.exec(node.value.trim())?.[1] : undefined
@@ -59,8 +72,7 @@ function includeBlocks(inclusion: Include, { position }: Nodes, context: Include
     const range = { first: toFileLine(first), last: toFileLine(last) }
     return markIncluded(setPosition([node], position)[0]!, [{ ...inclusion, range }])
   }
-  if (!isMarkdown)
-    return [place({ type: 'code', lang: lang ?? getFileLanguage(address), value: content }, 1, lines.length)]
+  if (!isMarkdown) return [place(createCode(inclusion, content), 1, lines.length)]
 
   const included = splitFrontMatter(markdown, context.file)
   const { tree } = context.readBody(included.body, {
@@ -72,6 +84,33 @@ function includeBlocks(inclusion: Include, { position }: Nodes, context: Include
   return tree.children.map(block => place(block, getStartLine(block, included), getEndLine(block, included)))
 }
 
+/** VitePress has the language among the options: `{1,2 c#:line-numbers}`. */
+function createCode({ address, lang, options = '' }: Include, value: string): Code {
+  const written = parseOptions(
+    options.replace(/\{([\d,-]+) (?=[a-z])/i, '{$1} ').replaceAll(':line-numbers', ' line-numbers'),
+  )
+  const language = written.find(({ name, value }) => name === lang || (!value && getLanguageDisplayName(name)))
+  const others = written.filter(option => option !== language)
+
+  const code: Code = { type: 'code', lang: lang ?? language?.name ?? getFileLanguage(address), value }
+  return readCodeMarks(others.length > 0 ? withData(code, { options: others }) : code)
+}
+
+/** A problem is reported later, if the block turns out to be public. */
+function includeInFence(node: Code, context: IncludeContext): Code {
+  const options = createOptionReader(node)
+  const file = readFenceFile(node, options, context)
+  if (!file) return node
+  if ('problem' in file) return withData({ ...node, value: '' }, { problem: file.problem, options: undefined })
+
+  const { address, lines } = file
+  const lang = node.lang?.includes('=') && !node.lang.startsWith('{') ? getFileLanguage(address) : node.lang
+  const code = withData({ ...node, lang, value: joinLines(lines) }, { options: options.listUnused() })
+
+  const range = { first: lines[0]!.line + 1, last: lines.at(-1)!.line + 1 }
+  return markIncluded(readCodeMarks(code), [{ address, line: (node.position?.start.line ?? 1) - 1, range }])
+}
+
 function includeInText({ value }: Text, context: IncludeContext): Text {
   const used: Include[] = []
 
@@ -81,7 +120,7 @@ function includeInText({ value }: Text, context: IncludeContext): Text {
 
     const content = loadText(inclusion, context).trim()
     if (content.length <= MAX_INLINE && !content.includes('\n')) return content
-    reportMissing(inclusion, context)
+    reportMissing(inclusion, describeUnreadable(inclusion.address), context)
     return ''
   })
   return markIncluded(createText(text), used)
@@ -100,9 +139,10 @@ function includeInCode(node: Code, context: IncludeContext): Code[] {
   const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')
   if (isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? '')) return []
 
-  const value = lines.map(({ line, found }) => found || line).join('\n')
+  const texts = lines.map(({ line, found }) => (found || line).split('\n'))
+  const sourceIndexes = texts.flatMap((text, index) => text.map(() => index))
   const used = lines.flatMap(({ found, inclusion }) => (found && inclusion) || [])
-  return [markIncluded({ ...node, value }, used)]
+  return [markIncluded(replaceCodeLines(node, texts.flat(), sourceIndexes), used)]
 }
 
 /** Loads the requested part of a file, without the lines that are private in the whole file. */
@@ -111,7 +151,8 @@ function loadLines(inclusion: Include, context: IncludeContext): RegionLine[] | 
   const source = context.depth < MAX_INCLUDE_DEPTH ? context.findText(address) : undefined
   const lines = source === undefined ? undefined : extractRegion(source, part)
   if (source === undefined || lines === undefined) {
-    reportMissing(inclusion, context)
+    const problem = source === undefined ? describeUnreadable(address) : describeMissingPart(address, part ?? '')
+    reportMissing(inclusion, problem, context)
     return undefined
   }
 
@@ -129,11 +170,9 @@ function loadText(inclusion: Include, context: IncludeContext): string {
   return joinLines(loadLines(inclusion, context) ?? [])
 }
 
-function reportMissing(inclusion: Include, context: BodyContext): void {
+function reportMissing(inclusion: Include, problem: string, context: BodyContext): void {
   context.collected.hasMissingInclude = true
-
-  const problem = `is left out: can't read ${inclusion.address} in the article's folder or site. Check the path`
-  reportTag(inclusion, problem, 'include-not-found', context)
+  reportTag(inclusion, `is left out: ${problem}`, 'include-not-found', context)
 }
 
 /** Reads each file once, however many of its parts a body includes. */

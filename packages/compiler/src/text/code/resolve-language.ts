@@ -1,3 +1,4 @@
+import type { Code } from 'mdast'
 import { bundledLanguagesInfo } from 'shiki/langs'
 
 /** All language IDs and aliases that Shiki can highlight. */
@@ -116,6 +117,10 @@ export function resolveCodeLanguage(info: string): string | undefined {
   return (
     [name, bare, bare.replaceAll('_', '-'), unversioned, extension, first].map(resolveAlias).find(Boolean) ?? 'text'
   )
+}
+
+export function resolveBlockLanguage({ lang, meta }: Code): string {
+  return resolveCodeLanguage(`${lang ?? ''} ${meta ?? ''}`) ?? 'text'
 }
 
 function resolveAlias(name: string): string | undefined {

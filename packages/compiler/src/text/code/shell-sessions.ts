@@ -30,7 +30,9 @@ function startsWithPrompt(code: Code): boolean {
 function continuesSession(session: Code, next: Code): boolean {
   const isOutput = isPlain(next) && getLanguageDisplayName(next.lang ?? '') === undefined
   const lines = [session, next].reduce((sum, { value }) => sum + value.split('\n').length, 0)
-  return !next.data?.follows && startsWithPrompt(session) && (startsWithPrompt(next) || isOutput) && lines <= MAX_LINES
+  const isSeparate =
+    next.data?.follows || [session, next].some(({ data }) => data?.marks ?? data?.startLine ?? data?.title)
+  return !isSeparate && startsWithPrompt(session) && (startsWithPrompt(next) || isOutput) && lines <= MAX_LINES
 }
 
 function joinCodeBlocks(a: Code, b: Code): Code {

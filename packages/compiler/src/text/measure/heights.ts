@@ -1,10 +1,11 @@
-import type { List, ListItem, Nodes, PhrasingContent, RootContent, Table } from 'mdast'
+import type { Code, List, ListItem, Nodes, PhrasingContent, RootContent, Table } from 'mdast'
 import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
 import { isParent } from '../../model/tree.ts'
-import { findCodeLabel } from '../code/file-name.ts'
-import { getHangingIndent } from '../code/hanging-indent.ts'
+import { findCodeLabel } from '../code/code-label.ts'
+import { countGutterColumns } from '../code/line-marks.ts'
+import { getHangingIndent } from '../code/line-start.ts'
 import { countDisplayLines } from './display-text.ts'
 import {
   code as codeType,
@@ -121,13 +122,15 @@ export function measureListItem(item: ListItem, width: number, type: TypeScale, 
   }, 0)
 }
 
-/** Width in px of a four-digit line number and the space after it. */
-const LINE_NUMBER_WIDTH = 52
+/** Returns how many characters of code fit in a width at a font size, beside the columns of a gutter. */
+export function getCodeLineLength(width: number, size: number, gutter: number): number {
+  return Math.floor((width - 2 * padding.code.x) / (size * 0.6)) - gutter
+}
 
-/** Returns how many characters of code fit in a width at a font size, allowing for line numbers. */
-export function getCodeLineLength(width: number, size: number, numbered: boolean): number {
-  const numbers = numbered ? LINE_NUMBER_WIDTH : 0
-  return Math.floor((width - 2 * padding.code.x - numbers) / (size * 0.6))
+/** Whether no line of a code block wraps. */
+export function fitsWithoutWrapping(code: Code, width: number, size: number): boolean {
+  const columns = getCodeLineLength(width, size, countGutterColumns(code))
+  return code.value.split('\n').every(line => countCodeRows(line, columns) === 1)
 }
 
 /** Counts the rows of a code line that wraps at spaces, after slashes, and inside words longer than a row. */
@@ -287,7 +290,7 @@ function measureBlock(block: RootContent, width: number, type: TypeScale, size: 
     case 'math':
       return block.data.height * getFontSize(type, size)
     case 'code': {
-      const columns = getCodeLineLength(width, getFontSize(codeType, size), false)
+      const columns = getCodeLineLength(width, getFontSize(codeType, size), countGutterColumns(block))
       return getCodeHeight(
         block.value.split('\n').reduce((sum, line) => sum + countCodeRows(line, columns), 0),
         getFontSize(codeType, size),

@@ -1,15 +1,16 @@
 /** Converts blocks that contain HTML to Markdown nodes. */
 import type { Element, Text } from 'hast'
 import type { State } from 'hast-util-to-mdast'
-import type { FootnoteReference, List, Nodes, Paragraph, PhrasingContent, Root, RootContent } from 'mdast'
+import type { Code, FootnoteReference, List, Nodes, Paragraph, PhrasingContent, Root, RootContent } from 'mdast'
 import { raw } from 'hast-util-raw'
 import { defaultSchema, sanitize } from 'hast-util-sanitize'
 import { defaultHandlers, toMdast } from 'hast-util-to-mdast'
 import { toHast } from 'mdast-util-to-hast'
 import { formatOrdinal } from '../../model/list-markers.ts'
 import { createText, isPhrasing, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
-import { FOOTNOTE_END, FOOTNOTE_START } from '../../model/sentinel-characters.ts'
-import { isParent, rewriteTree } from '../../model/tree.ts'
+import { CODE_INDEX, FOOTNOTE_END, FOOTNOTE_START } from '../../model/sentinel-characters.ts'
+import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
+import { getSignedText } from '../../text/code/line-marks.ts'
 import { ALLOWED_ELEMENTS } from '../../text/html-elements.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
 import { convertColouredText, markColouredText } from './text-colours.ts'
@@ -27,8 +28,9 @@ const schema = {
 /** Round-trips blocks through sanitized HTML. Only what Markdown can express survives. */
 export function toBlocks(blocks: RootContent[]): RootContent[] {
   if (blocks.length === 0) return []
+  const codeBlocks = findNodes(blocks, 'code')
   const hast = toHast(
-    { type: 'root', children: blocks },
+    { type: 'root', children: numberCodeBlocks(blocks) },
     { allowDangerousHtml: true, handlers: { footnoteReference: encodeFootnoteReference } },
   )
   const safe = sanitize(markColouredText(raw(hast)), schema)
@@ -50,9 +52,23 @@ export function toBlocks(blocks: RootContent[]): RootContent[] {
       rp: () => undefined,
     },
   }) as Root
-  return rewriteTree(mdast, { exit: fixContentModel }).children.map(node =>
+  const restored = rewriteTree(mdast, { enter: node => restoreCodeBlock(node, codeBlocks) })
+  return rewriteTree(restored, { exit: fixContentModel }).children.map(node =>
     isPhrasing(node) ? ({ type: 'paragraph', children: [node] } as Paragraph) : node,
   )
+}
+
+/** HTML keeps only the language of a fence, so that stands in for its options and marks. */
+function numberCodeBlocks(blocks: RootContent[]): RootContent[] {
+  let count = 0
+  return rewriteTree(blocks, {
+    enter: node => (node.type === 'code' ? { ...node, lang: `${CODE_INDEX}${count++}` } : undefined),
+  })
+}
+
+function restoreCodeBlock(node: Nodes, originals: Code[]): Code | undefined {
+  if (node.type !== 'code' || !node.lang?.startsWith(CODE_INDEX)) return undefined
+  return { ...originals[Number(node.lang.slice(CODE_INDEX.length))], type: 'code', value: node.value }
 }
 
 /** Underlines and highlights are emphasis nodes that keep their element. */
@@ -166,6 +182,6 @@ function fixContentModel(node: Nodes): Nodes | Nodes[] | undefined {
 
 function toPhrasing(node: Nodes): PhrasingContent[] {
   if (isPhrasing(node)) return [node]
-  if (node.type === 'code') return [{ type: 'inlineCode', value: node.value }]
+  if (node.type === 'code') return [{ type: 'inlineCode', value: getSignedText(node) }]
   return isParent(node) ? [...node.children.flatMap(toPhrasing), createText(' ')] : []
 }

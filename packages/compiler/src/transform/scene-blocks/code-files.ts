@@ -20,6 +20,15 @@ export function readCodeTitle({ meta }: Code): string | undefined {
   return quoted ?? bare
 }
 
+/** A diff stands for its new version. */
+export function readCodeFile({ value, data }: Code): string {
+  const removed = new Set(data?.marks?.removed)
+  return value
+    .split('\n')
+    .filter((_, index) => !removed.has(index))
+    .join('\n')
+}
+
 export function describePrivateFile(name: string): string {
   return `the scene would publish "${name}", which is private. Use slide: text for it`
 }

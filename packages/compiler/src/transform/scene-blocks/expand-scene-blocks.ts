@@ -8,7 +8,7 @@ import { ArticleError } from '../../model/diagnostics.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
 import { findNodes, hasNode } from '../../model/tree.ts'
 import { addDirectives, hasEndBetween } from '../directives/add-directives.ts'
-import { describePrivateFile, listFileArguments, readCodeTitle } from './code-files.ts'
+import { describePrivateFile, listFileArguments, readCodeFile, readCodeTitle } from './code-files.ts'
 import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-block.ts'
 
 /** A block without such a command is ordinary code, as it was in earlier releases. */
@@ -82,7 +82,7 @@ export function expandSceneBlocks(article: Article): Article {
     if (isSceneBlock(block) && RE_COMMAND.test(block.value) && !isOffSlides()) return expandBlock(block)
     for (const code of findNodes(block, 'code')) {
       const title = readCodeTitle(code)
-      if (title) titledCode.set(title, { text: code.value, isPrivate: block.data?.private === true })
+      if (title) titledCode.set(title, { text: readCodeFile(code), isPrivate: block.data?.private === true })
       if (isSceneBlock(code) && !block.data?.private && !isOffSlides()) {
         const reason = code === block ? 'has no kubectl command' : 'is inside a list or a quote'
         article.report.notify(getStartLine(code, article), `scene: shown as code: the block ${reason}`, 'scene-as-code')

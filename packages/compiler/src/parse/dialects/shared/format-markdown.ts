@@ -1,4 +1,5 @@
 /** Writes the standard Markdown that dialect rules convert to. */
+import { OPEN_COMMENT_PATTERN } from '../../../model/html-comments.ts'
 import { PANE_START } from '../../../model/sentinel-characters.ts'
 import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 
@@ -42,4 +43,16 @@ export function formatCaptionedImage(url: string, alt = '', caption = ''): strin
 export function formatTable(rows: string[][]): string[] {
   const delimiters = `|${' --- |'.repeat(rows[0]?.length ?? 1)}`
   return rows.map(cells => `| ${cells.join(' | ')} |`).toSpliced(1, 0, delimiters)
+}
+
+const RE_COMMENT = new RegExp(OPEN_COMMENT_PATTERN, 'g')
+
+/** Formats `name="value"` pairs for a fence's info string. It has no backticks, and a comment there would be text. */
+export function formatFenceOptions(options: (readonly [name: string, value: string])[]): string {
+  return options
+    .map(([name, written]) => {
+      const value = collapseWhitespace(written.replace(RE_COMMENT, '').replaceAll('`', ''))
+      return value.includes('"') ? `${name}='${value}'` : `${name}="${value}"`
+    })
+    .join(' ')
 }

@@ -50,6 +50,7 @@ function hashEntry(source: string, entry: CacheEntry): string {
  * @param variant identifies `render`
  * @param sources Mermaid sources
  * @param render gets a page that `preparePage` has prepared, and returns JSON
+ * @param inputs what else a source's drawing depends on, as JSON
  * @returns the result for each source
  * @throws Error if the browser doesn't start
  */
@@ -57,14 +58,16 @@ export async function renderWithCache<T>(
   variant: string,
   sources: readonly string[],
   render: (page: Page, source: string) => Promise<T>,
+  inputs?: ReadonlyMap<string, unknown>,
 ): Promise<Map<string, RenderResult<T>>> {
-  const getKey = (source: string) => `${FOLDER}/${variant}-${hashContent(source)}.json`
+  const describe = (source: string) => source + JSON.stringify(inputs?.get(source) ?? '')
+  const getKey = (source: string) => `${FOLDER}/${variant}-${hashContent(describe(source))}.json`
 
   function loadResult(source: string): boolean {
     const key = getKey(source)
     const known = results.get(key)
     if (known && isRepeatable(known)) return true
-    const entry = readCache<CacheEntry>(key, stored => hashEntry(source, stored))
+    const entry = readCache<CacheEntry>(key, stored => hashEntry(describe(source), stored))
     if (!entry) return false
     touchCache(key)
     results.set(key, entry.result)
@@ -82,7 +85,8 @@ export async function renderWithCache<T>(
         (error: Error): RenderResult<T> => ({ error: error.message }),
       )
       results.set(getKey(source), result)
-      if (isRepeatable(result)) writeCache(getKey(source), hashEntry(source, { browser, result }), { browser, result })
+      if (isRepeatable(result))
+        writeCache(getKey(source), hashEntry(describe(source), { browser, result }), { browser, result })
       setStatus(`${index + 1} of ${missing.length}`)
     }
     pruneCache(FOLDER)

@@ -1,4 +1,5 @@
 import type { DiagramWarning } from './find-omissions.ts'
+import type { DiagramIcons } from './pack-icons.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { convertStateDiagram } from './convert-state-diagram.ts'
@@ -55,13 +56,13 @@ export function checkReleasedStates(text: string): DiagramWarning[] {
 }
 
 /** Our renderer draws only the syntax that it recognises, unless a comment directive asks for it. */
-export function chooseRenderer(text: string): RendererChoice {
+export function chooseRenderer(text: string, icons?: DiagramIcons): RendererChoice {
   const { source, isOutline, keepsReleasedRenderer } = splitDiagramContext(text)
   const { body } = splitTitle(source)
   const plain = keepsReleasedRenderer ? source : maskStyles(body)
 
   const reserved = findReservedId(source)
-  if (reserved.length > 0) return { renderer: 'mermaid', warnings: [...reserved, ...findOmissions(source)] }
+  if (reserved.length > 0) return { renderer: 'mermaid', warnings: [...reserved, ...findOmissions(text, icons)] }
   const hasTables = /^\s*(?:class|er|requirement)Diagram\b/m.test(source)
   const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(plain, isOutline))
   if (line === undefined) {
@@ -73,5 +74,5 @@ export function chooseRenderer(text: string): RendererChoice {
     const message = "this line may be drawn in a simplified form. Remove the %% directives to use Mermaid's own drawing"
     return { renderer: 'podium', warnings: [{ line, message }] }
   }
-  return { renderer: 'mermaid', warnings: [...findSplitSection(source), ...findOmissions(source)] }
+  return { renderer: 'mermaid', warnings: [...findSplitSection(source), ...findOmissions(text, icons)] }
 }

@@ -1,4 +1,7 @@
+import type { DiagramIcons } from './pack-icons.ts'
+import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'
+import { getPackageName, listPackIcons } from './pack-icons.ts'
 import { RE_TYPE_WITH_ICONS } from './remove-icons.ts'
 
 /** What a drawing will lack, with a zero-based source line. */
@@ -11,9 +14,8 @@ export interface DiagramWarning {
 export const RELEASED_RENDERER_FIX =
   'An article with "slide: this, hide" keeps its old diagrams. Use "slide: hide start" and "slide: hide end" instead'
 
-/** In a label, a mindmap node, a shape, and an architecture diagram. Mermaid's built-in icons have no prefix. */
-const RE_ICON =
-  /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+|(?<=\bicon:\s*["'])[\w-]+:[\w-]+|(?<=^\s*(?:service|group) [\w-]+\()[\w-]+:[\w-]+/
+/** Icons that are CSS classes: in a label, and in a mindmap node. */
+const RE_FONT_ICON = /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+/
 const RE_IMAGE = /<img\b|@\{[^}]*\bimg:\s*["'](?!data:)/i
 
 const RE_SECTION = /^\s*section\s+(\S.*)/
@@ -49,14 +51,43 @@ export function findSplitSection(source: string): DiagramWarning[] {
   return []
 }
 
-/** Warns about the first image and the first icon. Both would have to be loaded from elsewhere. */
-export function findOmissions(source: string): DiagramWarning[] {
+/** Says why an icon is left out. */
+function explainMissingIcon(name: string, installed?: DiagramIcons, keepsReleasedRenderer?: boolean): string {
+  const pack = getPackageName(name)
+  if (keepsReleasedRenderer) return RELEASED_RENDERER_FIX
+  if (!installed) return `Only the podium command draws it, from ${pack}`
+  if (pack in installed.versions) return `${pack} ${installed.versions[pack]} has no such icon. Check its name`
+  return `Install its pack with "npm install ${pack}", or use a word or an emoji instead`
+}
+
+/** Warns about the first missing icon of each pack. */
+function findMissingIcons(text: string, installed?: DiagramIcons): DiagramWarning[] {
+  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const missing = listPackIcons(source).filter(({ name }) => !installed?.icons[name])
+  const reasons = missing.map(({ name }) => explainMissingIcon(name, installed, keepsReleasedRenderer))
+
+  return [...new Set(reasons)].map(reason => {
+    const { name, line } = missing[reasons.indexOf(reason)]!
+    return { line, message: `the icon "${name}" is left out. ${reason}` }
+  })
+}
+
+/**
+ * Warns about images and icons, which would have to be loaded from elsewhere.
+ * @param text Mermaid source, with the compiler's context
+ * @param installed undefined in the web editor
+ */
+export function findOmissions(text: string, installed?: DiagramIcons): DiagramWarning[] {
+  const { source } = splitDiagramContext(text)
   const lines = source.split('\n').map(line => (/^\s*%%/.test(line) ? '' : line))
   const imageLine = lines.findIndex(line => RE_IMAGE.test(line))
-  const iconLine = RE_TYPE_WITH_ICONS.test(getDiagramType(source)) ? lines.findIndex(line => RE_ICON.test(line)) : -1
-  const icon = RE_ICON.exec(lines[iconLine] ?? '')?.[0]
+  const iconLine = RE_TYPE_WITH_ICONS.test(getDiagramType(source))
+    ? lines.findIndex(line => RE_FONT_ICON.test(line))
+    : -1
+  const icon = RE_FONT_ICON.exec(lines[iconLine] ?? '')?.[0]
   return [
     { line: imageLine, message: 'images in diagram labels are left out. Put the image next to the diagram' },
     { line: iconLine, message: `icons such as "${icon}" are left out of diagrams. Use a word or an emoji instead` },
+    ...findMissingIcons(text, installed),
   ].filter(({ line }) => line >= 0)
 }

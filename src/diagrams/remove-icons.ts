@@ -1,4 +1,5 @@
 import { getDiagramType } from '#unfold/mermaid'
+import { REGISTERED_PREFIX } from './pack-icons.ts'
 
 /** Other types, such as sequence diagrams and pie charts, show `fa:fa-user` as text. */
 export const RE_TYPE_WITH_ICONS =
@@ -15,7 +16,7 @@ const RE_LABELLED_NODE = /(?<![\p{L}\p{N}_])[\p{L}\p{N}_]+(?=[[({>]|@\{[^{}]*\bl
 const RE_PROPERTY = /\b(\w+): *(?:"([^"]*)"|'([^'\n]*)'|([^\s,"'][^,\n]*))/g
 /** Mermaid has these icons, and draws a question mark for any other. */
 const RE_SERVICE_ICON =
-  /^([ \t]*(?:service|group) [\w-]+)\((?!(?:cloud|database|disk|internet|server|blank)\))([\w:-]+)\)/gm
+  /^([ \t]*(?:service|group)[ \t]+[\w-]+)[ \t]*\((?!(?:cloud|database|disk|internet|server|blank)\))([\w:-]+)\)/gm
 const RE_MINDMAP_ICON = /^[ \t]*::icon\(.*\)/gm
 
 /** `fa:fa-paper-plane` → `paper plane` */
@@ -39,7 +40,7 @@ function readProperties(body: string): Record<string, string> {
 }
 
 /** Turns `a@{ icon: "fa:user", label: "Sender" }` into `a["Sender"]`. */
-function replaceIconShapes(source: string): string {
+function replaceIconShapes(source: string, kept: string[]): string {
   const labelled = new Set(source.match(RE_LABELLED_NODE))
   let result = ''
   let position = 0
@@ -50,7 +51,9 @@ function replaceIconShapes(source: string): string {
     if (!icon) continue
 
     const text = label || (labelled.has(id!) ? '' : getIconName(icon))
-    const box = id + (text ? `["${text.replaceAll('"', '#quot;')}"]` : brackets) + className
+    const box = kept.includes(icon)
+      ? node.replace(/\bicon: *["']/, `$&${REGISTERED_PREFIX}`)
+      : id + (text ? `["${text.replaceAll('"', '#quot;')}"]` : brackets) + className
     const before = result + source.slice(position, match.index)
 
     // Clicks refer to line numbers, so blank lines make up for those that were joined.
@@ -63,17 +66,19 @@ function replaceIconShapes(source: string): string {
 }
 
 /** A service's tile can show text instead of an icon. */
-function replaceServiceIcon(_: string, start: string, icon: string): string {
+function replaceServiceIcon(start: string, icon: string, kept: string[]): string {
+  if (kept.includes(icon)) return `${start}(${REGISTERED_PREFIX}${icon})`
   return start.trimStart().startsWith('service') ? `${start} "${getIconName(icon)}"` : start
 }
 
-/** Podium has no icon packs. A node keeps its label, or gets the name of its icon if it has none. */
-export function removeIcons(source: string): string {
+/** A node keeps its label, or gets the name of its icon if it has none. The `kept` icons get their registered names. */
+export function removeIcons(source: string, kept: string[] = []): string {
   const type = getDiagramType(source)
   if (!RE_TYPE_WITH_ICONS.test(type)) return source
-  if (type === 'architecture') return source.replace(RE_SERVICE_ICON, replaceServiceIcon)
+  if (type === 'architecture')
+    return source.replace(RE_SERVICE_ICON, (_, start: string, icon: string) => replaceServiceIcon(start, icon, kept))
 
   const isFlowchart = type === 'flowchart' || type === 'graph'
-  const text = isFlowchart ? replaceIconShapes(source) : source.replace(RE_MINDMAP_ICON, '')
+  const text = isFlowchart ? replaceIconShapes(source, kept) : source.replace(RE_MINDMAP_ICON, '')
   return text.split('\n').map(removeLabelIcons).join('\n')
 }

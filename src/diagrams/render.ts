@@ -1,5 +1,7 @@
 import type { Page } from 'playwright-core'
+import type { DirectionCause } from './find-ignored-direction.ts'
 import type { DiagramLayout, Label, LayoutNode } from './layout-types.ts'
+import type { DiagramIcons } from './pack-icons.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType, hasFixedDirection } from '#unfold/mermaid'
@@ -7,8 +9,10 @@ import { addUnfoldAnimation } from './add-animation.ts'
 import { checkSize } from './check-size.ts'
 import { chooseRenderer, hasDirectives, hasFocusBlock } from './choose-renderer.ts'
 import { convertStateDiagram, resizeForkBars } from './convert-state-diagram.ts'
+import { drawC4 } from './draw-c4.ts'
 import { drawFlowchart } from './draw-flowchart.ts'
 import { escapeLabels } from './escape-labels.ts'
+import { explainIgnoredDirection, findIgnoredDirection } from './find-ignored-direction.ts'
 import { isNarrow, shrinkToColumn, wasNarrowOnStage } from './keep-released-width.ts'
 import { LAYOUT_FONT_SIZE, layOutFlowchart } from './layout.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
@@ -17,11 +21,12 @@ import { drawStagedSequence } from './sequence/draw.ts'
 import { isSequence, parseSequence } from './sequence/parse.ts'
 import { isKnownClass } from './shapes.ts'
 import { simplifySource } from './simplify-source.ts'
-import { fitGraphs, fitIntoRows } from './stage/fit-graphs.ts'
+import { fitGraphs, fitOversized } from './stage/fit-graphs.ts'
+import { findTurnedGroups } from './stage/list-links.ts'
 import { drawOnStage, readSeries } from './stage/render.ts'
 import { applyStyles, canApplyStyles } from './styles/apply-styles.ts'
 import { renameDefinedClasses } from './styles/syntax.ts'
-import { addClasses, isMermaidDrawing, MIN_FONT_SIZE } from './svg-utils.ts'
+import { addClasses, DIAGRAM_BOX, isMermaidDrawing, MIN_FONT_SIZE } from './svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, splitAtSeparators, wrapText } from './text-metrics.ts'
 import { addTitle, layOutTitle, splitTitle } from './title.ts'
 
@@ -72,21 +77,51 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @param page prepared by `preparePage`
  * @param text Mermaid source, with the compiler's context
  * @param hash identifies the result
+ * @param icons from the installed packs
  * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
-export async function renderDiagram(page: Page, text: string, hash: string): Promise<RenderedDiagram[]> {
+export async function renderDiagram(
+  page: Page,
+  text: string,
+  hash: string,
+  icons?: DiagramIcons,
+): Promise<RenderedDiagram[]> {
   const { source, keepsReleasedRenderer, series = [source] } = splitDiagramContext(text)
   await checkSize(page, source)
 
   // Icons take room, and the drawing's size decided what a release hid.
-  if (keepsReleasedRenderer) return drawDiagram(page, text, series, hash)
+  if (keepsReleasedRenderer) return checkDirections(page, text, await drawDiagram(page, text, series, hash))
+
+  const c4 = await drawC4(page, text, hash)
+  if (c4) return [c4]
 
   // Mermaid may be able to parse, and so measure, only the simplified source.
-  const simplified = await simplifySource(page, text)
+  const simplified = await simplifySource(page, text, icons)
   if (simplified !== text) await checkSize(page, splitDiagramContext(simplified).source)
 
   const simplifiedSeries = await Promise.all(series.map(member => simplifySource(page, member)))
-  return drawDiagram(page, simplified, simplifiedSeries, hash)
+  return checkDirections(page, simplified, await drawDiagram(page, simplified, simplifiedSeries, hash))
+}
+
+function findDirectionCause(text: string, drawing: RenderedDiagram): DirectionCause {
+  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  if (isMermaidDrawing(drawing)) return 'mermaid'
+  if (RE_OWN_LAYOUT.test(source)) return 'comments'
+  if (chooseRenderer(text).warnings.length > 0) return 'mermaid'
+  return keepsReleasedRenderer ? 'released' : 'size'
+}
+
+/** Adds a notice if a group doesn't have its `direction`. */
+async function checkDirections(page: Page, text: string, drawings: RenderedDiagram[]): Promise<RenderedDiagram[]> {
+  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const drawing = drawings[0]!
+  const drawn = isMermaidDrawing(drawing)
+    ? escapeLabels(source)
+    : normalizeChartSource(splitTitle(source).body, keepsReleasedRenderer)
+  const ignored = await findIgnoredDirection(page, drawn, drawing)
+  if (!ignored || drawing.notice) return drawings
+
+  return [{ ...drawing, notice: explainIgnoredDirection(ignored, findDirectionCause(text, drawing)) }]
 }
 
 async function drawDiagram(page: Page, text: string, series: string[], hash: string): Promise<RenderedDiagram[]> {
@@ -121,7 +156,10 @@ async function drawDiagram(page: Page, text: string, series: string[], hash: str
   )
   const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
   const canTurn = !hasFixedDirection(source)
-  const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
+  const read = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
+  const hasGroupDirection = read?.graph.nodes.some(node => node.direction)
+  // Releases left such a chart to Mermaid's layout.
+  const parsed = keepsReleasedRenderer && hasGroupDirection ? undefined : read
   const staged = parsed && (await drawOnStage(parsed, hash, graphs => fitGraphs(graphs, canTurn, maxHeight)))
 
   const drawAtReleasedWidth = async (): Promise<RenderedDiagram> => {
@@ -138,11 +176,33 @@ async function drawDiagram(page: Page, text: string, series: string[], hash: str
     // A state diagram needs a `direction` statement to be horizontal, and rows keep that direction.
     const isHorizontal = parsed?.graph.direction === 'LR' || parsed?.graph.direction === 'RL'
     const canWrap = !keepsReleasedRenderer && (canTurn || (isHorizontal && !RE_KEEP_DIRECTION.test(source)))
-    if (!parsed?.graph.direction || !canWrap || compact.minFontSize >= MIN_FONT_SIZE) return compact
-    return (await drawOnStage(parsed, hash, graphs => fitIntoRows(graphs, compact.minFontSize, maxHeight))) ?? compact
+    if (!parsed?.graph.direction) return compact
+
+    const drawLarger = (minFontSize: number, wraps: boolean): Promise<RenderedDiagram | undefined> =>
+      drawOnStage(parsed, hash, graphs => fitOversized(graphs, minFontSize, wraps, maxHeight))
+
+    // Any readable size is worth having the groups' directions.
+    const isIgnored = hasGroupDirection && (await findIgnoredDirection(page, chart, compact))
+    const sizeToBeat = isIgnored ? Math.min(compact.minFontSize, MIN_FONT_SIZE - 1) : compact.minFontSize
+    const turned = findTurnedGroups([parsed.graph]).size > 0 ? await drawLarger(sizeToBeat, false) : undefined
+    const best = turned ?? compact
+    if (!canWrap || best.minFontSize >= MIN_FONT_SIZE) return best
+
+    return (await drawLarger(best.minFontSize, true)) ?? best
   }
 
-  const drawing = isNearHiddenSlide ? await drawAtReleasedWidth() : (staged ?? (await drawOversized()))
+  /** Mermaid's layout is tighter, and often has the directions too. */
+  const keepLarger = async (drawing: RenderedDiagram): Promise<RenderedDiagram> => {
+    if (!hasGroupDirection || drawing.minFontSize >= DIAGRAM_BOX.type) return drawing
+
+    const compact = await drawCompact()
+    const isBetter = compact.minFontSize > drawing.minFontSize && !(await findIgnoredDirection(page, chart, compact))
+    return isBetter ? compact : drawing
+  }
+
+  const drawing = isNearHiddenSlide
+    ? await drawAtReleasedWidth()
+    : await (staged ? keepLarger(staged) : drawOversized())
   if (isMermaidDrawing(drawing)) return [drawing]
 
   return addUnfoldAnimation(page, chart, [addTitle(await applyStyles(page, source, drawing), heading)])

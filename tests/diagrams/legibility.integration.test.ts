@@ -11,6 +11,7 @@ import { checkReleasedStates } from '../../src/diagrams/choose-renderer.ts'
 import { convertStateDiagram } from '../../src/diagrams/convert-state-diagram.ts'
 import { isNarrow } from '../../src/diagrams/keep-released-width.ts'
 import { getThemeColours } from '../../src/diagrams/page/theme.ts'
+import { renderPortraitDiagram } from '../../src/diagrams/portrait/render.ts'
 import { preparePage } from '../../src/diagrams/prepare-page.ts'
 import { renderDiagram } from '../../src/diagrams/render.ts'
 import { overlaps } from '../../src/diagrams/stage/geometry.ts'
@@ -72,7 +73,7 @@ it('wraps a long state diagram that runs from left to right', async () => {
 
 it('keeps a long word in a diamond whole', async () => {
   const word = 'Donaudampfschifffahrtsgesellschaftskapitän'
-  const { svg } = await draw(`flowchart LR\nsubgraph Crew\ndirection TB\na{${word}} --> b\nend`)
+  const { svg } = await draw(`flowchart LR\nsubgraph Crew\ndirection TB\na{${word}} --> b\nend\n%% reverse a b`)
 
   expect(svg).toContain(`>${word}<`)
 })
@@ -255,4 +256,129 @@ it.each([
   ['keeps its old diagrams', withHiddenSlide(createPie([96, 2, 1, 1]))],
 ])('warns about a chart: %s', async (message, source) => {
   expect((await draw(source)).warning).toContain(message)
+})
+
+/** Names the direction from one node to another, if they are in line. */
+async function findDirection(from: string, to: string): Promise<string | undefined> {
+  const [[a], [b]] = (await Promise.all([from, to].map(id => listBoxes(`.node[data-node=${id}]`)))) as [[Box], [Box]]
+  if (Math.abs(a.y - b.y) < a.height / 2) return a.x < b.x ? 'LR' : 'RL'
+  if (Math.abs(a.x - b.x) < a.width / 2) return a.y < b.y ? 'TB' : 'BT'
+  return undefined
+}
+
+function createGroup(id: string, direction: string, body: string): string {
+  return `subgraph ${id}\ndirection ${direction}\n${body}\nend`
+}
+
+const TWO_ROWS = `flowchart TB\n${createGroup('one', 'LR', 'a --> b --> c')}\n${createGroup('two', 'LR', 'd --> e --> f')}`
+
+it.each([
+  [`${TWO_ROWS}\nx --> a --> d`, { 'a b': 'LR', 'd e': 'LR', 'a d': 'TB' }],
+  [`${TWO_ROWS}\nc -->|then| d`, { 'a b': 'LR', 'a d': 'TB', 'c f': 'TB' }],
+  [`flowchart TB\n${createGroup('one', 'RL', 'a --> b')}\nx --> a\nb --> x`, { 'a b': 'RL' }],
+  [`flowchart LR\n${createGroup('one', 'TD', 'a --> b')}\nx --> a`, { 'a b': 'TB', 'x a': 'LR' }],
+  [`flowchart RL\n${createGroup('one', 'BT', 'a --> b')}\nx --> b`, { 'a b': 'BT', 'x b': 'RL' }],
+  [
+    `flowchart TB\n${createGroup('outer', 'LR', `${createGroup('inner', 'TB', 'a --> b')}\nb --> c`)}\nx --> a`,
+    { 'a b': 'TB', 'b c': 'LR' },
+  ],
+  [`flowchart TB\n${createGroup('one', 'LR', 'a\nb\nc')}\none --> x --> y`, { 'a b': 'LR', 'b c': 'LR' }],
+  ['stateDiagram-v2\nstate On {\ndirection LR\na --> b\n}\nx --> a', { 's_a s_b': 'LR', 's_x s_a': 'TB' }],
+])('gives the groups of %j their directions', async (source, directions) => {
+  const { notice, minFontSize, svg } = await draw(source)
+
+  for (const [ids, direction] of Object.entries(directions))
+    expect(await findDirection(...(ids.split(' ') as [string, string])), ids).toBe(direction)
+  expect(notice).toBeUndefined()
+  expect(minFontSize).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
+  expect(svg).toContain('data-film')
+})
+
+it.each([
+  ['no readable layout', `flowchart LR\n${createGroup('one', 'TB', [...'abcdefgh'].join(' --> '))}\nx --> a`],
+  ['Mermaid lays out', `flowchart TB\n${createGroup('A title', 'LR', 'a --> b')}\nx["<b>Bold</b>"] --> a`],
+  ['Mermaid lays out', 'stateDiagram-v2\nstate On {\ndirection LR\na --> b\n}\nx --> a\nx: one\nx: two'],
+  ['Mermaid lays out', `flowchart TB\n${createGroup('one', 'LR', 'a["<b>Bold</b>"]\nb')}\none --> x`],
+  ['Mermaid lays out', 'stateDiagram-v2\nstate On {\ndirection LR\na --> b\n--\nc\n}\nx --> a\nx: one\nx: two'],
+  ['comments place', `flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\n%% rows a | b`],
+  ['keeps its old diagrams', withHiddenSlide(`flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\nx --> a`)],
+])('says why a direction has no effect: %s', async (reason, source) => {
+  expect((await draw(source)).notice).toEqual({ line: 2, message: expect.stringContaining(reason) })
+})
+
+it.each([
+  `flowchart TB\n${createGroup('one', 'LR', 'a --> b --> a')}\nx["<b>Bold</b>"] --> one`,
+  withHiddenSlide(`flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\nx --> one`),
+])('has no notice if Mermaid gives %j its direction', async source => {
+  const { notice, svg } = await draw(source)
+
+  expect(notice).toBeUndefined()
+  expect(svg).not.toContain('staged')
+})
+
+const POST_OFFICE = `C4Container
+title The post
+Person(sender, "Sender", "Writes and stamps letters")
+System_Boundary(post, "Post office") {
+  Container(counter, "Counter", "Staff", "Weighs each letter")
+  ContainerDb(bags, "Mail bags", "Canvas", "Hold the letters")
+}
+System_Ext(rail, "Railway", "Carries the bags")
+Rel(sender, counter, "Hands in letters and parcels at", "On foot")
+Rel(counter, bags, "Sorts letters into")
+Rel_Back(bags, rail, "Collects")`
+
+it.each([
+  ['a slide', async () => (await draw(POST_OFFICE)).svg],
+  ['a phone', async () => (await renderPortraitDiagram(page, POST_OFFICE, 'hash'))!.svg],
+])('keeps the labels of a C4 diagram off its boxes on %s', async (_, render) => {
+  await page.locator('main').evaluate((main, svg) => void (main.innerHTML = svg), await render())
+  const boxes = await listBoxes('.node .box')
+  const labels = await listBoxes('.edge text')
+  const words = (await page.locator('main text').allTextContents()).join(' ')
+
+  expect(boxes).toHaveLength(4)
+  for (const label of labels) expect(boxes.filter(box => overlaps(label, box))).toEqual([])
+  for (const [, text] of POST_OFFICE.matchAll(/"(.+?)"/g)) expect(words).toContain(text)
+  expect(words).toContain('The post')
+})
+
+it("keeps a C4 diagram's colours, numbers and arrowheads, and reports its offsets", async () => {
+  const styles = 'UpdateElementStyle(rail, $bgColor="orange")\nUpdateRelStyle(bags, rail, $offsetX="40")'
+  const { svg, notice } = await draw(`${POST_OFFICE.replace('C4Container', 'C4Dynamic')}\n${styles}`)
+  const [[head], [bags]] = (await Promise.all(['[data-to=rail] .head', '[data-node=bags]'].map(listBoxes))) as [
+    [Box],
+    [Box],
+  ]
+
+  expect((await listFills('[data-node=rail] .box'))[0]!.channels).toEqual([255, 165, 0])
+  expect(svg).toContain('>3: Collects<')
+  expect(overlaps(head, { ...bags, width: bags.width + 12, height: bags.height + 12 })).toBe(true)
+  expect(notice).toEqual({ line: 12, message: expect.stringContaining('offsets') })
+})
+
+const CROWDED_C4 =
+  'C4Context\nSystem(a, "Sender")\nSystem(b, "Receiver")\nRel(a, b, "Writes to")\nRel(b, a, "Replies to")'
+
+it.each([
+  ['covers other text', `%%{init: {"c4": {"diagramMarginY": 20}}}%%\n${CROWDED_C4}`],
+  ['keeps its old diagrams', withHiddenSlide(CROWDED_C4)],
+])('warns about the labels of a C4 diagram that Mermaid draws: %s', async (message, source) => {
+  expect((await draw(source)).warning).toContain(message)
+})
+
+it('leaves a C4 diagram with a boundary inside itself to Mermaid, which reports its errors', async () => {
+  const drawing = draw('C4Context\nBoundary(a, "A") {\nBoundary(a, "A") {\nSystem(b, "B")\n}\n}\nRel(b, c, "Calls")')
+  await expect(drawing).rejects.toThrow('unknown shape')
+})
+
+it("keeps a line off the name of an architecture diagram's service", async () => {
+  await draw('architecture-beta\nservice a(server)[Counter]\nservice b(disk)[Bags]\na:B --> T:b')
+  const [name] = await listBoxes('.architecture-service text')
+  const [line] = await listBoxes('path.edge')
+  const hasLineAt = (y: number): Promise<boolean> =>
+    page.evaluate(({ x, y }) => document.elementsFromPoint(x, y).some(part => part.matches('.edge')), { x: line!.x, y })
+
+  expect(await hasLineAt(name!.y)).toBe(false)
+  expect(await hasLineAt(name!.y + name!.height)).toBe(true)
 })

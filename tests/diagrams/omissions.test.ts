@@ -24,6 +24,21 @@ it.each([
   expect(chooseRenderer(source).warnings).toEqual([])
 })
 
+it('names each icon pack to install, and an icon that an installed pack lacks', () => {
+  const icons = ['logos:aws', 'logos:redis', 'mdi:cat', 'mdi:dgo', 'noto:frog']
+  const source = `architecture-beta\n${icons.map((icon, i) => `service s${i}(${icon})[S]`).join('\n')}`
+  const installed = {
+    versions: { '@iconify-json/mdi': '1.2.3' },
+    icons: { 'mdi:cat': { viewBox: '0 0 1 1', body: '' } },
+  }
+
+  expect(chooseRenderer(source, installed).warnings).toEqual([
+    { line: 1, message: expect.stringContaining('"npm install @iconify-json/logos"') },
+    { line: 4, message: expect.stringMatching(/"mdi:dgo".*@iconify-json\/mdi 1.2.3 has no such icon/) },
+    { line: 5, message: expect.stringContaining('"npm install @iconify-json/noto"') },
+  ])
+})
+
 it('warns about a Gantt section that resumes after another one', () => {
   const createGantt = (names: string[]) =>
     `gantt\n${names.map(name => `section ${name}\nTask :2020-03-01, 7d`).join('\n')}`

@@ -100,6 +100,43 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
   await fc.assert(property, { seed: 1, numRuns: sampleRuns(80) })
 })
 
+it('gives groups any direction, and keeps the arrows that cross their borders clear', async () => {
+  const anyDirection = fc.constantFrom('LR', 'RL', 'TB', 'BT')
+  const parents = { a: 'inner', b: 'inner', c: 'outer', d: 'other', e: 'other', f: 'other', g: undefined }
+  const anyNode = fc.constantFrom(...Object.keys(parents))
+  const anyArrows = fc.array(fc.tuple(anyNode, anyNode, fc.constantFrom('', 'asks')), { maxLength: 4 })
+  const anyDirections = fc.tuple(anyDirection, anyDirection, anyDirection, anyDirection)
+
+  const property = fc.asyncProperty(anyDirections, anyArrows, async ([direction, outer, inner, other], arrows) => {
+    const groups = [
+      createNode('outer', { isGroup: true, direction: outer }),
+      createNode('inner', { isGroup: true, direction: inner, parent: 'outer' }),
+      createNode('other', { isGroup: true, direction: other }),
+    ]
+    const nodes = Object.entries(parents).map(([id, parent]) => createNode(id, { parent }))
+    const chains = ['ab', 'bc', 'de', 'ef'].map(([from, to]) => createEdge(from!, to!))
+    const graph = createGraph(
+      direction,
+      [...groups, ...nodes],
+      [...chains, ...arrows.map(arrow => createEdge(...arrow))],
+    )
+    const placement = (await placeFlowcharts([graph], { direction, fontSize: 20, textWidth: 200 }))![0]!
+
+    const getBox = (id: string) => placement.nodes.find(node => node.id === id)!
+    expectReadable({ ...placement, width: 0 }, Infinity)
+    for (const node of placement.nodes.filter(({ parent }) => parent))
+      expect(overlaps(getBox(node.parent!), { ...node, width: -node.width, height: -node.height })).toBe(true)
+    for (const { points } of placement.edges.filter(({ from, to }) => getBox(from).parent !== getBox(to).parent))
+      expect(placement.edges.filter(({ text }) => text && crosses(points, text, 0))).toEqual([])
+
+    // An arrow that runs back may reverse the order, but not the axis.
+    const [axis, size] = inner.includes('L') ? (['x', 'width'] as const) : (['y', 'height'] as const)
+    expect(Math.abs(getBox('a')[axis] - getBox('b')[axis])).toBeGreaterThan(getBox('a')[size])
+  })
+
+  await fc.assert(property, { seed: 1, numRuns: sampleRuns(160) })
+})
+
 it('draws a grid only if no arrow crosses a cell', async () => {
   await fc.assert(
     fc.asyncProperty(anyEdges, async edges => {

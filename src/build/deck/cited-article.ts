@@ -9,6 +9,7 @@ import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
 import { createTextLookup, findIncludedFile } from './include-lookup.ts'
+import { listIconManifests } from './load-icons.ts'
 import { resolveArticle } from './project-config.ts'
 import { readSource } from './read-source.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
@@ -79,12 +80,19 @@ export async function loadCitedArticle(
   // The size of a diagram can change what `slide: this, hide` hides.
   const requests = collectAssetRequests(text, file, findText).diagrams
   const needsSizes = requests.some(({ source }) => splitDiagramContext(source).keepsReleasedRenderer)
-  const { diagrams } = await renderArticleDiagrams(withDiagrams || needsSizes ? requests : [], file, unwritten)
+  const { diagrams } = await renderArticleDiagrams(withDiagrams || needsSizes ? requests : [], file, unwritten, path)
   const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
   const { find: findFont } = createFontLookup(path, unwritten)
   const options = { file, deckConfig, language, findImage, findFont, findText, diagrams, isImported: isImported(file) }
   const privateImages = createImageLookup(path, unwritten, embedded)
   const cited = readCitedArticle(text, { ...options, findPrivateImage: privateImages.find })
-  const dependencies = [path, ...textFiles.requestedPaths, ...requestedPaths, ...privateImages.requestedPaths]
+  const iconPacks = requests.flatMap(request => listIconManifests(request.source, path))
+  const dependencies = [
+    path,
+    ...textFiles.requestedPaths,
+    ...requestedPaths,
+    ...privateImages.requestedPaths,
+    ...iconPacks,
+  ]
   return { ...source, text, cited, dependencies, options, embedded, sourceWarnings }
 }

@@ -154,7 +154,7 @@ async function compileSources(sources: DeckSources, output: string, options: Art
     findText: finders.findText,
     site: assets.site ?? options.defaults?.find(({ site }) => site)?.site,
   })
-  const drawn = await renderArticleDiagrams(assets.diagrams, article, output)
+  const drawn = await renderArticleDiagrams(assets.diagrams, article, output, path)
   const owners = [...(cited ? [{ ...cited, meta: cited.cited.meta }] : []), { article, path, meta: parsed.meta }]
   const downloads = await createDownloadLookup(owners, output, options.heldBack)
   const compileOptions = {

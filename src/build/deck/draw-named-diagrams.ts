@@ -5,11 +5,13 @@ import { writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { checkSize } from '../../diagrams/check-size.ts'
 import { drawFlowchart } from '../../diagrams/draw-flowchart.ts'
+import { explainIgnoredDirection, findIgnoredDirection } from '../../diagrams/find-ignored-direction.ts'
 import { hashDiagramSource } from '../../diagrams/find-stale-diagrams.ts'
 import { layOutFlowchart } from '../../diagrams/layout.ts'
 import { parseSteps } from '../../diagrams/parse-highlight-steps.ts'
 import { renderPortraitDiagram } from '../../diagrams/portrait/render.ts'
 import { preparePage } from '../../diagrams/prepare-page.ts'
+import { parseRows } from '../../diagrams/rows/parse.ts'
 import { drawSequence } from '../../diagrams/sequence/draw.ts'
 import { isSequence, parseSequence } from '../../diagrams/sequence/parse.ts'
 import { applyStyles } from '../../diagrams/styles/apply-styles.ts'
@@ -52,7 +54,13 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
   }
   if (!/<title[^>]*>[^<]/.test(drawing.svg) || !/<desc[^>]*>[^<]/.test(drawing.svg))
     throw new UserError(`accTitle or accDescr is missing. Screen readers need both`)
-  return applyStyles(page, text, drawing)
+
+  const ignored = await findIgnoredDirection(page, text, drawing)
+  const cause = parseRows(text).length > 0 ? 'comments' : 'mermaid'
+  return applyStyles(page, text, {
+    ...drawing,
+    notice: drawing.notice ?? (ignored && explainIgnoredDirection(ignored, cause)),
+  })
 }
 
 /** Each message starts with its file. */

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import type { DrawnDiagram } from '#compiler'
+import type { DiagramIcons } from '../../diagrams/pack-icons.ts'
 import type { RenderedDiagram } from '../../diagrams/svg-utils.ts'
 import type { RenderResult } from '../diagram-cache.ts'
 import { Buffer } from 'node:buffer'
@@ -9,12 +10,15 @@ import { parseSizeError } from '#unfold'
 import { hashContent } from '../../cache.ts'
 import { checkReleasedStates, chooseRenderer } from '../../diagrams/choose-renderer.ts'
 import { renderWithCache } from '../diagram-cache.ts'
+import { loadIcons } from './load-icons.ts'
 
 /** An article's rendered diagrams, their files, and warnings for those that failed. */
 export interface ArticleDiagrams {
   diagrams: Map<string, DrawnDiagram[]>
   /** Absolute path → bytes. */
   files: Map<string, Uint8Array>
+  /** By source. */
+  icons: Map<string, DiagramIcons>
   problems: string[]
   notices: string[]
 }
@@ -27,19 +31,23 @@ const MIN_READABLE_FONT_SIZE = 11
  * @param requests each diagram's source and line in the article
  * @param article its name in messages
  * @param output path of the deck; the SVG files go into its images/
+ * @param path of the article, whose project may have icon packs
  */
 export async function renderArticleDiagrams(
   requests: { source: string; line: number }[],
   article: string,
   output: string,
+  path = article,
 ): Promise<ArticleDiagrams> {
-  const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), problems: [], notices: [] }
+  const icons = new Map(requests.map(({ source }) => [source, loadIcons(source, path)]))
+  const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), icons, problems: [], notices: [] }
   let results: Map<string, RenderResult<RenderedDiagram[]>>
   try {
     results = await renderWithCache(
       'slide',
       requests.map(({ source }) => source),
-      renderForSlide,
+      (page, source) => renderForSlide(page, source, icons.get(source)),
+      icons,
     )
   } catch (error) {
     drawn.problems.push(
@@ -55,7 +63,7 @@ export async function renderArticleDiagrams(
       drawn.problems.push(`${article}:${line + offset}: ${problem}. The diagram is shown as code`)
       continue
     }
-    for (const warning of [...chooseRenderer(source).warnings, ...checkReleasedStates(source)])
+    for (const warning of [...chooseRenderer(source, icons.get(source)).warnings, ...checkReleasedStates(source)])
       drawn.problems.push(`${article}:${line + warning.line}: ${warning.message}`)
     if (result[0]?.warning) drawn.problems.push(`${article}:${line}: ${result[0].warning}`)
     const notice = result[0]?.notice
@@ -83,9 +91,9 @@ export async function renderArticleDiagrams(
   return drawn
 }
 
-async function renderForSlide(page: Page, source: string): Promise<RenderedDiagram[]> {
+async function renderForSlide(page: Page, source: string, icons?: DiagramIcons): Promise<RenderedDiagram[]> {
   const { renderDiagram } = await import('../../diagrams/render.ts')
-  return renderDiagram(page, source, hashContent(source))
+  return renderDiagram(page, source, hashContent(source), icons)
 }
 
 /** Reduces a Mermaid error to one line, with the zero-based source line that it refers to. */

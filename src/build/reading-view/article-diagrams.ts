@@ -1,14 +1,21 @@
+import type { Page } from 'playwright-core'
 import type { ArticleDiagrams } from '../deck/render-diagrams.ts'
 import type { SvgFrame } from './page-picture.ts'
 import { renderWithCache } from '../diagram-cache.ts'
 import { logWarning } from '../log.ts'
 
 /** Renders portrait versions for phones. An entry is undefined if the diagram can't be made narrow. */
-async function renderPortraitVariants(sources: readonly string[], article: string): Promise<(string | undefined)[]> {
-  const results = await renderWithCache('portrait', sources, async (page, source) => {
+async function renderPortraitVariants(
+  { diagrams, icons }: ArticleDiagrams,
+  article: string,
+): Promise<(string | undefined)[]> {
+  async function render(page: Page, source: string): Promise<string | undefined> {
     const { renderPortraitDiagram } = await import('../../diagrams/portrait/render.ts')
-    return (await renderPortraitDiagram(page, source, ''))?.svg
-  })
+    return (await renderPortraitDiagram(page, source, '', false, icons.get(source)))?.svg
+  }
+
+  const sources = [...diagrams.keys()]
+  const results = await renderWithCache('portrait', sources, render, icons)
   return sources.map(source => {
     const { value, error } = results.get(source)!
     if (error !== undefined)
@@ -21,20 +28,19 @@ async function renderPortraitVariants(sources: readonly string[], article: strin
  * Returns an article's diagrams by name, in landscape and portrait. In portrait, a sequence diagram that
  * spans several slides is one image, so its other parts are empty.
  * @param drawn the diagrams of the slides
- * @param drawn.diagrams their names, by source
- * @param drawn.files their SVG files
  * @param article its name in messages
  * @param includePortrait false for print
  */
 export async function loadArticleDiagrams(
-  { diagrams, files }: ArticleDiagrams,
+  drawn: ArticleDiagrams,
   article: string,
   includePortrait: boolean,
 ): Promise<Map<string, SvgFrame>> {
+  const { diagrams, files } = drawn
   const wide = new Map(
     [...files].map(([name, bytes]) => [name.replace(/^.*[\\/]|\.svg$/g, ''), new TextDecoder().decode(bytes)]),
   )
-  const portraits = includePortrait ? await renderPortraitVariants([...diagrams.keys()], article) : []
+  const portraits = includePortrait ? await renderPortraitVariants(drawn, article) : []
   return new Map(
     [...diagrams.values()].flatMap((parts, diagramIndex) =>
       parts.map(({ name }, partIndex) => {

@@ -52,7 +52,8 @@ export async function prepareDeckReading(
   const { find, files, drawings } = createImageLookup(path, page, embedded)
   const extended = await loadBaseArticle(source, { article, config }, language)
   const findText = extended?.extendLookup(createTextLookup(path)) ?? createTextLookup(path)
-  const drawn = await renderArticleDiagrams(collectAssetRequests(source, article, findText).diagrams, article, page)
+  const requests = collectAssetRequests(source, article, findText).diagrams
+  const drawn = await renderArticleDiagrams(requests, article, page, path)
   const compiled = await readSlides(entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
   const slides = indexSlides(deck, citedArticle !== undefined)

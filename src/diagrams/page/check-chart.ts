@@ -23,12 +23,13 @@ export function overlapsText(text: SVGTextElement, other: SVGTextElement): boole
   return text !== other && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 }
 
-function findOverlap(svg: SVGSVGElement): SVGTextElement[] | undefined {
+/** Finds a text that matches the selector, and another one that it overlaps. */
+function findOverlap(svg: SVGSVGElement, selector = 'text'): string | undefined {
   const texts = [...svg.querySelectorAll('text')].filter(text => text.textContent.trim() !== '')
 
-  for (const text of texts) {
+  for (const text of texts.filter(text => text.matches(selector))) {
     const other = texts.find(other => overlapsText(text, other) && overlapsText(other, text))
-    if (other) return [text, other]
+    if (other) return [text, other].map(label => JSON.stringify(label.textContent.trim())).join(' and ')
   }
   return undefined
 }
@@ -39,8 +40,14 @@ function lacksAxisLabels(svg: SVGSVGElement, { xyChart }: MermaidSettings): bool
   return svg.querySelectorAll('[class$=-axis] > .label').length + hiddenCount < 2
 }
 
+function checkC4Labels(svg: SVGSVGElement): string | undefined {
+  const names = findOverlap(svg, 'g:has(> [marker-end], > [marker-start]) > text')
+  return names && `an arrow's label covers other text: ${names}. Move it with UpdateRelStyle, or split the diagram`
+}
+
 /** Returns a warning if a chart can't be read. `config` is the author's. */
 export function checkChart(svg: SVGSVGElement, type: string, config: MermaidSettings = {}): string | undefined {
+  if (type === 'c4') return checkC4Labels(svg)
   if (!CHART_TYPES.includes(type)) return undefined
   if (type === 'pie' && svg.querySelectorAll('.legend').length > MAX_SLICES)
     return `this pie has over ${MAX_SLICES} slices, so its colours repeat. Merge the smallest slices`
@@ -49,6 +56,6 @@ export function checkChart(svg: SVGSVGElement, type: string, config: MermaidSett
   if (svg.querySelector('[class^=bar-plot-]:not(.bar-plot-0) text'))
     return 'Mermaid labels every bar with the values of the first series. Remove showDataLabel, or use one series'
 
-  const names = findOverlap(svg)?.map(text => JSON.stringify(text.textContent.trim()))
-  return names && `the labels ${names.join(' and ')} overlap. Use fewer or shorter labels`
+  const names = findOverlap(svg)
+  return names && `the labels ${names} overlap. Use fewer or shorter labels`
 }

@@ -1,7 +1,9 @@
 /** The code that runs next to Mermaid in a browser: bundled by `preparePage`, and imported by the web editor. */
 import { assertDiagramSize, readDiagram } from '#unfold/mermaid'
 import { paintStyles } from './paint-styles.ts'
+import { readC4 } from './read-c4.ts'
 import { convertColours, readStyles } from './read-styles.ts'
+import { registerIcons } from './register-icons.ts'
 import { renderNative } from './render-native.ts'
 
 const RE_ENTITY = /&#?\w+;/g
@@ -39,8 +41,10 @@ const globals = {
   decodeSplitEntities,
   decodeText,
   paintStyles,
+  readC4,
   readDiagram,
   readStyles,
+  registerIcons,
   renderNative,
   measured: SVGTextContentElement.prototype.getComputedTextLength,
 }

@@ -12,11 +12,12 @@ import {
   prepareNativeDiagram,
   readDiagram,
 } from '#unfold/mermaid'
+import { clipLinesAtLabels } from './architecture.ts'
 import { checkChart } from './check-chart.ts'
 import { fitGanttSettings, separateGanttLabels } from './gantt.ts'
 import { separatePieLabels } from './pie.ts'
 import { filterThemeVariables, FORBIDDEN_ATTRIBUTES, FORBIDDEN_TAGS, sanitizeSvg } from './sanitize.ts'
-import { createChartSettings, createClassStyles, getThemeColours } from './theme.ts'
+import { createChartSettings, createClassStyles, createIconStyles, getThemeColours } from './theme.ts'
 import { mountXyChart } from './xy-chart.ts'
 
 const FONT = "'Inter Variable', sans-serif"
@@ -38,6 +39,7 @@ const BASE_SETTINGS: MermaidSettings = {
 
 /** The types whose labels are moved apart, which can change their size. */
 const CHART_MOUNTS: Record<string, typeof mountDiagram> = {
+  architecture: mountArchitecture,
   gantt: mountGanttChart,
   pie: mountPieChart,
   xychart: (id, source, settings) =>
@@ -84,7 +86,7 @@ export async function renderNative(request: NativeRequest): Promise<NativeDrawin
   const themeVariables = filterThemeVariables(config?.themeVariables ?? {})
   // Mermaid fixes the size of cardinalities and relationship labels, whatever the font size.
   const small = `.edgeTerminals${diagramType === 'er' ? ', .edgeLabel .label' : ''} { font-size: 20px }`
-  const themeCSS = [settings.themeCSS, small, createClassStyles(source, scheme)].join('\n')
+  const themeCSS = [settings.themeCSS, small, createClassStyles(source, scheme), createIconStyles(scheme)].join('\n')
   const allSettings = mergeSettings(BASE_SETTINGS, settings, { themeVariables, themeCSS })
 
   // Mermaid measures a sequence's formulas in the body's font.
@@ -115,6 +117,13 @@ async function mountDiagram(id: string, source: string, settings: MermaidSetting
   mermaid.initialize(settings)
   main.innerHTML = (await mermaid.render(id, source)).svg
   return main.querySelector('svg')!
+}
+
+async function mountArchitecture(id: string, source: string, settings: MermaidSettings): Promise<SVGSVGElement> {
+  const svg = await mountDiagram(id, source, settings)
+
+  clipLinesAtLabels(svg)
+  return svg
 }
 
 async function mountGanttChart(id: string, source: string, settings: MermaidSettings): Promise<SVGSVGElement> {

@@ -62,6 +62,7 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
       .grid .tick line { opacity: 0.3 }
       .node-icon-text { justify-content: center; overflow-wrap: anywhere }`,
     xyChart: { width, height },
+    architecture: isNarrow ? { padding: 28, idealEdgeLengthMultiplier: 0.8 } : undefined,
     pie: { legendPosition: isNarrow ? 'bottom' : 'right' },
     quadrantChart: { chartWidth: width, chartHeight: height },
     gantt: { useWidth: 868, fontSize: 15, sectionFontSize: 15, barHeight: 28, barGap: 6, leftPadding: 120 },
@@ -106,6 +107,13 @@ export function createChartSettings(scheme: Scheme, type: string, isNarrow: bool
       xyChart: { plotColorPalette: hues.join(',') },
     },
   }
+}
+
+/** For the markup of `registerIcons`. Logos are made for a light background. */
+export function createIconStyles(scheme: Scheme): string {
+  const tile = scheme === 'dark' ? schemes.light.paper : 'none'
+  return `.icon-tile { fill: ${tile} !important; stroke: none !important }
+    .pack-icon { color: ${schemes[scheme].ink}; fill: black }`
 }
 
 /** Shows Podium's classes in Mermaid's drawing, unless the author defines them. */

@@ -1,9 +1,11 @@
 import type { Page } from 'playwright-core'
 import type { DiagramLayout } from '../layout-types.ts'
+import type { DiagramIcons } from '../pack-icons.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'
 import { chooseRenderer } from '../choose-renderer.ts'
+import { drawPortraitC4 } from '../draw-c4.ts'
 import { drawLayout } from '../draw-layout.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE, layOutFlowchart } from '../layout.ts'
 import { drawWithMermaid } from '../mermaid-fallback.ts'
@@ -16,8 +18,9 @@ import { drawPlacement } from '../stage/draw.ts'
 import { placeGrids } from '../stage/place-grid.ts'
 import { readGraph } from '../stage/read-graph.ts'
 import { applyStyles, canApplyStyles } from '../styles/apply-styles.ts'
-import { addClasses, formatNumber } from '../svg-utils.ts'
+import { addClasses } from '../svg-utils.ts'
 import { addTitle, layOutTitle, splitTitle } from '../title.ts'
+import { centreInViewport } from './centre-in-viewport.ts'
 import { drawPortraitRows } from './draw-rows.ts'
 import { drawPortraitSequence } from './draw-sequence.ts'
 import { drawFlowchartList } from './flowchart-list.ts'
@@ -34,6 +37,7 @@ const room = { width: PORTRAIT_WIDTH, height: Infinity, type: 16, spread: { x: 1
  * @param text Mermaid source
  * @param hash identifies the result
  * @param isBuiltIn whether it belongs to the talk, so that its classes match our CSS
+ * @param icons from the installed packs
  * @returns undefined if the font would be too small
  * @throws Error with Mermaid's message if the source is invalid
  */
@@ -42,8 +46,12 @@ export async function renderPortraitDiagram(
   text: string,
   hash: string,
   isBuiltIn = false,
+  icons?: DiagramIcons,
 ): Promise<RenderedDiagram | undefined> {
-  const simplified = await simplifySource(page, text)
+  const c4 = await drawPortraitC4(page, text, hash)
+  if (c4) return c4
+
+  const simplified = await simplifySource(page, text, icons)
   const drawing = await drawPortrait(page, simplified, hash, isBuiltIn)
   if (!drawing) return undefined
 
@@ -80,15 +88,6 @@ async function drawPortrait(
     (isFlowchart ? await drawStacked(page, source, hash, isBuiltIn ? layout => layout : normalizeLayout) : undefined) ??
     (await drawWithMermaid(page, original, hash, PORTRAIT_WIDTH))
   return drawing.minFontSize >= MIN_PORTRAIT_FONT_SIZE ? { ...drawing, svg: centreInViewport(drawing.svg) } : undefined
-}
-
-/** Pads every diagram to the same width, so that all scale alike on any phone. */
-function centreInViewport(svg: string): string {
-  return svg.replace(
-    /viewBox="0 0 ([\d.]+) ([\d.]+)" width="[\d.]+"/,
-    (_, contentWidth: string, height: string) =>
-      `viewBox="${formatNumber((Number(contentWidth) - PORTRAIT_WIDTH) / 2)} 0 ${PORTRAIT_WIDTH} ${height}" width="${PORTRAIT_WIDTH}"`,
-  )
 }
 
 /** Uses the first layout whose font is large enough, or else falls back to a list. */

@@ -2,17 +2,22 @@ import type { FlowchartOptions } from './place-flowchart.ts'
 import type { Graph, Placement, Size } from './types.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
 import { STAGE } from '../svg-utils.ts'
-import { mergeEdges, placeFlowcharts } from './place-flowchart.ts'
+import { findTurnedGroups, listLinks } from './list-links.ts'
+import { getSmallSize } from './measure.ts'
+import { placeFlowcharts } from './place-flowchart.ts'
 import { placeGrids } from './place-grid.ts'
 
 /** Best first. Each group is tried in both directions before the next. */
 const FONT_SIZES = [[30, 28, 26, 24, 22, 20], [18], [16]]
 const ROTATED = { TB: 'LR', BT: 'RL', LR: 'TB', RL: 'BT' } as const
 /** Best first. Below 16 px, the gaps and arrowheads shrink with the text. */
-const WRAPPED_SIZES = [
+const SMALL_SIZES = [
   ...[24, 22, 20, 18, 16].map(fontSize => ({ fontSize, scale: 1 })),
   ...[15, 14, 13, 12, 11, 10].map(size => ({ fontSize: 16, scale: size / 16 })),
 ]
+/** The widths at which labels wrap, in em. */
+const TEXT_WIDTHS = [10, 6.5, 4.5]
+const DESCRIPTION_WIDTHS = [14, 11.5, 9.5, 6.5]
 /** More than the stage can hold. Trying would only take time. */
 const MAX_PARTS = 70
 
@@ -32,6 +37,17 @@ function listAttempts(heights: number[]): { sizes: number[]; room: Size }[] {
   return FONT_SIZES.flatMap(sizes => heights.map(height => ({ sizes, room: { width: STAGE.width, height } })))
 }
 
+/** Returns a `placeFlowcharts` that computes each layout once. */
+function createCachedPlacer(series: Graph[]): (options: FlowchartOptions) => Promise<Placement[] | undefined> {
+  const known = new Map<string, Promise<Placement[] | undefined>>()
+
+  return options => {
+    const key = JSON.stringify(options)
+    if (!known.has(key)) known.set(key, placeFlowcharts(series, options))
+    return known.get(key)!
+  }
+}
+
 function fitsInto(room: Size, placements: Placement[] | undefined): placements is Placement[] {
   return (
     placements !== undefined && placements[0]!.width <= room.width + 0.5 && placements[0]!.height <= room.height + 0.5
@@ -41,7 +57,7 @@ function fitsInto(room: Size, placements: Placement[] | undefined): placements i
 /** Turns a chain of 5 to 8 nodes, or a ring of 4, 6 or 8, into a grid of two rows. */
 function foldChain(series: Graph[]): Graph[] | undefined {
   const { nodes, direction } = series[0]!
-  const links = mergeEdges(series)
+  const links = listLinks(series)
   const isRing = links.length === nodes.length
   const isFoldable = isRing ? nodes.length >= 4 && nodes.length % 2 === 0 : nodes.length >= 5
   if (!isFoldable || nodes.length > 8 || links.length > nodes.length || direction === 'RL' || direction === 'BT')
@@ -110,13 +126,11 @@ export async function fitGraphs(
 
   const wanted = series[0]!.direction
   const grids = wanted ? (canTurn ? foldChain(series) : undefined) : series
-  const known = new Map<string, Placement[] | undefined>()
+  const place = createCachedPlacer(series)
   async function findFlowchart(direction: FlowchartOptions['direction'], fontSize: number, room: Size) {
-    for (const ems of fontSize > 24 ? [9] : [10, 6.5, 4.5]) {
+    for (const ems of fontSize > 24 ? [9] : TEXT_WIDTHS) {
       const options = { direction, fontSize, textWidth: ems * fontSize }
-      const key = JSON.stringify(options)
-      if (!known.has(key)) known.set(key, await placeFlowcharts(series, options))
-      const placed = known.get(key)
+      const placed = await place(options)
       if (fitsInto(room, placed)) return { options, placed }
     }
     return undefined
@@ -139,22 +153,38 @@ export async function fitGraphs(
   return undefined
 }
 
-/** Like `fitGraphs`, but wraps the flowcharts into rows. Returns undefined unless their text exceeds `minFontSize`. */
-export async function fitIntoRows(
+/**
+ * Like `fitGraphs`, but with smaller text. Returns undefined unless it exceeds `minFontSize`.
+ * @param series flowcharts with the same nodes
+ * @param minFontSize in px
+ * @param wraps whether to wrap them into rows
+ * @param maxHeight in px
+ */
+export async function fitOversized(
   series: Graph[],
   minFontSize: number,
+  wraps: boolean,
   maxHeight?: number,
 ): Promise<Placement[] | undefined> {
   if (isTooLargeForStage(series[0]!)) return undefined
 
-  const direction = series[0]!.direction === 'RL' ? 'RL' : 'LR'
-  for (const { fontSize, scale } of WRAPPED_SIZES.filter(size => size.fontSize * size.scale > minFontSize)) {
+  const wanted = series[0]!.direction!
+  const direction = wraps && wanted !== 'RL' ? 'LR' : wanted
+  const sizes = SMALL_SIZES.filter(({ fontSize, scale }) => fontSize * scale > minFontSize && (wraps || fontSize <= 18))
+  const widths = series[0]!.hasDescriptions ? DESCRIPTION_WIDTHS : TEXT_WIDTHS
+  const sideNames = findTurnedGroups(series).size > 0 ? [{ hasSideNames: true }] : []
+  const place = createCachedPlacer(series)
+
+  for (const { fontSize, scale } of sizes) {
     const height = maxHeight ?? (fontSize > 20 ? STAGE.height : STAGE.fullHeight)
     const room = { width: STAGE.width / scale, height: height / scale }
+    const shapes = wraps ? [{ rowWidth: room.width }] : [{}, ...sideNames]
+    const attempts = shapes.flatMap(shape =>
+      widths.map(ems => ({ direction, fontSize, textWidth: ems * fontSize, ...shape })),
+    )
 
-    for (const ems of [10, 6.5, 4.5]) {
-      const options: FlowchartOptions = { direction, fontSize, textWidth: ems * fontSize, rowWidth: room.width }
-      const placed = await placeFlowcharts(series, options)
+    for (const options of attempts) {
+      const placed = await place(options)
       if (!fitsInto(room, placed)) continue
 
       // Growing into the space of a closing line would shrink the text on a slide that has one.
@@ -162,6 +192,19 @@ export async function fitIntoRows(
       const filled = await fillRoom(series, options, placed, { ...room, height: filledHeight })
       return filled.map(placement => ({ ...placement, scale }))
     }
+  }
+  return undefined
+}
+
+/** Lays out a flowchart with descriptions top-down, in a column of any height. Returns undefined if its text would be too small. */
+export async function fitIntoColumn(graph: Graph, width: number, minFontSize: number): Promise<Placement | undefined> {
+  if (isTooLargeForStage(graph)) return undefined
+
+  const fontSize = 18
+  for (const ems of DESCRIPTION_WIDTHS) {
+    const [placement] = (await placeFlowcharts([graph], { direction: 'TB', fontSize, textWidth: ems * fontSize })) ?? []
+    const scale = placement ? Math.min(1, width / placement.width) : 0
+    if (getSmallSize(fontSize) * scale >= minFontSize) return { ...placement!, scale }
   }
   return undefined
 }

@@ -61,14 +61,18 @@ export function placeLabel(
 export const GROUP_PADDING = 16
 
 /** Places a group's name at its top, as far left as the arrows allow. Returns undefined if they leave no room. */
-export function placeGroupName(group: PlacedNode, edges: PlacedEdge[]): (TextBlock & Point) | undefined {
+export function placeGroupName(
+  group: PlacedNode,
+  edges: PlacedEdge[],
+  boxes: Box[] = [],
+): (TextBlock & Point) | undefined {
   const { text } = group
   const y = group.y - group.height / 2 + 8 + text.height / 2
   const reach = (group.width - text.width) / 2 - GROUP_PADDING
   for (let x = group.x - reach; x <= group.x + reach + 1; x += 4) {
     const name = { ...text, x, y }
     const isCovered = edges.some(edge => crosses(edge.points, name, 7) || (edge.text && overlaps(edge.text, name)))
-    if (!isCovered) return name
+    if (!isCovered && !boxes.some(box => overlaps(box, name))) return name
   }
   return text.lines.length === 0 ? { ...text, x: group.x, y } : undefined
 }

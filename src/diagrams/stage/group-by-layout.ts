@@ -7,7 +7,8 @@ const TRIAL_SIZES = { fontSize: 20, textWidth: 200, isEven: true }
 
 /** Equal for any two grids, and for flowcharts with the same nodes in the same groups. */
 export function describeNodes({ nodes, direction }: Graph): string {
-  return direction ? JSON.stringify([direction, nodes.map(({ id, parent }) => [id, parent]).sort()]) : 'grid'
+  const places = nodes.map(node => [node.id, node.parent, node.direction])
+  return direction ? JSON.stringify([direction, places.sort()]) : 'grid'
 }
 
 function hasArrow({ edges }: Graph, id: string): boolean {

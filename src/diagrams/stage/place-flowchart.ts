@@ -1,13 +1,25 @@
-import type { ELK, ElkExtendedEdge, ElkNode, ElkPort } from 'elkjs/lib/elk-api.js'
+import type { ElkExtendedEdge, ElkNode, ElkPort } from 'elkjs/lib/elk-api.js'
 import type { Point } from '../layout-types.ts'
-import type { Graph, GraphEdge, GraphNode, PlacedEdge, PlacedNode, Placement, Size, TextBlock } from './types.ts'
+import type { Link } from './list-links.ts'
+import type { ElkLayout } from './run-elk.ts'
+import type {
+  Direction,
+  Graph,
+  GraphEdge,
+  GraphNode,
+  PlacedEdge,
+  PlacedNode,
+  Placement,
+  Size,
+  TextBlock,
+} from './types.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
 import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel } from './geometry.ts'
-import { isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
+import { layOutGroups } from './lay-out-groups.ts'
+import { findTurnedGroups, listAncestors, listLinks, listMembers } from './list-links.ts'
+import { getSmallSize, isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
+import { createPort } from './run-elk.ts'
 import { wrapRows } from './wrap-rows.ts'
-
-/** Loaded with the first flowchart: it has 1.6 MB. */
-let engine: Promise<ELK> | undefined
 
 /** ELK's direction, the sides on which arrows leave and arrive, and the two sides that returns use. */
 const DIRECTIONS = {
@@ -17,8 +29,11 @@ const DIRECTIONS = {
   BT: ['UP', 'NORTH', 'SOUTH', 'EAST', 'WEST'],
 } as const
 
+/** In em. A narrower description would have a word or two per line. */
+const DESCRIPTION_WIDTH = 9.5
+
 export interface FlowchartOptions {
-  direction: keyof typeof DIRECTIONS
+  direction: Direction
   fontSize: number
   /** Labels wrap at this width. */
   textWidth: number
@@ -29,61 +44,52 @@ export interface FlowchartOptions {
   gap?: Size
   /** A horizontal chart wraps into rows of this width. */
   rowWidth?: number
+  /** Puts the names of horizontal turned groups at their left, which saves height. */
+  hasSideNames?: boolean
 }
 
-/** An arrow, with its version in each graph of the series that has it. */
-interface Link {
-  from: string
-  to: string
-  versions: (GraphEdge | undefined)[]
-  /** It closes a cycle. */
-  isReturn?: boolean
-}
-
-/** Lists the arrows of all graphs, so that one layout has room for each. */
-export function mergeEdges(series: Graph[]): Link[] {
-  const links: Link[] = []
-  for (const [i, { edges }] of series.entries()) {
-    for (const edge of edges) {
-      const { from, to } = edge
-      const known = links.find(link => link.from === from && link.to === to && !link.versions[i])
-      if (known) known.versions[i] = edge
-      else links.push({ from, to, versions: series.map((_, at) => (at === i ? edge : undefined)) })
-    }
-  }
-  const seen = new Set<string>()
-  const visit = (path: string[]): void => {
-    if (seen.has(path[0]!)) return
-    seen.add(path[0]!)
-    for (const link of links.filter(({ from }) => from === path[0])) {
-      link.isReturn = path.includes(link.to)
-      visit([link.to, ...path])
-    }
-  }
-  const starts = links.filter(({ from }) => !links.some(({ to }) => to === from))
-  for (const { from } of [...starts, ...links]) visit([from])
-  return links
+/** What every attempt at one layout shares. */
+interface Chart {
+  series: Graph[]
+  links: Link[]
+  turned: Map<string, Direction>
+  options: FlowchartOptions
 }
 
 function getLargest(sizes: Size[]): Size {
   return { width: Math.max(0, ...sizes.map(s => s.width)), height: Math.max(0, ...sizes.map(s => s.height)) }
 }
 
-function measureText(node: GraphNode, { hasSubtitles }: Graph, { fontSize, textWidth }: FlowchartOptions): TextBlock {
-  return node.isGroup ? measureSmallText(node, fontSize, 360) : measureNodeText(node, hasSubtitles, fontSize, textWidth)
+function measureText(node: GraphNode, graph: Graph, { direction, fontSize, textWidth }: FlowchartOptions): TextBlock {
+  const isHorizontal = /L/.test(direction)
+  if (node.isGroup) return measureSmallText(node, fontSize, graph.hasDescriptions && !isHorizontal ? textWidth : 360)
+
+  const minWidth = graph.hasDescriptions && isHorizontal ? DESCRIPTION_WIDTH * getSmallSize(fontSize) : 0
+  return measureNodeText(node, graph.hasSubtitles, fontSize, Math.max(textWidth, minWidth))
+}
+
+/** Finds the turned group that a node is laid out in. */
+function findOwner({ series, turned }: Chart, id: string): string | undefined {
+  return listAncestors(series[0]!.nodes, id).findLast(group => turned.has(group.id))?.id
+}
+
+function getDirection({ turned, options }: Chart, owner?: string): Direction {
+  return owner === undefined ? options.direction : turned.get(owner)!
 }
 
 /** Gives the boxes one height and one width, or one per rank. A group's size is that of its name. */
-function sizeNodes(series: Graph[], links: Link[], options: FlowchartOptions): Map<string, Size> {
+function sizeNodes(chart: Chart): Map<string, Size> {
+  const { series, links, options } = chart
   const { fontSize, isEven, box = { width: 0, height: 0 } } = options
   const ranks = new Map<string, number>()
   const getRank = (id: string): number => {
-    const before = (): number[] => links.flatMap(link => (link.to === id && !link.isReturn ? getRank(link.from) : []))
+    const before = (): number[] =>
+      links.flatMap(({ ends, isReturn }) => (ends[1] === id && !isReturn ? getRank(ends[0]) : []))
     return ranks.get(id) ?? ranks.set(id, Math.max(-1, ...before()) + 1).get(id)!
   }
   const nodes = series[0]!.nodes.map(({ id }) => {
     const versions = series.map(({ nodes }) => nodes.find(node => node.id === id)!)
-    const marker = getMarkerSize(id, /L/.test(options.direction))
+    const marker = getMarkerSize(id, /L/.test(getDirection(chart, findOwner(chart, id))))
     const sizes = versions.map(node => {
       const text = measureText(node, series[0]!, options)
       return marker ?? (node.isGroup ? text : measureBox(node, text, fontSize, 16))
@@ -97,7 +103,10 @@ function sizeNodes(series: Graph[], links: Link[], options: FlowchartOptions): M
     Math.max(80, ...boxes.map(other => (isEven || getRank(other.id) === getRank(id) ? other.width : 0))) + box.width
   const least = getLargest(boxes).height
   const height = Math.max(least, Math.min(least + box.height, 132, ...boxes.map(({ id }) => 0.8 * getWidth(id))))
-  return new Map(nodes.map(node => [node.id, node.isBox ? { width: getWidth(node.id), height } : node]))
+  const getHeight = (own: number): number => (series[0]!.hasDescriptions ? Math.min(own + box.height, height) : height)
+  return new Map(
+    nodes.map(node => [node.id, node.isBox ? { width: getWidth(node.id), height: getHeight(node.height) } : node]),
+  )
 }
 
 /** Any other line can be followed both ways, so a shared trunk would join the far ends too. */
@@ -105,38 +114,75 @@ function isOneWay({ heads }: GraphEdge): boolean {
   return heads[0] === 'none' && heads[1] !== 'none'
 }
 
-/** Builds ELK's input. `paddings` has the extra room at the left and right of groups. */
-function createElkGraph(
-  series: Graph[],
-  links: Link[],
-  options: FlowchartOptions,
-  paddings: Map<string, number[]>,
-): ElkNode {
-  const { fontSize, textWidth, gap = { width: 0, height: 0 } } = options
-  const [direction, exit, entry, ...returnSides] = DIRECTIONS[options.direction]
-  const sizes = sizeNodes(series, links, options)
-  const forward = links.filter(link => !link.isReturn)
-  const hasLabels = forward.some(({ versions }) => versions.some(edge => edge?.lines.length))
-  const ports = new Map([...sizes.keys()].map(id => [id, new Map<string, ElkPort>()]))
-  const addPort = (node: string, side: string, name: string): string[] => {
-    const id = JSON.stringify([node, side, name])
-    ports.get(node)!.set(id, { id, layoutOptions: { 'port.side': side } })
-    return [id]
+function hasLabels({ links }: Chart, owner?: string): boolean {
+  return links.some(link => link.owner === owner && !link.isReturn && link.versions.some(edge => edge?.lines.length))
+}
+
+/** ELK's direction and gaps, for the chart or inside a turned group. */
+function createSpacing(chart: Chart, owner?: string): Record<string, string> {
+  const { gap = { width: 0, height: 0 } } = chart.options
+  const direction = getDirection(chart, owner)
+  const [along, beside] = /L/.test(direction) ? [gap.width, gap.height] : [gap.height, gap.width]
+  // A turned group adds its frame and name to the height, so vertical arrows are shorter.
+  const length = chart.turned.size > 0 && !/L/.test(direction) ? 34 : 48
+  const isLabelled = hasLabels(chart, owner)
+  const hasCrosses = chart.series.some(graph => graph.edges.some(({ heads }) => heads.includes('cross')))
+
+  return {
+    'elk.direction': DIRECTIONS[direction][0],
+    'layered.spacing.nodeNodeBetweenLayers': `${isLabelled ? (length + along) / 2 : length + along}`,
+    'layered.spacing.edgeNodeBetweenLayers': `${(hasCrosses ? 36 : 26) + along / (isLabelled ? 4 : 2)}`,
+    'layered.spacing.edgeEdgeBetweenLayers': '16',
+    'spacing.nodeNode': `${16 + beside}`,
+    'spacing.edgeNode': `${22 + beside / 4}`,
+    'spacing.edgeEdge': '16',
+    'spacing.edgeLabel': '6',
+    'spacing.nodeSelfLoop': '30',
+    'layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
+    'layered.edgeLabels.sideSelection': 'ALWAYS_UP',
   }
+}
+
+/** Makes room for a group's name, above its nodes or beside them. `extra` is added at the left and right. */
+function createPadding({ turned, options }: Chart, id: string, sizes: Map<string, Size>, extra = [0, 0]): string {
+  const rows = options.hasSideNames ? [...turned.keys()].filter(group => /L/.test(turned.get(group)!)) : []
+  const isRow = rows.includes(id)
+  // One width for all names keeps the columns aligned.
+  const nameWidth = isRow ? getLargest(rows.map(row => sizes.get(row)!)).width + GROUP_PADDING : 0
+  const top = GROUP_PADDING + (isRow ? 0 : sizes.get(id)!.height + 2)
+  const [left, right] = extra.map(width => width + GROUP_PADDING) as [number, number]
+
+  return `[top=${top},left=${left + nameWidth},bottom=${GROUP_PADDING},right=${right}]`
+}
+
+/** Builds ELK's input. `paddings` has the extra room at the left and right of groups. */
+function createElkGraph(chart: Chart, paddings: Map<string, number[]>): ElkNode {
+  const { series, links, turned } = chart
+  const { fontSize, textWidth } = chart.options
+  const sizes = sizeNodes(chart)
+  const forward = links.filter(link => !link.isReturn)
+  const ports = new Map([...sizes.keys()].map(id => [id, new Map<string, ElkPort>()]))
   let returns = 0
   const edges = links.map((link, i): ElkExtendedEdge => {
-    const { from, to, versions, isReturn } = link
+    const { from, to, versions, owner, ends, isReturn } = link
+    const [, exit, entry, ...returnSides] = DIRECTIONS[getDirection(chart, owner)]
+    const addPort = (node: string, side: string, name: string): string[] => {
+      const id = JSON.stringify([node, side, name, owner])
+      ports.get(node)!.set(id, createPort(id, side))
+      return [id]
+    }
     const texts = versions.flatMap(edge => (edge ? measureSmallText(edge, fontSize, Math.min(textWidth, 160)) : []))
     const label = getLargest([...texts, { width: 1, height: 1 }])
     // If any arrow has a label, all get one, so that the ranks stay aligned.
-    const labels = label.width > 1 || (hasLabels && !isReturn) ? [{ text: 'label', ...label }] : []
+    const labels = label.width > 1 || (hasLabels(chart, owner) && !isReturn) ? [{ text: 'label', ...label }] : []
     if (isReturn) {
-      const side = returnSides[returns++ % 2]!
+      // The side of a node in a turned group faces its neighbour.
+      const side = ends.some(id => turned.has(id)) ? undefined : returnSides[returns++ % 2]!
       return {
         id: `edge ${i}`,
         labels,
-        sources: addPort(to, side, `to ${i}`),
-        targets: addPort(from, side, `from ${i}`),
+        sources: addPort(to, side ?? exit, `to ${i}`),
+        targets: addPort(from, side ?? entry, `from ${i}`),
       }
     }
     // Sharing both a trunk and a head would suggest connections that don't exist. Different heads would overprint.
@@ -157,42 +203,23 @@ function createElkGraph(
       targets: addPort(to, entry, look),
     }
   })
-  const [along, beside] = /L/.test(options.direction) ? [gap.width, gap.height] : [gap.height, gap.width]
-  const hasCrosses = series.some(graph => graph.edges.some(({ heads }) => heads.includes('cross')))
-  const spacing = {
-    'elk.direction': direction,
-    'layered.spacing.nodeNodeBetweenLayers': `${hasLabels ? 24 + along / 2 : 48 + along}`,
-    'layered.spacing.edgeNodeBetweenLayers': `${(hasCrosses ? 36 : 26) + along / (hasLabels ? 4 : 2)}`,
-    'layered.spacing.edgeEdgeBetweenLayers': '16',
-    'spacing.nodeNode': `${16 + beside}`,
-    'spacing.edgeNode': `${22 + beside / 4}`,
-    'spacing.edgeEdge': '16',
-    'spacing.edgeLabel': '6',
-    'spacing.nodeSelfLoop': '30',
-    'layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
-    'layered.edgeLabels.sideSelection': 'ALWAYS_UP',
-  }
   const listChildren = (parent?: string): ElkNode[] =>
-    series[0]!.nodes
-      .filter(node => node.parent === parent)
-      // Mermaid lists groups last to first.
-      .reduce<GraphNode[]>((list, node) => (node.isGroup ? [node, ...list] : [...list, node]), [])
-      .map(({ id, isGroup }): ElkNode => {
-        const { width, height } = sizes.get(id)!
-        const node = { id: `node ${id}`, ports: [...ports.get(id)!.values()] }
-        if (!isGroup)
-          return {
-            ...node,
-            width,
-            height,
-            layoutOptions: { 'portConstraints': 'FIXED_SIDE', 'portAlignment.default': 'DISTRIBUTED' },
-          }
-        const [left, right] = (paddings.get(id) ?? [0, 0]).map(extra => extra + GROUP_PADDING)
-        const padding = `[top=${height + GROUP_PADDING + 2},left=${left},bottom=${GROUP_PADDING},right=${right}]`
-        return { ...node, children: listChildren(id), layoutOptions: { ...spacing, 'elk.padding': padding } }
-      })
+    listMembers(series[0]!.nodes, parent).map(({ id, isGroup }): ElkNode => {
+      const { width, height } = sizes.get(id)!
+      const node = { id: `node ${id}`, ports: [...ports.get(id)!.values()] }
+      if (!isGroup)
+        return {
+          ...node,
+          width,
+          height,
+          layoutOptions: { 'portConstraints': 'FIXED_SIDE', 'portAlignment.default': 'DISTRIBUTED' },
+        }
+      const padding = createPadding(chart, id, sizes, paddings.get(id))
+      const spacing = createSpacing(chart, turned.has(id) ? id : findOwner(chart, id))
+      return { ...node, children: listChildren(id), layoutOptions: { ...spacing, 'elk.padding': padding } }
+    })
   const layoutOptions = {
-    ...spacing,
+    ...createSpacing(chart),
     'hierarchyHandling': 'INCLUDE_CHILDREN',
     'json.shapeCoords': 'ROOT',
     'json.edgeCoords': 'ROOT',
@@ -229,33 +256,28 @@ function isBetween(point: Point, a: Point, b: Point): boolean {
 }
 
 function readPlacement(
-  result: ElkNode,
-  graph: Graph,
-  edges: (GraphEdge | undefined)[],
-  links: Link[],
-  options: FlowchartOptions,
+  { boxes, routes, ...size }: ElkLayout,
+  { series, links, options }: Chart,
+  position: number,
 ): Placement {
-  const flatten = (node: ElkNode): ElkNode[] => [node, ...(node.children ?? []).flatMap(flatten)]
-  const boxes = new Map(flatten(result).map(node => [node.id, node as Required<ElkNode>]))
-  const nodes = graph.nodes.map((node): PlacedNode => {
-    const { x, y, width, height } = boxes.get(`node ${node.id}`)!
-    return { ...node, x: x + width / 2, y: y + height / 2, width, height, text: measureText(node, graph, options) }
-  })
+  const graph = series[position]!
+  const nodes = graph.nodes.map((node): PlacedNode => ({
+    ...node,
+    ...boxes.get(`node ${node.id}`)!,
+    text: measureText(node, graph, options),
+  }))
   const getNode = (id: string): PlacedNode => nodes.find(node => node.id === id)!
   const placed = graph.edges.map((edge): PlacedEdge => {
-    const index = edges.indexOf(edge)
-    const { sections, labels } = result.edges![index]!
-    const route = sections!.flatMap(section => [section.startPoint, ...(section.bendPoints ?? []), section.endPoint])
+    const index = links.findIndex(({ versions }) => versions[position] === edge)
+    const { points: route, label } = routes.get(`edge ${index}`)!
     const points = attachEnds(links[index]!.isReturn ? route.toReversed() : route, getNode(edge.from), getNode(edge.to))
     const text = measureSmallText(edge, options.fontSize, Math.min(options.textWidth, 160))
-    const { x = 0, y = 0, width = 0, height = 0 } = labels?.[0] ?? {}
     return {
       ...edge,
       points,
-      text: edge.lines.length > 0 ? { ...text, x: x + width / 2, y: y + height / 2 } : undefined,
+      text: edge.lines.length > 0 ? { ...text, x: label?.x ?? 0, y: label?.y ?? 0 } : undefined,
     }
   })
-  const size = { width: result.width!, height: result.height! }
   const placement = { ...size, fontSize: options.fontSize, nodes, edges: placed.filter(edge => !edge.isInvisible) }
   for (const edge of placement.edges) straighten(edge, placement)
   return placement
@@ -274,26 +296,22 @@ function applyRowWidth(
  * @returns undefined if ELK can't route the arrows
  */
 export async function placeFlowcharts(series: Graph[], options: FlowchartOptions): Promise<Placement[] | undefined> {
-  const elk = await (engine ??= import('elkjs/lib/elk.bundled.js').then(({ default: Elk }) => new Elk()))
-  const links = mergeEdges(series)
+  const turned = findTurnedGroups(series, options.direction)
+  const chart = { series, links: listLinks(series, turned), turned, options }
   const paddings = new Map<string, number[]>()
   // A group that is narrower than its name is widened. If arrows then leave no room, the name gets a margin of its own.
   for (let attempt = 0; attempt < 4; attempt++) {
-    const result = await elk.layout(createElkGraph(series, links, options, paddings)).catch(() => undefined)
-    if (!result?.edges!.every(({ sections }) => sections?.length)) return undefined
-    const placements = series.map((graph, i) =>
-      readPlacement(
-        result,
-        graph,
-        links.map(({ versions }) => versions[i]),
-        links,
-        options,
-      ),
-    )
+    const layout = await layOutGroups(createElkGraph(chart, paddings))
+    if (!layout) return undefined
+    const placements = series.map((_, position) => readPlacement(layout, chart, position))
     let isDone = true
     for (const { nodes, edges } of placements) {
       for (const group of nodes.filter(node => node.isGroup)) {
-        const name = placeGroupName(group, edges)
+        const name = placeGroupName(
+          group,
+          edges,
+          options.hasSideNames ? nodes.filter(node => node.parent === group.id) : [],
+        )
         const missing = (group.text.width - group.width) / 2 + GROUP_PADDING + 1
         const isNarrow = missing > 1 && !paddings.has(group.id)
         if (name) group.text = name

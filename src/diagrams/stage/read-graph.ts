@@ -1,9 +1,10 @@
 import type { Page } from 'playwright-core'
 import type { ArrowHead } from '../layout-types.ts'
 import type { PageGlobals } from '../page/index.ts'
-import type { Graph, GraphEdge, GraphNode } from './types.ts'
+import type { Direction, Graph, GraphEdge, GraphNode } from './types.ts'
 import { isRunningPod } from '../scale.ts'
 import { isKnownClass, shapes } from '../shapes.ts'
+import { listAncestors, listMembers } from './list-links.ts'
 
 /** What Mermaid's parsers return for a flowchart's node (`flowDb.ts`) and for a block (`blockDB.ts`). */
 interface MermaidNode {
@@ -27,7 +28,8 @@ interface MermaidEdge {
   label?: string[]
   thickness?: string
   pattern?: string
-  style?: string[]
+  /** A string in a state diagram. */
+  style?: string[] | string
   arrowTypeStart?: string
   arrowTypeEnd?: string
 }
@@ -42,9 +44,13 @@ function toEdge(edge: MermaidEdge): GraphEdge {
     heads: [HEADS[edge.arrowTypeStart!] ?? 'none', HEADS[edge.arrowTypeEnd!] ?? 'none'],
     dashed: edge.pattern === 'dotted',
     thick: edge.thickness === 'thick',
-    style: edge.style?.join(),
+    style: edge.style?.toString(),
     isInvisible: edge.thickness === 'invisible',
   }
+}
+
+function toDirection(name?: string): Direction | undefined {
+  return name?.replace('TD', 'TB') as Direction | undefined
 }
 
 /** Its shape is undefined if Podium doesn't draw it. */
@@ -61,6 +67,7 @@ function toNode(node: MermaidNode, _: number, all: MermaidNode[]): GraphNode {
     classes,
     parent: node.parentId,
     isGroup: node.isGroup ?? name === 'composite',
+    direction: toDirection(node.dir),
   }
 }
 
@@ -86,12 +93,21 @@ function listCells({ children = [], columns: declared = -1 }: MermaidNode, paren
   })
 }
 
+/** If no arrow orders the members of a group with a `direction`, unseen ones put them in the order of the source. */
+export function chainMembers(group: GraphNode, { nodes, edges }: Pick<Graph, 'nodes' | 'edges'>): GraphEdge[] {
+  const members = listMembers(nodes, group.id)
+  const findMember = (id: string): GraphNode | undefined =>
+    members.find(member => member.id === id || listAncestors(nodes, id).includes(member))
+  if (edges.some(({ from, to }) => findMember(from) !== findMember(to))) return []
+
+  return members.slice(1).map(({ id }, i) => toEdge({ start: members[i]!.id, end: id, thickness: 'invisible' }))
+}
+
 /**
- * Parses a flowchart or a block diagram with Mermaid.
- * @returns undefined if it has something that Podium's layouts can't show
+ * Parses a flowchart, a state diagram or a block diagram with Mermaid.
  * @throws Error with Mermaid's message if the source is invalid
  */
-export async function readGraph(page: Page, source: string, hasSubtitles: boolean): Promise<Graph | undefined> {
+export async function parseGraph(page: Page, source: string): Promise<Omit<Graph, 'hasSubtitles'>> {
   const json = await page.evaluate(async source => {
     const { mermaid, decodeText } = globalThis as unknown as PageGlobals
     await mermaid.parse(source)
@@ -108,9 +124,13 @@ export async function readGraph(page: Page, source: string, hasSubtitles: boolea
     edges: MermaidEdge[]
     direction?: string
   } = JSON.parse(json)
-  const direction = parsed.direction?.replace('TD', 'TB') as Graph['direction']
+  const direction = toDirection(parsed.direction)
   const nodes = direction ? parsed.nodes.map(toNode) : listCells(parsed.nodes[0]!)
-  const edges = parsed.edges.map(toEdge)
+  return { title: parsed.title, description: parsed.description, direction, nodes, edges: parsed.edges.map(toEdge) }
+}
+
+/** Whether Podium's layouts can show all of a graph. */
+export function canDrawGraph({ direction, nodes, edges }: Omit<Graph, 'hasSubtitles'>): boolean {
   const byId = new Map(nodes.map(node => [node.id, node]))
   const isWithin = (id: string | undefined, group: string): boolean =>
     id !== undefined && (id === group || isWithin(byId.get(id)?.parent, group))
@@ -120,7 +140,14 @@ export async function readGraph(page: Page, source: string, hasSubtitles: boolea
     byId.has(from) &&
     byId.has(to) &&
     (from === to ? direction !== undefined && !byId.get(from)!.isGroup : !isWithin(from, to) && !isWithin(to, from))
-  const hasOwnDirection = parsed.nodes.some(({ dir }) => dir !== undefined)
-  if (nodes.length === 0 || hasOwnDirection || !nodes.every(canDrawNode) || !edges.every(canDrawEdge)) return undefined
-  return { title: parsed.title, description: parsed.description, direction, hasSubtitles, nodes, edges }
+  return nodes.length > 0 && nodes.every(canDrawNode) && edges.every(canDrawEdge)
+}
+
+/** Like `parseGraph`, but returns undefined if Podium's layouts can't show the diagram. */
+export async function readGraph(page: Page, source: string, hasSubtitles: boolean): Promise<Graph | undefined> {
+  const graph = await parseGraph(page, source)
+  if (!canDrawGraph(graph)) return undefined
+
+  const chains = graph.nodes.flatMap(node => (node.direction ? chainMembers(node, graph) : []))
+  return { ...graph, hasSubtitles, edges: [...graph.edges, ...chains] }
 }

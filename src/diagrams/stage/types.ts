@@ -1,5 +1,7 @@
 import type { ArrowHead, NodeShape, Point } from '../layout-types.ts'
 
+export type Direction = 'TB' | 'BT' | 'LR' | 'RL'
+
 export interface GraphNode {
   id: string
   /** The label, split at `<br>`. */
@@ -9,6 +11,8 @@ export interface GraphNode {
   /** ID of its group. */
   parent?: string
   isGroup?: boolean
+  /** A group's own `direction`. */
+  direction?: Direction
   /** Its place in a grid, and the size of that grid. */
   cell?: { column: number; row: number; span: number; columns: number; rows: number }
 }
@@ -31,9 +35,11 @@ export interface Graph {
   title: string
   description: string
   /** Undefined for a grid. */
-  direction?: 'TB' | 'BT' | 'LR' | 'RL'
+  direction?: Direction
   /** Whether the lines after a label's first are its subtitle. */
   hasSubtitles: boolean
+  /** The subtitles are whole sentences, so each box has its own height. */
+  hasDescriptions?: boolean
   /** Lets any link share a trunk. Only for measuring what release 9d3ebe8a drew. */
   joinsTwoWayLinks?: boolean
   nodes: GraphNode[]

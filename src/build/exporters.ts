@@ -87,13 +87,13 @@ export const EXPORTERS = {
   },
   notes: {
     ...PDF_DEFAULTS,
-    description: 'Export the speaker notes',
+    description: 'Export each slide above its speaker notes',
     includesNotes: true,
     articleSuffix: '-notes.pdf',
     getTalkFileName: ({ language }) => `notes.${language}.pdf`,
-    async write({ entry, language, title }, out, { letter }) {
+    async write({ entry, title }, out, options) {
       const { printNotes } = await import('./pdf/print-speaker-notes.ts')
-      await printNotes({ entry, out, language, title, paper: letter ? 'Letter' : 'A4' })
+      await printNotes({ ...options, entry, out, title, paper: options.letter ? 'Letter' : 'A4' })
       return title
     },
   },

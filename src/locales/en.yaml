@@ -386,6 +386,7 @@ reading:
   extra-minutes: ', plus {count, number} for further study'
   slide: Slide
   paper: Handout
+  notes: Slides with notes
   question: Question
   answer: Answer
   check: Check

@@ -386,6 +386,7 @@ reading:
   extra-minutes: ', et {count, number} pour aller plus loin'
   slide: Diapositive
   paper: Polycopié
+  notes: Diapositives avec notes
   question: Question
   answer: Réponse
   check: Vérifier

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
-import { renderNotesPage } from '../../src/build/pdf/print-speaker-notes.ts'
+import { renderNotes } from '../../src/build/pdf/print-speaker-notes.ts'
 
 it('prints the notes of each slide under its title, including custom slides', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-notes-'))
@@ -15,15 +15,15 @@ it('prints the notes of each slide under its title, including custom slides', as
         '<!-- note: Wait for <b>them</b>. -->\n<!-- slide: file mine.slide.md -->\n',
     )
     const { entry } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck') })
-    const page = await renderNotesPage({ entry, language: 'en', title: 'T' })
-    expect([...page.matchAll(/<h2>(.*?)<\/h2>/g)].map(([, title]) => title)).toEqual([
-      '<span>1</span> T',
-      '<span>2</span> A &amp; B',
-      '<span>3</span> My turn',
-      '<span>4</span> Questions?',
+    const notes = await renderNotes(entry)
+    expect(notes.map(({ slide, title }) => `${slide} ${title}`)).toEqual([
+      '1 T',
+      '2 A & B',
+      '3 My turn',
+      '4 Questions?',
     ])
-    expect(page).toContain('<p>Breathe.</p>\n<p>▸ Go <em>on</em>.</p>')
-    expect(page).toContain('Wait for ')
+    expect(notes[2]!.html).toContain('<p>Breathe.</p>\n<p>▸ Go <em>on</em>.</p>')
+    expect(notes[1]!.html).toContain('Wait for ')
   } finally {
     await rm(folder, { recursive: true })
   }

@@ -156,6 +156,7 @@ it('no file of the site has private content: pages, scripts, slide PDF and hando
   expect(paths.map(path => basename(path))).toEqual(
     expect.arrayContaining(['.nojekyll', 'slides.pdf', 'handout.pdf', expect.stringMatching(/^worker-/)]),
   )
+  expect(paths.map(path => basename(path))).not.toContain('speaker-notes.pdf')
   for (const path of paths) {
     const text = await readOutput(path)
     if (path.endsWith('.pdf')) expectOnlyPublic(text, path)

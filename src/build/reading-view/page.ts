@@ -43,6 +43,8 @@ export interface PageContext {
   links: {
     slides?: string
     paper?: string
+    /** The slides with their speaker notes, if those are published. */
+    notes?: string
     cluster?: string
   }
   header?: SiteHeader
@@ -228,6 +230,7 @@ export function renderReadingPage(reading: ReadingView, context: PageContext): s
   const sidebar = renderSidebar(passages, context, [
     ...(glossary.length > 0 ? [[`#${GLOSSARY_ID}`, translate({ key: 'reading.words' })] as const] : []),
     ...(links.paper ? [[links.paper, translate({ key: 'reading.paper' })] as const] : []),
+    ...(links.notes ? [[links.notes, translate({ key: 'reading.notes' })] as const] : []),
   ])
   const chapters = context.listedChapters ?? []
   const minutes = sumMinutes(chapters.filter(({ isExtra }) => !isExtra)) || getReadingMinutes(reading)

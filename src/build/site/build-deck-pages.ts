@@ -3,13 +3,14 @@ import type { Site, SiteDeck } from './site.ts'
 import { cp } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { exportPdf } from '../pdf/export-pdf.ts'
+import { printNotes } from '../pdf/print-speaker-notes.ts'
 import { withProgress } from '../progress.ts'
 import { resolvePdfPages } from '../reading-view/resolve-pdf-pages.ts'
 import { preloadBrowser } from '../shared-browser.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { buildReadingView } from './build-reading-view.ts'
 import { preloadPrerenderPage } from './prerender.ts'
-import { SLIDES_PDF } from './site-paths.ts'
+import { NOTES_PDF, SLIDES_PDF } from './site-paths.ts'
 import { getDeckAddress, getDeckPage } from './site.ts'
 import { writeFirstPage } from './write-first-page.ts'
 
@@ -19,7 +20,7 @@ export interface BuiltDeck {
   contents?: LessonContents
 }
 
-/** Prints a deck's PDF, and inlines its first slide once Slidev has built it. */
+/** Prints a deck's PDFs, and inlines its first slide once Slidev has built it. */
 async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild: Promise<string>): Promise<void> {
   const { entry, pdf = true, title } = deck
   const address = getDeckAddress(deck, site)
@@ -27,6 +28,14 @@ async function finishSlides(deck: SiteDeck, site: Site, out: string, slidevBuild
     await withProgress(`Printing the slides of "${title}"`, () =>
       exportPdf({ entry, out: join(out, SLIDES_PDF), site: slidevBuild, address, onWarning: site.onWarning }),
     )
+  if (pdf && site.notes) {
+    // The slides' PDF has reported the same warnings.
+    const options = { entry, title, site: slidevBuild, address, onWarning: () => {} }
+    await withProgress(`Printing the notes of "${title}"`, () =>
+      printNotes({ ...options, out: join(out, NOTES_PDF), paper: 'A4' }),
+    )
+  }
+
   const page = getDeckPage(deck, site, 'slides')
   await preloadPrerenderPage()
   await writeFirstPage(await slidevBuild, resolve(entry), { page, pdf: pdf ? SLIDES_PDF : undefined, address })

@@ -12,7 +12,7 @@ import { printHandout } from '../reading-view/print-handout.ts'
 import { waitForAll } from '../wait-for-all.ts'
 import { writePreviewImage } from './link-preview-images.ts'
 import { renderSiteHeader } from './render-site-header.ts'
-import { getLocalizedPageName, HANDOUT_FILES, READING_FOLDER } from './site-paths.ts'
+import { getLocalizedPageName, HANDOUT_FILES, NOTES_PDF, READING_FOLDER } from './site-paths.ts'
 import { getDeckAddress, getDeckFolder, getDeckPage, getPlaygroundUrl } from './site.ts'
 
 /**
@@ -34,6 +34,7 @@ export async function buildReadingView(
       slides: '../',
       ...(hasPlayground && { cluster }),
       ...(pdf && { paper: `../${HANDOUT_FILES.a4}` }),
+      ...(pdf && site.notes && { notes: `../${NOTES_PDF}` }),
     },
   })
   const folder = resolve(out, READING_FOLDER)

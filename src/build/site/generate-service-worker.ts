@@ -241,7 +241,7 @@ export function generateServiceWorker(files: string[], onDemand: string[], conte
 
 /** Link preview images, PDFs, downloads, no-JavaScript fallbacks, 404.html, the downloadable editor and the worker. */
 const RE_NEVER_CACHED =
-  /(?:^|\/)(?:404\.html|cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+-[\da-f]{8}\.\w+|scenes\/.*\.svg)$/
+  /(?:^|\/)(?:404\.html|cover\.png|desk\.html|share(?:\.\w+)?\.png|(?:slides|speaker-notes|handout(?:-letter)?)\.pdf|sw\.js|downloads\/[^/]+-[\da-f]{8}\.\w+|scenes\/.*\.svg)$/
 /**
  * Cluster states total several megabytes, and a reader uses only one or two. The initial states for links are needed
  * only to open a link.

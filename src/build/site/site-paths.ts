@@ -15,6 +15,7 @@ export const NOT_FOUND_PAGE = '404.html'
 /** Locations of the PDFs and the reading view, relative to the deck. */
 export const SLIDES_PDF = 'slides.pdf'
 export const HANDOUT_FILES = { a4: 'handout.pdf', letter: 'handout-letter.pdf' }
+export const NOTES_PDF = 'speaker-notes.pdf'
 export const READING_FOLDER = 'read/'
 
 /**

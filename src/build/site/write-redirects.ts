@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs'
 import { cp, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { escapeHtml } from '../meta-tags.ts'
-import { HANDOUT_FILES, READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
+import { HANDOUT_FILES, NOTES_PDF, READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
 import { getDeckFolder } from './site.ts'
 
 /** A static site can redirect only pages, so these are copied. */
-const LINKED_FILES = [SLIDES_PDF, ...Object.values(HANDOUT_FILES), 'cover.png', 'downloads']
+const LINKED_FILES = [SLIDES_PDF, NOTES_PDF, ...Object.values(HANDOUT_FILES), 'cover.png', 'downloads']
 
 /** Both folders are relative to the site's root. */
 async function writeRedirect(out: string, from: string, to: string, deck: SiteDeck): Promise<void> {

@@ -40,7 +40,7 @@ export default defineSubcommand({
       valueHint: 'url',
       description: 'Public URL of the site, ending in a slash. Only link previews and links in the PDF need it',
     },
-    notes: { type: 'boolean', description: 'Publish the speaker notes' },
+    notes: { type: 'boolean', description: 'Publish the speaker notes, in presenter mode and as a PDF' },
     playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },
   },
   async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...args }) {

@@ -12,6 +12,8 @@ const MIME_TYPES: Readonly<Record<string, string>> = {
   avif: 'image/avif',
   mp4: 'video/mp4',
   m4v: 'video/mp4',
+  // Not every browser plays `video/quicktime`.
+  mov: 'video/mp4',
   webm: 'video/webm',
   ogv: 'video/ogg',
   mp3: 'audio/mpeg',

@@ -1,5 +1,6 @@
 export { decodeUrl } from './src/model/decode-url.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
+export { isLocalPath } from './src/model/local-path.ts'
 export { getPlayerSize, isMediaFile } from './src/model/media.ts'
 export { isRemoteUrl, normalizeRemoteUrl } from './src/model/remote-url.ts'
 export { toSubscript, toSuperscript } from './src/model/superscripts-and-subscripts.ts'

@@ -16,7 +16,7 @@ export const isArchive = (path: string): boolean => isDocument(path) || /\.zip$/
 
 /** Files that an article can reference: images, videos, fonts and included text. */
 const RE_ASSET =
-  /\.(?:png|jpe?g|gif|svg|webp|avif|mp4|webm|mp3|m4a|ogg|wav|woff2?|ttf|otf|ya?ml|json|bib|py|js|ts|java|c|sh)$/i
+  /\.(?:png|jpe?g|gif|svg|webp|avif|mp4|mov|webm|mp3|m4a|ogg|wav|woff2?|ttf|otf|ya?ml|json|bib|py|js|ts|java|c|sh)$/i
 
 export const isAcceptedFile = (path: string): boolean => isArticle(path) || isArchive(path) || RE_ASSET.test(path)
 

@@ -32,6 +32,10 @@ export function readBoxes(bytes: Uint8Array, from: number, to: number): IsoBox[]
   return boxes
 }
 
+export function findBox(bytes: Uint8Array, parent: IsoBox | undefined, ...path: string[]): IsoBox | undefined {
+  return path.reduce((box, type) => box && readBoxes(bytes, box.body, box.end).find(one => one.type === type), parent)
+}
+
 /** Turns a box into padding of the same size. */
 export function eraseBox(bytes: Uint8Array, box: IsoBox): void {
   bytes.set(encodeLatin1('free'), box.start + 4)

@@ -1,7 +1,7 @@
 /** MP4, M4A and MOV. Samples are addressed by file offset, so metadata is overwritten in place instead of cut out. */
 import type { IsoBox } from './iso-boxes.ts'
 import { readLatin1 } from './bytes.ts'
-import { createReader, eraseBox, readBoxes } from './iso-boxes.ts'
+import { createReader, eraseBox, findBox, readBoxes } from './iso-boxes.ts'
 
 interface Chunk {
   start: number
@@ -22,10 +22,6 @@ export function isMp4(bytes: Uint8Array): boolean {
   const type = readLatin1(bytes, 4, 4)
   if (type === 'ftyp') return true
   return /^(?:moov|mdat|wide|free)$/.test(type) && readBoxes(bytes, 0, bytes.length).some(box => box.type === 'moov')
-}
-
-function findBox(bytes: Uint8Array, parent: IsoBox | undefined, ...path: string[]): IsoBox | undefined {
-  return path.reduce((box, type) => box && readBoxes(bytes, box.body, box.end).find(one => one.type === type), parent)
 }
 
 /** Reads a box that holds a version, an entry count and that many entries. */

@@ -5,7 +5,7 @@ import CodeBlock from './CodeBlock.vue'
 export interface VNodeOptions {
   /** Components that replace custom elements, by lower-case tag name. */
   components?: Record<string, Component>
-  /** Maps the `src` of an image or video to its URL. */
+  /** Maps the `src` or `poster` of an image or video to its URL. */
   resolveSource?: (src: string) => string
   resolveLink?: (href: string) => string
 }
@@ -15,7 +15,7 @@ const VERBATIM_SELECTOR = '.katex, pre, svg, math'
 const FORBIDDEN_SELECTOR = 'script, style, iframe, object, embed, link, meta, base, form'
 
 function getSafeValue({ name, value }: Attr, { resolveSource, resolveLink }: VNodeOptions): string {
-  if (name === 'src') return resolveSource?.(value) ?? value
+  if (name === 'src' || name === 'poster') return resolveSource?.(value) ?? value
   if (name !== 'href') return value
   return /^\s*(?:javascript|data|vbscript):/i.test(value) ? '#' : (resolveLink?.(value) ?? value)
 }

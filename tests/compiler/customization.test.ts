@@ -211,9 +211,9 @@ describe('a video', () => {
       expect(slide.content).toMatch(/<video src="\.\/images\/a-film-[\da-f]{8}\.webm"/)
   })
 
-  it('in MOV format produces a warning with a fix', async () => {
-    expect((await compileToFolder(createArticle('title: T', '## One\n\n![Cells](cells.MOV)'))).warnings[0]).toMatch(
-      /image cells\.MOV is in a video format that browsers can't play. Convert it to MP4$/,
+  it('in AVI format produces a warning with a fix', async () => {
+    expect((await compileToFolder(createArticle('title: T', '## One\n\n![Cells](cells.AVI)'))).warnings[0]).toMatch(
+      /image cells\.AVI is in a video format that browsers can't play. Convert it to MP4$/,
     )
   })
 })

@@ -63,6 +63,17 @@ it('prints a video as a still frame without controls, or its label if it can’t
   expect(await page.locator('p').textContent()).toBe('Another')
 })
 
+it('prints a video’s poster, or a frame if that is missing', async () => {
+  const page = await openPage(
+    '<video src="film.webm" poster="poster.jpg"></video><video src="film.webm" poster="missing.jpg"></video>',
+    { 'film.webm': readFixture('red-rectangle.webm'), 'poster.jpg': readFixture('image-metadata/photo.jpg') },
+  )
+  await replaceVideosWithStills(page)
+  expect(
+    await page.$$eval('img[data-video$="film.webm"]', images => images.map(image => image.getAttribute('src'))),
+  ).toEqual([expect.stringMatching(/poster\.jpg$/), expect.stringMatching(/^data:image\/jpeg/)])
+})
+
 describe('an animation that starts and ends blank', () => {
   const gif = readFixture('animations/blocks.gif')
 

@@ -23,6 +23,7 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['slidev-internals.ts', read(client, 'internals/SlideWrapper.vue'), 'slidev-page'],
   ['slidev-internals.ts', read(client, 'internals/SlideWrapper.vue'), 'data-slidev-no'],
   ['slidev-internals.ts', read(client, 'internals/PrintSlideClick.vue'), 'class="print-slide-container"'],
+  ['slidev-internals.ts', read(client, 'constants.ts'), "CLASS_VCLICK_HIDDEN = 'slidev-vclick-hidden'"],
   ['resizable-clicks.ts', read(client, 'composables/useClicks.ts'), 'maxMap'],
   ['slidev-internals.ts', read(client, 'internals/SlideLoading.vue'), 'slidev-slide-loading'],
   ['slidev-internals.ts', read(client, 'setup/main.ts'), '#twoslash-container'],

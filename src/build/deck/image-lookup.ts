@@ -5,15 +5,25 @@ import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, sep } from 'node:path'
 import { imageSize } from 'image-size'
 import { attachDrawingLeaks } from '#compiler'
-import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
+import {
+  decodeIncludedText,
+  decodeUrl,
+  getPlayerSize,
+  getSvgSize,
+  isLocalPath,
+  isMediaFile,
+  isRemoteUrl,
+} from '#compiler/utils'
 import { hashContent } from '../../cache.ts'
 import { findIcon } from '../../drawings/find-icon.ts'
 import { isDrawingFile, resolveDrawing } from '../../drawings/resolve-drawing.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
+import { checkQuickTime, getPublishedExtension } from '../../images/check-quicktime.ts'
 import { cropImage } from '../../images/crop-image.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
 import { stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
+import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** An image lookup, and the files to write next to the deck (absolute path → bytes). */
@@ -28,7 +38,8 @@ export interface ImageFiles {
 
 const EXTENSIONS = new Set(['.png', '.jpg', '.jpeg', '.gif', '.svg', '.webp', '.avif'])
 /** Formats that phones and cameras record but browsers don't play. */
-const RE_UNSUPPORTED_VIDEO = /^\.(?:mov|avi|mkv|wmv|mpe?g|3gp|flv|mts)$/
+const RE_UNSUPPORTED_VIDEO = /^\.(?:avi|mkv|wmv|mpe?g|3gp|flv|mts)$/
+const RE_DISK_PREFIX = /^(?:file:|[a-z]:)(?:[\\/]|%5C)/i
 const RE_DATA = /^data:image\/(png|jpe?g|gif|webp);base64,([\w+/=\s]+)$/i
 export const MAX_IMAGE_BYTES = 20_000_000
 const MAX_VIDEO_BYTES = 300_000_000
@@ -69,7 +80,7 @@ export function createImageLookup(
     if (!(size.width > 0 && size.height > 0))
       return { problem: 'has no size. Add width and height, or a viewBox, to the <svg> element' }
     const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
-    const file = `${name}-${hash}${extension}`
+    const file = `${name}-${hash}${getPublishedExtension(extension)}`
     files.set(join(dirname(output), 'images', file), bytes)
     if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
     const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
@@ -87,7 +98,10 @@ export function createImageLookup(
       if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
       const bytes = readFileSync(path)
       const drawing = isDrawingFile(requestedPath) && addDrawing(decodeIncludedText(bytes), relative('.', path))
-      return drawing || addFile(bytes, toSlug(path, extension), extension)
+      if (drawing) return drawing
+
+      const { problem, warning } = extension === '.mov' ? checkQuickTime(bytes) : {}
+      return problem ? { problem } : { ...addFile(bytes, toSlug(path, extension), extension), warning }
     } catch (error) {
       rethrowUnlessSystemError(error)
       return { problem: "can't be read. Check its permissions" }
@@ -100,11 +114,23 @@ export function createImageLookup(
     if (!copy) return { problem: 'is remote. Run with --download-images, or save the file next to the article' }
     return { ...readImage(copy), isDownloaded: true }
   }
+  /** Returns undefined if the path may be a site's, such as `/images/a.png`. */
+  const lookupAbsolutePath = (requestedPath: string): ReturnType<ImageLookup> | undefined => {
+    const absolutePath = parseAbsolutePath(requestedPath)
+    if (!absolutePath) return undefined
+
+    const file = site.findByAbsolutePath(absolutePath)
+    if (file) return { ...readImage(file.path, requestedPath), relativePath: file.relativePath }
+
+    const fix = 'Copy it next to the article, and write its relative path'
+    if (findOnDisk(absolutePath)) return { problem: `is outside the project, or in a hidden folder. ${fix}` }
+    return isLocalPath(requestedPath) ? { problem: `not found in the project. ${fix}` } : undefined
+  }
   const lookup: ImageLookup = url => {
     if (isRemoteUrl(url)) return lookupCopy(url)
     const data = RE_DATA.exec(url)
     if (data) return addFile(Buffer.from(data[2]!, 'base64'), 'image', `.${data[1]!.toLowerCase()}`)
-    if (/^[a-z][a-z0-9+.-]*:/i.test(url))
+    if (/^[a-z][a-z0-9+.-]*:/i.test(url) && !RE_DISK_PREFIX.test(url))
       return { problem: 'has an unsupported URL. Save the file next to the article' }
     const requestedPath = decodeUrl(url.split(/[?#]/)[0]!)
     const extension = extname(requestedPath).toLowerCase()
@@ -112,16 +138,19 @@ export function createImageLookup(
       return { problem: "is in a video format that browsers can't play. Convert it to MP4" }
     if (!EXTENSIONS.has(extension) && !isMediaFile(extension)) {
       return {
-        problem: 'has an unsupported format. Use PNG, JPEG, GIF, SVG, WebP, AVIF, MP4, WebM or MP3',
+        problem: 'has an unsupported format. Use PNG, JPEG, GIF, SVG, WebP, AVIF, MP4, MOV, WebM or MP3',
       }
     }
     const embeddedImage = embedded?.get(requestedPath)
     if (embeddedImage) return addFile(embeddedImage, toSlug(requestedPath, extension), extension)
+    const onDisk = RE_DISK_PREFIX.test(requestedPath) && lookupAbsolutePath(requestedPath)
+    if (onDisk) return onDisk
     const path = site.find(requestedPath)
     const spelling = site.correctLetterCase(requestedPath)
     const warning = spelling && `has the wrong letter case, so Linux doesn't find it. Write ${spelling}`
-    if (!path) return { problem: warning ?? 'not found. Add the file, or fix the path' }
-    return { ...readImage(path, requestedPath), warning }
+    if (path) return { ...readImage(path, requestedPath), ...(warning && { warning }) }
+    if (warning) return { problem: warning }
+    return lookupAbsolutePath(requestedPath) ?? { problem: 'not found. Add the file, or fix the path' }
   }
   const lookupRegion: ImageLookup = url => {
     const whole = lookup(url)
@@ -129,7 +158,8 @@ export function createImageLookup(
     const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
     if (!crop) return whole
     const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
-    return { ...detail, hasLightInk: whole.hasLightInk, isDownloaded: whole.isDownloaded, wholeUrl: whole.url }
+    const { hasLightInk, isDownloaded, relativePath } = whole
+    return { ...detail, hasLightInk, isDownloaded, relativePath, wholeUrl: whole.url }
   }
   return {
     files,

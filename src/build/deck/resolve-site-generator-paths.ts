@@ -2,6 +2,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, extname, join, parse, relative, resolve, sep } from 'node:path'
 import { isWithin } from '../../paths.ts'
+import { findOnDisk, listMovedPaths } from './absolute-path.ts'
 import { createSpellingLookup } from './letter-case.ts'
 
 /** Folders from which Hugo, Zola, Jekyll, Astro, Docusaurus, Hexo, Gatsby and VitePress serve images. */
@@ -43,6 +44,12 @@ const ROOT_MARKERS = [
 /** Maximum number of folders between an article and its site's root. */
 const MAX_DEPTH = 8
 
+export interface ProjectFile {
+  path: string
+  /** From the article's folder, with slashes. */
+  relativePath: string
+}
+
 /** Resolves the files of an article's site. */
 export interface SiteFiles {
   /** Resolves a URL in the article to an absolute path. Returns undefined if file not found. */
@@ -52,6 +59,8 @@ export interface SiteFiles {
    * site or project root above it.
    */
   findInProject: (url: string) => string | undefined
+  /** Like `findInProject`, for an absolute path of this computer, or of one with another copy of the project. */
+  findByAbsolutePath: (path: string) => ProjectFile | undefined
   /** Returns a URL's file as it is spelled on disk, if the URL has the wrong letter case. */
   correctLetterCase: (url: string) => string | undefined
   /** Absolute paths of all requested files. A missing one is assumed to be next to the article. */
@@ -101,17 +110,31 @@ export function createSiteResolver(article: string): SiteFiles {
   const isProject = existsSync(join(roots.at(-1)!, '.git'))
   // In the home folder, subfolders are off limits: they would expose all of the user's files.
   const isHome = folder === (existsSync(homedir()) ? realpathSync(homedir()) : '')
+  const projectRoots = isProject && !isHome ? roots : own
+  const findInProject = (url: string): string | undefined => {
+    const path = find(url, projectRoots, [...STATIC_FOLDERS, ...SNIPPET_FOLDERS])
+    return path !== undefined && isHome && dirname(path) !== folder ? undefined : path
+  }
+  const findByAbsolutePath = (absolutePath: string): ProjectFile | undefined => {
+    const onDisk = findOnDisk(absolutePath)
+    for (const candidate of onDisk ? [onDisk] : listMovedPaths(absolutePath, projectRoots)) {
+      if (!isVisibleUnder(projectRoots.at(-1)!, candidate) || !findOnDisk(candidate)) continue
+
+      const relativePath = relative(folder, candidate).replaceAll(sep, '/')
+      const path = findInProject(relativePath)
+      if (path) return { path, relativePath }
+    }
+    return undefined
+  }
   return {
     requestedPaths,
+    findInProject,
+    findByAbsolutePath,
     find: url => find(url, roots, STATIC_FOLDERS),
     correctLetterCase(url) {
       const { parents, name } = listCandidates(url, roots, STATIC_FOLDERS)
       const spellings = parents.flatMap(parent => findSpelling(parent, name) ?? [])
       return spellings.includes(name.normalize()) ? undefined : spellings[0]
-    },
-    findInProject(url) {
-      const path = find(url, isProject && !isHome ? roots : own, [...STATIC_FOLDERS, ...SNIPPET_FOLDERS])
-      return path !== undefined && isHome && dirname(path) !== folder ? undefined : path
     },
   }
 }

@@ -155,8 +155,8 @@ export async function withPrintView<T>(
       })
       const failures = await loadPrintView(page, source, withClicks)
       if (!keepsVideos) {
-        await replaceImagesWithStills(page)
         await replaceVideosWithStills(page)
+        await replaceImagesWithStills(page)
       }
       await prepareForPrint(page, { aliases: source.aliases, slides })
       const pages = await readPrintedSlides(page)

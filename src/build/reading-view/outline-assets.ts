@@ -20,9 +20,11 @@ export async function loadOutlineAssets(
   const diagrams = await loadArticleDiagrams(drawn, article, includePortrait)
   const drawings = new Map<string, string>()
   const images = new Map<string, Uint8Array>()
+  const addImage = async (url: string) => images.set(join(url), await readFile(join(dirname(entry), url)))
 
   for (const { url, data } of listOutlineImages(passages)) {
-    if (!data?.drawing) images.set(join(url), await readFile(join(dirname(entry), url)))
+    if (data?.poster) await addImage(data.poster)
+    if (!data?.drawing) await addImage(url)
     else if (data.svgDrawing)
       drawings.set(data.drawing, await readFile(join(dirname(entry), 'images', `${data.drawing}.svg`), 'utf8'))
   }

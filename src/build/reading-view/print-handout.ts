@@ -61,8 +61,8 @@ async function printWithFewestShortPages(page: Page, print: () => Promise<Uint8A
 
 /** Prints the open page. If it refers to page numbers, a first pass determines them. */
 async function printPage(page: Page): Promise<Uint8Array> {
-  await replaceImagesWithStills(page)
   await replaceVideosWithStills(page)
+  await replaceImagesWithStills(page)
   await replaceVariableFonts(page)
   const print = () => page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })
   const names = await page.$$eval('[data-page]', links => links.map(link => (link as HTMLElement).dataset.page!))

@@ -15,6 +15,8 @@ import { hashScript, renderSiteHeader } from './render-site-header.ts'
 function createCsp(script: string, headerScriptHash: string): string {
   return [
     "default-src 'self'",
+    // Vite inlines a small video or sound.
+    "media-src 'self' data:",
     `script-src 'self' ${headerScriptHash} ${hashScript(script)}`,
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data: blob:",

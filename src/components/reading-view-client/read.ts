@@ -1,4 +1,5 @@
 import { enableOfflineCache } from '../slide-viewer/offline-cache.ts'
+import { setupAutoplay } from './autoplay-videos.ts'
 import { setupGlossaryTooltips } from './glossary-tooltips.ts'
 import { setupLightbox } from './lightbox.ts'
 import pictureStylesUrl from './picture-styles.css?url'
@@ -22,4 +23,5 @@ setupGlossaryTooltips()
 setupQuestions(words)
 setupStepPlayers(words, pictureStylesUrl)
 setupLightbox(words)
+setupAutoplay()
 void enableOfflineCache()

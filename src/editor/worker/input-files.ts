@@ -11,6 +11,7 @@ import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '../../drawings/resolve-drawing.ts'
+import { checkQuickTime, getPublishedExtension } from '../../images/check-quicktime.ts'
 import { cropImage } from '../../images/crop-image.ts'
 import { listCopyPaths } from '../../images/downloaded-copy.ts'
 import { hasLightInk } from '../../images/light-ink.ts'
@@ -120,7 +121,10 @@ export class InputFiles {
       try {
         // It has no file, so the deck keeps the URL. The asset store removes its metadata.
         if (data) return { url, ...describeMedia(strToU8(atob(data), true), `.${type}`) }
-        const image = this.#images.get(path) ?? this.#readImage(path)
+        const { problem, warning } = /\.mov$/i.test(path) ? checkQuickTime(this.#bytes.get(path)!) : {}
+        if (problem) return { problem }
+
+        const image = this.#images.get(path) ?? { ...this.#readImage(path), warning }
         this.#images.set(path, image)
         if (image.drawing) return image
 
@@ -141,7 +145,7 @@ export class InputFiles {
 function describeImage(path: string, original: Uint8Array): FoundImage {
   const extension = /\.\w+$/.exec(path)?.[0].toLowerCase() ?? ''
   const bytes = stripMediaMetadata(original)
-  const url = `./images/${toFileSlug(path)}-${bytesToHex(sha256(bytes)).slice(0, 8)}${extension}`
+  const url = `./images/${toFileSlug(path)}-${bytesToHex(sha256(bytes)).slice(0, 8)}${getPublishedExtension(extension)}`
   return { url, ...describeMedia(bytes, extension) }
 }
 

@@ -4,10 +4,30 @@ export const PLAYER_SCRIPT = `
 const pages = [...document.querySelectorAll('.podium-page')]
 const sources = new Map([...document.querySelectorAll('[data-media][src]')].map(media => [media.dataset.media, media.src]))
 for (const media of document.querySelectorAll('[data-media]:not([src])')) media.src = sources.get(media.dataset.media)
+for (const video of document.querySelectorAll('video[data-muted]')) video.muted = true
 let current = 0
+let isStarted = false
+// Each click of a slide has its own copy of a video, which continues the previous one.
+function autoplay(page, previous) {
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return
+  const selector = 'video[data-autoplay]:not(.slidev-vclick-hidden, .slidev-vclick-hidden *)'
+  const earlier = previous.dataset.slide === page.dataset.slide ? previous.querySelectorAll(selector) : []
+  page.querySelectorAll(selector).forEach((video, index) => {
+    video.currentTime = earlier[index]?.currentTime ?? 0
+    if (earlier[index]?.ended) return
+    video.play().catch(({ name }) => {
+      if (name !== 'NotAllowedError') return
+      video.muted = true
+      video.play().catch(() => {})
+    })
+  })
+}
 function show(index) {
-  pages[current].querySelectorAll('video, audio').forEach(media => media.pause())
+  const previous = pages[current]
   current = Math.min(pages.length - 1, Math.max(0, index))
+  if (previous !== pages[current]) previous.querySelectorAll('video, audio').forEach(media => media.pause())
+  if (!isStarted || previous !== pages[current]) autoplay(pages[current], previous)
+  isStarted = true
   pages.forEach((page, i) => page.toggleAttribute('inert', i !== current))
   history.replaceState(null, '', '#' + pages[current].dataset.slide)
 }

@@ -13,6 +13,8 @@ export const SLIDEV_SELECTORS = {
   around: '#slide-container',
   /** Each mounted slide. */
   page: '#slide-content .slidev-page',
+  /** Content that a later click reveals. */
+  awaitsClick: '.slidev-vclick-hidden',
   /** A page of the print view. Its ID starts with the slide number. */
   printed: '.print-slide-container',
   /** The slide inside a page. */

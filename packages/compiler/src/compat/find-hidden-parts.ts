@@ -5,8 +5,10 @@
 import type { Article } from '../model/article.ts'
 import type { CompileOptions } from '../model/compile-options.ts'
 import type { HiddenParts } from '../model/hidden-parts.ts'
+import type { ImageLookup } from '../model/image-lookup.ts'
 import { locateLine } from '../model/article.ts'
 import { ArticleError } from '../model/diagnostics.ts'
+import { isMediaUrl } from '../model/media.ts'
 import { getLoadedBibtexParser } from '../parse/citations/bibliography.ts'
 import * as bundle from './v0.9/bundle.js'
 
@@ -27,8 +29,20 @@ export type HidingOptions = Pick<
   | 'hiddenParts'
 > & { isOutline?: boolean }
 
+/** Returns the lookup of 0.9.0, which had no `.mov` files and no absolute paths. It adds each medium to `mediaUrls`. */
+function createReleasedLookup(findImage: ImageLookup, mediaUrls: Set<string>): ImageLookup {
+  return (url, source) => {
+    if (isMediaUrl(url)) mediaUrls.add(url)
+
+    const found = /^[^?#]*\.mov(?:[?#]|$)/i.test(url) ? undefined : findImage(url, source)
+    return found && 'url' in found && !found.relativePath ? found : { problem: "can't be used" }
+  }
+}
+
 function runBundle(source: string, { meta }: Article, options: HidingOptions): HiddenParts {
-  const { file, language, deckConfig, base, defaults, diagrams, illustrations, findText, findImage, findFont } = options
+  const { file, language, deckConfig, base, defaults, diagrams, illustrations, findText, findFont } = options
+  const mediaUrls = new Set<string>()
+  const findImage = options.findImage && createReleasedLookup(options.findImage, mediaUrls)
   const input = { file, language, deckConfig, base, defaults, diagrams, illustrations, findText, findImage, findFont }
 
   const { title, bibliography, hasNormalizedKeys } = meta
@@ -40,7 +54,7 @@ function runBundle(source: string, { meta }: Article, options: HidingOptions): H
     bibtexParser: getLoadedBibtexParser(),
   })
   if (!parts) throw new Error('0.9.0 does not read this directive')
-  return parts
+  return { ...parts, mediaUrls: findImage && [...mediaUrls] }
 }
 
 /**

@@ -1,12 +1,13 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { HiddenLines, HiddenParts, HidingTarget, LeafId, PublicExcerpt } from '../model/hidden-parts.ts'
+import type { HiddenParts, HidingTarget, LeafId, PublicExcerpt } from '../model/hidden-parts.ts'
 import type { Leaf } from './leaves.ts'
 import type { TrimmedLeaves } from './trim-blocks.ts'
 import { pinHeadingIds } from '../model/headings.ts'
 import { getStartLine, withData } from '../model/nodes.ts'
 import { findFootnoteNumbers } from '../transform/public-content.ts'
 import { assertPublicSceneFiles } from './assert-public-scene-files.ts'
+import { findUnreadMedia } from './find-unread-media.ts'
 import { getLineId, indexLeaves, listLineIds, listSourceLeaves } from './leaves.ts'
 import { removeHiddenDirectives } from './remove-hidden-directives.ts'
 import { keepTitle, removeDeadLinks } from './removed-headings.ts'
@@ -18,7 +19,8 @@ function toKey({ line, index }: LeafId): string {
 }
 
 /** Anything on a hidden line is hidden, unless it still is what the excerpt describes. */
-function findTrimmedLeaves(leaves: Leaf[], article: Article, hidden: HiddenLines): TrimmedLeaves {
+function findTrimmedLeaves(leaves: Leaf[], article: Article, parts: HiddenParts, target: HidingTarget): TrimmedLeaves {
+  const hidden = parts[target]
   const content = new Set(hidden.content)
   const excerpts = new Map(hidden.excerpts.map(excerpt => [toKey(excerpt), excerpt]))
   const trimmed = new Map<Nodes, PublicExcerpt['ranges']>()
@@ -31,6 +33,7 @@ function findTrimmedLeaves(leaves: Leaf[], article: Article, hidden: HiddenLines
     const ranges = excerpt?.length === length ? excerpt.ranges : []
     if (!ranges.some(({ start, end }) => end - start === length)) trimmed.set(leaf.node, ranges)
   }
+  for (const { node } of findUnreadMedia(leaves, article, parts)) trimmed.set(node, [])
 
   return trimmed
 }
@@ -101,14 +104,14 @@ export function removeHiddenParts(whole: Article, parts: HiddenParts | undefined
 
   const article = pinHeadingIds(whole)
   const leaves = listSourceLeaves(article.tree.children, article)
-  const trimmed = findTrimmedLeaves(leaves, article, parts[target])
+  const trimmed = findTrimmedLeaves(leaves, article, parts, target)
   const blocks = markHeadingsWithoutSlide(removeContent(article, leaves, trimmed), article, parts)
   const { removed, ...directives } = removeHiddenDirectives(article, trimmed, parts, target)
 
   assertPublicSceneFiles({ ...article, ...directives }, trimmed)
   reportUnmatched(article, parts)
   if (target === 'deck') {
-    const text = findTrimmedLeaves(leaves, article, parts.text)
+    const text = findTrimmedLeaves(leaves, article, parts, 'text')
     const removedFromText = new Set(removeHiddenDirectives(article, text, parts, 'text').removed)
     const hidden = removed.filter(directive => removedFromText.has(directive))
     reportHiddenLines(article, { leaves, deck: trimmed, text, directives: hidden }, parts)

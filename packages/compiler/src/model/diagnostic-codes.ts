@@ -1,5 +1,6 @@
 /** What each diagnostic code means, in alphabetical order. Scripts rely on the codes, so never rename one. */
 export const DIAGNOSTIC_CODES = {
+  'absolute-path': 'An image in the project has an absolute path, which other computers may not find',
   'ambiguous-comment': 'A `%%` or `<!--` that looks like text starts a comment',
   'ambiguous-hide': 'A `slide: hide` may hide something other than what you meant',
   'ambiguous-note': 'A line that starts with “Note:” or `^` may be for readers or for the speaker',

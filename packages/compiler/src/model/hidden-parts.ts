@@ -51,4 +51,6 @@ export interface HiddenParts extends Record<HidingTarget, HiddenLines> {
   configKeys: string[]
   /** The keys whose first slide is hidden, with the illustration, question and notes that the deck config gives it. */
   openingKeys: string[]
+  /** The videos and sounds that were read to find all this. It says nothing about the others. */
+  mediaUrls?: string[]
 }

@@ -46,8 +46,10 @@ export interface FoundImage {
   hasLightInk?: boolean
   /** Set if `#xywh=` cropped it: the URL that the whole image has. */
   wholeUrl?: string
-  /** Why another machine may not find it. */
+  /** Why another machine may not find it, or not play it. */
   warning?: string
+  /** Set if it was found by an absolute path on the author's disk: its path from the article. */
+  relativePath?: string
   drawing?: FoundDrawing
   /** It is the saved copy of a remote image. Any other result for a remote URL in the text is ignored. */
   isDownloaded?: boolean

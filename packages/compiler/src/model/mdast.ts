@@ -129,6 +129,8 @@ declare module 'mdast' {
     missing?: boolean
     /** The URLs of the images that this link or local match stands for until they are downloaded. */
     remoteImages?: string[]
+    /** The videos and sounds of a paragraph without text, by the URLs that were looked up. */
+    mediaUrls?: string[]
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number
     /** Nothing refers to this footnote, so its number isn't its own. */
@@ -223,6 +225,12 @@ declare module 'mdast' {
     drawing?: string
     /** A drawing's opening caption, and one for each click. */
     captionList?: List
+    /** A video or sound starts when it appears. */
+    autoplay?: boolean
+    loop?: boolean
+    muted?: boolean
+    /** The URL of the image that stands for a video until it plays, and on paper. */
+    poster?: string
   }
 
   interface ListData {

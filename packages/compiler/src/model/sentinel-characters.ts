@@ -53,6 +53,10 @@ export const ID_END = '\uFDE5'
 export const COMMENT_START = '\uFDE6'
 export const COMMENT_LINE = '\uFDE7'
 
+/** Around the attributes of the image before them. */
+export const IMAGE_OPTIONS_START = '\uFDE8'
+export const IMAGE_OPTIONS_END = '\uFDE9'
+
 export const RE_LINE_JOINERS: RegExp = new RegExp(`\\n?${LINE_JOINER}`, 'g')
 
 const RE_SENTINEL = new RegExp(`[${SENTINEL_RANGE}]`, 'g')

@@ -124,7 +124,8 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const imagePaths = new Map<string, string>()
   const findImage: ImageLookup = url => {
     const found = options.findImage?.(url) ?? { problem: "can't be found" }
-    if ('url' in found && !url.startsWith('data:')) imagePaths.set(found.url, url)
+    if ('url' in found && !url.startsWith('data:'))
+      imagePaths.set(found.url, (!found.wholeUrl && found.relativePath) || url)
     return found
   }
   const original = readArticle(source, file, findText, deckConfig?.slides)

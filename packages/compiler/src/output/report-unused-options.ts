@@ -13,6 +13,9 @@ const IRRELEVANT_OPTIONS = [
   // How a tool runs or tests the code, and prints its results.
   'echo|eval|output|results|warning|message|error|cache|tags|(?:fig|out)(?:width|height|align)',
   String.raw`run|norun|ignore|shouldpanic|compilefail|editable|noplayground|edition\d+`,
+  // How a page places and loads a medium. A layout shows all of it, and a player always has its controls.
+  'align|valign|border|[hv]space|center|inline|fit|contain|auto|original|figure|figclass|controls(?:list)?|(?:webkit)?playsinline',
+  'loading|decoding|preload|fetchpriority|crossorigin|referrerpolicy|srcset|sizes|type|role|aria.+|data.+',
 ]
 const RE_IRRELEVANT = new RegExp(`^(?:${IRRELEVANT_OPTIONS.join('|')})$`)
 

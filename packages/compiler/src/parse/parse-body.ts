@@ -23,6 +23,7 @@ import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
 import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 import { assignPanes } from './tree-passes/assign-panes.ts'
+import { attachImageOptions } from './tree-passes/attach-image-options.ts'
 import { markEscapedHeadings, markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
 import { markLessonDivs } from './tree-passes/mark-lesson-divs.ts'
 import { removeLinePlaceholders } from './tree-passes/remove-line-placeholders.ts'
@@ -50,6 +51,7 @@ const TREE_PASSES: TreePass[] = [
   unwrapIndentedFences,
   stripCodeAnnotations,
   removeLinePlaceholders,
+  attachImageOptions,
   removePrivateFootnotes,
   // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.
   resolveIncludes,

@@ -5,10 +5,10 @@ import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
 import type { BodyContext, ReadContext } from './context.ts'
 import type { LineProblem, WrittenTag } from './dialects/shared/collected-content.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
+import { LOCAL_PATH } from '../model/local-path.ts'
 import { findNodes } from '../model/tree.ts'
 import { collapseWhitespace } from '../text/collapse-whitespace.ts'
 import { toArticleLine } from './context.ts'
-import { LOCAL_PATH } from './dialects/local-images.ts'
 import { createCodeLineTest } from './scanner/find-code.ts'
 
 const RE_HIDDEN_SLIDE = /<!--\s*slide:\s*this\W[^>]*\bhide\b/
@@ -73,7 +73,7 @@ const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [
   ],
   [
     new RegExp(
-      String.raw`!\[[^[\]]*\]\((?!${LOCAL_PATH})[^\s()<>{}"']+(?: [^\s()<>{}"']+)+\.(?:png|jpe?g|gif|svg|webp|avif)\)`,
+      String.raw`!\[[^[\]]*\]\((?!${LOCAL_PATH}|/[^/])[^\s()<>{}"']+(?: [^\s()<>{}"']+)+\.(?:png|jpe?g|gif|svg|webp|avif)\)`,
       'i',
     ),
     'image path contains a space: put it in angle brackets, as in ![alt](<my image.png>)',

@@ -39,7 +39,7 @@ function inlineReference(node: LinkReference | ImageReference, definition: Defin
   const target = { url: definition.url, title: definition.title, position: node.position }
   return node.type === 'linkReference'
     ? { type: 'link', ...target, children: node.children }
-    : { type: 'image', ...target, alt: node.alt }
+    : { type: 'image', ...target, alt: node.alt, data: node.data }
 }
 
 /** Resolves the blocks one by one, which fills `numbers`, and puts their footnotes after them. */

@@ -10,7 +10,7 @@ import { defaultHandlers, toHast } from 'mdast-util-to-hast'
 import { toDownloadNode } from '../../layout/links/download-links.ts'
 import { toExternalUrl } from '../../layout/links/resolve-links.ts'
 import { hasOwnMarkers } from '../../model/list-markers.ts'
-import { isMediaFile } from '../../model/media.ts'
+import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
@@ -80,6 +80,14 @@ function renderDrawingStates(states: string[], alt: string): ElementContent[] {
   })
 }
 
+/** A page makes no sound until its reader asks for it. */
+function renderMedia({ url, alt, data = {} }: Image, size: Properties): ElementContent {
+  const { poster, loop, muted } = data
+  const dataAutoplay = data.autoplay && muted && !isAudioFile(url)
+  const player = { controls: true, playsInline: true, preload: 'metadata', poster, loop, muted, dataAutoplay }
+  return createElement('video', { src: url, ariaLabel: alt ?? '', ...player, ...size }, [])
+}
+
 function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementContent | ElementContent[] {
   const drawn = node.data?.drawing && drawing?.(node.data.drawing)
   if (Array.isArray(drawn)) return renderDrawingStates(drawn, describeDrawing(node))
@@ -88,13 +96,7 @@ function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementConten
     width: node.data?.width && Math.round(node.data.width),
     height: node.data?.height && Math.round(node.data.height),
   }
-  if (isMediaFile(node.url)) {
-    return createElement(
-      'video',
-      { src: node.url, ariaLabel: node.alt ?? '', controls: true, playsInline: true, preload: 'metadata', ...size },
-      [],
-    )
-  }
+  if (isMediaFile(node.url)) return renderMedia(node, size)
   const className = node.data?.hasLightInk ? ['light-ink'] : undefined
   return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, className }, [])
 }

@@ -208,6 +208,19 @@ function serializeDrawing(node: Image): string {
   return `<Diagram name="${drawing}" alt="${escapeHtml(describeDrawing(node))}"${captions} />`
 }
 
+/** Scripts read the `data-` attributes: they start it only on the current slide, and mute it in all windows but one. */
+function serializeMedia({ url, alt, data = {} }: Image, size: string): string {
+  const attributes = [
+    `src="${escapeAttribute(url)}" aria-label="${escapeHtml(alt ?? '')}"${size}`,
+    data.poster && `poster="${escapeAttribute(data.poster)}"`,
+    data.autoplay && 'data-autoplay',
+    data.loop && 'loop',
+    data.muted && 'muted data-muted',
+    isAudioFile(url) && 'class="audio"',
+  ]
+  return `<video ${attributes.filter(Boolean).join(' ')} controls playsinline preload="metadata"></video>`
+}
+
 function serializeImage(node: Image): string {
   if (node.data?.svgDrawing) return serializeDrawing(node)
   if (node.data?.drawing) return `<Diagram name="${node.data.drawing}" />`
@@ -215,11 +228,7 @@ function serializeImage(node: Image): string {
     node.data?.width && node.data.height
       ? ` width="${Math.round(node.data.width)}" height="${Math.round(node.data.height)}"`
       : ''
-  if (isMediaFile(node.url)) {
-    return `<video src="${escapeAttribute(node.url)}" aria-label="${escapeHtml(node.alt ?? '')}"${size} ${
-      isAudioFile(node.url) ? 'class="audio" ' : ''
-    }controls playsinline preload="metadata"></video>`
-  }
+  if (isMediaFile(node.url)) return serializeMedia(node, size)
   const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
   return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}>`
 }

@@ -33,9 +33,22 @@ function convertSidenotes({ text, codeAt, collected }: TagContext): TextEdit[] {
   })
 }
 
+/** Prettier puts the `>` of a long tag on its own line, where Markdown takes it for a quote. */
+const RE_LONE_BRACKET = /^([ \t]*<(?:video|audio)(?=\s)[^<>]{0,1000})\n[ \t]*>[ \t]*$/gim
+
+function joinMediaTags({ text, codeAt }: TagContext): TextEdit[] {
+  return [...text.matchAll(RE_LONE_BRACKET)]
+    .filter(({ index }) => codeAt(index) === undefined)
+    .map(({ 0: tag, 1: opening = '', index }) => ({
+      start: index + opening.length,
+      end: index + tag.length,
+      replacement: '>',
+    }))
+}
+
 /** HTML in Markdown: removes wrappers, expands `<details>`, and turns sidenotes into footnotes. */
 export const html: Dialect = {
-  tags: convertSidenotes,
+  tags: context => [...convertSidenotes(context), ...joinMediaTags(context)],
   line({ line, lines, at }) {
     if (RE_WRAPPER.test(line) && !/\sclass=\S*caption/i.test(line) && isMarkdownNext(lines, at))
       return convertWrapper(line, lines, at)

@@ -1,5 +1,6 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { Dialect, TagContext } from './dialect.ts'
+import { convertAttributeList } from './shared/image-options.ts'
 
 /** Attribute lists: `{: .class #id}` in kramdown, `{ .class }` in MkDocs, and the table of contents marker. */
 const RE_ATTRIBUTES = /^[ \t>]*\{(?::| ?[.#][\w-])[^{}]*\}[ \t]*$/
@@ -33,5 +34,10 @@ export const kramdown: Dialect = {
     if (id && /^#{1,6}\s/.test(lines[at - 1] ?? '') && !lines[at - 1]!.endsWith('}')) lines[at - 1] += ` {#${id}}`
     return ''
   },
-  inline: [{ pattern: /\{:[^{}\n]*\}(?=[ \t]*$)|\{:\s?[.#][^{}\n]*\}/gm, replace: () => '' }],
+  inline: [
+    {
+      pattern: /\{:[^{}\n]*\}(?=[ \t]*$)|\{:\s?[.#][^{}\n]*\}/gm,
+      replace: ({ match, text }) => (/[)\]]/.test(text[match.index - 1] ?? '') ? convertAttributeList(match[0]) : ''),
+    },
+  ],
 }

@@ -1,9 +1,10 @@
 import type { Dialect } from './dialect.ts'
+import { LOCAL_PATH } from '../../model/local-path.ts'
 
-/** The start of an absolute path on Windows, macOS or Linux. */
-export const LOCAL_PATH: string = String.raw`(?:[a-z]:[\\/]|\\\\|file:|~/|/(?:Users|home|root|tmp|var|private|mnt|Volumes)/)`
+/** A path from any other root may be a site's, which can have template tags. Only its spaces need a change. */
+const OTHER_PATH = String.raw`/[^<>"(){}\s]{1,250} [^<>"(){}\n]{0,250}?`
 const RE_LOCAL_IMAGE = new RegExp(
-  String.raw`(!\[[^[\]\n]*\]\()<?(${LOCAL_PATH}[^<>"\n]{1,500}?\.[a-z\d]{2,4})>?(?=(?: "[^"\n]*")?\))`,
+  String.raw`(!\[[^[\]\n]*\]\()<?((?:${LOCAL_PATH}[^<>"\n]{1,500}?|(?!//)${OTHER_PATH})\.[a-z\d]{2,4})>?(?=(?: "[^"\n]*")?\))`,
   'gi',
 )
 

@@ -104,7 +104,8 @@ function rewriteDirective(lines: string[], { at, indent, marker, info, end }: Fe
       .map(line => line.trim())
       .join(' ')
     lines.fill('', from, to)
-    lines[at] = `${indent}${formatCaptionedImage(argument, options.get('alt'), caption)}`
+    const others = [...options].flatMap(([name, value]) => (name === 'alt' ? [] : { name, value }))
+    lines[at] = `${indent}${formatCaptionedImage(argument, options.get('alt'), caption, others)}`
     lines[end] = ''
   } else if (name === 'list-table') {
     const rows = convertListTable(lines.slice(at + 1 + options.size, end))

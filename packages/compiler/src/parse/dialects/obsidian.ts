@@ -1,5 +1,6 @@
 import type { Dialect, InlineMatch } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
+import { isMediaFile } from '../../model/media.ts'
 import { isInHeading, wrapInElement } from './dialect.ts'
 import { collectInclude } from './shared/collected-content.ts'
 import { isAloneOnLine } from './shared/lines.ts'
@@ -38,7 +39,8 @@ function convertWikiLink({ match, text, collected, lineAt }: InlineMatch): strin
     .split('/')
     .at(-1)!
     .replace(/\^.*$|\.md$/, '')
-  if (embeds && RE_IMAGE.test(page)) return `![${/^\d+(?:x\d+)?$/.test(alias) ? '' : alias}](<${page}>)`
+  if (embeds && (RE_IMAGE.test(page) || isMediaFile(page)))
+    return `![${/^\d+(?:x\d+)?$/.test(alias) ? '' : alias}](<${page}>)`
   if (embeds && isAloneOnLine(text, start, start + tag.length))
     return collectInclude(collected, { address: /\.\w+$/.test(page) ? page : `${page}.md`, tag, line: lineAt(start) })
   const label = alias.trim() || part.replace(/^\^.*/, '') || name

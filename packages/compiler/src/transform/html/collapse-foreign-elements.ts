@@ -2,10 +2,14 @@ import type { Nodes, Root } from 'mdast'
 import { isParent, rewriteTree } from '../../model/tree.ts'
 
 const RE_FOREIGN_TAG = /<(\/?)(svg|math)(?=[\s>])[^<>]*(?<!\/)>/gi
+const RE_MEDIA_TAG = /<(\/?)(video|audio)(?=[\s>])[^<>]*(?<!\/)>/gi
+/** Unlike a tag that a sentence mentions. */
+const RE_MEDIA_START = /^<(?:video|audio)\s/i
 
 /**
  * Markdown splits an `<svg>` or a `<math>` into several nodes, within a line or at a blank one. This replaces them with
- * one empty element, which the sanitizer reports. Otherwise the tags inside it would become text.
+ * one empty element, which the sanitizer reports. Otherwise the tags inside it would become text. A `<video>` or an
+ * `<audio>` becomes one node too, with its sources.
  */
 export function collapseForeignElements(tree: Root): Root {
   return rewriteTree(tree, {
@@ -42,13 +46,17 @@ function startsWithTag(node: Nodes): boolean {
 }
 
 function countOpenElements(node: Nodes): number {
-  return [...joinValues(node).matchAll(RE_FOREIGN_TAG)].reduce((count, [, slash]) => count + (slash ? -1 : 1), 0)
+  const text = joinValues(node)
+  return [...text.matchAll(RE_FOREIGN_TAG), ...text.matchAll(RE_MEDIA_TAG)].reduce(
+    (count, [, slash]) => count + (slash ? -1 : 1),
+    0,
+  )
 }
 
 /** Returns `start` unless that node opens an element. Prose between two tags means that it only mentions them. */
 function findElementEnd(siblings: Nodes[], start: number): number {
   let depth = countOpenElements(siblings[start]!)
-  let hasChild = false
+  let hasChild = RE_MEDIA_START.test(joinValues(siblings[start]!))
 
   for (let index = start + 1; depth > 0 && index < siblings.length; index++) {
     const node = siblings[index]!

@@ -35,7 +35,7 @@ function listClosedTags(nodes: Html[]): Set<string> {
 }
 
 function convertBlocks(article: Article, closed: Set<string>): RootContent[] {
-  const canCollapse = closed.has('svg') || closed.has('math')
+  const canCollapse = ['svg', 'math', 'video', 'audio'].some(name => closed.has(name))
   const tree = canCollapse ? collapseForeignElements(article.tree) : article.tree
   const converted = tree.children.map(block => convertBlock(block, article, closed))
 

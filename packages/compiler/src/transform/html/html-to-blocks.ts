@@ -13,14 +13,20 @@ import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
 import { getSignedText } from '../../text/code/line-marks.ts'
 import { ALLOWED_ELEMENTS } from '../../text/html-elements.ts'
 import { convertTable, convertTableCell } from './convert-table.ts'
+import { convertElementToImage, convertImageToElement, saveImageAttributes } from './image-attributes.ts'
 import { convertColouredText, markColouredText } from './text-colours.ts'
+
+const DRIVE_LETTERS = 'abcdefghijklmnopqrstuvwxyz'
 
 const schema = {
   ...defaultSchema,
   tagNames: [...ALLOWED_ELEMENTS],
   attributes: { ...defaultSchema.attributes, ol: [...(defaultSchema.attributes?.ol ?? []), 'type'] },
-  // An image on the author's disk is reported as missing, by its name. A drive letter looks like a protocol.
-  protocols: { ...defaultSchema.protocols, src: ['http', 'https', 'file', ...'CDEFGHcdefgh'] },
+  // An image may be on the author's disk, and a drive letter looks like a protocol.
+  protocols: {
+    ...defaultSchema.protocols,
+    src: ['http', 'https', 'file', ...DRIVE_LETTERS, ...DRIVE_LETTERS.toUpperCase()],
+  },
   clobberPrefix: '',
   strip: ['script', 'style', 'template'],
 }
@@ -31,12 +37,16 @@ export function toBlocks(blocks: RootContent[]): RootContent[] {
   const codeBlocks = findNodes(blocks, 'code')
   const hast = toHast(
     { type: 'root', children: numberCodeBlocks(blocks) },
-    { allowDangerousHtml: true, handlers: { footnoteReference: encodeFootnoteReference } },
+    {
+      allowDangerousHtml: true,
+      handlers: { footnoteReference: encodeFootnoteReference, image: convertImageToElement },
+    },
   )
-  const safe = sanitize(markColouredText(raw(hast)), schema)
+  const safe = sanitize(markColouredText(saveImageAttributes(raw(hast))), schema)
   const mdast = toMdast(safe, {
     nodeHandlers: { comment: () => undefined },
     handlers: {
+      img: convertElementToImage,
       sup: convertScript,
       sub: convertScript,
       figcaption: convertCaption,

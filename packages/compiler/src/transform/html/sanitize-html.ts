@@ -1,11 +1,9 @@
 /** Filters HTML source before it is parsed, and reports what a slide can't show. */
 import { OPEN_COMMENT_PATTERN } from '../../model/html-comments.ts'
-import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { ALLOWED_ELEMENTS, DROPPED_ELEMENTS, DROPPED_WITH_CONTENT } from '../../text/html-elements.ts'
+import { convertMediaElements, getAttribute } from './convert-media.ts'
 
 const RE_DROPPED = new RegExp(`<(${DROPPED_WITH_CONTENT})\\b[^>]*>[\\s\\S]*?</\\1\\s*>`, 'gi')
-/** A video or audio with `src` on itself or on a `<source>`. Inline, the end tag is a separate node. */
-const RE_MEDIA = /<(?:video|audio)\b([^>]*)>(?:([\s\S]*?)<\/(?:video|audio)\s*>)?|<\/(?:video|audio)\s*>/gi
 const RE_IFRAME = /<iframe\b([^>]*)>\s*<\/iframe\s*>/gi
 export const RE_NON_RENDERED = new RegExp(
   String.raw`${OPEN_COMMENT_PATTERN}|<!\[CDATA\[[\s\S]*?(?:\]\]>|$)|<\?[\s\S]*?(?:\?>|$)|<![a-z][^>]*>?`,
@@ -20,23 +18,6 @@ const RE_BARE = /^<[a-z]+>$/i
 /** A PascalCase tag such as `<Link to="1">` is a component, not an HTML element. */
 const RE_COMPONENT = /^[A-Z][a-z]/
 
-/** Returns an attribute's value, escaped for double quotes, or an empty string. */
-function getAttribute(attributes: string, name: string): string {
-  const [, double, single] = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, 'i').exec(attributes) ?? []
-  return (double ?? single ?? '').replaceAll('"', '&quot;')
-}
-
-/** Videos and audio are represented as images. One without a playable file is left in place, to be reported. */
-function convertMediaToImage(tag: string, attributes = '', inner = ''): string {
-  if (tag.startsWith('</')) return ''
-  const [source, ariaLabel, title] = ['src', 'aria-label', 'title'].map(name =>
-    getAttribute(`${attributes} ${inner}`, name),
-  ) as [string, string, string]
-  // In a PDF, the label is all that is left of audio.
-  const label = ariaLabel || title || (isAudioFile(source) ? source.split(/[/\\]/).at(-1) : '')
-  return isMediaFile(source) ? `<img src="${source}" alt="${label}">` : tag
-}
-
 /** Slides make no third-party requests, so an embedded page becomes a link. */
 function convertFrameToLink(tag: string, attributes: string, report: (what: string) => void): string {
   const source = getAttribute(attributes, 'src')
@@ -47,8 +28,7 @@ function convertFrameToLink(tag: string, attributes: string, report: (what: stri
 
 /** Removes disallowed HTML. Unknown tags become text, as do never-closed tags that a sentence merely mentions. */
 export function sanitizeHtml(html: string, closed: Set<string>, report: (what: string) => void): string {
-  const filtered = html
-    .replace(RE_MEDIA, convertMediaToImage)
+  const filtered = convertMediaElements(html)
     .replace(RE_IFRAME, (tag, attributes: string) => convertFrameToLink(tag, attributes, report))
     .replace(RE_DROPPED, (_, name: string) => {
       report(`<${name.toLowerCase()}>`)

@@ -1,23 +1,20 @@
 import type { Image, Nodes } from 'mdast'
 import { decodeUrl } from '../../model/decode-url.ts'
+import { isLocalPath } from '../../model/local-path.ts'
 import { createText } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
-import { LOCAL_PATH } from '../../parse/dialects/local-images.ts'
 
-const RE_LOCAL_PATH = new RegExp(`^${LOCAL_PATH}`, 'i')
+/** Word and Typora use an image's path as its alt text. */
+export function getAltText({ alt, url }: Image): string {
+  if (!alt) return ''
 
-/** `bg right:40% contain`, `w:300` */
-const RE_MARP_OPTIONS =
-  /^(?:bg|[wh]:\S+|width:\S+|height:\S+)(?: +(?:left|right|contain|cover|fit|auto|vertical|[a-z-]+:\S+|[\d.]+%))*$/
-
-/** Word and Typora use an image's path as its alt text, and Marp its options. */
-export function getAltText({ alt }: Image): string {
-  return alt && RE_LOCAL_PATH.test(alt) ? getFileName(alt) : (alt ?? '').replace(RE_MARP_OPTIONS, '')
+  const isPath = isLocalPath(alt) || (alt.startsWith('/') && decodeUrl(url).endsWith(decodeUrl(alt)))
+  return isPath ? getFileName(alt) : alt
 }
 
 export function getFileName(url: string): string {
   if (url.startsWith('data:')) return 'image'
-  const path = RE_LOCAL_PATH.test(url) ? url.replace(/\?.*/, '') : url.replace(/[?#].*/s, '')
+  const path = isLocalPath(url) ? url.replace(/\?.*/, '') : url.replace(/[?#].*/s, '')
   // A name with a literal `%` stays encoded.
   return (
     decodeUrl(path)

@@ -12,6 +12,7 @@ import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { isShort } from '../../text/prose/is-short.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
 import { getAltText, getFileName, replaceImagesWithAlt } from './alt-text.ts'
+import { applyMediaOptions, chooseSource } from './apply-media-options.ts'
 import { hasOnlyBadges, isBadge, removeBadges, removeBlockBadges } from './badges.ts'
 
 export const RE_CROP = /#xywh=.*/
@@ -50,13 +51,20 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     const text = createText(label)
     return linked ? text : markLink({ type: 'link', url, children: [text], position: image.position }, [image])
   }
+  const showFile = (image: Image, found: FoundImage): Image =>
+    applyMediaOptions(withFile(image, found), image.url, {
+      findImage: locate,
+      onPosterProblem(url, problem) {
+        article.report.notify(getStartLine(image, article), `poster ${truncateUrl(url)} ${problem}`, 'image-not-loaded')
+      },
+    })
   const replaceWithLocalMatch = (image: Image): Image | undefined => {
     if (!isRemoteUrl(image.url) || isBadge(image) || findDownloaded(image)) return undefined
 
     const match = findLocalMatch(image.url, locate)
     if (!match) return undefined
     const remoteImages = isDropped(image) ? undefined : [getRemoteUrl(image)]
-    return withFile({ ...image, data: { ...image.data, localMatch: match.path, remoteImages } }, match.found)
+    return showFile({ ...image, data: { ...image.data, localMatch: match.path, remoteImages } }, match.found)
   }
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
@@ -75,13 +83,17 @@ export function resolveImages(article: Article, { language, findImage }: Normali
       return createText(label)
     }
     if (found.warning) article.report.warn(line, `image ${truncateUrl(image.url)} ${found.warning}`, 'image-not-loaded')
+    if (found.relativePath) {
+      const problem = `image ${getFileName(image.url)} has an absolute path, which other computers may not find`
+      article.report.notify(line, `${problem}. Write ${found.relativePath}`, 'absolute-path')
+    }
     if (RE_CROP.test(image.url) && !found.wholeUrl) {
       const fix = found.drawing
         ? 'Change the drawing instead'
         : 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
       article.report.notify(line, `${truncateUrl(image.url)} isn't cropped. ${fix}`, 'image-not-cropped')
     }
-    return withFile({ ...image, alt: image.alt && getAltText(image) }, found)
+    return showFile({ ...image, alt: image.alt && getAltText(image) }, found)
   }
 
   const resolveNode = (node: Nodes, linked: boolean): Nodes | Nodes[] | undefined => {
@@ -101,13 +113,19 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     if (!isOnWeb(image)) return undefined
     return { ...node, children: [replaceImage(image, false)], data: { ...node.data, missing: true } }
   }
+  const chooseSources = (node: Nodes): Nodes | undefined => {
+    if (node.data?.private) return node
+    return node.type === 'image' ? chooseSource(node, locate) : undefined
+  }
   const dropBadges = (block: RootContent): RootContent => {
     if (block.type === 'heading') return removeBadges(block)
     if (badgeRows.has(block)) return withData(block, { skipped: true })
     return removeBlockBadges(block)
   }
 
-  const children = rewriteTree(article.tree.children.map(dropBadges), { enter: node => resolveNode(node, false) })
+  const marked = rewriteTree(article.tree.children.map(dropBadges), { enter: markMediaParagraph })
+  const blocks = rewriteTree(marked, { enter: chooseSources })
+  const children = rewriteTree(blocks, { enter: node => resolveNode(node, false) })
   return { ...article, tree: { ...article.tree, children } }
 }
 
@@ -121,6 +139,16 @@ function withFile(image: Image, { url, drawing, ...data }: FoundImage): Image {
 
 function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
+}
+
+function markMediaParagraph(node: Nodes): Nodes | undefined {
+  if (node.type !== 'paragraph') return undefined
+
+  const urls = findNodes(node, 'image')
+    .filter(isMedia)
+    .map(({ url }) => (isRemoteUrl(url) ? normalizeRemoteUrl(url) : url))
+  const hasText = urls.length > 0 && findNodes(node, 'text').some(({ value }) => value.trim() !== '')
+  return urls.length > 0 && !hasText ? withData(node, { mediaUrls: urls }) : node
 }
 
 /** Creates the placeholder for a missing image: its file name, with its alt text below. */
@@ -162,7 +190,7 @@ function findLocalMatch(url: string, locate: ImageLookup): { path: string; found
   for (let from = 0; from < tries; from++) {
     const path = `/${parts.slice(from).join('/')}`
     const found = locate(path)
-    if (!('problem' in found)) return { path, found }
+    if (!('problem' in found) && !found.relativePath) return { path, found }
   }
   return undefined
 }

@@ -5,6 +5,7 @@ import { PAUSE_SENTINEL } from '../../../model/sentinel-characters.ts'
 import { visitFences } from '../../scanner/visit-fences.ts'
 import { isInHeading } from '../dialect.ts'
 import { collectFootnote } from '../shared/collected-content.ts'
+import { convertAttributeList } from '../shared/image-options.ts'
 import { ATTRIBUTES_START, canReadAttributes } from '../shared/link-attributes.ts'
 import { convertDefinitionLists, RE_DEFINITIONS } from './definition-lists.ts'
 import { convertGridTables, RE_GRID_TABLE } from './grid-tables.ts'
@@ -71,7 +72,7 @@ export const pandoc: Dialect = {
     { pattern: /(?<![\]!\\])\[([^[\]\n]+)\]\{[.#:][^{}\n]*\}/g, replace: ({ match }) => match[1] },
     {
       pattern: new RegExp(String.raw`${ATTRIBUTES_START}[^{}\n]*\}`, 'g'),
-      replace: found => (canReadAttributes(found) ? '' : undefined),
+      replace: found => (canReadAttributes(found) ? convertAttributeList(found.match[0]) : undefined),
     },
     {
       pattern: /\{(?:-|[. ][^{}\n]*|[^{}#=\n]*=[^{}\n]*)\}(?=[ \t]*$)/gm,

@@ -1,7 +1,9 @@
 /** Writes the standard Markdown that dialect rules convert to. */
+import type { NodeOption } from '../../../model/mdast.ts'
 import { OPEN_COMMENT_PATTERN } from '../../../model/html-comments.ts'
 import { PANE_START } from '../../../model/sentinel-characters.ts'
 import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
+import { formatImageOptions } from './image-options.ts'
 
 const MAX_PANE_LINES = 60
 
@@ -32,10 +34,10 @@ export function formatContainerOpening(indent: string, title = ''): string {
 }
 
 /** Formats a Markdown image followed by its caption in italics. */
-export function formatCaptionedImage(url: string, alt = '', caption = ''): string {
+export function formatCaptionedImage(url: string, alt = '', caption = '', options: NodeOption[] = []): string {
   const captionText = collapseWhitespace(caption)
   const altText = collapseWhitespace((alt.trim() || captionText).replace(/[[\]]/g, ' '))
-  const image = `![${altText}](<${url.trim().replace(/[<>\n]/g, '')}>)`
+  const image = `![${altText}](<${url.trim().replace(/[<>\n]/g, '')}>)${formatImageOptions(options)}`
   return captionText ? `${image} *${captionText}*` : image
 }
 

@@ -1,3 +1,5 @@
+import { isMediaUrl } from '../../../model/media.ts'
+import { isRemoteUrl } from '../../../model/remote-url.ts'
 import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 import { formatCaptionedImage } from './format-markdown.ts'
 
@@ -47,16 +49,25 @@ export function parseTagArguments(text: string): TagArguments {
   return { named, positional, raw: text.trim() }
 }
 
-/** `{require('./x.png').default}` → `./x.png`. Expressions without a string literal yield an empty string. */
+/** `{require('./x.png').default}` → `./x.png`. Other expressions yield an empty string, except a boolean. */
 function extractStringLiteral(code: string | undefined): string | undefined {
-  return code === undefined ? undefined : (/(["'`])([^"'`]+)\1/.exec(code)?.[2] ?? '')
+  return code === undefined || /^(?:true|false)$/.test(code) ? code : (/(["'`])([^"'`]+)\1/.exec(code)?.[2] ?? '')
 }
 
-/** Returns the image in a tag's arguments as Markdown. */
-export function getTagImage({ named, positional }: TagArguments): string | undefined {
-  const all = [...named.values(), ...positional]
-  const url = all.find(value => RE_IMAGE.test(value.trim()))
+/** A video's flags have no value in JSX, Vue and Liquid. */
+const RE_PLAYBACK_FLAG = /^(?:autoplay|loop|muted|controls|playsinline)$/i
+
+/** A video on another site stays a link. */
+function findTagVideo({ named, positional }: TagArguments): string | undefined {
+  return [named.get('src'), positional[0]].find(value => value && isMediaUrl(value) && !isRemoteUrl(value))
+}
+
+/** Returns the image or video in a tag's arguments as Markdown. */
+export function getTagImage(args: TagArguments): string | undefined {
+  const { named, positional } = args
+  const url = findTagVideo(args) ?? [...named.values(), ...positional].find(value => RE_IMAGE.test(value.trim()))
   if (url === undefined) return undefined
+
   const alt =
     ['alt', 'title', 'description', 'text'].map(name => named.get(name)).find(value => value?.trim()) ??
     positional
@@ -65,12 +76,19 @@ export function getTagImage({ named, positional }: TagArguments): string | undef
           value !== url &&
           /\p{L}/u.test(value) &&
           !RE_STYLE_KEYWORD.test(value) &&
+          !RE_PLAYBACK_FLAG.test(value) &&
           !value.includes('/') &&
           !RE_FILE.test(value) &&
           !RE_WIDTH.test(value),
       )
       .join(' ')
-  return formatCaptionedImage(url, alt, named.get('caption'))
+  const caption = named.get('caption')
+
+  const options = [
+    ...[...named].flatMap(([name, value]) => ([url, alt, caption, ''].includes(value) ? [] : { name, value })),
+    ...positional.flatMap(name => (RE_PLAYBACK_FLAG.test(name) ? { name, value: '' } : [])),
+  ]
+  return formatCaptionedImage(url, alt, caption, options)
 }
 
 export function getTagTitle({ named, positional }: TagArguments): string | undefined {

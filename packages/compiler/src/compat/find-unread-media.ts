@@ -1,0 +1,35 @@
+/**
+ * 0.9.0 dropped some videos, such as a `.mov` in a `<video>`, so its bundle can't tell whether they are on a hidden slide.
+ * They are hidden if any other part of their section is.
+ */
+import type { Article } from '../model/article.ts'
+import type { HiddenParts } from '../model/hidden-parts.ts'
+import type { Leaf } from './leaves.ts'
+import { listLineIds } from './leaves.ts'
+
+function groupBySection(leaves: Leaf[]): Leaf[][] {
+  const sections: Leaf[][] = [[]]
+  for (const leaf of leaves) {
+    if (leaf.block.type === 'heading') sections.push([])
+    sections.at(-1)!.push(leaf)
+  }
+  return sections
+}
+
+export function findUnreadMedia(leaves: Leaf[], article: Article, parts: HiddenParts): Leaf[] {
+  // Without a lookup, no file is published.
+  if (!parts.mediaUrls) return []
+
+  const readUrls = new Set(parts.mediaUrls)
+  const hiddenLines = new Set([...parts.deck.content, ...parts.headingsWithoutSlide])
+  const directives = article.slideDirectives.filter(({ hide }) => hide)
+
+  const isUnread = ({ node }: Leaf) => node.data?.mediaUrls?.some(url => !readUrls.has(url))
+  const isHidden = (leaf: Leaf) =>
+    listLineIds(article, leaf).some(line => hiddenLines.has(line)) ||
+    directives.some(({ line }) => leaf.first <= line && line <= leaf.last)
+
+  return groupBySection(leaves)
+    .filter(section => section.some(isUnread) && section.some(isHidden))
+    .flatMap(section => section.filter(isUnread))
+}

@@ -1,0 +1,153 @@
+import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { serveFolder } from '../../src/build/site/serve-folder.ts'
+import buildCommand from '../../src/cli/commands/build.ts'
+import exportCommand from '../../src/cli/commands/export.ts'
+import { resolveProjectPath } from '../../src/paths.ts'
+import { launchBrowser } from './browser.ts'
+import { waitForSlide } from './geometry.ts'
+
+const ARTICLE = `---
+title: Films
+lang: en
+---
+
+## The drain
+
+\`\`\`mermaid
+flowchart LR
+  p[Producer] --> w[Worker]
+\`\`\`
+
+<!-- note: Point at the box. -->
+
+## Silent
+
+<video src="film.webm" aria-label="Silent" autoplay loop muted poster="poster.jpg"></video>
+
+## Loud
+
+<video autoplay loop aria-label="Loud"><source src="film.webm"></video>
+
+## Afterwards
+
+${'A paragraph that makes the page long enough to scroll.\n\n'.repeat(30)}`
+
+let folder: string
+let browser: Browser
+let site: Awaited<ReturnType<typeof serveFolder>>
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'podium-videos-'))
+  await writeFile(join(folder, 'films.md'), ARTICLE)
+  await copyFile(resolveProjectPath('tests/fixtures/red-rectangle.webm'), join(folder, 'film.webm'))
+  await copyFile(resolveProjectPath('tests/fixtures/image-metadata/photo.jpg'), join(folder, 'poster.jpg'))
+  await buildCommand.execute([join(folder, 'films.md'), '--notes'])
+  await exportCommand.execute([join(folder, 'films.md'), '--format', 'html'])
+
+  site = await serveFolder(join(folder, 'films-site'))
+  browser = await launchBrowser()
+})
+afterAll(async () => {
+  await browser?.close()
+  await site?.close()
+  await rm(folder, { recursive: true, force: true })
+})
+
+async function createPage(options: BrowserContextOptions = {}): Promise<Page> {
+  const context = await browser.newContext({ serviceWorkers: 'block', ...options })
+  onTestFinished(() => context.close())
+  return context.newPage()
+}
+
+/** Names each video of the page that is playing, previews included. */
+function listPlaying(page: Page): Promise<string[]> {
+  return page.$$eval('video', videos =>
+    videos.filter(({ paused }) => !paused).map(({ ariaLabel, muted }) => `${ariaLabel}${muted ? ', muted' : ''}`),
+  )
+}
+
+async function waitForVideo(page: Page, label: string): Promise<void> {
+  const video = page.locator(`video[aria-label="${label}"]:visible`).first()
+  await expect.poll(() => video.evaluate(({ readyState }: HTMLVideoElement) => readyState)).toBeGreaterThan(0)
+}
+
+describe.each([
+  ['a site', () => `${site.url}#/`],
+  ['an HTML file', () => `${pathToFileURL(join(folder, 'films.html')).href}#`],
+])('a video with autoplay in %s', (_, getUrl) => {
+  it('plays only while its slide is shown', async () => {
+    const page = await createPage()
+    await page.goto(`${getUrl()}3`)
+    await expect.poll(() => listPlaying(page)).toEqual(['Silent, muted'])
+
+    await page.keyboard.press('ArrowDown')
+    await expect.poll(() => listPlaying(page)).toEqual(['Loud'])
+    await page.keyboard.press('ArrowDown')
+    await expect.poll(() => listPlaying(page)).toEqual([])
+    await page.keyboard.press('ArrowUp')
+    await expect.poll(() => listPlaying(page)).toEqual(['Loud'])
+  })
+
+  it('waits if motion is reduced', async () => {
+    const page = await createPage({ reducedMotion: 'reduce' })
+    await page.goto(`${getUrl()}3`)
+    await waitForVideo(page, 'Silent')
+
+    expect(await listPlaying(page)).toEqual([])
+  })
+})
+
+it('plays no preview, and has its sound only in presenter mode', async () => {
+  const projector = await createPage()
+  await projector.goto(`${site.url}#/3`)
+  await waitForSlide(projector)
+  const presenter = await projector.context().newPage()
+  await presenter.goto(`${site.url}#/presenter/3`)
+  await waitForVideo(presenter, 'Loud')
+  await expect.poll(() => listPlaying(presenter)).toEqual(['Silent, muted'])
+
+  await presenter.keyboard.press('ArrowDown')
+  await expect.poll(() => Promise.all([presenter, projector].map(listPlaying))).toEqual([['Loud'], ['Loud, muted']])
+})
+
+it('plays only a muted video in the reading view, while it is on the screen', async () => {
+  const page = await createPage()
+  await page.goto(`${site.url}read/`)
+  const silent = page.locator('video[aria-label="Silent"]')
+  await silent.evaluate(video => video.scrollIntoView({ block: 'center', behavior: 'instant' }))
+  await expect.poll(() => listPlaying(page)).toEqual(['Silent, muted'])
+
+  await page.evaluate(() => scrollTo({ top: document.body.scrollHeight, behavior: 'instant' }))
+  await expect.poll(() => listPlaying(page)).toEqual([])
+})
+
+describe('printed notes', () => {
+  async function readNotes(path: string) {
+    const { pages, outline, isTagged } = await readPdf(await readFile(join(folder, path)))
+    return { text: pages.join(' ').replaceAll(/\s+/g, ' '), titles: outline.map(({ title }) => title), isTagged }
+  }
+
+  it('are in a site that publishes its notes, below the text of their slide', async () => {
+    const { text, titles, isTagged } = await readNotes('films-site/speaker-notes.pdf')
+
+    expect(text).toMatch(/Producer.*Worker.*Point at the box\./)
+    expect(text).not.toMatch(/Mermaid|flowchart/)
+    expect(titles.slice(0, 4)).toEqual(['Films', '1 Films', '2 The drain', '3 Silent'])
+    expect(isTagged).toBe(true)
+    expect(await readFile(join(folder, 'films-site/read/index.html'), 'utf8')).toContain('../speaker-notes.pdf')
+  })
+
+  it('can be exported for some slides', async () => {
+    await exportCommand.execute([join(folder, 'films.md'), '--notes', '--range', '2'])
+    const { text, titles } = await readNotes('films-notes.pdf')
+
+    expect(text).toMatch(/Producer.*Point at the box\./)
+    expect(titles).toEqual(['Films', '2 The drain'])
+  })
+})

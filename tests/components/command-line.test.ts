@@ -1,6 +1,6 @@
 import type { ShellState } from '../../src/kubernetes/live/ui/protocol.ts'
 import { flushPromises, mount } from '@vue/test-utils'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { nextTick, ref } from 'vue'
 import { runBuiltinCommand } from '../../src/kubernetes/live/ui/builtin-commands.ts'
 import ClusterTerminal from '../../src/kubernetes/live/ui/ClusterTerminal.vue'
@@ -119,6 +119,17 @@ describe('live cluster command line', () => {
     expect(wrapper.get('textarea').element.value).toBe('kube')
     await expect.poll(() => wrapper.get('[role=log]').text()).toContain('kubectl get poweb-1')
     await new Promise(resolve => setTimeout(resolve, 100))
+    expect(wrapper.emitted('shell')).toBeUndefined()
+  })
+
+  it('doesn’t echo a state without its optional fields', async () => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const { wrapper } = mountCommandLine()
+
+    await wrapper.setProps({ shell: { typed: '', asked: '', printed: [], ahead: [], isOpen: false } })
+    await vi.runAllTimersAsync()
+
     expect(wrapper.emitted('shell')).toBeUndefined()
   })
 

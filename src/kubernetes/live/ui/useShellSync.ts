@@ -22,7 +22,10 @@ export function useShellSync(
   watch(
     getRemote,
     shell => {
-      if (shell) applyRemote((lastSynced = shell))
+      if (!shell) return
+      applyRemote(shell)
+      // Not `shell`, which can lack optional fields. Its echo would overwrite what the other window has typed since.
+      lastSynced = getLocal()
     },
     { immediate: true },
   )

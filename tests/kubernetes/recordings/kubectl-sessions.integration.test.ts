@@ -62,6 +62,11 @@ function normalizeOutput(text: string) {
 /** What these sessions set and the simulator only stores. */
 const RE_EXPECTED_WARNING = /^Warning: not modelled: (?:Ingress|NetworkPolicy|spec\.securityContext\.runAsUser): .*\n/
 
+/** `kubectl cp` exits once it has read the archive, which can be before it has printed what tar wrote to stderr. */
+function listCorrectOutputs(command: string, recorded: string): string[] {
+  return command.startsWith('kubectl cp ') ? [recorded, recorded.replace(/^tar: removing .*\n/, '')] : [recorded]
+}
+
 const NAMESPACE = 'class'
 /** About the same as in the recordings. Controller retries depend on it. */
 const COMMAND_GAP_SECONDS = 0.5
@@ -109,7 +114,8 @@ async function replaySession(name: string): Promise<{ command: string; real: str
         continue
       }
       const [real, here] = [answer.join('\n'), await type(command)]
-      if (normalizeOutput(real) !== normalizeOutput(here.replace(RE_EXPECTED_WARNING, '')))
+      const correct = listCorrectOutputs(command, real).map(normalizeOutput)
+      if (!correct.includes(normalizeOutput(here.replace(RE_EXPECTED_WARNING, ''))))
         different.push({ command, real, here })
     }
   } finally {

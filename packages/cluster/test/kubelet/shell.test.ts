@@ -34,6 +34,7 @@ describe('a shell', () => {
       ['2', 'x', "cat: can't open '/tmp/x': No such file or directory", 'gone'],
     ],
     ['greet() { echo "hi $1"; return 4; }; greet you; echo $?', ['hi you', '4']],
+    ['echo a > /tmp/x; tar cf - /tmp/x > /dev/null', ["tar: removing leading '/' from member names"]],
     ['cat <<EOF\n$HOSTNAME\nEOF', ['web-0']],
     [`echo "\${A:-none} \${HOSTNAME%-*} \${HOSTNAME#*-} \${#HOSTNAME}"`, ['none web 0 5']],
     ['printf "%s-%d\\n" a 1 b 2; echo -n x; echo \'$y\' \\$z', ['a-1', 'b-2', 'x$y $z']],

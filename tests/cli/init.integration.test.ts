@@ -1,7 +1,8 @@
 import { Buffer } from 'node:buffer'
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { chmodSync, existsSync, readFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -21,6 +22,16 @@ function getWorkflowCommand(folder: string): string {
   const { run } = steps.find((step: { run?: string }) => step.run?.includes('podium build'))
   return spawnSync('sh', ['-c', run.replace('npx podium', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout.trim()
 }
+
+it.runIf(process.platform !== 'win32')('shows its progress while npm packs the clone', () => {
+  const folder = createProject({ 'bin/npm': '#!/bin/sh\nsleep 4\nexit 1\n' })
+  chmodSync(join(folder, 'bin/npm'), 0o755)
+  const env = { ...process.env, PATH: `${join(folder, 'bin')}${delimiter}${process.env.PATH}` }
+
+  const { stderr } = spawnSync(process.execPath, [SOURCE_CLI, 'init', 'new'], { cwd: folder, env, encoding: 'utf8' })
+
+  expect(stderr).toMatch(/^Packing Podium for the project\.\.\./)
+})
 
 it('creates a project that contains and locks its dependency, and whose article has no problems', () => {
   const parent = createProject()

@@ -37,7 +37,7 @@ export function readProject(folder: string): Record<string, string> {
 }
 
 /** Progress lines appear only if a task is slow, which depends on the machine. */
-const RE_PROGRESS_LINE = /^(?:Rendering \d+ diagrams?|Compiling the lessons)\.\.\..*\n/gm
+const RE_PROGRESS_LINE = /^(?:Rendering \d+ diagrams?|Compiling the lessons|Packing Podium for the project)\.\.\..*\n/gm
 
 /** Runs a command line, whose arguments are separated by spaces. */
 export function runPodium(

@@ -4,6 +4,7 @@ import type { PodiumSource } from './podium-dependency.ts'
 import { existsSync, statSync } from 'node:fs'
 import { access, constants, readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
+import { withProgress } from '../../build/progress.ts'
 import { createFolder } from '../../build/temporary-folder.ts'
 import { getErrorCode, UserError } from '../../errors.ts'
 import { isWithin, resolveProjectPath } from '../../paths.ts'
@@ -105,7 +106,7 @@ export async function createProject(path: string, starter: Starter): Promise<Cre
   files.set('package.json', `${JSON.stringify(manifest, undefined, 2)}\n`)
   let source = remote ? await findRemoteSource(remote) : undefined
   if (needsDependency && !remote) {
-    const packed = await packPodium()
+    const packed = await withProgress('Packing Podium for the project', packPodium)
     files.set(tarball, packed)
     // An existing tarball stays, and may be another build.
     if (!existsSync(join(folder, tarball))) source = getTarballSource(tarball, packed)

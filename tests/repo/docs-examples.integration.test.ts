@@ -12,6 +12,14 @@ const RE_INCOMPLETE = /^layout: |^---\n(?:.+\n)+---(?![\s\S])|\]\(\d\d-[\w-]+\.m
 const RE_FIGURE = /^```(?:scene|exercise|mermaid)$|slide: (?:scene|exercise|recording) /gm
 const RE_HEADING_OR_ITEM = /^(?:#{1,6}|-|\d\.) (?:\*\*|\[[ x]\] )?([^*{\n]+)/gm
 
+const COPIED_FIXTURES = {
+  'logo.png': 'articles/red.png',
+  'demo.png': 'articles/red.png',
+  'demo.mp4': 'media-metadata/clip.mp4',
+  'demo.mov': 'media-metadata/clip.mov',
+  'rollout.story': 'released/79d6fb1c/lesson/rollout.story',
+}
+
 const examples = listPages().flatMap(page => {
   const inline = readFileSync(resolveProjectPath(page), 'utf8').match(/(?<=`)slide: scene [a-z-]+, input [^`]+/g) ?? []
   return [...readCodeBlocks(page, 'markdown'), ...inline.map(directive => `<!-- ${directive} -->`)]
@@ -26,12 +34,10 @@ it.each(examples)('compiles $name without a warning, and shows its content', asy
     'refs.bib': '@misc{ongaro2014, author = {Diego Ongaro}, title = {Consensus}, year = 2014}',
     'upload.drawing.svg': '<svg viewBox="0 0 868 330"><rect class="box" width="90" height="90"/></svg>',
     'try.slide.md': '# Your turn',
+    'retry.go': 'attempts++\n'.repeat(12),
   })
-  copyFileSync(resolveProjectPath('tests/fixtures/articles/red.png'), join(folder, 'logo.png'))
-  copyFileSync(
-    resolveProjectPath('tests/fixtures/released/79d6fb1c/lesson/rollout.story'),
-    join(folder, 'rollout.story'),
-  )
+  for (const [name, fixture] of Object.entries(COPIED_FIXTURES))
+    copyFileSync(resolveProjectPath(`tests/fixtures/${fixture}`), join(folder, name))
   const { text = '', warnings } = await compileArticle(join(folder, 'a.md'), {
     outDir: join(folder, 'decks'),
     language: 'en',

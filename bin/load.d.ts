@@ -1,3 +1,6 @@
+/** Podium's folder. */
+export const root: string
+
 /** False in a clone. */
 export const isPackage: boolean
 

@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { getCacheFolder } from './cache-folder.js'
 import './node-20.js'
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..')
+export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 const userCache = process.env.PODIUM_CACHE ?? getCacheFolder(root)
 if (userCache) process.env.PODIUM_CACHE = userCache
 
@@ -43,5 +43,9 @@ export async function load(source, version) {
 }
 
 export function createSetup(name) {
-  return async (...args) => (await load(`src/slidev/node/setup/${name}.ts`)).default(...args)
+  return async (...args) => {
+    // In a folder such as `100% talks`, Slidev's jiti can't import this file natively, and would compile all of Podium.
+    const loader = await module.createRequire(import.meta.url)('./native-import.cjs')(import.meta.url)
+    return (await loader.load(`src/slidev/node/setup/${name}.ts`)).default(...args)
+  }
 }

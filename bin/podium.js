@@ -1,8 +1,14 @@
 #!/usr/bin/env node
 import process from 'node:process'
 import { ensureInstalled } from './ensure-installed.js'
-import { cacheFolder, enableCompileCache, isPackage, load } from './load.js'
+import { cacheFolder, enableCompileCache, isPackage, load, root } from './load.js'
 import { getOldNodeNotice } from './old-node.js'
+
+// Node takes it for the wildcard of a package's `exports` and `imports`, so Podium's modules wouldn't load.
+if (root.includes('*')) {
+  console.error(`error: ${root}: Node can't load packages from a path with * in it. Rename that folder`)
+  process.exit(1)
+}
 
 if (!isPackage) ensureInstalled()
 

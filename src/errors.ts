@@ -38,6 +38,14 @@ export function isExpectedSystemError(error: unknown): boolean {
   return EXPECTED_CODES.has(getErrorCode(error))
 }
 
+/** As Node and Rolldown report it. Rolldown has only the system's number, which is 112 on Windows. */
+const RE_FULL_DISK = /ENOSPC: no space left on device|\(os error (?:28|112)\)/
+
+/** Throws Node's error for a full disk, if the output of a failed build reports one. */
+export function throwIfDiskIsFull(output: string): void {
+  if (RE_FULL_DISK.test(output)) throw Object.assign(new Error(output), { code: 'ENOSPC', syscall: 'write' })
+}
+
 /** For `catch` blocks with a fallback: rethrows anything but a failed system call or an expected system error. */
 export function rethrowUnlessSystemError(error: unknown): undefined {
   if (!isExpectedSystemError(error) && !(error instanceof Error && 'syscall' in error)) throw error

@@ -22,6 +22,12 @@ export function toViteFsUrl(file: string): string {
   return `/@fs/${(/^[a-z]:\\/i.test(file) ? file.replaceAll('\\', '/') : file).replace(/^\//, '')}`
 }
 
+/** A file's URL for the `url()` of a style sheet in a folder. It needs no quotes. */
+export function toRelativeCssUrl(folder: string, file: string): string {
+  const url = encodeURI(path.relative(folder, file).replaceAll(path.sep, '/'))
+  return url.replace(/['()]/g, character => `%${character.charCodeAt(0).toString(16)}`)
+}
+
 /** Whether a path is the folder itself or is inside it. */
 export function isWithin(folder: string, file: string, { relative, isAbsolute }: typeof path = path): boolean {
   const relativePath = relative(folder, file)

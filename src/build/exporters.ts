@@ -46,8 +46,8 @@ const preloadPrintPage = ({ dark }: ExportOptions) => preloadPage(getPrintPageOp
 const PDF_DEFAULTS = { talkFolder: 'dist/pdf', assertCanWrite: assertCanWritePdf, backUpEdits: backUpEditedPdf }
 
 /** `slides.md` becomes `slides.en`, and `slides.fr.md` with --dark becomes `slides.dark.fr`. */
-function getSlidesName({ entry, language }: CompiledDeck, { withClicks, dark, range }: ExportOptions): string {
-  const stem = basename(entry, '.md')
+function getSlidesName({ name, language }: CompiledDeck, { withClicks, dark, range }: ExportOptions): string {
+  const stem = basename(name, '.md')
     .split('.')
     .filter(part => part !== language)
   const variants = [withClicks && 'with-clicks', dark && 'dark', range].filter(Boolean)

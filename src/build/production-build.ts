@@ -1,5 +1,8 @@
 import type { build, InlineConfig } from 'vite'
 import process from 'node:process'
+import { getErrorCode, throwIfDiskIsFull } from '../errors.ts'
+import { projectRoot } from '../paths.ts'
+import { assertBuildableFolder } from '../supported-folders.ts'
 
 let activeBuilds = 0
 let previousNodeEnv: string | undefined
@@ -15,6 +18,11 @@ export async function buildForProduction(config: InlineConfig): ReturnType<typeo
   process.env.NODE_ENV = 'production'
   try {
     return await vite.build(config)
+  } catch (error) {
+    if (!getErrorCode(error)) throwIfDiskIsFull(String(error))
+    // Only now, because some builds work in such a folder.
+    assertBuildableFolder(projectRoot)
+    throw error
   } finally {
     // This process may start Slidev's dev server later, which needs development mode.
     if (--activeBuilds === 0) process.env.NODE_ENV = previousNodeEnv ?? ''

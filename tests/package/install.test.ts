@@ -87,7 +87,7 @@ function createGlobalInstaller(getSpecifier: () => Promise<string>): Install {
 const installMethods: [way: string, place: string, install: Install][] = [
   [
     'a tarball',
-    'été à Paris',
+    "Sam's cours d'été (1) [a] & b",
     async directory => {
       await run('npm', ['install', await getTarball()], { cwd: directory, ...execOptions })
       forbidSources(join(directory, 'node_modules/podium-slides'))

@@ -11,7 +11,7 @@ import type { ArticleDiagrams } from './render-diagrams.ts'
 import type { CheckedDeck } from './tags/check-tags.ts'
 import type { ArticleOptions, CompiledDeck } from './types.ts'
 import { readFileSync } from 'node:fs'
-import { basename, dirname, extname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { ArticleError, compile, listAssetRequests, readArticle } from '#compiler'
 import { compileOutline, listSlides } from '#compiler/outline'
@@ -31,6 +31,7 @@ import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
+import { getDeckName, toSafeFileName } from './safe-file-name.ts'
 import { summarizeText } from './summarize-text.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
@@ -45,7 +46,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const language = parseLanguage(options.language)
   const requested = typeof input === 'string' ? await resolveArticle(input) : input
   const { article, path } = requested
-  const output = join(resolve(outDir), name ?? `${basename(article, extname(article))}.md`)
+  const output = join(resolve(outDir), name ?? toSafeFileName(getDeckName(article)))
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
   const loaded = await loadDeckSources(requested, language)
@@ -106,6 +107,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     config: sources.config,
     hiddenParts: deck.hiddenParts,
     entry: output,
+    name: name ?? getDeckName(article),
     language: deck.language,
     title: deck.title,
     slides: deck.slides.length,

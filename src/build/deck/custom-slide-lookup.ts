@@ -13,6 +13,7 @@ import { readLatin1 } from '../../images/bytes.ts'
 import { stripDataUrl, stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { createImportStub } from './create-stubs.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
+import { toSafeFileName } from './safe-file-name.ts'
 import { mayReadAnyKey, stripUnusedFrontmatter } from './strip-frontmatter.ts'
 
 /** A lookup for custom slides, the files to write next to the deck (path → bytes), and their source paths. */
@@ -119,8 +120,9 @@ export function createSlideLookup(
           : `${code ?? before}${ownPrefix}${addFile(found, 'own', snippet !== undefined)}`
       },
     )
-    files.set(join(dirname(deck), ...segments, basename(path)), Buffer.from(copy))
-    return `./${[...segments, basename(path)].join('/')}`
+    const name = toSafeFileName(basename(path))
+    files.set(join(dirname(deck), ...segments, name), Buffer.from(copy))
+    return `./${[...segments, name].join('/')}`
   }
 
   const find: SlideLookup = url => {

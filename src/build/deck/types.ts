@@ -25,6 +25,8 @@ export interface CompiledSource extends ArticleSource {
 export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'linkTargets'> {
   /** Absolute path of the deck. */
   entry: string
+  /** The file name that exports are named after. Unlike that of `entry`, it can contain any character. */
+  name: string
   language: string
   title: string
   slides: number
@@ -55,7 +57,7 @@ export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'link
 export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findLink'> {
   /** Folder for the deck and its images. */
   outDir: string
-  /** File name of the deck. Defaults to the article's. */
+  /** File name of the deck. Defaults to the article's, without the characters that Slidev can't load. */
   name?: string
   /** Applies only to an article that the project's deck.config.ts lists, or that extends the talk. */
   short?: boolean

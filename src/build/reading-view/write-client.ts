@@ -17,7 +17,7 @@ async function bundleClient(outDir: string, entry: ClientEntry, text: string): P
     configFile: false,
     root: CLIENT_FOLDER,
     base: './',
-    logLevel: 'error',
+    logLevel: 'silent',
     publicDir: false,
     plugins: [createSubsetFontsPlugin(() => [text])],
     build: {

@@ -10,7 +10,7 @@ export function createPageConfig(folder: string, plugins: PluginOption[] = []): 
     configFile: false,
     root: join(projectRoot, folder),
     base: './',
-    logLevel: 'error',
+    logLevel: 'silent',
     plugins: [vue(), createMessageCatalogsPlugin(), ...plugins],
     define: { __DEV__: 'false' },
     build: { target: 'es2022', chunkSizeWarningLimit: 4_000 },

@@ -54,7 +54,7 @@ async function readClientBundle(): Promise<string> {
     buildForProduction({
       configFile: false,
       root: resolveProjectPath('src/site-client'),
-      logLevel: 'error',
+      logLevel: 'silent',
       publicDir: false,
       plugins: [createMessageCatalogsPlugin()],
       build: {

@@ -7,6 +7,7 @@ import { parse } from 'yaml'
 import { compileArticle, compileProjectDeck } from '../../build/deck/compile.ts'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { getDeckOutputPath, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
+import { getDeckName } from '../../build/deck/safe-file-name.ts'
 import { reportWarnings } from '../../build/deck/with-decks.ts'
 import { formatError } from '../../build/format-error.ts'
 import { formatCount, logSummary } from '../../build/log.ts'
@@ -20,7 +21,7 @@ function getArticleOrigin(article: string, folder: string): string {
 
 /** Finds another article whose deck in the folder has the name that this article's deck would get. */
 async function findConflictingArticle(folder: string, article: string): Promise<string | undefined> {
-  const deck = await readFile(join(folder, `${getStem(article)}.md`), 'utf8').catch(
+  const deck = await readFile(join(folder, getDeckName(article)), 'utf8').catch(
     error => rethrowUnlessSystemError(error) ?? '',
   )
   const origin: unknown = parse(/^article: .+$/m.exec(deck)?.[0] ?? '', { logLevel: 'silent' })?.article
@@ -91,7 +92,13 @@ async function compileSelection(
     return compileAll(articles, async article => {
       const outDir = await chooseOutputFolder(article, articles, out)
       const headmatter = { article: getArticleOrigin(article, outDir) }
-      return compileArticle(article, { ...options, outDir, headmatter, warnIfNoLanguage: articles.length === 1 })
+      return compileArticle(article, {
+        ...options,
+        outDir,
+        name: getDeckName(article),
+        headmatter,
+        warnIfNoLanguage: articles.length === 1,
+      })
     })
   }
   const project = await loadProject()

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs'
-import { basename, extname, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import process from 'node:process'
 import extension from '#extension'
 import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { createPartialSaveGuard } from '../../build/deck/partial-save-guard.ts'
 import { findProjectConfig, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
-import { listRootPaths } from '../../build/deck/slidev-root.ts'
+import { getDeckName, toSafeFileName } from '../../build/deck/safe-file-name.ts'
+import { listRootFiles, listRootPaths } from '../../build/deck/slidev-root.ts'
 import { createWarmCompiler } from '../../build/deck/warm-compiler.ts'
 import { reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
 import { logSummary } from '../../build/log.ts'
@@ -13,6 +14,8 @@ import { serveEditor } from '../../build/site/editor-server.ts'
 import { withReusableFolder } from '../../build/temporary-folder.ts'
 import { isImported } from '../../converters/accepted-files.ts'
 import { UserError } from '../../errors.ts'
+import { cacheFolder, projectRoot } from '../../paths.ts'
+import { assertServableFolder } from '../../supported-folders.ts'
 import { deckArgs, defineSubcommand, realClusterArgs } from '../define-subcommand.ts'
 import { present } from '../present.ts'
 
@@ -72,6 +75,8 @@ export default defineSubcommand({
     const options = { port, remote, open, env: await hooks?.getServerEnv({ cluster, context, namespace, isWhole }) }
     if (!project?.isBuiltIn && !existsSync(article)) throw new UserError(`${article}:1: file not found`)
     await withReusableFolder(async folder => {
+      for (const served of [projectRoot, cacheFolder, folder]) assertServableFolder(served)
+
       const outDir = join(folder, 'deck')
       if (project?.isBuiltIn) {
         const { createProjectCompiler } = await import('../project-compiler.ts')
@@ -95,7 +100,7 @@ export default defineSubcommand({
       const assertWhole = createPartialSaveGuard()
       const watched = [resolve(article), findProjectConfig()].filter(file => file !== undefined)
       process.exitCode = await present({
-        entry: join(outDir, `${basename(article, extname(article))}.md`),
+        entry: join(outDir, toSafeFileName(getDeckName(article))),
         compile: async () => {
           if (!isImported(article)) await assertWhole(article)
           const deck = await compiler.compile({
@@ -109,6 +114,7 @@ export default defineSubcommand({
               warnIfNoLanguage: true,
             },
           })
+          deck.slidevRoots.filter(root => listRootFiles(root).length > 0).forEach(assertServableFolder)
           files = deck.dependencies
           const inputs = [...files, ...deck.slidevRoots.flatMap(listRootPaths)]
           watched.push(...inputs.filter(path => !watched.includes(path)))

@@ -1,8 +1,8 @@
 import type { Tag } from '../../build/deck/tags/parse-tags.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toPascalCase } from '../../build/deck/tags/known-names.ts'
 import { resolveProjectPath } from '../../paths.ts'
+import { toPascalCase } from '../../slidev/node/component-names.ts'
 import { describeSnippetProblem, isSnippetTag } from '../view/snippet-problem.ts'
 
 const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/

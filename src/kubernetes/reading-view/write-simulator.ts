@@ -13,7 +13,7 @@ async function bundleSimulator(outDir: string): Promise<void> {
     configFile: false,
     root: SOURCE_FOLDER,
     base: './',
-    logLevel: 'error',
+    logLevel: 'silent',
     publicDir: false,
     plugins: [createMessageCatalogsPlugin(), createYamlDataPlugin()],
     build: {

@@ -2,10 +2,10 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import type { BrandingConfig, LogoBackground } from '../shared/branding-css.ts'
 import { readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve, sep } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { getMimeType } from '../../mime-types.ts'
-import { resolveProjectPath } from '../../paths.ts'
+import { resolveProjectPath, toRelativeCssUrl } from '../../paths.ts'
 import { createLogoBackground, generateBrandingCss, usesNewsreader } from '../shared/branding-css.ts'
 import { restoreHeadmatter } from './restore-deck.ts'
 import { RE_NEWSREADER_CSS } from './title-font-plugin.ts'
@@ -24,7 +24,7 @@ export function readTrimmedLogo(path: string, shape: number): LogoBackground {
 export function buildBrandingCss(
   { logo, logoShape = 1, ...branding }: BrandingConfig,
   folder: string,
-  resolveUrl = (file: string) => relative(dirname(STYLESHEET_PATH), join(folder, file)).replaceAll(sep, '/'),
+  resolveUrl = (file: string) => toRelativeCssUrl(dirname(STYLESHEET_PATH), join(folder, file)),
 ): string {
   return generateBrandingCss(branding, {
     logo: logo ? readTrimmedLogo(join(folder, logo), logoShape) : undefined,

@@ -5,8 +5,9 @@ import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseSync } from '@slidev/parser'
-import { UserError } from '../../errors.ts'
+import { throwIfDiskIsFull, UserError } from '../../errors.ts'
 import { cacheFolder, projectRoot, workingDirectory } from '../../paths.ts'
+import { assertBuildableFolder } from '../../supported-folders.ts'
 import { findSlideNumbers, formatSlideErrors } from './slide-errors.ts'
 
 /** The script that `npx slidev` runs. */
@@ -43,6 +44,8 @@ export function startSlidev(
   args: string[],
   { cwd, env, stdio, waitsForDeck, script = slidevBin }: SlidevSpawnOptions,
 ): ChildProcess {
+  assertBuildableFolder(projectRoot)
+
   const preloads = [
     '../../../bin/node-20.js',
     './exit-with-parent.js',
@@ -103,6 +106,7 @@ export async function buildSlides(
   const code = await new Promise<number | null>((resolve, reject) => child.on('error', reject).on('close', resolve))
   process.off('exit', kill)
   if (code !== 0) {
+    throwIfDiskIsFull(output)
     const slideError = formatSlideErrors(findSlideNumbers(output), parseSlideSources(await readFile(entry, 'utf8')), [
       output,
     ])

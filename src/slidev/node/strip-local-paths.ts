@@ -2,7 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 
 /** The modules in which Slidev finds the setup files, global layers and styles of each root. */
-const RE_GLOB_MODULE = /\/\.slidev\/virtual\/import-glob\.\w+\.ts$/
+export const RE_GLOB_MODULE = /\/\.slidev\/virtual\/import-glob\.\w+\.ts(?:\?|$)/
 /** The folders in a key of the object that `import.meta.glob` compiles to. Slidev uses only its values. */
 const RE_KEY_FOLDERS = /(?<=[{,]\s*")[^"\n]*\/(?=[^"/\n]+"\s*:)/g
 

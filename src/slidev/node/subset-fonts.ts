@@ -1,11 +1,11 @@
 import type { Plugin } from 'vite'
 import { readdir, readFile } from 'node:fs/promises'
-import { basename, dirname, extname, join, relative, sep } from 'node:path'
+import { basename, dirname, extname, join } from 'node:path'
 import content from '#extension/content'
 import { readCache, writeCache } from '../../cache.ts'
 import { rethrowUnlessSystemError } from '../../errors.ts'
 import { getInstallationHash } from '../../installation-hash.ts'
-import { resolveProjectPath } from '../../paths.ts'
+import { resolveProjectPath, toRelativeCssUrl } from '../../paths.ts'
 import { getFontSubset } from './font-subset-cache.ts'
 
 const CODE_POINTS_KEY = 'code-points.json'
@@ -115,7 +115,7 @@ export async function subsetFontFaces(
     const url = toUrl(await writeSubset(file, codePoints))
     rules.push(
       face
-        .replace(/url\([^)]+\)/, `url(${url})`)
+        .replace(/url\([^)]+\)/, () => `url(${url})`)
         .replace(/font-weight:[^;]+/, `font-weight: ${WEIGHTS.min} ${WEIGHTS.max}`)
         .replace(/unicode-range:[^;]+/, `unicode-range: ${formatUnicodeRange(codePoints)}`),
     )
@@ -137,7 +137,7 @@ export function createSubsetFontsPlugin(getTexts: () => string[]): Plugin {
       filter: { id: /\/@fontsource-variable\/[^?]+\.css$/ },
       async handler(id) {
         characters ??= listPageCodePoints(getTexts())
-        const toUrl = (file: string) => `${relative(dirname(id), file).replaceAll(sep, '/')}?no-inline`
+        const toUrl = (file: string) => `${toRelativeCssUrl(dirname(id), file)}?no-inline`
         return subsetFontFaces(id, await characters, toUrl)
       },
     },

@@ -10,18 +10,11 @@ import { camelize } from 'vue'
 import { findSecrets, SECRET_WARNING } from '#compiler'
 import extension from '#extension'
 import { resolveProjectPath } from '../../../paths.ts'
+import { getComponentName, toPascalCase } from '../../../slidev/node/component-names.ts'
 import { findDrawingFiles } from '../../../slidev/node/drawing-imports.ts'
 import { formatProblem } from '../../format-problems.ts'
 import { extractTemplate } from './extract-template.ts'
-import {
-  findDeckComponents,
-  getComponentName,
-  isElement,
-  isElementAttribute,
-  isIcon,
-  listRootComponents,
-  toPascalCase,
-} from './known-names.ts'
+import { findDeckComponents, isElement, isElementAttribute, isIcon, listRootComponents } from './known-names.ts'
 import { parseTags } from './parse-tags.ts'
 import { readProps } from './read-props.ts'
 

@@ -1,17 +1,16 @@
 /** The tags and attributes that work on a slide. */
 import type { TagAttribute } from './parse-tags.ts'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, dirname, extname, join, resolve } from 'node:path'
-import { camelize, capitalize } from 'vue'
+import { dirname, join, resolve } from 'node:path'
 import { projectRoot } from '../../../paths.ts'
+import { getComponentName, listComponentFiles } from '../../../slidev/node/component-names.ts'
 import {
   BUILT_IN_COMPONENTS_FOLDER,
   importSlidevDependency,
   slidevRequire,
   UNO_CONFIG_FILE,
 } from '../../../slidev/node/slidev-packages.ts'
-import { isFolder } from '../../safe-write/real-path.ts'
 import { listRootFiles } from '../slidev-root.ts'
 import { parseTags } from './parse-tags.ts'
 
@@ -39,30 +38,15 @@ const VUE_COMPONENTS = [
 /** Browsers render these, although Vue doesn't list them. */
 const OTHER_ELEMENTS = ['acronym', 'big', 'center', 'font', 'marquee', 'nobr', 'rb', 'search', 'strike', 'tt']
 
-const RE_COMPONENT_FILE = /\.(?:vue|md|[jt]sx?)$/
 const RE_ELEMENT_ATTRIBUTE =
   /^(?:class|style|id|key|ref|role|title|lang|dir|hidden|inert|tabindex|width|height)$|^(?:data-|aria-|on[A-Z])/
 const RE_ROOT_ALIAS = /^@\//
 
 let unoGenerator: Promise<UnoGenerator> | undefined
 
-export function toPascalCase(name: string): string {
-  return capitalize(camelize(name))
-}
-
-export function getComponentName(file: string): string {
-  const stem = basename(file, extname(file))
-  return toPascalCase(stem === 'index' ? basename(dirname(file)) : stem)
-}
-
 /** Lists the components that `slidevRoot` turns on in a folder, relative to it. */
 export function listRootComponents(folder: string): string[] {
   return listRootFiles(folder).filter(file => file.startsWith('components/'))
-}
-
-function listComponentFiles(folder: string): string[] {
-  const files = isFolder(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []
-  return files.filter(file => RE_COMPONENT_FILE.test(file)).map(file => join(folder, file))
 }
 
 /** Lists the folders that the name of a theme or an addon can stand for. */

@@ -11,6 +11,7 @@ import { createClientDepsPlugin } from '../client-deps.ts'
 import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
 import { createDownloadsPlugin } from '../downloads-plugin.ts'
 import { readDeckDrawings } from '../drawing-imports.ts'
+import { createEscapePathsPlugins } from '../escape-paths.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
@@ -49,6 +50,7 @@ function addClientRoot({ roots }: ResolvedSlidevOptions): void {
 async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOption[]> {
   const hooks = await extension.loadSlidev?.()
   return [
+    createEscapePathsPlugins(options),
     createWarmUpPlugin(options, hooks),
     createAccessibleControlsPlugin(options),
     createGuardPlugin(options),

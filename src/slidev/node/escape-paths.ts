@@ -1,0 +1,147 @@
+/**
+ * Slidev, Vite and unplugin-vue-components write paths into globs and into code without escaping them, which breaks in a
+ * folder such as `Sam's talks (2026)`. These plugins leave a path without such characters as it is.
+ */
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { Plugin, Rolldown } from 'vite'
+import { join } from 'node:path'
+import { normalizePath } from 'vite'
+import { getComponentName, listComponentFiles, toPascalCase } from './component-names.ts'
+import { RE_GLOB_MODULE } from './strip-local-paths.ts'
+
+const RE_GLOB_CHARACTER = /[()[\]{}*|]|[!+@](?=\()/g
+const RE_GLOB_LIST = /(?<=import\.meta\.glob\()\[.*\](?=, \{)/
+const RE_SLIDEV_IMPORT = /(?<=^import \w+ from )'(.*)'$/gm
+/** What Vite makes of a dynamic import of a CommonJS package. The URL leads into its cache. */
+const RE_INTEROP_IMPORT = /(?<=\bimport\()'(\/@fs\/.*?)'(?=\)\.then\(m => )/g
+/** What Vue compiles an unknown tag to. */
+const RE_RESOLVE_COMPONENT = /\b_?resolveComponent\d*\("([^"]+)"\)/g
+const RE_BARE_PERCENT = /%(?![\da-f]{2})/gi
+
+function escapeGlob(path: string): string {
+  return path.replace(RE_GLOB_CHARACTER, '\\$&')
+}
+
+/** In Slidev's globs, such as `../setup/root.{ts,js}`, only the file name is a pattern. */
+function escapeFolders(glob: string): string {
+  return glob.replace(/^.*\//, escapeGlob)
+}
+
+/** Repairs the globs that find the setup files, global layers and styles of each root, and the client's entry. */
+function createEscapeGlobsPlugin({ clientRoot }: ResolvedSlidevOptions): Plugin {
+  const clientEntry = normalizePath(join(clientRoot, 'main.ts'))
+  return {
+    name: 'podium:escape-globs',
+    enforce: 'pre',
+    config({ optimizeDeps }) {
+      if (Array.isArray(optimizeDeps?.entries))
+        optimizeDeps.entries = optimizeDeps.entries.map(entry => (entry === clientEntry ? escapeGlob(entry) : entry))
+    },
+    transform: {
+      filter: { id: RE_GLOB_MODULE },
+      handler: code => ({
+        code: code.replace(RE_GLOB_LIST, list => JSON.stringify((JSON.parse(list) as string[]).map(escapeFolders))),
+        map: null,
+      }),
+    },
+  }
+}
+
+/** Rewrites the single-quoted paths that a pattern captures as valid strings. */
+function requote(code: string, pattern: RegExp): Rolldown.TransformResult {
+  return { code: code.replace(pattern, (_, path: string) => JSON.stringify(path)), map: null }
+}
+
+function createQuoteImportsPlugins(): Plugin[] {
+  return [
+    {
+      name: 'podium:quote-slidev-imports',
+      enforce: 'pre',
+      transform: {
+        filter: { id: /^\/@slidev\/(?:slides|custom-nav-controls)$/ },
+        handler: code => requote(code, RE_SLIDEV_IMPORT),
+      },
+    },
+    {
+      name: 'podium:quote-interop-imports',
+      apply: 'serve',
+      // After Vite's import analysis.
+      transform: {
+        order: 'post',
+        filter: { code: "import('/@fs/" },
+        handler: code => requote(code, RE_INTEROP_IMPORT),
+      },
+    },
+  ]
+}
+
+function needsEscaping(path: string): boolean {
+  return path.includes("'") || escapeGlob(path) !== path
+}
+
+/**
+ * Imports the components that unplugin-vue-components would miss or misquote. It removes the backslashes from its
+ * globs, so they can't be escaped. This runs after Vue's plugin, and before that one.
+ */
+function createImportComponentsPlugin({ clientRoot, roots }: ResolvedSlidevOptions): Plugin {
+  const folders = [join(clientRoot, 'builtin'), ...roots.map(root => join(root, 'components'))]
+  return {
+    name: 'podium:import-components',
+    transform: {
+      filter: { id: /\.(?:vue|md)(?:$|\?vue|\?v=)/, code: 'resolveComponent' },
+      handler(code) {
+        const files = folders.flatMap(listComponentFiles).map(normalizePath)
+        const imports: string[] = []
+
+        const resolved = code.replace(RE_RESOLVE_COMPONENT, (call, tag: string) => {
+          const file = files.find(path => getComponentName(path) === toPascalCase(tag))
+          if (!file || !needsEscaping(file)) return call
+
+          const binding = `__podium_component_${imports.length}`
+          // The same order as unplugin-vue-components, because it decides which styles win.
+          imports.unshift(`import ${binding} from ${JSON.stringify(file)};`)
+          return binding
+        })
+
+        return imports.length > 0 ? { code: imports.join('') + resolved, map: null } : undefined
+      },
+    },
+  }
+}
+
+/** In an alias for a pattern, `$1` or `$name` stands for a group, even in the name of a folder. */
+function createEscapeAliasesPlugin({ clientRoot }: ResolvedSlidevOptions): Plugin {
+  const client = normalizePath(clientRoot)
+  return {
+    name: 'podium:escape-aliases',
+    config({ resolve }) {
+      for (const alias of Array.isArray(resolve?.alias) ? resolve.alias : []) {
+        if (alias.find instanceof RegExp)
+          alias.replacement = alias.replacement.replace(client, () => client.split('$').join('$$'))
+      }
+    },
+  }
+}
+
+/** Vite writes a path's `%` into URLs as it is, and then can't decode the browser's request. */
+function createEncodePercentPlugin(): Plugin {
+  return {
+    name: 'podium:encode-percent',
+    configureServer({ middlewares }) {
+      middlewares.use((request, _, next) => {
+        request.url = request.url!.replace(RE_BARE_PERCENT, '%25')
+        next()
+      })
+    },
+  }
+}
+
+export function createEscapePathsPlugins(options: ResolvedSlidevOptions): Plugin[] {
+  return [
+    createEscapeGlobsPlugin(options),
+    ...createQuoteImportsPlugins(),
+    createImportComponentsPlugin(options),
+    createEscapeAliasesPlugin(options),
+    createEncodePercentPlugin(),
+  ]
+}

@@ -16,7 +16,7 @@ const COPIED_FIXTURES = {
   'logo.png': 'articles/red.png',
   'demo.png': 'articles/red.png',
   'demo.mp4': 'media-metadata/clip.mp4',
-  'demo.mov': 'media-metadata/clip.mov',
+  'demo.mov': 'media-metadata/clip.mp4',
   'rollout.story': 'released/79d6fb1c/lesson/rollout.story',
 }
 

@@ -14,6 +14,9 @@ import * as bundle from './v0.9/bundle.js'
 
 export const RANGE_MARKERS = '<!-- slide: hide start --> and <!-- slide: hide end -->'
 
+const RE_MOV = /^[^?#]*\.mov(?:[?#]|$)/i
+const UNUSABLE = { problem: "can't be used" }
+
 export type HidingOptions = Pick<
   CompileOptions,
   | 'file'
@@ -29,13 +32,17 @@ export type HidingOptions = Pick<
   | 'hiddenParts'
 > & { isOutline?: boolean }
 
-/** Returns the lookup of 0.9.0, which had no `.mov` files and no absolute paths. It adds each medium to `mediaUrls`. */
+/**
+ * Returns the lookup of 0.9.0, which had no `.mov` files and no absolute paths. It adds each medium for which that makes
+ * no difference to `mediaUrls`.
+ */
 function createReleasedLookup(findImage: ImageLookup, mediaUrls: Set<string>): ImageLookup {
   return (url, source) => {
-    if (isMediaUrl(url)) mediaUrls.add(url)
+    const found = RE_MOV.test(url) ? undefined : findImage(url, source)
+    if (!found || ('url' in found && found.relativePath)) return UNUSABLE
 
-    const found = /^[^?#]*\.mov(?:[?#]|$)/i.test(url) ? undefined : findImage(url, source)
-    return found && 'url' in found && !found.relativePath ? found : { problem: "can't be used" }
+    if (isMediaUrl(url)) mediaUrls.add(url)
+    return 'url' in found ? found : UNUSABLE
   }
 }
 

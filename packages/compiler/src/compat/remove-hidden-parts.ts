@@ -7,7 +7,7 @@ import { pinHeadingIds } from '../model/headings.ts'
 import { getStartLine, withData } from '../model/nodes.ts'
 import { findFootnoteNumbers } from '../transform/public-content.ts'
 import { assertPublicSceneFiles } from './assert-public-scene-files.ts'
-import { findUnreadMedia } from './find-unread-media.ts'
+import { findUnreadFiles } from './find-unread-files.ts'
 import { getLineId, indexLeaves, listLineIds, listSourceLeaves } from './leaves.ts'
 import { removeHiddenDirectives } from './remove-hidden-directives.ts'
 import { keepTitle, removeDeadLinks } from './removed-headings.ts'
@@ -33,7 +33,7 @@ function findTrimmedLeaves(leaves: Leaf[], article: Article, parts: HiddenParts,
     const ranges = excerpt?.length === length ? excerpt.ranges : []
     if (!ranges.some(({ start, end }) => end - start === length)) trimmed.set(leaf.node, ranges)
   }
-  for (const { node } of findUnreadMedia(leaves, article, parts)) trimmed.set(node, [])
+  for (const { node } of findUnreadFiles(leaves, article, parts)) trimmed.set(node, [])
 
   return trimmed
 }

@@ -129,8 +129,10 @@ declare module 'mdast' {
     missing?: boolean
     /** The URLs of the images that this link or local match stands for until they are downloaded. */
     remoteImages?: string[]
-    /** The videos and sounds of a paragraph without text, by the URLs that were looked up. */
+    /** The videos, sounds and images with absolute paths in a paragraph without text, by the URLs that were looked up. */
     mediaUrls?: string[]
+    /** The code was read from the file that its fence names. */
+    isFromFile?: true
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number
     /** Nothing refers to this footnote, so its number isn't its own. */

@@ -128,7 +128,7 @@ function reportIgnoredHide(blocks: RootContent[], article: Article): void {
 
 /** Whether a heading or a paragraph's first line announces private text, and public text follows. */
 function isPrivateTitle(block: RootContent, next: RootContent | undefined): boolean {
-  if (block.type === 'blockquote')
+  if (block.type === 'blockquote' || block.type === 'list' || block.type === 'listItem')
     return block.children.some((child, at) => isPrivateTitle(child, block.children[at + 1]))
   if (block.type !== 'heading' && block.type !== 'paragraph') return false
 

@@ -105,7 +105,7 @@ function includeInFence(node: Code, context: IncludeContext): Code {
 
   const { address, lines } = file
   const lang = node.lang?.includes('=') && !node.lang.startsWith('{') ? getFileLanguage(address) : node.lang
-  const code = withData({ ...node, lang, value: joinLines(lines) }, { options: options.listUnused() })
+  const code = withData({ ...node, lang, value: joinLines(lines) }, { options: options.listUnused(), isFromFile: true })
 
   const range = { first: lines[0]!.line + 1, last: lines.at(-1)!.line + 1 }
   return markIncluded(readCodeMarks(code), [{ address, line: (node.position?.start.line ?? 1) - 1, range }])
@@ -142,7 +142,8 @@ function includeInCode(node: Code, context: IncludeContext): Code[] {
   const texts = lines.map(({ line, found }) => (found || line).split('\n'))
   const sourceIndexes = texts.flatMap((text, index) => text.map(() => index))
   const used = lines.flatMap(({ found, inclusion }) => (found && inclusion) || [])
-  return [markIncluded(replaceCodeLines(node, texts.flat(), sourceIndexes), used)]
+  const code = replaceCodeLines(node, texts.flat(), sourceIndexes)
+  return [markIncluded(code.data?.marks ? code : readCodeMarks(code), used)]
 }
 
 /** Loads the requested part of a file, without the lines that are private in the whole file. */

@@ -16,10 +16,12 @@ const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|@
 const OTHER_OPENING =
   String.raw`(?=slide:[ \t]?hide (?:start|end)[ \t\p{P}\p{S}]{0,80}$)` +
   String.raw`(?<=^[ \t\p{P}\p{S}]{0,80}[\p{P}\p{S}][ \t]{0,9})`
+/** pandoc wraps its lines inside an escaped marker too. */
+const WRAP = String.raw`\n[ \t>]{0,9}(?=(?:start|end)\s\\?-\\?-)`
 /** `slide: this, hide only`, but not `Slide: hide the legend` or `slide: hide/show`. */
 const DIRECTIVE =
   String.raw`slides?[ \t]{0,9}:\s{0,80}(?:this(?: \d+)?,? |\w{1,20}(?: [\d.]{1,9})?, ?){0,4}(?<verb>hide|skip)` +
-  String.raw`(?:[ \t_-]{1,9}(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b|(?![ \t]{0,9}[\p{L}\p{N}]|/\p{L}))`
+  String.raw`(?:(?:[ \t_-]{1,9}|${WRAP})(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b|(?![ \t]{0,9}[\p{L}\p{N}]|/\p{L}))`
 
 const RE_MARKER = new RegExp(
   String.raw`(?:${OPENING}|${LINE_OPENING}|${OTHER_OPENING})\s{0,80}${DIRECTIVE}|(?:<|&lt;)!--\s{0,80}(?<note>note):`,
@@ -53,6 +55,7 @@ export function findMarkers(text: string): Marker[] {
 }
 
 const RE_LINE_PREFIX = /^[ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:\\?<|&lt;)?\\?!?\\?$/
+const RE_SENTENCE_END = /[.!?] (?:\\?<|&lt;)?\\?!?\\?$/
 const RE_UP_TO_COMMENT_END = /^[\s\S]*?(?:-\\?-(?:\\?>|&gt;)|$)/
 /** What a sentence about the two markers has between them. */
 const RE_BETWEEN_EXAMPLES = /^\W*(?:(?:and|or|to|before|above|at|then|et|ou|avant|puis)\b|$)/i
@@ -69,11 +72,15 @@ export function isEscapedByAccident(text: string, { offset, name }: Marker, hasR
   const after = text.slice(offset, offset + 2000).replace(RE_UP_TO_COMMENT_END, '')
   if (name === 'slide: hide end') return false
 
-  const isAlone = RE_LINE_PREFIX.test(before) && /^[ \t\\]*(?:\n|$)/.test(after)
-  if (isAlone) return name !== 'slide: hide start' || hasRangeEnd
+  const isOutsideSentence = RE_LINE_PREFIX.test(before) || RE_SENTENCE_END.test(before)
+  if (isOutsideSentence && /^[ \t\\]*(?:\n|$)/.test(after)) return name !== 'slide: hide start' || hasRangeEnd
 
   const [between = '', next] = after.split(/(?:\\?<|&lt;)\\?!\\?-\\?-/, 2)
-  return name === 'slide: hide start' && /^\s*slide: hide end/.test(next ?? '') && !RE_BETWEEN_EXAMPLES.test(between)
+  return (
+    name === 'slide: hide start' &&
+    /^[\s>]*slide:[\s>]+hide[\s>]+end/.test(next ?? '') &&
+    !RE_BETWEEN_EXAMPLES.test(between)
+  )
 }
 
 /** Whether the words of a comment are `slide: hide`, `slide: hide start` or `slide: skip`. */

@@ -16,7 +16,7 @@ interface MediaContext {
 const RE_TIME_RANGE = /#t=(?!0?\.\d+$|0$)/
 
 function takeFlag(options: OptionReader, names: string[]): true | undefined {
-  return options.take(names).some(value => !/^(?:false|no|off|0)$/i.test(value)) || undefined
+  return options.take(names).some(value => !/^\{?(?:false|no|off|0)\}?$/i.test(value)) || undefined
 }
 
 /** Editors write the size that an image has on a page. A share of the width is a choice, so it gets reported. */

@@ -85,7 +85,7 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     if (found.warning) article.report.warn(line, `image ${truncateUrl(image.url)} ${found.warning}`, 'image-not-loaded')
     if (found.relativePath) {
       const problem = `image ${getFileName(image.url)} has an absolute path, which other computers may not find`
-      article.report.notify(line, `${problem}. Write ${found.relativePath}`, 'absolute-path')
+      article.report.notify(line, `${problem}. Write ${found.relativePath.replaceAll(' ', '%20')}`, 'absolute-path')
     }
     if (RE_CROP.test(image.url) && !found.wholeUrl) {
       const fix = found.drawing
@@ -123,7 +123,7 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     return removeBlockBadges(block)
   }
 
-  const marked = rewriteTree(article.tree.children.map(dropBadges), { enter: markMediaParagraph })
+  const marked = rewriteTree(article.tree.children.map(dropBadges), { enter: node => markMediaParagraph(node, locate) })
   const blocks = rewriteTree(marked, { enter: chooseSources })
   const children = rewriteTree(blocks, { enter: node => resolveNode(node, false) })
   return { ...article, tree: { ...article.tree, children } }
@@ -141,11 +141,16 @@ function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
 }
 
-function markMediaParagraph(node: Nodes): Nodes | undefined {
+function hasAbsolutePath({ url }: Image, locate: ImageLookup): boolean {
+  const found = isRemoteUrl(url) ? undefined : locate(url)
+  return found !== undefined && 'url' in found && found.relativePath !== undefined
+}
+
+function markMediaParagraph(node: Nodes, locate: ImageLookup): Nodes | undefined {
   if (node.type !== 'paragraph') return undefined
 
   const urls = findNodes(node, 'image')
-    .filter(isMedia)
+    .filter(image => isMedia(image) || hasAbsolutePath(image, locate))
     .map(({ url }) => (isRemoteUrl(url) ? normalizeRemoteUrl(url) : url))
   const hasText = urls.length > 0 && findNodes(node, 'text').some(({ value }) => value.trim() !== '')
   return urls.length > 0 && !hasText ? withData(node, { mediaUrls: urls }) : node

@@ -47,7 +47,8 @@ export function formatTable(rows: string[][]): string[] {
   return rows.map(cells => `| ${cells.join(' | ')} |`).toSpliced(1, 0, delimiters)
 }
 
-const RE_COMMENT = new RegExp(OPEN_COMMENT_PATTERN, 'g')
+/** A directive takes the rest of the value along, because it can start a hidden range. */
+const RE_COMMENT = new RegExp(String.raw`<!--\s*slide:[\s\S]*|${OPEN_COMMENT_PATTERN}`, 'g')
 
 /** Formats `name="value"` pairs for a fence's info string. It has no backticks, and a comment there would be text. */
 export function formatFenceOptions(options: (readonly [name: string, value: string])[]): string {

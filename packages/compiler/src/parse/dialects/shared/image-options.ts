@@ -5,12 +5,17 @@ import { parseOptions } from '../../code/parse-fence-options.ts'
 
 export const RE_IMAGE_OPTIONS: RegExp = new RegExp(`${IMAGE_OPTIONS_START}([\\w%]*)${IMAGE_OPTIONS_END}`, 'g')
 
+/** No later step could find a comment or a hide marker in the encoded value. Under this name, the option is reported. */
+function disableIfCommented(option: NodeOption): NodeOption {
+  return option.value.includes('<!--') ? { name: `${option.name} with a comment`, value: '' } : option
+}
+
 /** Writes only letters, digits and `%`, which neither Markdown nor a dialect reads as syntax. */
 export function formatImageOptions(options: NodeOption[]): string {
   if (options.length === 0) return ''
 
   const escape = (mark: string) => `%${mark.charCodeAt(0).toString(16)}`
-  const encoded = encodeURIComponent(JSON.stringify(options)).replaceAll(/[^a-z\d%]/gi, escape)
+  const encoded = encodeURIComponent(JSON.stringify(options.map(disableIfCommented))).replaceAll(/[^a-z\d%]/gi, escape)
   return `${IMAGE_OPTIONS_START}${encoded}${IMAGE_OPTIONS_END}`
 }
 

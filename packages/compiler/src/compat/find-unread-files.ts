@@ -1,6 +1,6 @@
 /**
- * 0.9.0 dropped some videos, such as a `.mov` in a `<video>`, so its bundle can't tell whether they are on a hidden slide.
- * They are hidden if any other part of their section is.
+ * 0.9.0 didn't read some files, such as a `.mov` or the one that a fence names, so its bundle can't tell whether they are
+ * on a hidden slide. They are hidden if any other part of their section is.
  */
 import type { Article } from '../model/article.ts'
 import type { HiddenParts } from '../model/hidden-parts.ts'
@@ -16,15 +16,14 @@ function groupBySection(leaves: Leaf[]): Leaf[][] {
   return sections
 }
 
-export function findUnreadMedia(leaves: Leaf[], article: Article, parts: HiddenParts): Leaf[] {
-  // Without a lookup, no file is published.
-  if (!parts.mediaUrls) return []
-
+export function findUnreadFiles(leaves: Leaf[], article: Article, parts: HiddenParts): Leaf[] {
   const readUrls = new Set(parts.mediaUrls)
   const hiddenLines = new Set([...parts.deck.content, ...parts.headingsWithoutSlide])
   const directives = article.slideDirectives.filter(({ hide }) => hide)
 
-  const isUnread = ({ node }: Leaf) => node.data?.mediaUrls?.some(url => !readUrls.has(url))
+  // Without a lookup, no medium is published.
+  const isUnread = ({ node: { data } }: Leaf) =>
+    data?.isFromFile || (parts.mediaUrls && data?.mediaUrls?.some(url => !readUrls.has(url)))
   const isHidden = (leaf: Leaf) =>
     listLineIds(article, leaf).some(line => hiddenLines.has(line)) ||
     directives.some(({ line }) => leaf.first <= line && line <= leaf.last)

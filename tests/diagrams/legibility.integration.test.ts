@@ -357,6 +357,13 @@ it("keeps a C4 diagram's colours, numbers and arrowheads, and reports its offset
   expect(notice).toEqual({ line: 12, message: expect.stringContaining('offsets') })
 })
 
+it('keeps each relation between the same two elements of a C4 diagram', async () => {
+  const relations = 'Rel(a, b, "Reads")\nRel(b, a, "Returns")\nRel(a, b, "Writes")'
+  const { svg } = await draw(`C4Dynamic\nSystem(a, "API")\nSystem(b, "Store")\n${relations}`)
+
+  for (const label of ['1: Reads', '2: Returns', '3: Writes']) expect(svg).toContain(`>${label}<`)
+})
+
 const CROWDED_C4 =
   'C4Context\nSystem(a, "Sender")\nSystem(b, "Receiver")\nRel(a, b, "Writes to")\nRel(b, a, "Replies to")'
 

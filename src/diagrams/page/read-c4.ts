@@ -116,11 +116,29 @@ function toEdge({ type, from, to, label, techn }: C4Relation, prefix: string): G
   }
 }
 
-/** Parses a C4 diagram with Mermaid, as a flowchart whose nodes have subtitles. */
-export async function readC4(source: string): Promise<C4Diagram> {
-  const { mermaid, decodeText } = globalThis as unknown as PageGlobals
+/** Mermaid replaces a relation with a later one between the same elements, so each is added to an empty list. */
+async function parseWithAllRelations(source: string) {
+  const { mermaid } = globalThis as unknown as PageGlobals
   await mermaid.parse(source)
   const { db } = await mermaid.mermaidAPI.getDiagramFromText(source)
+
+  const { addRel } = db
+  db.addRel = (...values: unknown[]) => {
+    const earlier = db.getRels().splice(0)
+    addRel(...values)
+    db.getRels().unshift(...earlier)
+  }
+  try {
+    return (await mermaid.mermaidAPI.getDiagramFromText(source)).db
+  } finally {
+    db.addRel = addRel
+  }
+}
+
+/** Parses a C4 diagram with Mermaid, as a flowchart whose nodes have subtitles. */
+export async function readC4(source: string): Promise<C4Diagram> {
+  const { decodeText } = globalThis as unknown as PageGlobals
+  const db = await parseWithAllRelations(source)
 
   // A flowchart has its groups last to first.
   const boundaries = (db.getBoundaries() as C4Element[]).filter(({ alias }) => alias !== ROOT).toReversed()

@@ -10,6 +10,7 @@ import { watchInputs } from '../build/deck/watch-inputs.ts'
 import { withProgress } from '../build/progress.ts'
 import { createFolder } from '../build/temporary-folder.ts'
 import { startSlidev } from '../slidev/node/slidev-process.ts'
+import { assertServableStubs } from '../slidev/node/stubs.ts'
 import { explainListenError, parsePort } from './parse-option-values.ts'
 import { onShutdown } from './shutdown.ts'
 
@@ -174,6 +175,12 @@ export async function present(options: PresentOptions): Promise<number> {
     slidev.kill('SIGKILL')
     await exited
     return 1
+  }
+  try {
+    assertServableStubs(dirname(path))
+  } catch (error) {
+    slidev.kill('SIGKILL')
+    throw error
   }
   if (!slidev.connected) return ((await exited)[0] as number | null) ?? 1
   slidev.send('compiled')

@@ -48,14 +48,27 @@ it.runIf(isPosix)('doesn’t start a server that can’t serve its temporary fol
   expect(stderr).toMatch(/^.* can't load files from a path with # in it\. Rename "C#"\n$/)
 })
 
-it('builds and exports an article with # and % in its path, and keeps its name', () => {
-  const folder = join(createProject({ 'C# talks/C#100%.md': ARTICLE }), 'C# talks')
+it('builds and exports an article with #, % and an apostrophe in its path, and keeps its name', () => {
+  const folder = join(createProject({ "C# talks/C#'s100%.md": ARTICLE }), 'C# talks')
 
-  expect(runPodium('export C#100%.md', folder).status).toBe(0)
-  expect(runPodium('build C#100%.md', folder).status).toBe(0)
+  expect(runPodium("export C#'s100%.md", folder).status).toBe(0)
+  expect(runPodium("build C#'s100%.md", folder).status).toBe(0)
 
-  expect(readdirSync(folder).sort()).toEqual(['C#100%-site', 'C#100%.md', 'C#100%.pdf'])
-  expect(existsSync(join(folder, 'C#100%-site/slides.pdf'))).toBe(true)
+  expect(readdirSync(folder).sort()).toEqual(["C#'s100%-site", "C#'s100%.md", "C#'s100%.pdf"])
+  expect(existsSync(join(folder, "C#'s100%-site/slides.pdf"))).toBe(true)
+})
+
+it.each(['present talk.md --no-open', 'export talk.md'])('names a # in the path of a component for %s', command => {
+  const project = createProject({
+    'C#/talk.md': `${ARTICLE}\n<!-- slide: file ./own.slide.md -->\n`,
+    'C#/own.slide.md': '---\nlayout: default\nslidevRoot: true\n---\n\n<OwnBadge />\n',
+    'C#/components/OwnBadge.vue': '<template><b>New</b></template>\n',
+  })
+
+  const { status, stderr } = runPodium(command, join(project, 'C#'))
+
+  expect(status).toBe(1)
+  expect(stderr.match(/path with # in it. Rename "C#"/g)).toHaveLength(1)
 })
 
 it.runIf(existsSync('/dev/full'))('reports a full disk in a Vite build as Node does', async () => {

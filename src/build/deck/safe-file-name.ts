@@ -1,7 +1,7 @@
 import { basename, extname } from 'node:path'
 
-/** Vite takes these for URL syntax, and Slidev takes a `#` for the start of a range of slides. */
-const RE_UNSAFE_CHARACTER = /[#?%:\\]/g
+/** Vite takes these for URL syntax, Slidev takes a `#` for the start of a range of slides, and Vue escapes no quote. */
+const RE_UNSAFE_CHARACTER = /[#?%:\\'"]/g
 
 /** Names the copy of a file that Slidev loads: `C# basics.md` → `C_23 basics.md`. */
 export function toSafeFileName(name: string): string {

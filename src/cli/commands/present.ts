@@ -6,7 +6,7 @@ import { parseMinutes } from '../../build/deck/parse-options.ts'
 import { createPartialSaveGuard } from '../../build/deck/partial-save-guard.ts'
 import { findProjectConfig, getOutputFolder, loadProject, selectDecks } from '../../build/deck/project-config.ts'
 import { getDeckName, toSafeFileName } from '../../build/deck/safe-file-name.ts'
-import { listRootFiles, listRootPaths } from '../../build/deck/slidev-root.ts'
+import { listRootPaths } from '../../build/deck/slidev-root.ts'
 import { createWarmCompiler } from '../../build/deck/warm-compiler.ts'
 import { reportNotices, reportWarnings } from '../../build/deck/with-decks.ts'
 import { logSummary } from '../../build/log.ts'
@@ -114,7 +114,6 @@ export default defineSubcommand({
               warnIfNoLanguage: true,
             },
           })
-          deck.slidevRoots.filter(root => listRootFiles(root).length > 0).forEach(assertServableFolder)
           files = deck.dependencies
           const inputs = [...files, ...deck.slidevRoots.flatMap(listRootPaths)]
           watched.push(...inputs.filter(path => !watched.includes(path)))

@@ -14,6 +14,8 @@ const RE_GLOB_LIST = /(?<=import\.meta\.glob\()\[.*\](?=, \{)/
 const RE_SLIDEV_IMPORT = /(?<=^import \w+ from )'(.*)'$/gm
 /** What Vite makes of a dynamic import of a CommonJS package. The URL leads into its cache. */
 const RE_INTEROP_IMPORT = /(?<=\bimport\()'(\/@fs\/.*?)'(?=\)\.then\(m => )/g
+/** Vue names a component after its file. */
+const RE_COMPONENT_NAME = /(?<=^ {2}__name: )'(.*)'(?=,$)/gm
 /** What Vue compiles an unknown tag to. */
 const RE_RESOLVE_COMPONENT = /\b_?resolveComponent\d*\("([^"]+)"\)/g
 const RE_BARE_PERCENT = /%(?![\da-f]{2})/gi
@@ -61,6 +63,10 @@ function createQuoteImportsPlugins(): Plugin[] {
         filter: { id: /^\/@slidev\/(?:slides|custom-nav-controls)$/ },
         handler: code => requote(code, RE_SLIDEV_IMPORT),
       },
+    },
+    {
+      name: 'podium:quote-component-names',
+      transform: { filter: { id: /'[^/]*$/, code: '__name:' }, handler: code => requote(code, RE_COMPONENT_NAME) },
     },
     {
       name: 'podium:quote-interop-imports',

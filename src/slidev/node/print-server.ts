@@ -1,11 +1,12 @@
 import type { DeckPrintInfo } from './print-info.ts'
-import { basename } from 'node:path'
+import { basename, dirname } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { UserError } from '../../errors.ts'
 import { getPrintInfo } from './print-info.ts'
 import { loadSlides } from './restore-deck.ts'
 import { slidevBin, startSlidev } from './slidev-process.ts'
+import { assertServableStubs } from './stubs.ts'
 
 /** A dev server for printing a deck in a browser. */
 export interface PrintServer extends DeckPrintInfo {
@@ -35,6 +36,8 @@ export async function loadPrintInfo(entry: string): Promise<DeckPrintInfo> {
  * first deck's folder per process.
  */
 export async function startPrintServer(entry: string): Promise<PrintServer> {
+  assertServableStubs(dirname(entry))
+
   const child = startSlidev([slidevBin, entry], {
     script: fileURLToPath(new URL('./print-server-process.js', import.meta.url)),
     cwd: process.cwd(),

@@ -5,6 +5,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs'
 import path, { dirname, join, resolve } from 'node:path'
 import { hashContent } from '../../cache.ts'
+import { assertServableFolder } from '../../supported-folders.ts'
 
 /** Where a deck's folder has the stubs of Slidev roots. Those of explicit imports are in own/. */
 export const ROOT_STUB_PATHS = ['components', 'layouts', 'style.ts', 'global-top.ts']
@@ -49,6 +50,11 @@ export function listStubs(deckFolder: string, names = [...ROOT_STUB_PATHS, 'own'
 function listTargets(stub: string): string[] {
   const specifiers = readFileSync(stub, 'utf8').match(RE_SPECIFIER) ?? []
   return specifiers.map(specifier => resolve(dirname(stub), JSON.parse(specifier) as string))
+}
+
+/** @throws UserError if the dev server can't load a file that a deck's stubs import */
+export function assertServableStubs(deckFolder: string): void {
+  for (const file of listStubs(deckFolder).flatMap(listTargets)) assertServableFolder(dirname(file))
 }
 
 /** Reads the user's files that a deck's stubs import. */

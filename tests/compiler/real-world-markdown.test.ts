@@ -108,7 +108,7 @@ describe('real-world Markdown', () => {
     expect(summarizeSlides(slides)).toEqual([
       ['Threads', 'Set it once. /  / threads = n ** 2 / Be careful More is not faster. / See Tuning and intro.'],
     ])
-    expect(text).toContain('<p class="code-title">set.py</p>\n\n```python {*}{lines:true,startLine:1}')
+    expect(text).toContain('<p class="code-title">set&#46;py</p>\n\n```python {*}{lines:true,startLine:1}')
   })
 
   it('converts Org saved as Markdown', () => {

@@ -32,6 +32,7 @@ describe('a fence that names a file', () => {
     fence('{.go include="a.go" start-line=4 end-line=5}'),
     fence('{.go include="a.go" snippet="s"}'),
     fence('{literalinclude} a.go', ':lines: 4-5\n'),
+    fence('{literalinclude} a.go', ':start-after: "// start snippet"\n:end-at: \'two\'\n'),
     fence('{literalinclude} a.go', ':language: go\n:start-after: start snippet\n:end-at: two\n:dedent:\n'),
     `1. Step\n\n   ${fence('go file=a.go#L4-L5', '   ')}`,
   ])('shows its lines: %j', markdown => {
@@ -89,6 +90,7 @@ describe('a fence that names a file', () => {
     (block: string) => `<!-- slide: hide start -->\n\n${block}\n\n<!-- slide: hide end -->`,
     (block: string) => `<!-- slide: this, hide -->\n\n${block}`,
     (block: string) => `<!-- slide: this, hide only -->\n\nText.\n\n${block}`,
+    (block: string) => `<!-- slide: this, hide -->\n\nText.\n\n${block}`,
     (block: string) => block.replace(/go (file=.*)/, '{r, echo=FALSE, $1}'),
   ])('is neither published nor reported if it is private: %#', hide => {
     const createSource = (file: string) =>
@@ -107,6 +109,24 @@ describe('a fence that names a file', () => {
     expect(findPublicIncludes(source, options).included).toEqual([{ address: './public.md', line: 3 }])
     expect(listNamedFiles(source)).toEqual([{ address: './public.md', line: 3 }])
   })
+})
+
+it('applies the marks of a file that a block includes', () => {
+  expect(compileCode(fence('go', '{{#include diff.go}}\n')).text).toContain('- old\n+ new')
+})
+
+describe('a block that is written empty', () => {
+  it.each(['', '{r}', 'toc', 'js title="a.js"'])('is a notice if its slide has other content: %j', info => {
+    const { warnings, notices } = compileCode(`It prints nothing.\n\n${fence(info)}`)
+
+    expect(warnings).toEqual([])
+    expect(notices).toMatchObject([{ code: 'empty-code-block', line: 5 }])
+  })
+
+  it.each([fence('js'), `Text.\n\n${fence('{r child="b.Rmd"}')}`, `Text.\n\n${fence('go', '// [!code ++]\n')}`])(
+    'is a warning if its slide is empty, or something is lost: %j',
+    markdown => expect(compileCode(markdown).warnings).toMatchObject([{ code: 'empty-code-block' }]),
+  )
 })
 
 describe('a diagram that Podium doesn’t draw', () => {

@@ -211,3 +211,19 @@ describe('code that is split or shortened', () => {
     expect(shown[0]).toMatch(/^(\d+) call\1\(\)$/)
   })
 })
+
+it.each([`${fence('js')}\n{: .line-numbers data-line="2"}`, fence('{#sum .js .numberLines hl_lines="2"}')])(
+  'reads the attribute list of %j',
+  markdown => {
+    expect(listFences(markdown)).toEqual(['js {2}{lines:true,startLine:1}\na\nb\nc'])
+    expect(listProblems(markdown)).toEqual([])
+  },
+)
+
+it('keeps a hidden range out of a MyST caption', () => {
+  const caption = ':caption: a.js <!-- slide: hide start -->ZQ<!-- slide: hide end -->'
+  const { text } = compileCode(fence('{code-block} js', `${caption}\n\na`))
+
+  expect(text).toContain('codeFile: a.js\n')
+  expect(text).not.toContain('ZQ')
+})

@@ -44,6 +44,7 @@ describe('a video that plays by itself', () => {
     '![autoplay, loop mute](a.mp4){poster=p.png}',
     '![autoplay loop mute][film]{: poster="p.png"}\n\n[film]: a.mp4',
     '{{< video src="a.mp4" poster="p.png" autoplay="true" loop="true" muted="true" >}}',
+    '<SlidevVideo autoplay loop muted poster="p.png">\n  <source src="a.mp4" />\n  <p>ZQ</p>\n</SlidevVideo>',
     '<Video poster="p.png" src="a.mp4" autoPlay loop={true} muted />',
   ])('keeps its attributes in %j', body => {
     const { text, reading, warnings, notices } = publish(body)
@@ -57,6 +58,7 @@ describe('a video that plays by itself', () => {
   it.each([
     '![](a.mp4){autoplay=false}',
     '<Video src="a.mp4" autoPlay={false} />',
+    '<video src="a.mp4" autoPlay={false} loop={false} />',
     '![[a.mp4]]',
     '{{< video a.mov >}}',
   ])('is not what %j asks for', body => expect(findVideo(publish(body).text)).toMatch(/height="720" controls/))
@@ -71,6 +73,16 @@ describe('a video that plays by itself', () => {
     },
   )
 })
+
+it.each(['<!-- ZQ -->', '<!-- slide: hide start -->ZQ<!-- slide: hide end -->'])(
+  'publishes no %s in an attribute',
+  comment => {
+    const { text, reading } = publish(`![](a.png){fig-alt="A chart ${comment}"}`)
+
+    expect(text).toContain('a.png')
+    expect(text + reading).not.toContain('ZQ')
+  },
+)
 
 it('shows a video whose poster is missing, with a notice', () => {
   const { text, warnings, notices } = publish('<video src="a.mp4" poster="/home/ZQ/missing.png"></video>')
@@ -156,6 +168,8 @@ describe('slide: this, hide', () => {
     '<video controls><source src="ZQ.mp4"></video>',
     '{{< video ZQ.mp4 >}}',
     '![[ZQ.mp4]]',
+    '![A film](ZQ.mov)',
+    '![A card](/home/sam/talk/ZQ.png)',
     '<!-- answer: <video src="ZQ.mov"></video> -->',
   ])('hides %j, which 0.9.0 left out', video => {
     const shown = '## Shown\n\n<video src="a.mov"></video>'

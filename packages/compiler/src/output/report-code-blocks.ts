@@ -1,8 +1,9 @@
-import type { Code } from 'mdast'
+import type { Code, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { listAnswers, listPublicBlocks } from '../transform/public-content.ts'
+import { isRelevantOption } from './report-unused-options.ts'
 
 /** Diagram languages that other tools draw. */
 const RE_DIAGRAM_LANGUAGE =
@@ -11,7 +12,26 @@ const RE_DIAGRAM_LANGUAGE =
 const PRESENTERM_WARNING =
   'presenterm’s file block is shown as it is written. To show the file, write an empty block that starts with ```go file=a.go#L9-L11'
 
-function reportBlock(code: Code, article: Article): void {
+const EMPTY_MESSAGE = 'this code block is empty. Add its code, name a file with file=, or remove it'
+
+/** An option such as `src=` can stand for the code, and a mark may have been all that the block had. */
+function hasLostContent({ data }: Code): boolean {
+  return data?.droppedBreaks !== undefined || (data?.options ?? []).some(({ name }) => isRelevantOption(name))
+}
+
+/** Lists the empty blocks that get a slide, because their section has nothing else. */
+function findLoneEmptyBlocks(blocks: RootContent[]): Set<RootContent> {
+  const sections: RootContent[][] = [[]]
+  for (const block of blocks) {
+    if (block.type === 'heading') sections.push([])
+    else sections.at(-1)!.push(block)
+  }
+
+  const isEmpty = (block: RootContent) => block.type === 'code' && block.value.trim() === ''
+  return new Set(sections.filter(section => section.every(isEmpty)).flat())
+}
+
+function reportBlock(code: Code, isAlone: boolean, article: Article): void {
   const { report } = article
   const line = getStartLine(code, article)
   const { lang, value, data } = code
@@ -19,11 +39,7 @@ function reportBlock(code: Code, article: Article): void {
   if (data?.problem) {
     report.warn(line, `this code block is empty: ${data.problem}`, 'include-not-found')
   } else if (value.trim() === '') {
-    report.warn(
-      line,
-      'this code block is empty. Add its code, name a file with file=, or remove it',
-      'empty-code-block',
-    )
+    report[isAlone || hasLostContent(code) ? 'warn' : 'notify'](line, EMPTY_MESSAGE, 'empty-code-block')
   } else if (lang === 'file' && /^path:/m.test(value)) {
     report.warn(line, PRESENTERM_WARNING, 'unsupported-markup')
   }
@@ -37,6 +53,10 @@ function reportBlock(code: Code, article: Article): void {
 
 /** Reports the public code blocks that don't show what their author expects. */
 export function reportCodeBlocks(article: Article): void {
-  const blocks = findNodes([...listPublicBlocks(article), ...listAnswers(article)], 'code')
-  for (const code of blocks.filter(({ data }) => !data?.private)) reportBlock(code, article)
+  const blocks = listPublicBlocks(article)
+  const lone = findLoneEmptyBlocks(blocks)
+
+  for (const code of findNodes([...blocks, ...listAnswers(article)], 'code')) {
+    if (!code.data?.private) reportBlock(code, lone.has(code), article)
+  }
 }

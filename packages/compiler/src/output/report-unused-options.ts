@@ -19,6 +19,10 @@ const IRRELEVANT_OPTIONS = [
 ]
 const RE_IRRELEVANT = new RegExp(`^(?:${IRRELEVANT_OPTIONS.join('|')})$`)
 
+export function isRelevantOption(name: string): boolean {
+  return !RE_IRRELEVANT.test(normalizeOptionName(name))
+}
+
 interface UnusedOption {
   name: string
   line: number
@@ -37,7 +41,7 @@ function listOptions(node: Nodes, parentLine: number, article: Article): UnusedO
 export function reportUnusedOptions(article: Article): void {
   const unused = [...listPublicBlocks(article), ...listAnswers(article)]
     .flatMap(block => listOptions(block, article.bodyLine, article))
-    .filter(({ name }) => !RE_IRRELEVANT.test(normalizeOptionName(name)))
+    .filter(({ name }) => isRelevantOption(name))
     .map(({ name, line }) => ({ name, ...locateLine(article, line) }))
     .toSorted((a, b) => a.line - b.line)
 

@@ -18,7 +18,7 @@ const RE_ON = /^(?:true|table|inline)?$/i
 const RE_OFF = /^false$/i
 
 /** These count from the block's first line, whatever its number. */
-const HIGHLIGHT_OPTIONS = ['hl_lines', 'emphasize-lines', 'mark', 'mark_lines', 'focus']
+const HIGHLIGHT_OPTIONS = ['hl_lines', 'emphasize-lines', 'mark', 'mark_lines', 'focus', 'data-line']
 
 /** The highlighted lines at each click. */
 type Steps = number[][]

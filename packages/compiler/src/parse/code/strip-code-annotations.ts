@@ -17,9 +17,17 @@ export function stripCodeAnnotations(blocks: RootContent[], { hidesChunks }: Tre
     enter(node) {
       // MkDocs syntax for the language of inline code: `#!python range(9)`.
       if (node.type === 'inlineCode') return { ...node, value: node.value.replace(/^#!\w+ (?=\S)/, '') }
-      return node.type === 'code' ? stripBlockAnnotations(readCodeMarks(node), hidesChunks) : undefined
+      return node.type === 'code'
+        ? stripBlockAnnotations(readCodeMarks(putLanguageFirst(node)), hidesChunks)
+        : undefined
     },
   })
+}
+
+/** Pandoc's first class is the language, even after an ID: `{#sort .haskell}`. */
+function putLanguageFirst(code: Code): Code {
+  const [, language, rest] = (code.lang?.startsWith('{#') && /^(\.[\w+-]+)([ }].*)$/.exec(code.meta ?? '')) || []
+  return language ? { ...code, lang: `{${language}`, meta: `${code.lang!.slice(1)}${rest}` } : code
 }
 
 function stripBlockAnnotations(code: Code, hidesChunks: boolean): Code {

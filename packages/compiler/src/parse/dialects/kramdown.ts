@@ -24,6 +24,16 @@ function unwrapMarkdownInHtml({ text, codeAt }: TagContext): TextEdit[] {
   )
 }
 
+/** An attribute list right below a code block has its options. Without a language, they would be taken for one. */
+function moveToFence(list: string, lines: string[], at: number): void {
+  const closing = /^[ \t>]*(?:`{3,}|~{3,})(?=[ \t]*$)/.exec(lines[at - 1] ?? '')?.[0]
+  if (!closing || list.includes('`') || list.includes('<!--')) return
+
+  let opening = at - 2
+  while (opening >= 0 && !lines[opening]!.startsWith(closing)) opening--
+  if (/[`~][ \t]*\w/.test(lines[opening] ?? '')) lines[opening] += ` ${list.replace(/^[ \t>]*\{:?/, '{')}`
+}
+
 /** kramdown (Jekyll): attribute lists and Markdown inside HTML. */
 export const kramdown: Dialect = {
   tags: unwrapMarkdownInHtml,
@@ -32,6 +42,7 @@ export const kramdown: Dialect = {
     if (!RE_ATTRIBUTES.test(line)) return undefined
     const id = /#([\w-]+)/.exec(line)?.[1]
     if (id && /^#{1,6}\s/.test(lines[at - 1] ?? '') && !lines[at - 1]!.endsWith('}')) lines[at - 1] += ` {#${id}}`
+    moveToFence(line, lines, at)
     return ''
   },
   inline: [

@@ -26,6 +26,8 @@ const RE_COMPONENT = new RegExp(
 )
 /** Docusaurus imports of other pages as components. */
 const RE_IMPORT = /^import[ \t]+(\w+)[ \t]+from[ \t]+["']([^"'\n]+\.mdx?)["']/gm
+/** The first child of a player such as `<SlidevVideo>`. Those of a picture have a `srcset`. */
+const RE_MEDIA_SOURCE = /^\s*<source\s(?:[^<>]*\s)?src=/
 const RE_PANE_GROUP = /^(?:Tabs|TabPane|TabGroup|Columns|Row|CardGroup|CardGrid|Cards|CodeGroup)$/
 const RE_PANE = /^(?:Tab|TabItem|CodeGroupItem|Column|Col|Card)$/
 const elements = new Set([
@@ -86,6 +88,7 @@ function getComponentEdits({ text, codeAt, lineAt, collected }: TagContext): Tex
   const closed = new Set([...text.matchAll(/<\/([A-Z][\w.-]*)\s*>/gi)].map(([, name]) => name!))
   const opened = new Set([...text.matchAll(/<([A-Z][\w.-]*)/gi)].map(([, name]) => name!))
   let tabNames: string[] = []
+  let openPlayer: string | undefined
 
   return [...text.matchAll(RE_COMPONENT)].flatMap((match): TextEdit[] => {
     const [tag, slash, name = '', attributes = '', isSelfClosing] = match
@@ -96,7 +99,16 @@ function getComponentEdits({ text, codeAt, lineAt, collected }: TagContext): Tex
     const end = match.index + tag.length
     const isAlone = isAloneOnLine(text, start, end)
     const replaceWith = (replacement: string): TextEdit[] => [{ start, end, replacement }]
+    if (slash && name === openPlayer) {
+      openPlayer = undefined
+      return replaceWith('</video>')
+    }
     if (slash) return replaceWith(isAlone && RE_PANE_GROUP.test(name) ? PANES_END : '')
+
+    if (!isSelfClosing && RE_MEDIA_SOURCE.test(text.slice(end, end + 200))) {
+      openPlayer = name
+      return replaceWith(`<video${attributes}>`)
+    }
 
     const line = lineAt(start)
     const address = files.get(name)

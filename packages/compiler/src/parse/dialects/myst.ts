@@ -135,7 +135,8 @@ function extractOptions(lines: string[], from: number): Map<string, string> {
   for (let at = from; ; at++) {
     const [, name, value = ''] = RE_OPTION.exec(lines[at] ?? '') ?? []
     if (name === undefined) return options
-    options.set(name, value.trim())
+    // A value can be quoted, as in YAML.
+    options.set(name, value.trim().replace(/^(["'])((?:(?!\1).)*)\1$/, '$2'))
     lines[at] = ''
   }
 }

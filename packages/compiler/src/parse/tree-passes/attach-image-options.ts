@@ -5,8 +5,8 @@ import { isParent, rewriteTree } from '../../model/tree.ts'
 import { parseImageOptions, RE_IMAGE_OPTIONS } from '../dialects/shared/image-options.ts'
 
 const DECKSET_OPTION = String.raw`(?:left|right|fit|fill|inline|original|filtered|hide|\d+%|corner-radius\(\d+\)|autoplay|loop|mute|autoadvance)`
-/** `inline 50%`, `autoplay, loop` */
-const RE_DECKSET_OPTIONS = new RegExp(`^${DECKSET_OPTION}(?:[ ,]+${DECKSET_OPTION})*$`, 'i')
+/** `inline 50%` or `autoplay, loop`. With a capital, as in `Original`, it is a description. */
+const RE_DECKSET_OPTIONS = new RegExp(`^${DECKSET_OPTION}(?:[ ,]+${DECKSET_OPTION})*$`)
 /** `bg right:40% contain`, `w:300` */
 const RE_MARP_OPTIONS =
   /^(?:bg|[wh]:\S+|width:\S+|height:\S+)(?: +(?:left|right|contain|cover|fit|auto|vertical|[a-z-]+:\S+|[\d.]+%))*$/

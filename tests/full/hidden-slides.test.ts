@@ -20,8 +20,12 @@ it('publishes nothing that 0.9.0 kept private, and rarely less', async () => {
   const problems: string[] = []
   let withLess = 0
 
-  for (let seed = 0; seed < ARTICLES; seed++) {
+  for (let seed = 0, count = 0; count < ARTICLES; seed++) {
     const article = createMarkedArticle(seed)
+    // Both releases refuse an outline without slides.
+    if (article.isOutline && !/^## /m.test(article.source)) continue
+
+    count++
     const before = listOutputMarkers(releasedCompiler, releasedOutlines, article)
     const after = listOutputMarkers(compiler, outlines, article)
 

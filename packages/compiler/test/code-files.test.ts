@@ -13,6 +13,7 @@ const FILES: Record<string, string> = {
   'public.md': '# Title\n',
   'private.md': 'Text <!-- ZQ -->\n',
   'secret.go': 'ZQ\n',
+  'range.py': '# slide: hide start\nZQ\n# slide: hide end\n',
 }
 const options = { file: 'a.md', findText: (address: string) => FILES[address.replace(/^[.@]\//, '')] }
 
@@ -67,6 +68,7 @@ describe('a fence that names a file', () => {
     [fence('{literalinclude} a.go', ':lines: 1,4\n'), "lines can't be applied"],
     [fence('{literalinclude} a.go', ':end-before: three\n'), "end-before can't be applied"],
     [fence('md file=private.md'), 'private.md has comments, notes or hidden text'],
+    [fence('py file=range.py#L2'), 'follow a slide: hide start'],
     [fence('go src=a.go'), 'this code block is empty'],
     [fence('go', '// [!code ++]\n'), 'this code block is empty'],
   ])('warns about %j, and shows nothing', (markdown, problem) => {

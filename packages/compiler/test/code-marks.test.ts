@@ -227,3 +227,7 @@ it('keeps a hidden range out of a MyST caption', () => {
   expect(text).toContain('codeFile: a.js\n')
   expect(text).not.toContain('ZQ')
 })
+
+it('dims no line of a block that is numbered from 0', () => {
+  expect(listFences(fence('js showLineNumbers=0'))).toEqual(['js {0-}{lines:true,startLine:0}\na\nb\nc'])
+})

@@ -241,7 +241,7 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
     }
   }
   if (pre.closest('.slidev-code-line-numbers')) {
-    const start = Number(style.getPropertyValue('--start')) || 1
+    const start = Number(style.getPropertyValue('--start') || 1)
     const digits = String(start + paragraphs.length - 1).length
     paragraphs.forEach(({ runs }, index) =>
       runs.unshift({ ...blank, text: `${String(start + index).padStart(digits)}  ` }),

@@ -278,7 +278,9 @@ function formatFenceInfo(node: Code): string {
 
   const { startLine, marks } = node.data ?? {}
   const steps = marks?.highlights.length ? formatLineSteps(marks.highlights, startLine) : ''
-  const lines = startLine === undefined ? steps : `${steps || '{*}'}{lines:true,startLine:${startLine}}`
+  // Slidev's `*` starts at line 1.
+  const allLines = startLine === 0 ? '{0-}' : '{*}'
+  const lines = startLine === undefined ? steps : `${steps || allLines}{lines:true,startLine:${startLine}}`
 
   return [name, lines, hasDiffMarks(node) ? DIFF_FLAG : ''].filter(Boolean).join(' ')
 }

@@ -3,6 +3,7 @@ import type { Code } from 'mdast'
 import type { OptionReader } from '../../model/node-options.ts'
 import type { BodyContext } from '../context.ts'
 import type { RegionLine } from './parse-include.ts'
+import { findMarkers } from '../privacy/find-markers.ts'
 import { describeMissingPart, describeUnreadable, extractRegion, RE_MARKDOWN } from './parse-include.ts'
 
 /** Nothing but a chunk's option lines. */
@@ -33,7 +34,19 @@ export function readFenceFile(code: Code, options: OptionReader, context: BodyCo
     return { problem: `${part.option} can't be applied to ${address}. Name its lines, as in file=a.go#L9-L11` }
 
   const lines = extractRegion(source, part)
-  return lines?.length ? { address, lines } : { problem: describeMissingPart(address, part) }
+  if (!lines?.length) return { problem: describeMissingPart(address, part) }
+  if (isInHiddenRange(source, lines[0]!.line))
+    return {
+      problem: `these lines of ${address} follow a slide: hide start. To publish them, move them out of its range`,
+    }
+
+  return { address, lines }
+}
+
+/** Markers among the shown lines get their own warning, but those above them would go unnoticed. */
+function isInHiddenRange(source: string, line: number): boolean {
+  const above = source.split(/\r\n?|\n/, line).join('\n')
+  return findMarkers(above).findLast(({ name }) => /start|end/.test(name))?.name === 'slide: hide start'
 }
 
 /** `L9-L11` and `9-11` become `9:11`. */

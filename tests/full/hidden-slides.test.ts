@@ -33,7 +33,8 @@ it('publishes nothing that 0.9.0 kept private, and rarely less', async () => {
       ...subtract(after.published, before.published),
       ...subtract(after.inReadingView, before.inReadingView),
       ...subtract(after.cited, before.cited),
-      ...subtract(after.inDeck, before.inDeck),
+      // A heading that only the reading view shows can get a redirect.
+      ...subtract(after.inDeck, before.inDeck, after.inRedirects),
       ...subtract(after.warnings, before.warnings),
     ]
     problems.push(...found.map(problem => `${seed}: ${problem}`))

@@ -11,12 +11,15 @@ export interface OutputMarkers {
   cited: string[]
   /** In the deck, including its notes. */
   inDeck: string[]
+  /** In the deck's redirects, which count as published too. */
+  inRedirects: string[]
   warnings: string[]
   hiddenParts?: Compiler.HiddenParts
 }
 
 const CITED = '# Cited\n\nText.\n'
 const RE_NOTES = /^<!--\n[\s\S]*?\n-->$/gm
+const RE_REDIRECTS = /^moved:.*(?:\n .*)*/m
 
 function renderReadingView(compiler: typeof Compiler, source: string, options: Compiler.CompileOptions): string {
   const drawing = (name: string) => `<svg>${name}</svg>`
@@ -57,6 +60,7 @@ export function listOutputMarkers(
     inReadingView: listMarkers(reading),
     cited: listMarkers(cited),
     inDeck: listMarkers(deck.text),
+    inRedirects: listMarkers(RE_REDIRECTS.exec(deck.text)?.[0] ?? ''),
     warnings: deck.warnings.map(({ code }) => code),
     hiddenParts: deck.hiddenParts,
   }

@@ -141,12 +141,14 @@ function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
 }
 
-function hasAbsolutePath({ url }: Image, locate: ImageLookup): boolean {
-  const found = isRemoteUrl(url) ? undefined : locate(url)
+function hasAbsolutePath({ url, data }: Image, locate: ImageLookup): boolean {
+  const found = data?.private || isRemoteUrl(url) ? undefined : locate(url)
   return found !== undefined && 'url' in found && found.relativePath !== undefined
 }
 
 function markMediaParagraph(node: Nodes, locate: ImageLookup): Nodes | undefined {
+  // A private file is never read.
+  if (node.data?.private) return node
   if (node.type !== 'paragraph') return undefined
 
   const urls = findNodes(node, 'image')

@@ -16,6 +16,10 @@ import {
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
 
+export const MAX_NODES = 50
+/** Further replicas aren't scheduled. */
+export const MAX_REPLICAS = 5
+
 const FINISHED_PHASES: unknown[] = ['Succeeded', 'Failed']
 
 /** The volume sources that the scheduler's plugins read. */
@@ -149,13 +153,20 @@ const keepTemplate = keepFields(
   { metadata: keepFields({ labels: keepMap }, isMisplaced), spec: keepNewPodSpec },
   isMisplaced,
 )
-const keepDeployment = keepFields(
-  {
-    metadata: keepFields(keepScalars('name', 'namespace')),
-    spec: keepFields({ replicas: keepScalar, selector: keepSelector, template: keepTemplate }, isMisplaced),
-  },
-  isMisplaced,
-)
+
+function keepWorkload(specFilters: Record<string, FieldFilter> = {}): FieldFilter {
+  const spec = { replicas: keepScalar, selector: keepSelector, template: keepTemplate, ...specFilters }
+  return keepFields(
+    { metadata: keepFields(keepScalars('name', 'namespace')), spec: keepFields(spec, isMisplaced) },
+    isMisplaced,
+  )
+}
+
+const keepStatefulSet = keepWorkload({
+  podManagementPolicy: keepScalar,
+  ordinals: keepFields({ start: redact }),
+  volumeClaimTemplates: keepEach(redact),
+})
 
 /** The rules that placed a running pod no longer matter, except for its affinity to other pods. */
 const keepActivePod = keepFields({
@@ -205,6 +216,8 @@ export interface PropFilters {
   shortForm: FieldFilter
   /** By kind. The first is assumed for a manifest without one, as in the API's lists. */
   manifests: Readonly<Record<string, FieldFilter>>
+  /** By kind. These are read only if the prop has no short form, Pod or Deployment. */
+  fallbacks?: Readonly<Record<string, FieldFilter>>
 }
 
 /** By prop of `<SchedulerDecision>`. */
@@ -221,7 +234,8 @@ export const SCHEDULING_FIELDS: Readonly<Record<string, PropFilters>> = {
   },
   pod: {
     shortForm: keepShortForm({ ...SHORT_POD, ...PLACEMENT }),
-    manifests: { Pod: keepNewPod, Deployment: keepDeployment, PriorityClass: keepPriorityClass },
+    manifests: { Pod: keepNewPod, Deployment: keepWorkload(), PriorityClass: keepPriorityClass },
+    fallbacks: { StatefulSet: keepStatefulSet },
   },
   pods: {
     shortForm: keepShortForm({ ...SHORT_POD, node: keepScalar, affinity: PLACEMENT.affinity }),

@@ -8,11 +8,13 @@ import { SCHEDULING_FIELDS } from './scheduling-fields.ts'
 const MAX_YAML_LENGTH = 2_000_000
 /** A list of strings, each with several documents, each a List. YAML aliases could nest lists without end. */
 const MAX_DEPTH = 3
+/** A short form has no kind. */
+const WORKLOAD_KINDS: unknown[] = [undefined, 'Pod', 'Deployment']
 
 /** Returns the only document, or a list of them. Invalid text becomes a `yamlError`, which doesn't quote it. */
 function parseYaml(text: string): unknown {
   if (text.length > MAX_YAML_LENGTH)
-    return { yamlError: 'the YAML is larger than 2 MB. Paste only the nodes that you show, and their pods' }
+    return { yamlError: 'the YAML is larger than 2 MB. Paste fewer nodes, and only their pods' }
 
   const lineCounter = new LineCounter()
   const documents = [...parseAllDocuments(removeIndent(text), { lineCounter, merge: true, logLevel: 'error' })]
@@ -54,10 +56,22 @@ function stripEntry(entry: unknown, filters: PropFilters, depth: number): unknow
   return Array.isArray(value.items) ? { items: stripAll(value.items) } : stripObject(value, filters)
 }
 
+function hasWorkload(stripped: unknown): boolean {
+  if (Array.isArray(stripped)) return stripped.some(hasWorkload)
+  if (!isObject(stripped)) return false
+  return stripped.items ? hasWorkload(stripped.items) : WORKLOAD_KINDS.includes(stripped.kind)
+}
+
 /**
  * Returns a prop as JSON with only the allowed fields, at the same paths. The scene reads its input through this
  * function too, so the result has the same frames, warnings and errors. It never throws.
  */
 export function stripSchedulerProp(prop: string, value: unknown): unknown {
-  return Object.hasOwn(SCHEDULING_FIELDS, prop) ? stripEntry(value, SCHEDULING_FIELDS[prop]!, 0) : value
+  if (!Object.hasOwn(SCHEDULING_FIELDS, prop)) return value
+
+  const filters = SCHEDULING_FIELDS[prop]!
+  const stripped = stripEntry(value, filters, 0)
+  if (!filters.fallbacks || hasWorkload(stripped)) return stripped
+
+  return stripEntry(value, { ...filters, manifests: { ...filters.manifests, ...filters.fallbacks } }, 0)
 }

@@ -20,7 +20,9 @@ import {
 import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
 import { WEB_POD_SUFFIXES } from '../../../src/kubernetes/scenes/pod-letters.ts'
 import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { addDeprecatedLabels, replaceDeprecatedSelector, restoreDeprecatedSelector } from './deprecated-labels.ts'
 import { SYSTEM_PRIORITY_CLASSES } from './input/priority-input.ts'
+import { getOrdinal } from './input/stateful-set-input.ts'
 import { isCordoned, listConditions } from './node-conditions.ts'
 
 /** Whatever the input calls it, since only display names are shown. */
@@ -30,7 +32,7 @@ const GENERATED_NAMES = { 'web-': ['rwwm2'], 'web-5cc9cc9585-': WEB_POD_SUFFIXES
 /** Long enough for the controllers to react. */
 const SETTLE_MS = 1000
 
-/** Starts the nodes with their running pods, and creates the Deployment with zero replicas. @throws SceneInputError */
+/** Starts the nodes with their running pods, and creates the workload with zero replicas. @throws SceneInputError */
 export function startCluster(input: SchedulingInput): Simulation {
   const cluster = createExampleCluster({
     scheduler: { explain: 'all' },
@@ -40,7 +42,7 @@ export function startCluster(input: SchedulingInput): Simulation {
     nodes: input.nodes.map(({ object: { metadata, status } }) => ({
       node: metadata.name!,
       capacity: status!.allocatable!,
-      labels: metadata.labels!,
+      labels: addDeprecatedLabels(metadata.labels!),
     })),
   })
   assertNodesRegistered(cluster, input.nodes)
@@ -51,23 +53,37 @@ export function startCluster(input: SchedulingInput): Simulation {
   pass(cluster, SETTLE_MS)
 
   for (const { object, path } of input.nodes) blameRefusal(path, () => setNodeState(cluster, object))
-  for (const { object, path } of input.pods) blameRefusal(path, () => createRunningPod(cluster, object))
-  if (input.selector) blameRefusal(input.podPath, () => create(cluster, buildDeployment(input)))
+  for (const { object, path } of input.pods) blameRefusal(path, () => createRunningPod(cluster, object, input))
+  if (input.selector) blameRefusal(input.podPath, () => create(cluster, buildWorkload(input)))
   pass(cluster, SETTLE_MS)
 
   return cluster
 }
 
-/** Creates the Pod, or scales the Deployment up. Returns the new pod as soon as it exists. @throws SceneInputError */
+/** Creates the Pod, or scales the workload up. Returns the new pod as soon as it exists. @throws SceneInputError */
 export function createReplica(cluster: Simulation, input: SchedulingInput, replicas: number): Pod {
   const oldIds = new Set(list(cluster, 'pods').map(pod => pod.metadata.uid))
   const findNewPod = () => list<Pod>(cluster, 'pods').find(pod => !oldIds.has(pod.metadata.uid))
 
-  if (input.selector) patch(cluster, buildDeployment(input), { spec: { replicas } })
-  else blameRefusal(input.podPath, () => create(cluster, { ...input.pod, spec: withPriorityClass(input.pod.spec) }))
+  if (input.kind === 'StatefulSet') scaleStatefulSet(cluster, input, input.replicaNames[replicas - 1]!)
+  else if (input.selector) patch(cluster, buildWorkload(input), { spec: { replicas } })
+  else blameRefusal(input.podPath, () => create(cluster, { ...input.pod, spec: buildPodSpec(input) }))
   runUntil(cluster, clusterHandlers, () => findNewPod() !== undefined)
 
-  return findNewPod()!
+  return restoreDeprecatedSelector(findNewPod()!, input.pod.spec)
+}
+
+/** The running pods with lower numbers are released only now, or the controller would delete them as surplus. */
+function scaleStatefulSet(cluster: Simulation, input: SchedulingInput, podName: string): void {
+  const set = input.pod.metadata
+  const ordinal = getOrdinal({ ...set, name: podName }, set)!
+  patch(cluster, buildWorkload(input), { spec: { replicas: ordinal + 1 } })
+
+  for (const pod of list<Pod>(cluster, 'pods')) {
+    const isHeld = pod.metadata.ownerReferences?.[0]?.kind === 'Node'
+    if (isHeld && (getOrdinal(pod.metadata, set) ?? Infinity) < ordinal)
+      patch(cluster, pod, { metadata: { ownerReferences: null } })
+  }
 }
 
 /** Returns a copy that runs like any other cluster, for interactive mode. */
@@ -162,16 +178,17 @@ function setNodeState(cluster: Simulation, node: Node): void {
   patch(cluster, node, { spec: { unschedulable: isCordoned(node), taints: node.spec!.taints } })
 }
 
-function createRunningPod(cluster: Simulation, pod: Pod): void {
+function createRunningPod(cluster: Simulation, pod: Pod, { kind }: SchedulingInput): void {
   const node = findNode(cluster, pod.spec.nodeName)!
   const { name, uid } = node.metadata
+  const isAdoptable = kind === 'StatefulSet' || pod.metadata.labels?.['pod-template-hash']
 
   create(cluster, {
     ...pod,
-    // Without a controller, the new ReplicaSet would adopt a pod that has its labels, and then delete it.
+    // Without a controller, the workload would adopt a pod that has its labels, and then delete it.
     metadata: {
       ...pod.metadata,
-      ownerReferences: pod.metadata.labels?.['pod-template-hash']
+      ownerReferences: isAdoptable
         ? [{ apiVersion: 'v1', kind: 'Node', name: name!, uid: uid!, controller: true }]
         : undefined,
     },
@@ -190,12 +207,21 @@ function createRunningPod(cluster: Simulation, pod: Pod): void {
   if (pod.status?.startTime) patch(cluster, pod, { status: pod.status }, '/status')
 }
 
-function buildDeployment({ pod, selector }: SchedulingInput): KubernetesObject & { spec: object } {
-  const { namespace, labels } = pod.metadata
+function buildPodSpec({ pod }: SchedulingInput): Pod['spec'] {
+  return replaceDeprecatedSelector(withPriorityClass(pod.spec))
+}
+
+function buildWorkload(input: SchedulingInput): KubernetesObject & { spec: object } {
+  const { name, namespace, labels } = input.pod.metadata
+  const spec = { replicas: 0, selector: input.selector, template: { metadata: { labels }, spec: buildPodSpec(input) } }
+  if (input.kind !== 'StatefulSet')
+    return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: DEPLOYMENT_NAME, namespace, labels }, spec }
+
   return {
     apiVersion: 'apps/v1',
-    kind: 'Deployment',
-    metadata: { name: DEPLOYMENT_NAME, namespace, labels },
-    spec: { replicas: 0, selector, template: { metadata: { labels }, spec: withPriorityClass(pod.spec) } },
+    kind: 'StatefulSet',
+    metadata: { name, namespace, labels },
+    // No pod becomes Ready while the kubelets are paused, and the running pods must not be replaced.
+    spec: { ...spec, podManagementPolicy: 'Parallel', updateStrategy: { type: 'OnDelete' } },
   }
 }

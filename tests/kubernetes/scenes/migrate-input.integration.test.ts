@@ -9,6 +9,7 @@ import { migrateSceneInput } from '../../../src/kubernetes/scenes/upgrade/migrat
 import { createScenesPlugin, getSceneModuleId } from '../../../src/kubernetes/vite/scenes-plugin.ts'
 
 const createNode = (name: string) => ({ name, cpu: '4', memory: '8Gi', used: { cpu: '1', memory: '2Gi' } })
+const createNodes = (count: number) => Array.from({ length: count }, (_, index) => createNode(`n${index}`))
 
 /** Inputs that fae557f accepted. */
 const inputs = [
@@ -20,13 +21,7 @@ const inputs = [
     'scheduler-unschedulable',
     { pod: { name: 'web', cpu: '2', memory: '1Gi' }, replicas: 12, nodes: [createNode('a')] },
   ],
-  [
-    'scheduler-decision',
-    {
-      pod: { name: 'web-1', cpu: '2', memory: '1Gi', priority: 5 },
-      nodes: ['a', 'b', 'c', 'd', 'e', 'f'].map(createNode),
-    },
-  ],
+  ['scheduler-decision', { pod: { name: 1, cpu: '2', memory: '1Gi', priority: 5 }, nodes: createNodes(6) }],
 ] as const
 
 describe('a scene with the input of an earlier release', () => {
@@ -46,6 +41,15 @@ describe('a scene with the input of an earlier release', () => {
   ])('%s rejects %j, which no release accepted', async (name, input) => {
     const found = await loadScene(name)
     expect(() => migrateSceneInput(found, input)).toThrow(SceneInputError)
+  })
+
+  it.each([
+    [createNodes(6), 6, undefined],
+    [createNodes(51), 50, expect.stringContaining('only the first 50 nodes are compared')],
+    [[...createNodes(5), { name: 'x' }], 5, expect.stringContaining('first 5 nodes are compared (nodes[5].cpu: ')],
+  ])('keeps as many nodes as the scheduler accepts (%#)', async (nodes, count, notice) => {
+    const migrated = migrateSceneInput(await loadScene('scheduler-decision'), { nodes })
+    expect(migrated).toEqual({ input: { nodes: nodes.slice(0, count) }, notice })
   })
 
   it('receives it unchanged if it accepts it', () => {

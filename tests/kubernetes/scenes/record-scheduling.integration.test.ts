@@ -13,6 +13,7 @@ import {
   createList,
   createNode,
   createPod,
+  createStatefulSet,
   GPU,
   record,
   spreadOverZones,
@@ -103,6 +104,27 @@ describe('a pod’s spec', () => {
     expect(nodeName).toBe('small')
   })
 
+  it('selects nodes by a deprecated label, together with its affinity', () => {
+    const nodes = [{ ...BIG, labels: { 'kubernetes.io/os': 'windows' } }, { ...BIG, name: 'big-2' }, SMALL]
+    const nodeSelector = { 'beta.kubernetes.io/os': 'linux' }
+    const nodeSelectorTerms = [
+      { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'NotIn', values: ['big-2'] }] },
+    ]
+    const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } }
+    const { pods, warnings } = record({ nodes, pod: { nodeSelector, affinity } })
+
+    expect(listRejections(pods[0]!)).toEqual(['NodeAffinity', 'NodeAffinity', undefined])
+    expect(pods[0]!.pod.spec).toMatchObject({ nodeSelector, affinity })
+    expect(warnings).toEqual([])
+  })
+
+  it('schedules the request of a GPU whose limit differs', () => {
+    const resources = { requests: { [GPU]: 1 }, limits: { [GPU]: 2 } }
+    const pod = createPod('train', { containers: [createContainer({}, { resources })] })
+
+    expect(listPlacements({ nodes: [BIG, { ...SMALL, [GPU]: 1 }], pod })).toEqual(['small'])
+  })
+
   it('gives a host port to one pod per node', () => {
     const containers = [createContainer({}, { ports: [{ containerPort: 80 }] })]
     const pod = createDeployment(3, { containers, hostNetwork: true }, 'ingress')
@@ -137,6 +159,61 @@ describe('a pod’s spec', () => {
   ])('reports what the API server refuses, with its path (%#)', (input, message) => {
     expect(() => record(input)).toThrow(SceneInputError)
     expect(() => record(input)).toThrow(message)
+  })
+})
+
+describe('a StatefulSet', () => {
+  it('has numbered pods with its controller’s labels', () => {
+    const { pods, warnings } = record({ nodes: [BIG, SMALL], pod: createStatefulSet(2, avoidPods(WEB)) })
+
+    expect(pods.map(({ name, nodeName }) => [name, nodeName])).toEqual([
+      ['web-0', 'big'],
+      ['web-1', 'small'],
+    ])
+    expect(pods[1]!.pod.metadata.labels).toEqual({
+      'app': 'web',
+      'apps.kubernetes.io/pod-index': '1',
+      'controller-revision-hash': expect.any(String),
+      'statefulset.kubernetes.io/pod-name': 'web-1',
+    })
+    expect(warnings).toEqual([])
+  })
+
+  it.each([
+    ['OrderedReady', ['big', undefined]],
+    ['Parallel', ['big', undefined, undefined]],
+  ])('with %s, has the pods %j', (podManagementPolicy, placements) => {
+    const pod = createStatefulSet(3, avoidPods(WEB), { podManagementPolicy })
+    expect(listPlacements({ nodes: [BIG], pod })).toEqual(placements)
+  })
+
+  it('creates the pods that are missing, and keeps those that run', () => {
+    const names = ['web-0', 'web-1', 'web-2', 'web-3']
+
+    fc.assert(
+      fc.property(fc.subarray(names, { maxLength: 3 }), members => {
+        const running = [...members, 'web-7', 'other-0']
+        const pods = running.map(name => ({ name, node: 'big', labels: WEB.matchLabels }))
+        const recording = record({ nodes: [BIG, SMALL], pods, pod: createStatefulSet(4) }).pods
+        const missing = names.filter(name => !members.includes(name))
+
+        expect(recording.map(({ name, pod }) => [name, pod.metadata.name])).toEqual(missing.map(name => [name, name]))
+        expect(recording.at(-1)!.runningPods.map(({ name }) => name)).toEqual([...running, ...missing.slice(0, -1)])
+      }),
+      { seed: 1, numRuns: 12 },
+    )
+  })
+})
+
+describe('fifty nodes', () => {
+  it('are all filtered and scored', () => {
+    const nodes = Array.from({ length: 50 }, (_, index) => ({ ...SMALL, name: `n${index}`, cpu: index + 1 }))
+    const { pods, warnings } = record({ nodes, pod: { cpu: 30 } })
+
+    expect(pods[0]!.decision.nodes.filter(({ feasible }) => feasible)).toHaveLength(21)
+    expect(listRejections(pods[0]!).filter(Boolean)).toHaveLength(29)
+    expect(nodes.find(({ name }) => name === pods[0]!.nodeName)!.cpu).toBeGreaterThan(45)
+    expect(warnings).toEqual([])
   })
 })
 

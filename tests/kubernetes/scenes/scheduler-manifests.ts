@@ -45,6 +45,11 @@ export function createDeployment(replicas: number, spec: object = {}, namespace 
   }
 }
 
+export function createStatefulSet(replicas: number, spec: object = {}, fields: object = {}): object {
+  const deployment = createDeployment(replicas, spec) as { spec: object }
+  return { ...deployment, kind: 'StatefulSet', spec: { ...deployment.spec, ...fields } }
+}
+
 export function createList(...items: object[]): object {
   return { apiVersion: 'v1', kind: 'List', items, metadata: { resourceVersion: '' } }
 }

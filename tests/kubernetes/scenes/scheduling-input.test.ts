@@ -10,6 +10,8 @@ import {
   createList,
   createNode,
   createPod,
+  createStatefulSet,
+  GPU,
   spreadOverZones,
 } from './scheduler-manifests.ts'
 
@@ -20,6 +22,7 @@ const SPREAD = { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSched
 const listWarnings = (input: object) =>
   readSchedulingInput({ nodes: [NODE], ...input }).warnings.map(warning => warning.join(': '))
 const withSpec = (spec: object) => ({ pod: createPod('web', spec) })
+const withResources = (resources: object) => withSpec({ containers: [createContainer({}, { resources })] })
 const joinDocuments = (...documents: object[]) => documents.map(document => stringify(document)).join('---\n')
 
 describe('the forms of a prop', () => {
@@ -83,6 +86,15 @@ describe('warnings', () => {
     [withSpec({ volumes: [{ name: 'tmp', emptyDir: {} }, claim] }), 'pod.spec.volumes[1].persistentVolumeClaim: '],
     [withSpec({ containers: [hugePages] }), 'pod.spec.containers[0].resources.limits.hugepages-2Mi: '],
     [{ pod: createDeployment(1, { volumes: [claim] }) }, 'pod.spec.template.spec.volumes[0].persistentVolumeClaim: '],
+    [withResources({ requests: { [GPU]: 1 } }), `requests.${GPU}: the API server refuses this manifest`],
+    [withResources({ requests: { [GPU]: 1 }, limits: { [GPU]: 2 } }), `Set "${GPU}: 1" in limits`],
+    [
+      { pod: createStatefulSet(1, {}, { volumeClaimTemplates: [{}] }) },
+      "volumeClaimTemplates: volumes aren't modelled",
+    ],
+    [{ pod: createStatefulSet(1, {}, { ordinals: { start: 3 } }) }, 'pod.spec.ordinals.start: '],
+    [{ pod: createStatefulSet(1), pods: [{ name: 'web-0', node: 'a', labels: WEB.matchLabels }] }, 'already in "pods"'],
+    [{ pod: [createStatefulSet(1), createDeployment(1)] }, 'pod[0]: the StatefulSet is ignored'],
     [{ pod: createDeployment(6) }, 'pod.spec.replicas: only the first 5 of 6'],
     [{ pod: createDeployment(0) }, 'pod.spec.replicas: with 0 replicas'],
     [{ pod: [createPod('web'), { kind: 'LimitRange' }] }, 'pod[1]: the LimitRange is ignored'],
@@ -98,6 +110,14 @@ describe('warnings', () => {
     [{ pod: createPod('db'), pods: [running] }, 'pods[0]: the pod db is left out, because it is the one to schedule'],
   ])('has one for input %#', (input, message) => {
     expect(listWarnings(input)).toEqual([expect.stringContaining(message)])
+  })
+
+  it.each([
+    withResources({ limits: { [GPU]: 1 } }),
+    withResources({ requests: { [GPU]: '1000m' }, limits: { [GPU]: 1 } }),
+    { pod: { [GPU]: 1 } },
+  ])('has none for a valid GPU request (%#)', input => {
+    expect(listWarnings(input)).toEqual([])
   })
 
   it('has none for the defaults that a cluster adds, or for finished pods', () => {
@@ -123,8 +143,13 @@ describe('errors', () => {
     [{ pod: 'web.yaml' }, 'pod: expected YAML with "key: value" lines'],
     [{ pod: 'a: 1\nb: [' }, 'pod: invalid YAML in line 2 of the string'],
     [{ pod: '&a [*a]' }, 'expected a manifest'],
-    [{ pod: { kind: 'StatefulSet' } }, 'pod: expected a Pod or a Deployment'],
-    [{ pod: [createPod('a'), createPod('b')] }, 'pod[1]: only one Pod or Deployment'],
+    [{ pod: { kind: 'DaemonSet' } }, 'pod: expected a Pod, a Deployment or a StatefulSet'],
+    [{ pod: { ...createStatefulSet(1), metadata: { name: 'a.b' } } }, 'pod.metadata.name: its pods would be invalid'],
+    [
+      { pod: createStatefulSet(2), pods: [{ name: 'web-0', node: 'node-1' }] },
+      'pods[0]: web-0 is the name of a replica',
+    ],
+    [{ pod: [createPod('a'), createPod('b')] }, 'pod[1]: only one workload'],
     [{ pod: { kind: 'Pod', metadata: { name: 'a' } } }, 'pod.spec.containers: expected a list'],
     [withSpec({ nodeSelecter: { a: 'b' } }), 'pod.spec.nodeSelecter: unknown field. Check its spelling'],
     [withSpec({ containers: [createContainer({}, { tolerations: [] })] }), 'containers[0].tolerations: unknown field'],
@@ -142,7 +167,7 @@ describe('errors', () => {
     [{ pod: { topologySpreadConstraints: [SPREAD, SPREAD] } }, 'two constraints have the same topologyKey'],
     [{ nodes: [NODE, createNode('a')] }, 'nodes: two nodes are called a'],
     [{ pods: [{ name: 'db' }] }, 'pods[0].node: name the node'],
-    [{ nodes: createMany(6, createNode) }, 'nodes: expected 1 to 5 nodes, but got 6. Name the ones to show'],
+    [{ nodes: createMany(51, createNode) }, 'nodes: expected 1 to 50 nodes, but got 51. Name the ones'],
     [{ pods: createMany(301, name => createPod(name, { nodeName: 'node-1' })) }, 'pods: expected at most 300'],
     [{ pods: '#'.repeat(2_000_001) }, 'pods: the YAML is larger than 2 MB'],
   ])('has a path and a fix for input %#', (input, message) => {

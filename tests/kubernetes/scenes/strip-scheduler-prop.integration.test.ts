@@ -12,6 +12,7 @@ import {
   createList,
   createNode,
   createPod,
+  createStatefulSet,
 } from './scheduler-manifests.ts'
 
 const SECRET = 'hunter2'
@@ -80,16 +81,23 @@ describe('pasted manifests', () => {
     value => `# ${SECRET}\n${stringify(value)}---\n${stringify({ kind: 'Secret', stringData: { [SECRET]: SECRET } })}`,
   )
 
+  const anyWorkload = fc.constantFrom<(spec: object) => object>(
+    spec => createPod('web', spec, METADATA),
+    spec => createDeployment(2, spec),
+    spec => createStatefulSet(2, spec, { serviceName: SECRET, volumeClaimTemplates: [{ metadata: { name: SECRET } }] }),
+    spec => createList({ ...createStatefulSet(1), metadata: { name: SECRET } }, createDeployment(2, spec)),
+  )
+
   const anyProps = fc
-    .tuple(anySpec, anySpec, anyFormat, fc.boolean())
-    .map(([spec, runningSpec, format, isDeployment]) => {
+    .tuple(anySpec, anySpec, anyFormat, anyWorkload)
+    .map(([spec, runningSpec, format, createWorkload]) => {
       const running = createPod('db', { ...runningSpec, nodeName: 'a' }, METADATA, { podIP: SECRET })
       const finished = createPod(SECRET, {}, {}, { phase: 'Failed' })
 
       return {
         nodes: format(createList(NODE)),
         pods: format(createList(running, finished)),
-        pod: format(isDeployment ? createDeployment(2, spec) : createPod('web', spec, METADATA)),
+        pod: format(createWorkload(spec)),
       }
     })
 

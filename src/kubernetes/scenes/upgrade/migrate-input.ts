@@ -6,6 +6,7 @@ import type { Scene } from '../scene.ts'
 import { isObject } from '../field-filters.ts'
 import { isSinglePartInput } from '../scene-sequences.ts'
 import { SceneInputError } from '../scene.ts'
+import { MAX_NODES } from '../scheduling-fields.ts'
 
 type Fields = Record<string, unknown>
 
@@ -15,6 +16,8 @@ interface ClosestInput {
   instead: string
 }
 
+/** Earlier releases read no further nodes, and copies of their scene accept no more. */
+const RELEASED_MAX_NODES = 5
 const DEFAULT_EXPLANATION = 'the scene was rewritten and plays its built-in example'
 
 /** Earlier releases ignored a pod's name unless it was a string. */
@@ -22,36 +25,47 @@ function omitInvalidName({ name, ...fields }: Fields): Fields {
   return typeof name === 'string' && name !== '' ? { ...fields, name } : fields
 }
 
-/** The released fields of each scene. `nearest` converts those that still work. */
+/** Drops what earlier releases ignored, and keeps the first `maxNodes` nodes. */
+function trimSchedulerInput({ pod, nodes }: Fields, error: SceneInputError, maxNodes: number): ClosestInput {
+  const validPod = isObject(pod) ? omitInvalidName(pod) : pod
+  const changes: string[] = []
+
+  // Only a copy of a released scene refuses this field.
+  if (error.message.startsWith('pod.priority: unknown field')) {
+    delete (validPod as Fields).priority
+    changes.push('priority is ignored')
+  }
+  if (isObject(pod) && 'name' in pod && !('name' in (validPod as Fields)))
+    changes.push("the pod's name must be a string")
+
+  const isTooLong = Array.isArray(nodes) && nodes.length > maxNodes
+  const cause = error.message.startsWith('nodes') ? ` (${error.message})` : ''
+  if (isTooLong) changes.push(`only the first ${maxNodes} nodes are compared${cause}`)
+
+  return {
+    input: {
+      ...(pod !== undefined && { pod: validPod }),
+      ...(nodes !== undefined && { nodes: isTooLong ? nodes.slice(0, maxNodes) : nodes }),
+    },
+    instead: changes.join(', and '),
+  }
+}
+
+/** The released fields of each scene. `nearest` converts those that still work, with the best attempt first. */
 const RELEASED_INPUTS: Readonly<
-  Record<string, { fields: readonly string[]; nearest?: (input: Fields, error: SceneInputError) => ClosestInput }>
+  Record<string, { fields: readonly string[]; nearest?: (input: Fields, error: SceneInputError) => ClosestInput[] }>
 > = {
   'api-request': { fields: ['name', 'replicas'] },
   'etcd-raft': {
     fields: ['members'],
-    nearest: () => ({ instead: 'it shows three members, of which two are enough to write' }),
+    nearest: () => [{ instead: 'it shows three members, of which two are enough to write' }],
   },
   'etcd-watch': { fields: ['deployment', 'pods'] },
   'watch-fanout': { fields: ['cache'] },
   'scheduler-unschedulable': { fields: ['pod', 'replicas', 'nodes'] },
   'scheduler-decision': {
     fields: ['pod', 'nodes'],
-    nearest({ pod, nodes }, error) {
-      const validPod = isObject(pod) ? omitInvalidName(pod) : pod
-      const limits = "the pod's name must be a string, and at most five nodes are compared"
-
-      // Only a copy of a released scene refuses this field.
-      const refusesPriority = error.message.startsWith('pod.priority: unknown field')
-      if (refusesPriority) delete (validPod as Fields).priority
-
-      return {
-        input: {
-          ...(pod !== undefined && { pod: validPod }),
-          ...(nodes !== undefined && { nodes: Array.isArray(nodes) ? nodes.slice(0, 5) : nodes }),
-        },
-        instead: refusesPriority ? `priority is ignored, ${limits}` : limits,
-      }
-    },
+    nearest: (input, error) => [MAX_NODES, RELEASED_MAX_NODES].map(count => trimSchedulerInput(input, error, count)),
   },
 }
 
@@ -59,6 +73,16 @@ const RELEASED_INPUTS: Readonly<
 export interface MigratedInput {
   input: unknown
   notice?: string
+}
+
+function accepts(scene: Pick<Scene, 'read'>, input: unknown): boolean {
+  try {
+    scene.read(input)
+    return true
+  } catch (error) {
+    if (error instanceof SceneInputError) return false
+    throw error
+  }
 }
 
 /**
@@ -71,7 +95,7 @@ export function migrateSceneInput(scene: Pick<Scene, 'name' | 'read'>, input: un
     scene.read(input)
     return { input }
   } catch (error) {
-    const { fields = [], nearest = (): ClosestInput => ({ instead: DEFAULT_EXPLANATION }) } = Object.hasOwn(
+    const { fields = [], nearest = (): ClosestInput[] => [{ instead: DEFAULT_EXPLANATION }] } = Object.hasOwn(
       RELEASED_INPUTS,
       scene.name,
     )
@@ -83,7 +107,9 @@ export function migrateSceneInput(scene: Pick<Scene, 'name' | 'read'>, input: un
       !Array.isArray(input) &&
       Object.keys(input).every(field => fields.includes(field))
     if (!(error instanceof SceneInputError) || !isOld) throw error
-    const { input: currentInput, instead } = nearest(input as Fields, error)
+
+    const attempts = nearest(input as Fields, error)
+    const { input: currentInput, instead } = attempts.find(attempt => accepts(scene, attempt.input)) ?? attempts.at(-1)!
     scene.read(currentInput)
     return {
       input: currentInput,

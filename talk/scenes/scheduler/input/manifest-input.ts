@@ -4,6 +4,7 @@ import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
 import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
 import type { Resources } from './field-input.ts'
 import type { PriorityClass } from './priority-input.ts'
+import { parseQuantity } from '#cluster/quantity'
 import { isObject } from '../../../../src/kubernetes/scenes/field-filters.ts'
 import {
   createInputError,
@@ -44,10 +45,10 @@ export function createNode(metadata: Node['metadata'], spec: Node['spec'], statu
   return { apiVersion: 'v1', kind: 'Node', metadata, spec, status: { ...status, allocatable } }
 }
 
-/** A request defaults to its limit, and the API server wants a limit for each extended resource. */
+/** A request defaults to its limit, and the API server wants an equal limit for each extended resource. */
 export function createResources(requests: Resources, limits: Resources = {}): Container['resources'] {
   const extended = Object.entries(requests).filter(([name]) => isExtendedResource(name))
-  return { requests: { ...limits, ...requests }, limits: { ...Object.fromEntries(extended), ...limits } }
+  return { requests: { ...limits, ...requests }, limits: { ...limits, ...Object.fromEntries(extended) } }
 }
 
 export function readNodeManifest(input: InputValue): Node {
@@ -94,7 +95,7 @@ function readImage(input: InputValue): NonNullable<NodeStatus['images']>[number]
   }
 }
 
-/** Reads the name and namespace of a Pod or Deployment. */
+/** Reads the name and namespace of a Pod or a workload. */
 export function readIdentity(input: InputValue): { name: string; namespace: string } {
   const metadata = getField(input, 'metadata')
   const prefix = readOptional(getField(metadata, 'generateName'), readString)?.replace(/-$/, '')
@@ -121,10 +122,10 @@ export function readPodTemplate(
     metadata: { ...identity, labels: readLabels(getField(input, 'metadata', 'labels')) },
     spec: {
       containers: readList(getField(spec, 'containers'), 1, MAX_ITEMS).map((item, index) =>
-        readContainer(item, `container-${index}`),
+        readContainer(item, `container-${index}`, warn),
       ),
       initContainers: readOptionalList(getField(spec, 'initContainers'), (item, index) =>
-        readContainer(item, `init-${index}`),
+        readContainer(item, `init-${index}`, warn),
       ),
       resources: readOptional(getField(spec, 'resources'), resources => ({
         requests: readResources(getField(resources, 'requests')),
@@ -138,9 +139,19 @@ export function readPodTemplate(
   }
 }
 
-function readContainer(input: InputValue, name: string): Container {
+function readContainer(input: InputValue, name: string, warn: Warn): Container {
   const requests = readResources(getField(input, 'resources', 'requests'))
   const limits = readResources(getField(input, 'resources', 'limits'))
+
+  for (const [resource, request] of Object.entries(requests)) {
+    const limit = limits[resource]
+    if (!isExtendedResource(resource) || (limit && parseQuantity(limit).nano === parseQuantity(request).nano)) continue
+
+    warn(
+      getField(input, 'resources', 'requests', resource).path,
+      `the API server refuses this manifest, because the request needs an equal limit. Set "${resource}: ${request}" in limits`,
+    )
+  }
 
   return {
     name,

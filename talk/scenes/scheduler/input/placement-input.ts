@@ -81,13 +81,6 @@ function readAffinity(input: InputValue, warn: Warn): Placement['affinity'] {
   }
 }
 
-function readNodeSelector(input: InputValue): Record<string, string> {
-  const labels = readLabels(input)
-  const deprecated = Object.keys(labels).find(key => key.includes('beta.kubernetes.io/'))
-  if (deprecated) throw createInputError(input, `${deprecated} is deprecated. Use the label that replaced it`)
-  return labels
-}
-
 /** Leaves out `tolerationSeconds`, which only delays an eviction. */
 function readToleration(input: InputValue, warn: Warn): Toleration {
   const readUnlessEmpty = <T>(name: string, read: (field: InputValue) => T) => {
@@ -114,7 +107,7 @@ function readToleration(input: InputValue, warn: Warn): Toleration {
 export function readPlacement(input: InputValue, warn: Warn): Placement {
   return {
     tolerations: readOptionalList(getField(input, 'tolerations'), item => readToleration(item, warn)) ?? [],
-    nodeSelector: readOptional(getField(input, 'nodeSelector'), readNodeSelector),
+    nodeSelector: readOptional(getField(input, 'nodeSelector'), readLabels),
     affinity: readOptional(getField(input, 'affinity'), affinity => readAffinity(affinity, warn)),
     topologySpreadConstraints: readSpreadConstraints(getField(input, 'topologySpreadConstraints'), warn),
   }

@@ -7,12 +7,14 @@ import type { Located } from './running-pods-input.ts'
 import type { Workload } from './workload-input.ts'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { createInputError, readBoolean, readFields } from '../../../../src/kubernetes/scenes/input.ts'
+import { MAX_NODES, MAX_REPLICAS } from '../../../../src/kubernetes/scenes/scheduling-fields.ts'
 import { readShortNode, rejectReplicas, splitNodes } from './cluster-input.ts'
 import { readDocuments, selectKinds } from './document-input.ts'
 import { readNodeManifest } from './manifest-input.ts'
 import { readPriorityClass } from './priority-input.ts'
 import { listReplicaNames } from './replica-names.ts'
 import { readRunningPods } from './running-pods-input.ts'
+import { getOrdinal, listMembers } from './stateful-set-input.ts'
 import { readWorkload } from './workload-input.ts'
 
 export interface InputPod extends Located<Pod> {
@@ -32,8 +34,6 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   warnings: Parameters<Warn>[]
 }
 
-const MAX_NODES = 5
-
 /** The defaults are in snippets/. @throws SceneInputError */
 export function readSchedulingInput(input: unknown): SchedulingInput {
   rejectReplicas({ value: input, path: '' })
@@ -47,16 +47,16 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   const listKind = (kind: string) => [...podDocuments, ...runningDocuments].filter(document => document.kind === kind)
   const classes = listKind('PriorityClass').map(readPriorityClass)
 
-  const document = selectWorkload(fields.pod, selectKinds(podDocuments, ['Pod', 'Deployment'], warn))
+  const document = selectWorkload(fields.pod, podDocuments, warn)
   const { replicas, ...workload } = readWorkload(document, classes, warn)
   const { nodes, loads } = readNodeList(withDefault(fields.nodes, readDefaultNodes), warn)
 
   const nodeNames = nodes.map(node => node.object.metadata.name!)
   const running = readRunningPods(selectKinds(runningDocuments, ['Pod'], warn), nodeNames, classes, warn)
   const listed = omitScheduledPod(running, workload, warn).map((pod): InputPod => ({ ...pod, origin: 'pods' }))
-  const takenNames = listed
-    .filter(({ object }) => object.metadata.namespace === workload.pod.metadata.namespace)
-    .map(({ object }) => object.metadata.name!)
+  const replicaNames = nameReplicas({ ...workload, replicas }, listed, message =>
+    warn(`${document.path}.spec.replicas`, message),
+  )
 
   // A Deployment's pods are spread whether or not they have a Service.
   if (workload.kind === 'Pod' && listed.length > 0) {
@@ -67,7 +67,7 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
     ...workload,
     points: readBoolean(fields.points, true),
     podPath: document.path,
-    replicaNames: listReplicaNames(workload.pod.metadata.name!, replicas, takenNames, workload.kind === 'Deployment'),
+    replicaNames,
     nodes,
     pods: [...loads, ...listed],
     warnings,
@@ -78,17 +78,45 @@ function withDefault(input: InputValue, readDefault: () => unknown): InputValue 
   return { ...input, value: input.value ?? readDefault() }
 }
 
-function selectWorkload(input: InputValue, [first, second]: readonly InputDocument[]): InputDocument {
-  if (!first)
-    throw createInputError(input, 'expected a Pod or a Deployment. For another workload, write its template as a Pod')
-  if (second) throw createInputError(second, 'only one Pod or Deployment is scheduled. List running pods in "pods"')
+/** A StatefulSet beside another workload is ignored, as in earlier releases. */
+function selectWorkload(input: InputValue, documents: readonly InputDocument[], warn: Warn): InputDocument {
+  const hasOther = documents.some(({ kind = 'Pod' }) => ['Pod', 'Deployment'].includes(kind))
+  const [first, second] = selectKinds(documents, hasOther ? ['Pod', 'Deployment'] : ['StatefulSet'], warn)
+
+  if (!first) {
+    const fix = 'For another workload, write its template as a Pod'
+    throw createInputError(input, `expected a Pod, a Deployment or a StatefulSet. ${fix}`)
+  }
+  if (second) throw createInputError(second, 'only one workload is scheduled. List running pods in "pods"')
   return first
+}
+
+/** A Deployment's replicas are added to the running pods. A StatefulSet creates only those that are missing. */
+function nameReplicas(
+  { kind, pod: { metadata }, selector, replicas }: Workload,
+  running: readonly Located<Pod>[],
+  warn: (message: string) => void,
+): string[] {
+  const members = kind === 'StatefulSet' ? listMembers(running, metadata, selector!) : []
+  const missing = replicas - members.filter(member => getOrdinal(member, metadata)! < replicas).length
+
+  if (replicas === 0) warn('with 0 replicas there is nothing to schedule, so one is shown')
+  else if (missing === 0) warn('all replicas are already in "pods", so one more is shown')
+  if (missing > MAX_REPLICAS) warn(`only the first ${MAX_REPLICAS} of ${missing} replicas are scheduled`)
+
+  const count = Math.min(Math.max(missing, 1), MAX_REPLICAS)
+  const takenNames = running
+    .filter(({ object }) => object.metadata.namespace === metadata.namespace)
+    .map(({ object }) => object.metadata.name!)
+  const firstName = kind === 'StatefulSet' ? `${metadata.name}-0` : metadata.name!
+
+  return listReplicaNames(firstName, count, takenNames, kind === 'Deployment')
 }
 
 function readNodeList(input: InputValue, warn: Warn): { nodes: Located<Node>[]; loads: InputPod[] } {
   const documents = selectKinds(readDocuments(input), ['Node'], warn)
   if (documents.length === 0 || documents.length > MAX_NODES) {
-    const fix = documents.length > 0 ? '. Name the ones to show: kubectl get nodes NAME NAME -o yaml' : ''
+    const fix = documents.length > 0 ? '. Name the ones to compare: kubectl get nodes NAME NAME -o yaml' : ''
     throw createInputError(input, `expected 1 to ${MAX_NODES} nodes, but got ${documents.length}${fix}`)
   }
 

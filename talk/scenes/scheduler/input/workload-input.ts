@@ -1,6 +1,5 @@
-/** Reads the `pod` prop: a short form, a Pod or a Deployment. */
+/** Reads the `pod` prop: a short form, a Pod, a Deployment or a StatefulSet. */
 import type { LabelSelector, Pod } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
 import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
 import type { InputDocument } from './document-input.ts'
 import type { PriorityClass } from './priority-input.ts'
@@ -9,20 +8,21 @@ import { readShortPod } from './cluster-input.ts'
 import { getField, readOptional } from './field-input.ts'
 import { readIdentity, readPodTemplate } from './manifest-input.ts'
 import { DEFAULT_POD_NAME } from './replica-names.ts'
+import { readStatefulSetFields } from './stateful-set-input.ts'
 import { readLabelSelector } from './topology-input.ts'
 import { warnAboutUnmodelledFields } from './unmodelled-scheduling.ts'
 
 export interface Workload {
   /** How `pod` was written. The short form has a second replica, which only illustrates the first one's effect. */
-  kind: 'short' | 'Pod' | 'Deployment'
-  /** The pod, or the template with the Deployment's name. */
+  kind: 'short' | 'Pod' | 'Deployment' | 'StatefulSet'
+  /** The pod, or the template with the workload's name. */
   pod: Pod
   /** Undefined for a Pod, which has no controller. */
   selector?: LabelSelector
   replicas: number
+  /** Whether a replica is created only once the one before it runs, as a StatefulSet does by default. */
+  isOrdered?: boolean
 }
-
-const MAX_REPLICAS = 5
 
 /** @throws SceneInputError */
 export function readWorkload(input: InputDocument, classes: readonly PriorityClass[], warn: Warn): Workload {
@@ -39,14 +39,9 @@ export function readWorkload(input: InputDocument, classes: readonly PriorityCla
   const selector = getField(input, 'spec', 'selector')
   if (selector.value === undefined) throw createInputError(selector, "add matchLabels with the template's labels")
 
-  const replicas = readOptional(getField(input, 'spec', 'replicas'), count => readReplicas(count, warn)) ?? 1
-  return { kind: 'Deployment', pod, selector: readLabelSelector(selector), replicas }
-}
+  const replicas = readOptional(getField(input, 'spec', 'replicas'), count => readInteger(count, 0, 2 ** 31 - 1)) ?? 1
+  const workload = { pod, selector: readLabelSelector(selector), replicas }
+  if (input.kind === 'Deployment') return { kind: 'Deployment', ...workload }
 
-function readReplicas(input: InputValue, warn: Warn): number {
-  const count = readInteger(input, 0, 2 ** 31 - 1)
-
-  if (count === 0) warn(input.path, 'with 0 replicas there is nothing to schedule, so one is shown')
-  if (count > MAX_REPLICAS) warn(input.path, `only the first ${MAX_REPLICAS} of ${count} replicas are scheduled`)
-  return Math.min(Math.max(count, 1), MAX_REPLICAS)
+  return { kind: 'StatefulSet', ...workload, ...readStatefulSetFields(input, pod.metadata.name!, warn) }
 }

@@ -69,28 +69,61 @@ scene:
     stage:
       filter: Filter
       score: Score
+      preempt: Preempt
       bind: Bind
     not-set: not set
     requested: requested
     free: '{count, number} free'
-    memory: memory
     percent: '{value, number}%'
     plugin: '{name, select, NodeResourcesFit {How much stays free?} NodeResourcesBalancedAllocation {CPU and memory balanced?} PodTopologySpread {Away from other replicas?} TaintToleration {No taint to avoid?} ImageLocality {Image already there?} NodeAffinity {Preferred labels?} InterPodAffinity {Near the right pods?} other {Another preference}}'
     plugin-heading: '{name, select, NodeResourcesFit {Free} NodeResourcesBalancedAllocation {Balance} PodTopologySpread {Spread} TaintToleration {No taints} ImageLocality {Image} NodeAffinity {Affinity} InterPodAffinity {Pod affinity} other {Other}}'
-    label-rule: '{source, select, required {Required affinity} preferred {Preferred, weight {weight}} alternative {or} other {nodeSelector}}'
     no-label: no {name} label
     quantity: '{unit, select, cpu {{count, plural, one {# CPU} other {# CPUs}}} gpu {{count, plural, one {# GPU} other {# GPUs}}} pods {{count, plural, one {# pod} other {# pods}}} other {{count, number} {unit}}}'
     free-quantity: '{quantity} {count, plural, other {free}}'
     pod-quantity: '{pod}: {quantity}'
-    tolerated: tolerated by
-    scores-lower: lowers the score
-    preempts: 'preempts {pods}'
     victims: '{kind, select, named {{names}} unnamed {other pods} other {{names} and other pods}}'
-    only-node: the only feasible node, so nothing is scored
-    mean-score: The score is the mean of the two percentages.
-    default-requests: Without requests, a container counts as 100m of CPU and 200Mi.
-    equal-scores: 'Equal on all scored nodes: {scores}'
-    no-difference: no score differs
+    row:
+      cordon: Not cordoned?
+      taints: Taints tolerated?
+      labels: Labels match?
+      resource: '{resource, select, pods {Room for a pod?} memory {{quantity} of memory free?} storage {{quantity} of storage free?} other {{quantity} {count, plural, other {free}}?}}'
+      hostPort: Port {selector} free?
+      spread: '{length, select, long {Skew at most {maxSkew}?} other {Skew ≤ {maxSkew}?}}'
+      skew-count: '{length, select, long {Pods in the {topology}, with it} other {Pods, with it}}'
+      skew-min: '{length, select, long {Pods in the emptiest {topology}} other {Fewest pods}}'
+      podAffinity: '{length, select, long {{selector} pod {topology, select, node {here} other {in the {topology}}}?} other {Near a matching pod?}}'
+      podAntiAffinity: '{length, select, long {No {selector} pod {topology, select, node {here} other {in the {topology}}}?} other {No matching pod?}}'
+      refusal: '{length, select, long {No other pod’s anti-affinity?} other {No pod refuses it?}}'
+      filters: '{others, plural, =0 {Filters} other {Other filters}}'
+      share: '{resource, select, cpu {CPU} other {Memory}} left free'
+      assumed-share: '{resource, select, cpu {CPU left (assumes 100m)} other {Memory left (assumes 200Mi)}}'
+      mean: 'Free resources: the mean'
+      preferred-label: Preferred {name}?
+      weights: Weights that match
+      affinity-points: Affinity points
+      score: '{name, select, NodeResourcesFit {Free resources} NodeResourcesBalancedAllocation {Balanced resources} PodTopologySpread {Spread from other pods} TaintToleration {No taint to avoid} ImageLocality {Image already there} NodeAffinity {Node affinity} InterPodAffinity {Pod (anti-)affinity} other {{name}}}'
+      scores: '{others, plural, =0 {All scores} other {Other scores}}'
+      total: Total
+      tie: 'Total: a tie{length, select, long {, so random} other {}}'
+      victims: Pods that must leave
+      priority: Their highest priority
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} hostPort {port in use} spread {high skew} podAffinity {pod affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
+    plugins: '{count, plural, one {Plugin} other {Plugins}}: {names}.'
+    binding: 'The write is POST pods/{pod}/binding.'
+    skipped: skipped
+    cordoned: cordoned
+    is-tolerated: '{name} tolerated'
+    unlabelled: no label
+    no-pod: none
+    first-pod: it is the first
+    nearby: '{kind, select, hostPort {used by {pods}} refusal {refused by {pods}} other {{pods} {count, plural, one {is} other {are}} {domain, select, node {here} other {in {domain}}}}}'
+    none-lower: none lower
+    no-use: no use
+    lowest: '{value, number}, the lowest'
+    with-priority: '{name}, priority {priority, number}'
+    domain: '{name}: {count, number} {selector}{count, plural, one {pod} other {pods}}'
+    more-nodes: '{count, plural, one {# more node} other {# more nodes}} not drawn'
+    more-filtered: '{count, plural, one {# more node} other {# more nodes}} not drawn: {rejected, plural, =0 {none} other {#}} ruled out'
     other-nodes: the others
     advantage: '{plugin, select, NodeResourcesFit {a larger free share} NodeResourcesBalancedAllocation {better CPU–memory balance} PodTopologySpread {better spreading} TaintToleration {fewer taints to avoid} NodeAffinity {better node affinity} InterPodAffinity {better pod affinity} other {more {plugin} points}} than {rival}'
     revisions: revisions
@@ -104,6 +137,24 @@ scene:
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: ReplicaSet controller
+  # Why the scheduler's filters rule nodes out, in a caption.
+  rejection:
+    subject: '{form, select, single {{first}} pair {{first} and {second}} every {every node} other {{count, plural, one {one node} other {# nodes}}}}'
+    clause: >-
+      {subject} {cause, select,
+      NodeUnschedulable {{count, plural, one {is} other {are}} cordoned}
+      TaintToleration {{count, plural, one {has} other {have}} an untolerated taint}
+      NodeAffinity {{count, plural, one {lacks} other {lack}} the required labels}
+      NodeResourcesFit {{count, plural, one {has} other {have}} {resource, select, cpu {too little free CPU} gpu {too few free GPUs} pods {too many pods} other {too little free {resource}}}}
+      hostPort {already {count, plural, one {uses} other {use}} port {selector}}
+      spread {would exceed maxSkew {maxSkew, number}}
+      noDomain {{count, plural, one {has} other {have}} no {topology} label}
+      podAffinity {{count, plural, one {has} other {have}} no pod with {selector}{topology, select, node {} other { in the same {topology}}}}
+      podAntiAffinity {already {count, plural, one {has} other {have}} a pod with {selector}{topology, select, node {} other { in the same {topology}}}}
+      refusal {{count, plural, one {is} other {are}} ruled out by another pod’s anti-affinity}
+      other {{count, plural, one {fails} other {fail}} {cause}}}
+    other-filters: '{count, number} more fail other filters'
+    list: '{first}, {count, plural, one {and } other {}}{rest}'
   writer:
     kubectl: kubectl
     deployment-controller: Deployment controller
@@ -195,10 +246,10 @@ scene:
 scenes:
   scheduler-decision:
     captions:
-      next-only: 'Next, {pod} goes to {node}: no other node passes the filters.'
+      next-only: 'Next, {pod} goes to {node}: {outcome, select, explained {{reasons}} other {no other node passes the filters}}.'
       next-preempt: 'Next, {pod} fits nowhere, so it preempts {victims} on {node}.'
-      next-pending: 'Next, {pod} fits nowhere and stays Pending{others, plural, =0 {} one {, like one more replica} other {, like # more replicas}}.'
-      preempt: 'Preemption: {pod} has higher priority ({priority, number}), so {victims} must leave {node}.'
+      next-pending: 'Next, {pod} stays Pending{others, plural, =0 {} one {, like one more replica} other {, like # more replicas}}{outcome, select, explained {: {reasons}} other {}}.'
+      preempt: 'Preemption: {pod} has higher priority ({priority, number}), so {victims} must leave {node}.{outcome, select, lowest { Elsewhere, more important pods would have to go.} other {}}'
 scene-controls:
   title: Change the scene
   open: Change it

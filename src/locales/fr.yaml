@@ -69,28 +69,61 @@ scene:
     stage:
       filter: Filtrer
       score: Noter
+      preempt: Préempter
       bind: Affecter
     not-set: non défini
     requested: réservé
     free: '{count, plural, one {# libre} other {# libres}}'
-    memory: mémoire
     percent: '{value, number} %'
     plugin: '{name, select, NodeResourcesFit {Que reste-t-il de libre ?} NodeResourcesBalancedAllocation {CPU et mémoire équilibrés ?} PodTopologySpread {Loin des autres réplicas ?} TaintToleration {Aucun taint à éviter ?} ImageLocality {Image déjà présente ?} NodeAffinity {Labels préférés ?} InterPodAffinity {Près des bons pods ?} other {Autre préférence}}'
     plugin-heading: '{name, select, NodeResourcesFit {Libre} NodeResourcesBalancedAllocation {Équilibre} PodTopologySpread {Répartition} TaintToleration {Sans taint} ImageLocality {Image} NodeAffinity {Affinité} InterPodAffinity {Inter-pods} other {Autre}}'
-    label-rule: '{source, select, required {Affinité requise} preferred {Préférence, poids {weight}} alternative {ou} other {nodeSelector}}'
     no-label: sans label {name}
     quantity: '{count, number} {unit, select, cpu {CPU} gpu {GPU} GiB {Gio} MiB {Mio} pods {{count, plural, one {pod} other {pods}}} other {{unit}}}'
     free-quantity: '{quantity} {count, plural, one {libre} other {libres}}'
     pod-quantity: '{pod} : {quantity}'
-    tolerated: toléré par
-    scores-lower: baisse le score
-    preempts: 'préempte {pods}'
     victims: '{kind, select, named {{names}} unnamed {d’autres pods} other {{names} et d’autres pods}}'
-    only-node: 'seul nœud possible : pas de notation'
-    mean-score: Le score est la moyenne des deux pourcentages.
-    default-requests: Sans requests, un conteneur compte pour 100m de CPU et 200Mi.
-    equal-scores: 'Identiques sur les nœuds notés : {scores}'
-    no-difference: aucun score ne diffère
+    row:
+      cordon: Pas de cordon ?
+      taints: Taints tolérés ?
+      labels: Labels conformes ?
+      resource: '{resource, select, pods {Une place pour un pod ?} memory {{quantity} de mémoire {count, plural, one {libre} other {libres}} ?} storage {{quantity} de stockage {count, plural, one {libre} other {libres}} ?} other {{quantity} {count, plural, one {libre} other {libres}} ?}}'
+      hostPort: Port {selector} libre ?
+      spread: '{length, select, long {Écart d’au plus {maxSkew} ?} other {Écart ≤ {maxSkew} ?}}'
+      skew-count: '{length, select, long {Pods par {topology, select, node {nœud} other {{topology}}}, avec lui} other {Pods, avec lui}}'
+      skew-min: '{length, select, long {Minimum par {topology, select, node {nœud} other {{topology}}}} other {Minimum}}'
+      podAffinity: '{length, select, long {Un pod {selector} {topology, select, node {ici} other {(même {topology})}} ?} other {Près d’un pod visé ?}}'
+      podAntiAffinity: '{length, select, long {Aucun pod {selector} {topology, select, node {ici} other {(même {topology})}} ?} other {Aucun pod visé ?}}'
+      refusal: '{length, select, long {Aucune anti-affinité d’un autre pod ?} other {Aucun refus ?}}'
+      filters: '{others, plural, =0 {Filtres} other {Autres filtres}}'
+      share: '{resource, select, cpu {CPU restant} other {Mémoire restante}}'
+      assumed-share: '{resource, select, cpu {CPU restant (100m supposés)} other {Mémoire (200Mi supposés)}}'
+      mean: 'Part libre : la moyenne'
+      preferred-label: 'Label {name} préféré ?'
+      weights: Poids satisfaits
+      affinity-points: Points d’affinité
+      score: '{name, select, NodeResourcesFit {Part libre} NodeResourcesBalancedAllocation {Ressources équilibrées} PodTopologySpread {Répartition des pods} TaintToleration {Aucun taint à éviter} ImageLocality {Image déjà présente} NodeAffinity {Affinité de nœud} InterPodAffinity {(Anti-)affinité entre pods} other {{name}}}'
+      scores: '{others, plural, =0 {Tous les scores} other {Autres scores}}'
+      total: Total
+      tie: 'Total : égalité{length, select, long {, au sort} other {}}'
+      victims: Pods à évincer
+      priority: Leur priorité maximale
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} hostPort {port occupé} spread {écart élevé} podAffinity {affinité de pod} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
+    plugins: '{count, plural, one {Plugin} other {Plugins}} : {names}.'
+    binding: 'L’écriture est POST pods/{pod}/binding.'
+    skipped: non testé
+    cordoned: cordon
+    is-tolerated: '{name} toléré'
+    unlabelled: absent
+    no-pod: aucun
+    first-pod: le premier
+    nearby: '{kind, select, hostPort {pris par {pods}} refusal {refusé par {pods}} other {{pods} {count, plural, one {est} other {sont}} {domain, select, node {ici} other {dans {domain}}}}}'
+    none-lower: aucun inférieur
+    no-use: inutile
+    lowest: '{value, number}, la plus basse'
+    with-priority: '{name}, priorité {priority, number}'
+    domain: '{name} : {count, plural, one {# pod} other {# pods}} {selector}'
+    more-nodes: '{count, plural, one {# autre nœud non dessiné} other {# autres nœuds non dessinés}}'
+    more-filtered: '{count, plural, one {# autre nœud} other {# autres nœuds}} : {rejected, plural, =0 {aucun écarté} one {# écarté} other {# écartés}}'
     other-nodes: les autres
     advantage: '{plugin, select, NodeResourcesFit {part libre plus grande} NodeResourcesBalancedAllocation {meilleur équilibre CPU–mémoire} PodTopologySpread {meilleure répartition} TaintToleration {moins de taints gênants} NodeAffinity {meilleure affinité de nœud} InterPodAffinity {meilleure affinité entre pods} other {meilleur score {plugin}}} que {rival}'
     revisions: révisions
@@ -104,6 +137,23 @@ scene:
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: contrôleur de ReplicaSet
+  rejection:
+    subject: '{form, select, single {{first}} pair {{first} et {second}} every {chaque nœud} other {{count, plural, one {un nœud} other {# nœuds}}}}'
+    clause: >-
+      {subject} {cause, select,
+      NodeUnschedulable {{count, plural, one {est} other {sont}} en cordon}
+      TaintToleration {{count, plural, one {a} other {ont}} un taint non toléré}
+      NodeAffinity {{count, plural, one {a} other {ont}} d’autres labels}
+      NodeResourcesFit {{resource, select, pods {{count, plural, one {a} other {ont}} trop de pods} other {{count, plural, one {manque} other {manquent}} de {resource, select, cpu {CPU} gpu {GPU} memory {mémoire} storage {stockage} other {{resource}}}}}}
+      hostPort {{count, plural, one {utilise} other {utilisent}} déjà le port {selector}}
+      spread {{count, plural, one {dépasserait} other {dépasseraient}} maxSkew {maxSkew, number}}
+      noDomain {{count, plural, one {est} other {sont}} sans label {topology}}
+      podAffinity {{count, plural, one {est} other {sont}} sans pod {selector}{topology, select, node {} other { (même {topology})}}}
+      podAntiAffinity {{count, plural, one {a} other {ont}} déjà un pod {selector}{topology, select, node {} other { (même {topology})}}}
+      refusal {{count, plural, one {est exclu} other {sont exclus}} par l’anti-affinité d’un autre pod}
+      other {{count, plural, one {échoue} other {échouent}} à {cause}}}
+    other-filters: '{count, number} autres échouent ailleurs'
+    list: '{first}, {count, plural, one {et } other {}}{rest}'
   writer:
     kubectl: kubectl
     deployment-controller: contrôleur de Deployment
@@ -195,10 +245,10 @@ scene:
 scenes:
   scheduler-decision:
     captions:
-      next-only: 'Ensuite, {pod} va sur {node} : aucun autre nœud ne convient.'
+      next-only: 'Ensuite, {pod} va sur {node} : {outcome, select, explained {{reasons}} other {aucun autre nœud ne passe les filtres}}.'
       next-preempt: 'Ensuite, faute de place, {pod} préempte {victims} sur {node}.'
-      next-pending: 'Aucun nœud ne convient : {pod} reste Pending{others, plural, =0 {} one {, comme le réplica suivant} other {, comme les # réplicas suivants}}.'
-      preempt: 'Préemption : {pod} est prioritaire ({priority, number}), le scheduler retire {victims} de {node}.'
+      next-pending: 'Ensuite, {pod} reste Pending{others, plural, =0 {} one {, comme un autre réplica} other {, comme # autres réplicas}}{outcome, select, explained { : {reasons}} other {}}.'
+      preempt: 'Préemption : {pod} est plus prioritaire ({priority, number}) et évince {victims} de {node}.{outcome, select, lowest { Ailleurs, des pods plus importants partiraient.} other {}}'
 scene-controls:
   title: Modifier la scène
   open: Modifier

@@ -66,7 +66,7 @@ en:
     undone: The site wasn’t down for a single second.
   scheduler-decision:
     pending: 'Grey is what other pods requested: actual load never counts.'
-    filter: If no node passes, kubectl describe pod shows these words.
+    filter: If no node passes, kubectl describe pod lists these reasons.
     free: Each plugin scores each remaining node from 0 to 100.
     total: Only the plugins whose points differ decide the winner.
     bound: '{pod} stays Pending until that node’s kubelet has started it.'
@@ -195,7 +195,7 @@ fr:
     undone: Le site n’a pas été coupé une seule seconde.
   scheduler-decision:
     pending: 'En gris, les requests des autres pods : la charge ne compte pas.'
-    filter: Si aucun nœud ne passe, kubectl describe pod affiche ces mots.
+    filter: Si aucun nœud ne passe, kubectl describe pod liste ces motifs.
     free: Chaque plugin note chaque nœud restant de 0 à 100.
     total: Seuls les points qui diffèrent départagent les nœuds.
     bound: '{pod} reste Pending tant que le kubelet ne l’a pas démarré.'

@@ -71,6 +71,53 @@ export interface Victims {
   names: string
   /** How much of the node's resource they request. */
   requested: number
+  /** Why the node was ruled out before. */
+  rejection?: Rejection
+}
+
+/** The filter plugin that ruled a node out, with its own words. */
+export interface Rejection {
+  plugin: string
+  reasons: readonly string[]
+  /** PreFilter excluded the node, so no filter ran on it. */
+  isPreFilter?: boolean
+}
+
+/** A pod on a node. */
+export interface NodePod {
+  /** Missing for the pod that stands for a node's `requested` field. */
+  name?: string
+  /** What it requests of the node's `resource`. */
+  amount: number
+  priority: number
+  /** Whether a rule matches it, or it is an earlier replica. */
+  isMatch: boolean
+  /** Whether preemption would evict it, if it chose this node. */
+  isVictim?: boolean
+}
+
+/** A rule that depends on other pods. `refusal` is the anti-affinity of the pods that already run. */
+export interface PodRule {
+  kind: 'hostPort' | 'spread' | 'podAffinity' | 'podAntiAffinity' | 'refusal'
+  /** A required rule filters, and any other scores. */
+  isRequired: boolean
+  /** The pods that it matches, such as `app=web`, or the port. */
+  selector: string
+  /** Missing if each node is its own domain. */
+  topologyKey?: string
+  maxSkew?: number
+  weight?: number
+}
+
+/** What a `PodRule` finds on a node. */
+export interface PodRuleResult {
+  /** The node's value for the topology key, if it has one. */
+  domain?: string
+  /** The names of the matching pods in that domain. */
+  pods: readonly string[]
+  isMet: boolean
+  /** The pods that a required spread constraint counts in the domain with this pod, and in the emptiest domain. */
+  skew?: { count: number; min: number }
 }
 
 /** A node as the scheduler sees it. */
@@ -81,18 +128,45 @@ export interface CandidateNode {
   /** Allocatable, in cores. */
   cpu: number
   resource: NodeResource
+  /** Each resource that the pod requests, and the number of pods. */
+  resources?: readonly NodeResource[]
   taint?: NodeTaint
-  /** Its values for the topology keys in the pod's rules, such as `zone=a`. */
+  /** Not drawn. */
   topology?: string
-  /** The author's pods that run on it. */
+  /** Not drawn. */
   pods?: readonly string[]
+  occupants?: readonly NodePod[]
+  /** One for each of the chart's `podRules`. */
+  ruleResults?: readonly PodRuleResult[]
   /** The earlier replicas that are bound to it. */
   replicas?: readonly string[]
   victims?: Victims
-  /** The filter plugin that ruled it out, with its own words. */
-  rejection?: { plugin: string; reasons: readonly string[] }
-  /** If it is feasible: the weighted score of each plugin, their sum, and the percentages that would stay free. */
-  score?: { plugins: Readonly<Record<string, number>>; total: number; freeCpu: number; freeMemory: number }
+  rejection?: Rejection
+  /** Set if it is feasible. */
+  score?: NodeScore
+}
+
+export interface NodeScore {
+  /** The weighted score of each plugin. */
+  plugins: Readonly<Record<string, number>>
+  total: number
+  /** The percentages that would stay free. */
+  freeCpu: number
+  freeMemory: number
+  /** The sum of the weights of the node affinity preferences that it meets. */
+  affinityWeight?: number
+}
+
+/** The pod that is being scheduled. */
+export interface IncomingPod {
+  name: string
+  phase: string
+  cpu: number
+  /** Such as `cpu 2, memory 1Gi`. The most relevant resource is first if there are more than these two. */
+  requests: string
+  priority?: number
+  /** Its `nodeSelector` and node affinity. */
+  labelRules?: readonly LabelRule[]
 }
 
 /** A pod's `nodeSelector`, its required node affinity, or one of its preferences. */
@@ -133,12 +207,13 @@ export interface SchedulingChart {
     | 'total'
     | 'bind'
     | 'next'
-  /** `requests` lists the most relevant resource first if there are more than CPU and memory. */
-  pod: { name: string; phase: string; cpu: number; requests: string }
+  pod: IncomingPod
+  /** All of them, of which the chart draws five. */
   nodes: readonly CandidateNode[]
+  podRules?: readonly PodRule[]
   /** For the stages `required` and `preferred`. */
   labels?: LabelComparison
-  /** The score plugins whose points are shown, from left to right. Empty if the scheduler skipped scoring. */
+  /** The score plugins whose points are shown. Empty if the scheduler skipped scoring. */
   plugins: readonly { name: string; weight: number }[]
   chosen?: string
   /** The FailedScheduling message. */

@@ -6,6 +6,7 @@ export const BALANCED_ALLOCATION = 'NodeResourcesBalancedAllocation'
 export const TAINT_TOLERATION = 'TaintToleration'
 export const TOPOLOGY_SPREAD = 'PodTopologySpread'
 export const NODE_AFFINITY = 'NodeAffinity'
+export const POD_AFFINITY = 'InterPodAffinity'
 
 /** The nodes that passed every filter plugin. */
 export function listFeasibleNodes(nodes: readonly CandidateNode[]): CandidateNode[] {
@@ -59,4 +60,17 @@ export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Ad
 function compareNodes(winner: CandidateNode, rival: CandidateNode, plugin: string): Advantage | undefined {
   const gain = getPoints(winner, plugin) - getPoints(rival, plugin)
   return gain > 0 ? { plugin, rival, rivalLead: rival.score!.total - winner.score!.total + gain } : undefined
+}
+
+/** The highest priority among the pods that preemption would evict from a node. Undefined if it wouldn't help there. */
+export function getVictimPriority({ occupants = [] }: CandidateNode): number | undefined {
+  const priorities = occupants.filter(pod => pod.isVictim).map(pod => pod.priority)
+  return priorities.length > 0 ? Math.max(...priorities) : undefined
+}
+
+/** Whether preemption had a choice, and chose its node for the priority of the victims. */
+export function hasLowestVictims({ nodes, chosen }: Omit<SchedulingChart, 'stage'>): boolean {
+  const own = getVictimPriority(nodes.find(node => node.name === chosen)!)
+  const others = nodes.filter(node => node.name !== chosen).flatMap(node => getVictimPriority(node) ?? [])
+  return own !== undefined && others.length > 0 && others.every(priority => priority > own)
 }

@@ -51,8 +51,7 @@ function compareLabels(
   return { rules: rules.map(formatRule), nodes: nodes.map(node => compareNode(node, rules, isRequired)) }
 }
 
-/** Returns undefined if the pod has neither a `nodeSelector` nor a required node affinity. */
-export function compareRequiredLabels({ spec }: Pod, nodes: readonly KubeNode[]): LabelComparison | undefined {
+function listRequiredRules({ spec }: Pod): Rule[] {
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   const matchExpressions = Object.entries(spec.nodeSelector ?? {}).map(([key, value]) => ({
     key,
@@ -63,12 +62,24 @@ export function compareRequiredLabels({ spec }: Pod, nodes: readonly KubeNode[])
   const rules: Rule[] = []
   if (matchExpressions.length > 0) rules.push({ source: 'nodeSelector', terms: [{ matchExpressions }] })
   if (required) rules.push({ source: 'required', terms: required.nodeSelectorTerms })
-  return compareLabels(rules, nodes, true)
+  return rules
+}
+
+function listPreferredRules({ spec }: Pod): Rule[] {
+  const preferred = spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []
+  return preferred.map(({ weight, preference }) => ({ source: 'preferred', weight, terms: [preference] }))
+}
+
+export function listLabelRules(pod: Pod): LabelRule[] {
+  return [...listRequiredRules(pod), ...listPreferredRules(pod)].map(formatRule)
+}
+
+/** Returns undefined if the pod has neither a `nodeSelector` nor a required node affinity. */
+export function compareRequiredLabels(pod: Pod, nodes: readonly KubeNode[]): LabelComparison | undefined {
+  return compareLabels(listRequiredRules(pod), nodes, true)
 }
 
 /** Returns undefined if the pod has no preferred node affinity. */
-export function comparePreferredLabels({ spec }: Pod, nodes: readonly KubeNode[]): LabelComparison | undefined {
-  const preferred = spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []
-  const rules = preferred.map(({ weight, preference }): Rule => ({ source: 'preferred', weight, terms: [preference] }))
-  return compareLabels(rules, nodes, false)
+export function comparePreferredLabels(pod: Pod, nodes: readonly KubeNode[]): LabelComparison | undefined {
+  return compareLabels(listPreferredRules(pod), nodes, false)
 }

@@ -1,7 +1,7 @@
 /** Converts a decision of the simulated scheduler to the data of the scheduling chart. */
 import type { Node as KubeNode, Pod, Taint } from '#cluster/objects'
-import type { SchedulingDecision } from '#cluster/scheduler'
-import type { CandidateNode, NodeTaint, SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
+import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
 import type { RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
 import {
@@ -13,14 +13,15 @@ import {
   TOPOLOGY_SPREAD,
 } from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
 import { shortenNames } from '../../../src/kubernetes/scenes/shorten-names.ts'
+import { listLabelRules } from './compare-labels.ts'
+import { comparePods } from './compare-pods.ts'
 import {
   convertAmount,
   describeResource,
   formatRequests,
   getFreePercentage,
-  stripPrefix,
+  listResources,
 } from './describe-resources.ts'
-import { listTopologyRules } from './input/topology-input.ts'
 
 /** What all stages of a decision's chart have in common. */
 export type DecisionChart = Omit<SchedulingChart, 'stage'>
@@ -30,8 +31,7 @@ export const MAX_NAME_LENGTH = 20
 
 const CROWDED = { nodeCount: 5, nameLength: 16 }
 const MAX_NAMED_VICTIMS = 3
-const HOSTNAME_LABEL = 'kubernetes.io/hostname'
-/** From left to right. Any other plugin comes after these. */
+/** From top to bottom. Any other plugin comes after these. */
 const PLUGIN_ORDER = [RESOURCES_FIT, BALANCED_ALLOCATION, TAINT_TOLERATION, TOPOLOGY_SPREAD]
 const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'tolerated']
 
@@ -41,11 +41,15 @@ export function describeDecision(
   displayName: string,
   nodes: readonly KubeNode[],
   runningPods: readonly RunningPod[] = [],
+  related: Partial<RelatedObjects> = {},
 ): DecisionChart {
   const labels = shortenNodeNames(nodes.map(node => node.metadata.name!))
-  const candidates = nodes.map((node, index) => {
+  const { rules, results, matchedPods } = comparePods(pod, { nodes, runningPods, related })
+  const candidates = nodes.map((node, index): CandidateNode => {
     const podsOnNode = runningPods.filter(({ nodeName }) => nodeName === node.metadata.name)
-    return describeNode(decision, pod, node, labels[index]!, podsOnNode)
+    const candidate = describeNode(decision, pod, node, labels[index]!, podsOnNode)
+    const occupants = podsOnNode.map(other => describeOccupant(decision, candidate, other, matchedPods.has(other.pod)))
+    return { ...candidate, occupants, ruleResults: results[index] }
   })
 
   return {
@@ -55,8 +59,11 @@ export function describeDecision(
       phase: pod.status!.phase!,
       cpu: convertAmount(decision, 'cpu', decision.request.cpu),
       requests: formatRequests(decision),
+      priority: pod.spec.priority,
+      labelRules: listLabelRules(pod),
     },
     nodes: candidates,
+    podRules: rules,
     plugins: decision.scoringSkipped ? [] : listScorePlugins(decision, candidates),
     chosen: decision.chosen,
   }
@@ -81,15 +88,12 @@ export function applyPreemption(
     if (node.name !== nominatedNode) return node
 
     const { name } = node.resource
-    const amount = victims.reduce(
-      (sum, { pod }) => sum + (name === 'pods' ? 1 : (createPodInfo(pod).requests.real[name] ?? 0)),
-      0,
-    )
+    const amount = victims.reduce((sum, { pod }) => sum + getRequest(pod, name), 0)
+    const requested = convertAmount(retry.decision, name, amount)
     return {
       ...node,
       rejection: undefined,
-      pods: node.pods?.filter(pod => !victims.some(victim => victim.name === pod)),
-      victims: { kind, names: names.join(', '), requested: convertAmount(retry.decision, name, amount) },
+      victims: { kind, names: names.join(', '), requested, rejection: node.rejection },
     }
   })
 
@@ -104,9 +108,7 @@ function describeNode(
   runningPods: readonly RunningPod[],
 ): CandidateNode {
   const name = node.metadata.name!
-  const { feasible, firstFailure, weighted = {}, total = 0 } = decision.nodes.find(verdict => verdict.name === name)!
-  const listNames = (origin: RunningPod['origin']) =>
-    runningPods.filter(other => other.origin === origin).map(other => other.name)
+  const { feasible, firstFailure, raw, weighted = {}, total = 0 } = decision.nodes.find(other => other.name === name)!
   const getFree = (resource: 'cpu' | 'memory') =>
     getFreePercentage(
       decision,
@@ -121,14 +123,47 @@ function describeNode(
     label,
     cpu: convertAmount(decision, 'cpu', decision.amounts[name]!.allocatable.cpu),
     resource: describeResource(decision, name),
+    resources: listResources(decision, name),
     taint: selectTaint(pod, node),
-    topology: describeTopology(pod, node),
-    pods: listNames('pods'),
-    replicas: listNames('replica'),
+    replicas: runningPods.filter(other => other.origin === 'replica').map(other => other.name),
     // A node that `matchFields` excludes in PreFilter is rejected without a plugin's name.
-    rejection: firstFailure && { plugin: firstFailure.plugin || NODE_AFFINITY, reasons: firstFailure.reasons },
-    score: feasible ? { plugins: weighted, total, freeCpu: getFree('cpu'), freeMemory: getFree('memory') } : undefined,
+    rejection: firstFailure && {
+      plugin: firstFailure.plugin || NODE_AFFINITY,
+      reasons: firstFailure.reasons,
+      isPreFilter: !firstFailure.plugin || decision.preFilter.rejected !== undefined,
+    },
+    score: feasible
+      ? {
+          plugins: weighted,
+          total,
+          freeCpu: getFree('cpu'),
+          freeMemory: getFree('memory'),
+          affinityWeight: raw?.[NODE_AFFINITY],
+        }
+      : undefined,
   }
+}
+
+function describeOccupant(
+  decision: SchedulingDecision,
+  { name: nodeName, resource }: CandidateNode,
+  { name, origin, pod }: RunningPod,
+  isMatch: boolean,
+): NodePod {
+  const { key, priority } = createPodInfo(pod)
+  const candidate = decision.preemption?.candidates.find(({ node }) => node === nodeName)
+
+  return {
+    name: origin === 'requested' ? undefined : name,
+    amount: convertAmount(decision, resource.name, getRequest(pod, resource.name)),
+    priority,
+    isMatch: isMatch || origin === 'replica',
+    isVictim: candidate?.victims.includes(key),
+  }
+}
+
+function getRequest(pod: Pod, resource: string): number {
+  return resource === 'pods' ? 1 : (createPodInfo(pod).requests.real[resource] ?? 0)
 }
 
 function selectTaint(pod: Pod, { spec }: KubeNode): NodeTaint | undefined {
@@ -146,14 +181,6 @@ function describeTaint({ spec }: Pod, taint: Taint): NodeTaint {
     outcome: 'tolerated',
     toleration: operator === 'Exists' ? `${key} Exists`.trim() : `${key}=${value}`,
   }
-}
-
-/** The node's name already stands for its hostname. */
-function describeTopology({ spec }: Pod, { metadata }: KubeNode): string | undefined {
-  const keys = new Set(listTopologyRules(spec).map(({ topologyKey }) => topologyKey))
-
-  const labels = Object.entries(metadata.labels ?? {}).filter(([key]) => key !== HOSTNAME_LABEL && keys.has(key))
-  return labels.map(([key, value]) => `${stripPrefix(key)}=${value}`).join(' ') || undefined
 }
 
 /** NodeResourcesFit, and every other plugin that gave a node points. */

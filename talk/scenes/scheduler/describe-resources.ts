@@ -3,6 +3,7 @@ import type { Pod } from '#cluster/objects'
 import type { SchedulingDecision } from '#cluster/scheduler'
 import type { NodeResource } from '../../../src/kubernetes/scenes/chart-types.ts'
 import { createPodInfo } from '#cluster/scheduler'
+import { parseShortages, stripPrefix } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
 
 interface Unit {
   name: string
@@ -18,7 +19,6 @@ const GIB: Unit = { name: 'GiB', size: 2 ** 30, steps: 100 }
 const QUANTITY_SUFFIXES = { Gi: 2 ** 30, G: 1e9, Mi: 2 ** 20, M: 1e6, Ki: 2 ** 10 }
 
 const RE_BYTES = /^(?:memory|ephemeral-storage|hugepages-.*)$/
-const RE_INSUFFICIENT = /^Insufficient (.+)/
 
 /** The requested resource that most nodes are short of. Otherwise a device, or else CPU or memory. */
 export function selectMainResource(decision: SchedulingDecision): string {
@@ -34,8 +34,15 @@ export function selectMainResource(decision: SchedulingDecision): string {
 export function describeResource(decision: SchedulingDecision, nodeName: string): NodeResource {
   const main = selectMainResource(decision)
   const shortages = listShortages(decision, nodeName)
-  const name = shortages.includes(main) ? main : (shortages[0] ?? main)
+  return describeAmounts(decision, nodeName, shortages.includes(main) ? main : (shortages[0] ?? main))
+}
 
+/** Everything that NodeResourcesFit compares on a node. */
+export function listResources(decision: SchedulingDecision, nodeName: string): NodeResource[] {
+  return [...listRequestedResources(decision), 'pods'].map(name => describeAmounts(decision, nodeName, name))
+}
+
+function describeAmounts(decision: SchedulingDecision, nodeName: string, name: string): NodeResource {
   // Rounding in these directions never makes a pod seem to fit where it doesn't.
   const { allocatable, requested } = decision.amounts[nodeName]!
   return {
@@ -64,7 +71,7 @@ export function formatRequests(decision: SchedulingDecision): string {
   const main = selectMainResource(decision)
   if (names.length > 2) names.sort((a, b) => Number(b === main) - Number(a === main))
 
-  return names.map(name => `${stripPrefix(name)} ${formatQuantity(name, decision.request[name]!)}`).join(', ')
+  return names.map(name => `${name} ${formatQuantity(name, decision.request[name]!)}`).join(', ')
 }
 
 /** NodeResourcesFit's LeastAllocated formula. As in the plugin, an unset request counts as 100m or 200Mi. */
@@ -91,13 +98,8 @@ export function convertAmount(decision: SchedulingDecision, resource: string, am
   return round((amount * steps) / size) / steps
 }
 
-export function stripPrefix(key: string): string {
-  return key.slice(key.indexOf('/') + 1)
-}
-
 function listShortages(decision: SchedulingDecision, nodeName: string): string[] {
-  const reasons = decision.nodes.find(node => node.name === nodeName)!.firstFailure?.reasons ?? []
-  return reasons.flatMap(reason => (reason === 'Too many pods' ? 'pods' : (RE_INSUFFICIENT.exec(reason)?.[1] ?? [])))
+  return parseShortages(decision.nodes.find(node => node.name === nodeName)!.firstFailure)
 }
 
 function listRequestedResources({ request }: SchedulingDecision): string[] {

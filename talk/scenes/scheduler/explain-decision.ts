@@ -14,6 +14,7 @@ import {
   findDecidingAdvantage,
   getMaxPoints,
   getPoints,
+  hasLowestVictims,
   isEqualOnAllNodes,
   listFeasibleNodes,
   NODE_AFFINITY,
@@ -23,6 +24,7 @@ import {
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { applyPreemption, describeDecision } from './describe-decision.ts'
 import { describeMainRequest } from './describe-resources.ts'
+import { explainRejections } from './explain-rejections.ts'
 
 /** What one click shows. */
 export interface Step {
@@ -34,6 +36,10 @@ export interface Step {
 }
 
 type Caption = Pick<Step, 'caption' | 'params'>
+
+/** How many reasons fit in a caption. A replica's has its outcome too. */
+const FILTER_REASONS = 3
+const REPLICA_REASONS = 2
 
 /** Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. */
 export function explainFirstPod(record: RecordedPod, points: boolean): Step[] {
@@ -56,14 +62,16 @@ export function explainFurtherReplicas(records: readonly RecordedPod[]): Step[] 
     const described = describeRecord(record)
     const chart = record.preemption ? applyPreemption(described, record.preemption) : described
     const others = index === shownCount - 1 ? records.length - shownCount : 0
-    const caption = record.nodeName ? explainReplica(chart) : { caption: 'next-pending', params: { others } }
+    const pending = { caption: 'next-pending', params: { others, ...explainRejections(chart, REPLICA_REASONS) } }
+    const caption = record.nodeName ? explainReplica(chart) : pending
+    const failure = record.nodeName ? undefined : record.decision.message
 
-    return { ...caption, chart: { ...chart, stage: 'next' }, snapshot: record.written }
+    return { ...caption, chart: { ...chart, stage: 'next', failure }, snapshot: record.written }
   })
 }
 
-function describeRecord({ decision, pod, name, nodes, runningPods }: RecordedPod): DecisionChart {
-  return describeDecision(decision, pod, name, nodes, runningPods)
+function describeRecord({ decision, pod, name, nodes, runningPods, related }: RecordedPod): DecisionChart {
+  return describeDecision(decision, pod, name, nodes, runningPods, related)
 }
 
 /** The scheduler filters and scores in memory, so it sends no message. */
@@ -75,21 +83,32 @@ function explainPending({ decision, notified }: RecordedPod, chart: DecisionChar
   const { name = 'none', unit = 'cpu', count = 0 } = describeMainRequest(decision) ?? {}
   const quantity = { key: 'scene.chart.quantity', params: { unit, count } }
   const resource = name.replace('ephemeral-', '')
+  const rule = findWrittenRule(chart)
 
   return {
     caption: 'pending',
-    params: { resource, quantity, cpu: chart.pod.cpu },
+    params: { resource, quantity, cpu: chart.pod.cpu, outcome: rule ? 'rule' : '', rule: rule ?? '' },
     chart: { ...chart, stage: 'pending' },
     snapshot: notified,
   }
 }
 
+/** The field that the author most likely wants to teach. */
+function findWrittenRule({ pod, podRules = [] }: DecisionChart): string | undefined {
+  const podRule = podRules.find(({ kind }) => kind !== 'refusal')
+  if (podRule) return podRule.kind === 'spread' ? 'topologySpreadConstraints' : podRule.kind
+
+  const source = pod.labelRules?.[0]?.source
+  return source && (source === 'nodeSelector' ? source : 'nodeAffinity')
+}
+
 function explainFilters(record: RecordedPod, chart: DecisionChart): Step[] {
   const count = chart.nodes.filter(node => node.rejection).length
+  const params = { count, ...explainRejections(chart, FILTER_REASONS) }
 
   return [
     ...explainLabels(record, chart, 'required', compareRequiredLabels(record.pod, record.nodes)),
-    createDecidingStep(record, { caption: 'filter', params: { count } }, { ...chart, stage: 'filter' }),
+    createDecidingStep(record, { caption: 'filter', params }, { ...chart, stage: 'filter' }),
   ]
 }
 
@@ -135,6 +154,7 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
     return [
       {
         caption: 'nothing-fits',
+        params: explainRejections(chart, FILTER_REASONS),
         chart: { ...chart, stage: 'unschedulable', failure: decision.message! },
         snapshot: written,
       },
@@ -151,7 +171,12 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
   }
   if (!preemption) return [binding]
 
-  const params = { node, priority: pod.spec.priority ?? 0, victims: describeVictims(victims!) }
+  const params = {
+    node,
+    priority: pod.spec.priority ?? 0,
+    victims: describeVictims(victims!),
+    outcome: hasLowestVictims(finalChart) ? 'lowest' : '',
+  }
   return [
     { caption: 'preempt', params, chart: { ...finalChart, stage: 'preempt' }, snapshot: preemption.evicted },
     binding,
@@ -161,7 +186,8 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
 function explainReplica(chart: DecisionChart): Caption {
   const { label: node, victims, replicas } = getChosenNode(chart)
   if (victims) return { caption: 'next-preempt', params: { node, victims: describeVictims(victims) } }
-  if (chart.plugins.length === 0) return { caption: 'next-only', params: { node } }
+  if (chart.plugins.length === 0)
+    return { caption: 'next-only', params: { node, ...explainRejections(chart, REPLICA_REASONS) } }
 
   // "Already has a replica" explains the choice only if the winner has none, and would have lost otherwise.
   const advantage = findDecidingAdvantage(chart)

@@ -1,6 +1,6 @@
 /** Schedules the input's pods one after the other, and records what the scheduler saw, decided and wrote. */
 import type { Node, Pod } from '#cluster/objects'
-import type { SchedulingDecision } from '#cluster/scheduler'
+import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
 import type { Simulation } from '#cluster/simulation'
 import type { Warn } from '../../../src/kubernetes/scenes/scene.ts'
 import type { Snapshot, Story } from '../../../src/kubernetes/scenes/story.ts'
@@ -29,6 +29,8 @@ export interface SchedulingAttempt {
   /** In the input's order. */
   nodes: Node[]
   runningPods: RunningPod[]
+  /** Namespaces, and the Services and owners that give a pod its default spread constraints. */
+  related: Partial<RelatedObjects>
 }
 
 export interface RecordedPreemption {
@@ -62,7 +64,7 @@ interface Recorder {
   identities: Map<string, Pick<RunningPod, 'name' | 'origin'>>
 }
 
-/** Returns one entry for each of `input.replicaNames`. @throws SceneInputError */
+/** Returns one entry for each of `input.replicaNames` that is created. @throws SceneInputError */
 export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPod[] {
   const recorder: Recorder = {
     input,
@@ -71,7 +73,12 @@ export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPo
       input.pods.map(({ object, origin }) => [getKey(object), { name: object.metadata.name!, origin }]),
     ),
   }
-  const recording = input.replicaNames.map((name, index) => recordPod(recorder, name, index + 1))
+
+  const recording: RecordedPod[] = []
+  for (const [index, name] of input.replicaNames.entries()) {
+    recording.push(recordPod(recorder, name, index + 1))
+    if (input.isOrdered && !recording.at(-1)!.nodeName) break
+  }
 
   for (const warning of input.warnings) warn(...warning)
   compareCluster(input, recording[0]!, warn)
@@ -138,6 +145,7 @@ function recordAttempt(
       const { nodeName } = pod.spec
       return nodeName ? [{ ...identities.get(getKey(pod))!, nodeName, pod }] : []
     }),
+    related: Object.fromEntries(Object.entries(cache.others).map(([kind, objects]) => [kind, Object.values(objects)])),
   }
 }
 

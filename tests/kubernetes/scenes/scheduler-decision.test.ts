@@ -19,7 +19,7 @@ function getBoundNode(frames: readonly SceneFrame[]): string {
   const step = getStages(frames).indexOf('bind')
   const node = frames[step]!.cards![0]!.field as string
   const { parts } = drawInEnglish(frames)[step]!
-  expect(parts.find(({ id }) => id === 'pod/node')!.marks).toContain(`spec.nodeName: ${node}`)
+  expect(parts.find(({ id }) => id === 'pod/node')!.marks).toContain(`nodeName: ${node}`)
   return node
 }
 
@@ -66,7 +66,7 @@ describe("the scheduler's decision", () => {
 
   it('shows the pod on its node only after the binding has arrived', () => {
     const binding = drawInEnglish(playScene(scene))[4]!
-    for (const id of ['pod/node', 'node-2/bound'])
+    for (const id of ['pod/node', 'node-2/pod/B'])
       expect(getStartTime(binding, id)).toBeGreaterThanOrEqual(getArrivalTime(binding.lines[0]!))
   })
 

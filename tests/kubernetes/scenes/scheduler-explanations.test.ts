@@ -49,11 +49,17 @@ describe('the filter step', () => {
     const frames = playScene(scene, { nodes, pod: createPod('train', createSpec({ memory: '6Gi', [GPU]: '1' })) })
 
     expect(readStep(frames, 'pending')).toMatchObject({
-      'a/free': '4 GiB free',
-      'b/free': '0 GPUs free',
-      'c/free': '0 pods free',
+      'a/capacity': '4 GiB',
+      'b/capacity': '0 GPUs',
+      'c/capacity': '0 pods',
     })
-    expect(readStep(frames, 'filter')['a/trial']).toBe('train: 6 GiB')
+    expect(readStep(frames, 'filter')).toMatchObject({
+      'caption': 'Filter: a has too little free memory, b has too few free GPUs, and c has too many pods.',
+      'a/pod/train': 'train: 6 GiB',
+      'a/row/memory': '4 GiB free',
+      [`b/row/${GPU}`]: '0 GPUs free',
+      'c/row/pods': '0 pods free',
+    })
   })
 
   it('names the taint that blocks, and the toleration that admits', () => {
@@ -63,17 +69,24 @@ describe('the filter step', () => {
     ]
     const frames = playScene(scene, { nodes, pod: { tolerations: [{ key: 'gpu', value: 'yes' }] } })
 
-    expect(readStep(frames, 'filter')).toMatchObject({ 'a/taint': 'taint: repair', 'b/reason': 'tolerated by gpu=yes' })
+    expect(readStep(frames, 'filter')).toMatchObject({
+      'a/taint': 'taint: repair',
+      'b/row/taints': 'gpu tolerated',
+      'pod/field/0': 'tolerations: gpu=yes',
+    })
   })
 })
 
 describe('the totals', () => {
-  it('shrink equal scores to a note on the talk’s slide', () => {
+  it('merge equal scores into one row on the talk’s slide', () => {
     const step = readStep(playScene(scene), 'total')
 
-    expect(step.note).toBe('Equal on all scored nodes: No taints 300 + Spread 200')
+    expect(step).toMatchObject({
+      'row/scores': expect.stringMatching(/^No taints.* \+ Spread/),
+      'node-2/row/scores': '500',
+    })
     expect(step.caption).toBe('node-2 wins with 638: a larger free share than the others.')
-    expect(step).not.toHaveProperty(['heading/TaintToleration'])
+    expect(step).not.toHaveProperty(['row/TaintToleration'])
   })
 
   it('explain why the node with the most room lost', () => {
@@ -105,7 +118,7 @@ describe('replicas', () => {
 
     expect(frames.slice(-3).map(getKey)).toEqual(['bound', 'next-only', 'next-pending'])
     expect(readStep(frames, 'next-pending').caption).toBe(
-      'Next, web-3 fits nowhere and stays Pending, like 2 more replicas.',
+      'Next, web-3 stays Pending, like 2 more replicas: every node already has a pod with app=web.',
     )
     expect(frames.filter(frame => frame.isStill)).toEqual([frames.at(-1)])
   })
@@ -122,7 +135,7 @@ describe('replicas', () => {
 
   it('of the short form show its anti-affinity', () => {
     const frames = playScene(scene, { nodes, pod: { name: 'web', ...createAntiAffinity('web', HOSTNAME) } })
-    expect(readStep(frames, 'next-only')['a/outcome']).toContain('anti-affinity')
+    expect(readStep(frames, 'next-only')['a/row/rule-0']).toBe('web is here')
   })
 
   it('make the longest scene', () => {
@@ -153,22 +166,113 @@ it('shows the victims of preemption in one step', () => {
   expect(frames.map(getKey)).toEqual(['pending', 'filter', 'preempt', 'bound'])
   expect(readStep(frames, 'preempt')).toMatchObject({
     'caption': 'Preemption: pay has higher priority (10), so batch must leave a.',
-    'a/reason': 'DefaultPreemption preempts batch',
-    'a/footer': 'a logs',
+    'a/row/victims': 'batch',
+    'a/pod/batch': 'batch, priority 0',
   })
+  expect(readStep(frames, 'bound')).toMatchObject({ 'a/victims': 'batch, priority 0', 'a/pod/pay': 'pay: 2 CPUs' })
+  expect(readStep(frames, 'bound')).not.toHaveProperty(['a/pod/batch'])
 })
 
 it('says why a pod without requests leaves less than everything free', () => {
   const frames = playScene(scene, { nodes: [createNode('a'), createNode('b')], pod: createPod('web', createSpec({})) })
-  expect(readStep(frames, 'free-tied').note).toContain('100m of CPU and 200Mi')
+  expect(readStep(frames, 'free-tied')).toMatchObject({
+    'row/free-cpu': 'CPU left (assumes 100m)',
+    'row/free-memory': 'Memory left (assumes 200Mi)',
+  })
 })
 
-it('keeps the verdict on a full-height jar below the header', () => {
-  const frames = playScene(scene, { nodes: [{ name: 'a', cpu: 2, memory: '8Gi' }], pod: { cpu: 2 } })
-  const { parts } = drawInEnglish(frames)[1]!
-  const getTop = (id: string) => parts.find(part => part.id === id)!.y
+describe('a rule about other pods', () => {
+  const nodes = ['east', 'west', 'east'].map((zone, index) => createNode(`n${index}`, {}, {}, { zone }))
+  const pods = [
+    { name: 'tea-1', node: 'n0', labels: { app: 'tea' } },
+    { name: 'other', node: 'n1', cpu: 1 },
+  ]
+  const labelSelector = { matchLabels: { app: 'tea' } }
+  const topologySpreadConstraints = [
+    { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector },
+  ]
+  const pod = { name: 'tea-2', labels: { app: 'tea' } }
 
-  expect(getTop('a/verdict')).toBeGreaterThan(getTop('a/trial') - 7)
+  it('is on the card from the first step, beside the matching pods in their zones', () => {
+    const step = readStep(playScene(scene, { nodes, pods, pod: { ...pod, topologySpreadConstraints } }), 'pending')
+
+    expect(step).toMatchObject({
+      'pod/field/0': 'maxSkew: 1',
+      'pod/field/1': 'topologyKey: zone',
+      'group/n0/title': 'zone=east: 1 app=tea pod',
+      'n0/pod/tea-1': 'tea-1',
+    })
+    expect(Object.keys(step).filter(id => id.endsWith('/name'))).toEqual(['n0/name', 'n2/name', 'n1/name'])
+    expect(Object.keys(step).filter(id => /other|capacity/.test(id))).toEqual([])
+  })
+
+  it('shows how the skew is computed', () => {
+    expect(
+      readStep(playScene(scene, { nodes, pods, pod: { ...pod, topologySpreadConstraints } }), 'filter'),
+    ).toMatchObject({
+      'caption': 'Filter: n0 and n2 would exceed maxSkew 1.',
+      'n2/row/rule-0/count': '2',
+      'n2/row/rule-0/min': '0',
+      'n2/row/rule-0': '2 − 0 = 2',
+      'n1/row/rule-0': '1 − 0 = 1',
+    })
+  })
+
+  it('names the pod in the way, also on another node of the zone', () => {
+    const frames = playScene(scene, { nodes, pods, pod: { ...pod, ...createAntiAffinity('tea', 'zone') } })
+
+    expect(readStep(frames, 'filter')).toMatchObject({
+      'caption': 'Filter: n0 and n2 already have a pod with app=tea in the same zone.',
+      'n2/row/rule-0': expect.stringMatching(/^tea-1/),
+    })
+  })
+
+  it('can be the anti-affinity of a running pod', () => {
+    const running = [{ name: 'db', node: 'n1', ...createAntiAffinity('tea', HOSTNAME) }]
+    expect(readStep(playScene(scene, { nodes, pods: running, pod }), 'filter')['n1/row/rule-0']).toBe('refused by db')
+  })
+})
+
+it('shows why preemption prefers one node', () => {
+  const frames = playScene(scene, {
+    nodes: ['a', 'b', 'c'].map(name => createNode(name)),
+    pods: [500, 10, 2000].map((priority, index) => ({ name: `p${index}`, node: 'abc'[index], cpu: 3, priority })),
+    pod: { name: 'tea', cpu: 2, priority: 1000 },
+  })
+
+  expect(readStep(frames, 'preempt')).toMatchObject({
+    'a/row/priority': '500',
+    'b/row/priority': '10, the lowest',
+    'c/row/victims': 'none lower',
+  })
+})
+
+it('draws the winner, the runner-up and a node for each reason out of 50, and counts the rest', () => {
+  const exceptions: Record<number, object> = {
+    17: { cpu: 1 },
+    23: { cpu: 1 },
+    29: { taints: ['infra:NoSchedule'] },
+    31: { cpu: 16 },
+    37: { memory: '512Mi' },
+    43: { cpu: 32 },
+  }
+  const nodes = Array.from({ length: 50 }, (_, index) => ({
+    name: `n${index}`,
+    cpu: 4,
+    memory: '8Gi',
+    ...exceptions[index],
+  }))
+  const step = readStep(
+    playScene(scene, { nodes, pod: createPod('web', createSpec({ cpu: '2', memory: '1Gi' })) }),
+    'filter',
+  )
+
+  expect(
+    Object.keys(step)
+      .filter(id => id.endsWith('/name'))
+      .map(id => step[id]),
+  ).toEqual(['n17', 'n29', 'n31', 'n37', 'n43'])
+  expect(step.summary).toBe('45 more nodes not drawn: 1 ruled out')
 })
 
 describe('earlier releases', () => {
@@ -207,7 +311,8 @@ describe('earlier releases', () => {
 
     expect(readStep(frames, 'pending')).toMatchObject({
       'caption': 'Pod B is Pending. It requests 2 CPUs and has no node.',
-      'a/free': '3 CPUs free',
+      'a/capacity': '4 CPUs',
+      'a/pod/': 'requested',
       'a/taint': 'taint: gpu',
     })
   })

@@ -55,6 +55,20 @@ function listPlacementRules(app: string): object[] {
     { priority: 1000 },
     { nodeSelector: { [ZONE]: 'eu-west-3a' } },
     createAntiAffinity(app, HOSTNAME),
+    { ...createAntiAffinity('cache-0', ZONE), priority: 1000 },
+    { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [nearCache.podAffinityTerm] } } },
+    {
+      affinity: {
+        podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: ZONE }] },
+      },
+    },
+    {
+      nodeSelector: { [ZONE]: 'eu-west-3b' },
+      topologySpreadConstraints: [
+        { maxSkew: 1, topologyKey: HOSTNAME, whenUnsatisfiable: 'DoNotSchedule', labelSelector },
+        { maxSkew: 2, topologyKey: ZONE, whenUnsatisfiable: 'ScheduleAnyway', labelSelector },
+      ],
+    },
     {
       topologySpreadConstraints: [{ maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', labelSelector }],
     },
@@ -86,18 +100,20 @@ const nodeShapes = fc.record({
     { taints: [{ key: 'team', value: 'db', effect: 'NoSchedule' }] },
     { taints: ['team', 'node-role.kubernetes.io/control-plane'].map(key => ({ key, effect: 'NoSchedule' })) },
   ),
-  zone: fc.constantFrom('eu-west-3a', 'eu-west-3b'),
+  zone: fc.constantFrom('eu-west-3a', 'eu-west-3a', 'eu-west-3b', 'eu-west-3b', undefined),
   running: fc.constantFrom(
     undefined,
     createSpec({}),
     createSpec({ cpu: '1500m', memory: '3Gi' }),
+    { ...createSpec({ cpu: '1500m', memory: '3Gi' }), priority: 100 },
     createSpec({}, HOST_PORT),
+    { ...createSpec({}), ...createAntiAffinity('web', HOSTNAME) },
   ),
 })
 
 export const schedulerInputs = fc
   .record({
-    shapes: fc.array(nodeShapes, { minLength: 1, maxLength: 5 }),
+    shapes: fc.array(nodeShapes, { minLength: 1, maxLength: 8 }),
     getName: fc.constantFrom(...NODE_NAMES),
     name: fc.constantFrom('web', 'checkout-frontend-canary-release'),
     replicas: fc.integer({ min: 1, max: 5 }),
@@ -115,7 +131,7 @@ export const schedulerInputs = fc
   .map(({ shapes, getName, name, replicas, limits, container, rule, points }) => ({
     points,
     nodes: shapes.map(({ allocatable, spec, zone }, index) =>
-      createNode(getName(index), allocatable, spec, { [ZONE]: zone }),
+      createNode(getName(index), allocatable, spec, zone ? { [ZONE]: zone } : {}),
     ),
     pods: shapes.flatMap(({ running }, index) =>
       running ? [createPod(`cache-${index}`, { ...running, nodeName: getName(index) })] : [],

@@ -1,10 +1,9 @@
 import type { SchedulingDecision } from '#cluster/scheduler'
 import type { SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
 import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
 import type { StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
 import type { Box } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { RecordedPod } from '../../../talk/scenes/scheduler/record-scheduling.ts'
+import type { DrawnStep } from './check-scheduling-chart.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sampleRuns } from '../../../packages/compiler/test/sweep.ts'
@@ -18,20 +17,14 @@ import { createTranslator } from '../../../src/locales/translate.ts'
 import scene from '../../../talk/scenes/scheduler-decision.ts'
 import { recordScheduling } from '../../../talk/scenes/scheduler/record-scheduling.ts'
 import { schedulerInputs } from '../scenes/scheduler-inputs.ts'
+import { checkJars, checkPodRules, checkTable, listDrawnNodes, readPart } from './check-scheduling-chart.ts'
 import { listTextBounds } from './measure-marks.ts'
-
-interface DrawnStep {
-  frame: SceneFrame
-  chart: SchedulingChart
-  drawing: StepDrawing
-  record: RecordedPod
-}
 
 /** From a baseline to the top of a capital letter at the smallest size. */
 const TEXT_HEIGHT = 14
 
 const translators = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
-const inputs = fc.sample(schedulerInputs, { seed: 96, numRuns: sampleRuns(80) })
+const inputs = fc.sample(schedulerInputs, { seed: 96, numRuns: sampleRuns(120) })
 
 /** Pairs each step with the trace of the replica that it shows. */
 function listSteps(input: unknown): DrawnStep[] {
@@ -44,57 +37,6 @@ function listSteps(input: unknown): DrawnStep[] {
     const replica = charts.slice(0, index + 1).filter(({ stage }) => stage === 'next').length
     return { frame, chart: charts[index]!, drawing: drawings[index]!, record: records[replica]! }
   })
-}
-
-function readPart({ parts }: StepDrawing, id: string): string | undefined {
-  const part = parts.find(candidate => candidate.id === id)
-  return (
-    part &&
-    listTextBounds(part.marks)
-      .map(({ text }) => text)
-      .join(' ')
-  )
-}
-
-function checkVerdicts({ chart, drawing, record }: DrawnStep): void {
-  const partName = chart.stage === 'filter' ? 'reason' : 'outcome'
-  const placedByPreemption = chart.stage === 'filter' ? undefined : record.preemption?.nominatedNode
-
-  for (const { name, firstFailure } of record.decision.nodes) {
-    const isRejected = firstFailure !== undefined && name !== placedByPreemption
-    const { marks = '' } = drawing.parts.find(({ id }) => id === `${name}/${partName}`) ?? {}
-    expect(marks.includes('var(--failure)'), name).toBe(isRejected)
-
-    // Lines break anywhere, and only the reasons after the first may be cut.
-    const shown = readPart(drawing, `${name}/${partName}`)?.replaceAll(/\s/g, '')
-    if (isRejected) expect(shown).toContain(firstFailure.reasons[0]!.replaceAll(' ', ''))
-  }
-}
-
-function checkScores({ chart, drawing, record }: DrawnStep): void {
-  const feasible = record.decision.nodes.filter(node => node.feasible)
-  const equalPoints = (readPart(drawing, 'note')?.match(/\d+/g) ?? []).reduce((sum, points) => sum + Number(points), 0)
-
-  for (const { name, weighted, total } of feasible) {
-    const read = (id: string) => Number.parseInt(readPart(drawing, `${name}/${id}`)!)
-
-    if (drawing.parts.some(({ id }) => id === 'heading/cpu')) {
-      expect(read('total')).toBe(weighted!.NodeResourcesFit)
-      expect(Math.floor((read('cpu/points') + read('memory/points')) / 2)).toBe(read('total'))
-      continue
-    }
-
-    const differing = Object.keys(weighted!).filter(plugin =>
-      feasible.some(other => other.weighted![plugin] !== weighted![plugin]),
-    )
-    expect(
-      drawing.parts.filter(({ id }) => id.startsWith(`${name}/`) && id.endsWith('/points')),
-      chart.stage,
-    ).toHaveLength(differing.length)
-    for (const plugin of differing) expect(read(`${plugin}/points`)).toBe(weighted![plugin])
-    expect(read('total')).toBe(total)
-    expect(differing.reduce((sum, plugin) => sum + weighted![plugin]!, equalPoints)).toBe(total)
-  }
 }
 
 /** The plugin that a caption credits gave the winner more points than each rival that it names. */
@@ -137,35 +79,45 @@ function listLayoutFaults({ parts, index }: StepDrawing, width: number, height: 
       .map(other => [text, other]),
   )
 
-  // These have a background, so they hide whatever they touch.
-  const callouts = parts.filter(({ id }) => id.endsWith('/reason'))
-  const calloutPairs = callouts.flatMap(callout =>
-    parts.filter(part => part !== callout && overlaps(callout, part)).map(part => [callout, part]),
-  )
-
   return [
     ...outside.map(({ id }) => `step ${index}: ${id} leaves the canvas`),
-    ...[...textPairs, ...calloutPairs].map(([a, b]) => `step ${index}: ${a!.id} overlaps ${b!.id}`),
+    ...textPairs.map(([a, b]) => `step ${index}: ${a!.id} overlaps ${b!.id}`),
   ]
 }
 
 describe.each(inputs.map((input, index) => ({ input, index })))('random input $index', ({ input }) => {
+  let listedSteps: DrawnStep[] | undefined
+  const getSteps = () => (listedSteps ??= listSteps(input))
+
   it('draws the verdicts, scores and winner of the trace', () => {
-    const steps = listSteps(input)
+    const steps = getSteps()
     expect(steps.length).toBeLessThanOrEqual(getMaxSteps('scheduler-decision'))
 
     for (const step of steps) {
       const { stage, nodes } = step.chart
-      const { decision, nodeName } = step.record
-      const isTable = ['score', 'total', 'bind', 'next'].includes(stage)
-      const bound = step.drawing.parts.filter(({ id }) => id.endsWith('/bound')).map(({ id }) => id)
+      const { decision } = step.record
 
       expect(new Set(nodes.map(({ label }) => label)).size).toBe(nodes.length)
-      expect(bound).toEqual(nodeName && (stage === 'bind' || stage === 'next') ? [`${nodeName}/bound`] : [])
-      if (isTable || stage === 'filter') checkVerdicts(step)
-      if (isTable && !decision.scoringSkipped) checkScores(step)
+      checkTable(step)
+      checkJars(step)
+      checkPodRules(step)
       if (stage === 'total' || (stage === 'next' && !decision.scoringSkipped)) checkReason(step, decision)
     }
+  })
+
+  it('keeps at most five nodes in their columns, among them every winner', () => {
+    const steps = getSteps()
+    const listColumns = ({ drawing }: DrawnStep) =>
+      drawing.parts.filter(({ id }) => id.endsWith('/name')).map(({ id, x }) => [id, x])
+    const [first] = steps as [DrawnStep]
+    const drawn = listDrawnNodes(first.drawing)
+
+    expect(drawn).toHaveLength(Math.min(first.chart.nodes.length, 5))
+    expect(drawn).toEqual(expect.arrayContaining(steps.flatMap(({ record }) => record.nodeName ?? [])))
+    for (const step of steps) expect(listColumns(step)).toEqual(listColumns(first))
+
+    const hiddenCount = first.chart.nodes.length - drawn.length
+    expect(Number.parseInt(readPart(first.drawing, 'summary') ?? '0')).toBe(hiddenCount)
   })
 
   it('keeps everything apart and inside the canvas, also on a phone', () => {

@@ -45,6 +45,28 @@ function updateCounts({ pod, filterState }: SchedulingCycle, other: PodInfo, nod
   })
 }
 
+/**
+ * Returns the matching pods in a node's domain if the pod went there, and the global minimum. PreFilter must have run.
+ * Undefined if the node lacks the topology key of the hard constraint at `index`.
+ */
+export function getSkew(
+  { pod, filterState }: SchedulingCycle,
+  node: NodeInfo,
+  index: number,
+): { count: number; min: number } | undefined {
+  const { constraints, counts } = filterState.get('PodTopologySpread') as FilterState
+  const { topologyKey, selector, minDomains } = constraints[index]!
+  const value = node.labels[topologyKey]
+  if (value === undefined) return undefined
+
+  const domains = counts[index]!
+  const self = matchesSelector(selector, pod.labels) ? 1 : 0
+  return {
+    count: (domains.get(value) ?? 0) + self,
+    min: domains.size < minDomains ? 0 : Math.min(...domains.values()),
+  }
+}
+
 /** Returns a node's domain for scoring. For the hostname key, each node is its own domain. */
 function getDomain({ name, labels }: NodeInfo, { topologyKey }: SpreadConstraint): string {
   return topologyKey === HOSTNAME ? name : (labels[topologyKey] ?? '')
@@ -88,15 +110,12 @@ export function createPodTopologySpread({
     addPod: (cycle, other, node) => updateCounts(cycle, other, node, 1),
     removePod: (cycle, other, node) => updateCounts(cycle, other, node, -1),
 
-    filter({ pod, filterState }, node) {
-      const { constraints, counts } = filterState.get('PodTopologySpread') as FilterState
-      for (const [index, { topologyKey, selector, minDomains, maxSkew }] of constraints.entries()) {
-        const value = node.labels[topologyKey]
-        if (value === undefined) return createUnresolvableStatus(`${mismatch} (missing required label)`)
-        const domains = counts[index]!
-        const min = domains.size < minDomains ? 0 : Math.min(...domains.values())
-        const self = matchesSelector(selector, pod.labels) ? 1 : 0
-        if ((domains.get(value) ?? 0) + self - min > maxSkew) return createUnschedulableStatus(mismatch)
+    filter(cycle, node) {
+      const { constraints } = cycle.filterState.get('PodTopologySpread') as FilterState
+      for (const [index, { maxSkew }] of constraints.entries()) {
+        const skew = getSkew(cycle, node, index)
+        if (!skew) return createUnresolvableStatus(`${mismatch} (missing required label)`)
+        if (skew.count - skew.min > maxSkew) return createUnschedulableStatus(mismatch)
       }
       return undefined
     },

@@ -1,201 +1,188 @@
-/** The scheduling chart's first stages: what each node has free, the filters' verdicts, and preemption. */
-import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
-import type { Motion, RenderedPart, Tween } from '../../drawing-pieces.ts'
-import type { Box, Hue, Shape } from '../../shapes.ts'
+/** Draws the nodes as jars: open boxes that pods fill from the floor, which on a phone is on the left. */
+import type { CandidateNode, SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { Motion } from '../../drawing-pieces.ts'
+import type { Box, RectStyle, Shape } from '../../shapes.ts'
 import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
-import type { Jar } from './jar-layout.ts'
-import {
-  createCross,
-  createPath,
-  createTick,
-  edge,
-  faint,
-  getColour,
-  ink,
-  paper,
-  red,
-  round,
-  soft,
-} from '../../shapes.ts'
-import { LABEL_SIZES } from '../../text-metrics.ts'
+import type { JarContents, JarItem, JarScale } from './jar-contents.ts'
+import type { Lane } from './layout.ts'
+import { createPath, edge, faint, getColour, ink, paper, red, round, soft } from '../../shapes.ts'
 import { centreLabel, createBox, fillBox } from '../chart-builder.ts'
-import { CHANGE, createOverlay, fadeIn, LEAD, morph, popIn, slideIn, wipe } from '../motion-presets.ts'
-import { drawCallouts, getHeadroom, measureCallouts } from './callouts.ts'
-import { FOOTER, JAR_PADDING, layOutColumns, layOutJars, wrapFooter } from './jar-layout.ts'
+import { CHANGE, fadeIn, LEAD, morph, slideIn, TRIP } from '../motion-presets.ts'
+import { isDecidedByResources, isShown, listJarContents, SLOT } from './jar-contents.ts'
+import { wrapNodeName } from './layout.ts'
 import { pickFittingText } from './text.ts'
-import { ACCENT, CROSS_RADIUS, DETAIL_STYLE, DIVIDER_STYLE, NODE_NAME_STYLE, ON_ACCENT } from './theme.ts'
-import {
-  ACCEPTED_AT,
-  FREE_AT,
-  LANDED_AT,
-  POD_PLACED_AT,
-  REASONS_AT,
-  REJECTED_AT,
-  REQUESTED_AT,
-  WRITTEN_AT,
-} from './timing.ts'
-import { listFreeTexts } from './verdict.ts'
+import { ACCENT, ACCENT_TINT, DIVIDER_STYLE, FAILURE_TINT, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
+import { ARRIVED_AT, POD_MOVES_AT, WRITTEN_AT } from './timing.ts'
 
-const FONT_SIZE = 22
+const JAR = {
+  maxWidth: 190,
+  margin: 5,
+  wall: 3,
+  padding: 3,
+  maxUnscaledLength: 140,
+  minPodCount: 3,
+  lengthStep: 4,
+  minShare: 0.3,
+}
+const BLOCK = { gap: 2, radius: 4 }
 const MIN_GRID_SPACING = 12
-const LABEL_PADDING = 6
-const LID_PADDING = 10
-/** The pod starts its fall this far above its column. */
-const DROP_HEIGHT = 30
-const BADGE = { radius: 14, inset: 4, portraitInset: 10 }
+/** A pod that is tried on a node starts this far out. */
+const DROP_DISTANCE = 24
 
-export function drawJars(canvas: ChartCanvas, chart: SchedulingChart): void {
-  const columns = layOutColumns(canvas, chart.nodes)
-  const callouts = measureCallouts(canvas, chart.nodes, columns)
-  const headroom = callouts.map(callout => getHeadroom(canvas, callout))
-  const jars = layOutJars(canvas, chart.nodes, columns, headroom)
+const POD = getColour('kubelet')
+const POD_TINT = getColour('kubelet', 'soft')
+const DASH = '7 5'
 
-  for (const jar of jars) drawJar(canvas, chart, jar)
-  if (chart.stage === 'pending') return
-
-  for (const jar of jars) drawTrial(canvas, chart, jar)
-  drawCallouts(canvas, jars, callouts, ({ node }) => (node.victims ? WRITTEN_AT : REASONS_AT))
+const STYLES: Record<JarItem['kind'], { box?: RectStyle; text: LabelStyle; isStruck?: boolean }> = {
+  other: { box: { fill: faint }, text: { fill: ink } },
+  match: { box: { fill: POD_TINT, stroke: POD, width: 1.5 }, text: { fill: POD, weight: 650 } },
+  victim: { box: { fill: ACCENT_TINT, stroke: ACCENT, width: 2 }, text: { fill: ACCENT, weight: 650 }, isStruck: true },
+  trial: { box: { fill: paper, stroke: POD, width: 2, dash: DASH }, text: { fill: POD, weight: 650 } },
+  refused: { box: { fill: FAILURE_TINT, stroke: red, width: 2, dash: DASH }, text: { fill: red, weight: 650 } },
+  bound: { box: { fill: POD }, text: { fill: getColour('kubelet', 'on'), weight: 700 } },
+  lid: { box: { fill: ink }, text: { fill: paper, weight: 550 } },
+  capacity: { text: { fill: soft } },
+  evicted: { text: { fill: ACCENT, weight: 650 }, isStruck: true },
 }
 
-function drawJar(canvas: ChartCanvas, { stage }: SchedulingChart, jar: Jar): void {
-  const { node, outline, requested } = jar
-  const isPending = stage === 'pending'
-  const isRejected = !isPending && node.rejection !== undefined
-  const motion = stage === 'preempt' ? morph(LEAD) : isRejected && fadeIn(REJECTED_AT)
-
-  canvas.add(node.name, outline, createOutline(jar, isRejected ? edge : ink, isPending), motion)
-  drawLid(canvas, jar, isPending, motion)
-  drawFooter(canvas, jar, isRejected ? red : ink, motion)
-
-  if (node.resource.requested > (node.victims?.requested ?? 0)) {
-    const label = createBlockLabel(requested, [canvas.t('requested')], { fill: soft })
-    const shapes = [fillBox(requested, { r: 4, fill: faint }), label]
-    const laterMotion = stage === 'preempt' && morph(node.victims ? WRITTEN_AT : LEAD)
-    canvas.add(`${node.name}/requested`, requested, shapes, isPending ? wipe('up', REQUESTED_AT) : laterMotion)
-  }
-  if (isPending) drawFreeAmount(canvas, jar)
-  drawVictims(canvas, jar)
+function getAvailableLength({ isPortrait }: ChartCanvas, { jar }: Lane): number {
+  return (isPortrait ? jar.w : jar.h) - JAR.padding
 }
 
-function drawVictims(canvas: ChartCanvas, { node, victims: box }: Jar): void {
-  if (!box) return
+/** The largest scale at which every jar fits its lane in every step, unless the jars would become tiny. */
+export function fitJarScale(canvas: ChartCanvas, charts: readonly SchedulingChart[], lanes: readonly Lane[]): JarScale {
+  const slot = canvas.isPortrait ? SLOT.portrait : SLOT.landscape
+  const available = getAvailableLength(canvas, lanes[0]!)
+  const jars = charts.flatMap(chart =>
+    chart.nodes.filter(node => lanes.some(({ name }) => name === node.name)).map(node => ({ chart, node })),
+  )
 
-  const texts = [canvas.t('victims', { ...node.victims }), 'pods']
-  const label = createBlockLabel(box, texts, { weight: 650, fill: red }).map(text => ({ ...text, struck: true }))
-  const block = fillBox(box, { r: 4, fill: getColour('failure', 'soft'), stroke: red, width: 2 })
-  canvas.add(`${node.name}/victims`, box, [block, label], slideIn(0, box.h, WRITTEN_AT))
-}
+  const resources = jars.map(({ node }) => node.resource).sort((a, b) => a.allocatable - b.allocatable)
+  const largest = isDecidedByResources(charts)
+    ? new Map(resources.map(({ name, allocatable }) => [name, allocatable]))
+    : undefined
+  const podCount = Math.max(
+    JAR.minPodCount,
+    ...jars.map(({ node }) => (node.occupants?.filter(isShown).length ?? 0) + 1),
+  )
+  const length = largest || canvas.isPortrait ? available : Math.min(available, JAR.maxUnscaledLength)
+  const scale = { slot, largest, podCount, length }
+  const minLength = available * JAR.minShare
 
-/** Has one grid line per unit if they are far enough apart, except behind the free amount. */
-function createOutline({ node, outline, freeLabel }: Jar, stroke: string, hasLabel: boolean): Shape[] {
-  const { x, y, w, h } = outline
-  const spacing = h / node.resource.allocatable
-  const lineCount = spacing >= MIN_GRID_SPACING ? Math.floor(node.resource.allocatable) : 0
-  const gridLines = Array.from({ length: lineCount }, (_, index) => round(y + h - (index + 1) * spacing))
-    .filter(lineY => !hasLabel || lineY < freeLabel.y || lineY > freeLabel.y + freeLabel.h)
-    .map(lineY => `M${x + JAR_PADDING.side} ${lineY}h${w - 2 * JAR_PADDING.side}`)
-
-  return [
-    createPath(gridLines.join(''), DIVIDER_STYLE),
-    createPath(`M${x} ${y}v${h}h${w}v${-h}`, { stroke, width: 3.5 }),
-  ]
-}
-
-function drawLid(canvas: ChartCanvas, jar: Jar, isPending: boolean, motion: Motion | false): void {
-  if (!jar.lid) return
-
-  // No pod has lifted the lid or run into it yet.
-  const { name, outcome } = jar.node.taint!
-  const lid = isPending ? { ...jar.lid, y: jar.outline.y - jar.lid.h } : jar.lid
-  const hue = !isPending && outcome === 'blocks' ? 'failure' : 'ink'
-
-  const withoutPrefix = name.slice(name.indexOf('/') + 1)
-  const style = { weight: 700, fill: getColour(hue, 'on'), maxWidth: lid.w - 2 * LID_PADDING }
-  const texts = [`taint: ${name}`, `taint: ${withoutPrefix}`, withoutPrefix, ...(canvas.isPortrait ? ['taint'] : [])]
-  const label = centreLabel(lid, pickFittingText(texts, style.maxWidth, style), style)
-
-  canvas.add(`${jar.node.name}/taint`, lid, [fillBox(lid, { r: 6, fill: getColour(hue) }), label], motion)
-}
-
-function drawFooter(canvas: ChartCanvas, { node, column }: Jar, fill: string, motion: Motion | false): void {
-  const { name, details } = wrapFooter(node, column.w)
-  const nameStyle = { ...NODE_NAME_STYLE, fill, ...(name.length > 1 && { size: DETAIL_STYLE.size }) }
-  const lines = [...name, ...details]
-  const box = createBox(column.x, column.y + column.h + FOOTER.marginTop, column.w, lines.length * FOOTER.lineHeight)
-
-  const labels = lines.map((line, row) => {
-    const lineBox = { ...box, y: box.y + row * FOOTER.lineHeight, h: FOOTER.lineHeight }
-    return centreLabel(lineBox, line, row < name.length ? nameStyle : DETAIL_STYLE)
-  })
-  canvas.add(`${node.name}/footer`, box, labels, motion)
-}
-
-function drawFreeAmount(canvas: ChartCanvas, { node, freeLabel }: Jar): void {
-  const style = { size: FONT_SIZE, weight: 650, maxWidth: freeLabel.w - JAR_PADDING.side }
-  const label = centreLabel(freeLabel, pickFittingText(listFreeTexts(canvas, node), style.maxWidth, style), style)
-  canvas.add(`${node.name}/free`, freeLabel, [label], fadeIn(FREE_AT))
-}
-
-/** The pod drops onto the node, or onto the taint that blocks it. Then a tick or a cross appears. */
-function drawTrial(canvas: ChartCanvas, chart: SchedulingChart, jar: Jar): void {
-  const { node, trial, lid } = jar
-  const blockingLid = node.taint?.outcome === 'blocks' ? lid : undefined
-  const isFiltering = chart.stage === 'filter'
-  const preemptionMotion = node.victims
-    ? { ...popIn(POD_PLACED_AT), replaces: fadeIn(WRITTEN_AT).replaces }
-    : morph(LEAD)
-
-  if (!blockingLid) {
-    const pod = createTrialPod(canvas, chart, jar, trial, node.rejection ? 'failure' : 'kube-scheduler')
-    canvas.add(`${node.name}/trial`, trial, pod, isFiltering ? fadeIn(LANDED_AT, 0) : preemptionMotion)
+  // A jar can outgrow its lane again at a smaller scale, where a block needs a label above it.
+  const isTooLong = ({ chart, node }: (typeof jars)[number]) =>
+    listJarContents(canvas, chart, node, scale).items.some(({ to }) => to > available)
+  for (let jar = jars.find(isTooLong); jar && scale.length > minLength; jar = jars.find(isTooLong)) {
+    while (scale.length > minLength && isTooLong(jar)) scale.length -= JAR.lengthStep
   }
 
-  // On a lid, the badge would hide the taint's name.
-  const anchor = blockingLid ? jar.outline : trial
-  const x = round(anchor.x + anchor.w - (canvas.isPortrait ? BADGE.portraitInset : BADGE.inset))
-  const minY = lid ? lid.y + lid.h + BADGE.radius / 2 : jar.column.y + BADGE.radius
-  const maxY = jar.column.y + jar.column.h - BADGE.radius / 2
-  const y = round(Math.min(Math.max(anchor.y, minY), maxY))
-  const box = createBox(x - BADGE.radius, y - BADGE.radius, 2 * BADGE.radius, 2 * BADGE.radius)
-  const badge = node.rejection
-    ? createCross(x, y, CROSS_RADIUS)
-    : [fillBox(box, { r: BADGE.radius, fill: ACCENT, stroke: paper, width: 2 }), createTick(x, y, ON_ACCENT)]
+  return scale
+}
 
-  const landing = blockingLid ? { ...trial, y: blockingLid.y - trial.h } : trial
-  const filterMotion = {
-    ...popIn(node.rejection ? REJECTED_AT : ACCEPTED_AT),
-    overlays: [createFallingPod(canvas, chart, jar, landing)],
+/** Returns the box that the jar and its contents take. A pod moves to its node from `card`. */
+export function drawJar(canvas: ChartCanvas, chart: SchedulingChart, lane: Lane, scale: JarScale, card: Box): Box {
+  const node = chart.nodes.find(({ name }) => name === lane.name)!
+  const contents = listJarContents(canvas, chart, node, scale)
+  const isRejected = node.rejection !== undefined && chart.stage !== 'pending' && chart.stage !== 'required'
+  const verdictMotion = fadeIn(chart.stage === 'filter' ? ARRIVED_AT : LEAD)
+
+  drawOutline(canvas, lane, contents, isRejected ? edge : ink, chart.stage !== 'pending' && verdictMotion)
+  drawName(canvas, node, lane, isRejected ? red : ink, chart.stage !== 'pending' && verdictMotion)
+
+  // On a crowded jar, the topmost labels have no room. The table repeats what they say.
+  const items = contents.items.filter(({ to }) => to <= getAvailableLength(canvas, lane))
+  for (const item of items) {
+    const box = getItemBox(canvas, lane, item)
+    canvas.add(`${node.name}/${item.id}`, box, createItem(item, box), getMotion(canvas, chart, item, box, card))
   }
-  canvas.add(`${node.name}/verdict`, box, badge, isFiltering ? filterMotion : preemptionMotion)
+
+  return getSpan(canvas, lane, 0, Math.max(contents.rim, ...items.map(({ to }) => to)) + JAR.padding, 0)
 }
 
-function createFallingPod(canvas: ChartCanvas, chart: SchedulingChart, jar: Jar, landing: Box): RenderedPart {
-  const startOffset = Math.min(-DROP_HEIGHT, jar.column.y - DROP_HEIGHT - landing.y)
-  const fall: Tween = ['transform', `translate(0px, ${startOffset}px)`, 'none', LEAD, LANDED_AT]
-  const pod = createTrialPod(canvas, chart, jar, landing, 'kube-scheduler')
+/** The box between two distances from the floor. `inset` is the space on both sides, inside the walls. */
+function getSpan({ isPortrait }: ChartCanvas, { jar }: Lane, from: number, to: number, inset: number): Box {
+  if (isPortrait) return createBox(jar.x + from, jar.y + inset / 2, to - from, jar.h - inset)
 
-  return createOverlay(landing, pod, [LEAD, REJECTED_AT], [fall], CHANGE)
+  const width = Math.min(JAR.maxWidth, jar.w - 2 * JAR.margin) - 2 * inset
+  return createBox(jar.x + (jar.w - width) / 2, jar.y + jar.h - to, width, to - from)
 }
 
-/** A dashed block for what the pod would take on a node. */
-function createTrialPod(canvas: ChartCanvas, { pod }: SchedulingChart, { node }: Jar, block: Box, hue: Hue): Shape[] {
-  const quantity = canvas.t('quantity', { unit: node.resource.unit, count: node.resource.request })
-  const texts = [canvas.t('pod-quantity', { pod: pod.name, quantity }), quantity, pod.name]
-
-  // In a low block, the badge in the corner is level with the label.
-  const inset = block.h < 2 * BADGE.radius + LABEL_PADDING && !canvas.isPortrait ? BADGE.radius : 0
-  const labelBox = { ...block, x: block.x + inset, w: block.w - 2 * inset }
-
-  return [
-    fillBox(block, { r: 6, fill: getColour(hue, 'soft'), stroke: getColour(hue), width: 2.5, dash: '7 6' }),
-    ...createBlockLabel(labelBox, texts, { size: FONT_SIZE, weight: 700, fill: getColour(hue) }),
-  ]
+function getItemBox(canvas: ChartCanvas, lane: Lane, { kind, from, to }: JarItem): Box {
+  const inset = kind === 'lid' || kind === 'capacity' ? -JAR.wall : JAR.padding + 1
+  return getSpan(canvas, lane, from + JAR.padding, to + JAR.padding - BLOCK.gap, inset)
 }
 
-/** The first text that fits the block, if any does. */
-function createBlockLabel(block: Box, texts: readonly string[], style: LabelStyle): Shape[] {
-  const text = pickFittingText([...texts, ''], block.w - 2 * LABEL_PADDING, style)
-  const size = Math.min(style.size ?? LABEL_SIZES.large, Math.floor(block.h - LABEL_PADDING))
+/** Has one grid line per unit above its contents, if they are far enough apart. */
+function drawOutline(
+  canvas: ChartCanvas,
+  lane: Lane,
+  { rim, unit = 0, items }: JarContents,
+  stroke: string,
+  motion: Motion | false,
+): void {
+  const box = getSpan(canvas, lane, 0, rim + JAR.padding, 0)
+  const { x, y, w, h } = box
+  const walls = canvas.isPortrait ? `M${x + w} ${y}h${-w}v${h}h${w}` : `M${x} ${y}v${h}h${w}v${-h}`
 
-  return text && size >= LABEL_SIZES.small ? [centreLabel(block, text, { ...style, size })] : []
+  const labelsEnd = Math.max(0, ...items.filter(item => item.isLabel).map(({ to }) => to))
+  const lineCount = unit >= MIN_GRID_SPACING && !canvas.isPortrait ? Math.floor(rim / unit + 0.01) : 0
+  const gridLines = Array.from({ length: lineCount }, (_, index) => (index + 1) * unit)
+    .filter(position => position > labelsEnd)
+    .map(position => `M${x + JAR.margin} ${round(y + h - position - BLOCK.gap)}h${w - 2 * JAR.margin}`)
+
+  canvas.add(
+    lane.name,
+    box,
+    [createPath(gridLines.join(''), DIVIDER_STYLE), createPath(walls, { stroke, width: JAR.wall })],
+    motion,
+  )
+}
+
+function drawName(
+  canvas: ChartCanvas,
+  { name, label }: CandidateNode,
+  lane: Lane,
+  fill: string,
+  motion: Motion | false,
+): void {
+  const box = lane.label
+  const lines = canvas.isPortrait ? [label] : wrapNodeName(label, box.w)
+  const height = canvas.isPortrait ? box.h : LINE_HEIGHT
+  const style = { ...NODE_NAME_STYLE, fill, ...(lines.length > 1 && { size: 18 }) }
+
+  const labels = lines.map((line, row) => centreLabel({ ...box, y: box.y + row * height, h: height }, line, style))
+  canvas.add(`${name}/name`, box, labels, motion)
+}
+
+function createItem({ kind, texts, isBlank, isLabel }: JarItem, box: Box): Shape[] {
+  const { text: textStyle, box: boxStyle, isStruck } = STYLES[kind]
+  const style = isLabel && kind === 'bound' ? { ...textStyle, fill: POD } : textStyle
+  const block = boxStyle && !isLabel ? [fillBox(box, { r: BLOCK.radius, ...boxStyle })] : []
+  if (isBlank) return block
+
+  const maxWidth = box.w - 2 * BLOCK.gap
+  const label = centreLabel(box, pickFittingText(texts, maxWidth, style), { ...style, maxWidth })
+  return [...block, isStruck ? { ...label, struck: true } : label] as Shape[]
+}
+
+function getMotion(
+  { isPortrait }: ChartCanvas,
+  { stage }: SchedulingChart,
+  { kind }: JarItem,
+  box: Box,
+  card: Box,
+): Motion | false {
+  const slideFromRim = (distance: number, start: number) =>
+    isPortrait ? slideIn(distance, 0, start, TRIP) : slideIn(0, -distance, start, TRIP)
+
+  if (kind === 'bound') {
+    // Its dashed outline stays until it lands.
+    const move = slideIn(round(card.x - box.x), round(card.y - box.y), POD_MOVES_AT, TRIP)
+    return { ...move, replaces: [POD_MOVES_AT + TRIP - CHANGE, POD_MOVES_AT + TRIP] }
+  }
+  if (kind === 'evicted') return slideFromRim(-2 * DROP_DISTANCE, LEAD)
+  if (kind === 'victim') return fadeIn(WRITTEN_AT)
+  if (kind === 'trial' || kind === 'refused')
+    return stage === 'filter' ? slideFromRim(DROP_DISTANCE, LEAD) : fadeIn(LEAD)
+  return (kind === 'lid' || kind === 'capacity') && stage !== 'pending' && morph(LEAD, CHANGE)
 }

@@ -1,92 +1,154 @@
-/** The pod in the scheduling chart's header: its name and phase on the left, its requests and node on the right. */
+/** The pod as the API server has it: its name, its phase, the fields that the scheduler reads, and its node. */
 import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
 import type { Box, Shape } from '../../shapes.ts'
-import type { ChartCanvas } from '../chart-builder.ts'
+import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
+import type { PodField } from './pod-fields.ts'
 import { isBoundTo } from '../../../../scenes/scheduler-plugins.ts'
-import { createPath, ink, soft } from '../../shapes.ts'
+import { createPath, getColour, getHexagonPathData, ink, paper, soft } from '../../shapes.ts'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '../chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD } from '../motion-presets.ts'
-import { pickFittingText } from './text.ts'
-import { ACCENT, CARD_STYLE, DIVIDER_STYLE, ON_ACCENT } from './theme.ts'
-import { POD_REQUESTS_AT, WRITTEN_AT } from './timing.ts'
+import { pickFittingText, wrapAnywhere } from './text.ts'
+import { ACCENT, ON_ACCENT } from './theme.ts'
+import { WRITTEN_AT } from './timing.ts'
 
-interface PodCardLayout {
-  box: Box
-  /** A long name gets a line of its own, and takes room from the fields. */
-  hasLongName: boolean
-  maxTitleWidth: number
-  fieldsLeft: number
+/** A scene's fields, wrapped to its card. */
+export interface CardContent {
+  fields: PodField[]
+  /** Without the title and `nodeName`. */
+  lineCount: number
+  size: number
+  lineHeight: number
 }
 
-const TITLE_STYLE = { size: 24, weight: 700 }
-const TITLE = { indent: 9, lineHeight: 25 }
-const SHORT_TITLE = { width: 104, portraitWidth: 88, totalPadding: 14 }
-const LONG_TITLE = { minWidth: 140, extraWidth: 20, totalPadding: 18 }
-const FIELD = { top: 3, height: 26, minWidth: 256, margin: 4, indent: 6, totalPadding: 8, baseline: 20 }
-const DIVIDER_INSET = 8
+const TITLE = { height: 29, baseline: 22, radius: 10, indent: 31, gap: 8, style: { size: 20, weight: 700 } }
+/** The baseline is a share of the line's height. */
+const FIELD = { margin: 3, padding: 4, baseline: 0.78, indent: 10 }
+const LARGE = { size: 20, lineHeight: 25 }
+const SMALL = { size: 18, lineHeight: 21 }
+const PADDING_BOTTOM = 3
 
-export function drawPodCard(canvas: ChartCanvas, chart: SchedulingChart, box: Box): void {
-  const layout = layOutCard(canvas, chart.pod.name, box)
-
-  drawTitledCard(canvas, chart, layout)
-  drawRequestsField(canvas, chart, layout)
-  drawNodeNameField(canvas, chart, layout)
+export function getCardHeight({ lineCount, lineHeight }: Pick<CardContent, 'lineCount' | 'lineHeight'>): number {
+  return TITLE.height + (lineCount + 1) * lineHeight + PADDING_BOTTOM
 }
 
-function layOutCard({ isPortrait }: ChartCanvas, podName: string, box: Box): PodCardLayout {
-  const shortWidth = isPortrait ? SHORT_TITLE.portraitWidth : SHORT_TITLE.width
-  const maxTitleWidth = shortWidth - SHORT_TITLE.totalPadding
-  const hasLongName = measureLabel(`Pod ${podName}`, TITLE_STYLE) > maxTitleWidth
-  if (!hasLongName) return { box, hasLongName, maxTitleWidth, fieldsLeft: box.x + shortWidth }
+/**
+ * Fits the fields into a card of at most this size, in large type if they all fit as they are.
+ * Requests that aren't in `readIds` are left out first.
+ */
+export function fitFields(
+  fields: readonly PodField[],
+  readIds: readonly string[],
+  width: number,
+  height: number,
+): CardContent {
+  const maxWidth = width - 2 * (FIELD.margin + FIELD.padding)
+  const wrap = (size: number) =>
+    fields.map(field => ({
+      ...field,
+      lines: field.lines.flatMap((line, index) =>
+        wrapAnywhere(line, maxWidth - getIndent(index), { mono: true, size }),
+      ),
+    }))
 
-  const preferredWidth = Math.max(LONG_TITLE.minWidth, measureLabel(podName, TITLE_STYLE) + LONG_TITLE.extraWidth)
-  const width = Math.min(preferredWidth, box.w - FIELD.minWidth)
-  return { box, hasLongName, maxTitleWidth: width - LONG_TITLE.totalPadding, fieldsLeft: box.x + width }
+  const large = { ...LARGE, fields: wrap(LARGE.size), lineCount: countLines(fields) }
+  if (countLines(large.fields) === large.lineCount && getCardHeight(large) <= height) return large
+
+  const maxLines = Math.floor((height - getCardHeight({ ...SMALL, lineCount: 0 })) / SMALL.lineHeight)
+  const isUnread = ({ id, isRequest = false }: PodField) => isRequest && !readIds.includes(id)
+  const kept = dropUntilFitting(wrap(SMALL.size), maxLines, isUnread)
+  return { ...SMALL, fields: kept, lineCount: Math.min(maxLines, countLines(kept)) }
 }
 
-function drawTitledCard(canvas: ChartCanvas, { pod, stage }: SchedulingChart, layout: PodCardLayout): void {
-  const { box, hasLongName, maxTitleWidth: maxWidth, fieldsLeft } = layout
-  const title = hasLongName ? pod.name : `Pod ${pod.name}`
-  const subtitle = hasLongName ? `Pod, ${pod.phase}` : pod.phase
+function getIndent(lineIndex: number): number {
+  return lineIndex > 0 ? FIELD.indent : 0
+}
+
+function countLines(fields: readonly PodField[]): number {
+  return fields.flatMap(({ lines }) => lines).length
+}
+
+function dropUntilFitting(fields: PodField[], maxLines: number, isOptional: (field: PodField) => boolean): PodField[] {
+  const last = fields.findLast(isOptional)
+  if (!last || countLines(fields) <= maxLines) return fields
+
+  return dropUntilFitting(
+    fields.filter(field => field !== last),
+    maxLines,
+    isOptional,
+  )
+}
+
+/** On a crowded card, the fields that this step doesn't read give way: first requests, then all but a rule's name. */
+function selectFields({ fields, lineCount }: CardContent, isRead: (field: PodField) => boolean): PodField[] {
+  let selected = dropUntilFitting(fields, lineCount, field => Boolean(field.isRequest) && !isRead(field))
+
+  for (const field of selected.toReversed().sort((a, b) => Number(isRead(a)) - Number(isRead(b)))) {
+    const excess = countLines(selected) - lineCount
+    if (excess <= 0 || field.lines.length === 1) continue
+
+    const lines = field.lines.slice(0, Math.max(1, field.lines.length - excess))
+    selected = selected.with(selected.indexOf(field), { ...field, lines: lines.with(-1, `${lines.at(-1)} …`) })
+  }
+
+  return dropUntilFitting(selected, lineCount, field => !isRead(field)).slice(0, lineCount)
+}
+
+/** Highlights the fields in `readIds`. */
+export function drawPodCard(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  content: CardContent,
+  readIds: readonly string[],
+  box: Box,
+): void {
+  const isRead = ({ id }: PodField) => readIds.includes(id)
+  const getFieldBox = (line: number, count: number) =>
+    createBox(
+      box.x + FIELD.margin,
+      box.y + TITLE.height + line * content.lineHeight,
+      box.w - 2 * FIELD.margin,
+      count * content.lineHeight,
+    )
+  const style = { mono: true, size: content.size }
+
+  drawTitle(canvas, chart, box)
+
+  const fields = selectFields(content, isRead)
+  for (const [index, field] of fields.entries()) {
+    const fieldBox = getFieldBox(countLines(fields.slice(0, index)), field.lines.length)
+    const isHighlighted = isRead(field) && chart.stage !== 'bind'
+    const shapes = isHighlighted
+      ? createField(fieldBox, field.lines, { ...style, fill: HIGHLIGHT.text }, HIGHLIGHT.fill)
+      : createField(fieldBox, field.lines, { ...style, fill: ink })
+    canvas.add(`pod/field/${index}`, fieldBox, shapes, chart.stage !== 'pending' && fadeIn(LEAD))
+  }
+
+  drawNodeName(canvas, chart, getFieldBox(content.lineCount, 1), style)
+}
+
+function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, box: Box): void {
+  const baseline = box.y + TITLE.baseline
+  const right = box.x + box.w - TITLE.gap
+  const maxWidth = right - measureLabel(pod.phase) - TITLE.gap - box.x - TITLE.indent
+  const name = pickFittingText([`Pod ${pod.name}`, pod.name], maxWidth, TITLE.style)
+  const hexagon = getHexagonPathData(box.x + TITLE.indent / 2, box.y + TITLE.height / 2, TITLE.radius)
 
   const shapes = [
-    fillBox(box, CARD_STYLE),
-    createLabel(box.x + TITLE.indent, box.y + TITLE.lineHeight, title, { ...TITLE_STYLE, maxWidth }),
-    createLabel(box.x + TITLE.indent, box.y + 2 * TITLE.lineHeight, subtitle, { fill: soft, maxWidth }),
-    createPath(`M${fieldsLeft - FIELD.margin} ${box.y + DIVIDER_INSET}v${box.h - 2 * DIVIDER_INSET}`, DIVIDER_STYLE),
+    fillBox(box, { r: 6, fill: paper }),
+    createPath(hexagon, { fill: getColour('kubelet') }),
+    createLabel(box.x + TITLE.indent, baseline, name, { ...TITLE.style, maxWidth }),
+    createLabel(right, baseline, pod.phase, { anchor: 'end', fill: soft }),
   ]
-
-  const isNewPod = stage === 'pending' || stage === 'next'
-  canvas.add('pod', box, shapes, isNewPod && fadeIn(stage === 'next' ? LEAD : 0))
+  canvas.add('pod', box, shapes, stage === 'next' && fadeIn(0))
 }
 
-function drawRequestsField(canvas: ChartCanvas, { pod, stage }: SchedulingChart, layout: PodCardLayout): void {
-  const box = getFieldBox(layout, 0)
-  const text = pickField(box, listRequestTexts(pod.requests))
-  const plainField = createField(box, text, ink)
-  if (stage !== 'pending') return canvas.add('pod/requests', box, plainField)
-
-  // The plain field stays until the highlighted one has faded in.
-  const overlays = [createOverlay(box, plainField, [0, POD_REQUESTS_AT + CHANGE / 2])]
-  const highlightedField = createField(box, text, HIGHLIGHT.text, HIGHLIGHT.fill)
-  canvas.add('pod/requests', box, highlightedField, { ...fadeIn(POD_REQUESTS_AT), overlays })
-}
-
-/** From the fullest to the shortest, which has only the first request. */
-function listRequestTexts(requests: string): string[] {
-  const items = requests.split(', ')
-  const shortened = items.slice(1).map((_, index) => `${items.slice(0, -1 - index).join(', ')}, …`)
-  return [`requests: ${requests || '{}'}`, requests, ...shortened]
-}
-
-function drawNodeNameField(canvas: ChartCanvas, chart: SchedulingChart, layout: PodCardLayout): void {
-  const box = getFieldBox(layout, 1)
-  const format = (value: string) => pickField(box, [`spec.nodeName: ${value}`, `nodeName: ${value}`, value])
-  const emptyField = createField(box, format(canvas.t('not-set')), soft)
+function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, style: LabelStyle): void {
+  const format = (value: string) => [pickFittingText([`nodeName: ${value}`, value], box.w - 2 * FIELD.padding, style)]
+  const emptyField = createField(box, format(canvas.t('not-set')), { ...style, fill: soft })
   const node = chart.nodes.find(candidate => isBoundTo(chart, candidate))
-  if (!node) return canvas.add('pod/node', box, emptyField, chart.stage === 'next' && fadeIn(LEAD))
+  if (!node) return canvas.add('pod/node', box, emptyField)
 
-  const field = createField(box, format(node.label), ON_ACCENT, ACCENT)
+  const field = createField(box, format(node.label), { ...style, fill: ON_ACCENT }, ACCENT)
   if (chart.stage === 'bind') return canvas.add('pod/node', box, field, fadeIn(WRITTEN_AT))
 
   // A further replica's field is empty until its binding arrives, even if the last replica went to the same node.
@@ -94,17 +156,15 @@ function drawNodeNameField(canvas: ChartCanvas, chart: SchedulingChart, layout: 
   canvas.add(`pod/node/${chart.pod.name}`, box, field, { ...fadeIn(WRITTEN_AT), overlays })
 }
 
-function pickField(box: Box, texts: readonly string[]): string {
-  return pickFittingText(texts, box.w - FIELD.totalPadding, { mono: true })
-}
+function createField(box: Box, lines: readonly string[], style: LabelStyle, background?: string): Shape[] {
+  const labels = lines.map((line, index) => {
+    const indent = FIELD.padding + getIndent(index)
+    const maxWidth = box.w - indent - FIELD.padding
+    return createLabel(box.x + indent, box.y + (index + FIELD.baseline) * (box.h / lines.length), line, {
+      ...style,
+      maxWidth,
+    })
+  })
 
-function getFieldBox({ box, fieldsLeft }: PodCardLayout, row: number): Box {
-  const width = box.x + box.w - fieldsLeft - FIELD.margin
-  return createBox(fieldsLeft, box.y + FIELD.top + row * FIELD.height, width, FIELD.height)
-}
-
-function createField(box: Box, text: string, colour: string, background?: string): Shape[] {
-  const style = { mono: true, fill: colour, maxWidth: box.w - FIELD.totalPadding }
-  const label = createLabel(box.x + FIELD.indent, box.y + FIELD.baseline, text, style)
-  return background ? [fillBox(box, { r: 5, fill: background }), label] : [label]
+  return background ? [fillBox(box, { r: 4, fill: background }), ...labels] : labels
 }

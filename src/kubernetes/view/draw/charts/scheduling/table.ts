@@ -1,224 +1,167 @@
-/** The scheduling chart's table: each node's verdict or scores, its total, and the pods that are bound to it. */
-import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
-import type { Motion } from '../../drawing-pieces.ts'
+/** Draws the rows below the nodes. */
+import type { CandidateNode, SchedulingChart } from '../../../../scenes/chart-types.ts'
 import type { Box, Shape } from '../../shapes.ts'
 import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
-import type { PlacedColumn, TableRow } from './table-layout.ts'
-import {
-  findDecidingAdvantage,
-  getMaxPoints,
-  getPoints,
-  isBoundTo,
-  RESOURCES_FIT,
-} from '../../../../scenes/scheduler-plugins.ts'
-import { createCross, createPath, createTick, faint, getColour, ink, paper, raised, round, soft } from '../../shapes.ts'
+import type { Lane, Layout } from './layout.ts'
+import type { Cell, Row } from './row-types.ts'
+import type { Table } from './rows.ts'
+import { createCross, createPath, createTick, faint, ink, paper, raised, red, round, soft } from '../../shapes.ts'
 import { centreLabel, createBox, createLabel, fillBox, measureLabel } from '../chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, morph, popIn, wipe } from '../motion-presets.ts'
-import { layOutTable, POD_STYLE, showsFreeShares, VERDICT } from './table-layout.ts'
-import { drawHeadings, drawLegend, drawNote } from './table-text.ts'
-import { ACCENT, DETAIL_STYLE, NODE_NAME_STYLE, ON_ACCENT } from './theme.ts'
-import { COLUMN_DURATION, getColumnTime, POD_PLACED_AT, RESCORED_AT, WRITE_SENT_AT } from './timing.ts'
+import { fadeIn, LEAD } from '../motion-presets.ts'
+import { drawFailure } from './failure.ts'
+import { clampLines, pickLargeText, wrapAnywhere } from './text.ts'
+import { ACCENT, CANVAS_MARGIN, DIVIDER_STYLE, FAILURE_TINT, LINE_HEIGHT, ON_ACCENT } from './theme.ts'
+import { getRowTime } from './timing.ts'
 
-const TEXT = { lineHeight: 19, baselineOffset: 7, padding: 12, pointsSize: 22 }
-const HEXAGON_TIP = 9
-const TOTAL = { maxHeight: 38, size: 26, portraitMargin: 6 }
+const CELL = { marginX: 3, marginY: 3, padding: 1.5, radius: 6, baseline: 7 }
+const ICON = { radius: 10, gap: 4, tickSize: 10 }
+const ICON_WIDTH = 2 * ICON.radius + ICON.gap
+const PILL_PADDING = 12
+const SUM_STYLE = { size: 22, weight: 700 }
+const SUM_LINE = { stroke: ink, width: 2 }
+/** Light enough for the text on it, in both colour schemes. */
+const DECIDING_BAR = `color-mix(in srgb, var(--score-mid) 50%, ${paper})`
 
-export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, allCharts: readonly SchedulingChart[]): void {
-  const table = layOutTable(canvas, chart, allCharts)
-  const decidingPlugin = showsFreeShares(chart) ? RESOURCES_FIT : findDecidingAdvantage(chart)?.plugin
+export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, table: Table, layout: Layout): void {
+  const findNode = ({ name }: Lane) => chart.nodes.find(node => node.name === name)!
+  const rejectedLanes = layout.lanes.filter(lane => table.explainRejection && !findNode(lane).score)
+  const lanes = layout.lanes.filter(lane => !rejectedLanes.includes(lane))
 
-  drawLegend(canvas, chart, decidingPlugin)
-  drawHeadings(canvas, chart, table, decidingPlugin)
+  for (const [index, row] of table.rows.entries()) {
+    drawHeading(canvas, row, layout.getRowBox(layout.headings, table, index))
 
-  for (const row of table.rows) {
-    drawName(canvas, chart, row)
-    drawPods(canvas, chart, row)
-
-    if (row.verdict.length > 0) drawVerdict(canvas, chart, row)
-    else drawScores(canvas, chart, row, table.columns, decidingPlugin)
-  }
-
-  drawNote(canvas, chart, table)
-}
-
-/** The scores appear in `score` and `total`, and later only change. */
-function isRevealing({ stage }: SchedulingChart): boolean {
-  return stage === 'score' || stage === 'total'
-}
-
-function getChangeMotion({ stage }: SchedulingChart): Motion {
-  return fadeIn(stage === 'next' ? RESCORED_AT : LEAD)
-}
-
-function drawName(canvas: ChartCanvas, chart: SchedulingChart, { node, name: box }: TableRow): void {
-  const isDimmed = node.rejection || (chart.stage === 'bind' && node.name !== chart.chosen)
-  const style = { ...NODE_NAME_STYLE, fill: isDimmed ? soft : ink }
-  const lines: [string, LabelStyle][] = node.topology
-    ? [
-        [node.label, { ...style, size: DETAIL_STYLE.size }],
-        [node.topology, DETAIL_STYLE],
-      ]
-    : [[node.label, style]]
-
-  canvas.add(`${node.name}/name`, box, createLines(box, lines), getChangeMotion(chart))
-}
-
-/** Left-aligned lines around the middle of a box. */
-function createLines({ x, y, w, h }: Box, lines: readonly [text: string, style: LabelStyle][]): Shape[] {
-  const firstBaseline = y + (h - (lines.length - 1) * TEXT.lineHeight) / 2 + TEXT.baselineOffset
-  return lines.map(([text, style], row) =>
-    createLabel(x, firstBaseline + row * TEXT.lineHeight, text, { ...style, maxWidth: w }),
-  )
-}
-
-/** Dashed, since a bound pod doesn't run yet. */
-function drawPods(canvas: ChartCanvas, chart: SchedulingChart, { node, pods }: TableRow): void {
-  const colour = getColour('kubelet')
-
-  for (const [index, { text, box }] of pods.entries()) {
-    const isNew = isBoundTo(chart, node) && index === pods.length - 1
-    const shapes = [
-      createPath(getHexagonPathData(box), {
-        fill: isNew ? getColour('kubelet', 'soft') : undefined,
-        stroke: colour,
-        width: 2,
-        dash: '5 4',
-      }),
-      centreLabel(box, text, { ...POD_STYLE, fill: colour }),
-    ]
-    canvas.add(
-      isNew ? `${node.name}/bound` : `${node.name}/replica/${index}`,
-      box,
-      shapes,
-      isNew && popIn(POD_PLACED_AT),
+    const boxes = lanes.map(lane => insetCell(layout.getRowBox(lane.cells, table, index)))
+    const cells = matchWording(
+      lanes.map(lane => row.getCell(findNode(lane))),
+      boxes[0]!.w,
     )
+
+    for (const [at, cell] of cells.entries()) {
+      const motion = fadeIn(getRowTime(chart, index))
+      if (cell) canvas.add(`${lanes[at]!.name}/row/${row.id}`, boxes[at]!, createCell(row, cell, boxes[at]!), motion)
+    }
+  }
+
+  if (canvas.isPortrait) drawLaneDividers(canvas, layout)
+
+  for (const lane of rejectedLanes)
+    drawRejection(canvas, table, findNode(lane), insetCell(layout.getRowBox(lane.cells, table, 0, table.rows.length)))
+
+  const area = { x: CANVAS_MARGIN, y: layout.getBottom(table) + CELL.marginY, w: canvas.width - 2 * CANVAS_MARGIN }
+  if (table.failure) drawFailure(canvas, table.failure, area)
+}
+
+function drawLaneDividers(canvas: ChartCanvas, { lanes }: Layout): void {
+  for (const { name, cells } of lanes) {
+    const box = createBox(cells.x, cells.y + cells.h, cells.w, 0)
+    canvas.add(`${name}/divider`, box, [createPath(`M${box.x} ${box.y}h${box.w}`, DIVIDER_STYLE)])
   }
 }
 
-/** A hexagon with a corner at the top, which stretches to hold a name. */
-function getHexagonPathData({ x, y, w, h }: Box): string {
-  const half = round(w / 2 - 2)
-  const side = h - 2 * HEXAGON_TIP
-  const isRegular = w === h
-  if (isRegular)
-    return `M${x + w / 2} ${y}l${half} ${HEXAGON_TIP}v${side}l${-half} ${HEXAGON_TIP}l${-half} ${-HEXAGON_TIP}v${-side}z`
+/** If one cell of a row has no room for its fullest wording, none uses it. */
+function matchWording(cells: readonly (Cell | undefined)[], width: number): (Cell | undefined)[] {
+  const isTooWide = ({ texts, state }: Cell) => {
+    const iconWidth = state === 'passed' || state === 'failed' ? ICON_WIDTH : 0
+    return texts.length > 1 && measureLabel(texts[0]!, { weight: 650 }) > width - iconWidth - 2 * CELL.padding
+  }
+  if (!cells.some(cell => cell && isTooWide(cell))) return [...cells]
 
-  const edge = round(w - 2 * HEXAGON_TIP)
-  return `M${x} ${y + h / 2}l${HEXAGON_TIP} ${-h / 2}h${edge}l${HEXAGON_TIP} ${h / 2}l${-HEXAGON_TIP} ${h / 2}h${-edge}z`
+  return cells.map(cell => (cell && cell.texts.length > 1 ? { ...cell, texts: cell.texts.slice(1) } : cell))
 }
 
-/** A node without scores: why it was rejected, or why it needed none. */
-function drawVerdict(canvas: ChartCanvas, chart: SchedulingChart, { node, cells, total, verdict }: TableRow): void {
-  const box = { ...cells, w: total.x + total.w - cells.x }
-  const textBox = { ...box, x: box.x + VERDICT.indent, w: box.w - VERDICT.indent - VERDICT.padding }
+function insetCell({ x, y, w, h }: Box): Box {
+  return createBox(x + CELL.marginX, y + CELL.marginY, w - 2 * CELL.marginX, h - 2 * CELL.marginY)
+}
 
-  // Beside scores, a rejection is only a reminder. Without them, the verdicts are what decided.
-  const isReminder = chart.plugins.length > 0
-  const hue = node.rejection ? 'failure' : 'kube-scheduler'
-  const style = {
-    fill: isReminder ? soft : getColour(hue),
-    weight: node.rejection ? undefined : VERDICT.weight,
-    ...(verdict.length > 1 && { size: DETAIL_STYLE.size }),
+/** On a slide, it has the line above its row. On a phone, it wraps above its column. */
+function drawHeading(canvas: ChartCanvas, { id, labels, isDeciding, isSum }: Row, box: Box): void {
+  const maxWidth = box.w - 2 * CELL.padding
+  const style: LabelStyle = { weight: isDeciding || isSum ? 700 : 500, fill: isDeciding ? ACCENT : ink, maxWidth }
+
+  if (canvas.isPortrait) {
+    const maxLines = Math.floor(box.h / LINE_HEIGHT)
+    const wrapped = labels.map(label => wrapAnywhere(label, maxWidth, { ...style, size: 18 }))
+    const lines = wrapped.find(candidate => candidate.length <= maxLines) ?? clampLines(wrapped.at(-1)!, maxLines)
+    return canvas.add(`row/${id}`, box, createLines(box, lines, { ...style, size: 18 }), fadeIn(LEAD))
   }
 
-  const x = box.x + VERDICT.indent / 2
-  const y = box.y + box.h / 2
+  const rowBox = { ...box, w: canvas.width - 2 * CANVAS_MARGIN }
   const shapes = [
-    isReminder ? [] : fillBox(box, { fill: getColour(hue, 'soft') }),
-    node.rejection ? createCross(x, y) : createTick(x, y, ACCENT),
-    createLines(
-      textBox,
-      verdict.map(line => [line, style]),
-    ),
+    createPath(`M${box.x} ${box.y}h${rowBox.w}`, isSum ? SUM_LINE : DIVIDER_STYLE),
+    createLabel(box.x, box.y + box.h / 2 + CELL.baseline, pickLargeText(labels, maxWidth, style), style),
   ]
-  canvas.add(`${node.name}/outcome`, box, shapes, getChangeMotion(chart))
+  canvas.add(`row/${id}`, rowBox, shapes, fadeIn(LEAD))
 }
 
-function drawScores(
-  canvas: ChartCanvas,
-  chart: SchedulingChart,
-  row: TableRow,
-  columns: readonly PlacedColumn[],
-  decidingPlugin?: string,
-): void {
-  const { node, cells } = row
-  const isBest = showsFreeShares(chart)
-    ? getPoints(node, RESOURCES_FIT) === getMaxPoints(chart.nodes, RESOURCES_FIT)
-    : node.name === chart.chosen
-  const highlightsRow = chart.stage === 'bind' || showsFreeShares(chart)
+function createLines(box: Box, lines: readonly string[], style: LabelStyle): Shape[] {
+  const top = box.y + (box.h - lines.length * LINE_HEIGHT) / 2
+  return lines.map((line, index) => centreLabel({ ...box, y: top + index * LINE_HEIGHT, h: LINE_HEIGHT }, line, style))
+}
 
-  for (const [index, column] of columns.entries()) {
-    drawBar(canvas, chart, row, column, index, highlightsRow ? isBest : column.id === decidingPlugin)
+function createCell(row: Row, { texts, state, share }: Cell, box: Box): Shape[] {
+  if (state === 'passed' || state === 'failed') return createVerdict(box, texts, state === 'passed')
+
+  const isBest = state === 'best'
+  const style: LabelStyle = { ...(row.isSum && SUM_STYLE), ...(isBest && { weight: 700 }) }
+  const text = pickLargeText(texts, box.w - 2 * CELL.padding, style)
+  if (isBest) {
+    const width = Math.min(box.w, measureLabel(text, style) + 2 * PILL_PADDING)
+    const pill = createBox(box.x + (box.w - width) / 2, box.y, width, box.h)
+    return [fillBox(pill, { r: CELL.radius, fill: ACCENT }), centreLabel(box, text, { ...style, fill: ON_ACCENT })]
   }
 
-  if (columns.length === 0) {
-    const shapes = [
-      fillBox(cells, { r: 4, fill: raised }),
-      centreLabel(cells, canvas.t('no-difference'), { fill: soft }),
-    ]
-    canvas.add(`${node.name}/equal`, cells, shapes, getChangeMotion(chart))
+  if (share === undefined) return [centreLabel(box, text, { ...style, fill: state === 'muted' ? soft : ink })]
+
+  const bar = fillBox(
+    { ...box, w: round(box.w * share) },
+    { r: CELL.radius, fill: row.isDeciding ? DECIDING_BAR : faint },
+  )
+  return [
+    fillBox(box, { r: CELL.radius, fill: raised }),
+    ...(share > 0 ? [bar] : []),
+    centreLabel(box, text, { weight: 650 }),
+  ]
+}
+
+/** A tick or a cross, and the value beside it. */
+function createVerdict(box: Box, texts: readonly string[], isPassed: boolean): Shape[] {
+  const maxWidth = box.w - ICON_WIDTH - 2 * CELL.padding
+  const style: LabelStyle = isPassed ? { maxWidth } : { maxWidth, weight: 650, fill: red }
+  const text = pickLargeText(texts.length > 0 ? texts : [''], maxWidth, style)
+
+  const width = text ? ICON_WIDTH + Math.min(maxWidth, measureLabel(text, style)) : 2 * ICON.radius
+  const left = round(box.x + (box.w - width) / 2)
+  const x = left + ICON.radius
+  const y = box.y + box.h / 2
+  const label = text ? [createLabel(left + ICON_WIDTH, y + CELL.baseline, text, style)] : []
+  if (!isPassed)
+    return [fillBox(box, { r: CELL.radius, fill: FAILURE_TINT }), ...createCross(x, y, ICON.radius + 1), ...label]
+
+  const disc = createBox(left, y - ICON.radius, 2 * ICON.radius, 2 * ICON.radius)
+  return [fillBox(disc, { r: ICON.radius, fill: ACCENT }), createTick(x, y, ON_ACCENT, ICON.tickSize), ...label]
+}
+
+/** Why a node has no scores: a cross, the reason and the node's value, as far as they fit. */
+function drawRejection(canvas: ChartCanvas, table: Table, node: CandidateNode, box: Box): void {
+  const { title, value } = table.explainRejection!(node)
+  const id = `${node.name}/rejection`
+  const maxWidth = box.w - 2 * CELL.padding
+  const style = { fill: red, maxWidth }
+
+  const isWordTooWide = title.split(' ').some(word => measureLabel(word) > maxWidth)
+  const titleLines = wrapAnywhere(title, maxWidth, { size: isWordTooWide ? 18 : 20 })
+  const maxLines = Math.floor((box.h - ICON_WIDTH - 2 * CELL.marginY) / LINE_HEIGHT)
+  if (maxLines < titleLines.length) {
+    const texts = [...value.map(text => `${title} · ${text}`), title]
+    return canvas.add(id, box, createVerdict(box, texts, false), fadeIn(LEAD))
   }
 
-  drawTotal(canvas, chart, row, isBest, isRevealing(chart) ? getColumnTime(columns.length) : WRITE_SENT_AT - CHANGE / 2)
-}
-
-/** The track is as long as the highest possible score, so that it shows the points that a node misses. */
-function drawBar(
-  canvas: ChartCanvas,
-  chart: SchedulingChart,
-  { node, cells }: TableRow,
-  column: PlacedColumn,
-  index: number,
-  isHighlighted: boolean,
-): void {
-  const id = `${node.name}/${column.id}`
-  const value = column.getValue(node)
-  const track = createBox(column.x, cells.y, column.max * column.scale, cells.h)
-  const bar = createBox(column.x, cells.y, value * column.scale, cells.h)
-
-  const startTime = getColumnTime(index)
-  const changeMotion = chart.stage === 'next' ? morph(RESCORED_AT, CHANGE) : fadeIn(LEAD)
-  const barShapes = value > 0 ? [fillBox(bar, { r: 4, fill: isHighlighted ? ACCENT : faint })] : []
-  canvas.add(
-    `${id}/track`,
-    track,
-    [fillBox(track, { r: 4, fill: raised })],
-    isRevealing(chart) ? fadeIn(LEAD) : changeMotion,
-  )
-  canvas.add(id, bar, barShapes, isRevealing(chart) ? wipe('right', startTime, COLUMN_DURATION) : changeMotion)
-
-  const text = showsFreeShares(chart) ? canvas.t('percent', { value }) : String(value)
-  const style = { size: TEXT.pointsSize, weight: isHighlighted ? 700 : 500 }
-  const width = measureLabel(text, style) + TEXT.padding
-
-  // The number is at the end of its bar, or after a bar that is too short for it.
-  const isInside = width <= bar.w
-  const box = createBox(bar.x + bar.w - (isInside ? width : 0), bar.y, width, bar.h)
-  const label = centreLabel(box, text, { ...style, fill: isInside && isHighlighted ? ON_ACCENT : ink })
-  canvas.add(
-    `${id}/points`,
-    box,
-    [label],
-    isRevealing(chart) ? fadeIn(startTime + COLUMN_DURATION) : getChangeMotion(chart),
-  )
-}
-
-function drawTotal(
-  canvas: ChartCanvas,
-  chart: SchedulingChart,
-  { node, total }: TableRow,
-  isBest: boolean,
-  shownAt: number,
-): void {
-  const height = Math.min(TOTAL.maxHeight, total.h - (canvas.isPortrait ? TOTAL.portraitMargin : 0))
-  const box = createBox(total.x, total.y + (total.h - height) / 2, total.w, height)
-  const points = showsFreeShares(chart) ? getPoints(node, RESOURCES_FIT) : node.score!.total
-
-  const highlight = isBest ? fillBox(box, { r: 9, fill: ink }) : []
-  const label = centreLabel(box, String(points), { size: TOTAL.size, weight: 700, fill: isBest ? paper : soft })
-  // A later total replaces the last one directly, so that an unchanged number doesn't blink.
-  const motion = isRevealing(chart)
-    ? { ...fadeIn(shownAt), replaces: getChangeMotion(chart).replaces }
-    : fadeIn(shownAt)
-  canvas.add(`${node.name}/total`, box, [highlight, label], motion)
+  const lines = [...titleLines, pickLargeText([...value, ''], maxWidth)].filter(Boolean).slice(0, maxLines)
+  const top = box.y + (box.h - ICON_WIDTH - lines.length * LINE_HEIGHT) / 2
+  const shapes = [
+    fillBox(box, { r: CELL.radius, fill: FAILURE_TINT }),
+    createCross(round(box.x + box.w / 2), round(top + ICON_WIDTH / 2), ICON.radius + 1),
+    createLines({ ...box, y: top + ICON_WIDTH, h: lines.length * LINE_HEIGHT }, lines, style),
+  ]
+  canvas.add(id, box, shapes, fadeIn(LEAD))
 }

@@ -10,6 +10,11 @@ export function pickFittingText(texts: readonly string[], maxWidth: number, styl
   return texts.find(text => measureLabel(text, { ...style, size: LABEL_SIZES.small }) <= maxWidth) ?? texts.at(-1)!
 }
 
+/** Like `pickFittingText`, but prefers a shorter text to smaller type. */
+export function pickLargeText(texts: readonly string[], maxWidth: number, style: LabelStyle = {}): string {
+  return texts.find(text => text && measureLabel(text, style) <= maxWidth) ?? pickFittingText(texts, maxWidth, style)
+}
+
 /** Breaks at spaces, and inside a word only if it is too wide: after a separator, or else anywhere. */
 export function wrapAnywhere(text: string, maxWidth: number, style: LabelStyle): string[] {
   const fits = (piece: string) => measureLabel(piece.trimEnd(), style) <= maxWidth
@@ -31,4 +36,12 @@ export function wrapAnywhere(text: string, maxWidth: number, style: LabelStyle):
 export function clampLines(lines: readonly string[], maxLines: number): string[] {
   if (lines.length <= maxLines) return [...lines]
   return [...lines.slice(0, maxLines - 1), `${lines[maxLines - 1]!.slice(0, -2)}…`]
+}
+
+/** All names, and then fewer and fewer with a count of the rest: `a, b, c`, `a, b +1`, `a +2`. */
+export function listNameTexts(names: readonly string[]): string[] {
+  const counts = [names.length, ...[2, 1].filter(count => count < names.length)]
+  return counts.map(
+    count => names.slice(0, count).join(', ') + (count < names.length ? ` +${names.length - count}` : ''),
+  )
 }

@@ -1,0 +1,71 @@
+/** Says in a caption why the filters ruled nodes out. */
+import type { CandidateNode } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { RejectionCause } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
+import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { DecisionChart } from './describe-decision.ts'
+import { findRejectionCause, stripPrefix } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
+
+interface RejectedGroup {
+  cause: RejectionCause
+  nodes: CandidateNode[]
+}
+
+/** Nodes are counted instead of named if their names take more characters in all. */
+const MAX_NAMES_LENGTH = 26
+
+/** Returns a caption's parameters. Causes beyond `maxClauses` share the last clause. */
+export function explainRejections(chart: DecisionChart, maxClauses: number): { outcome: string; reasons: Text } {
+  const groups = groupByCause(chart)
+  if (groups.length === 0) return { outcome: '', reasons: '' }
+
+  const explained = groups.length > maxClauses ? groups.slice(0, maxClauses - 1) : groups
+  const namesLength = explained
+    .flatMap(({ nodes }) => (nodes.length > 2 ? [] : nodes))
+    .map(({ label }) => label)
+    .join('').length
+  const clauses = explained.map(group => explainGroup(chart, group, namesLength <= MAX_NAMES_LENGTH))
+
+  const count = groups.slice(explained.length).flatMap(({ nodes }) => nodes).length
+  if (count > 0) clauses.push(createPhrase('other-filters', { count }))
+
+  return { outcome: 'explained', reasons: joinClauses(clauses) }
+}
+
+function createPhrase(key: string, params: Phrase['params']): Phrase {
+  return { key: `scene.rejection.${key}`, params }
+}
+
+/** The most frequent cause comes first. */
+function groupByCause(chart: DecisionChart): RejectedGroup[] {
+  const groups = new Map<string, RejectedGroup>()
+
+  for (const node of chart.nodes) {
+    const cause = findRejectionCause(chart, node)
+    if (cause) groups.set(cause.id, { cause, nodes: [...(groups.get(cause.id)?.nodes ?? []), node] })
+  }
+
+  return [...groups.values()].sort((a, b) => b.nodes.length - a.nodes.length)
+}
+
+function explainGroup({ nodes: allNodes }: DecisionChart, { cause, nodes }: RejectedGroup, isNamed: boolean): Phrase {
+  const { plugin, resource, rule, lacksDomain } = cause
+  const isEvery = nodes.length > 1 && nodes.length === allNodes.length
+  const namedForm = nodes.length === 1 ? 'single' : 'pair'
+  const countedForm = isNamed && nodes.length <= 2 ? namedForm : 'counted'
+  const names = { first: nodes[0]!.label, second: nodes[1]?.label ?? '' }
+
+  return createPhrase('clause', {
+    cause: lacksDomain ? 'noDomain' : (rule?.kind ?? plugin),
+    subject: createPhrase('subject', { form: isEvery ? 'every' : countedForm, count: nodes.length, ...names }),
+    count: isEvery ? 1 : nodes.length,
+    resource: stripPrefix(resource ?? '').replace('ephemeral-', ''),
+    selector: rule?.selector ?? '',
+    topology: stripPrefix(rule?.topologyKey ?? 'node'),
+    maxSkew: rule?.maxSkew ?? 0,
+  })
+}
+
+function joinClauses([first, ...others]: readonly Phrase[]): Phrase {
+  if (others.length === 0) return first!
+  return createPhrase('list', { first: first!, rest: joinClauses(others), count: others.length })
+}

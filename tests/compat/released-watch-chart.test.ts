@@ -26,6 +26,6 @@ it('draws the watch chart of a scene that was copied from 0.8.0', () => {
 
   const { parts, lines } = drawInEnglish(playScene(scene))[0]!
   expect(parts.find(({ id }) => id === 'etcd/81')!.marks).toContain('PUT')
-  expect(parts.find(({ id }) => id === 'stream/backend')!.marks).toContain('no match')
+  expect(parts.find(({ id }) => id === 'shutter/backend')!.marks).toContain('no match')
   expect(lines[0]!.marks).toMatch(/DELETED.*pod\/a \+2/)
 })

@@ -20,20 +20,34 @@ export interface EventGroup {
   shortLabel: Text
 }
 
-/** A client of the API server, and how many of a step's revisions it wrote. */
+/** All the events of a step. */
+export interface StepEvents extends EventGroup {
+  /** Those that the step is about, if there are others. The chart only counts the others. */
+  main?: EventGroup
+}
+
+/** A client of the API server, and how many of a step's main revisions it asked for. */
 export interface Sender {
   name: Text
   /** Missing for a watcher. */
   program?: Writer
   count: number
+  /** The name of the watcher that it is, if any. */
+  watcher?: string
 }
 
 export interface CommandWatcher {
   name: string
+  /** Set if it is one of the cluster's own components. */
+  program?: Writer
+  /** The letter of the pod that a kubelet hears of. */
+  pod?: string
+  /** The `resourceVersion` from which it watches again in this step. */
+  resumesFrom?: number
   /** Its resource and selectors, or a description of what it selects. */
   selectors: readonly Text[]
   /** What it receives in this step. `isConverted`: its selector gave them another type than they have in the cache. */
-  events?: EventGroup & { isConverted: boolean }
+  events?: StepEvents & { isConverted: boolean }
   /** Why it receives nothing, unless the step has no event for its resource. */
   missReason?: 'no-match' | 'other-namespace' | 'offline'
 }
@@ -41,10 +55,19 @@ export interface CommandWatcher {
 /** A step of a kubectl command's effects. Ids: the senders' names, `api`, `etcd` and `watcher/NAME`. */
 export interface CommandWatchChart {
   type: 'command-watch'
+  /** Empty for a step that no command has caused. */
   command: string
+  /** The command's index in `writes`. */
+  writeIndex?: number
   /** The writers and what they changed, or the watchers that resume and their request. */
   request: { senders: readonly Sender[]; text: Text }
-  /** The watch cache's latest events, oldest first: one group per step. */
-  history: readonly (EventGroup & { isNew: boolean })[]
+  /** The watch cache's latest events, oldest first: one group per step. `note` is the object's state. */
+  history: readonly (StepEvents & { isNew: boolean; note?: Text })[]
   watchers: readonly CommandWatcher[]
+  /** The key of the step's object. */
+  etcdKey?: string
+  /** The API server's watches on etcd, one per resource, and whether each has an event in this step. */
+  etcdWatches?: readonly { resource: string; isActive: boolean }[]
+  /** Set if the step has no revision, because the command fails or changes nothing. */
+  noRevision?: { isFailure: boolean; text: Text }
 }

@@ -6,13 +6,30 @@ import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import { CONTROLLER_EVENT_NAMES } from '../../../src/kubernetes/scenes/match-trace.ts'
 import { writers } from '../../../src/kubernetes/scenes/program-by-writer.ts'
-import { getAction, isStatusUpdate } from './fold-revisions.ts'
+import { becomesReady, isReady, isStatusUpdate } from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
-import { createPhrase, estimateLength } from './phrases.ts'
+import { createPhrase } from './phrases.ts'
 
 /** What happened to a step's objects. `mixed` stands for several of the others. */
-type Outcome = 'created' | 'bound' | 'changed' | 'status' | 'terminating' | 'held' | 'deleted' | 'finalized' | 'mixed'
+type Outcome =
+  | 'created'
+  | 'bound'
+  | 'ready'
+  | 'scaled'
+  | 'changed'
+  | 'status'
+  | 'terminating'
+  | 'held'
+  | 'deleted'
+  | 'finalized'
+  | 'mixed'
+
+/** A watcher that is one of the cluster's own components, with its name in the trace. */
+export interface NamedClient {
+  name: string
+  client: string
+}
 
 export interface StepSummary {
   outcome: Outcome
@@ -20,11 +37,14 @@ export interface StepSummary {
   fields: ChangedField[]
 }
 
-/** Among more senders, the controllers appear as their program. */
-const MAX_SENDERS = 2
-/** In characters: the space beside a sender. */
-const MAX_CHANGE_LENGTH = 56
+/** In characters: two lines of a request's label. */
+const MAX_CHANGE_LENGTH = 40
 const MAX_VALUES = 3
+/** The start of a path that a request's label has no room for. */
+const RE_PATH_PREFIX = /^.*ontainers\[\d+\]\.|^(?:spec\.template\.)?(?:metadata|spec)\.|^status\.|^…state\./
+/** Fields whose values are a file's content, rather than a setting. */
+const RE_CONTENT_PATH = /\b(?:data|binaryData|env|args|command|annotations)\b/
+const RE_COLLECTION_OR_LINES = /^[[{]|\\n/
 const RE_CONTROLLER_SUFFIX = /-controller$/
 
 function getProgram({ client }: WriteRequest): Writer {
@@ -43,28 +63,23 @@ function getWriterName(id: string): Text {
   return RE_CONTROLLER_SUFFIX.test(id) ? createPhrase('controller', { name: id.replace(RE_CONTROLLER_SUFFIX, '') }) : id
 }
 
-function toSender(requests: readonly WriteRequest[]): Sender {
-  const first = requests[0]!
-  const program = getProgram(first)
-  const id = requests.every(({ by }) => by === first.by) ? getWriterId(first) : program
-  const node = requests.every(({ client }) => client === first.client) && first.client.split('/')[1]
+/** `revisions` have the same action, so one program or controller has sent them. */
+export function describeSender(revisions: readonly Revision[], watchers: readonly NamedClient[]): Sender {
+  const { request } = revisions[0]!
+  const program = getProgram(request)
+  const isOneClient = revisions.every(revision => revision.request.client === request.client)
+  const node = isOneClient && request.client.split('/')[1]
+  const isSender = ({ name, client }: NamedClient) => (request.by ? name === request.by : client === request.client)
 
   return {
-    name: node ? createPhrase('on-node', { program, node }) : getWriterName(id),
+    name: node ? createPhrase('on-node', { program, node }) : getWriterName(getWriterId(request)),
     program,
-    count: requests.length,
+    count: revisions.length,
+    watcher: isOneClient ? watchers.find(isSender)?.name : undefined,
   }
 }
 
-/** In the order of their first write. */
-export function listSenders(revisions: readonly Revision[]): Sender[] {
-  const requests = revisions.map(({ request }) => request)
-  const byWriter = groupBy(requests, getWriterId)
-
-  return (byWriter.length > MAX_SENDERS ? groupBy(requests, getProgram) : byWriter).map(toSender)
-}
-
-/** `revisions` are one object's, and have the same action or are status updates. */
+/** `revisions` are one object's, and have the same action. */
 function getOutcome(revisions: readonly Revision[]): Outcome {
   const { type: firstType, previous } = revisions[0]!
   const last = revisions.at(-1)!
@@ -72,6 +87,7 @@ function getOutcome(revisions: readonly Revision[]): Outcome {
 
   if (last.type === 'DELETED') return ['update', 'patch'].includes(last.request.verb) ? 'finalized' : 'deleted'
   if (firstType === 'ADDED') return 'created'
+  if (becomesReady(last)) return 'ready'
   if (isStatusUpdate(last)) return 'status'
   if (last.request.resource === 'pods/binding') return 'bound'
 
@@ -93,17 +109,24 @@ function mergeFields([first = [], ...others]: readonly ChangedField[][]): Change
   })
 }
 
-export function summarizeStep(revisions: readonly Revision[]): StepSummary {
-  const byObject = groupBy(revisions, ({ key }) => key)
-  const isOneAction = revisions.every(isStatusUpdate) || new Set(revisions.map(getAction)).size === 1
-  const outcomes = new Set(isOneAction ? byObject.map(getOutcome) : [])
-  if (outcomes.size !== 1) return { outcome: 'mixed', fields: [] }
+/** Leaves out a value that may be the content of a file, unless the command shows it anyway. */
+function hideFileContent(field: ChangedField, command: string): ChangedField {
+  const { path, value = '' } = field
+  const isContent = RE_CONTENT_PATH.test(path) || RE_COLLECTION_OR_LINES.test(value)
+  return isContent && !command.includes(value) ? { ...field, value: undefined } : field
+}
 
-  const [outcome] = outcomes
+/** `revisions` have the same action. */
+export function summarizeStep(revisions: readonly Revision[], command: string, hasFiles: boolean): StepSummary {
+  const byObject = groupBy(revisions, ({ key }) => key)
+  const [outcome, ...otherOutcomes] = new Set(byObject.map(getOutcome))
+  if (otherOutcomes.length > 0) return { outcome: 'mixed', fields: [] }
   if (revisions.some(({ type }) => type !== 'MODIFIED')) return { outcome: outcome!, fields: [] }
 
   const changes = byObject.map(group => listChangedFields(group[0]!.previous!, group.at(-1)!.object))
-  return { outcome: outcome!, fields: mergeFields(changes) }
+  const fields = mergeFields(changes).map(field => (hasFiles ? hideFileContent(field, command) : field))
+  const isScaling = byObject.length === 1 && fields.length === 1 && fields[0]!.path === 'spec.replicas'
+  return { outcome: isScaling && fields[0]!.value ? 'scaled' : outcome!, fields }
 }
 
 function formatField({ path, isRemoved, value }: ChangedField): Text {
@@ -111,19 +134,42 @@ function formatField({ path, isRemoved, value }: ChangedField): Text {
   return value === undefined ? path : `${path}: ${value}`
 }
 
-/** The text beside the writers: `pod/web · spec.nodeName: node-2`. The object gives way to long fields. */
-export function describeChange({ outcome, fields }: StepSummary, object: Text): Text {
-  if (fields.length === 0) return createPhrase('change', { outcome, object })
-
+/** `image: nginx:1.28`. Fields after the first are listed while there is room. */
+function describeFields(fields: readonly ChangedField[]): Text {
+  const shortFields = fields.map(field => ({ ...field, path: field.path.replace(RE_PATH_PREFIX, '') }))
   const measure = (count: number) =>
-    fields
+    shortFields
       .slice(0, count)
       .flatMap(({ path, value }) => [path, value])
       .join(' · ').length
-  const fitting = fields.filter((_, index) => index === 0 || measure(index + 1) <= MAX_CHANGE_LENGTH)
-  const texts = fitting.map(formatField)
 
-  if (fitting.length < fields.length) texts.push('…')
-  else if (measure(fields.length) + estimateLength(object) <= MAX_CHANGE_LENGTH) texts.unshift(object)
+  const fitting = shortFields.filter((_, index) => index === 0 || measure(index + 1) <= MAX_CHANGE_LENGTH)
+  const texts = [...fitting.map(formatField), ...(fitting.length < fields.length ? ['…'] : [])]
   return texts.reduce((first, last) => createPhrase('parts', { first, last }))
+}
+
+/** Whether an object's replicas go `up` or `down`, and to how many. */
+export function describeScaling({ previous, object }: Revision): { direction: string; replicas: number } {
+  const replicas = object.spec?.replicas ?? 0
+  return { direction: replicas < previous?.spec?.replicas ? 'down' : 'up', replicas }
+}
+
+/** The label of the request's arrow: `create pod/web`, `bind to node-2`, `labels.app removed`. */
+export function describeChange({ outcome, fields }: StepSummary, object: Text, last: Revision): Text {
+  if (outcome === 'scaled') return createPhrase('scale', describeScaling(last))
+  if (outcome === 'bound' && fields[0]?.value) return { key: 'bind', params: { node: fields[0].value } }
+  if (['changed', 'status'].includes(outcome) && fields.length > 0) return describeFields(fields)
+
+  return createPhrase('change', { outcome, object })
+}
+
+/** What etcd's card says about an object: a pod's node or state, or a number of replicas. */
+export function describeState(revision: Revision): Text | undefined {
+  const { kind, metadata, spec } = revision.object
+  if (revision.type === 'DELETED') return undefined
+  if (metadata.deletionTimestamp) return 'Terminating'
+  if (kind === 'Pod') return isReady(revision.object) ? 'Ready' : (spec.nodeName ?? { key: 'no-node' })
+
+  const isScaled = typeof spec?.replicas === 'number' && spec.replicas !== revision.previous?.spec?.replicas
+  return isScaled ? `replicas: ${spec.replicas}` : undefined
 }

@@ -1,57 +1,125 @@
 /** Divides a command's revisions into steps. Each step has consecutive revisions, and none is left out. */
 import type { Revision } from './list-revisions.ts'
+import type { RankedRevision } from './rank-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { listChangedFields } from './list-changed-fields.ts'
+import { getAction, isStatusUpdate } from './classify-revision.ts'
+import { compareRanks, getRank, isConverted, rankRevisions, RANKS } from './rank-revisions.ts'
+
+/** The revisions of one step. */
+export interface Fold {
+  revisions: readonly Revision[]
+  /** Those that the step is about. They have the same action. */
+  main: readonly Revision[]
+  /** How many times they repeat the previous step. */
+  repeats?: number
+}
 
 const STATUS_UPDATE = 'status'
 
-/** Whether a watcher got another type than the cache has, because the object started or stopped matching. */
-function isConverted({ number, type }: Revision, { watchers }: RecordedWrite): boolean {
-  return watchers.some(({ events }) => (events.get(number) ?? type) !== type)
-}
-
-/** Revisions have the same action if one kind of client does the same thing, to any object. */
-export function getAction(revision: Revision): string {
-  const { type, previous, object, request } = revision
-  const [program] = request.client.split('/')
-  // The objects of one manifest count as one action.
-  const target = program === 'kubectl' ? request.resource.split('/')[1] : request.resource
-  const action = `${request.by ?? program} ${request.verb} ${target}`
-  if (request.verb !== 'update' && request.verb !== 'patch') return action
-
-  const [field] = type === 'MODIFIED' ? listChangedFields(previous!, object) : []
-  // In a rollout, scaling the old ReplicaSet down doesn't repeat scaling the new one up.
-  const isScaleDown = object.spec?.replicas < previous?.spec?.replicas
-  return `${action} ${type} ${field?.path} ${isScaleDown}`
-}
-
-export function isStatusUpdate({ type, request }: Revision): boolean {
-  return type === 'MODIFIED' && request.resource.endsWith('/status') && request.client !== 'kubectl'
-}
-
 /**
- * A new action starts a step, which takes the revisions that directly repeat it. Status updates and later repeats share
- * a step. The last of `maxSteps` takes all the rest.
+ * Returns the index at which each step starts. A new action starts a step, which takes the revisions that directly
+ * repeat it. Status updates and later repeats share a step. Authors' `captions` rely on the number of these steps.
  */
-export function foldRevisions(write: RecordedWrite, maxSteps: number): Revision[][] {
-  const steps: Revision[][] = []
+function listBreaks(write: RecordedWrite): number[] {
+  const breaks: number[] = []
   const seenActions = new Set([STATUS_UPDATE])
   /** The action of the current step, unless it is one of repeats. */
   let stepAction: string | undefined
 
-  for (const revision of write.revisions) {
+  for (const [index, revision] of write.revisions.entries()) {
     const action = isStatusUpdate(revision) && !isConverted(revision, write) ? STATUS_UPDATE : getAction(revision)
     const isRepeat = seenActions.has(action)
-    const continuesStep = stepAction === undefined ? isRepeat && steps.length > 0 : action === stepAction
+    const continuesStep = stepAction === undefined ? isRepeat && index > 0 : action === stepAction
     seenActions.add(action)
+    if (continuesStep) continue
 
-    if (continuesStep || steps.length === maxSteps) {
-      steps.at(-1)!.push(revision)
-    } else {
-      steps.push([revision])
-      stepAction = isRepeat ? undefined : action
-    }
+    breaks.push(index)
+    stepAction = isRepeat ? undefined : action
   }
 
-  return steps
+  return breaks
+}
+
+/** The revisions that deserve a step most, in order. Of the status updates, the last say most. */
+function pickRevisions(ranked: readonly RankedRevision[], count: number): RankedRevision[] {
+  const isFollower = ({ index, action, rank }: RankedRevision) =>
+    rank === 'repeat' && ranked[index - 1]!.action === action
+  const getOrder = ({ index, rank }: RankedRevision) => (rank === 'status' ? -index : index)
+
+  return ranked
+    .toSorted(
+      (a, b) => Number(isFollower(a)) - Number(isFollower(b)) || compareRanks(a, b) || getOrder(a) - getOrder(b),
+    )
+    .slice(0, count)
+    .sort((a, b) => a.index - b.index)
+}
+
+/** A step also takes the writes that follow from its pick. Status updates after those join the next step. */
+function breakBefore(picks: readonly RankedRevision[], ranked: readonly RankedRevision[]): number[] {
+  return picks.map(({ index }, step) => {
+    if (step === 0) return 0
+
+    const previous = picks[step - 1]!
+    const lastWrite = ranked.slice(previous.index, index).findLast(({ rank }) => rank !== 'status')
+    return (lastWrite ?? previous).index + 1
+  })
+}
+
+/** The revisions up to the last new lesson, and what it directly does to pods. */
+function getFirstRound(ranked: readonly RankedRevision[]): RankedRevision[] {
+  const isEffect = (item?: RankedRevision) => item?.rank === 'other' && item.revision.object.kind === 'Pod'
+
+  let length = ranked.findLastIndex(({ rank }) => RANKS.indexOf(rank) < RANKS.indexOf('other')) + 1
+  while (isEffect(ranked[length])) length++
+
+  return ranked.slice(0, length)
+}
+
+function createFold(items: readonly RankedRevision[], action: string, isRepeat: boolean): Fold {
+  const main = items.filter(item => item.action === action).map(({ revision }) => revision)
+  return { revisions: items.map(({ revision }) => revision), main, repeats: isRepeat ? main.length : undefined }
+}
+
+function sliceAt(ranked: readonly RankedRevision[], breaks: readonly number[]): RankedRevision[][] {
+  return breaks.map((start, step) => ranked.slice(start, breaks[step + 1]))
+}
+
+function foldAround(picks: readonly RankedRevision[], ranked: readonly RankedRevision[]): Fold[] {
+  return sliceAt(ranked, breakBefore(picks, ranked)).map((items, step) => createFold(items, picks[step]!.action, false))
+}
+
+/** Chooses the steps of a command that has too many. If the rest repeats the first round, it is the last step. */
+function chooseFolds(ranked: readonly RankedRevision[], stepCount: number): Fold[] {
+  const firstRound = getFirstRound(ranked)
+  const rest = ranked.slice(firstRound.length)
+  const picks = pickRevisions(firstRound, stepCount - 1)
+
+  const repeated = picks.length === stepCount - 1 && rest.find(({ action }) => action === picks.at(-1)?.action)
+  if (repeated) return [...foldAround(picks, firstRound), createFold(rest, repeated.action, true)]
+
+  return foldAround(pickRevisions(ranked, stepCount), ranked)
+}
+
+/** A step of several repeats is about the previous step's action. Any other is about its best or last revision. */
+function describeFolds(steps: readonly RankedRevision[][]): Fold[] {
+  let previousAction: string | undefined
+
+  return steps.map(items => {
+    const repeats = items.filter(({ rank }) => rank === 'repeat')
+    const isRepeat = repeats.length > 1 && repeats.some(({ action }) => action === previousAction)
+    if (!isRepeat) previousAction = items.toReversed().sort(compareRanks)[0]!.action
+
+    return createFold(items, previousAction!, isRepeat)
+  })
+}
+
+export function foldRevisions(write: RecordedWrite, maxSteps: number): Fold[] {
+  const ranked = rankRevisions(write)
+  const breaks = listBreaks(write)
+
+  // A rollout of several replicas would end with a step that hides the old ReplicaSet's last scale-down.
+  const scaleDowns = write.revisions.filter(revision => getRank(revision, write) === 'scale-down')
+  if (breaks.length > maxSteps || scaleDowns.length > 1) return chooseFolds(ranked, Math.min(breaks.length, maxSteps))
+
+  return describeFolds(sliceAt(ranked, breaks))
 }

@@ -5,7 +5,7 @@ import { isDeepEqual, isObject } from '#cluster/json'
 export interface ChangedField {
   path: string
   isRemoved: boolean
-  /** In YAML's flow style. Missing for a timestamp and for a Secret's data. */
+  /** In YAML's flow style. Missing for a timestamp and for a Secret's fields. */
   value?: string
 }
 
@@ -13,7 +13,8 @@ export interface ChangedField {
 const RE_BOOKKEEPING = /^metadata\.(?:resourceVersion|generation|managedFields)$|\.lastTransitionTime$|\/last-/
 const RE_CONTAINER_STATUSES = /^status\.(?:initC|c)ontainerStatuses$/
 const RE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/
-const RE_SECRET_DATA = /^data\b/
+/** An annotation can hold a copy of the data. */
+const RE_SECRET_FIELD = /^(?!metadata\.labels\b)/
 /** Its whole path leaves no room for the object. */
 const WAITING_REASON = 'state.waiting.reason'
 const MAX_VALUE_LENGTH = 48
@@ -75,7 +76,7 @@ function compareValues(before: any, after: any, path: string): ChangedField[] {
 export function listChangedFields(before: Unstructured, after: Unstructured): ChangedField[] {
   const fields = compareValues(before, after, '')
   const rank = RANKS.find(pattern => fields.some(({ path }) => pattern.test(path)))
-  const isSecret = ({ path }: ChangedField) => after.kind === 'Secret' && RE_SECRET_DATA.test(path)
+  const isSecret = ({ path }: ChangedField) => after.kind === 'Secret' && RE_SECRET_FIELD.test(path)
 
   return fields
     .filter(({ path }) => rank!.test(path))

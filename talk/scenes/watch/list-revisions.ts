@@ -20,6 +20,8 @@ export interface Revision {
   type: string
   /** The object's key in etcd. */
   key: string
+  /** The plural name of the object's resource. */
+  resource: string
   object: Unstructured
   previous?: Unstructured
   request: WriteRequest
@@ -54,6 +56,11 @@ function findRequests(trace: readonly TracedMessage[]): Map<number, WriteRequest
   return requests
 }
 
+/** Reads the trace, since the watch cache may not have the last write yet. */
+export function hasKubectlWritten({ trace }: Simulation, afterRevision: number): boolean {
+  return [...findRequests(trace)].some(([revision, { client }]) => revision > afterRevision && client === 'kubectl')
+}
+
 /**
  * A request can make the API server write another resource: admission charges a quota, an eviction updates its budget,
  * and a deleted CRD takes its objects along.
@@ -79,7 +86,8 @@ export function listRevisions(cluster: Simulation, afterRevision: number, inputP
   return caches
     .flatMap(({ resource, events }) =>
       events.map(({ revision, ...event }) => {
-        return { ...event, number: revision, request: findWriter(requests.get(revision), resource, event.type) }
+        const request = findWriter(requests.get(revision), resource, event.type)
+        return { ...event, number: revision, resource: getCachedResource(resource), request }
       }),
     )
     .filter(({ number }) => number > afterRevision)

@@ -1,5 +1,6 @@
 /** Runs kubectl commands on the example cluster, and records what etcd stores and what each watcher receives. */
 import type { Simulation } from '#cluster/simulation'
+import type { NoRevision } from './describe-command.ts'
 import type { Revision } from './list-revisions.ts'
 import type { WatchClient } from './watch-client.ts'
 import type { CommandRunner, CommandWarning } from './watch-commands.ts'
@@ -8,14 +9,14 @@ import { getApiServer } from '#cluster/apiserver'
 import { pass } from '#cluster/simulation'
 import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
 import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
-import { getCachedResource, getCurrentRevision, listRevisions } from './list-revisions.ts'
+import { expandPodLetters, startExample } from './continue-example.ts'
+import { checkResult, describeNoRevision, formatCommand, isReadOnly } from './describe-command.ts'
+import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
 import { startWatchClient } from './watch-client.ts'
 import { createCommandRunner } from './watch-commands.ts'
 
 /** A watcher during one command. */
-export interface RecordedWatcher {
-  kind: string
-  isNamespaced: boolean
+export interface RecordedWatcher extends Pick<WatchClient, 'kind' | 'isNamespaced' | 'component'> {
   /** The type of every event that it receives in the whole recording, by revision. */
   events: ReadonlyMap<number, string>
   /** If it is offline, the last `resourceVersion` that it has seen. */
@@ -25,7 +26,14 @@ export interface RecordedWatcher {
 }
 
 export interface RecordedWrite {
+  /** As the chart shows it. Empty for the start of the talk's pod. */
   command: string
+  /** In the input's `writes`. */
+  index?: number
+  /** What etcd has from the talk's earlier steps. */
+  earlierRevisions?: Revision[]
+  /** Set if it fails or changes nothing. One that fails halfway has revisions too. */
+  noRevision?: NoRevision
   /** Those of the watched resources, and all that kubectl wrote, in order. */
   revisions: Revision[]
   /** In the input's order. */
@@ -48,7 +56,8 @@ const QUIET_MS = 10_000
 const MAX_WAIT_MS = 120_000
 /** Long enough for an event to reach its watcher. */
 const DELIVERY_MS = 100
-const RE_CONTINUATION = /\\\n\s*/g
+/** As in a scene block, it marks a command that must fail. */
+const RE_FAILURE_MARK = /^\s*!\s+/
 
 function listWatchedCaches(cluster: Simulation, { watchers }: WatchInput) {
   const isWatched = (name: string) => watchers.some(({ resource }) => resource === getCachedResource(name))
@@ -79,36 +88,48 @@ function waitForEffects(cluster: Simulation, input: WatchInput, afterRevision: n
   while (isUnchanged() && cluster.now < deadline)
 }
 
+const isDirect = ({ request }: Revision) => request.client === 'kubectl'
+
+function createUnwatchedError({ watchers }: WatchInput, command: string, inputPath: string): SceneInputError {
+  const resources = [...new Set(watchers.map(({ resource }) => resource))].join(' or ')
+  return new SceneInputError(`${inputPath}: "${command}" changes no ${resources}. Move it to setup, or set resource`)
+}
+
 /** Runs one of the input's writes, and returns its revisions once its effects are over. */
 async function runWrite(
   { cluster, input, runCommand, clients }: Recorder,
   index: number,
   afterRevision: number,
-): Promise<Pick<RecordedWrite, 'command' | 'revisions' | 'warnings'>> {
-  const text = input.writes[index]!
+): Promise<Omit<RecordedWrite, 'watchers' | 'time'>> {
   const inputPath = `writes[${index}]`
-  const warnings = await runCommand(text, inputPath)
+  const text = input.writes[index]!.replace(RE_FAILURE_MARK, '')
+  const command = formatCommand(text)
+
+  const result = await runCommand(input.continues ? expandPodLetters(cluster, text) : text, inputPath)
+  if (!input.continues) checkResult(text, result, inputPath, RE_FAILURE_MARK.test(input.writes[index]!))
+
+  const write = { command, index, warnings: result.warnings }
+  const noRevision = describeNoRevision(text, result)
+  if (!hasKubectlWritten(cluster, afterRevision)) {
+    if (!input.continues && !result.error && isReadOnly(text)) throw createUnwatchedError(input, command, inputPath)
+    return { ...write, revisions: [], noRevision }
+  }
+
   waitForEffects(cluster, input, afterRevision)
-
   const isWatched = ({ object }: Revision) => clients.some(({ kind }) => kind === object.kind)
-  const isDirect = ({ request }: Revision) => request.client === 'kubectl'
   const revisions = listRevisions(cluster, afterRevision, inputPath).filter(item => isWatched(item) || isDirect(item))
+  if (!input.continues && !revisions.some(isWatched)) throw createUnwatchedError(input, command, inputPath)
 
-  // Any further lines are the command's standard input.
-  const command = text.trim().replace(RE_CONTINUATION, '').split('\n')[0]!.trim()
-  if (revisions.some(isWatched) && revisions.some(isDirect)) return { command, revisions, warnings }
-
-  const resources = [...new Set(input.watchers.map(({ resource }) => resource))].join(' or ')
-  throw new SceneInputError(`${inputPath}: "${command}" changes no ${resources}. Move it to setup, or set resource`)
+  return { ...write, revisions, noRevision: noRevision.isFailure || revisions.length === 0 ? noRevision : undefined }
 }
 
 async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
   const { cluster, input, clients } = recorder
-  const watchers = clients.map(({ kind, isNamespaced, events, disconnect }, watcher): RecordedWatcher => {
+  const watchers = clients.map(({ kind, isNamespaced, component, events, disconnect }, watcher): RecordedWatcher => {
     const { offline } = input.watchers[watcher]!
     const isOffline = offline.includes(index + 1)
     const resumes = isOffline && !offline.includes(index + 2)
-    return { kind, isNamespaced, events, offlineSince: isOffline ? disconnect() : undefined, resumes }
+    return { kind, isNamespaced, component, events, offlineSince: isOffline ? disconnect() : undefined, resumes }
   })
 
   const write = await runWrite(recorder, index, afterRevision)
@@ -120,28 +141,40 @@ async function recordWrite(recorder: Recorder, index: number, afterRevision: num
   return { ...write, watchers, time: Math.round(cluster.now) }
 }
 
-/** @throws SceneInputError if a command fails, a write changes nothing or a watch is refused */
+async function runSetup(cluster: Simulation, input: WatchInput, runCommand: CommandRunner): Promise<CommandWarning[]> {
+  // The nodes of a new cluster still report their registration, which no command has caused.
+  if (input.watchers.some(({ resource }) => resource === 'events')) waitUntilQuiet(cluster, input)
+
+  const warnings: CommandWarning[] = []
+  for (const [index, command] of input.setup.entries()) {
+    const result = await runCommand(command, `setup[${index}]`)
+    checkResult(command, result, `setup[${index}]`)
+    warnings.push(...result.warnings)
+    waitUntilQuiet(cluster, input)
+  }
+
+  return warnings
+}
+
+/** @throws SceneInputError if a command fails unexpectedly, a write changes no watched resource or a watch is refused */
 export async function recordWrites(
   input: WatchInput,
   cluster = createExampleCluster({ serviceType: 'none' }),
 ): Promise<RecordedWrite[]> {
-  // The nodes of a new cluster still report their registration, which no command has caused.
-  if (input.watchers.some(({ resource }) => resource === 'events')) waitUntilQuiet(cluster, input)
-
   const runCommand = await createCommandRunner(cluster, input.files)
-  const setupWarnings: CommandWarning[] = []
-  for (const [index, command] of input.setup.entries()) {
-    setupWarnings.push(...(await runCommand(command, `setup[${index}]`)))
-    waitUntilQuiet(cluster, input)
-  }
+  const setupWarnings = await runSetup(cluster, input, runCommand)
 
-  const clients = input.watchers.map((watcher, index) => startWatchClient(cluster, watcher, `watchers[${index}]`))
+  const example = input.continues ? startExample(cluster) : undefined
+  const clients =
+    example?.clients ?? input.watchers.map((watcher, index) => startWatchClient(cluster, watcher, `watchers[${index}]`))
   const recorder = { cluster, input, runCommand, clients }
 
-  const recording: RecordedWrite[] = []
+  const recording = example ? [example.start] : []
+  let afterRevision = getCurrentRevision(cluster)
   for (const index of input.writes.keys()) {
-    const afterRevision = recording.at(-1)?.revisions.at(-1)!.number ?? getCurrentRevision(cluster)
-    recording.push(await recordWrite(recorder, index, afterRevision))
+    const write = await recordWrite(recorder, index, afterRevision)
+    recording.push(write)
+    afterRevision = write.revisions.at(-1)?.number ?? afterRevision
   }
 
   recording[0]!.warnings.unshift(...setupWarnings)

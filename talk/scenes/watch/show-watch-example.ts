@@ -10,8 +10,11 @@ import { getShortName } from '#scene'
 import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
 import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
 import {
+  CONTROLLER,
   createOnePodDeployment,
-  findKubeletSelector,
+  describeSelector,
+  EXAMPLE_WATCHERS,
+  SCHEDULER,
   simulateFanOut,
   waitForDelivery,
   waitForWrite,
@@ -23,10 +26,6 @@ interface WatchStep {
   /** The caption's parameters, besides `pod`. */
   params?: Phrase['params']
 }
-
-const CONTROLLER = 'replicaset-controller'
-const SCHEDULER = 'kube-scheduler'
-const VISIBLE_NODES = ['node-1', 'node-2']
 
 export function showWatchExample(show: Show): void {
   const cluster = createExampleCluster({ serviceType: 'none' })
@@ -55,17 +54,13 @@ export function showWatchExample(show: Show): void {
 }
 
 function listWatchers(cluster: Simulation): PodWatcher[] {
-  return [
-    { id: CONTROLLER, program: CONTROLLER, selector: { key: 'all-pods' } },
-    { id: SCHEDULER, program: SCHEDULER, selector: { key: 'unfinished-pods' } },
-    ...VISIBLE_NODES.map((id): PodWatcher => ({ id, program: 'kubelet', selector: findKubeletSelector(cluster, id) })),
-  ]
+  return EXAMPLE_WATCHERS.map(watcher => {
+    return { id: watcher.id, program: watcher.program, selector: describeSelector(cluster, watcher) }
+  })
 }
 
-/** A watcher's name in the trace. The controllers share their program's watch. */
-function getClientName({ id, program }: PodWatcher): string {
-  if (program === 'kubelet') return `kubelet/${id}`
-  return id === CONTROLLER ? 'kube-controller-manager' : id
+function getClientName(watcherId: string): string {
+  return EXAMPLE_WATCHERS.find(({ id }) => id === watcherId)!.client
 }
 
 function listWriteMessages({ request, etcdResponse }: PodWrite, writer: string, label: Phrase): Message[] {
@@ -82,7 +77,7 @@ function describeCreation(watchers: readonly PodWatcher[], write: PodWrite): Wat
   const revisions = [{ number: revision - 2 }, { number: revision - 1 }, { number: revision, node: { key: 'no-node' } }]
 
   return {
-    chart: { type: 'watch', pod, revisions, cache: [], watchers },
+    chart: { type: 'watch', pod, etcdKey: write.etcdKey, revisions, cache: [], watchers },
     messages: listWriteMessages(write, CONTROLLER, { key: 'create', params: { pod } }),
     params: { revision: String(revision) },
   }
@@ -115,7 +110,7 @@ function describeDelivery(chart: WatchChart, events: readonly TracedMessage[]): 
   const messages: Message[] = []
 
   for (const [index, watcher] of chart.watchers.entries()) {
-    const sent = events.find(({ to }) => to === getClientName(watcher))
+    const sent = events.find(({ to }) => to === getClientName(watcher.id))
     if (!sent) continue
 
     const event = { type: String(sent.summary.type), revision: Number(sent.summary.resourceVersion) }
@@ -129,7 +124,7 @@ function describeDelivery(chart: WatchChart, events: readonly TracedMessage[]): 
 
 /** Runs the cluster until the watcher that the caption is about has the latest event. */
 function deliverLatestEvent(cluster: Simulation, chart: WatchChart, watcherId: string): WatchStep {
-  const client = getClientName(chart.watchers.find(({ id }) => id === watcherId)!)
+  const client = getClientName(watcherId)
   const events = waitForDelivery(cluster, chart.cache.at(-1)!.revision, client)
   const { summary } = events.find(({ to }) => to === client)!
 

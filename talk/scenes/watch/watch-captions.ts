@@ -5,13 +5,19 @@ import type {
   EventGroup,
 } from '../../../src/kubernetes/scenes/command-watch-types.ts'
 import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { NoRevision } from './describe-command.ts'
 import type { StepSummary } from './describe-revisions.ts'
+import type { Fold } from './fold-revisions.ts'
+import type { ObjectLabels } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
+import { isDeepEqual } from '#cluster/json'
+import { describeScaling } from './describe-revisions.ts'
 import { groupBy } from './group-by.ts'
 import { createPhrase, estimateLength } from './phrases.ts'
 
-interface DescribedStep extends StepSummary {
-  revisions: readonly Revision[]
+interface DescribedStep extends StepSummary, Fold {
+  /** Of the main revisions' objects. */
+  labels: ObjectLabels
   chart: CommandWatchChart
 }
 
@@ -19,6 +25,8 @@ interface DescribedStep extends StepSummary {
 interface Sentence {
   phrase: Phrase
   length: number
+  /** It says why a selector has changed an event's type, which the caption always has room for. */
+  isConversion?: boolean
 }
 
 /** The most surprising come first, because a caption may not have room for all. */
@@ -34,20 +42,43 @@ const REASONS = [
   'other-namespace',
   'unmatched',
 ]
+const CONVERSIONS = ['left', 'entered', 'converted']
 /** These have their message with the scene's captions. */
 const SCENE_REASONS = ['left', 'entered', 'deleted', 'added', 'modified', 'unmatched']
 
 /** In characters: a caption's two lines, the names of its subject, and a field or finalizer. */
 const MAX_LENGTH = { caption: 140, names: 32, detail: 28 }
 /** In characters, in the longest language: the parts of a sentence that aren't known before it is translated. */
-const LENGTH = { watchers: 10, writer: 28, binding: 26, write: 24, longWrite: 52, reason: 40, brief: 16 }
+const LENGTH = {
+  watchers: 10,
+  writer: 28,
+  binding: 26,
+  write: 24,
+  longWrite: 52,
+  reason: 40,
+  brief: 16,
+  times: 10,
+  repeats: 30,
+  totals: 52,
+}
+
+const UNWATCHED: Sentence = { phrase: createPhrase('unwatched'), length: LENGTH.reason }
 
 const joinSentences = (phrases: readonly Phrase[]) =>
   phrases.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))
 
-/** `ADDED`, or `ADDED ×1, MODIFIED ×3`. */
-export function formatCounts({ counts, firstRevision, lastRevision }: EventGroup): string {
-  return counts.map(({ type, count }) => (firstRevision === lastRevision ? type : `${type} ×${count}`)).join(', ')
+/** `ADDED`, or `ADDED and MODIFIED 3 times`. */
+export function describeCounts({ counts }: EventGroup): Text {
+  const [last, ...others] = counts.map(({ type, count }) => createPhrase('times', { type, count })).reverse()
+  if (others.length === 0) return last!
+
+  const first = others.reduce((second, item) => createPhrase('list', { first: item, last: second }))
+  return { key: 'and', params: { first, last: last! } }
+}
+
+function estimateCountsLength({ counts }: EventGroup): number {
+  const types = counts.map(({ type }) => type).join(' and ')
+  return types.length + LENGTH.times * counts.filter(({ count }) => count > 1).length
 }
 
 function formatNames(watchers: readonly CommandWatcher[]): { subject: Text; count: number; length: number } {
@@ -65,8 +96,8 @@ function formatNames(watchers: readonly CommandWatcher[]): { subject: Text; coun
 }
 
 /** The finalizer, the node or the field that the sentence names, if it is short enough. */
-function getDetail({ outcome, fields, revisions }: DescribedStep): string {
-  const finalizers = new Set<string>(revisions.flatMap(({ object }) => object.metadata.finalizers ?? []))
+function getDetail({ outcome, fields, main }: DescribedStep): string {
+  const finalizers = new Set<string>(main.flatMap(({ object }) => object.metadata.finalizers ?? []))
   const details: Record<string, (string | undefined)[]> = {
     held: [...finalizers],
     bound: fields.map(({ value }) => value),
@@ -81,34 +112,57 @@ function getDetail({ outcome, fields, revisions }: DescribedStep): string {
 function estimateWriteLength(outcome: StepSummary['outcome'], program?: string): number {
   if (outcome === 'bound') return LENGTH.binding
 
-  const isLong = ['terminating', 'held', 'finalized'].includes(outcome)
+  const isLong = ['terminating', 'held', 'finalized', 'deleted', 'mixed'].includes(outcome)
   return (program === 'kubectl' ? program.length : LENGTH.writer) + (isLong ? LENGTH.longWrite : LENGTH.write)
 }
 
-function explainWrite(step: DescribedStep): Sentence {
-  const { outcome, revisions, chart } = step
+const countType = (revisions: readonly Revision[], type: string) => revisions.filter(item => item.type === type).length
+
+function explainWrite(step: DescribedStep, detail = getDetail(step)): Sentence {
+  const { main, chart, labels } = step
   const { name, program } = chart.request.senders[0]!
-  const object = chart.history.at(-1)!.label
-  const detail = getDetail(step)
-  const objects = new Set(revisions.map(({ key }) => key)).size
-  const writers = new Set(revisions.map(({ request }) => `${request.client} ${request.by}`)).size
+  const objects = new Set(main.map(({ key }) => key)).size
+  const writers = new Set(main.map(({ request }) => request.client)).size
+  const outcome = step.outcome === 'created' && labels.age ? 'rolled-out' : step.outcome
 
-  const writer = createPhrase('writer', { name, program: program!, writers })
-  const hasDetail = String(detail !== '')
-  const countType = (type: string) => revisions.filter(revision => revision.type === type).length
-  const counts = { revisions: revisions.length, created: countType('ADDED'), deleted: countType('DELETED') }
-  const params = { writer, writers, object, objects, detail, hasDetail, ...counts }
+  const params = {
+    writer: createPhrase('writer', { name, program: program!, writers }),
+    isApiServer: String(program === 'kube-apiserver'),
+    program: program!,
+    writers,
+    object: labels.name,
+    objects,
+    age: labels.age ?? '',
+    detail,
+    hasDetail: String(detail !== ''),
+    revisions: main.length,
+    created: countType(main, 'ADDED'),
+    deleted: countType(main, 'DELETED'),
+    ...describeScaling(main.at(-1)!),
+  }
 
-  const length = estimateWriteLength(outcome, program) + estimateLength(object) + detail.length
+  const length = estimateWriteLength(step.outcome, program) + estimateLength(labels.name) + detail.length
   return { phrase: createPhrase(`writes.${outcome}`, params), length }
+}
+
+/** `That happens twice more`, and how many pods these revisions create and delete. */
+function explainRepeats(count: number, revisions: readonly Revision[]): Sentence {
+  const pods = revisions.filter(({ object }) => object.kind === 'Pod')
+  const created = countType(pods, 'ADDED')
+  const deleted = countType(pods, 'DELETED')
+
+  const length = LENGTH.repeats + (created + deleted > 0 ? LENGTH.totals : 0)
+  return { phrase: createPhrase('repeats', { count, created, deleted }), length }
 }
 
 /** An event has another type than its revision when the object starts or stops matching the selector. */
 function getReason({ events, missReason }: CommandWatcher, isBrief: boolean): string {
   if (!events) return missReason === 'no-match' ? 'unmatched' : (missReason ?? '')
-  if (events.firstRevision !== events.lastRevision) return events.isConverted ? 'converted' : 'counted'
 
-  const { type } = events.counts[0]!
+  const { counts, firstRevision, lastRevision } = events.isConverted ? (events.main ?? events) : events
+  if (firstRevision !== lastRevision) return events.isConverted ? 'converted' : 'counted'
+
+  const { type } = counts[0]!
   if (events.isConverted) return type === 'ADDED' ? 'entered' : 'left'
   return isBrief ? 'counted' : type.toLowerCase()
 }
@@ -125,17 +179,19 @@ function explainWatchers(watchers: readonly CommandWatcher[], isBrief: boolean, 
     // Beside the write, there is room to explain only one change of type.
     const reason = isBrief && index > 0 && events ? 'counted' : getReason(group[0]!, isBrief)
     const { subject, count, length } = formatNames(group)
-    const label = events?.label ?? ''
-    const object = label === namedObject ? { key: 'same-object' } : label
-    const counts = events ? formatCounts(events) : ''
+    const named = reason === 'counted' ? events : (events?.main ?? events)
+    const label = named?.label ?? ''
+    const object = isDeepEqual(label, namedObject) ? { key: 'same-object' } : label
+    const counts = named ? describeCounts(named) : ''
+    const countsLength = named ? estimateCountsLength(named) : 0
     if (reason !== 'counted') namedObject = label
 
     const params = { subject, count, object, counts }
     const phrase = SCENE_REASONS.includes(reason) ? { key: `reasons.${reason}`, params } : createPhrase(reason, params)
     const restLength = ['counted', 'offline'].includes(reason)
-      ? LENGTH.brief + counts.length
-      : LENGTH.reason + estimateLength(object) + (reason === 'converted' ? counts.length : 0)
-    return { phrase, length: length + restLength }
+      ? LENGTH.brief + countsLength
+      : LENGTH.reason + estimateLength(object) + (reason === 'converted' ? countsLength : 0)
+    return { phrase, length: length + restLength, isConversion: CONVERSIONS.includes(reason) }
   })
 }
 
@@ -151,7 +207,7 @@ function fitSentences(sentences: readonly Sentence[]): Phrase {
 /** The parameters of the `stored` caption. Released translations use all but `write`. */
 export function explainStorage(step: DescribedStep): NonNullable<Phrase['params']> {
   const { type, number } = step.revisions[0]!
-  const object = step.chart.history.at(-1)!.label
+  const object = step.labels.name
   const write = explainWrite(step).phrase
 
   return { write, type, revision: String(number), writer: 'kubectl', object, revisions: 1, objects: 1 }
@@ -159,16 +215,27 @@ export function explainStorage(step: DescribedStep): NonNullable<Phrase['params'
 
 /** The caption of a step that only delivers a revision. */
 export function explainDelivery({ chart }: DescribedStep): Phrase {
-  return fitSentences(explainWatchers(chart.watchers, false))
+  const [first = UNWATCHED, ...others] = explainWatchers(chart.watchers, false)
+  return fitSentences([first, ...others])
 }
 
-/** The caption of a step that writes and delivers. */
+/** The caption of a step that writes and delivers. The write gives way to a conversion, since the chart shows it. */
 export function explainStep(step: DescribedStep): Phrase {
-  const { watchers, history } = step.chart
-  const deliveries = explainWatchers(watchers, true, history.at(-1)!.label)
-  const unwatched = { phrase: createPhrase('unwatched'), length: LENGTH.reason }
+  const namedObject = step.repeats ? undefined : step.labels.label
+  const [first = UNWATCHED, ...others] = explainWatchers(step.chart.watchers, true, namedObject)
 
-  return fitSentences([explainWrite(step), ...(deliveries.length > 0 ? deliveries : [unwatched])])
+  const openings = step.repeats
+    ? [explainRepeats(step.repeats, step.revisions), explainRepeats(step.repeats, [])]
+    : [explainWrite(step), explainWrite(step, '')]
+  if (!first.isConversion) return fitSentences([openings[0]!, first, ...others])
+
+  const opening = openings.find(({ length }) => length + first.length <= MAX_LENGTH.caption)
+  return fitSentences(opening ? [opening, first, ...others] : explainWatchers(step.chart.watchers, true))
+}
+
+export function explainNoRevision({ isFailure, request, status = '' }: NoRevision): Phrase {
+  if (isFailure) return createPhrase(status ? 'refused' : 'failed', { status, reason: status.split(' ')[1] ?? '' })
+  return createPhrase(request ? 'unchanged' : 'not-sent')
 }
 
 export function explainResume(watchers: readonly CommandWatcher[], resourceVersions: readonly number[]): Phrase {

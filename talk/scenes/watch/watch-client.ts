@@ -1,6 +1,7 @@
 /** A watcher of a custom watch, as a client of the simulated API server. */
 import type { ResourceType, Unstructured } from '#cluster/apiserver'
 import type { Simulation } from '#cluster/simulation'
+import type { PodWatcher } from '../../../src/kubernetes/scenes/chart-types.ts'
 import type { Watcher } from './watch-input.ts'
 import { getApiServer, resourceTypes, sendAndWait } from '#cluster/apiserver'
 import { clusterHandlers, connect, runUntil } from '#cluster/simulation'
@@ -13,6 +14,8 @@ type ServedResource = Pick<ResourceType, 'group' | 'version' | 'resource' | 'kin
 export interface WatchClient {
   kind: string
   isNamespaced: boolean
+  /** Set if it is one of the cluster's own components. */
+  component?: Pick<PodWatcher, 'program' | 'selector'> & { client: string }
   /** The type of each event that it has received, by revision. */
   events: ReadonlyMap<number, string>
   /** Closes the watch if it is open, and returns the last `resourceVersion` that it has seen. */

@@ -1,7 +1,6 @@
 /** Runs the kubectl commands of a custom watch, with the input's files. */
 import type { KubectlWorkspace } from '#cluster/kubectl'
-import type { Simulation } from '#cluster/simulation'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import type { Simulation, TracedMessage } from '#cluster/simulation'
 
 export interface CommandWarning {
   /** The field of the input. */
@@ -9,14 +8,23 @@ export interface CommandWarning {
   message: string
 }
 
-/** `inputPath` names the command in errors and warnings, as in `writes[0]`. @throws SceneInputError if it fails */
-export type CommandRunner = (command: string, inputPath: string) => Promise<CommandWarning[]>
+export interface CommandResult {
+  /** What kubectl printed, if it failed. It can quote a file or a Secret. */
+  error?: string
+  /** The files and the standard input that it read. */
+  manifests: string[]
+  /** The API server's responses to it. */
+  responses: TracedMessage[]
+  warnings: CommandWarning[]
+}
+
+/** `inputPath` names the command in warnings, as in `writes[0]`. */
+export type CommandRunner = (command: string, inputPath: string) => Promise<CommandResult>
 
 /** The simulated kubectl gives up after this many ms, where the real one waits until it is interrupted. */
 const KUBECTL_TIMEOUT_MS = 600_000
-const RE_WHITESPACE = /\s+/g
+export const RE_CONTINUATION = /\\\n\s*/g
 const RE_LEADING_DOT = /^\.(?:\/|$)/
-const RE_MISSING_FILE = /the path .* does not exist/
 const RE_UNMODELLED = /not modelled: ([^\s:]+):.*/g
 /** What acts only inside a container or on traffic, and so changes no revision. */
 const RE_INVISIBLE_FIELD =
@@ -38,6 +46,11 @@ function isStillWaiting(cluster: Simulation, start: { time: number; traceLength:
   const sentMessages = cluster.trace.slice(start.traceLength)
   const hasWritten = sentMessages.some(({ kind, summary }) => kind === 'Txn' && summary.client === 'kubectl')
   return hasWritten && cluster.now > start.time + KUBECTL_TIMEOUT_MS
+}
+
+/** Leaves out discovery, whose responses have no resource. */
+function isResponseToKubectl({ kind, to, summary }: TracedMessage): boolean {
+  return kind === 'Response' && to === 'kubectl' && Boolean(summary.resource)
 }
 
 /** A warning points into the file if the command read only one. */
@@ -77,9 +90,14 @@ export async function createCommandRunner(
 
     const start = { time: cluster.now, traceLength: cluster.trace.length }
     const { code, errors } = await createPublicCluster(cluster, workspace).kubectl(command)
-    if (code === 0 || isStillWaiting(cluster, start)) return listWarnings(errors, readFiles, inputPath)
+    const [, ...inputLines] = command.trim().replace(RE_CONTINUATION, '').split('\n')
+    const isSuccess = code === 0 || isStillWaiting(cluster, start)
 
-    const fix = RE_MISSING_FILE.test(errors) ? '. Add it to files' : ''
-    throw new SceneInputError(`${inputPath}: "${command}" failed: ${errors.trim()}${fix}`.replace(RE_WHITESPACE, ' '))
+    return {
+      error: isSuccess ? undefined : errors.trim(),
+      manifests: [...readFiles.map(name => files[name]!), ...inputLines],
+      responses: cluster.trace.slice(start.traceLength).filter(isResponseToKubectl),
+      warnings: isSuccess ? listWarnings(errors, readFiles, inputPath) : [],
+    }
   }
 }

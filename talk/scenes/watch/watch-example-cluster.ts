@@ -1,7 +1,7 @@
 /** Runs the cluster of the talk's watch, and finds a pod's writes and events in its trace. */
 import type { Deployment, Pod } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
-import type { PodEvent } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { PodEvent, PodWatcher } from '../../../src/kubernetes/scenes/chart-types.ts'
 import { addApiClient, ask, getApiServer } from '#cluster/apiserver'
 import { readManifests } from '#cluster/objects'
 import { clusterHandlers, pass, runUntil } from '#cluster/simulation'
@@ -10,6 +10,7 @@ import { DEPLOYMENT_MANIFEST } from '../../../src/kubernetes/scenes/example-clus
 
 export interface PodWrite {
   pod: Pod
+  etcdKey: string
   /** The event in the watch cache. */
   event: PodEvent
   /** The client's request to the API server. */
@@ -26,6 +27,23 @@ interface FanOut {
   /** The events that went to kubelets. */
   events: TracedMessage[]
 }
+
+/** One of the cluster's own components. */
+export interface ExampleWatcher extends Pick<PodWatcher, 'id' | 'program'> {
+  /** As captions name it. */
+  name: string
+  /** Its name in the trace. The controllers share their program's watch. */
+  client: string
+}
+
+export const CONTROLLER = 'replicaset-controller'
+export const SCHEDULER = 'kube-scheduler'
+export const EXAMPLE_WATCHERS: readonly ExampleWatcher[] = [
+  { id: CONTROLLER, program: CONTROLLER, name: CONTROLLER, client: 'kube-controller-manager' },
+  { id: SCHEDULER, program: SCHEDULER, name: SCHEDULER, client: SCHEDULER },
+  { id: 'node-1', program: 'kubelet', name: 'kubelet node-1', client: 'kubelet/node-1' },
+  { id: 'node-2', program: 'kubelet', name: 'kubelet node-2', client: 'kubelet/node-2' },
+]
 
 const KUBELET_COUNT = 1000
 const NODE_NAME_SELECTOR = 'spec.nodeName='
@@ -46,8 +64,9 @@ function listKubeletSelectors(cluster: Simulation): string[] {
     .map(({ fields }) => fields)
 }
 
-export function findKubeletSelector(cluster: Simulation, node: string): string {
-  return listKubeletSelectors(cluster).find(selector => selector === NODE_NAME_SELECTOR + node)!
+export function describeSelector(cluster: Simulation, { id, program }: ExampleWatcher): PodWatcher['selector'] {
+  if (program === 'kubelet') return listKubeletSelectors(cluster).find(fields => fields === NODE_NAME_SELECTOR + id)!
+  return { key: id === SCHEDULER ? 'unfinished-pods' : 'all-pods' }
 }
 
 function listWatchEvents({ trace }: Simulation, revision: number): TracedMessage[] {
@@ -68,9 +87,10 @@ export function waitForWrite(cluster: Simulation, type: 'ADDED' | 'MODIFIED'): P
   const findEvent = () => getApiServer(cluster).server.caches.pods!.events.find(event => event.type === type)
   runUntil(cluster, clusterHandlers, () => findEvent() !== undefined, TIMEOUT_MS)
 
-  const { revision, object } = findEvent()!
+  const { revision, object, key } = findEvent()!
   return {
     pod: object as unknown as Pod,
+    etcdKey: key,
     event: { type, revision },
     request: cluster.trace.findLast(isPodRequest)!,
     etcdResponse: cluster.trace.find(({ kind, summary }) => kind === 'TxnResponse' && summary.revision === revision)!,

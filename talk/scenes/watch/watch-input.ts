@@ -9,6 +9,7 @@ import {
   readString,
 } from '../../../src/kubernetes/scenes/input.ts'
 import { removeIndent } from '../../../src/kubernetes/scenes/remove-indent.ts'
+import { EXAMPLE_WATCHERS } from './watch-example-cluster.ts'
 
 /** A resource's plural name, such as `pods` or `endpointslices`. */
 export type WatchedResource = string
@@ -40,6 +41,8 @@ export interface WatchInput {
   files: Record<string, string>
   setup: string[]
   writes: string[]
+  /** Set by the talk's controls: the writes go to the cluster of the talk's example, and any of them may fail. */
+  continues?: boolean
 }
 
 const MAX_WATCHERS = 4
@@ -94,8 +97,23 @@ function readFiles(input: InputValue): WatchInput['files'] {
   return Object.fromEntries(Object.keys(files).map(name => [name, readFile(name)]))
 }
 
+function readContinuation(value: unknown): WatchInput {
+  const fields = readFields({ value, path: '' }, ['continues', 'writes'])
+  const watchers = EXAMPLE_WATCHERS.map(({ name }) => ({ name, namespace: ALL_NAMESPACES }))
+
+  return {
+    continues: true,
+    watchers: readWatchers({ value: watchers, path: 'watchers' }, { value: 'pods', path: 'resource' }, 0),
+    files: {},
+    setup: [],
+    writes: readList(fields.writes, 0, Infinity).map(readString),
+  }
+}
+
 /** Returns null if the input is empty, which stands for the talk's example. @throws SceneInputError */
 export function readWatchInput(value: unknown): WatchInput | null {
+  if (isObject(value) && value.continues === true) return readContinuation(value)
+
   const fields = readFields({ value: value ?? {}, path: '' }, ['resource', 'watchers', 'files', 'setup', 'writes'])
   if (Object.values(fields).every(field => field.value === undefined)) return null
 

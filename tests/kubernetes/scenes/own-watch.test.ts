@@ -9,8 +9,8 @@ import { playSteps } from './play-watch-steps.ts'
 
 it('stores a removed label as a PUT, and says why one watcher gets DELETED', async () => {
   expect(await playSteps(getTagInput('EtcdWatch', OWN_WATCHES.label))).toEqual([
-    'kubectl | pod/a · metadata.labels.app removed | - | -',
-    'kubectl | pod/a · metadata.labels.app removed | DELETED | MODIFIED',
+    'kubectl | labels.app removed | - | -',
+    'kubectl | labels.app removed | DELETED | MODIFIED',
   ])
 
   expect(await getSceneCaptions('etcd-watch', OWN_WATCHES.label, 'en')).toEqual([
@@ -27,12 +27,12 @@ it('shows who deletes a pod and who replaces it, causes first', async () => {
   })
 
   expect(steps).toEqual([
-    'kubectl | pod/web · metadata.deletionTimestamp | MODIFIED | no-match',
-    'ReplicaSet controller | creates pod/web | ADDED | ADDED',
-    'scheduler | pod/web · spec.nodeName: node-1 | MODIFIED | DELETED',
+    'kubectl | delete pod | MODIFIED | no-match',
+    'ReplicaSet controller | create pod | ADDED | ADDED',
+    'scheduler | bind to node-1 | MODIFIED | DELETED',
     'kubelet | 2 pods · status | MODIFIED ×3 | no-match',
-    'kubelet on node-2 | deletes pod/web | MODIFIED ×1, DELETED ×1 | no-match',
-    'kubelet on node-1 | pod/web · status.phase: Running | MODIFIED | no-match',
+    'kubelet on node-2 | delete pod | MODIFIED, DELETED | no-match',
+    'kubelet on node-1 | pod: Ready | MODIFIED | no-match',
   ])
 })
 
@@ -47,6 +47,6 @@ it('replays what an offline watcher missed, from its last resourceVersion', asyn
 
   const steps = await playSteps(input)
   expect(steps.slice(2, 6).filter(step => !step.endsWith('| offline'))).toEqual([])
-  expect(steps[6]).toBe(`cache | watch?resourceVersion=${lastRevision} | ADDED ×1, DELETED ×1`)
-  expect(steps[8]).toBe('kubectl | deletes configmap/b | DELETED')
+  expect(steps[6]).toBe(`cache | watch?resourceVersion=${lastRevision} | ADDED, DELETED`)
+  expect(steps[8]).toBe('kubectl | delete configmap/b | DELETED')
 })

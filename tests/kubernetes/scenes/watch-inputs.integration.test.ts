@@ -13,6 +13,7 @@ import scene from '../../../talk/scenes/etcd-watch.ts'
 import { drawInEnglish } from './chart-timing.ts'
 import { OWN_WATCHES } from './own-watches.ts'
 import { playSteps } from './play-watch-steps.ts'
+import { findTextProblems } from './watch-texts.ts'
 
 const RE_TAG_OR_SPACE = /<[^<>]*>|\s/g
 
@@ -45,16 +46,14 @@ const BACKUP_WATCH = {
 
 it('gives a status update its own step if it changes what a watcher sees', async () => {
   const steps = await playSteps(OWN_WATCHES.kubelets)
-  expect(steps).toContain(
-    'kubelet on node-2 | pod/web · status.phase: Running | no-match | no-match | MODIFIED | ADDED',
-  )
+  expect(steps).toContain('kubelet on node-2 | pod/web: Ready | no-match | no-match | MODIFIED | ADDED')
 })
 
 it('starts with kubectl’s own write, and folds the repeats for other replicas', async () => {
   const steps = await playSteps({ ...OWN_WATCHES.replicas, writes: OWN_WATCHES.replicas.writes.slice(0, 2) })
 
-  expect(steps[0]).toBe('kubectl | deployment/shop · spec.replicas: 3 | - | - | -')
-  expect(steps.at(-1)).toBe('kubectl | 3 pods · metadata.labels.track: canary | MODIFIED ×3 | MODIFIED ×3 | ADDED ×3')
+  expect(steps[0]).toBe('kubectl | scale up to 3 | - | - | -')
+  expect(steps.at(-1)).toBe('kubectl | labels.track: canary | MODIFIED ×3 | MODIFIED ×3 | ADDED ×3')
 })
 
 it('prints every step that delivers events', async () => {
@@ -87,7 +86,7 @@ it('gives each watcher its own resource and namespace', async () => {
     writes: ['kubectl create configmap a -n dev'],
   })
 
-  expect(steps[1]).toBe('kubectl | creates configmap/a (dev) | ADDED | ADDED | other-namespace | -')
+  expect(steps[1]).toBe('kubectl | create configmap/a (dev) | ADDED | ADDED | other-namespace | -')
 })
 
 it.each(['manifests/web.yaml', './manifests/web.yaml', 'manifests'])('applies the files at %s', async path => {
@@ -98,12 +97,15 @@ it.each(['manifests/web.yaml', './manifests/web.yaml', 'manifests'])('applies th
     files,
     writes: [`kubectl apply -f ${path}`],
   })
-  expect(steps).toEqual(['kubectl | creates configmap/a, configmap/b | ADDED ×2'])
+  expect(steps).toEqual(['kubectl | create configmap/a, configmap/b | ADDED ×2'])
 })
 
 it('watches a custom resource', async () => {
   const steps = await playSteps({ ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
-  expect(steps[1]).toBe('kubectl | creates backup/a | ADDED')
+  expect(steps[1]).toBe('kubectl | create backup/a | ADDED')
+
+  const [first] = await prepareAndPlay(scene, { ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
+  expect(first!.chart).toMatchObject({ etcdKey: '/registry/example.com/backups/default/a' })
 })
 
 it('credits the API server with what a request makes it write elsewhere', async () => {
@@ -112,16 +114,13 @@ it('credits the API server with what a request makes it write elsewhere', async 
     setup: ['kubectl create quota q --hard=pods=1'],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(quota).toEqual([
-    'API server | resourcequota/q · status.used.pods: 1 | MODIFIED',
-    'kubectl | creates pod/a | -',
-  ])
+  expect(quota).toEqual(['API server | used.pods: 1 | MODIFIED', 'kubectl | create pod/a | -'])
 
   const backups = await playSteps({
     ...BACKUP_WATCH,
     writes: ['kubectl apply -f a.yaml', 'kubectl delete -f crd.yaml'],
   })
-  expect(backups.at(-1)).toBe('API server | deletes backup/a | DELETED')
+  expect(backups.at(-1)).toBe('API server | delete backup/a | DELETED')
 })
 
 it('shows that a rollout scales the old ReplicaSet down', async () => {
@@ -130,7 +129,7 @@ it('shows that a rollout scales the old ReplicaSet down', async () => {
     setup: ['kubectl create deployment web --image=nginx:1.27', 'kubectl set image deployment/web nginx=nginx:1.28'],
     writes: ['kubectl rollout undo deployment/web'],
   })
-  expect(steps).toContainEqual(expect.stringMatching(/^Deployment controller .* spec.replicas: 0 /))
+  expect(steps).toContainEqual(expect.stringMatching(/^Deployment controller \| scale down to 0 /))
 })
 
 it.each([
@@ -143,14 +142,11 @@ it.each([
 
 it('names observedGeneration if nothing else changes', async () => {
   const steps = await playSteps({
-    watchers: [
-      { name: 'all', resource: 'deployments' },
-      { name: 'owned', resource: 'replicasets' },
-    ],
+    watchers: [{ name: 'all', resource: 'deployments' }],
     setup: ['kubectl create deployment web --image=nginx'],
-    writes: ['kubectl delete deployment web --cascade=foreground'],
+    writes: [`kubectl patch deployment web -p '{"spec": {"revisionHistoryLimit": 5}}'`],
   })
-  expect(steps[1]).toContain('status.observedGeneration: 2')
+  expect(steps[1]).toContain('observedGeneration: 2')
 })
 
 it('leaves out the Events of the cluster’s start', async () => {
@@ -185,7 +181,7 @@ it('names the only writer of different changes', async () => {
     writes: ['kubectl delete pod/a configmap/a'],
   }
   const [first] = await getSceneCaptions('etcd-watch', input, 'en')
-  expect(first).toContain('kubectl writes 2 revisions of 2 objects: 1 deleted.')
+  expect(first).toContain('kubectl changes 2 objects, and one is deleted.')
 })
 
 it('words a controller that has no name of its own', async () => {
@@ -219,7 +215,7 @@ it('names a Secret’s changed key without its value', async () => {
     setup: ['kubectl apply -f old'],
     writes: ['kubectl apply -f new'],
   })
-  expect(steps[1]).toBe('kubectl | secret/db · data.password | MODIFIED')
+  expect(steps[1]).toBe('kubectl | data.password | MODIFIED')
 })
 
 it('warns about an unmodelled field only if it would change the revisions', async () => {
@@ -248,7 +244,7 @@ it.each([
   ['pods', 'kubectl run a --image=busybox -- false'],
 ])('watches %s', async (resource, command) => {
   const steps = await playSteps({ resource, watchers: [{ name: 'all' }], writes: [command] })
-  expect(steps).toContain(`kubectl | creates ${resource.slice(0, -1)}/a | ADDED`)
+  expect(steps).toContain(`kubectl | create ${resource.slice(0, -1)}/a | ADDED`)
 })
 
 it.each([
@@ -275,7 +271,10 @@ it.each([
   [{ writes: ['kubectl delete pod b'] }, 'writes[0]: "kubectl delete pod b" failed: Error from server (NotFound)'],
   [{ setup: ['kubectl rnu a'] }, 'setup[0]: "kubectl rnu a" failed: error: unknown command'],
   [{ writes: ['kubectl get pods'] }, 'writes[0]: "kubectl get pods" changes no pods'],
-  [{ writes: ['kubectl label pod a app=web --overwrite'] }, 'changes no pods'],
+  [{ writes: ['kubectl run a --image=nginx'] }, 'already exists. To show the failure, start the command with "! "'],
+  [{ writes: ['! kubectl label pod a app-'] }, 'writes[0]: "kubectl label pod a app-" succeeds. Remove the "! "'],
+  [{ writes: ['etcdctl put tea green'] }, 'only kubectl is supported, not etcdctl'],
+  [{ writes: ['! helm install tea'] }, 'only kubectl is supported, not helm'],
   [{ writes: ['kubectl create configmap b'] }, 'changes no pods. Move it to setup, or set resource'],
   [{ writes: ['kubectl apply -f web.yaml'] }, 'the path "web.yaml" does not exist. Add it to files'],
   [{ files: { 'web.yaml': 1 } }, 'files.web.yaml: expected a string'],
@@ -300,7 +299,15 @@ it.each([
 describe.each(['en', 'fr'])('the chart (%s)', language => {
   const translate = createTranslator(language, readMessages(language))
 
-  it.each(Object.entries(OWN_WATCHES))('has room for every watcher and caption: %s', async (_, input) => {
+  // At 18 px, a slide has room for only two such names and selectors. Among four, they are shortened.
+  const long = { ...OWN_WATCHES.long, watchers: OWN_WATCHES.long.watchers.slice(0, 2) }
+
+  it('keeps four long watchers readable', async () => {
+    const drawings = drawScene(await prepareAndPlay(scene, OWN_WATCHES.long), translate)
+    expect(drawings.flatMap(drawing => findTextProblems(drawing, [VIEW_SIZE.width, VIEW_SIZE.height]))).toEqual([])
+  })
+
+  it.each(Object.entries({ ...OWN_WATCHES, long }))('has room for every watcher and caption: %s', async (_, input) => {
     const frames = await prepareAndPlay(scene, input)
     const wide = { drawings: drawScene(frames, translate), size: [VIEW_SIZE.width, VIEW_SIZE.height] }
     const texts = input.watchers.flatMap(watcher => Object.values(watcher) as string[])

@@ -57,7 +57,7 @@ describe('on a phone, text is large enough and arrows avoid the nodes’ names',
     },
   )
 
-  // `long` is left out: its selectors are set smaller to stay whole, and need enlarging.
+  // `long` is left out: its selectors take several lines to stay whole, so it needs enlarging.
   it.each(['label', 'kubelets', 'replicas', 'nodes'] as const)('in an author’s watch: %s', async name => {
     const frames = await prepareAndPlay(etcdWatch, OWN_WATCHES[name])
     for (const language of LANGUAGES) expectReadable(frames, language)

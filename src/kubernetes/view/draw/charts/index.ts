@@ -6,7 +6,6 @@ import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
 import { drawNodeTimeline } from './node-failure-chart.ts'
 import { drawScheduling } from './scheduling/index.ts'
-import { drawCommandWatch } from './watch/command.ts'
 import { drawWatchStreams } from './watch/streams.ts'
 import { drawWorkloads } from './workloads.ts'
 
@@ -31,9 +30,8 @@ function drawByType(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): voi
 
   switch (chart.type) {
     case 'watch':
-      return drawWatchStreams(canvas, chart)
     case 'command-watch':
-      return drawCommandWatch(canvas, chart, frames)
+      return drawWatchStreams(canvas, frames)
     case 'scheduling':
       return drawScheduling(canvas, chart, frames)
     case 'workloads':

@@ -1,4 +1,4 @@
-/** The columns of etcd and the API server, in both watch charts. */
+/** The columns of etcd and the API server. */
 import type { Writer } from '../../../../scenes/program-by-writer.ts'
 import type { Box, Shape } from '../../shapes.ts'
 import type { ChartCanvas } from '../chart-builder.ts'
@@ -9,8 +9,10 @@ import { createBox, createLabel, drawComponentBox, drawStackedName, measureLabel
 export const MARGIN = 1
 export const CONNECTOR_WIDTH = 8
 export const HEADER_HEIGHT = 74
-/** The height of a compact column's name, and of that with the heading below it. */
-export const COMPACT_HEADER = { name: 36, total: 66 }
+
+const COMPACT_HEADER_HEIGHT = 36
+/** How far below the API server the connector turns left. */
+const CONNECTOR_DROP = 12
 
 const RADIUS = 10
 const COMPACT_SYMBOL = { top: 7, size: 22 }
@@ -38,7 +40,7 @@ export function drawColumn(program: Writer, box: Box): Shape[] {
 function drawCompactColumn(program: Writer, box: Box, heading: string): Shape[] {
   const { x, y, w } = box
   const colour = getColour(program)
-  const headerBottom = y + COMPACT_HEADER.name
+  const headerBottom = y + COMPACT_HEADER_HEIGHT
   const header = `M${x} ${headerBottom}V${y + RADIUS}${getRoundedTop(w)}V${headerBottom}z`
 
   const nameStyle = { size: 19, weight: 700, fill: getColour(program, 'on') }
@@ -58,14 +60,10 @@ export function drawCompactColumns(canvas: ChartCanvas, etcd: Box, apiServer: Bo
   canvas.add('api', apiServer, drawCompactColumn('kube-apiserver', apiServer, canvas.t('watch-cache')))
 }
 
-/** Joins the API server to the streams below it: down by `drop`, to the left edge, then down to `bottom`. */
-export function drawPortraitConnector(
-  canvas: ChartCanvas,
-  apiServer: Box,
-  { drop, bottom }: { drop: number; bottom: number },
-): void {
+/** Joins the API server to the streams below it, down to `bottom`. */
+export function drawPortraitConnector(canvas: ChartCanvas, apiServer: Box, bottom: number): void {
   const top = apiServer.y + apiServer.h
-  const pathData = `M${apiServer.x + apiServer.w / 2} ${top}v${drop}H${CONNECTOR_WIDTH / 2}V${bottom}`
+  const pathData = `M${apiServer.x + apiServer.w / 2} ${top}v${CONNECTOR_DROP}H${CONNECTOR_WIDTH / 2}V${bottom}`
   const line = createPath(pathData, { stroke: getColour('kube-apiserver'), width: CONNECTOR_WIDTH, cap: 'butt' })
 
   canvas.add('api/wall', createBox(0, top, canvas.width, bottom - top), [line])

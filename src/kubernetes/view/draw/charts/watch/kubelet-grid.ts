@@ -1,13 +1,12 @@
 /** The last step of the talk's watch chart: watches fan out to a grid of kubelets, and only one gets the event. */
-import type { WatchChart } from '../../../../scenes/chart-types.ts'
-import type { Localized } from '../../localize.ts'
 import type { Box } from '../../shapes.ts'
 import type { ChartCanvas } from '../chart-builder.ts'
+import type { WatchContext } from './context.ts'
+import type { Watcher } from './read-chart.ts'
 import { createPath, createSymbol, getColour, paper, round } from '../../shapes.ts'
 import { createBox, createLabel, fillBox } from '../chart-builder.ts'
 import { CHANGE, count, fadeIn, LEAD, popIn, slideIn, TRIP, wipe } from '../motion-presets.ts'
-import { API_SERVER, getStreamArea } from './layout.ts'
-import { drawWatcher } from './rows.ts'
+import { drawClient } from './clients.ts'
 import { drawEventToken, drawHorizontalArrow, TOKEN } from './tokens.ts'
 
 interface GridLayout {
@@ -34,8 +33,7 @@ const RECIPIENT = { left: 26, w: 144, h: 72 }
 const ARROW = { length: 50, tailInset: 8, gap: 2 }
 const TOKEN_SLIDE_DISTANCE = 200
 
-function layOutGrid(canvas: ChartCanvas, kubeletCount: number): GridLayout {
-  const area = getStreamArea(canvas)
+function layOutGrid(area: Box, kubeletCount: number): GridLayout {
   const grid = createBox(area.x + area.w - GRID.w, area.y + GRID.top, GRID.w, area.h - GRID.top)
 
   const rowCount = Math.min(Math.ceil(kubeletCount / GRID.columns), GRID.maxRows)
@@ -95,30 +93,26 @@ function drawHeading(canvas: ChartCanvas, { area, grid }: GridLayout, kubeletCou
 }
 
 /** The one kubelet whose selector matches, and its event. */
-function drawRecipient(
-  canvas: ChartCanvas,
-  { area, grid, originY }: GridLayout,
-  { watchers, pod }: Localized<WatchChart>,
-): void {
-  const watcher = watchers[0]!
+function drawRecipient(canvas: ChartCanvas, { area, grid, originY }: GridLayout, watcher: Watcher): void {
   const box = createBox(grid.x + RECIPIENT.left, originY - RECIPIENT.h / 2, RECIPIENT.w, RECIPIENT.h)
   const halo = fillBox(box, { r: 10, stroke: paper, width: 10 })
-  canvas.add(watcher.id, box, [halo, drawWatcher(canvas, watcher, box, { isActive: true, pod })], popIn(SENT + TRIP))
+  const client = drawClient(canvas, watcher, box, { isActive: true, pod: watcher.pod })
+  canvas.add(watcher.id, box, [halo, client], popIn(SENT + TRIP))
 
   const token = createBox(box.x - ARROW.length - TOKEN.w, originY - TOKEN.h / 2, TOKEN.w, TOKEN.h)
   const arrow = { from: token.x + ARROW.tailInset, to: box.x - ARROW.gap, y: originY }
-  const shapes = [drawHorizontalArrow(arrow, getColour('kube-apiserver')), drawEventToken(token, pod, watcher.event!)]
+  const shapes = [drawHorizontalArrow(arrow, getColour('kube-apiserver')), drawEventToken(token, watcher.events!)]
 
   const motion = slideIn(canvas.isPortrait ? area.x - token.x : -TOKEN_SLIDE_DISTANCE, 0, SENT, TRIP)
-  canvas.addMessage(canvas.messages[0]!, { ...token, w: box.x - token.x }, { x: API_SERVER.x }, shapes, motion)
+  canvas.addMessage(canvas.messages[0]!, { ...token, w: box.x - token.x }, { x: area.x }, shapes, motion)
 }
 
-export function drawKubeletGrid(canvas: ChartCanvas, chart: Localized<WatchChart>, kubeletCount: number): void {
-  const layout = layOutGrid(canvas, kubeletCount)
+export function drawKubeletGrid({ canvas, step, layout: { area } }: WatchContext, kubeletCount: number): void {
+  const layout = layOutGrid(area, kubeletCount)
 
   drawCurves(canvas, layout)
   drawSquares(canvas, layout)
   drawWatchCounter(canvas, layout, kubeletCount)
   drawHeading(canvas, layout, kubeletCount)
-  drawRecipient(canvas, layout, chart)
+  drawRecipient(canvas, layout, step.watchers[0]!)
 }

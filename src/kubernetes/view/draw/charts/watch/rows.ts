@@ -1,186 +1,148 @@
-/** The right half of the talk's watch chart: each watcher with its stream, its selector and the event that it gets. */
-import type { PodEvent, PodWatcher, WatchChart } from '../../../../scenes/chart-types.ts'
+/** The right half of the watch chart: each watcher with its stream, its selector and the events that it gets. */
 import type { Motion, Tween } from '../../drawing-pieces.ts'
-import type { Localized } from '../../localize.ts'
 import type { TimedMessage } from '../../message-order.ts'
 import type { Box, Shape } from '../../shapes.ts'
-import type { ChartCanvas } from '../chart-builder.ts'
+import type { WatchContext } from './context.ts'
 import type { WatcherRow } from './layout.ts'
-import { createSymbol, getActorId, getColour, ink, soft, splitInTwoLines } from '../../shapes.ts'
-import {
-  createBox,
-  createLabel,
-  drawComponentBox,
-  drawPodHexagon,
-  drawStackedName,
-  fillBox,
-  HIGHLIGHT,
-  measureLabel,
-} from '../chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, slideIn, TRIP } from '../motion-presets.ts'
-import { API_SERVER, getCacheSlot, layOutRow } from './layout.ts'
-import { animateCopy, getEntrance, OVERLAP, PAUSE } from './motion.ts'
+import type { Watcher } from './read-chart.ts'
+import { createPath, edge, getColour, ink, soft } from '../../shapes.ts'
+import { centreLabel, createLabel, fillBox, HIGHLIGHT } from '../chart-builder.ts'
+import { CHANGE, fadeIn, slideIn, TRIP } from '../motion-presets.ts'
+import { drawClient } from './clients.ts'
+import { HEADER_HEIGHT } from './columns.ts'
+import { insetBox, SELECTOR_PADDING } from './layout.ts'
+import { animateCopy, getEntrance, OVERLAP } from './motion.ts'
+import { drawFittedText, findFitting } from './text.ts'
 import { drawBarrier, drawEventToken, drawStream } from './tokens.ts'
 
-interface Row extends Localized<PodWatcher> {
+interface Row extends Watcher {
   boxes: WatcherRow
-  /** The message that delivers its event in this step. */
+  /** The message that delivers its events in this step. */
   message: TimedMessage | undefined
+  /** When that leaves the stream's entrance. */
+  sentAt: number
 }
 
-/** In ms from the click: when an event's copies reach the streams. */
-const AT_STREAM = LEAD + TRIP
-/** In ms. A later turn waits, so that its selector can be highlighted before its event leaves. */
-const TURN_DELAY = TRIP + 700
+/** In ms: how long a selector is highlighted before the event that it converts leaves. */
 const HIGHLIGHT_LEAD = 800
-
-const SYMBOL = { left: 12, size: 28, textIndent: 50 }
-const SMALL_SYMBOL = { left: 7, size: 22, textIndent: 33 }
-const POD = { centreX: 26, radius: 21 }
-/** The first baseline is relative to the middle of the box. */
-const NAME = { baseline: -4, lineHeight: 24, paddingRight: 4 }
-/** A selector is above its stream, and rises to make room for a token. */
-const SELECTOR = { top: -31, rise: 10, h: 26, margin: 4, indent: 6, baseline: 20 }
-const STREAM_LABEL = { baseline: 23, paddingLeft: 16, paddingRight: 12, reservedWidth: 92 }
+/** Between an idle selector and its stream. */
+const SELECTOR_GAP = 4
+const STREAM_LABEL = { baseline: 7, paddingLeft: 16, paddingRight: 12, reservedWidth: 92, gap: 4 }
 /** Any higher, and a token would cover the API server's name. */
-const MIN_EXIT_Y = 78
-
-function getDepartureTime({ turn }: TimedMessage): number {
-  return AT_STREAM + PAUSE + (turn - 1) * TURN_DELAY
-}
-
-/** A watcher's box. A `pod` replaces its symbol. */
-export function drawWatcher(
-  canvas: ChartCanvas,
-  { id, program }: Localized<PodWatcher>,
-  box: Box,
-  { isActive, pod }: { isActive: boolean; pod: string | undefined },
-): Shape[] {
-  const { shape, colour } = drawComponentBox(program, box, isActive)
-  if (program === 'kube-scheduler') return [shape, ...drawStackedName(program, box, colour)]
-
-  const lines = program === 'kubelet' ? [program, id] : splitInTwoLines(canvas.t(program))
-  const innerWidth = box.w - NAME.paddingRight
-  const isLong = lines.some(text => measureLabel(text, { size: 20, weight: 700 }) > innerWidth - SYMBOL.textIndent)
-  const { left, size, textIndent } = isLong && !pod ? SMALL_SYMBOL : SYMBOL
-
-  const middle = box.y + box.h / 2
-  const icon = pod
-    ? drawPodHexagon(box.x + POD.centreX, middle, POD.radius, pod, colour, getColour(program))
-    : [createSymbol(getActorId(program), box.x + left, middle - size / 2, size, colour)]
-
-  const labels = lines.map((text, index) => {
-    const isNodeName = program === 'kubelet' && index > 0
-    const style = { size: 21, weight: isNodeName ? 500 : 700, fill: colour, maxWidth: innerWidth - textIndent }
-    return createLabel(box.x + textIndent, middle + NAME.baseline + index * NAME.lineHeight, text, style)
-  })
-
-  return [shape, ...icon, ...labels]
-}
+const MIN_EXIT_TOP = HEADER_HEIGHT + 3
 
 /**
  * Moves a token from the cache to its stream's entrance. It changes rows inside the API server, so that it never
  * enters another watcher's stream. On a phone, the streams are below the API server.
  */
-function planTravel({ isPortrait }: ChartCanvas, slot: Box, entrance: Box): Tween[] {
-  const exitY = isPortrait ? slot.y : Math.max(entrance.y, MIN_EXIT_Y)
+function planTravel({ canvas, step, layout, times }: WatchContext, entrance: Box): Tween[] {
+  const slot = layout.cacheSlots[step.cached.length > 1 ? 1 : 0]!
+  const exitY = canvas.isPortrait ? slot.y : Math.max(entrance.y, layout.apiServer.y + MIN_EXIT_TOP)
   const waypoints = [slot, { x: slot.x, y: exitY }, { x: entrance.x, y: exitY }, entrance]
   const stops = [...new Set(waypoints.map(({ x, y }) => `translate(${x - entrance.x}px, ${y - entrance.y}px)`))]
 
-  const legDuration = TRIP / (stops.length - 1)
-  return stops.slice(1).map((destination, leg): Tween => {
-    const start = LEAD + leg * legDuration
-    return ['transform', stops[leg]!, destination, start, start + legDuration]
-  })
+  const getTime = (stop: number) => times.dispatched + (stop * TRIP) / (stops.length - 1)
+  return stops
+    .slice(1)
+    .map((destination, leg) => ['transform', stops[leg]!, destination, getTime(leg), getTime(leg + 1)])
 }
 
-/** A copy of the latest cached event arrives, and the stream takes its colour. */
-function animateStream(
-  canvas: ChartCanvas,
-  { cache, pod }: Localized<WatchChart>,
-  { boxes, event, message }: Row,
-): Motion {
-  if (!message) return { overlays: [] }
-
-  const sentAt = getDepartureTime(message)
-  if (!event) return { ...fadeIn(sentAt - CHANGE), overlays: [] }
-
+/** A copy of the cached events arrives, and the stream takes its colour. */
+function animateStream(context: WatchContext, { boxes, events, isConverted, sentAt }: Row): Motion {
   const entrance = getEntrance(boxes)
-  const cached = cache.at(-1)!
+  // Only a MODIFIED can change its type.
+  const count = events!.counts.reduce((total, item) => total + item.count, 0)
+  const cached = isConverted ? { ...events!, counts: [{ type: 'MODIFIED', count }] } : events!
+
   const overlays = animateCopy(entrance, {
-    cached: drawEventToken(entrance, pod, cached),
-    converted: event.type === cached.type ? undefined : drawEventToken(entrance, pod, event),
-    travel: planTravel(canvas, getCacheSlot(canvas, cache.length - 1), entrance),
+    cached: drawEventToken(entrance, cached),
+    converted: isConverted ? drawEventToken(entrance, events!) : undefined,
+    travel: planTravel(context, entrance),
+    leavesAt: context.times.dispatched,
     sentAt,
   })
-
   return { ...fadeIn(sentAt - CHANGE), overlays }
 }
 
-function drawLabelledStream(stream: Box, event?: PodEvent): Shape[] {
-  const style = event ? { weight: 700, fill: getColour('kube-apiserver') } : { fill: soft }
-  const label = createLabel(stream.x + STREAM_LABEL.paddingLeft, stream.y + STREAM_LABEL.baseline, 'watch', style)
-  return [...drawStream(stream, event && 'kube-apiserver'), label]
+const getLabelBaseline = ({ y, h }: Box) => y + h / 2 + STREAM_LABEL.baseline
+
+/** The label counts the events that the token leaves out. */
+function drawOpenStream({ boxes: { stream, token }, events }: Row): Shape[] {
+  const { paddingLeft, gap } = STREAM_LABEL
+  const text = events?.otherCount ? `+${events.otherCount}` : 'watch'
+  const style = events ? { weight: 700, fill: getColour('kube-apiserver') } : { fill: soft }
+
+  const room = token.x - stream.x - paddingLeft - gap
+  const isCovered = events && !findFitting([text], room, style)
+  const label = createLabel(stream.x + paddingLeft, getLabelBaseline(stream), text, {
+    ...style,
+    maxWidth: events && room,
+  })
+  return [...drawStream(stream, events && 'kube-apiserver'), ...(isCovered ? [] : [label])]
 }
 
-function drawSelector(canvas: ChartCanvas, { id, program, selector, boxes, message }: Row): void {
-  const { stream } = boxes
-  const { top, rise, h, margin, indent, baseline } = SELECTOR
-  const box = createBox(stream.x + margin, stream.y + top - (message ? rise : 0), stream.w - 2 * margin, h)
-
-  // Only a kubelet's selector is literal, and starts to match when the pod is bound.
-  const isKubelet = program === 'kubelet'
-  const style = { mono: isKubelet, maxWidth: box.w - 2 * margin }
-  const drawText = (fill: string) => createLabel(box.x + indent, box.y + baseline, selector, { ...style, fill })
-
-  if (!message) {
-    canvas.add(`selector/${id}`, box, [drawText(soft)])
-  } else if (isKubelet) {
-    const highlighted = [fillBox(box, { r: 5, fill: HIGHLIGHT.fill }), drawText(HIGHLIGHT.text)]
-    canvas.add(`selector/${id}`, box, highlighted, slideIn(0, rise, getDepartureTime(message) - HIGHLIGHT_LEAD))
-  } else {
-    canvas.add(`selector/${id}`, box, [drawText(ink)], slideIn(0, rise, LEAD + CHANGE))
-  }
+/** A closed connection: only the outline of its stream. */
+function drawClosedStream(stream: Box, text: string): Shape[] {
+  const { x, y, w, h } = stream
+  const outline = createPath(`M${x} ${y}h${w}m0 ${h}h${-w}`, { stroke: edge, width: 1.5, dash: '6 6', cap: 'butt' })
+  return [outline, centreLabel(stream, text, { weight: 700 })]
 }
 
-function drawNoMatch(canvas: ChartCanvas, { id, boxes: { stream } }: Row): void {
-  const { baseline, paddingRight, reservedWidth } = STREAM_LABEL
+/** It is just above its stream, and rises to make room for a token. It is highlighted if it converts the event. */
+function drawSelector(
+  { canvas, times }: WatchContext,
+  { partId, selector, boxes, events, isConverted, sentAt }: Row,
+): void {
+  const isAboveWatcher = boxes.selector.w > boxes.stream.w
+  const rise = isAboveWatcher ? 0 : boxes.stream.y - SELECTOR_GAP - (boxes.selector.y + boxes.selector.h)
+  const box = events ? boxes.selector : { ...boxes.selector, y: boxes.selector.y + rise }
+  const textBox = insetBox(box, SELECTOR_PADDING)
+
+  // A description, such as "all pods", isn't code.
+  const mono = selector.includes('=') && findFitting([selector], textBox.w, { mono: true }) !== undefined
+  const drawText = (fill: string) => drawFittedText(textBox, [{ text: selector, style: { mono, fill } }])
+
+  const id = `selector/${partId}`
+  if (!events) return canvas.add(id, box, drawText(soft))
+  if (!isConverted) return canvas.add(id, box, drawText(ink), slideIn(0, rise, times.dispatched + CHANGE))
+
+  const highlighted = [fillBox(box, { r: 5, fill: HIGHLIGHT.fill }), drawText(HIGHLIGHT.text)]
+  canvas.add(id, box, highlighted, slideIn(0, rise, sentAt - HIGHLIGHT_LEAD))
+}
+
+function drawShutter({ canvas, times }: WatchContext, { partId, boxes: { stream } }: Row, reason: string): void {
+  const { paddingRight, reservedWidth } = STREAM_LABEL
   const style = { anchor: 'end', weight: 700, maxWidth: stream.w - reservedWidth } as const
-  const label = createLabel(stream.x + stream.w - paddingRight, stream.y + baseline, canvas.t('no-match'), style)
+  const label = createLabel(stream.x + stream.w - paddingRight, getLabelBaseline(stream), canvas.t(reason), style)
 
-  canvas.add(`shutter/${id}`, stream, [drawBarrier(stream), label], fadeIn(AT_STREAM - OVERLAP))
+  canvas.add(`shutter/${partId}`, stream, [drawBarrier(stream), label], fadeIn(times.atStream - OVERLAP))
 }
 
-function drawDelivery(canvas: ChartCanvas, pod: string, { boxes, event, message }: Row): void {
-  if (!message || !event) return
+function drawRow(context: WatchContext, row: Row): void {
+  const { canvas } = context
+  const { id, partId, events, missReason, request, pod, boxes, message, sentAt } = row
+  const { stream, token } = boxes
 
-  const { token } = boxes
-  const motion = slideIn(getEntrance(boxes).x - token.x, 0, getDepartureTime(message), TRIP)
-  canvas.addMessage(message, token, { x: API_SERVER.x }, drawEventToken(token, pod, event), motion)
+  const streamShapes = missReason === 'offline' ? drawClosedStream(stream, canvas.t(missReason)) : drawOpenStream(row)
+  canvas.add(`stream/${partId}`, stream, streamShapes, events && animateStream(context, row))
+  // A request's arrow takes the selector's place.
+  if (request === undefined) drawSelector(context, row)
+  if (missReason && missReason !== 'offline') drawShutter(context, row, missReason)
+
+  const isActive = request !== undefined || events !== undefined
+  const arrival = events && request === undefined && fadeIn(sentAt + TRIP)
+  canvas.add(id, boxes.watcher, drawClient(canvas, row, boxes.watcher, { isActive, pod }), arrival)
+  if (!message || !events) return
+
+  const motion = slideIn(getEntrance(boxes).x - token.x, 0, sentAt, TRIP)
+  canvas.addMessage(message, token, { x: stream.x }, drawEventToken(token, events), motion)
 }
 
-function drawRow(canvas: ChartCanvas, chart: Localized<WatchChart>, row: Row): void {
-  const { id, program, event, boxes, message } = row
-  const isWriting = canvas.messages.some(({ from }) => from === id)
-  const isDeliveryStep = chart.watchers.some(watcher => watcher.event)
+export function drawWatcherRows(context: WatchContext): void {
+  const { canvas, step, layout, times } = context
 
-  const streamMotion = isDeliveryStep && animateStream(canvas, chart, row)
-  canvas.add(`stream/${id}`, boxes.stream, drawLabelledStream(boxes.stream, event), streamMotion)
-  // A write's arrow takes the selector's place.
-  if (!isWriting) drawSelector(canvas, row)
-  if (isDeliveryStep && !event) drawNoMatch(canvas, row)
-
-  const isActive = isWriting || event !== undefined
-  const pod = event && program === 'kubelet' ? chart.pod : undefined
-  const shapes = drawWatcher(canvas, row, boxes.watcher, { isActive, pod })
-  canvas.add(id, boxes.watcher, shapes, message && fadeIn(getDepartureTime(message) + TRIP))
-
-  drawDelivery(canvas, chart.pod, row)
-}
-
-export function drawWatcherRows(canvas: ChartCanvas, chart: Localized<WatchChart>): void {
-  for (const [index, watcher] of chart.watchers.entries()) {
+  for (const [index, watcher] of step.watchers.entries()) {
     const message = canvas.messages.find(({ to }) => to === watcher.id)
-    drawRow(canvas, chart, { ...watcher, boxes: layOutRow(canvas, index), message })
+    drawRow(context, { ...watcher, boxes: layout.rows[index]!, message, sentAt: times.getDeparture(message) })
   }
 }

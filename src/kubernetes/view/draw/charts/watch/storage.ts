@@ -1,163 +1,167 @@
-/** The left half of the talk's watch chart: etcd's revisions, its one watch, and the API server's watch cache. */
-import type { WatchChart } from '../../../../scenes/chart-types.ts'
-import type { Localized } from '../../localize.ts'
+/** The left half of the watch chart: etcd's revisions, the current key, and the API server's watch cache. */
 import type { Box, Shape } from '../../shapes.ts'
-import type { ChartCanvas } from '../chart-builder.ts'
-import { createPath, edge, faint, getColour, ink, paper, soft } from '../../shapes.ts'
-import { createBox, createLabel, fillBox } from '../chart-builder.ts'
-import { CHANGE, fadeIn, slideIn, TRIP } from '../motion-presets.ts'
+import type { WatchContext } from './context.ts'
+import type { StoredRevision } from './read-chart.ts'
+import { createPath, faint, getColour, ink, paper, soft } from '../../shapes.ts'
+import { createBox, createLabel, fillBox, measureLabel } from '../chart-builder.ts'
+import { CHANGE, fadeIn, LEAD, morph, slideIn } from '../motion-presets.ts'
 import { drawColumn, drawCompactColumns } from './columns.ts'
-import { API_SERVER, CACHE, ETCD, getCacheSlot, getEtcdStream, PORTRAIT_API_SERVER, PORTRAIT_ETCD } from './layout.ts'
-import { drawCachedEvent, drawChevrons, drawStream, drawToken, TOKEN } from './tokens.ts'
+import { insetBox, KEY_PADDING } from './layout.ts'
+import { drawFittedText, findFitting } from './text.ts'
+import { drawCachedEvents } from './tokens.ts'
 
-interface PodRevision {
-  number: number
-  pod: string
-  node: string
-  isNew: boolean
-}
+export const HEADING_STYLE = { anchor: 'middle', weight: 700, size: 21 } as const
+const HEADING = { etcdBaseline: 102, cacheBaseline: 28, padding: 4 }
 
-const HEADING_STYLE = { anchor: 'middle', weight: 700, size: 21 } as const
-const HEADING = { etcdBaseline: 106, cacheBaseline: CACHE.y + 28, padding: 4 }
-
-const CARD = { margin: 7, gap: 8, paddingLeft: 7, paddingRight: 8, slideDistance: 40 }
-const POD_CARD = {
-  landscape: { top: 120, height: 70, baselines: { number: 31, pod: 30, node: 58 } },
-  portrait: { top: 68, height: 55, baselines: { number: 26, pod: 25, node: 47 } },
-}
-const PLACEHOLDER = { height: 36, baseline: 25, barLeft: 54, barLength: 64 }
+const CARDS_TOP = { landscape: 113, portrait: 67 }
+const CARD = { h: 55, margin: 7, gap: 5, padding: 7, baselines: [25, 47], slideDistance: 40 } as const
+/** Longer numbers are smaller. */
+const NUMBER_SIZE = { short: 28, long: 22 }
+const PLACEHOLDER = { h: 29, baseline: 22, barGap: 14 }
+/** It joins the key to etcd. */
+const KEY_STEM_WIDTH = 24
 
 const CACHE_SLIDE_DISTANCE = 60
 const LEGEND = { baseline: 24, lineHeight: 25 }
 
-const CHEVRON_PITCH = 20
-/** Positions are relative to the top of etcd's stream. */
-const WATCH_LABEL = { top: -102, height: 90, countBaseline: -48, wordBaseline: -42, baseline: -18 }
-/** The token starts on its revision's card, which is this far to the left, and above or below. */
-const PUT_TOKEN = { left: 9, w: 88, distanceX: 130, distanceY: 39 }
-
-export function drawStorageColumns(canvas: ChartCanvas): void {
-  if (canvas.isPortrait) return drawCompactColumns(canvas, PORTRAIT_ETCD, PORTRAIT_API_SERVER)
+export function drawStorageColumns({ canvas, layout: { etcd, apiServer, cache } }: WatchContext): void {
+  if (canvas.isPortrait) return drawCompactColumns(canvas, etcd, apiServer)
 
   const etcdStyle = { ...HEADING_STYLE, fill: getColour('etcd') }
-  canvas.add('etcd', ETCD, [
-    drawColumn('etcd', ETCD),
-    createLabel(ETCD.x + ETCD.w / 2, HEADING.etcdBaseline, canvas.t('revisions'), etcdStyle),
+  canvas.add('etcd', etcd, [
+    drawColumn('etcd', etcd),
+    createLabel(etcd.x + etcd.w / 2, etcd.y + HEADING.etcdBaseline, canvas.t('revisions'), etcdStyle),
   ])
 
   const colour = getColour('kube-apiserver')
-  const cacheStyle = { ...HEADING_STYLE, fill: colour, maxWidth: CACHE.w - 2 * HEADING.padding }
-  canvas.add('api', API_SERVER, [
-    drawColumn('kube-apiserver', API_SERVER),
-    fillBox(CACHE, { fill: paper, stroke: colour, width: 1.5 }),
-    createLabel(CACHE.x + CACHE.w / 2, HEADING.cacheBaseline, canvas.t('watch-cache'), cacheStyle),
+  const cacheStyle = { ...HEADING_STYLE, fill: colour, maxWidth: cache.w - 2 * HEADING.padding }
+  canvas.add('api', apiServer, [
+    drawColumn('kube-apiserver', apiServer),
+    fillBox(cache, { fill: paper, stroke: colour, width: 1.5 }),
+    createLabel(cache.x + cache.w / 2, cache.y + HEADING.cacheBaseline, canvas.t('watch-cache'), cacheStyle),
   ])
 }
 
-function drawPodRevision({ isPortrait }: ChartCanvas, box: Box, { number, pod, node, isNew }: PodRevision): Shape[] {
-  const { baselines } = isPortrait ? POD_CARD.portrait : POD_CARD.landscape
-  const right = box.x + box.w - CARD.paddingRight
+export function drawEtcdKey({ canvas, step, layout: { etcd, etcdKey: box }, times }: WatchContext): void {
+  if (!box || !step.etcdKey) return
 
   const colour = getColour('etcd')
+  const [upper, lower] = box.y < etcd.y ? [box, etcd] : [etcd, box]
+  const stem = `M${etcd.x + etcd.w / 2} ${upper.y + upper.h}V${lower.y}`
+  const shapes = [
+    createPath(stem, { stroke: colour, width: KEY_STEM_WIDTH, cap: 'butt' }),
+    fillBox(box, { fill: paper, stroke: colour, width: 2 }),
+    drawFittedText(insetBox(box, KEY_PADDING), [{ text: step.etcdKey, style: { fill: colour } }]),
+  ]
+
+  canvas.add('etcd/key', box, shapes, times.stored !== undefined && fadeIn(times.stored))
+}
+
+/** The object is beside the number and its state below. If the object needs more room, they change places. */
+function drawRevision(box: Box, { number, labels = [], note, operation }: StoredRevision, isNew: boolean): Shape[] {
+  const colour = getColour('etcd')
   const contrast = getColour('etcd', 'on')
-  const numberStyle = { size: 28, weight: 800, fill: isNew ? contrast : colour, maxWidth: 52 }
-  const textStyle = { anchor: 'end', fill: isNew ? contrast : ink } as const
+  const width = box.w - 2 * CARD.padding
+  const size = number.length > 2 ? NUMBER_SIZE.long : NUMBER_SIZE.short
+  const numberStyle = { size, weight: 800, fill: isNew ? contrast : colour, maxWidth: width }
+  const besideWidth = width - measureLabel(number, numberStyle) - CARD.gap
+
+  const style = { anchor: 'end', fill: isNew ? contrast : ink } as const
+  const labelStyle = { ...style, mono: true, weight: 700 }
+  const drawLine = (line: 0 | 1, text = '', lineStyle = style) => {
+    const maxWidth = line === 0 ? besideWidth : width
+    return text
+      ? [createLabel(box.x + CARD.padding + width, box.y + CARD.baselines[line], text, { ...lineStyle, maxWidth })]
+      : []
+  }
+
+  const besideLabel = findFitting(labels.slice(0, 2), besideWidth, labelStyle)
+  const lines = besideLabel
+    ? [drawLine(0, besideLabel, labelStyle), drawLine(1, note ?? operation)]
+    : [
+        drawLine(0, findFitting([note, operation], besideWidth)),
+        drawLine(1, findFitting(labels, width) ?? labels.at(-1)),
+      ]
 
   return [
     fillBox(box, { fill: isNew ? colour : paper, stroke: colour, width: 2 }),
-    createLabel(box.x + CARD.paddingLeft, box.y + baselines.number, String(number), numberStyle),
-    createLabel(right, box.y + baselines.pod, `pod/${pod}`, { ...textStyle, mono: true, weight: 700 }),
-    createLabel(right, box.y + baselines.node, node, { ...textStyle, maxWidth: box.w - 2 * CARD.paddingLeft }),
+    createLabel(box.x + CARD.padding, box.y + CARD.baselines[0], number, numberStyle),
+    ...lines.flat(),
   ]
 }
 
-/** Another object's revision, with a grey bar instead of text. */
-function drawPlaceholder(box: Box, revision: number): Shape[] {
-  const { baseline, barLeft, barLength } = PLACEHOLDER
+/** A revision that the step isn't about, with a grey bar instead of text. */
+function drawPlaceholder(box: Box, number: string): Shape[] {
+  const style = { size: NUMBER_SIZE.long, weight: 600, fill: soft }
+  const barLeft = Math.round(box.x + CARD.padding + measureLabel(number, style) + PLACEHOLDER.barGap)
+
   return [
     fillBox(box, { fill: paper, stroke: faint, width: 1.5 }),
-    createLabel(box.x + CARD.paddingLeft, box.y + baseline, String(revision), { size: 22, weight: 600, fill: soft }),
-    createPath(`M${box.x + barLeft} ${box.y + box.h / 2}h${barLength}`, { stroke: faint, width: 7 }),
+    createLabel(box.x + CARD.padding, box.y + PLACEHOLDER.baseline, number, style),
+    createPath(`M${barLeft} ${box.y + box.h / 2}H${box.x + box.w - PLACEHOLDER.barGap}`, { stroke: faint, width: 7 }),
   ]
 }
 
-/** `storedAt` is when the last revision is written, if that happens in this step. */
-export function drawEtcd(canvas: ChartCanvas, { revisions, pod }: Localized<WatchChart>, storedAt?: number): void {
-  const { top, height } = canvas.isPortrait ? POD_CARD.portrait : POD_CARD.landscape
+const getCardHeight = ({ labels }: StoredRevision) => (labels ? CARD.h : PLACEHOLDER.h)
+
+/** The last revisions, as many as fit. */
+function listVisibleRevisions(revisions: readonly StoredRevision[], height: number): readonly StoredRevision[] {
+  const neededHeight = revisions.reduce((total, revision) => total + getCardHeight(revision) + CARD.gap, 0)
+  return neededHeight <= height ? revisions : listVisibleRevisions(revisions.slice(1), height)
+}
+
+export function drawEtcd({ canvas, step, layout: { etcd }, times }: WatchContext): void {
+  const top = canvas.isPortrait ? CARDS_TOP.portrait : CARDS_TOP.landscape
   // A phone has no room for placeholders.
-  const visible = revisions.filter(({ node }) => node || !canvas.isPortrait)
-  const isActive = canvas.messages.some(({ from, to }) => from === 'etcd' || to === 'etcd')
-  const arrival = storedAt !== undefined && slideIn(0, -CARD.slideDistance, storedAt)
+  const revisions = step.stored.filter(({ labels }) => labels || !canvas.isPortrait)
+  const visible = listVisibleRevisions(revisions, etcd.h - top)
+  const latest = revisions.findLast(({ labels }) => labels)
 
-  let y = top
-  for (const [index, { number, node }] of visible.entries()) {
-    const isLast = index === visible.length - 1
-    const isNew = isLast && isActive
-    const box = createBox(ETCD.x + CARD.margin, y, ETCD.w - 2 * CARD.margin, node ? height : PLACEHOLDER.height)
-    const shapes = node ? drawPodRevision(canvas, box, { number, pod, node, isNew }) : drawPlaceholder(box, number)
+  const isActive = times.stored !== undefined || times.reported !== undefined
+  const arrival = times.stored !== undefined && slideIn(0, -CARD.slideDistance, times.stored)
+  // The talk's placeholders come before its first write.
+  const isArriving = (revision: StoredRevision) =>
+    revision === latest || (!revision.labels && step.command !== undefined)
 
-    canvas.add(`etcd/${number}`, box, shapes, isLast && arrival)
+  let y = etcd.y + top
+  for (const revision of visible) {
+    const box = createBox(etcd.x + CARD.margin, y, etcd.w - 2 * CARD.margin, getCardHeight(revision))
+    const isNew = revision === latest && isActive
+    const shapes = revision.labels ? drawRevision(box, revision, isNew) : drawPlaceholder(box, revision.number)
+
+    const scrolling = step.command !== undefined && morph(LEAD)
+    canvas.add(`etcd/${revision.id}`, box, shapes, (isArriving(revision) && arrival) || scrolling)
     y += box.h + CARD.gap
   }
 }
 
 /** Explains "rv" in the cache's second slot, while that is free. */
-function drawLegend(canvas: ChartCanvas, cachedAt?: number): void {
-  const box = getCacheSlot(canvas, 1)
+function drawLegend({ canvas, layout, times }: WatchContext): void {
+  const box = layout.cacheSlots[1]!
   const style = { anchor: 'middle', fill: soft } as const
   const labels = ['rv =', 'resourceVersion'].map((text, row) =>
     createLabel(box.x + box.w / 2, box.y + LEGEND.baseline + row * LEGEND.lineHeight, text, style),
   )
 
-  canvas.add('cache/legend', box, labels, cachedAt !== undefined && fadeIn(cachedAt + CHANGE))
+  canvas.add('cache/legend', box, labels, times.cached !== undefined && fadeIn(times.cached + CHANGE))
 }
 
-/** `sentAt` is when etcd sends the last revision, if that happens in this step. */
-export function drawWatchCache(canvas: ChartCanvas, { cache, pod }: Localized<WatchChart>, sentAt?: number): void {
-  const cachedAt = sentAt === undefined ? undefined : sentAt + TRIP
+export function drawWatchCache(context: WatchContext): void {
+  const { canvas, step, layout, times } = context
+  const visible = step.cached.slice(-layout.cacheSlots.length)
+  const isScrolling = step.cached.length > visible.length
 
-  for (const [index, event] of cache.entries()) {
-    const slot = getCacheSlot(canvas, index)
-    const isLatest = index === cache.length - 1
-    const motion = cachedAt !== undefined && (isLatest ? slideIn(-CACHE_SLIDE_DISTANCE, 0, cachedAt) : fadeIn(cachedAt))
-    canvas.add(`cache/${event.revision}`, slot, drawCachedEvent(slot, pod, event, isLatest), motion)
+  for (const [index, events] of visible.entries()) {
+    const slot = layout.cacheSlots[index]!
+    const isLatest = index === visible.length - 1
+    const getMotion = (cachedAt: number) => {
+      if (isLatest) return slideIn(-CACHE_SLIDE_DISTANCE, 0, cachedAt)
+      return isScrolling ? morph(LEAD) : fadeIn(cachedAt)
+    }
+
+    const shapes = drawCachedEvents(slot, events, isLatest && !step.noRevision)
+    canvas.add(`cache/${events.id}`, slot, shapes, times.cached !== undefined && getMotion(times.cached))
   }
 
-  if (cache.length === 1) drawLegend(canvas, cachedAt)
-}
-
-/** "One watch". Beside the kubelet grid it is a large digit, to compare with the number of kubelets. */
-function drawWatchCount(canvas: ChartCanvas, { fanOut }: Localized<WatchChart>, stream: Box, fill: string): void {
-  const x = stream.x + stream.w / 2
-  const style = { ...HEADING_STYLE, fill }
-  const count = fanOut
-    ? createLabel(x, stream.y + WATCH_LABEL.countBaseline, String(fanOut.etcdWatches), { ...style, size: 60 })
-    : createLabel(x, stream.y + WATCH_LABEL.wordBaseline, canvas.t('one'), style)
-
-  const box = createBox(stream.x, stream.y + WATCH_LABEL.top, stream.w, WATCH_LABEL.height)
-  canvas.add('etcd/stream/label', box, [count, createLabel(x, stream.y + WATCH_LABEL.baseline, 'watch', style)])
-}
-
-function drawPutToken(canvas: ChartCanvas, { cache }: Localized<WatchChart>, stream: Box, sentAt: number): void {
-  const message = canvas.messages.find(({ from }) => from === 'etcd')!
-  const box = createBox(stream.x + PUT_TOKEN.left, stream.y + (stream.h - TOKEN.h) / 2, PUT_TOKEN.w, TOKEN.h)
-  const token = drawToken(box, ['PUT', String(cache.at(-1)!.revision)], 'etcd', true)
-
-  const landscapeOffset = cache.length > 1 ? PUT_TOKEN.distanceY : -PUT_TOKEN.distanceY
-  const offsetY = canvas.isPortrait ? getCacheSlot(canvas, cache.length - 1).y - box.y : landscapeOffset
-  canvas.addMessage(message, box, { x: stream.x }, token, slideIn(-PUT_TOKEN.distanceX, offsetY, sentAt, TRIP))
-}
-
-/** The API server's watch on etcd, which is grey until its first event. */
-export function drawEtcdWatch(canvas: ChartCanvas, chart: Localized<WatchChart>, sentAt?: number): void {
-  const stream = getEtcdStream(canvas)
-  const hasEvents = chart.cache.length > 0
-  const colour = getColour('etcd')
-
-  canvas.add('etcd/stream', stream, [
-    drawStream(stream, hasEvents ? 'etcd' : undefined),
-    drawChevrons(stream, CHEVRON_PITCH, hasEvents ? colour : edge),
-  ])
-  drawWatchCount(canvas, chart, stream, hasEvents ? colour : soft)
-  if (sentAt !== undefined) drawPutToken(canvas, chart, stream, sentAt)
+  if (visible.length === 1 && visible[0]!.revision !== undefined) drawLegend(context)
 }

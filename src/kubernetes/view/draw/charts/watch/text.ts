@@ -3,20 +3,21 @@ import type { Box, Shape } from '../../shapes.ts'
 import type { LabelStyle } from '../chart-builder.ts'
 import { createLabel, measureLabel } from '../chart-builder.ts'
 
-export interface Paragraph {
+interface Paragraph {
   text: string
   style: LabelStyle
 }
 
-/** A selector that is small but whole says more than a shortened one. */
-const SIZES = [20, 19, 18, 17, 16, 15, 14]
-/** Text shrinks to this size before it wraps. */
-const MIN_UNWRAPPED_SIZE = 18
+export const MIN_SIZE = 18
+/** In px, at the smallest size. */
+export const LINE_HEIGHT = 20.5
+
+const DEFAULT_SIZE = 20
 /** In em. The baseline is measured from the middle of a line. */
-const LINE_HEIGHT = 1.12
+const LINE_PITCH = 1.12
 const BASELINE = 0.36
 /** Where a line may break, best first. */
-const BREAKS = [/(?<=[ ,])/, /(?<=[=/-])/, /(?<=\.)/, /(?<=.)/u]
+const BREAKS = [/(?<=[ ,])/, /(?<=[=/])/, /(?<=-)/, /(?<=\.)/, /(?<=.)/u]
 
 function splitToFit(text: string, fits: (text: string) => boolean, level = 0): string[] {
   const pattern = BREAKS[level]
@@ -24,7 +25,7 @@ function splitToFit(text: string, fits: (text: string) => boolean, level = 0): s
   return text.split(pattern).flatMap(piece => splitToFit(piece, fits, level + 1))
 }
 
-export function wrapParagraph({ text, style }: Paragraph, width: number): Paragraph[] {
+function wrapParagraph({ text, style }: Paragraph, width: number): Paragraph[] {
   const fits = (line: string) => measureLabel(line.trimEnd(), style) <= width
 
   const lines: string[] = []
@@ -38,14 +39,16 @@ export function wrapParagraph({ text, style }: Paragraph, width: number): Paragr
 
 /** Returns the largest size that needs no wrapping, or else the largest at which the wrapped text fits. */
 function fitLines(paragraphs: readonly Paragraph[], { w, h }: Box): { size: number; lines: Paragraph[] } {
-  const layouts = SIZES.map(size => ({
+  const maxSize = paragraphs[0]!.style.size ?? DEFAULT_SIZE
+  const sizes = Array.from({ length: maxSize - MIN_SIZE + 1 }, (_, index) => maxSize - index)
+  const layouts = sizes.map(size => ({
     size,
-    maxLines: Math.max(1, Math.floor(h / (size * LINE_HEIGHT))),
+    maxLines: Math.max(1, Math.floor(h / (size * LINE_PITCH))),
     lines: paragraphs.flatMap(({ text, style }) => wrapParagraph({ text, style: { ...style, size } }, w)),
   }))
 
   const fitting = layouts.filter(({ lines, maxLines }) => lines.length <= maxLines)
-  const unwrapped = fitting.find(({ size, lines }) => size >= MIN_UNWRAPPED_SIZE && lines.length === paragraphs.length)
+  const unwrapped = fitting.find(({ lines }) => lines.length === paragraphs.length)
   const best = unwrapped ?? fitting[0]
   if (best) return best
 
@@ -55,16 +58,24 @@ function fitLines(paragraphs: readonly Paragraph[], { w, h }: Box): { size: numb
   return { size, lines: [...lines, { style: rest[0]!.style, text: rest.map(({ text }) => text).join('') }] }
 }
 
-/** The height that texts need at the smallest size. */
-export function measureMinHeight(texts: readonly string[], width: number): number {
-  const style = { size: SIZES.at(-1)!, weight: 700 }
-  return texts.flatMap(text => wrapParagraph({ text, style }, width)).length * style.size * LINE_HEIGHT
+/** How many lines a text needs at the smallest size. */
+export function countLines(text: string | undefined, width: number, style: LabelStyle = {}): number {
+  return text ? wrapParagraph({ text, style: { ...style, size: MIN_SIZE } }, width).length : 0
+}
+
+/** The first text that fits in one line at the smallest size. */
+export function findFitting(
+  texts: readonly (string | undefined)[],
+  width: number,
+  style: LabelStyle = {},
+): string | undefined {
+  return texts.find(text => text && measureLabel(text, { ...style, size: MIN_SIZE }) <= width)
 }
 
 /** Draws paragraphs in the vertical middle of a box, wrapped and shrunk as needed. */
 export function drawFittedText(box: Box, paragraphs: readonly Paragraph[]): Shape[] {
   const { size, lines } = fitLines(paragraphs, box)
-  const pitch = size * LINE_HEIGHT
+  const pitch = size * LINE_PITCH
   const baseline = box.y + (box.h - pitch * (lines.length - 1)) / 2 + size * BASELINE
 
   return lines.map(({ text, style }, row) => {

@@ -1,22 +1,29 @@
 /** The shapes of watch events, which travel as pointed boxes called tokens, and of the streams that carry them. */
-import type { PodEvent } from '../../../../scenes/chart-types.ts'
+import type { EventCount } from '../../../../scenes/command-watch-types.ts'
 import type { Writer } from '../../../../scenes/program-by-writer.ts'
 import type { Box, Shape } from '../../shapes.ts'
+import type { LabelStyle } from '../chart-builder.ts'
+import type { Events } from './read-chart.ts'
 import { createPath, edge, getColour, ink, paper, raised } from '../../shapes.ts'
-import { createBox, createLabel, drawArrow, fillBox } from '../chart-builder.ts'
+import { createBox, createLabel, drawArrow, fillBox, measureLabel } from '../chart-builder.ts'
+import { findFitting, MIN_SIZE } from './text.ts'
 
 type TokenText = [title: string, detail: string]
 type TokenColours = Record<'fill' | 'title' | 'detail', string>
 
 export const TOKEN = { w: 164, h: 56, tip: 16 }
-export const BARRIER = { w: 10, overhang: 4 }
+const BARRIER = { w: 10, overhang: 4 }
 /** The box of an arrow with a label below it. */
 export const ARROW_BOX = { halfWidth: 12, heightWithLabel: 46 }
 
 const RADIUS = 8
 const INSET = 4
-/** From the middle of a token. */
-const BASELINE = { title: -3, detail: 19 }
+const TITLE = { padding: 6, minGap: 2 }
+/** Sizes, and baselines from the middle of a token. */
+const LINES = {
+  regular: { title: { size: 23, baseline: -3 }, detail: { size: 20, baseline: 19 } },
+  compact: { title: { size: 19, baseline: -3 }, detail: { size: 18, baseline: 14 } },
+}
 const CHEVRON = { w: 8, halfHeight: 7 }
 
 function getTokenColours(program: Writer, isSolid: boolean): TokenColours {
@@ -25,18 +32,56 @@ function getTokenColours(program: Writer, isSolid: boolean): TokenColours {
   return isSolid ? { fill: colour, title: contrast, detail: contrast } : { fill: paper, title: colour, detail: ink }
 }
 
-function drawTokenText({ x, y, w, h }: Box, [title, detail]: TokenText, colours: TokenColours): Shape[] {
-  const centreX = x + w / 2
-  const centreY = y + h / 2
-  const style = { anchor: 'middle', mono: true, maxWidth: w - INSET } as const
+const getLines = ({ h }: Box) => (h < TOKEN.h ? LINES.compact : LINES.regular)
+
+function drawTokenText(box: Box, [title, detail]: TokenText, colours: TokenColours, isDetailCode = true): Shape[] {
+  const lines = getLines(box)
+  const style = { anchor: 'middle', maxWidth: box.w - INSET } as const
+  const drawLine = (text: string, { size, baseline }: typeof lines.title, lineStyle: LabelStyle) =>
+    createLabel(box.x + box.w / 2, box.y + box.h / 2 + baseline, text, { ...style, size, ...lineStyle })
 
   return [
-    createLabel(centreX, centreY + BASELINE.title, title, { ...style, size: 23, weight: 800, fill: colours.title }),
-    createLabel(centreX, centreY + BASELINE.detail, detail, { ...style, fill: colours.detail }),
+    ...(title ? [drawLine(title, lines.title, { mono: true, weight: 800, fill: colours.title })] : []),
+    drawLine(detail, lines.detail, { mono: isDetailCode, fill: colours.detail }),
   ]
 }
 
-export function getTokenOutline({ x, y, w, h }: Box): string {
+const formatCount = ({ type, count }: EventCount) => (count === 1 ? type : `${type} ×${count}`)
+
+/** An event's type on the left, and its revision on the right. */
+function drawTitleWithRevision(box: Box, type: string, revision: number, colours: TokenColours): Shape[] {
+  const baseline = box.y + box.h / 2 + getLines(box).title.baseline
+  const typeStyle = { size: MIN_SIZE, mono: true, weight: 800, fill: colours.title }
+  const room = box.w - 2 * TITLE.padding - TITLE.minGap - measureLabel(type, typeStyle)
+  const text = findFitting([`rv ${revision}`], room) ?? String(revision)
+
+  return [
+    createLabel(box.x + TITLE.padding, baseline, type, typeStyle),
+    createLabel(box.x + box.w - TITLE.padding, baseline, text, { size: MIN_SIZE, anchor: 'end', fill: colours.detail }),
+  ]
+}
+
+/** The type is above the object and its revision. A long name needs the whole line, and so does a second type. */
+function drawEventText(box: Box, { counts, revision, labels }: Events, colours: TokenColours): Shape[] {
+  const [title, secondType] = counts.map(formatCount) as [string, string?]
+  if (secondType) {
+    const titleLine = LINES.compact.title
+    const style = { anchor: 'middle', mono: true, weight: 800, size: titleLine.size, fill: colours.title } as const
+    const drawType = (text: string, baseline: number) =>
+      createLabel(box.x + box.w / 2, box.y + box.h / 2 + baseline, text, { ...style, maxWidth: box.w - INSET })
+    return [drawType(title, titleLine.baseline), drawType(secondType, titleLine.baseline + titleLine.size)]
+  }
+
+  const width = box.w - INSET
+  const code = findFitting([revision === undefined ? labels[0] : `${labels[0]} rv ${revision}`], width, { mono: true })
+  if (code) return drawTokenText(box, [title, code], colours)
+
+  const label = findFitting(labels, width) ?? labels.at(-1)!
+  if (revision === undefined) return drawTokenText(box, [title, label], colours, false)
+  return [...drawTitleWithRevision(box, title, revision, colours), ...drawTokenText(box, ['', label], colours, false)]
+}
+
+function getTokenOutline({ x, y, w, h }: Box): string {
   const edgeLength = w - TOKEN.tip - RADIUS
   const tip = `l${TOKEN.tip} ${h / 2}l${-TOKEN.tip} ${h / 2}`
   const roundedBack = `q-${RADIUS} 0-${RADIUS}-${RADIUS}v${2 * RADIUS - h}q0-${RADIUS} ${RADIUS}-${RADIUS}`
@@ -45,40 +90,45 @@ export function getTokenOutline({ x, y, w, h }: Box): string {
 }
 
 /** A message that points in its direction of travel. */
-export function drawToken(box: Box, text: TokenText, sender: Writer, isSolid: boolean): Shape[] {
+function drawTokenShape(box: Box, sender: Writer, fill: string): Shape[] {
   const { x, y, w, h } = box
   const stroke = getColour(sender)
-  const colours = getTokenColours(sender, isSolid)
 
   return [
     // The stretch of the stream that the token covers.
     createPath(`M${x + INSET} ${y + h / 2}h${w - 2 * INSET}`, { stroke, width: 2 }),
-    createPath(getTokenOutline(box), { fill: colours.fill, stroke, width: 3 }),
-    ...drawTokenText({ ...box, w: w - TOKEN.tip + INSET }, text, colours),
+    createPath(getTokenOutline(box), { fill, stroke, width: 3 }),
   ]
 }
 
-function describeEvent(pod: string, { type, revision }: PodEvent): TokenText {
-  return [type, `pod/${pod} rv ${revision}`]
+const getTextBox = (token: Box): Box => ({ ...token, w: token.w - TOKEN.tip + INSET })
+
+export function drawToken(box: Box, text: TokenText, sender: Writer): Shape[] {
+  const colours = getTokenColours(sender, true)
+  return [...drawTokenShape(box, sender, colours.fill), ...drawTokenText(getTextBox(box), text, colours)]
 }
 
 /** ADDED is solid and other types are outlined, so that the audience can tell them apart from a distance. */
-function isSolidEvent({ type }: PodEvent): boolean {
-  return type === 'ADDED'
+function getEventColours({ counts }: Events): TokenColours {
+  return getTokenColours(
+    'kube-apiserver',
+    counts.every(({ type }) => type === 'ADDED'),
+  )
 }
 
-export function drawEventToken(box: Box, pod: string, event: PodEvent): Shape[] {
-  return drawToken(box, describeEvent(pod, event), 'kube-apiserver', isSolidEvent(event))
+export function drawEventToken(box: Box, events: Events): Shape[] {
+  const colours = getEventColours(events)
+  return [...drawTokenShape(box, 'kube-apiserver', colours.fill), ...drawEventText(getTextBox(box), events, colours)]
 }
 
-/** The latest event has the colours of its token, and older ones are dimmed. */
-export function drawCachedEvent(box: Box, pod: string, event: PodEvent, isLatest: boolean): Shape[] {
+/** The latest events have the colours of their token, and older ones are dimmed. */
+export function drawCachedEvents(box: Box, events: Events, isLatest: boolean): Shape[] {
   const colour = getColour('kube-apiserver')
   const dimmed = { fill: getColour('kube-apiserver', 'soft'), title: colour, detail: colour }
-  const colours = isLatest ? getTokenColours('kube-apiserver', isSolidEvent(event)) : dimmed
+  const colours = isLatest ? getEventColours(events) : dimmed
   const border = isLatest ? { stroke: colour, width: 3 } : {}
 
-  return [fillBox(box, { fill: colours.fill, ...border }), ...drawTokenText(box, describeEvent(pod, event), colours)]
+  return [fillBox(box, { fill: colours.fill, ...border }), ...drawEventText(box, events, colours)]
 }
 
 /** An open watch. It takes the sender's colour while it carries events. */

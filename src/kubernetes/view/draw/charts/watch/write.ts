@@ -1,76 +1,139 @@
-/** A write in the talk's watch chart: from a watcher through the API server to etcd. */
-import type { WatchChart } from '../../../../scenes/chart-types.ts'
-import type { Writer } from '../../../../scenes/program-by-writer.ts'
-import type { Localized } from '../../localize.ts'
-import type { TimedMessage } from '../../message-order.ts'
-import type { Box } from '../../shapes.ts'
-import type { ChartCanvas } from '../chart-builder.ts'
-import { createPath, getColour } from '../../shapes.ts'
-import { centreLabel, createBox, createLabel, fillBox, measureLabel } from '../chart-builder.ts'
-import { LEAD, TRIP, wipe } from '../motion-presets.ts'
+/** A request in the watch chart: from its client to the API server, which alone writes to etcd. */
+import type { Box, Shape } from '../../shapes.ts'
+import type { WatchContext } from './context.ts'
+import type { Client } from './read-chart.ts'
+import { createPath, getColour, paper, red, soft } from '../../shapes.ts'
+import { createBox, createLabel, fillBox, measureLabel } from '../chart-builder.ts'
+import { fadeIn, LEAD, wipe } from '../motion-presets.ts'
+import { drawClient } from './clients.ts'
 import { HEADER_HEIGHT, MARGIN } from './columns.ts'
-import { API_SERVER, ETCD, layOutRow } from './layout.ts'
+import { insetBox } from './layout.ts'
 import { OVERLAP, PAUSE } from './motion.ts'
+import { drawFittedText, findFitting, MIN_SIZE } from './text.ts'
 import { ARROW_BOX, drawHorizontalArrow } from './tokens.ts'
 
-/** In ms from the click: when the API server has the write, when it passes it on, and when etcd has it. */
-const WRITE_RECEIVED = LEAD + TRIP
-const WRITE_FORWARDED = WRITE_RECEIVED + PAUSE
-export const WRITE_STORED = WRITE_FORWARDED + 400
+interface Request extends Client {
+  text: string
+  box: Box
+}
 
 /** The request's label is off centre, to leave room for the arrowhead. */
-const PILL = { h: 34, padding: 12, offsetX: 8 }
+const PILL = { h: 34, size: 20, padding: 12, narrowPadding: 8, offsetX: 8, margin: 14 }
 const DOTTED_LINE = { h: 6, insetLeft: 6, insetRight: 4 }
-const STORE_LABEL = { centreX: 58, baseline: 26 }
-const PORTRAIT_STORE_Y = 18
+const STORE_LABEL = { offsetX: 7, baseline: 26 }
+/** From the top of the API server. */
+const STORE_ARROW_TOP = 17
+/** The arrow to etcd stays this far above etcd's streams, which have a label. */
+const STORE_CLEARANCE = 100
+const NO_REVISION_HEIGHT = 50
 
-function drawRequest(canvas: ChartCanvas, request: TimedMessage, box: Box, sender: Writer): void {
-  const colour = getColour(sender)
-  const right = box.x + box.w
-  const arrow = drawHorizontalArrow({ from: right, to: box.x + MARGIN, y: box.y + box.h / 2 }, colour)
+/** A text that is too long for one line of code is set in narrower type, and wraps. */
+function drawPill({ text, box }: Request, fill: string, textColour: string): Shape[] {
+  const maxWidth = box.w - 2 * PILL.margin
+  const codeStyle = { mono: true, weight: 700, size: box.h < PILL.h ? MIN_SIZE : PILL.size }
+  const isCode = findFitting([text], maxWidth - 2 * PILL.padding, codeStyle) !== undefined
+  const style = isCode ? codeStyle : { size: MIN_SIZE, weight: 650 }
+  const padding = isCode ? PILL.padding : PILL.narrowPadding
 
-  const text = request.word!
-  const style = { mono: true, weight: 700, fill: getColour(sender, 'on') }
-  const width = measureLabel(text, style) + 2 * PILL.padding
-  const pill = createBox(box.x + PILL.offsetX + (box.w - width) / 2, box.y, width, PILL.h)
-  const label = [fillBox(pill, { r: PILL.h / 2, fill: colour }), centreLabel(pill, text, style)]
+  const neededWidth = Math.ceil(measureLabel(text, style)) + 2 * padding
+  const width = Math.min(neededWidth, maxWidth)
+  const height = isCode || neededWidth <= maxWidth ? Math.min(PILL.h, box.h) : box.h
+  const pill = createBox(box.x + PILL.offsetX + (box.w - width) / 2, box.y + (box.h - height) / 2, width, height)
 
-  canvas.addMessage(request, box, { x: right }, [arrow, label], wipe('left', LEAD))
+  const paragraph = { text, style: { ...style, anchor: 'middle', fill: textColour } } as const
+  const label = drawFittedText(insetBox(pill, { x: padding, y: 0 }), [paragraph])
+  return [fillBox(pill, { r: Math.min(height, PILL.h) / 2, fill }), ...label]
+}
+
+function drawRequest(request: Request, isFailure: boolean): Shape[] {
+  const { box, program, text } = request
+  const colour = isFailure ? red : getColour(program)
+  const arrow = drawHorizontalArrow({ from: box.x + box.w, to: box.x + MARGIN, y: box.y + box.h / 2 }, colour)
+
+  return text ? [...arrow, ...drawPill(request, colour, isFailure ? paper : getColour(program, 'on'))] : arrow
+}
+
+/** A watcher's request is flatter if a token follows below it. */
+function listRequests({ step: { writer, watchers }, layout }: WatchContext): Request[] {
+  if (writer) return [{ ...writer, text: writer.request, box: layout.writerRow!.request }]
+
+  return watchers.flatMap((watcher, index) => {
+    const { request, selector } = layout.rows[index]!
+    const box = watcher.events ? { ...request, y: selector.y, h: Math.min(selector.h, request.h) } : request
+    return watcher.request === undefined ? [] : [{ ...watcher, text: watcher.request, box }]
+  })
 }
 
 /** Joins the two arrows across the API server. */
-function drawDottedLine(canvas: ChartCanvas, y: number, stroke: string): void {
+function drawDottedLine({ canvas, layout: { apiServer }, times }: WatchContext, y: number, stroke: string): void {
   const { h, insetLeft, insetRight } = DOTTED_LINE
-  const length = API_SERVER.w - insetLeft - insetRight
-  const line = createPath(`M${API_SERVER.x + insetLeft} ${y}h${length}`, { stroke, width: 4, dash: '0.1 9' })
+  const length = apiServer.w - insetLeft - insetRight
+  const line = createPath(`M${apiServer.x + insetLeft} ${y}h${length}`, { stroke, width: 4, dash: '0.1 9' })
 
-  const box = createBox(API_SERVER.x, y - h / 2, API_SERVER.w, h)
-  canvas.add('write/through', box, [line], wipe('left', WRITE_RECEIVED - OVERLAP, OVERLAP + PAUSE, 'linear'))
+  const box = createBox(apiServer.x, y - h / 2, apiServer.w, h)
+  canvas.add('write/through', box, [line], wipe('left', times.requested - OVERLAP, OVERLAP + PAUSE, 'linear'))
 }
 
-function drawStoreArrow(canvas: ChartCanvas, message: TimedMessage, y: number, colour: string): void {
-  const left = ETCD.x + ETCD.w + MARGIN
-  const arrow = drawHorizontalArrow({ from: API_SERVER.x, to: left, y }, colour)
+/** The arrow continues the request's line if nothing is in its way. */
+function drawStoreArrow(context: WatchContext, { box: request, program }: Request): void {
+  const { canvas, layout, times } = context
+  const { etcd, apiServer, cache, etcdStreams } = layout
+  const message = canvas.messages.find(({ to }) => to === 'etcd')
+  if (!message) return
+
+  const requestY = request.y + request.h / 2
+  const isInLine = requestY < Math.min(cache.y - DOTTED_LINE.h, etcdStreams[0]!.y - STORE_CLEARANCE)
+  const y = isInLine ? requestY : apiServer.y + STORE_ARROW_TOP
+  if (y > apiServer.y + HEADER_HEIGHT) drawDottedLine(context, y, getColour(program))
+
+  const colour = getColour('kube-apiserver')
+  const left = etcd.x + etcd.w + MARGIN
+  const arrow = drawHorizontalArrow({ from: apiServer.x, to: left, y }, colour)
   const style = { anchor: 'middle', weight: 700, fill: colour } as const
-  const label = createLabel(left + STORE_LABEL.centreX, y + STORE_LABEL.baseline, canvas.t('write'), style)
+  const label = createLabel(
+    (left + apiServer.x) / 2 + STORE_LABEL.offsetX,
+    y + STORE_LABEL.baseline,
+    canvas.t('write'),
+    style,
+  )
 
-  const box = createBox(left, y - ARROW_BOX.halfWidth, API_SERVER.x - left, ARROW_BOX.heightWithLabel)
-  const motion = wipe('left', WRITE_FORWARDED, WRITE_STORED - WRITE_FORWARDED)
-  canvas.addMessage(message, box, { x: API_SERVER.x }, [arrow, label], motion)
+  const box = createBox(left, y - ARROW_BOX.halfWidth, apiServer.x - left, ARROW_BOX.heightWithLabel)
+  const start = times.requested + PAUSE
+  canvas.addMessage(message, box, { x: apiServer.x }, [arrow, label], wipe('left', start, times.stored! - start))
 }
 
-/** Draws the step's write, if it has one. */
-export function drawWrite(canvas: ChartCanvas, { watchers }: Localized<WatchChart>): void {
-  const [request, store] = canvas.messages.filter(({ kind }) => kind === 'writes')
-  if (!request) return
+/** It takes the place of the arrow to etcd. */
+function drawNoRevision({ canvas, layout: { etcd, apiServer }, times }: WatchContext, isFailure: boolean): void {
+  const left = etcd.x + etcd.w
+  const box = createBox(left, apiServer.y, apiServer.x - left, NO_REVISION_HEIGHT)
+  const style = { anchor: 'middle', weight: 700, fill: isFailure ? red : soft } as const
+  const paragraphs = canvas
+    .t('no-revision')
+    .split(' ')
+    .map(text => ({ text, style }))
 
-  const index = watchers.findIndex(({ id }) => id === request.from)
-  const { program } = watchers[index]!
-  const { watcher, stream } = layOutRow(canvas, index)
-  drawRequest(canvas, request, createBox(stream.x, watcher.y, stream.w, PILL.h), program)
+  canvas.add('write/none', box, drawFittedText(box, paragraphs), fadeIn(times.requested))
+}
 
-  const y = canvas.isPortrait ? PORTRAIT_STORE_Y : watcher.y + PILL.h / 2
-  const isBelowHeader = y > API_SERVER.y + HEADER_HEIGHT
-  if (isBelowHeader) drawDottedLine(canvas, y, getColour(program))
-  drawStoreArrow(canvas, store!, y, getColour(program))
+export function drawWrite(context: WatchContext): void {
+  const { canvas, step, layout, times } = context
+  const { writer, noRevision } = step
+  if (noRevision) drawNoRevision(context, noRevision.isFailure)
+
+  const message = canvas.messages.find(({ from, to }) => to === 'api' && from !== 'etcd')
+  const requests = listRequests(context)
+  if (!message || requests.length === 0) return
+
+  if (writer) {
+    const box = layout.writerRow!.writer
+    canvas.add('writer', box, drawClient(canvas, writer, box, { isActive: true }), fadeIn(0))
+  }
+
+  const first = requests[0]!.box
+  const last = requests.at(-1)!.box
+  const shapes = requests.map(request => drawRequest(request, noRevision?.isFailure ?? false))
+  const motion = wipe('left', LEAD, times.requested - LEAD)
+  canvas.addMessage(message, { ...first, h: last.y + last.h - first.y }, { x: first.x + first.w }, shapes, motion)
+
+  drawStoreArrow(context, requests[0]!)
 }

@@ -1,0 +1,35 @@
+/** Tells what a revision does, so that revisions that do the same can share a step. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { Revision } from './list-revisions.ts'
+import { listChangedFields } from './list-changed-fields.ts'
+
+export function isStatusUpdate({ type, request }: Revision): boolean {
+  return type === 'MODIFIED' && request.resource.endsWith('/status') && request.client !== 'kubectl'
+}
+
+export function isScaleDown({ object, previous }: Revision): boolean {
+  return object.spec?.replicas < previous?.spec?.replicas
+}
+
+export function isReady(pod?: Unstructured): boolean {
+  return pod?.status?.conditions?.some(({ type, status }: Unstructured) => type === 'Ready' && status === 'True')
+}
+
+export function becomesReady(revision: Revision): boolean {
+  const { object, previous } = revision
+  return object.kind === 'Pod' && isStatusUpdate(revision) && isReady(object) && !isReady(previous)
+}
+
+/** Revisions have the same action if one kind of client does the same thing, to any object. */
+export function getAction(revision: Revision): string {
+  const { type, previous, object, request } = revision
+  const [program] = request.client.split('/')
+  // The objects of one manifest count as one action.
+  const target = program === 'kubectl' ? request.resource.split('/')[1] : request.resource
+  const action = `${request.by ?? program} ${request.verb} ${target}`
+  if (request.verb !== 'update' && request.verb !== 'patch') return action
+
+  const [field] = type === 'MODIFIED' ? listChangedFields(previous!, object) : []
+  // In a rollout, scaling the old ReplicaSet down doesn't repeat scaling the new one up.
+  return `${action} ${type} ${field?.path} ${isScaleDown(revision)}`
+}

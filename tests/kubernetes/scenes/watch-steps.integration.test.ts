@@ -1,0 +1,215 @@
+/** How a watch divides its commands into steps, and what it keeps out of them. */
+import type { CommandWatchChart } from '../../../src/kubernetes/scenes/command-watch-types.ts'
+import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import { describe, expect, it } from 'vitest'
+import { playInput } from '../../../src/kubernetes/scenes/play-input.ts'
+import { playScene, prepareAndPlay } from '../../../src/kubernetes/scenes/play.ts'
+import { getSceneCaptions } from '../../../src/kubernetes/scenes/presenter-cues.ts'
+import scene from '../../../talk/scenes/etcd-watch.ts'
+import { drawInEnglish } from './chart-timing.ts'
+import { playSteps } from './play-watch-steps.ts'
+import { listTexts } from './watch-texts.ts'
+
+const SETS = { name: 'sets', resource: 'replicasets' }
+const PODS = { name: 'pods' }
+const SET_IMAGE = 'kubectl set image deployment/tea nginx=nginx:1.28'
+
+const createDeployment = (replicas: number) => `kubectl create deployment tea --image=nginx:1.27 --replicas=${replicas}`
+
+async function listCharts(input: unknown): Promise<CommandWatchChart[]> {
+  return (await prepareAndPlay(scene, input)).map(({ chart }) => chart as CommandWatchChart)
+}
+
+describe('a rolling update', () => {
+  const playRollout = (watchers: unknown[], replicas = 3) =>
+    getSceneCaptions('etcd-watch', { watchers, setup: [createDeployment(replicas)], writes: [SET_IMAGE] }, 'en')
+
+  it('goes new up, new pod Ready, old down, twice more', async () => {
+    expect(await playRollout([SETS, PODS])).toEqual([
+      expect.stringContaining('kubectl changes deployment/tea.'),
+      expect.stringContaining('creates a new ReplicaSet with one replica.'),
+      expect.stringMatching(/creates pod \w{5}\./),
+      expect.stringMatching(/reports that pod \w{5} is Ready\./),
+      expect.stringContaining('scales the old ReplicaSet down to 2.'),
+      expect.stringContaining('That happens twice more: 2 pods are created and 3 are deleted.'),
+    ])
+  })
+
+  it.each([[[SETS]], [[PODS]]])('ends with twice more for the watchers %j', async watchers => {
+    expect((await playRollout(watchers)).at(-1)).toContain('That happens twice more')
+  })
+
+  it.each([1, 2, 5])('scales the old ReplicaSet down, with %i replicas and busy watchers', async replicas => {
+    const others = [
+      { name: 'running', fieldSelector: 'status.phase=Running' },
+      { name: 'events', resource: 'events' },
+    ]
+    expect((await playRollout([SETS, PODS, ...others], replicas)).join()).toContain('scales the old ReplicaSet down')
+  })
+})
+
+// These are the numbers of 0.9.0. An author's `captions` and numbered clicks rely on them.
+it.each([
+  ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'deployments' }], 2],
+  ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'replicasets' }, { offline: [1] }], 6],
+  ['kubectl set image deployment/tea nginx=nginx:nope', [{ resource: 'replicasets' }, {}], 5],
+  ['kubectl scale deployment tea --replicas=5', [{}], 4],
+  ['kubectl scale deployment tea --replicas=1', [{ resource: 'replicasets' }], 3],
+  ['kubectl delete deployment tea', [{ resource: 'replicasets' }, { fieldSelector: 'status.phase=Running' }], 5],
+  ['kubectl drain node-2', [{}], 6],
+  ['kubectl label pods --all app-', [{ labelSelector: 'app=tea' }], 5],
+  ['kubectl run a --image=nginx', [{ fieldSelector: 'status.phase=Running' }], 4],
+  ['kubectl cordon node-1', [{ resource: 'nodes' }], 2],
+])('keeps the number of steps of %s for %j', async (command, selections, count) => {
+  const watchers = selections.map((selection, index) => ({ name: `watcher ${index}`, ...selection }))
+  expect(await listCharts({ watchers, setup: [createDeployment(3)], writes: [command] })).toHaveLength(count)
+})
+
+it('names a generated pod by its suffix, and has a watch on etcd for each resource', async () => {
+  const input = { watchers: [SETS, PODS], writes: ['kubectl create deployment teapot-deployment --image=nginx'] }
+  const { caption, parts } = drawInEnglish(await prepareAndPlay(scene, input))[2]!
+
+  expect(caption).toMatch(/^The ReplicaSet controller creates pod \w{5}\./)
+  expect(
+    parts
+      .filter(({ id }) => id.startsWith('etcd/stream/'))
+      .flatMap(listTexts)
+      .map(({ text }) => text)
+      .join(' '),
+  ).toBe('deployments replicasets pods one watch each')
+})
+
+it.each([
+  ['services', 'kubectl create service clusterip a --tcp=80', '/registry/services/specs/default/a'],
+  ['nodes', 'kubectl cordon node-3', '/registry/minions/node-3'],
+])('shows the key of one of the %s', async (resource, command, key) => {
+  const [chart] = await listCharts({ resource, watchers: [PODS], writes: [command] })
+  expect(chart!.etcdKey).toBe(key)
+})
+
+it.each(['en', 'fr'])('keeps the reason for DELETED beside a long name (%s)', async language => {
+  const input = {
+    watchers: [{ name: 'kubectl get pods -l app=tea -w', labelSelector: 'app=tea' }, { name: 'audit' }],
+    setup: [createDeployment(1)],
+    writes: ['kubectl label pods -l app=tea app-'],
+  }
+  expect((await getSceneCaptions('etcd-watch', input, language))[0]).toMatch(/^kubectl .* DELETED.*s[eé]lect/)
+})
+
+it('lets only the API server delete from etcd', async () => {
+  const input = { watchers: [PODS], setup: ['kubectl run a --image=nginx'], writes: ['kubectl delete pod a'] }
+  expect((await getSceneCaptions('etcd-watch', input, 'en')).at(-1)).toContain('has the API server delete pod/a.')
+})
+
+describe('a write without a revision', () => {
+  const input = {
+    resource: 'configmaps',
+    watchers: [{ name: 'reloader' }],
+    setup: ['kubectl create configmap tea'],
+    files: {
+      'stale.yaml': `{ apiVersion: v1, kind: ConfigMap, metadata: { name: tea, resourceVersion: '1' } }`,
+      'two.yaml': ['new', 'tea']
+        .map(name => `{ apiVersion: v1, kind: ConfigMap, metadata: { name: ${name} } }`)
+        .join('\n---\n'),
+    },
+  }
+
+  it.each([
+    ['! kubectl replace -f stale.yaml', 'update configmaps/tea | 409 Conflict · the object has been modified'],
+    ['! kubectl label configmap tea a=2', ` | 'a' already has a value (1), and --overwrite is false`],
+    ['kubectl label configmap tea a=1 --overwrite', ' | Nothing changes: no revision, no event'],
+    ['kubectl patch configmap tea -p {}', 'patch configmaps/tea | Nothing changes: no revision, no event'],
+  ])('is one step with no event: %s', async (command, result) => {
+    const writes = ['kubectl label configmap tea a=1', command]
+    const [, before, after, ...others] = await listCharts({ ...input, writes })
+
+    expect((await playSteps({ ...input, writes }))[2]).toBe(`kubectl | ${result}`)
+    expect(after!.history.map(({ lastRevision }) => lastRevision)).toEqual([before!.history[0]!.lastRevision])
+    expect([after!.watchers[0]!.events, others]).toEqual([undefined, []])
+  })
+
+  it('follows the revisions of a command that fails halfway', async () => {
+    const steps = await playSteps({ ...input, writes: ['! kubectl create -f two.yaml'] })
+    expect(steps.slice(1)).toEqual([
+      'kubectl | create configmap/new | ADDED',
+      expect.stringContaining('409 AlreadyExists'),
+    ])
+  })
+})
+
+describe('the talk’s controls', () => {
+  it('start B in the cluster of the talk’s fifth step', async () => {
+    const talk = playScene(scene)[4]!.chart!
+    const [start, ...others] = await listCharts({ continues: true, writes: [] })
+    const earlier = start!.history.slice(0, -1).map(({ lastRevision }) => lastRevision)
+
+    expect(talk).toMatchObject({ etcdKey: start!.etcdKey, cache: earlier.map(revision => ({ revision })) })
+    expect([start!.command, others]).toEqual(['', []])
+  })
+
+  it('take B as a name, more than six writes, and writes that fail', async () => {
+    const labels = Array.from({ length: 6 }, (_, index) => `kubectl label pod B a${index}=b`)
+    const steps = await playSteps({ continues: true, writes: [...labels, 'kubectl delete pod x', 'etcdctl get a'] })
+
+    expect(steps[0]).toMatch(/^kubelet on node-2 \| pod\/B: Ready/)
+    expect(steps.slice(-3)).toEqual([
+      'kubectl | labels.a5: b | MODIFIED | MODIFIED | no-match | MODIFIED',
+      'kubectl | delete pods/x | 404 NotFound · pods "x" not found',
+      'kubectl |  | only kubectl is supported, not etcdctl',
+    ])
+  })
+})
+
+describe('the frames and errors', () => {
+  const VALUES = /hunter|aHVudGVy|private/
+  const createSecret = (fields: string, metadata = '') =>
+    `# private\n{ apiVersion: v1, kind: Secret, metadata: { name: db, ${metadata} }, ${fields} }`
+  const createConfigMap = (text: string) =>
+    `{ apiVersion: v1, kind: ConfigMap, metadata: { name: app }, data: { app.conf: ${text} } }`
+  const files = {
+    'one.yaml': createSecret('stringData: { password: hunter1 }'),
+    'two.yaml': createSecret('stringData: { password: hunter2 }'),
+    'copy.yaml': createSecret('stringData: { password: hunter1 }', 'annotations: { copy: hunter1 }'),
+    'type.yaml': createSecret('type: other, stringData: { password: hunter2 }'),
+    'raw.yaml': createSecret('data: { password: hunter2! }'),
+    'broken.yaml': createSecret('stringData: { password: "hunter2 }'),
+    'a.yaml': createConfigMap('private-1'),
+    'b.yaml': createConfigMap('private-2'),
+  }
+  const watchers = ['secrets', 'configmaps'].map(resource => ({ name: resource, resource }))
+  const setup = ['kubectl apply -f one.yaml', 'kubectl apply -f a.yaml']
+
+  /** With and without `! `. */
+  function playBothForms(command: string) {
+    const play = (write: string) => playInput(scene as Scene, { watchers, files, setup, writes: [write] })
+    return Promise.all([play(command), play(`! ${command}`)])
+  }
+
+  it.each([
+    'kubectl apply -f two.yaml',
+    'kubectl apply -f copy.yaml',
+    'kubectl apply -f b.yaml',
+    'kubectl create secret generic s --from-literal=a=hunter2 --from-literal "b=a hunter"',
+    'kubectl create secret generic s --from-file=b.yaml',
+    `kubectl patch secret db -p '{"stringData": {"password": "hunter2"}}'`,
+    `kubectl apply -f -\n${files['two.yaml']}`,
+    'kubectl apply -f type.yaml',
+    'kubectl apply -f broken.yaml',
+  ])('quote neither a Secret nor a file: %s', async command => {
+    const chapters = await playBothForms(command)
+
+    expect(chapters.filter(({ frames }) => frames.length > 0)).toHaveLength(1)
+    expect(JSON.stringify(chapters)).not.toMatch(VALUES)
+  })
+
+  it.each([
+    'kubectl create secret docker-registry s --docker-username=a --docker-password hunter2',
+    `kubectl patch secret/db --patch='{"data": {"password": "hunter2!"}}'`,
+    'kubectl apply -f raw.yaml',
+  ])('don’t pass a limit of the simulator off as a failure: %s', async command => {
+    const chapters = await playBothForms(command)
+
+    for (const { problem } of chapters) expect(problem).toContain('not modelled')
+    expect(JSON.stringify(chapters)).not.toMatch(VALUES)
+  })
+})

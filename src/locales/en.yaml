@@ -134,6 +134,10 @@ scene:
     other-namespace: other namespace
     offline: offline
     watches: watches
+    one-watch: one watch
+    each: each
+    no-revision: no revision
+    resume: resume at rv {revision}
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: ReplicaSet controller
@@ -190,25 +194,40 @@ scene:
     on-node: '{program} on {node}'
     parts: '{first} · {last}'
     removed: '{path} removed'
-    change: '{outcome, select, created {creates {object}} deleted {deletes {object}} finalized {{object} · last finalizer removed} status {{object} · status} other {{object}}}'
-    writer: '{program, select, kubectl {kubectl} other {{writers, plural, one {The {name}} other {The {name}s}}}}'
+    list: '{first}, {last}'
+    times: '{type}{count, plural, one {} =2 { twice} other { # times}}'
+    replica-set: '{age, select, new {new} other {old}} {isShort, select, true {rs} other {ReplicaSet}}'
+    change: '{outcome, select, created {create {object}} deleted {delete {object}} terminating {delete {object}} held {delete {object}} finalized {remove the last finalizer} ready {{object}: Ready} status {{object} · status} other {{object}}}'
+    scale: scale {direction, select, down {down} other {up}} to {replicas}
+    repeated-change: '{count, plural, one {once more} =2 {twice more} other {# more times}}: {change}'
+    no-change: 'Nothing changes: no revision, no event'
+    error: kubectl reports an error
+    writer: '{program, select, kubectl {kubectl} etcd {etcd} other {{writers, plural, one {The {name}} other {The {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {creates} other {create}} {object}.'
       bound: '{writer} binds {object}{hasDetail, select, true { to {detail}} other {}}.'
       changed: '{writer} {writers, plural, one {changes} other {change}} {hasDetail, select, true {{detail} of } other {}}{object}.'
-      status: '{revisions, plural, one {{writer} updates the status of {object}.} other {# status updates follow for {object}.}}'
+      rolled-out: '{writer} creates a new ReplicaSet with {replicas, plural, one {one replica} other {# replicas}}.'
+      scaled: '{writer} scales {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}} {direction, select, down {down} other {up}} to {replicas}.'
+      ready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} Ready.'
+      status: '{writer} {writers, plural, one {updates} other {update}} the status of {object}.'
       terminating: '{writer} only {writers, plural, one {marks} other {mark}} {object} for deletion, with a deletionTimestamp.'
       held: '{writer} {writers, plural, one {asks} other {ask}} to delete {object}, but {hasDetail, select, true {the finalizer {detail} keeps} other {finalizers keep}} {objects, plural, one {it} other {them}}.'
-      deleted: '{writer} {writers, plural, one {deletes} other {delete}} {object} from etcd.'
+      deleted: '{program, select, etcd {The lease of {object} expires} other {{writer} {isApiServer, select, true {deletes} other {{writers, plural, one {has} other {have}} the API server delete}} {object}}}.'
       finalized: '{writer} removes the last finalizer, which deletes {object}.'
-      mixed: '{writers, plural, one {{writer} writes {revisions, number} revisions of} other {{revisions, number} more revisions change}} {object}{created, plural, =0 {{deleted, plural, =0 {} other {: # deleted}}} other {: # created{deleted, plural, =0 {} other {, # deleted}}}}.'
+      mixed: '{writer} {writers, plural, one {changes} other {change}} {object}{deleted, plural, =0 {} one {, and one is deleted} other {, and # are deleted}}.'
+    repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}{created, plural, =0 {{deleted, plural, =0 {} one {, and one pod is deleted} other {, and # pods are deleted}}} other {: {created, plural, one {one pod is} other {# pods are}} created{deleted, plural, =0 {} one { and one is deleted} other { and # are deleted}}}}.'
+    refused: 'The API server answers {status}{reason, select, Conflict {: the object has changed since it was read} other {}}. There is no revision, so there is no event.'
+    failed: The command fails before its write. There is no revision, so there is no event.
+    unchanged: The object stays the same, so the API server writes nothing to etcd. There is no revision and no event.
+    not-sent: kubectl has nothing to change, so it sends no write. There is no revision and no event.
     counted: '{subject} {count, plural, one {gets} other {get}} {counts}.'
     converted: '{subject} {count, plural, one {gets} other {get}} {counts}, because of the selector.'
     offline: '{subject} {count, plural, one {is} other {are}} offline.'
     other-namespace: '{subject} {count, plural, one {watches} other {watch}} another namespace.'
     unwatched: Nobody here watches that resource.
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
-    simplified: 'Not shown: minor fields, and controllers’ writes to other resources. Each resource has its own watch on etcd.'
+    simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
   verb:
     more: +1 pod
     less: −1 pod

@@ -134,6 +134,10 @@ scene:
     other-namespace: autre namespace
     offline: hors ligne
     watches: watches
+    one-watch: un watch
+    each: chacun
+    no-revision: aucune révision
+    resume: reprend à rv {revision}
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: contrôleur de ReplicaSet
@@ -189,25 +193,40 @@ scene:
     on-node: '{program} de {node}'
     parts: '{first} · {last}'
     removed: '{path} retiré'
-    change: '{outcome, select, created {crée {object}} deleted {supprime {object}} finalized {{object} · dernier finalizer retiré} status {{object} · status} other {{object}}}'
-    writer: '{program, select, kubectl {kubectl} other {{writers, plural, one {Le {name}} other {Les {name}s}}}}'
+    list: '{first}, {last}'
+    times: '{type}{count, plural, one {} =2 { deux fois} other { # fois}}'
+    replica-set: '{age, select, new {nouveau} other {ancien}} {isShort, select, true {rs} other {ReplicaSet}}'
+    change: '{outcome, select, created {crée {object}} deleted {supprime {object}} terminating {supprime {object}} held {supprime {object}} finalized {retire le dernier finalizer} ready {{object} : Ready} status {{object} · status} other {{object}}}'
+    scale: '{direction, select, down {réduit} other {augmente}} à {replicas}'
+    repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
+    no-change: 'Rien ne change : ni révision ni événement'
+    error: kubectl signale une erreur
+    writer: '{program, select, kubectl {kubectl} etcd {etcd} other {{writers, plural, one {Le {name}} other {Les {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {crée} other {créent}} {object}.'
       bound: '{writer} affecte {object}{hasDetail, select, true { à {detail}} other {}}.'
       changed: '{writer} {writers, plural, one {modifie} other {modifient}} {hasDetail, select, true {{detail} de } other {}}{object}.'
-      status: '{revisions, plural, one {{writer} met à jour le statut de {object}.} other {Suivent # mises à jour du statut de {object}.}}'
+      rolled-out: '{writer} crée un nouveau ReplicaSet à {replicas, plural, one {# réplica} other {# réplicas}}.'
+      scaled: '{writer} {direction, select, down {réduit} other {augmente}} {age, select, new {le nouveau ReplicaSet} old {l’ancien ReplicaSet} other {{object}}} à {replicas}.'
+      ready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} Ready.'
+      status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut de {object}.'
       terminating: '{writer} {writers, plural, one {marque} other {marquent}} seulement {object} d’un deletionTimestamp.'
       held: '{writer} {writers, plural, one {veut} other {veulent}} supprimer {object}, mais {hasDetail, select, true {le finalizer {detail}} other {un finalizer}} {objects, plural, one {le} other {les}} retient.'
-      deleted: '{writer} {writers, plural, one {supprime} other {suppriment}} {object} d’etcd.'
+      deleted: '{program, select, etcd {Le bail de {object} expire} other {{writer} {isApiServer, select, true {supprime {object} d’etcd} other {{writers, plural, one {fait} other {font}} supprimer {object} par le serveur d’API}}}}.'
       finalized: '{writer} retire le dernier finalizer, ce qui supprime {object}.'
-      mixed: '{writers, plural, one {{writer} écrit} other {Suivent}} {revisions, number} révisions pour {object}{created, plural, =0 {} one {, dont # création} other {, dont # créations}}{deleted, plural, =0 {} other {{created, plural, =0 {, dont} other { et}} {deleted, plural, one {# suppression} other {# suppressions}}}}.'
+      mixed: '{writer} {writers, plural, one {modifie} other {modifient}} {object}{deleted, plural, =0 {} one {, dont un est supprimé} other {, dont # sont supprimés}}.'
+    repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois{created, plural, =0 {{deleted, plural, =0 {} one { : un pod est supprimé} other { : # pods sont supprimés}}} other { : {created, plural, one {un pod est créé} other {# pods sont créés}}{deleted, plural, =0 {} one { et un est supprimé} other { et # sont supprimés}}}}.'
+    refused: 'Le serveur d’API répond {status}{reason, select, Conflict { : l’objet a changé depuis sa lecture} other {}}. Sans révision, il n’y a pas d’événement.'
+    failed: La commande échoue avant son écriture. Sans révision, il n’y a pas d’événement.
+    unchanged: 'L’objet reste le même : le serveur d’API n’écrit rien dans etcd. Il n’y a ni révision ni événement.'
+    not-sent: kubectl n’a rien à changer et n’envoie aucune écriture. Il n’y a ni révision ni événement.
     counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}.'
     converted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}, à cause du sélecteur.'
     offline: '{subject} {count, plural, one {est} other {sont}} hors ligne.'
     other-namespace: '{subject} {count, plural, one {suit} other {suivent}} un autre namespace.'
     unwatched: Personne ici ne suit cette ressource.
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
-    simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. Chaque ressource a son watch sur etcd.'
+    simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
   verb:
     more: +1 pod
     less: −1 pod

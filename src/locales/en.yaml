@@ -88,8 +88,8 @@ scene:
       labels: Labels match?
       resource: '{resource, select, pods {Room for a pod?} memory {{quantity} of memory free?} storage {{quantity} of storage free?} other {{quantity} {count, plural, other {free}}?}}'
       hostPort: Port {selector} free?
-      spread: '{length, select, long {Skew at most {maxSkew}?} other {Skew ≤ {maxSkew}?}}'
-      skew-count: '{length, select, long {Pods in the {topology}, with it} other {Pods, with it}}'
+      spread: '{length, select, long {Skew per {topology} at most {maxSkew}?} other {Skew ≤ {maxSkew} per {topology}?}}'
+      skew-count: '{length, select, long {Pods in the {topology}, plus this one} other {Pods, plus this one}}'
       skew-min: '{length, select, long {Pods in the emptiest {topology}} other {Fewest pods}}'
       podAffinity: '{length, select, long {{selector} pod {topology, select, node {here} other {in the {topology}}}?} other {Near a matching pod?}}'
       podAntiAffinity: '{length, select, long {No {selector} pod {topology, select, node {here} other {in the {topology}}}?} other {No matching pod?}}'
@@ -101,29 +101,32 @@ scene:
       preferred-label: Preferred {name}?
       weights: Weights that match
       affinity-points: Affinity points
-      score: '{name, select, NodeResourcesFit {Free resources} NodeResourcesBalancedAllocation {Balanced resources} PodTopologySpread {Spread from other pods} TaintToleration {No taint to avoid} ImageLocality {Image already there} NodeAffinity {Node affinity} InterPodAffinity {Pod (anti-)affinity} other {{name}}}'
+      score: '{name, select, NodeResourcesFit {Free resources} NodeResourcesBalancedAllocation {Balanced resources} PodTopologySpread {Spread from other pods} TaintToleration {No taint to avoid} ImageLocality {Image already there} NodeAffinity {Node affinity} InterPodAffinity {Inter-pod affinity} other {{name}}}'
       scores: '{others, plural, =0 {All scores} other {Other scores}}'
       total: Total
       tie: 'Total: a tie{length, select, long {, so random} other {}}'
       victims: Pods that must leave
       priority: Their highest priority
-    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} hostPort {port in use} spread {high skew} podAffinity {pod affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} hostPort {port in use} spread {high skew} podAffinity {no affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
     plugins: '{count, plural, one {Plugin} other {Plugins}}: {names}.'
     binding: 'The write is POST pods/{pod}/binding.'
     skipped: skipped
     cordoned: cordoned
     is-tolerated: '{name} tolerated'
     unlabelled: no label
-    no-pod: none
+    no-pod: no such pod
+    none: none
+    soft-taint: 'avoid: {name}'
+    hidden-node: a node that isn’t drawn
     first-pod: it is the first
     nearby: '{kind, select, hostPort {used by {pods}} refusal {refused by {pods}} other {{pods} {count, plural, one {is} other {are}} {domain, select, node {here} other {in {domain}}}}}'
-    none-lower: none lower
-    no-use: no use
+    none-lower: no lower priority
+    no-use: wouldn’t help
     lowest: '{value, number}, the lowest'
     with-priority: '{name}, priority {priority, number}'
     domain: '{name}: {count, number} {selector}{count, plural, one {pod} other {pods}}'
-    more-nodes: '{count, plural, one {# more node} other {# more nodes}} not drawn'
-    more-filtered: '{count, plural, one {# more node} other {# more nodes}} not drawn: {rejected, plural, =0 {none} other {#}} ruled out'
+    more-nodes: 'Not drawn: {count, plural, one {# more node} other {# more nodes}}'
+    more-filtered: 'Not drawn: {count, plural, one {# more node, {rejected, plural, =0 {feasible} other {ruled out}}} other {# more nodes, {rejected, plural, =0 {none} other {#}} ruled out}}'
     other-nodes: the others
     advantage: '{plugin, select, NodeResourcesFit {a larger free share} NodeResourcesBalancedAllocation {better CPU–memory balance} PodTopologySpread {better spreading} TaintToleration {fewer taints to avoid} NodeAffinity {better node affinity} InterPodAffinity {better pod affinity} other {more {plugin} points}} than {rival}'
     revisions: revisions
@@ -151,9 +154,9 @@ scene:
       NodeAffinity {{count, plural, one {lacks} other {lack}} the required labels}
       NodeResourcesFit {{count, plural, one {has} other {have}} {resource, select, cpu {too little free CPU} gpu {too few free GPUs} pods {too many pods} other {too little free {resource}}}}
       hostPort {already {count, plural, one {uses} other {use}} port {selector}}
-      spread {would exceed maxSkew {maxSkew, number}}
+      spread {would exceed maxSkew {maxSkew, number} per {topology}}
       noDomain {{count, plural, one {has} other {have}} no {topology} label}
-      podAffinity {{count, plural, one {has} other {have}} no pod with {selector}{topology, select, node {} other { in the same {topology}}}}
+      podAffinity {{count, plural, one {lacks} other {lack}} a pod with {selector}{topology, select, node {} other { in the same {topology}}}}
       podAntiAffinity {already {count, plural, one {has} other {have}} a pod with {selector}{topology, select, node {} other { in the same {topology}}}}
       refusal {{count, plural, one {is} other {are}} ruled out by another pod’s anti-affinity}
       other {{count, plural, one {fails} other {fail}} {cause}}}

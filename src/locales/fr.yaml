@@ -88,7 +88,7 @@ scene:
       labels: Labels conformes ?
       resource: '{resource, select, pods {Une place pour un pod ?} memory {{quantity} de mémoire {count, plural, one {libre} other {libres}} ?} storage {{quantity} de stockage {count, plural, one {libre} other {libres}} ?} other {{quantity} {count, plural, one {libre} other {libres}} ?}}'
       hostPort: Port {selector} libre ?
-      spread: '{length, select, long {Écart d’au plus {maxSkew} ?} other {Écart ≤ {maxSkew} ?}}'
+      spread: 'Écart {length, select, long {d’au plus} other {≤}} {maxSkew} par {topology, select, node {nœud} other {{topology}}} ?'
       skew-count: '{length, select, long {Pods par {topology, select, node {nœud} other {{topology}}}, avec lui} other {Pods, avec lui}}'
       skew-min: '{length, select, long {Minimum par {topology, select, node {nœud} other {{topology}}}} other {Minimum}}'
       podAffinity: '{length, select, long {Un pod {selector} {topology, select, node {ici} other {(même {topology})}} ?} other {Près d’un pod visé ?}}'
@@ -101,24 +101,27 @@ scene:
       preferred-label: 'Label {name} préféré ?'
       weights: Poids satisfaits
       affinity-points: Points d’affinité
-      score: '{name, select, NodeResourcesFit {Part libre} NodeResourcesBalancedAllocation {Ressources équilibrées} PodTopologySpread {Répartition des pods} TaintToleration {Aucun taint à éviter} ImageLocality {Image déjà présente} NodeAffinity {Affinité de nœud} InterPodAffinity {(Anti-)affinité entre pods} other {{name}}}'
+      score: '{name, select, NodeResourcesFit {Part libre} NodeResourcesBalancedAllocation {Ressources équilibrées} PodTopologySpread {Répartition des pods} TaintToleration {Aucun taint à éviter} ImageLocality {Image déjà présente} NodeAffinity {Affinité de nœud} InterPodAffinity {Affinité entre pods} other {{name}}}'
       scores: '{others, plural, =0 {Tous les scores} other {Autres scores}}'
       total: Total
       tie: 'Total : égalité{length, select, long {, au sort} other {}}'
       victims: Pods à évincer
       priority: Leur priorité maximale
-    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} hostPort {port occupé} spread {écart élevé} podAffinity {affinité de pod} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
     plugins: '{count, plural, one {Plugin} other {Plugins}} : {names}.'
     binding: 'L’écriture est POST pods/{pod}/binding.'
     skipped: non testé
     cordoned: cordon
     is-tolerated: '{name} toléré'
     unlabelled: absent
-    no-pod: aucun
+    no-pod: aucun pod visé
+    none: aucun
+    soft-taint: 'à éviter : {name}'
+    hidden-node: un nœud non dessiné
     first-pod: le premier
     nearby: '{kind, select, hostPort {pris par {pods}} refusal {refusé par {pods}} other {{pods} {count, plural, one {est} other {sont}} {domain, select, node {ici} other {dans {domain}}}}}'
-    none-lower: aucun inférieur
-    no-use: inutile
+    none-lower: aucune priorité inférieure
+    no-use: sans effet
     lowest: '{value, number}, la plus basse'
     with-priority: '{name}, priorité {priority, number}'
     domain: '{name} : {count, plural, one {# pod} other {# pods}} {selector}'
@@ -150,7 +153,7 @@ scene:
       NodeAffinity {{count, plural, one {a} other {ont}} d’autres labels}
       NodeResourcesFit {{resource, select, pods {{count, plural, one {a} other {ont}} trop de pods} other {{count, plural, one {manque} other {manquent}} de {resource, select, cpu {CPU} gpu {GPU} memory {mémoire} storage {stockage} other {{resource}}}}}}
       hostPort {{count, plural, one {utilise} other {utilisent}} déjà le port {selector}}
-      spread {{count, plural, one {dépasserait} other {dépasseraient}} maxSkew {maxSkew, number}}
+      spread {{count, plural, one {dépasserait} other {dépasseraient}} maxSkew {maxSkew, number} par {topology, select, node {nœud} other {{topology}}}}
       noDomain {{count, plural, one {est} other {sont}} sans label {topology}}
       podAffinity {{count, plural, one {est} other {sont}} sans pod {selector}{topology, select, node {} other { (même {topology})}}}
       podAntiAffinity {{count, plural, one {a} other {ont}} déjà un pod {selector}{topology, select, node {} other { (même {topology})}}}

@@ -60,6 +60,8 @@ export interface NodeResource {
 export interface NodeTaint {
   /** Its key. */
   name: string
+  value?: string
+  effect?: string
   /** `discourages` is a PreferNoSchedule taint that the pod doesn't tolerate. */
   outcome: 'blocks' | 'discourages' | 'tolerated'
   /** The toleration that matches it, such as `team=db` or `team Exists`. */
@@ -103,11 +105,12 @@ export interface PodRule {
   kind: 'hostPort' | 'spread' | 'podAffinity' | 'podAntiAffinity' | 'refusal'
   /** A required rule filters, and any other scores. */
   isRequired: boolean
-  /** The pods that it matches, such as `app=web`, or the port. */
+  /** The pods that it matches, such as `app=web`, or the port, such as `53/UDP`. */
   selector: string
   /** Missing if each node is its own domain. */
   topologyKey?: string
   maxSkew?: number
+  minDomains?: number
   weight?: number
 }
 
@@ -133,9 +136,11 @@ export interface CandidateNode {
   /** Each resource that the pod requests, and the number of pods. */
   resources?: readonly NodeResource[]
   taint?: NodeTaint
-  /** Not drawn. */
+  /** It is only counted, because the chart has room for five nodes. */
+  isHidden?: boolean
+  /** Not drawn. Scenes of 0.9.0 set it. */
   topology?: string
-  /** Not drawn. */
+  /** Not drawn. Scenes of 0.9.0 set it. */
   pods?: readonly string[]
   occupants?: readonly NodePod[]
   /** One for each of the chart's `podRules`. */
@@ -148,7 +153,7 @@ export interface CandidateNode {
   score?: NodeScore
 }
 
-export interface NodeScore {
+interface NodeScore {
   /** The weighted score of each plugin. */
   plugins: Readonly<Record<string, number>>
   total: number
@@ -160,13 +165,16 @@ export interface NodeScore {
 }
 
 /** The pod that is being scheduled. */
-export interface IncomingPod {
+interface IncomingPod {
   name: string
   phase: string
   cpu: number
   /** Such as `cpu 2, memory 1Gi`. The most relevant resource is first if there are more than these two. */
   requests: string
   priority?: number
+  preemptionPolicy?: string
+  /** Those that the author wrote, such as `team=db:NoSchedule` or `team Exists`. */
+  tolerations?: readonly string[]
   /** Its `nodeSelector` and node affinity. */
   labelRules?: readonly LabelRule[]
 }
@@ -210,7 +218,6 @@ export interface SchedulingChart {
     | 'bind'
     | 'next'
   pod: IncomingPod
-  /** All of them, of which the chart draws five. */
   nodes: readonly CandidateNode[]
   podRules?: readonly PodRule[]
   /** For the stages `required` and `preferred`. */

@@ -3,7 +3,7 @@ import type { CandidateNode, PodRule, Rejection, SchedulingChart } from './chart
 import { NODE_AFFINITY, POD_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION, TOPOLOGY_SPREAD } from './scheduler-plugins.ts'
 
 export const NODE_UNSCHEDULABLE = 'NodeUnschedulable'
-export const NODE_PORTS = 'NodePorts'
+const NODE_PORTS = 'NodePorts'
 
 /** The order in which the default profile runs them. */
 export const FILTER_ORDER = [
@@ -65,6 +65,15 @@ export function findRejectionCause(
 
   const lacksDomain = rule.topologyKey !== undefined && node.ruleResults![index]!.domain === undefined
   return { id: `rule-${index}${lacksDomain ? '/no-domain' : ''}`, plugin, rule, lacksDomain }
+}
+
+/** The index of the rule by whose topology key the nodes are grouped, or -1. */
+export function findGroupingRule({ podRules = [] }: Pick<SchedulingChart, 'podRules'>): number {
+  return podRules.findIndex(({ kind, topologyKey }) => topologyKey !== undefined && kind !== 'refusal')
+}
+
+export function getDomain(chart: Pick<SchedulingChart, 'podRules'>, node: CandidateNode): string | undefined {
+  return node.ruleResults?.[findGroupingRule(chart)]?.domain
 }
 
 /** `topology.kubernetes.io/zone` becomes `zone`. */

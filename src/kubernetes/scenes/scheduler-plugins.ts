@@ -40,13 +40,16 @@ export interface Advantage {
   rivalLead: number
 }
 
-/** The advantage that the chosen node could least do without. Undefined for a tie, or if there was no choice. */
+/**
+ * The advantage over a drawn node that the chosen node could least do without. Undefined for a tie, or if there was no
+ * choice.
+ */
 export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Advantage | undefined {
   const winner = chart.nodes.find(node => node.name === chart.chosen)
   const rivals = listFeasibleNodes(chart.nodes).filter(node => node !== winner)
   if (!winner || rivals.some(rival => rival.score!.total === winner.score!.total)) return undefined
 
-  const advantages = rivals
+  const advantages = (rivals.every(rival => rival.isHidden) ? rivals : rivals.filter(rival => !rival.isHidden))
     .flatMap(rival => chart.plugins.flatMap(({ name }) => compareNodes(winner, rival, name) ?? []))
     .sort((a, b) => b.rivalLead - a.rivalLead)
 

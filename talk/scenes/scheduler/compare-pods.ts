@@ -97,7 +97,7 @@ function listPortRules(cycle: SchedulingCycle): MatchedRule[] {
   return cycle.pod.ports.map(port => ({
     kind: 'hostPort',
     isRequired: true,
-    selector: String(port.port),
+    selector: port.protocol === 'TCP' ? String(port.port) : `${port.port}/${port.protocol}`,
     matches: findMatches(cycle, other => other.ports.some(used => hasPortConflict(port, used))),
     getVerdict: requireNoMatch,
   }))
@@ -110,7 +110,7 @@ function listSpreadRules(cycle: SchedulingCycle): MatchedRule[] {
 
   return (['DoNotSchedule', 'ScheduleAnyway'] as const).flatMap(action =>
     getSpreadConstraints(pod, snapshot, systemConstraints, action).map((constraint, index): MatchedRule => {
-      const { topologyKey, maxSkew, selector } = constraint
+      const { topologyKey, maxSkew, minDomains, selector } = constraint
       const isRequired = action === 'DoNotSchedule'
       const isCounted = ({ namespace, labels }: PodInfo) =>
         namespace === pod.namespace && Boolean(selector?.length) && matchesSelector(selector, labels)
@@ -125,6 +125,7 @@ function listSpreadRules(cycle: SchedulingCycle): MatchedRule[] {
         selector: formatSelector(selector),
         topologyKey,
         maxSkew,
+        minDomains: minDomains > 1 ? minDomains : undefined,
         matches: findMatches(cycle, isCounted).filter(({ node }) => constraint.counts(node)),
         getVerdict: isRequired ? getVerdict : undefined,
       }
@@ -137,7 +138,7 @@ function listAffinityRules(cycle: SchedulingCycle): MatchedRule[] {
   const describeTerm = (kind: PodRule['kind'], term: AffinityTerm, weight?: number): MatchedRule => ({
     kind,
     isRequired: weight === undefined,
-    selector: formatSelector(term.selector),
+    selector: formatTerms(cycle, [term]),
     topologyKey: term.topologyKey,
     weight,
     matches: findMatches(cycle, other => matchesTerm(cycle, term, other)),
@@ -150,10 +151,12 @@ function listAffinityRules(cycle: SchedulingCycle): MatchedRule[] {
     affinity.required.some(term => hasDomain(node, term)),
   )
   const isFirst = matches.length === 0 && matchesAll(cycle.pod)
+  const termsByKey = new Map(affinity.required.map(term => [term.topologyKey, term]))
 
   return [
-    ...affinity.required.map((term): MatchedRule => ({
+    ...[...termsByKey.values()].map((term): MatchedRule => ({
       ...describeTerm('podAffinity', term),
+      selector: formatTerms(cycle, affinity.required),
       matches,
       getVerdict: (node, nearby) => ({ isMet: nearby > 0 || (isFirst && hasDomain(node, term)) }),
     })),
@@ -180,6 +183,18 @@ function listRefusals(cycle: SchedulingCycle): MatchedRule[] {
     matches: findMatches(cycle, other => listRefusedKeys(other, pod).includes(topologyKey)),
     getVerdict: requireNoMatch,
   }))
+}
+
+/** Names the namespaces only if they exclude a pod that has the labels. */
+function formatTerms(cycle: SchedulingCycle, terms: readonly AffinityTerm[]): string {
+  const selector = [...new Set(terms.map(term => formatSelector(term.selector)))].join(',')
+  const isExcluded = (term: AffinityTerm, other: PodInfo) =>
+    matchesSelector(term.selector, other.labels) && !matchesTerm(cycle, term, other)
+  const limited = terms.find(
+    term => term.namespaces.length > 0 && findMatches(cycle, other => isExcluded(term, other)).length > 0,
+  )
+
+  return limited ? `${selector} -n ${limited.namespaces.join()}` : selector
 }
 
 /** In kubectl's syntax. */

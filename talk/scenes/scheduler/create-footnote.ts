@@ -17,7 +17,8 @@ export function createFootnote(chart: SchedulingChart): Phrase | undefined {
   const plugins = listDecidingPlugins(chart)
   if (plugins.length === 0) return undefined
 
-  const names = [...plugins.slice(0, MAX_PLUGINS), ...(plugins.length > MAX_PLUGINS ? ['…'] : [])].join(', ')
+  const names =
+    plugins.slice(0, MAX_PLUGINS).join(', ') + (plugins.length > MAX_PLUGINS ? ` +${plugins.length - MAX_PLUGINS}` : '')
   return { key: 'scene.chart.plugins', params: { names, count: plugins.length } }
 }
 

@@ -1,9 +1,10 @@
 /** Converts a decision of the simulated scheduler to the data of the scheduling chart. */
-import type { Node as KubeNode, Pod, Taint } from '#cluster/objects'
+import type { Node as KubeNode, Pod, Taint, Toleration } from '#cluster/objects'
 import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
 import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { RecordedPreemption, RunningPod } from './record-scheduling.ts'
+import type { RecordedPod, RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
+import { stripPrefix } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
 import {
   BALANCED_ALLOCATION,
   getMaxPoints,
@@ -31,9 +32,25 @@ export const MAX_NAME_LENGTH = 20
 
 const CROWDED = { nodeCount: 5, nameLength: 16 }
 const MAX_NAMED_VICTIMS = 3
+const DEFAULT_TOLERATION_SECONDS = 300
 /** From top to bottom. Any other plugin comes after these. */
 const PLUGIN_ORDER = [RESOURCES_FIT, BALANCED_ALLOCATION, TAINT_TOLERATION, TOPOLOGY_SPREAD]
 const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'tolerated']
+
+export function describeRecord({
+  decision,
+  pod,
+  name,
+  nodes,
+  runningPods,
+  related,
+  drawnNodes,
+}: RecordedPod): DecisionChart {
+  const chart = describeDecision(decision, pod, name, nodes, runningPods, related)
+  if (!drawnNodes) return chart
+
+  return { ...chart, nodes: chart.nodes.map(node => ({ ...node, isHidden: !drawnNodes.includes(node.name) })) }
+}
 
 export function describeDecision(
   decision: SchedulingDecision,
@@ -60,6 +77,8 @@ export function describeDecision(
       cpu: convertAmount(decision, 'cpu', decision.request.cpu),
       requests: formatRequests(decision),
       priority: pod.spec.priority,
+      preemptionPolicy: pod.spec.preemptionPolicy,
+      tolerations: pod.spec.tolerations?.filter(toleration => !isDefaultToleration(toleration)).map(formatToleration),
       labelRules: listLabelRules(pod),
     },
     nodes: candidates,
@@ -172,15 +191,21 @@ function selectTaint(pod: Pod, { spec }: KubeNode): NodeTaint | undefined {
 }
 
 function describeTaint({ spec }: Pod, taint: Taint): NodeTaint {
+  const { key: name, value, effect } = taint
   const toleration = spec.tolerations?.find(candidate => toleratesTaint(candidate, taint))
-  if (!toleration) return { name: taint.key, outcome: taint.effect === 'PreferNoSchedule' ? 'discourages' : 'blocks' }
+  if (!toleration) return { name, value, effect, outcome: effect === 'PreferNoSchedule' ? 'discourages' : 'blocks' }
 
-  const { key = '', operator, value = '' } = toleration
-  return {
-    name: taint.key,
-    outcome: 'tolerated',
-    toleration: operator === 'Exists' ? `${key} Exists`.trim() : `${key}=${value}`,
-  }
+  return { name, value, effect, outcome: 'tolerated', toleration: formatToleration(toleration) }
+}
+
+/** The API server adds these to every pod. */
+function isDefaultToleration({ key = '', tolerationSeconds }: Toleration): boolean {
+  return key.startsWith('node.kubernetes.io/') && tolerationSeconds === DEFAULT_TOLERATION_SECONDS
+}
+
+function formatToleration({ key = '', operator, value, effect }: Toleration): string {
+  const taint = `${stripPrefix(key)}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`
+  return operator === 'Exists' ? `${taint} Exists`.trim() : taint
 }
 
 /** NodeResourcesFit, and every other plugin that gave a node points. */

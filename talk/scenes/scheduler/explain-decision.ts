@@ -7,7 +7,7 @@ import type {
 } from '../../../src/kubernetes/scenes/chart-types.ts'
 import type { Advantage } from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
 import type { Snapshot } from '../../../src/kubernetes/scenes/story.ts'
-import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RecordedPod } from './record-scheduling.ts'
 import {
@@ -22,7 +22,7 @@ import {
   TOPOLOGY_SPREAD,
 } from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
-import { applyPreemption, describeDecision } from './describe-decision.ts'
+import { applyPreemption, describeRecord } from './describe-decision.ts'
 import { describeMainRequest } from './describe-resources.ts'
 import { explainRejections } from './explain-rejections.ts'
 
@@ -68,10 +68,6 @@ export function explainFurtherReplicas(records: readonly RecordedPod[]): Step[] 
 
     return { ...caption, chart: { ...chart, stage: 'next', failure }, snapshot: record.written }
   })
-}
-
-function describeRecord({ decision, pod, name, nodes, runningPods, related }: RecordedPod): DecisionChart {
-  return describeDecision(decision, pod, name, nodes, runningPods, related)
 }
 
 /** The scheduler filters and scores in memory, so it sends no message. */
@@ -134,7 +130,7 @@ function explainScores(record: RecordedPod, chart: DecisionChart, points: boolea
   const leaders = listFeasibleNodes(chart.nodes).filter(node => getPoints(node, RESOURCES_FIT) === maxPoints)
   const freeShares = createDecidingStep(
     record,
-    { caption: leaders.length > 1 ? 'free-tied' : 'free', params: { node: leaders[0]!.label } },
+    { caption: leaders.length > 1 ? 'free-tied' : 'free', params: { node: getNodeName(leaders[0]!) } },
     { ...chart, stage: 'score', plugins: chart.plugins.filter(({ name }) => name === RESOURCES_FIT) },
   )
 
@@ -220,12 +216,16 @@ function explainAdvantage(chart: DecisionChart, { plugin, rival, rivalLead }: Ad
 
   return {
     key: 'scene.chart.advantage',
-    params: { plugin, rival: leadsAll ? { key: 'scene.chart.other-nodes' } : rival.label },
+    params: { plugin, rival: leadsAll ? { key: 'scene.chart.other-nodes' } : getNodeName(rival) },
   }
 }
 
 function describeVictims({ kind, names }: Victims): Phrase {
   return { key: 'scene.chart.victims', params: { kind, names } }
+}
+
+function getNodeName({ label, isHidden }: CandidateNode): Text {
+  return isHidden ? { key: 'scene.chart.hidden-node' } : label
 }
 
 function getChosenNode({ nodes, chosen }: DecisionChart): CandidateNode {

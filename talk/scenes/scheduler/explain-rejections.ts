@@ -51,7 +51,7 @@ function explainGroup({ nodes: allNodes }: DecisionChart, { cause, nodes }: Reje
   const { plugin, resource, rule, lacksDomain } = cause
   const isEvery = nodes.length > 1 && nodes.length === allNodes.length
   const namedForm = nodes.length === 1 ? 'single' : 'pair'
-  const countedForm = isNamed && nodes.length <= 2 ? namedForm : 'counted'
+  const countedForm = isNamed && nodes.length <= 2 && !nodes.some(node => node.isHidden) ? namedForm : 'counted'
   const names = { first: nodes[0]!.label, second: nodes[1]?.label ?? '' }
 
   return createPhrase('clause', {

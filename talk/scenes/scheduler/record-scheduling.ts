@@ -11,6 +11,8 @@ import { observeCluster } from '#scene'
 import { createCard, getCardId } from '../../../src/kubernetes/scenes/object-cards.ts'
 import { createReplica, forkCluster, startCluster } from './build-cluster.ts'
 import { compareCluster } from './compare-cluster.ts'
+import { describeRecord } from './describe-decision.ts'
+import { MAX_DRAWN_NODES, selectNodes } from './select-nodes.ts'
 
 /** A pod that occupies a node. */
 export interface RunningPod {
@@ -55,6 +57,8 @@ export interface RecordedPod extends SchedulingAttempt {
   written: Snapshot
   /** The node that the pod was bound to. */
   nodeName?: string
+  /** The nodes to draw, if there are too many. All records have the same. */
+  drawnNodes?: string[]
 }
 
 interface Recorder {
@@ -82,7 +86,10 @@ export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPo
 
   for (const warning of input.warnings) warn(...warning)
   compareCluster(input, recording[0]!, warn)
-  return recording
+  if (input.nodes.length <= MAX_DRAWN_NODES) return recording
+
+  const drawnNodes = selectNodes(recording.map(record => ({ ...describeRecord(record), chosen: record.nodeName })))
+  return recording.map(record => ({ ...record, drawnNodes }))
 }
 
 function getKey({ metadata }: Pod): string {

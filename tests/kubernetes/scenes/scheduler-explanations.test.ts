@@ -70,10 +70,20 @@ describe('the filter step', () => {
     const frames = playScene(scene, { nodes, pod: { tolerations: [{ key: 'gpu', value: 'yes' }] } })
 
     expect(readStep(frames, 'filter')).toMatchObject({
-      'a/taint': 'taint: repair',
-      'b/row/taints': 'gpu tolerated',
+      'a/taint': 'taint: repair=yes',
+      'b/row/taints': 'gpu=yes tolerated',
       'pod/field/0': 'tolerations: gpu=yes',
     })
+  })
+})
+
+it('shows a toleration that matches nothing, and the effect that it misses', () => {
+  const nodes = [{ name: 'a', cpu: 4, memory: '8Gi', taints: ['team=db:NoExecute'] }]
+  const frames = playScene(scene, { nodes, pod: { tolerations: [{ key: 'team', value: 'db', effect: 'NoSchedule' }] } })
+
+  expect(readStep(frames, 'filter')).toMatchObject({
+    'pod/field/0': 'tolerations: team=db:NoSchedule',
+    'a/row/taints': 'team=db:NoExecute',
   })
 })
 
@@ -197,8 +207,7 @@ describe('a rule about other pods', () => {
     const step = readStep(playScene(scene, { nodes, pods, pod: { ...pod, topologySpreadConstraints } }), 'pending')
 
     expect(step).toMatchObject({
-      'pod/field/0': 'maxSkew: 1',
-      'pod/field/1': 'topologyKey: zone',
+      'pod/field/0': 'maxSkew: 1 topologyKey: zone labelSelector: app=tea',
       'group/n0/title': 'zone=east: 1 app=tea pod',
       'n0/pod/tea-1': 'tea-1',
     })
@@ -210,7 +219,7 @@ describe('a rule about other pods', () => {
     expect(
       readStep(playScene(scene, { nodes, pods, pod: { ...pod, topologySpreadConstraints } }), 'filter'),
     ).toMatchObject({
-      'caption': 'Filter: n0 and n2 would exceed maxSkew 1.',
+      'caption': 'Filter: n0 and n2 would exceed maxSkew 1 per zone.',
       'n2/row/rule-0/count': '2',
       'n2/row/rule-0/min': '0',
       'n2/row/rule-0': '2 − 0 = 2',
@@ -225,6 +234,25 @@ describe('a rule about other pods', () => {
       'caption': 'Filter: n0 and n2 already have a pod with app=tea in the same zone.',
       'n2/row/rule-0': expect.stringMatching(/^tea-1/),
     })
+  })
+
+  it('needs one pod that matches all required affinity terms, in the right namespace', () => {
+    const terms = ['tea', 'milk'].map(app => ({ topologyKey: HOSTNAME, labelSelector: { matchLabels: { app } } }))
+    const playTerms = (required: object[], running: object[]) =>
+      playScene(scene, {
+        nodes,
+        pods: running,
+        pod: { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } } },
+      })
+    const elsewhere = {
+      ...createPod('tea', { ...createSpec({}), nodeName: 'n0' }),
+      metadata: { name: 'tea', namespace: 'shop', labels: { app: 'tea' } },
+    }
+
+    expect(readStep(playTerms(terms, [...pods, { name: 'milk', node: 'n0' }]), 'filter').caption).toBe(
+      'Filter: every node lacks a pod with app=tea,app=milk.',
+    )
+    expect(readStep(playTerms(terms.slice(0, 1), [elsewhere]), 'filter').caption).toContain('app=tea -n default')
   })
 
   it('can be the anti-affinity of a running pod', () => {
@@ -243,7 +271,7 @@ it('shows why preemption prefers one node', () => {
   expect(readStep(frames, 'preempt')).toMatchObject({
     'a/row/priority': '500',
     'b/row/priority': '10, the lowest',
-    'c/row/victims': 'none lower',
+    'c/row/victims': 'no lower priority',
   })
 })
 
@@ -272,7 +300,7 @@ it('draws the winner, the runner-up and a node for each reason out of 50, and co
       .filter(id => id.endsWith('/name'))
       .map(id => step[id]),
   ).toEqual(['n17', 'n29', 'n31', 'n37', 'n43'])
-  expect(step.summary).toBe('45 more nodes not drawn: 1 ruled out')
+  expect(step.summary).toBe('Not drawn: 45 more nodes, 1 ruled out')
 })
 
 describe('earlier releases', () => {

@@ -47,6 +47,13 @@ function checkReason({ frame, chart }: DrawnStep, decision: SchedulingDecision):
 
   const { plugin, rival } = reason.params!
   const getPoints = (name: string) => decision.nodes.find(node => node.name === name)!.weighted![plugin as string]!
+  if ((rival as Phrase).key === 'scene.chart.hidden-node')
+    return expect(
+      chart.nodes.some(
+        ({ name, score, isHidden }) => isHidden && score && getPoints(name) < getPoints(decision.chosen!),
+      ),
+    ).toBe(true)
+
   const rivals = chart.nodes.filter(({ name, label, score }) =>
     typeof rival === 'string' ? label === rival : score && name !== decision.chosen,
   )
@@ -117,7 +124,11 @@ describe.each(inputs.map((input, index) => ({ input, index })))('random input $i
     for (const step of steps) expect(listColumns(step)).toEqual(listColumns(first))
 
     const hiddenCount = first.chart.nodes.length - drawn.length
-    expect(Number.parseInt(readPart(first.drawing, 'summary') ?? '0')).toBe(hiddenCount)
+    expect(Number(readPart(first.drawing, 'summary')?.match(/\d+/)?.[0] ?? 0)).toBe(hiddenCount)
+
+    const hidden = first.chart.nodes.filter(({ name }) => !drawn.includes(name))
+    const words = steps.flatMap(({ drawing }) => drawing.caption.replaceAll('\u2060', '').split(/[.,:]?(?:\s|$)/))
+    expect(hidden.filter(({ label }) => words.includes(label))).toEqual([])
   })
 
   it('keeps everything apart and inside the canvas, also on a phone', () => {

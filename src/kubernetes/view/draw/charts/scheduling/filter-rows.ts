@@ -4,6 +4,7 @@ import type {
   ComparedNode,
   LabelComparison,
   NodeResource,
+  NodeTaint,
   PodRule,
   PodRuleResult,
   SchedulingChart,
@@ -86,18 +87,39 @@ function createPluginRow(t: Translate, plugin: string): FilterRow {
   }
 }
 
-function listTaintRows(t: Translate, { nodes }: SchedulingChart): FilterRow[] {
+function formatTaint({ name, value }: NodeTaint): string {
+  return stripPrefix(name) + (value ? `=${value}` : '')
+}
+
+/** The effect is named only if it may be why a toleration for the same taint doesn't match. */
+export function listTaintTexts({ pod }: SchedulingChart, taint: NodeTaint): string[] {
+  const text = formatTaint(taint)
+  const name = stripPrefix(taint.name)
+  const isNearMiss = taint.outcome === 'blocks' && pod.tolerations?.some(other => other.startsWith(`${text}:`))
+
+  return [
+    ...new Set([
+      ...(isNearMiss ? [`${text}:${taint.effect}`, taint.effect!] : []),
+      `taint: ${text}`,
+      text,
+      `taint: ${name}`,
+      name,
+    ]),
+  ]
+}
+
+function listTaintRows(t: Translate, chart: SchedulingChart): FilterRow[] {
   // A cordon has a row of its own, and comes with a taint.
   const isChecked = (node: CandidateNode) => getRejection(node)?.plugin !== NODE_UNSCHEDULABLE
-  if (!nodes.some(node => node.taint && node.taint.outcome !== 'discourages' && isChecked(node))) return []
+  if (!chart.nodes.some(node => node.taint && node.taint.outcome !== 'discourages' && isChecked(node))) return []
 
   const getCell = ({ taint }: CandidateNode) => {
     if (!taint || taint.outcome === 'discourages') return createVerdict(true)
 
-    const name = stripPrefix(taint.name)
+    const texts = listTaintTexts(chart, taint)
     return taint.outcome === 'blocks'
-      ? createVerdict(false, [`taint: ${name}`, name, 'taint'])
-      : createVerdict(true, [t('is-tolerated', { name }), name])
+      ? createVerdict(false, [...texts, 'taint'])
+      : createVerdict(true, [t('is-tolerated', { name: formatTaint(taint) }), formatTaint(taint), texts.at(-1)!])
   }
 
   return [{ id: 'taints', plugin: TAINT_TOLERATION, labels: [t('row.taints')], fields: ['tolerations'], getCell }]
@@ -105,22 +127,31 @@ function listTaintRows(t: Translate, { nodes }: SchedulingChart): FilterRow[] {
 
 function createLabelRow(t: Translate, comparison: LabelComparison): FilterRow {
   const findNode = ({ name }: CandidateNode) => comparison.nodes.find(node => node.name === name)!
+  const keys = comparison.nodes[0]!.labels.map(({ name }) => name)
+
+  // Among several keys, a bare value would say nothing.
+  const listTexts = (labels: ComparedNode['labels']) =>
+    keys.length > 1 ? [listLabelTexts(t, labels)[0]!, ''] : listLabelTexts(t, labels)
+  const createKeyRow = (key: string, index: number): Row => {
+    const getValue = (node: CandidateNode) => listLabelTexts(t, [findNode(node).labels[index]!]).slice(1)
+    return {
+      id: `labels/${index}`,
+      labels: [key, stripPrefix(key)],
+      getValue,
+      getCell: node => ({ texts: getValue(node) }),
+    }
+  }
 
   return {
     id: 'labels',
     plugin: NODE_AFFINITY,
     labels: [t('row.labels')],
     fields: ['required'],
-    getValue: node => listLabelTexts(t, findNode(node).labels),
+    details: keys.length > 1 ? keys.map(createKeyRow) : undefined,
+    getValue: node => (keys.length > 1 ? [] : listTexts(findNode(node).labels)),
     getCell(node) {
       const { isMatch, labels } = findNode(node)
-      return createVerdict(
-        isMatch,
-        listLabelTexts(
-          t,
-          labels.filter(label => label.isDeciding),
-        ),
-      )
+      return createVerdict(isMatch, listTexts(labels.filter(label => label.isDeciding)))
     },
   }
 }
@@ -186,6 +217,7 @@ function createPodRuleRow(t: Translate, rule: PodRule, index: number): FilterRow
   return {
     id: `rule-${index}`,
     plugin: PLUGIN_BY_RULE[kind],
+    cause: kind,
     labels: ['long', 'short'].map(length => t(`row.${kind}`, { length, selector, topology, maxSkew })),
     fields: [`rule-${index}`],
     details: kind === 'spread' ? [createDetail('count'), createDetail('min')] : undefined,
@@ -195,8 +227,8 @@ function createPodRuleRow(t: Translate, rule: PodRule, index: number): FilterRow
 
 function listResultTexts(t: Translate, rule: PodRule, { domain, pods, isMet, skew }: PodRuleResult): string[] {
   if (domain === undefined) return listLabelTexts(t, [{ name: rule.topologyKey ?? 'hostname', isDeciding: true }])
-  if (skew) return [`${skew.count} − ${skew.min} = ${skew.count - skew.min}`, String(skew.count - skew.min)]
-  if (pods.length === 0) return rule.kind === 'podAffinity' ? [t(isMet ? 'first-pod' : 'no-pod')] : []
+  if (skew) return [`${skew.count} − ${skew.min} = ${skew.count - skew.min}`]
+  if (pods.length === 0) return rule.kind === 'podAffinity' ? [t(isMet ? 'first-pod' : 'no-pod'), ''] : []
 
   const params = { kind: rule.kind, pods: pods.join(', '), count: pods.length }
   return [t('nearby', { ...params, domain: rule.topologyKey ? domain : 'node' }), ...listNameTexts(pods)]
@@ -214,12 +246,15 @@ export function fitFilterRows(t: Translate, rows: readonly FilterRow[], count: n
     const failed = findRow('failed')
     if (!failed) return findRow('muted')?.getCell(node) ?? createVerdict(true)
 
-    // Without its own heading, a bare amount would say nothing.
+    // Without its own heading, a bare value would say nothing.
     const { texts } = failed.getCell(node)!
-    return createVerdict(
-      false,
-      failed.plugin === RESOURCES_FIT ? [...texts.slice(0, 1), stripPrefix(failed.id)] : texts,
-    )
+    if (failed.plugin === RESOURCES_FIT) return createVerdict(false, [...texts.slice(0, 1), stripPrefix(failed.id)])
+    if (failed.plugin === TAINT_TOLERATION)
+      return createVerdict(
+        false,
+        texts.filter(text => text.startsWith('taint')),
+      )
+    return createVerdict(false, [t('rejected', { cause: failed.cause ?? failed.plugin, resource: '' })])
   }
   const labels = [t('row.filters', { others: count - 1 })]
 

@@ -7,7 +7,7 @@ import type { LocalizedFrame } from '../../drawing-pieces.ts'
 import type { ChartCanvas } from '../chart-builder.ts'
 import type { Lane, Layout } from './layout.ts'
 import type { Table } from './rows.ts'
-import { stripPrefix } from '../../../../scenes/scheduler-filters.ts'
+import { findGroupingRule, stripPrefix } from '../../../../scenes/scheduler-filters.ts'
 import { raised, soft } from '../../shapes.ts'
 import { centreLabel, createBox, fillBox } from '../chart-builder.ts'
 import { fadeIn, LEAD } from '../motion-presets.ts'
@@ -15,7 +15,6 @@ import { drawHeader } from './header.ts'
 import { drawJar } from './jars.ts'
 import { planScene } from './plan-scene.ts'
 import { drawPodCard, getCardHeight } from './pod-card.ts'
-import { findGroupingRule } from './select-nodes.ts'
 import { drawTable } from './table.ts'
 import { pickFittingText } from './text.ts'
 import { ACCENT, CANVAS_MARGIN } from './theme.ts'
@@ -61,7 +60,7 @@ function drawGroups(canvas: ChartCanvas, chart: SchedulingChart, { groups }: Lay
             canvas.t('domain', { name: `${key}=${domain}`, count, selector: `${selector} ` }),
             canvas.t('domain', { name: `${key}=${domain}`, count, selector: '' }),
             canvas.t('domain', { name: domain, count, selector: '' }),
-            domain,
+            `${domain}: ${count}`,
           ]
 
     const style = { weight: 650, maxWidth: title.w - 4 }
@@ -70,10 +69,10 @@ function drawGroups(canvas: ChartCanvas, chart: SchedulingChart, { groups }: Lay
   }
 }
 
-function drawSummary(canvas: ChartCanvas, { nodes, stage }: SchedulingChart, { summary, lanes }: Layout): void {
+function drawSummary(canvas: ChartCanvas, { nodes, stage }: SchedulingChart, { summary }: Layout): void {
   if (!summary) return
 
-  const others = nodes.filter(node => !lanes.some(({ name }) => name === node.name))
+  const others = nodes.filter(node => node.isHidden)
   const rejected = others.filter(node => node.rejection).length
   const isFiltered = stage !== 'pending' && stage !== 'required'
   const text = canvas.t(isFiltered ? 'more-filtered' : 'more-nodes', { count: others.length, rejected })

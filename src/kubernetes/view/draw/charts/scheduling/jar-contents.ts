@@ -10,13 +10,14 @@ import {
   TAINT_TOLERATION,
 } from '../../../../scenes/scheduler-plugins.ts'
 import { measureLabel } from '../chart-builder.ts'
+import { listTaintTexts } from './filter-rows.ts'
 import { isScored } from './rows.ts'
 import { listNameTexts } from './text.ts'
 
 export interface JarItem {
   id: string
   /** `trial` and `refused` are where the pod would go, and `evicted` is a victim that has left. */
-  kind: 'other' | 'match' | 'victim' | 'trial' | 'refused' | 'bound' | 'lid' | 'capacity' | 'evicted'
+  kind: 'other' | 'match' | 'victim' | 'trial' | 'refused' | 'bound' | 'lid' | 'softLid' | 'capacity' | 'evicted'
   /** From the fullest wording to the shortest. */
   texts: readonly string[]
   from: number
@@ -93,9 +94,12 @@ export function listJarContents(
       : item,
   )
 
-  const above = listLids(canvas, node)
+  // On top of a pod that sticks out, a lid would suggest that it fits, and the capacity that it is that large.
+  const sticksOut = unit !== undefined && items.some(({ kind, to }) => kind === 'refused' && to > rim)
+  const above = sticksOut ? [] : listLids(canvas, chart, node)
   const capacity = canvas.t('quantity', { unit: unitName, count: allocatable })
-  if (unit !== undefined && !canvas.isPortrait) above.push({ id: 'capacity', kind: 'capacity', texts: [capacity] })
+  if (unit !== undefined && !canvas.isPortrait && !sticksOut)
+    above.push({ id: 'capacity', kind: 'capacity', texts: [capacity] })
   if (evicted.length > 0) above.push({ id: 'victims', kind: 'evicted', texts: listPodTexts(canvas, chart, evicted) })
 
   const labelled = stack(items, listLabels(canvas, items))
@@ -263,11 +267,21 @@ function listLabels(canvas: ChartCanvas, items: readonly JarItem[]): (Block & { 
     }))
 }
 
-function listLids({ t }: ChartCanvas, node: CandidateNode): Omit<Block, 'length'>[] {
-  if (node.rejection?.plugin === NODE_UNSCHEDULABLE) return [{ id: 'taint', kind: 'lid', texts: [t('cordoned')] }]
-  if (!node.taint) return []
+function listLids(
+  { t }: ChartCanvas,
+  chart: SchedulingChart,
+  { rejection, taint }: CandidateNode,
+): Omit<Block, 'length'>[] {
+  if (rejection?.plugin === NODE_UNSCHEDULABLE) return [{ id: 'taint', kind: 'lid', texts: [t('cordoned')] }]
+  if (!taint) return []
+  if (taint.outcome !== 'discourages') return [{ id: 'taint', kind: 'lid', texts: listTaintTexts(chart, taint) }]
 
-  const name = stripPrefix(node.taint.name)
-  const effect = node.taint.outcome === 'discourages' ? [`${name}:PreferNoSchedule`] : []
-  return [{ id: 'taint', kind: 'lid', texts: [...effect, `taint: ${name}`, name] }]
+  const name = stripPrefix(taint.name)
+  return [
+    {
+      id: 'taint',
+      kind: 'softLid',
+      texts: [`${name}:PreferNoSchedule`, 'PreferNoSchedule', t('soft-taint', { name }), name],
+    },
+  ]
 }

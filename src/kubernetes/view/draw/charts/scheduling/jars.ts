@@ -29,6 +29,8 @@ const MIN_GRID_SPACING = 12
 /** A pod that is tried on a node starts this far out. */
 const DROP_DISTANCE = 24
 
+const ON_TOP: readonly JarItem['kind'][] = ['lid', 'softLid', 'capacity']
+
 const POD = getColour('kubelet')
 const POD_TINT = getColour('kubelet', 'soft')
 const DASH = '7 5'
@@ -41,6 +43,7 @@ const STYLES: Record<JarItem['kind'], { box?: RectStyle; text: LabelStyle; isStr
   refused: { box: { fill: FAILURE_TINT, stroke: red, width: 2, dash: DASH }, text: { fill: red, weight: 650 } },
   bound: { box: { fill: POD }, text: { fill: getColour('kubelet', 'on'), weight: 700 } },
   lid: { box: { fill: ink }, text: { fill: paper, weight: 550 } },
+  softLid: { box: { fill: paper, stroke: ink, width: 1.5, dash: DASH }, text: { fill: ink } },
   capacity: { text: { fill: soft } },
   evicted: { text: { fill: ACCENT, weight: 650 }, isStruck: true },
 }
@@ -108,7 +111,7 @@ function getSpan({ isPortrait }: ChartCanvas, { jar }: Lane, from: number, to: n
 }
 
 function getItemBox(canvas: ChartCanvas, lane: Lane, { kind, from, to }: JarItem): Box {
-  const inset = kind === 'lid' || kind === 'capacity' ? -JAR.wall : JAR.padding + 1
+  const inset = ON_TOP.includes(kind) ? -JAR.wall : JAR.padding + 1
   return getSpan(canvas, lane, from + JAR.padding, to + JAR.padding - BLOCK.gap, inset)
 }
 
@@ -184,5 +187,5 @@ function getMotion(
   if (kind === 'victim') return fadeIn(WRITTEN_AT)
   if (kind === 'trial' || kind === 'refused')
     return stage === 'filter' ? slideFromRim(DROP_DISTANCE, LEAD) : fadeIn(LEAD)
-  return (kind === 'lid' || kind === 'capacity') && stage !== 'pending' && morph(LEAD, CHANGE)
+  return ON_TOP.includes(kind) && stage !== 'pending' && morph(LEAD, CHANGE)
 }

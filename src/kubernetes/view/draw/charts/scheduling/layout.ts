@@ -1,12 +1,12 @@
 /** Places the scheduling chart's areas once for a whole scene. A node is a column, or on a phone a row. */
-import type { SchedulingChart } from '../../../../scenes/chart-types.ts'
+import type { CandidateNode, SchedulingChart } from '../../../../scenes/chart-types.ts'
 import type { Box } from '../../shapes.ts'
 import type { ChartCanvas } from '../chart-builder.ts'
 import type { Table } from './rows.ts'
+import { findGroupingRule, getDomain } from '../../../../scenes/scheduler-filters.ts'
 import { getBoundingBox } from '../../shapes.ts'
 import { VIEW_SIZE } from '../../view-size.ts'
 import { createBox, measureLabel } from '../chart-builder.ts'
-import { findGroupingRule, getDomain, selectNodes } from './select-nodes.ts'
 import { wrapAnywhere } from './text.ts'
 import { CANVAS_MARGIN, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
 
@@ -48,12 +48,15 @@ const PORTRAIT = { headings: 44, jar: 30, cells: 28, gap: 2, maxNameWidth: 150, 
 /** `portraitHeader` is the header's height on a phone. On a slide, the table decides it. */
 export function layOutChart(
   canvas: ChartCanvas,
-  charts: readonly SchedulingChart[],
+  chart: SchedulingChart,
   tables: readonly Table[],
   portraitHeader: number,
 ): Layout {
-  const [chart] = charts as [SchedulingChart]
-  const nodes = selectNodes(charts).map(name => chart.nodes.find(node => node.name === name)!)
+  const drawn = chart.nodes.filter(node => !node.isHidden)
+  const getGroupIndex = (node: CandidateNode) =>
+    drawn.findIndex(other => getDomain(chart, other) === getDomain(chart, node))
+  const nodes = drawn.toSorted((a, b) => getGroupIndex(a) - getGroupIndex(b))
+
   const domains = findGroupingRule(chart) < 0 ? [] : nodes.map(node => getDomain(chart, node))
   const groups = [...new Set(domains)].map(domain => ({
     start: domains.indexOf(domain),

@@ -40,7 +40,7 @@ function createPlan(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): Sce
   const readIds = [...tables.values()].flatMap(table => table.fields)
   const fitCard = (width: number, height: number) => fitFields(fields, readIds, width - HEADER_SPACE.w, height)
   const portraitCard = fitCard(canvas.width - 2 * CANVAS_MARGIN, MAX_PORTRAIT_CARD_HEIGHT)
-  const layout = layOutChart(canvas, charts, [...tables.values()], getCardHeight(portraitCard) + HEADER_SPACE.h)
+  const layout = layOutChart(canvas, charts[0]!, [...tables.values()], getCardHeight(portraitCard) + HEADER_SPACE.h)
 
   return {
     tables,

@@ -22,9 +22,10 @@ export interface CardContent {
 
 const TITLE = { height: 29, baseline: 22, radius: 10, indent: 31, gap: 8, style: { size: 20, weight: 700 } }
 /** The baseline is a share of the line's height. */
-const FIELD = { margin: 3, padding: 4, baseline: 0.78, indent: 10 }
+const FIELD = { margin: 3, padding: 3, baseline: 0.78, indent: 10 }
 const LARGE = { size: 20, lineHeight: 25 }
 const SMALL = { size: 18, lineHeight: 21 }
+const NODE_NAME = 'nodeName: '
 const PADDING_BOTTOM = 3
 
 export function getCardHeight({ lineCount, lineHeight }: Pick<CardContent, 'lineCount' | 'lineHeight'>): number {
@@ -46,7 +47,7 @@ export function fitFields(
     fields.map(field => ({
       ...field,
       lines: field.lines.flatMap((line, index) =>
-        wrapAnywhere(line, maxWidth - getIndent(index), { mono: true, size }),
+        wrapAnywhere(line, maxWidth - getIndent(field, index), { mono: true, size }),
       ),
     }))
 
@@ -59,8 +60,8 @@ export function fitFields(
   return { ...SMALL, fields: kept, lineCount: Math.min(maxLines, countLines(kept)) }
 }
 
-function getIndent(lineIndex: number): number {
-  return lineIndex > 0 ? FIELD.indent : 0
+function getIndent({ isFlat }: Pick<PodField, 'isFlat'>, lineIndex: number): number {
+  return lineIndex > 0 && !isFlat ? FIELD.indent : 0
 }
 
 function countLines(fields: readonly PodField[]): number {
@@ -78,19 +79,27 @@ function dropUntilFitting(fields: PodField[], maxLines: number, isOptional: (fie
   )
 }
 
-/** On a crowded card, the fields that this step doesn't read give way: first requests, then all but a rule's name. */
+/** On a crowded card, the requests that this step doesn't read give way, then the rules' last lines, then whole fields. */
 function selectFields({ fields, lineCount }: CardContent, isRead: (field: PodField) => boolean): PodField[] {
-  let selected = dropUntilFitting(fields, lineCount, field => Boolean(field.isRequest) && !isRead(field))
+  const kept = dropUntilFitting(fields, lineCount, field => Boolean(field.isRequest) && !isRead(field))
+  const counts = new Map(kept.map(field => [field, field.lines.length]))
+  let excess = countLines(kept) - lineCount
 
-  for (const field of selected.toReversed().sort((a, b) => Number(isRead(a)) - Number(isRead(b)))) {
-    const excess = countLines(selected) - lineCount
-    if (excess <= 0 || field.lines.length === 1) continue
-
-    const lines = field.lines.slice(0, Math.max(1, field.lines.length - excess))
-    selected = selected.with(selected.indexOf(field), { ...field, lines: lines.with(-1, `${lines.at(-1)} …`) })
+  for (const minCount of [2, 1]) {
+    for (const field of kept.toReversed().sort((a, b) => Number(isRead(a)) - Number(isRead(b)))) {
+      const cut = Math.max(0, Math.min(excess, counts.get(field)! - minCount))
+      counts.set(field, counts.get(field)! - cut)
+      excess -= cut
+    }
   }
 
-  return dropUntilFitting(selected, lineCount, field => !isRead(field)).slice(0, lineCount)
+  const shortened = kept.map(field => cutLines(field, counts.get(field)!))
+  return dropUntilFitting(shortened, lineCount, field => !isRead(field)).slice(0, lineCount)
+}
+
+function cutLines(field: PodField, count: number): PodField {
+  const lines = field.lines.slice(0, count)
+  return count < field.lines.length ? { ...field, lines: lines.with(-1, `${lines.at(-1)}…`) } : field
 }
 
 /** Highlights the fields in `readIds`. */
@@ -118,8 +127,8 @@ export function drawPodCard(
     const fieldBox = getFieldBox(countLines(fields.slice(0, index)), field.lines.length)
     const isHighlighted = isRead(field) && chart.stage !== 'bind'
     const shapes = isHighlighted
-      ? createField(fieldBox, field.lines, { ...style, fill: HIGHLIGHT.text }, HIGHLIGHT.fill)
-      : createField(fieldBox, field.lines, { ...style, fill: ink })
+      ? createField(fieldBox, field, { ...style, fill: HIGHLIGHT.text }, HIGHLIGHT.fill)
+      : createField(fieldBox, field, { ...style, fill: ink })
     canvas.add(`pod/field/${index}`, fieldBox, shapes, chart.stage !== 'pending' && fadeIn(LEAD))
   }
 
@@ -143,7 +152,11 @@ function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, box: Bo
 }
 
 function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, style: LabelStyle): void {
-  const format = (value: string) => [pickFittingText([`nodeName: ${value}`, value], box.w - 2 * FIELD.padding, style)]
+  const maxLength =
+    Math.floor((box.w - 2 * FIELD.padding) / measureLabel('x', { ...style, size: SMALL.size })) - NODE_NAME.length
+  const format = (value: string) => ({
+    lines: [NODE_NAME + (value.length > maxLength ? `…${value.slice(1 - maxLength)}` : value)],
+  })
   const emptyField = createField(box, format(canvas.t('not-set')), { ...style, fill: soft })
   const node = chart.nodes.find(candidate => isBoundTo(chart, candidate))
   if (!node) return canvas.add('pod/node', box, emptyField)
@@ -156,9 +169,10 @@ function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, sty
   canvas.add(`pod/node/${chart.pod.name}`, box, field, { ...fadeIn(WRITTEN_AT), overlays })
 }
 
-function createField(box: Box, lines: readonly string[], style: LabelStyle, background?: string): Shape[] {
+function createField(box: Box, field: Omit<PodField, 'id'>, style: LabelStyle, background?: string): Shape[] {
+  const { lines } = field
   const labels = lines.map((line, index) => {
-    const indent = FIELD.padding + getIndent(index)
+    const indent = FIELD.padding + getIndent(field, index)
     const maxWidth = box.w - indent - FIELD.padding
     return createLabel(box.x + indent, box.y + (index + FIELD.baseline) * (box.h / lines.length), line, {
       ...style,

@@ -7,6 +7,8 @@ export interface PodField {
   id: string
   /** The first starts with the field's name, and the others continue it. */
   lines: string[]
+  /** Its lines are siblings, so they aren't indented. */
+  isFlat?: boolean
   isRequest?: boolean
 }
 
@@ -14,13 +16,18 @@ export interface PodField {
 export function listPodFields(charts: readonly SchedulingChart[]): PodField[] {
   const { pod, nodes, podRules = [] } = charts[0]!
   const labelRules = pod.labelRules ?? charts.flatMap(({ labels }) => labels?.rules ?? [])
-  const tolerations = new Set(nodes.flatMap(({ taint }) => taint?.toleration ?? []))
+  const tolerations = new Set(pod.tolerations ?? nodes.flatMap(({ taint }) => taint?.toleration ?? []))
 
   return [
-    ...podRules.flatMap((rule, index) => formatPodRule(rule).map(lines => ({ id: `rule-${index}`, lines }))),
+    ...podRules.flatMap((rule, index) =>
+      rule.kind === 'refusal'
+        ? []
+        : { id: `rule-${index}`, lines: formatPodRule(rule), isFlat: rule.kind === 'spread' },
+    ),
     ...listLabelFields(labelRules),
     ...(tolerations.size > 0 ? [{ id: 'tolerations', lines: ['tolerations:', ...tolerations] }] : []),
     ...(pod.priority ? [{ id: 'priority', lines: [`priority: ${pod.priority}`] }] : []),
+    ...(pod.preemptionPolicy === 'Never' ? [{ id: 'preemptionPolicy', lines: ['preemptionPolicy: Never'] }] : []),
     ...pod.requests.split(', ').filter(Boolean).map(createRequestField),
   ]
 }
@@ -31,19 +38,20 @@ function createRequestField(request: string): PodField {
   return { id: name, lines: [`${isLong ? '' : 'requests.'}${name}: ${quantity}`], isRequest: true }
 }
 
-/** Returns the lines of each of the rule's fields. A refusal is in other pods' fields. */
-function formatPodRule({ kind, isRequired, selector, topologyKey = 'hostname', maxSkew, weight }: PodRule): string[][] {
-  if (kind === 'refusal') return []
-  if (kind === 'hostPort') return [[`hostPort: ${selector}`]]
+/** The most important lines come first, because a crowded card cuts the last. */
+function formatPodRule(rule: PodRule): string[] {
+  const { kind, isRequired, selector, topologyKey = 'hostname', maxSkew, minDomains, weight } = rule
+  if (kind === 'hostPort') return [`hostPort: ${selector}`]
 
   const topology = `topologyKey: ${stripPrefix(topologyKey)}`
-  if (kind !== 'spread') return [[`${kind}:`, `${isRequired ? 'required' : `weight ${weight}`}, ${selector}`, topology]]
+  if (kind !== 'spread') return [`${kind}:`, `${isRequired ? 'required' : `weight ${weight}`}, ${selector}`, topology]
 
   return [
-    [`maxSkew: ${maxSkew}`],
-    [topology],
-    [`labelSelector: ${selector}`],
-    ...(isRequired ? [] : [['ScheduleAnyway']]),
+    `maxSkew: ${maxSkew}`,
+    ...(isRequired ? [] : ['ScheduleAnyway']),
+    topology,
+    ...(minDomains ? [`minDomains: ${minDomains}`] : []),
+    `labelSelector: ${selector}`,
   ]
 }
 
@@ -60,8 +68,8 @@ function listLabelFields(rules: readonly LabelRule[]): PodField[] {
       .filter(rule => !preferences.includes(rule))
       .map(rule => ({
         id: 'required',
-        lines: [rule.source === 'required' ? 'nodeAffinity:' : 'nodeSelector:', ...listTerms(rule)],
+        lines: [rule.source === 'required' ? 'nodeAffinity: required' : 'nodeSelector:', ...listTerms(rule)],
       })),
-    ...(preferences.length > 0 ? [{ id: 'preferred', lines: ['nodeAffinity:', ...weighted] }] : []),
+    ...(preferences.length > 0 ? [{ id: 'preferred', lines: ['nodeAffinity: preferred', ...weighted] }] : []),
   ]
 }

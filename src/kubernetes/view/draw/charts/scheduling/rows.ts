@@ -44,11 +44,15 @@ export function createTable(canvas: ChartCanvas, chart: SchedulingChart, charts:
 
   const failure = chart.failure === undefined ? undefined : wrapFailure(canvas, chart.failure)
   const rows = fitFilterRows(t, filters, MAX_ROWS - (failure?.rowCount ?? 0))
-  const isChecked = (row: Row) => chart.stage !== 'pending' && (chart.stage !== 'required' || row.id === 'labels')
+  const isChecked = (row: Row) =>
+    chart.stage !== 'pending' && (chart.stage !== 'required' || row.id.startsWith('labels'))
 
   return {
     rows: rows.map(row => (isChecked(row) ? row : withoutVerdicts(row))),
-    fields: listFields(chart.stage === 'pending' ? rows : rows.filter(isChecked)),
+    fields: [
+      ...listFields(chart.stage === 'pending' ? rows : rows.filter(isChecked)),
+      ...(failure ? ['preemptionPolicy'] : []),
+    ],
     failure,
   }
 }
@@ -63,7 +67,12 @@ function listFields(rows: readonly Row[]): string[] {
 
 /** Before a filter runs, its row is empty, unless it has a value that the node's jar may not show. */
 function withoutVerdicts(row: Row): Row {
-  return { ...row, getCell: node => row.getValue && { texts: row.getValue(node), state: 'muted' } }
+  const getCell = (node: CandidateNode): Cell | undefined => {
+    const texts = row.getValue?.(node) ?? []
+    return texts.length > 0 ? { texts, state: 'muted' } : undefined
+  }
+
+  return { ...row, getCell }
 }
 
 function explainRejection(
@@ -91,7 +100,7 @@ function listPreemptionRows(t: Translate, chart: SchedulingChart): Row[] {
 
     const hasLower = node.occupants?.some(({ priority }) => priority < (chart.pod.priority ?? 0)) ?? true
     const isFull = getRejection(node)?.plugin === RESOURCES_FIT
-    return { texts: [t(isFull && !hasLower ? 'none-lower' : 'no-use')], state: 'muted' }
+    return { texts: [t(isFull && !hasLower ? 'none-lower' : 'no-use'), t('none')], state: 'muted' }
   }
 
   const getPriorityCell = (node: CandidateNode): Cell | undefined => {

@@ -132,14 +132,18 @@ function createPluginRow(
   return {
     id: name,
     labels: [t('row.score', { name }), t('plugin-heading', { name })],
-    fields: isDeciding ? listScoredFields(chart, name) : [],
+    fields: listScoredFields(chart, name, isDeciding),
     isDeciding,
     getCell: node => ({ texts: [String(getPoints(node, name))], share: getPoints(node, name) / (weight * MAX_SCORE) }),
   }
 }
 
-function listScoredFields({ podRules = [] }: SchedulingChart, plugin: string): string[] {
-  if (plugin === RESOURCES_FIT || plugin === BALANCED_ALLOCATION) return ['cpu', 'memory']
+/** A preference that the author wrote is more telling than the requests, which every pod has. */
+function listScoredFields({ pod, podRules = [] }: SchedulingChart, plugin: string, isDeciding: boolean): string[] {
+  const hasPreference =
+    podRules.some(rule => !rule.isRequired) || pod.labelRules?.some(rule => rule.source === 'preferred')
+  if (plugin === RESOURCES_FIT || plugin === BALANCED_ALLOCATION)
+    return isDeciding && !hasPreference ? ['cpu', 'memory'] : []
   if (plugin === NODE_AFFINITY) return ['preferred']
   if (plugin === TAINT_TOLERATION) return ['tolerations']
 

@@ -129,13 +129,18 @@ function createVerdict(box: Box, texts: readonly string[], isPassed: boolean): S
   const style: LabelStyle = isPassed ? { maxWidth } : { maxWidth, weight: 650, fill: red }
   const text = pickLargeText(texts.length > 0 ? texts : [''], maxWidth, style)
 
+  // A whole word says more than a cross beside half of it.
+  const tint = fillBox(box, { r: CELL.radius, fill: FAILURE_TINT })
+  const minWidth = measureLabel(text, { ...style, size: 18 })
+  if (!isPassed && minWidth > maxWidth && minWidth <= maxWidth + ICON_WIDTH)
+    return [tint, centreLabel(box, text, { ...style, maxWidth: maxWidth + ICON_WIDTH })]
+
   const width = text ? ICON_WIDTH + Math.min(maxWidth, measureLabel(text, style)) : 2 * ICON.radius
   const left = round(box.x + (box.w - width) / 2)
   const x = left + ICON.radius
   const y = box.y + box.h / 2
   const label = text ? [createLabel(left + ICON_WIDTH, y + CELL.baseline, text, style)] : []
-  if (!isPassed)
-    return [fillBox(box, { r: CELL.radius, fill: FAILURE_TINT }), ...createCross(x, y, ICON.radius + 1), ...label]
+  if (!isPassed) return [tint, ...createCross(x, y, ICON.radius + 1), ...label]
 
   const disc = createBox(left, y - ICON.radius, 2 * ICON.radius, 2 * ICON.radius)
   return [fillBox(disc, { r: ICON.radius, fill: ACCENT }), createTick(x, y, ON_ACCENT, ICON.tickSize), ...label]

@@ -113,6 +113,7 @@ const { activeSession, isStarting, take, leave, show, showShell } = useInteracti
   props.name,
   () => scene.value?.running?.[step.value] ?? undefined,
   () => ({ language: supportedLanguage.value, isTall: isPortrait.value }),
+  { interceptKey: requestControls },
 )
 
 const controlled = shallowRef<ControlledScene>()
@@ -120,6 +121,14 @@ const canChange = computed(() => scene.value?.controls && isPresented.value && !
 const isControlled = computed(() => canChange.value && controlled.value !== undefined)
 const changed = computed(() => (isControlled.value ? controlled.value?.changed : undefined))
 const zoom = computed(() => scale.value * (isControlled.value && !isPortrait.value ? CONTROLLED_ZOOM : 1))
+
+const areControlsRequested = shallowRef(false)
+
+/** The T key opens a scene's controls first, and the terminal if they are open. */
+function requestControls(): boolean {
+  areControlsRequested.value = Boolean(canChange.value && !isControlled.value)
+  return areControlsRequested.value
+}
 </script>
 
 <template>
@@ -175,6 +184,7 @@ const zoom = computed(() => scale.value * (isControlled.value && !isPortrait.val
       :is="scene.controls.component"
       v-if="canChange && scene?.controls"
       :id="`${$page}/${name}`"
+      v-model:is-requested="areControlsRequested"
       :options="scene.controls.options"
       :slide-step="step"
       :language="supportedLanguage"

@@ -160,6 +160,7 @@ it('loads a slide’s cluster from the playground’s files, and caches it', asy
       await page.goto(`${url}en/#/${scene.number}`)
       await page.locator(`[data-slidev-no="${scene.number}"] .scene:visible`).waitFor()
       await page.keyboard.press('t')
+      await page.getByRole('button', { name: 'Terminal' }).click()
       await page.locator('.live-cluster[data-ready]').waitFor()
       await expect
         .poll(() => listCachedUrls(page), CACHE_POLL_OPTIONS)

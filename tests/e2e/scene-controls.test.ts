@@ -58,6 +58,8 @@ function trackSimulator(page: Page): () => Promise<boolean> {
   }
 }
 
+const findField = (scope: Page | Locator) => scope.getByLabel('Any kubectl write')
+const findPicture = (scope: Page | Locator) => scope.locator('.view-picture:visible > :not([data-away])')
 const findCaption = (page: Page) => page.locator('.view-caption[aria-live]')
 
 describe.each([
@@ -76,7 +78,7 @@ describe.each([
     expect(await hasSimulator()).toBe(false)
 
     await press(findButton(scheduler, 'node-2'))
-    await expectText(scheduler.locator('.now'), 'node-4')
+    await expectText(scheduler.locator('.now'), 'node-2 is cordoned, so node-4 wins')
     expect(await hasSimulator()).toBe(true)
     await press(findButton(scheduler, 'Reset'))
     await expectText(scheduler.locator('.now'), 'node-2')
@@ -85,10 +87,12 @@ describe.each([
     const watch = page.locator('.player[data-file^=etcd-watch]')
     await watch.scrollIntoViewIfNeeded()
     await watch.locator('.view-picture').waitFor()
-    await press(findButton(watch, 'Create pod'))
-    await press(findButton(watch, 'Add label app=web'))
-    await expectText(watch.locator('.view-picture > :not([data-away])'), 'kubectl label pod a app=web')
-    await expectText(watch.locator('.now'), 'frontend')
+    await press(findButton(watch, 'Label pod B'))
+    await expectText(findPicture(watch), 'version=1')
+    await findField(watch).fill('kubectl label pod B tier=front')
+    await press(findButton(watch, 'Run'))
+    await expectText(findPicture(watch), 'tier=front')
+    await expectText(watch.locator('.now'), 'MODIFIED')
   })
 
   it('changes both pictures on the slides', async () => {
@@ -96,19 +100,55 @@ describe.each([
     await openSlide(page, 'scheduler')
     await press(findButton(page, 'Change it'))
     await press(findButton(page, 'node-2'))
-    await expectText(findCaption(page), 'node-4')
+    await expectText(findCaption(page), 'node-2 is cordoned, so node-4 wins')
     expect(await findButton(page, 'node-2').getAttribute('aria-pressed')).toBe('true')
     expect(page.url()).not.toContain('clicks')
 
     await openSlide(page, 'watch')
     await press(findButton(page, 'Change it'))
-    await press(findButton(page, 'Create pod'))
-    await press(findButton(page, 'Add label app=web'))
-    await expectText(findCaption(page), 'frontend')
+    await press(findButton(page, 'Label pod B'))
+    await expectText(findPicture(page), 'version=1')
 
     await press(findButton(page, 'Terminal'))
     await page.getByLabel('Command line').waitFor()
   })
+})
+
+it('opens the controls with T, and the terminal with another', async () => {
+  const page = await openPage(LAPTOP)
+  await openSlide(page, 'scheduler')
+
+  await page.keyboard.press('t')
+  await findButton(page, 'Tolerate the GPU taint').click()
+  await findButton(page, 'Request less CPU').click()
+  await expectText(findCaption(page), 'so gpu-1 wins')
+  expect(await page.locator('#page-root nav:visible').count()).toBe(0)
+
+  await page.keyboard.press('t')
+  await page.getByLabel('Command line').waitFor()
+})
+
+it('takes a write without triggering a shortcut, and leaves other commands to the terminal', async () => {
+  const page = await openPage(LAPTOP)
+  await openSlide(page, 'watch')
+  const url = page.url()
+  await page.keyboard.press('t')
+  await findField(page).click()
+
+  await page.keyboard.type('kubectl get pods\n')
+  await expectText(page.locator('.control-panel [role=status]'), 'Terminal')
+  expect(await findField(page).inputValue()).toBe('kubectl get pods')
+
+  // Each of these letters is a shortcut of Slidev or Podium.
+  await findField(page).clear()
+  await page.keyboard.type('kubectl label pod B a.b=dfgortz\n')
+  await expectText(findPicture(page), 'a.b=dfgortz')
+  expect(page.url()).toBe(url)
+  expect(await page.locator('html').getAttribute('class')).not.toMatch(/dark|black-screen|part-enlarged/)
+
+  await page.keyboard.press('PageDown')
+  await page.locator('.control-panel').waitFor({ state: 'detached' })
+  await expect.poll(() => page.url()).toContain('clicks=1')
 })
 
 it('keeps the pictures legible on a short phone, and links a step without a cluster to the terminal', async () => {

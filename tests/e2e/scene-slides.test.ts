@@ -174,7 +174,8 @@ describe('a scene on a slide', () => {
     await audience.goto(`${server.url}#/3`)
     await audience.getByRole('button', { name: 'Change it' }).waitFor()
 
-    await presenter.getByRole('button', { name: 'Change it' }).click()
+    await presenter.getByRole('button', { name: 'Change it' }).waitFor()
+    await presenter.keyboard.press('t')
     await presenter.getByRole('button', { name: 'node-2' }).click()
     await expect.poll(() => audience.locator('.view-caption[aria-live]').textContent()).toContain('node-4')
 

@@ -1,8 +1,8 @@
 import type { StepPlayer, StepView } from '../../components/picture-steps.ts'
 import type { ControlState } from '../view/controls/types.ts'
 import type { SceneFile } from './mount-animation.ts'
-import { mountControlPanel } from '../view/controls/control-panel.ts'
-import { createControls, isChanged } from '../view/controls/create-controls.ts'
+import { isRefusal, mountControlPanel } from '../view/controls/control-panel.ts'
+import { createControls } from '../view/controls/create-controls.ts'
 import { VIEW_SIZE } from '../view/draw/view-size.ts'
 import { mountAnimation } from './mount-animation.ts'
 
@@ -51,8 +51,8 @@ export function mountControls({ root, container, scene, player }: MountOptions):
     const change = { state }
     changes.set(root, change)
     panel.update(state)
-    panel.setStatus(isChanged(state) && !isSimulatorLoaded ? 'loading' : 'idle')
-    if (!isChanged(state)) return show(scene, player.restoreSteps)
+    panel.setStatus(state.length > 0 && !isSimulatorLoaded ? 'loading' : 'idle')
+    if (state.length === 0) return show(scene, player.restoreSteps)
 
     try {
       const { animateChange } = await loadSimulator()
@@ -63,13 +63,16 @@ export function mountControls({ root, container, scene, player }: MountOptions):
       show(file, view => player.replaceSteps(view, steps))
       panel.setStatus('idle')
     } catch (error) {
-      panel.setStatus('failed')
-      console.error(error)
+      if (changes.get(root) !== change) return
+      if (isRefusal(error, controls)) await setState(state.slice(0, -1))
+      else console.error(error)
+
+      panel.setStatus(isRefusal(error, controls) ? 'refused' : 'failed')
     }
   }
 
-  const { state = {} } = changes.get(root) ?? {}
-  if (isChanged(state)) void setState(state)
+  const { state = [] } = changes.get(root) ?? {}
+  if (state.length > 0) void setState(state)
   else panel.update(state)
 
   return mountWithLinks(scene)

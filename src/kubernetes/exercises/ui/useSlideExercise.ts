@@ -49,14 +49,16 @@ export function useSlideExercise(
     () => name,
     () => ({ language, isTall: false }),
     {
-      load: () => Promise.all([loadExerciseOnSlide(), find()]),
-      async prepare(options) {
-        const [{ prepareExercise }, found] = await Promise.all([
-          import('../../live/ui/prepared-cluster.ts'),
-          find(),
-          loadExerciseOnSlide(),
-        ])
-        if (found && isActive.value && !interactive.activeSession.value) prepareExercise(found, options)
+      loader: {
+        load: () => Promise.all([loadExerciseOnSlide(), find()]),
+        async prepare(options) {
+          const [{ prepareExercise }, found] = await Promise.all([
+            import('../../live/ui/prepared-cluster.ts'),
+            find(),
+            loadExerciseOnSlide(),
+          ])
+          if (found && isActive.value && !interactive.activeSession.value) prepareExercise(found, options)
+        },
       },
     },
   )

@@ -19,6 +19,13 @@ interface CustomLoader {
   prepare: (getOptions: RenderOptions) => Promise<void>
 }
 
+interface InteractiveModeOptions {
+  /** Used for exercises. */
+  loader?: CustomLoader
+  /** Gets the T key first. Returns true if it has opened something else. */
+  interceptKey?: () => boolean
+}
+
 /** Whether to preload a step's cluster (about 100 kB). Phones preload only the worker. */
 const canPreloadCluster = () => matchMedia('(hover: hover)').matches
 
@@ -29,15 +36,16 @@ const canPreloadCluster = () => matchMedia('(hover: hover)').matches
  * @param scene the scene's name
  * @param getStep returns the current step (`node-lost/3`), or undefined if it has no cluster
  * @param getOptions returns the render options
- * @param loader used for exercises
+ * @param options
  */
 export function useInteractiveMode(
   isActive: Ref<boolean>,
   scene: string,
   getStep: () => string | undefined,
   getOptions: () => RenderOptions,
-  loader?: CustomLoader,
+  options: InteractiveModeOptions = {},
 ) {
+  const { loader, interceptKey } = options
   const load = ({ isTall }: RenderOptions) => (loader ? loader.load() : loadLiveCluster(isTall))
   const { activeSession, start, leave, suspend, show, showShell } = useSession(scene, isActive)
   /** Somebody has asked for it, and it isn't there yet. */
@@ -72,7 +80,8 @@ export function useInteractiveMode(
     ) {
       // Don't type the letter into the terminal that is opening.
       event.preventDefault()
-      void take()
+      // A real cluster is what `--context` was passed for.
+      if (!event.repeat && (isRealCluster || !interceptKey?.())) void take()
     }
   }
 

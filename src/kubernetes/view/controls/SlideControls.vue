@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import type { ControlledScene } from '../scene-registry.ts'
+import type { PanelStatus } from './control-panel.ts'
 import type { DrawnChange } from './draw-change.ts'
 import type { ControlsOptions, ControlState } from './types.ts'
 import { computed, onMounted, onUnmounted, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue'
 import { getMessages } from '../../../locales/messages.ts'
-import { mountControlPanel, renderControlPanel } from './control-panel.ts'
-import { createControls, isChanged } from './create-controls.ts'
+import { isRefusal, mountControlPanel, renderControlPanel } from './control-panel.ts'
+import { createControls } from './create-controls.ts'
 import { useSharedControls } from './useSharedControls.ts'
 import './control-panel.css'
 
@@ -22,6 +23,10 @@ const props = defineProps<{
   zoom: number
 }>()
 const emit = defineEmits<{ update: [scene: ControlledScene | undefined]; terminal: [] }>()
+/** Asks to open the controls, which may not have loaded yet. */
+const isRequested = defineModel<boolean>('isRequested')
+
+const OPEN_CLASS = 'with-scene-controls'
 
 const t = getMessages('scene-controls', props.language)
 const controls = createControls(props.options)
@@ -29,10 +34,10 @@ const panelHtml = renderControlPanel(controls, t)
 
 const shared = useSharedControls(props.id, () => props.slideStep)
 const isOpen = computed(() => shared.value !== undefined)
-const state = computed(() => shared.value?.state ?? {})
+const state = computed(() => shared.value?.state)
 
 const change = shallowRef<DrawnChange>()
-const status = ref<'idle' | 'loading' | 'failed'>('idle')
+const status = ref<PanelStatus>('idle')
 const stepCount = computed(() => change.value?.drawings.length ?? 0)
 const step = computed(() => clampStep(shared.value?.step ?? change.value?.resultStep ?? 0))
 
@@ -48,12 +53,18 @@ function setState(next: ControlState): void {
   shared.value = { slideStep: props.slideStep, state: next }
 }
 
-async function simulate(next: ControlState): Promise<DrawnChange | undefined> {
-  if (!isChanged(next)) return undefined
+async function simulate(next?: ControlState): Promise<DrawnChange | undefined> {
+  if (!next || (next.length === 0 && !controls.continuesScene)) return undefined
   if (!change.value) status.value = 'loading'
 
   const { drawChange } = await import('./draw-change.ts')
   return drawChange(controls, next, props.language)
+}
+
+function handleError(error: Error): void {
+  status.value = isRefusal(error, controls) ? 'refused' : 'failed'
+  if (status.value === 'refused') setState(state.value!.slice(0, -1))
+  else console.error(error)
 }
 
 // Another window sends a new object with every step.
@@ -66,9 +77,10 @@ watch(
     const result = await simulate(state.value).catch((error: Error) => error)
     if (isStale) return
 
-    status.value = result instanceof Error ? 'failed' : 'idle'
-    if (result instanceof Error) console.error(result)
-    else change.value = result
+    if (result instanceof Error) return handleError(result)
+
+    change.value = result
+    if (status.value !== 'refused') status.value = 'idle'
   },
   { immediate: true },
 )
@@ -79,14 +91,37 @@ watchEffect(() => {
 })
 
 const panelElement = useTemplateRef<HTMLElement>('panel-element')
-const panel = computed(() => panelElement.value && mountControlPanel(panelElement.value, controls, setState))
-watchEffect(() => {
-  panel.value?.update(state.value)
-  panel.value?.setStatus(status.value)
-})
+const panel = computed(() => panelElement.value && mountControlPanel(panelElement.value, controls, applyChange))
+watchEffect(() => panel.value?.update(state.value ?? []))
+watchEffect(() => panel.value?.setStatus(status.value))
+
+function applyChange(next: ControlState): void {
+  status.value = 'idle'
+  setState(next)
+}
 
 function toggle(): void {
-  shared.value = isOpen.value ? undefined : { slideStep: props.slideStep, state: {} }
+  if (isOpen.value) shared.value = undefined
+  else applyChange([])
+}
+
+watch(
+  isRequested,
+  () => {
+    if (isRequested.value && !isOpen.value) toggle()
+    isRequested.value = false
+  },
+  { immediate: true },
+)
+
+watchEffect(onCleanup => {
+  document.documentElement.classList.toggle(OPEN_CLASS, isOpen.value)
+  onCleanup(() => document.documentElement.classList.remove(OPEN_CLASS))
+})
+
+/** Slidev ignores its shortcuts in a text field, but a clicker must still continue the talk. */
+function releaseClicker({ key, target }: KeyboardEvent): void {
+  if (key === 'PageDown' || key === 'PageUp') (target as HTMLElement).blur()
 }
 
 function closeOnEscape({ key }: KeyboardEvent): void {
@@ -105,8 +140,12 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
       :style="isPortrait ? undefined : { zoom }"
       @pointerdown.stop
       @click.stop
+      @keydown="releaseClicker"
     >
       <div class="control-actions toggle">
+        <button v-if="isOpen" type="button" @click="emit('terminal')">
+          {{ t('terminal') }}
+        </button>
         <button type="button" :aria-expanded="isOpen" @click="toggle">
           {{ t(isOpen ? 'close' : 'open') }}
         </button>
@@ -119,9 +158,6 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
           <button type="button" :aria-label="t('next')" :aria-disabled="step >= stepCount - 1" @click="go(step + 1)">
             ›
           </button>
-          <button type="button" class="terminal" @click="emit('terminal')">
-            {{ t('terminal') }}
-          </button>
         </div>
       </template>
     </div>
@@ -129,8 +165,15 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
 </template>
 
 <style scoped>
+.control-actions {
+  display: flex;
+  gap: 6px;
+}
+
 /* The scene shrinks to `CONTROLLED_ZOOM`, which leaves a row below it and a column beside it. */
 .slide-controls:not(.below) {
+  --column-width: 144px;
+
   position: absolute;
   inset: 0 auto auto 0;
   width: 868px;
@@ -144,6 +187,10 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
     pointer-events: auto;
   }
 
+  :deep(:is(button, output, input)) {
+    font-size: 18px;
+  }
+
   /* In the slide's corner, above the title. */
   .toggle {
     position: fixed;
@@ -153,8 +200,9 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
 
   .toggle button {
     position: relative;
-    min-width: 120px;
-    min-height: 28px;
+    min-width: var(--column-width);
+    min-height: 32px;
+    font-size: 22px;
   }
 
   /* A larger target for a finger. It reaches over the end of a long title. */
@@ -162,7 +210,7 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
     .toggle button::before {
       content: '';
       position: absolute;
-      inset: -4px 0 -20px;
+      inset: -4px 0 -16px;
     }
   }
 
@@ -172,14 +220,8 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
   }
 
   /* A second row would cover the caption, so long names scroll. */
-  :deep(.control-panel) {
+  :deep(:is(.control-panel, fieldset > div)) {
     flex-wrap: nowrap;
-  }
-
-  :deep(fieldset:not(:has(output)) > div) {
-    margin: -4px;
-    padding: 4px;
-    overflow-x: auto;
   }
 
   :deep(fieldset:has(output)),
@@ -187,32 +229,50 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
     flex: none;
   }
 
-  :deep(fieldset > div) {
-    flex-wrap: nowrap;
+  /* Many nodes get low rows, which a mouse wheel scrolls. */
+  :deep(.control-panel fieldset > div:has(> :nth-child(7))) {
+    flex-wrap: wrap;
+    max-height: 72px;
+    margin-bottom: -12px;
+
+    button {
+      min-height: 24px;
+      font-size: 16px;
+    }
   }
 
-  /* Reset. */
-  :deep(.control-panel > button) {
+  /* A message covers the labels instead of the caption. */
+  :deep(.control-panel > p:not(:empty)) {
+    bottom: 48px;
+  }
+
+  :deep(.actions) {
     position: absolute;
     right: 0;
-    bottom: calc(100% + 12px);
-    width: 120px;
+    bottom: calc(100% + 10px);
+    flex-flow: column;
+    gap: 6px;
+    width: var(--column-width);
+
+    button {
+      width: 100%;
+      padding: 3px 4px;
+      overflow-wrap: anywhere;
+      white-space: normal;
+    }
   }
 
   .steps {
-    top: 16px;
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 6px;
-    width: 120px;
+    top: 8px;
+    width: var(--column-width);
   }
 
-  .terminal {
-    grid-column: 1 / -1;
+  .steps button {
+    flex: 1;
   }
 }
 
-.steps button:not(.terminal) {
+.slide-controls .steps button {
   font-size: 24px;
 }
 
@@ -231,6 +291,8 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
   max-height: max(100dvh - var(--caption-end, 50dvh) - 58px, 180px);
   padding: 4px 16px;
   overflow-y: auto;
+  /* Or a new message would be added out of view. */
+  overflow-anchor: none;
   background: var(--paper);
 
   .panel {
@@ -238,10 +300,14 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
     margin-bottom: 8px;
   }
 
+  /* Above the panel, a message would be clipped. */
+  :deep(.control-panel > p:not(:empty)) {
+    position: static;
+    order: -1;
+  }
+
   .steps {
-    display: flex;
     grid-area: steps;
-    gap: 4px;
   }
 
   .toggle {
@@ -251,6 +317,11 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
 </style>
 
 <style>
+/* Slidev's toolbar would cover the controls. */
+html.with-scene-controls #page-root nav {
+  display: none;
+}
+
 /* On a phone, the controls need this space. */
 body:has(> .slide-controls.open) :is(.article-text, .reader-turn) {
   display: none;

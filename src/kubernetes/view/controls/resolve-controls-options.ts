@@ -1,8 +1,12 @@
+import type { Taint, Toleration } from '#cluster/objects'
 import type { ControlsOptions, SchedulerOptions } from './types.ts'
 import { parseQuantity } from '#cluster/quantity'
+import { toleratesTaint } from '#cluster/scheduler'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { isObject } from '../../scenes/field-filters.ts'
 import { isSinglePartInput } from '../../scenes/scene-sequences.ts'
+import { MAX_NODES, MAX_REPLICAS } from '../../scenes/scheduling-fields.ts'
+import { CORDON_TAINT } from './scheduler-settings.ts'
 
 /** The largest fit on none of the talk's nodes. */
 const REQUESTS = { cpu: ['500m', '1', '2', '3', '6', '8'], memory: ['512Mi', '1Gi', '4Gi', '8Gi', '12Gi', '16Gi'] }
@@ -10,11 +14,30 @@ const REQUESTS = { cpu: ['500m', '1', '2', '3', '6', '8'], memory: ['512Mi', '1G
 /** As in the short form of `pod`. */
 const DEFAULT_REQUESTS = { cpu: '2', memory: '1Gi' }
 
-/** The scene leaves out any further nodes of an earlier release's input. */
-const MAX_NODES = 5
-
 function isShortForm(value: unknown): value is Record<string, unknown> {
   return isObject(value) && value.kind === undefined
+}
+
+/** The input of an earlier release can end with invalid nodes, which the scene leaves out. */
+function isShortNode(value: unknown): value is SchedulerOptions['input']['nodes'][number] {
+  if (!isShortForm(value)) return false
+
+  const { name, taints = [] } = value
+  return Array.isArray(taints) && [name, ...taints].every(text => typeof text === 'string')
+}
+
+/** Parses `key=value:NoSchedule`. */
+function parseTaint(text: string): Taint {
+  const [pair = '', effect] = text.split(':')
+  const [key = '', value] = pair.split('=')
+  return { key, value, effect } as Taint
+}
+
+function findUntoleratedTaint({ nodes, pod }: SchedulerOptions['input']): string | undefined {
+  const tolerations = (pod.tolerations ?? []) as Toleration[]
+  const taints = nodes.flatMap(node => node.taints ?? []).filter(taint => taint !== CORDON_TAINT)
+
+  return taints.map(parseTaint).find(taint => !tolerations.some(toleration => toleratesTaint(toleration, taint)))?.key
 }
 
 function insertRequest(requests: readonly string[], request: string): string[] {
@@ -27,15 +50,19 @@ function insertRequest(requests: readonly string[], request: string): string[] {
 function resolveSchedulerOptions(input: Record<string, unknown>): SchedulerOptions | undefined {
   const nodes = input.nodes ?? readDefaultNodes()
   const pod = input.pod ?? readDefaultPod()
-  if (!Array.isArray(nodes) || !nodes.every(isShortForm) || !isShortForm(pod)) return undefined
+  if (!Array.isArray(nodes) || !nodes.every(isShortNode) || !isShortForm(pod)) return undefined
   if (nodes.length > MAX_NODES) return undefined
 
   const cpu = String(pod.cpu ?? DEFAULT_REQUESTS.cpu)
   const memory = String(pod.memory ?? DEFAULT_REQUESTS.memory)
+  const fullInput = { ...input, nodes, pod: { ...pod, cpu, memory } }
+
   return {
     scene: 'scheduler-decision',
-    input: { ...input, nodes: nodes as SchedulerOptions['input']['nodes'], pod: { ...pod, cpu, memory } },
+    input: fullInput,
     requests: { cpu: insertRequest(REQUESTS.cpu, cpu), memory: insertRequest(REQUESTS.memory, memory) },
+    maxReplicas: MAX_REPLICAS,
+    taint: findUntoleratedTaint(fullInput),
   }
 }
 

@@ -1,61 +1,79 @@
-import type { ControlGroup, ControlState, SceneControls, SchedulerOptions } from './types.ts'
-import { findStillStep } from '../../../components/picture-steps.ts'
+import type { SchedulerSettings } from './scheduler-settings.ts'
+import type { ControlButton, ControlGroup, SceneControls, SchedulerOptions } from './types.ts'
+import { shortenNames } from '../../scenes/shorten-names.ts'
+import { CORDON_TAINT, formatTaintKey, getSettings } from './scheduler-settings.ts'
 
-type Resource = keyof SchedulerOptions['requests']
+const MAX_NAME_LENGTH = 20
 
-/** A cordoned node has this taint, and the scene reads it as `spec.unschedulable`. */
-const CORDON_TAINT = 'node.kubernetes.io/unschedulable:NoSchedule'
-
-/** Changes the pod's requests, and cordons or uncordons nodes. */
-export function createSchedulerControls({ scene, input, requests }: SchedulerOptions): SceneControls {
-  const initiallyCordoned = input.nodes.filter(({ taints }) => taints?.includes(CORDON_TAINT)).map(({ name }) => name)
-  const listCordoned = (state: ControlState) => state.cordoned ?? initiallyCordoned
-  const getRequest = (state: ControlState, resource: Resource) => state[resource]?.[0] ?? input.pod[resource]
-
-  function createRequestGroup(state: ControlState, resource: Resource): ControlGroup {
-    const request = getRequest(state, resource)
-    const move = (offset: number) => {
-      const value = requests[resource][requests[resource].indexOf(request) + offset]
-      return value === undefined ? undefined : { ...state, [resource]: [value] }
-    }
-
-    return {
-      label: resource,
-      items: [
-        { label: `less-${resource}`, text: '−', next: move(-1) },
-        request,
-        { label: `more-${resource}`, text: '+', next: move(1) },
-      ],
-    }
-  }
-
-  function createCordonGroup(state: ControlState): ControlGroup {
-    const cordoned = listCordoned(state)
-    const items = input.nodes.map(({ name }) => {
-      const isPressed = cordoned.includes(name)
-      const next = { ...state, cordoned: isPressed ? cordoned.filter(other => other !== name) : [...cordoned, name] }
-      return { text: name, isPressed, next }
-    })
-    return { label: 'cordon', items }
-  }
-
-  function getInput(state: ControlState): SchedulerOptions['input'] {
-    const nodes = input.nodes.map(node => {
-      const taints = (node.taints ?? []).filter(taint => taint !== CORDON_TAINT)
-      return { ...node, taints: listCordoned(state).includes(node.name) ? [...taints, CORDON_TAINT] : taints }
-    })
-    const pod = { ...input.pod, cpu: getRequest(state, 'cpu'), memory: getRequest(state, 'memory') }
-    return { ...input, nodes, pod }
+function createRequestGroup(
+  { requests }: SchedulerOptions,
+  settings: SchedulerSettings,
+  resource: 'cpu' | 'memory',
+): ControlGroup {
+  const request = settings[resource]
+  const move = (offset: number) => {
+    const value = requests[resource][requests[resource].indexOf(request) + offset]
+    return value && `${resource}=${value}`
   }
 
   return {
-    scene,
-    listGroups: state => [
-      createRequestGroup(state, 'cpu'),
-      createRequestGroup(state, 'memory'),
-      createCordonGroup(state),
+    label: resource,
+    items: [
+      { label: `less-${resource}`, text: '−', change: move(-1) },
+      request,
+      { label: `more-${resource}`, text: '+', change: move(1) },
     ],
-    getInput,
-    findResultStep: findStillStep,
+  }
+}
+
+/** Returns a short label for each node, by its name. */
+export function labelNodes({ input }: SchedulerOptions): Map<string, string> {
+  const names = input.nodes.map(({ name }) => name)
+  return new Map(shortenNames(names, MAX_NAME_LENGTH).map((label, index) => [names[index]!, label]))
+}
+
+function listGroups(options: SchedulerOptions, settings: SchedulerSettings): ControlGroup[] {
+  const cordons = [...labelNodes(options)].map(([name, text]) => ({
+    text,
+    isPressed: settings.cordoned.includes(name),
+    change: `cordon=${name}`,
+  }))
+
+  return [
+    createRequestGroup(options, settings, 'cpu'),
+    createRequestGroup(options, settings, 'memory'),
+    { label: 'cordon', items: cordons },
+  ]
+}
+
+function listActions({ taint, maxReplicas }: SchedulerOptions, settings: SchedulerSettings): ControlButton[] {
+  const { replicas, isTolerating } = settings
+  const addReplica = { label: 'add-replica', change: replicas < maxReplicas ? `replicas=${replicas + 1}` : undefined }
+  if (!taint) return [addReplica]
+
+  const params = { taint: formatTaintKey(taint) }
+  return [{ label: 'tolerate', params, isPressed: isTolerating, change: `tolerate=${taint}` }, addReplica]
+}
+
+function buildInput({ input, taint }: SchedulerOptions, settings: SchedulerSettings): object {
+  const { cpu, memory, replicas, cordoned, isTolerating } = settings
+  const nodes = input.nodes.map(node => {
+    const taints = (node.taints ?? []).filter(other => other !== CORDON_TAINT)
+    return { ...node, taints: cordoned.includes(node.name) ? [...taints, CORDON_TAINT] : taints }
+  })
+
+  const pod = { ...input.pod, cpu, memory }
+  if (isTolerating) pod.tolerations = [...(pod.tolerations ?? []), { key: taint, operator: 'Exists' }]
+
+  return { ...input, nodes, pod, ...(replicas > 1 && { shownReplicas: replicas }) }
+}
+
+/** Changes the pod's requests, its toleration and its replicas, and cordons or uncordons nodes. */
+export function createSchedulerControls(options: SchedulerOptions): SceneControls {
+  return {
+    options,
+    listGroups: state => listGroups(options, getSettings(options, state)),
+    listActions: state => listActions(options, getSettings(options, state)),
+    getInput: state => buildInput(options, getSettings(options, state)),
   }
 }

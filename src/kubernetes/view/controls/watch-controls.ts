@@ -1,70 +1,36 @@
-import type { SceneFrame } from '../../scenes/frame.ts'
-import type { ControlGroup, ControlState, SceneControls } from './types.ts'
+import type { ControlButton, ControlState, SceneControls } from './types.ts'
+import { isKubectlWrite } from './is-kubectl-write.ts'
 
-/** The most that `etcd-watch` accepts. */
-const MAX_WRITES = 6
-const POD_NAMES = 'abc'
+const DELETE_POD = 'kubectl delete pod B'
+const RE_SCALE_WEB = / scale .*\bweb\b/
+const RE_REPLICAS = /--replicas[= ](\d+)/
 
-/** The talk's watchers, and one with a label selector. The scheduler picks node-2 for a pod without requests. */
-const WATCHERS = [
-  { name: 'ReplicaSet controller' },
-  { name: 'kube-scheduler', fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' },
-  { name: 'kubelet node-2', fieldSelector: 'spec.nodeName=node-2' },
-  { name: 'frontend', labelSelector: 'app=web' },
-]
-
-const COMMANDS = {
-  create: (pod: string) => `kubectl run ${pod} --image=nginx`,
-  label: (pod: string) => `kubectl label pod ${pod} app=web`,
-  unlabel: (pod: string) => `kubectl label pod ${pod} app-`,
-  delete: (pod: string) => `kubectl delete pod ${pod}`,
+function countReplicas(writes: ControlState): number {
+  const scaling = writes.findLast(write => RE_SCALE_WEB.test(write) && RE_REPLICAS.test(write))
+  return scaling ? Number(RE_REPLICAS.exec(scaling)![1]) : 1
 }
 
-type Action = keyof typeof COMMANDS
-
-/** There is one pod at a time, so the last action decides which can succeed. */
-const NEXT_ACTIONS: Readonly<Record<Action, readonly Action[]>> = {
-  create: ['label', 'delete'],
-  label: ['unlabel', 'delete'],
-  unlabel: ['label', 'delete'],
-  delete: ['create'],
-}
-
-const listActions = (state: ControlState) => (state.actions ?? []) as readonly Action[]
-
-function listGroups(state: ControlState): ControlGroup[] {
-  const actions = listActions(state)
-  const allowed = actions.length < MAX_WRITES ? NEXT_ACTIONS[actions.at(-1) ?? 'delete'] : []
-  const items = (Object.keys(COMMANDS) as Action[]).map(action => ({
-    label: action,
-    next: allowed.includes(action) ? { actions: [...actions, action] } : undefined,
-  }))
+/** At first, each reaches other kubelets: B is on node-2, a new pod goes to node-1, and a replica to neither. */
+function listActions(writes: ControlState): ControlButton[] {
+  const hasPod = !writes.includes(DELETE_POD)
+  const getNextNumber = (prefix: string) => writes.filter(write => write.startsWith(prefix)).length + 1
+  const label = 'kubectl label pod B --overwrite version='
+  const run = 'kubectl run test-'
 
   return [
-    { label: 'pod', items },
-    { label: 'writes-left', items: [String(MAX_WRITES - actions.length)] },
+    { label: 'label', change: hasPod ? label + getNextNumber(label) : undefined },
+    { label: 'create', change: `${run}${getNextNumber(run)} --image=nginx` },
+    { label: 'add-replica', change: `kubectl scale deployment web --replicas=${countReplicas(writes) + 1}` },
+    { label: 'delete', change: hasPod ? DELETE_POD : undefined },
   ]
 }
 
-function listWrites(actions: readonly Action[]): string[] {
-  return actions.map((action, index) => {
-    const deletedCount = actions.slice(0, index).filter(earlier => earlier === 'delete').length
-    return COMMANDS[action](POD_NAMES[deletedCount]!)
-  })
-}
-
-/** A new pod's later steps are its binding and its status. Any other command has its effect in its last step. */
-function findResultStep(frames: readonly SceneFrame[], state: ControlState): number {
-  if (listActions(state).at(-1) !== 'create') return frames.length - 1
-
-  const command = listWrites(listActions(state)).at(-1)
-  return frames.findIndex(({ chart }) => chart?.type === 'command-watch' && chart.command === command)
-}
-
-/** Creates, labels and deletes a pod. */
+/** Sends further writes to the cluster of the talk's watch. Each change is a kubectl command. */
 export const WATCH_CONTROLS: SceneControls = {
-  scene: 'etcd-watch',
-  listGroups,
-  getInput: state => ({ watchers: WATCHERS, writes: listWrites(listActions(state)) }),
-  findResultStep,
+  options: { scene: 'etcd-watch' },
+  listGroups: () => [],
+  listActions,
+  getInput: writes => ({ continues: true, writes }),
+  acceptsCommand: isKubectlWrite,
+  continuesScene: true,
 }

@@ -33,6 +33,8 @@ export function listReplicaNames(
   usedNames: readonly string[],
   isNumbered: boolean,
 ): string[] {
+  if (name === DEFAULT_POD_NAME && !isNumbered) return WEB_POD_SUFFIXES.slice(0, count).map(getPodLetter)
+
   const names: string[] = []
   let next = isNumbered && count > 1 ? `${name}-1` : name
 

@@ -6,7 +6,8 @@ import type { InputDocument } from './document-input.ts'
 import type { Located } from './running-pods-input.ts'
 import type { Workload } from './workload-input.ts'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
-import { createInputError, readBoolean, readFields } from '../../../../src/kubernetes/scenes/input.ts'
+import { isObject } from '../../../../src/kubernetes/scenes/field-filters.ts'
+import { createInputError, readBoolean, readFields, readInteger } from '../../../../src/kubernetes/scenes/input.ts'
 import { MAX_NODES, MAX_REPLICAS } from '../../../../src/kubernetes/scenes/scheduling-fields.ts'
 import { readShortNode, rejectReplicas, splitNodes } from './cluster-input.ts'
 import { readDocuments, selectKinds } from './document-input.ts'
@@ -36,6 +37,8 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
 
 /** The defaults are in snippets/. @throws SceneInputError */
 export function readSchedulingInput(input: unknown): SchedulingInput {
+  if (isObject(input) && 'shownReplicas' in input) return readReplicatedInput(input)
+
   rejectReplicas({ value: input, path: '' })
 
   const fields = readFields({ value: input ?? {}, path: '' }, ['pod', 'nodes', 'pods', 'points'])
@@ -71,6 +74,20 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
     nodes,
     pods: [...loads, ...listed],
     warnings,
+  }
+}
+
+/** The controls set `shownReplicas` to schedule a short form like a Deployment, under the names that it already has. */
+function readReplicatedInput({ shownReplicas, ...fields }: Record<string, unknown>): SchedulingInput {
+  const count = readInteger({ value: shownReplicas, path: 'shownReplicas' }, 1, MAX_REPLICAS)
+  const input = readSchedulingInput(fields)
+  if (input.kind !== 'short') return input
+
+  const takenNames = input.pods.map(({ object }) => object.metadata.name!)
+  return {
+    ...input,
+    kind: 'Deployment',
+    replicaNames: listReplicaNames(input.replicaNames[0]!, count, takenNames, false),
   }
 }
 

@@ -162,6 +162,23 @@ scene:
       other {{count, plural, one {fails} other {fail}} {cause}}}
     other-filters: '{count, number} more fail other filters'
     list: '{first}, {count, plural, one {and } other {}}{rest}'
+  change:
+    cordoned: '{node} is cordoned'
+    uncordoned: '{node} is uncordoned'
+    tolerates: '{pod} tolerates the {taint} taint'
+    no-toleration: '{pod} no longer tolerates the {taint} taint'
+    cpu: '{pod} now requests {value} {count, plural, one {CPU} other {CPUs}}'
+    memory: '{pod} now requests {value} of memory'
+    replicas: There are now {value} replicas
+    wins: '{change}, {effect, select, same {but {node} still} other {so {node}}} wins'
+    goes-to: '{change}, {effect, select, same {but {pod} still} added {and {pod}} other {so {pod}}} goes to {node}'
+    pending: '{change}, {effect, select, same {but there is still no node that fits} added {but no node fits} other {so no node fits}}. {pod} stays Pending.'
+    plain: '{result}.'
+    with-reason: '{result}: {reason}.'
+    ruled-out: '{plugin, select, NodeResourcesFit {{node} has no room} InterPodAffinity {a pod affinity rule excludes {node}} PodTopologySpread {a spread constraint excludes {node}} other {{plugin} excludes {node}}}'
+    only: no other node fits
+    preempts: pods with a lower priority are preempted
+    tie: a random pick after a tie
   writer:
     kubectl: kubectl
     deployment-controller: Deployment controller
@@ -289,12 +306,14 @@ scene-controls:
   less-memory: Request less memory
   more-memory: Request more memory
   cordon: Cordon a node (no new pods)
-  pod: Change a pod, and see who is notified
-  create: Create pod
-  label: Add label app=web
-  unlabel: Remove label
-  delete: Delete pod
-  writes-left: Writes left
+  tolerate: Tolerate the {taint} taint
+  add-replica: Add a replica
+  label: Label pod B
+  create: Create a pod
+  delete: Delete pod B
+  command: Any kubectl write (B is the pod’s name)
+  run: Run
+  refused: This field runs one kubectl write. For other commands, open the Terminal.
 scene-block:
   text: '{text}'
   pods: '{count, number} pods'

@@ -161,6 +161,23 @@ scene:
       other {{count, plural, one {échoue} other {échouent}} à {cause}}}
     other-filters: '{count, number} autres échouent ailleurs'
     list: '{first}, {count, plural, one {et } other {}}{rest}'
+  change:
+    cordoned: '{node} est fermé (cordon)'
+    uncordoned: '{node} est rouvert (uncordon)'
+    tolerates: '{pod} tolère le taint {taint}'
+    no-toleration: '{pod} ne tolère plus le taint {taint}'
+    cpu: '{pod} demande maintenant {value} {count, plural, other {CPU}}'
+    memory: '{pod} demande maintenant {value} de mémoire'
+    replicas: Il y a maintenant {value} réplicas
+    wins: '{change}, {effect, select, same {mais {node} l’emporte toujours} other {donc {node} l’emporte}}'
+    goes-to: '{change}, {effect, select, same {mais {pod} va toujours} added {et {pod} va} other {donc {pod} va}} sur {node}'
+    pending: '{change}, {effect, select, same {mais toujours aucun} added {mais aucun} other {donc aucun}} nœud ne convient. {pod} reste Pending.'
+    plain: '{result}.'
+    with-reason: '{result} : {reason}.'
+    ruled-out: '{plugin, select, NodeResourcesFit {{node} n’a pas la place} InterPodAffinity {une règle d’affinité entre pods exclut {node}} PodTopologySpread {une contrainte de répartition exclut {node}} other {{plugin} exclut {node}}}'
+    only: aucun autre nœud ne convient
+    preempts: des pods moins prioritaires sont préemptés
+    tie: tirage au sort après une égalité
   writer:
     kubectl: kubectl
     deployment-controller: contrôleur de Deployment
@@ -288,12 +305,14 @@ scene-controls:
   less-memory: Demander moins de mémoire
   more-memory: Demander plus de mémoire
   cordon: Fermer un nœud aux nouveaux pods (cordon)
-  pod: Modifiez un pod, et voyez qui est prévenu
-  create: Créer le pod
-  label: Ajouter le label app=web
-  unlabel: Retirer le label
-  delete: Supprimer le pod
-  writes-left: Écritures restantes
+  tolerate: Tolérer le taint {taint}
+  add-replica: Ajouter un réplica
+  label: Étiqueter B
+  create: Créer un pod
+  delete: Supprimer B
+  command: Écriture kubectl (B désigne le pod)
+  run: Lancer
+  refused: Ce champ exécute une écriture kubectl. Pour les autres commandes, ouvrez le Terminal.
 scene-block:
   text: '{text}'
   pods: '{count, number} pods'

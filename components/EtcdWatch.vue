@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import type { PrebuiltWatch } from '../src/kubernetes/scenes/prebuilt-watch.ts'
 import type { WatchedResource, WatcherInput } from '../talk/scenes/etcd-watch.ts'
 import { getTagInput } from '../src/kubernetes/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
@@ -10,13 +11,12 @@ import Scene from './Scene.vue'
  * @example
  * <EtcdWatch
  *   :watchers="[{ name: 'frontend', labelSelector: 'app=web' }, { name: 'audit' }]"
- *   :setup="['kubectl run a --image=nginx -l app=web']"
- *   :writes="['kubectl label pod a app-']"
+ *   :files="['./k8s/web.yaml']"
+ *   :writes="['kubectl apply -f web.yaml', 'kubectl label pod web app-']"
  * />
  *
  * @see {@link file://./../talk/scenes/etcd-watch.ts} the script
- * @see {@link file://./../src/kubernetes/view/draw/charts/watch/command.ts} the chart of your own watch
- * @see {@link file://./../src/kubernetes/view/draw/charts/watch/streams.ts} the chart of the talk's example
+ * @see {@link file://./../src/kubernetes/view/draw/charts/watch/streams.ts} the chart
  */
 const props = defineProps<{
   /**
@@ -24,12 +24,17 @@ const props = defineProps<{
    * `fieldSelector` and the writes during which it is `offline`.
    */
   watchers?: WatcherInput[]
-  /** One to six kubectl commands. Each has up to six steps, which follow its revisions. */
+  /** One to six kubectl commands. Each has up to six steps, which follow its revisions. One that fails starts with `!`. */
   writes?: string[]
   /** Up to six kubectl commands that run before the watches open, and aren't shown. */
   setup?: string[]
-  /** YAML by file name, for `kubectl apply -f`. It is published with the slides. */
-  files?: Record<string, string>
+  /**
+   * The paths of the files that the commands read, relative to the slide. They are read at build time, and aren't
+   * published. An object with YAML by file name works too, and is published.
+   */
+  files?: string[] | Record<string, string>
+  /** @internal The build replaces the props of a watch that reads files with its frames. */
+  prebuilt?: PrebuiltWatch
   /** What the watchers watch unless they name their own, such as `endpointslices`. Defaults to `pods`. */
   resource?: WatchedResource
   /** Replaces the captions, one per step. `null` keeps a step's own. */

@@ -3,7 +3,7 @@ import type { NodeInput, PodInput, RunningPodInput } from '../talk/scenes/schedu
 import { getTagInput } from '../src/kubernetes/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
 
-/** A Kubernetes object, or a List of them. A string is its YAML. */
+/** A Kubernetes object, or a List of them. A string is the path of its file, or its YAML. */
 interface Manifest {
   kind: string
   [field: string]: unknown
@@ -11,7 +11,10 @@ interface Manifest {
 
 /**
  * Animates a scheduler decision: filter the nodes, score them, bind the pod. The simulated scheduler runs again
- * whenever a prop changes.
+ * whenever a prop changes. A path is relative to the slide, and is read at build time, so it must be a literal.
+ *
+ * @example
+ * <SchedulerDecision nodes="./nodes.yaml" pod="./web.yaml" />
  *
  * @example
  * <SchedulerDecision
@@ -25,20 +28,20 @@ interface Manifest {
 const props = withDefaults(
   defineProps<{
     /**
-     * One to five nodes, such as the output of `kubectl get nodes -o yaml`. The short form has `name`, `cpu` and
-     * `memory`, and optionally `requested`, `taints`, `labels` and resources such as `nvidia.com/gpu`. Defaults to
+     * Up to 50 nodes, such as a file with the output of `kubectl get nodes -o yaml`. The short form has `name`, `cpu`
+     * and `memory`, and optionally `requested`, `taints`, `labels` and resources such as `nvidia.com/gpu`. Defaults to
      * snippets/nodes.yaml.
      */
     nodes?: string | Manifest | (string | Manifest | NodeInput)[]
     /**
-     * The Pod or Deployment to schedule. The short form has any of `name`, `cpu`, `memory`, other resources, `labels`,
-     * `priority`, `tolerations`, `nodeSelector`, `affinity` and `topologySpreadConstraints`. Defaults to the requests
-     * in snippets/web.yaml.
+     * The Pod, Deployment or StatefulSet to schedule, or the path of its file. The short form has any of `name`, `cpu`,
+     * `memory`, other resources, `labels`, `priority`, `tolerations`, `nodeSelector`, `affinity` and
+     * `topologySpreadConstraints`. Defaults to the requests in snippets/web.yaml.
      */
     pod?: string | Manifest | PodInput | (string | Manifest)[]
     /**
-     * The pods that already run, such as the output of `kubectl get pods -A -o yaml`. The short form has `name` and
-     * `node`, and optionally `cpu`, `memory`, other resources, `labels`, `priority` and `affinity`.
+     * The pods that already run, such as a file with the output of `kubectl get pods -A -o yaml`. The short form has
+     * `name` and `node`, and optionally `cpu`, `memory`, other resources, `labels`, `priority` and `affinity`.
      */
     pods?: string | Manifest | (string | Manifest | RunningPodInput)[]
     /** With `false`, skips the weighted totals and the next replica if free resources alone explain the choice. */

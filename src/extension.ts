@@ -2,7 +2,7 @@
  * What the toolkit knows about the layer above it. `imports` in package.json registers the implementation, whose entry
  * points have these types as their default exports. Every field is optional. This is not a plugin API.
  */
-import type { MarkdownTransformer, ResolvedSlidevOptions } from '@slidev/types'
+import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
 import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, TextLookup } from '#compiler'
@@ -10,6 +10,7 @@ import type { DeckEntry } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { Tag } from './build/deck/tags/parse-tags.ts'
 import type { Problem } from './build/format-problems.ts'
+import type { PagePicture } from './build/reading-view/page-picture.ts'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './cli/define-subcommand.ts'
@@ -69,12 +70,14 @@ export interface TagHooks {
    * @throws UserError if a prop is malformed, so that the rest of it would be published
    */
   stripProps: (markdown: string, file: string) => string
+  /** Replaces the paths in those props with what may be published of their files. Every line keeps its number. */
+  embedFiles: (markdown: string, findText: TextLookup) => Promise<string>
   /**
    * Returns the error that a hand-written tag would show on its slide, or its warnings.
    * @param tag with stripped props
    * @param markdown its slide, as written
    */
-  findTagProblems: (tag: Tag, markdown: string, language: string) => Promise<TagProblem[]>
+  findTagProblems: (tag: Tag, markdown: string, language: string, findText: TextLookup) => Promise<TagProblem[]>
 }
 
 /** The options of `podium present` that select a cluster. */
@@ -123,6 +126,11 @@ export interface ReadingViewHooks {
     reading: ReadingView,
     context: { config?: DeckEntry; findText?: TextLookup; hasPlayground: boolean },
   ) => Promise<ReadingViewParts>
+  /** Draws the scenes that a compiled custom slide shows. */
+  renderSlideScenes: (
+    slide: Pick<SlideInfo, 'content' | 'frontmatter'>,
+    context: { language: string; hasPlayground: boolean },
+  ) => Promise<PagePicture[]>
 }
 
 /** What a deck needs from `play/`. It is JSON with only public content, so it can be cached with the deck's files. */

@@ -31,7 +31,28 @@ status: { podIP: CANARY }
 ---
 `
 
+const WATCHED = `# CANARY comment
+apiVersion: v1
+kind: Secret
+metadata: { name: db }
+stringData: { password: CANARY }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: from-watched-file }
+spec:
+  containers: [{ name: web, image: nginx }]
+`
+
 const SLIDES = `<SchedulerDecision pod="${createPod('from-attribute')}" />
+
+---
+
+<SchedulerDecision pod="./pod.yaml" />
+
+---
+
+<EtcdWatch :watchers="[{ name: 'audit' }]" :files="['./watched.yaml']" :writes="['kubectl apply -f watched.yaml']" />
 
 ---
 
@@ -76,7 +97,13 @@ export default { decks: [{ article: 'talk.md', language: 'en', output: 'slides.m
 } }] }
 `
 
-const FILES = { 'talk.md': ARTICLE, 'a.slide.md': SLIDES, 'deck.config.ts': CONFIG }
+const FILES = {
+  'talk.md': ARTICLE,
+  'a.slide.md': SLIDES,
+  'deck.config.ts': CONFIG,
+  'pod.yaml': createPod('from-file'),
+  'watched.yaml': WATCHED,
+}
 
 function locate(file: keyof typeof FILES, text: string): string {
   return `${file}:${FILES[file].split('\n').findIndex(line => line.includes(text)) + 1}`
@@ -104,6 +131,7 @@ it('reports the line of each field, and builds a site without what scheduling do
     [
       locate('a.slide.md', 'claimName'),
       locate('a.slide.md', 'const nodes'),
+      locate('a.slide.md', 'pod.yaml'),
       locate('deck.config.ts', 'claimName'),
       locate('talk.md', 'pod:'),
     ].sort(),
@@ -116,7 +144,8 @@ it('reports the line of each field, and builds a site without what scheduling do
   const search = (text: string) => texts.filter(([, content]) => content.includes(text)).map(([file]) => file)
 
   expect([...search('CANARY'), ...search(KEY)]).toEqual([])
-  for (const source of ['attribute', 'template', 'directive', 'config'])
+  for (const source of ['attribute', 'template', 'directive', 'config', 'file', 'watched-file'])
     expect(search(`from-${source}`), source).not.toEqual([])
+  expect(search('from-watched-file')).toContain(join('site', 'read', 'index.html'))
   expect(search('Own {words} &lt;b&gt;here')).toContain(join('site', 'read', 'index.html'))
 }, 180_000)

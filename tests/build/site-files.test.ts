@@ -94,8 +94,8 @@ describe('resolving included text', () => {
     const files = ['package.json', '.env', 'article/a.md', 'article/a.story', 'snippets/a.py']
     const root = createProject('outside.py', ...files.map(file => `${folder}/${file}`))
     const findText = createTextLookup(join(root, folder, 'article/a.md'))
-    expect(['a.story', '../snippets/a.py'].map(findText)).toEqual(['', ''])
-    expect(['../.env', '/outside.py'].map(findText)).toEqual([undefined, undefined])
+    expect(['a.story', '../snippets/a.py'].map(url => findText(url))).toEqual(['', ''])
+    expect(['../.env', '/outside.py'].map(url => findText(url))).toEqual([undefined, undefined])
   })
 
   it('rejects hidden files and keys', () => {
@@ -103,7 +103,11 @@ describe('resolving included text', () => {
     const article = write(join(top, 'talk', 'a.md'), '')
     write(join(top, 'talk', '.env'), 'x')
     write(join(top, 'talk', 'server.pem'), 'x')
-    expect(['.env', 'server.pem', 'none.txt'].map(createTextLookup(article))).toEqual([undefined, undefined, undefined])
+    expect(['.env', 'server.pem', 'none.txt'].map(url => createTextLookup(article)(url))).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ])
   })
 
   it.skipIf(process.platform === 'win32')('rejects a symlink that leads outside (needs symlinks: not Windows)', () => {

@@ -34,6 +34,7 @@ it.each(examples)('compiles $name without a warning, and shows its content', asy
     'refs.bib': '@misc{ongaro2014, author = {Diego Ongaro}, title = {Consensus}, year = 2014}',
     'upload.drawing.svg': '<svg viewBox="0 0 868 330"><rect class="box" width="90" height="90"/></svg>',
     'try.slide.md': '# Your turn',
+    'web.yaml': '{ kind: Pod, metadata: { name: web }, spec: { containers: [{ name: web, image: nginx }] } }',
     'retry.go': 'attempts++\n'.repeat(12),
   })
   for (const [name, fixture] of Object.entries(COPIED_FIXTURES))

@@ -25,7 +25,8 @@ export interface AssetRequests {
   requests: IllustrationRequest[]
   /** Mermaid diagrams, each with the first line of its source. */
   diagrams: { source: string; line: number }[]
-  hasCustomSlides: boolean
+  /** The paths after `slide: file`. */
+  customSlides: string[]
   language?: string
   /** The site URL from the frontmatter. */
   site?: string
@@ -44,6 +45,6 @@ export function listAssetRequests(parsed: Article, source: string): AssetRequest
     const key = getIllustrationKey(config)
     return key === undefined ? [] : [{ key, line, config, inputSource }]
   })
-  const hasCustomSlides = directives.some(({ file }) => file !== undefined)
-  return { requests, diagrams: findDiagrams(article), hasCustomSlides, language: meta.language, site: meta.site }
+  const customSlides = directives.flatMap(({ file }) => file ?? [])
+  return { requests, diagrams: findDiagrams(article), customSlides, language: meta.language, site: meta.site }
 }

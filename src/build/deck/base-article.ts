@@ -82,8 +82,8 @@ export async function loadBaseArticle(
       headmatter: { ...config.headmatter, ...own?.headmatter },
       slides: Object.fromEntries(ids.map(id => [id, { ...config.slides?.[id], ...own?.slides?.[id] }])),
     },
-    extendLookup: findText => url =>
-      url.startsWith(BASE_PREFIX) ? findBaseText(url.slice(BASE_PREFIX.length)) : findText(url),
+    extendLookup: findText => (url, options) =>
+      url.startsWith(BASE_PREFIX) ? findBaseText(url.slice(BASE_PREFIX.length)) : findText(url, options),
     listDependencies: () => [path, resolveProjectPath('deck.config.ts'), ...site.requestedPaths],
     warnings:
       requested === undefined || findDeck(requested)

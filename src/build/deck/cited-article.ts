@@ -5,6 +5,7 @@ import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { splitDiagramContext } from '#compiler/utils'
 import { isArticle, isImported } from '../../converters/accepted-files.ts'
+import { listInputPaths } from '../../input-paths.ts'
 import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -78,7 +79,7 @@ export async function loadCitedArticle(
   const textFiles = createSiteResolver(path)
   const findText = createTextLookup(path, textFiles)
   // The size of a diagram can change what `slide: this, hide` hides.
-  const requests = collectAssetRequests(text, file, findText).diagrams
+  const { diagrams: requests, requests: scenes } = collectAssetRequests(text, file, findText)
   const needsSizes = requests.some(({ source }) => splitDiagramContext(source).keepsReleasedRenderer)
   const { diagrams } = await renderArticleDiagrams(withDiagrams || needsSizes ? requests : [], file, unwritten, path)
   const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
@@ -87,6 +88,10 @@ export async function loadCitedArticle(
   const privateImages = createImageLookup(path, unwritten, embedded)
   const cited = readCitedArticle(text, { ...options, findPrivateImage: privateImages.find })
   const iconPacks = requests.flatMap(request => listIconManifests(request.source, path))
+  // The reading view plays the article's scenes, so their files are dependencies too.
+  const slides = [...scenes.map(({ config }) => config), ...Object.values(deckConfig?.slides ?? {})]
+  for (const named of slides.flatMap(({ input, props }) => listInputPaths(input ?? props)))
+    textFiles.findInProject(named.path)
   const dependencies = [
     path,
     ...textFiles.requestedPaths,

@@ -1,7 +1,7 @@
 import type { Deck } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { OutlineDeck } from '#compiler/outline'
-import type { IllustrationContext, ResolvedIllustrations, TagHooks } from '../../extension.ts'
+import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
 import type { Problem } from '../format-problems.ts'
 import type { DeckLookups } from './create-lookups.ts'
 import type { DownloadFiles } from './download-lookup.ts'
@@ -140,14 +140,12 @@ interface CompiledSources {
 /** Simulates the scenes and renders the diagrams, then runs the compiler. */
 async function compileSources(sources: DeckSources, output: string, options: ArticleOptions): Promise<CompiledSources> {
   const { article, path, source, config, outline, extended, cited } = sources
-  // Loaded only for an article that turns out to have custom slides.
-  let tagHooks: TagHooks | undefined
-  const lookups = createLookups(sources, output, (text, file) => tagHooks?.stripProps(text, file) ?? text)
+  const lookups = createLookups(sources, output)
   const { finders } = lookups
   const file = basename(article)
   const parsed = withArticlePath(article, () => readArticle(source, file, finders.findText, config?.slides))
   const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
-  if (assets.hasCustomSlides) tagHooks = await extension.loadTags?.()
+  if (assets.customSlides.length > 0) await lookups.customSlides.load(assets.customSlides, await extension.loadTags?.())
   const resolved = await resolveIllustrations({
     article,
     language: config?.language ?? assets.language ?? options.language ?? 'en',

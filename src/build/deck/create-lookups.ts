@@ -1,5 +1,4 @@
 import type { CompileOptions } from '#compiler'
-import type { TagHooks } from '../../extension.ts'
 import type { CustomSlides } from './custom-slide-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import { Buffer } from 'node:buffer'
@@ -13,7 +12,7 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 /** How the compiler finds the files that an article names, and what it has asked for so far. */
 export interface DeckLookups {
   finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>>
-  customSlides: Pick<CustomSlides, 'sources' | 'roots'>
+  customSlides: Pick<CustomSlides, 'load' | 'sources' | 'roots'>
   listDependencies: () => string[]
   /** The files to write beside the deck, without the images of hidden slides. */
   listAssets: (deckText: string) => [path: string, content: Uint8Array][]
@@ -22,18 +21,14 @@ export interface DeckLookups {
   listSlideWarnings: () => string[]
 }
 
-export function createLookups(
-  { path, embedded, extended, cited }: DeckSources,
-  output: string,
-  stripProps: TagHooks['stripProps'],
-): DeckLookups {
+export function createLookups({ path, embedded, extended, cited }: DeckSources, output: string): DeckLookups {
   // An outline names images and fonts as its article does, and may add its own.
   const owners = [...(cited ? [cited] : []), { path, embedded }]
   const images = owners.map(owner => createImageLookup(owner.path, output, owner.embedded))
   const fonts = owners.map(owner => createFontLookup(owner.path, output))
   const textFiles = createSiteResolver(path)
   const findOwnText = createTextLookup(path, textFiles)
-  const customSlides = createSlideLookup(path, output, stripProps)
+  const customSlides = createSlideLookup(path, output)
   return {
     finders: {
       findImage: chainLookups(images),

@@ -12,12 +12,15 @@ import { hashContent } from '../../cache.ts'
 import { readLatin1 } from '../../images/bytes.ts'
 import { stripDataUrl, stripMediaMetadata } from '../../images/strip-metadata.ts'
 import { createImportStub } from './create-stubs.ts'
+import { createTextLookup } from './include-lookup.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import { toSafeFileName } from './safe-file-name.ts'
 import { mayReadAnyKey, stripUnusedFrontmatter } from './strip-frontmatter.ts'
 
 /** A lookup for custom slides, the files to write next to the deck (path → bytes), and their source paths. */
 export interface CustomSlides {
+  /** Reads the files that the slides' props name, which `find` can't wait for. Without it, props stay as they are. */
+  load: (urls: readonly string[], hooks: TagHooks | undefined) => Promise<void>
   find: SlideLookup
   files: Map<string, Uint8Array>
   dependencies: Set<string>
@@ -48,13 +51,8 @@ const RE_FILE_REFERENCE =
  * refer to. Files named in their front matter go to public/own/.
  * @param article path of the article
  * @param deck path of the deck
- * @param stripProps see `TagHooks`
  */
-export function createSlideLookup(
-  article: string,
-  deck: string,
-  stripProps: TagHooks['stripProps'] = text => text,
-): CustomSlides {
+export function createSlideLookup(article: string, deck: string): CustomSlides {
   const site = createSiteResolver(article)
   const files = new Map<string, Uint8Array>()
   const dependencies = new Set<string>()
@@ -62,6 +60,13 @@ export function createSlideLookup(
   const roots = new Set<string>()
   const warnings = new Set<string>()
   const snippets = new Map<string, PublishedFile>()
+  /** By path. */
+  const loaded = new Map<string, { written: string; embedded: string }>()
+  let stripProps: TagHooks['stripProps'] | undefined
+  const toPublished = (path: string, written: string): string => {
+    const text = loaded.get(path)?.embedded ?? written
+    return stripProps?.(text, relative('.', path)) ?? text
+  }
   const addFile = (path: string, folder = 'own', isCode = false): string => {
     const bytes = isCode ? readFileSync(path) : stripMediaMetadata(readFileSync(path))
     const name = `${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}${extname(path).toLowerCase()}`
@@ -110,8 +115,9 @@ export function createSlideLookup(
         media?: string,
       ) => {
         if (media?.startsWith('data:')) return `${before}${stripDataUrl(media)}`
+        if (media && !RE_MEDIA.test(media)) return all
         const found = slideFiles.findInProject(decodeUrl(snippet ?? module ?? media ?? ''))
-        if (!found || (media && !RE_MEDIA.test(media))) return all
+        if (!found) return all
         if (module && RE_IMAGE.test(module)) return `${script}${ownPrefix}${addFile(found)}`
         if (module && RE_MODULE.test(module)) return `${script}${ownPrefix}${addImportStub(found)}`
         if (module) return `${script}${relative(join(dirname(deck), ...segments), found).replaceAll(sep, '/')}`
@@ -125,14 +131,29 @@ export function createSlideLookup(
     return `./${[...segments, name].join('/')}`
   }
 
+  const load: CustomSlides['load'] = async (urls, hooks) => {
+    const paths = urls.filter(url => url.endsWith('.slide.md')).flatMap(url => site.findInProject(url) ?? [])
+
+    for (const path of new Set(paths)) {
+      const written = readSlideFile(path, warnings)
+      if (!hooks || typeof written !== 'string') continue
+
+      const slideFiles = createSiteResolver(path)
+      const embedded = await hooks.embedFiles(written, createTextLookup(path, slideFiles))
+      loaded.set(path, { written, embedded })
+      slideFiles.requestedPaths.forEach(file => dependencies.add(file))
+    }
+    stripProps = hooks?.stripProps
+  }
+
   const find: SlideLookup = url => {
     if (!url.endsWith('.slide.md')) return { problem: 'is not a custom slide. Its name must end in .slide.md' }
     const path = site.findInProject(url)
     if (!path) return { problem: 'not found. Put the file next to the article, or fix the path' }
     dependencies.add(path)
-    const written = readSlideFile(path, warnings)
+    const written = loaded.get(path)?.written ?? readSlideFile(path, warnings)
     if (typeof written !== 'string') return written
-    const text = stripProps(written, relative('.', path))
+    const text = toPublished(path, written)
     const slides = parseSync(text, path).slides
     if (slides.some(({ frontmatter }) => frontmatter.src))
       return { problem: 'imports another file with src:, which is not supported. Reference that file from the article' }
@@ -142,7 +163,7 @@ export function createSlideLookup(
     if (slides[0]!.frontmatter.slidevRoot === true && !isHidden(slides[0]!)) {
       roots.add(dirname(path))
       // The root's code may also read the front matter of the slides that were copied before.
-      for (const [source, sourceText] of sources) copySlides(source, stripProps(sourceText, relative('.', source)))
+      for (const [source, sourceText] of sources) copySlides(source, toPublished(source, sourceText))
     }
 
     snippets.clear()
@@ -157,7 +178,7 @@ export function createSlideLookup(
     }
     return { slides: visible, files: [own, ...snippets.values()] }
   }
-  return { find, files, dependencies, sources, roots, warnings }
+  return { load, find, files, dependencies, sources, roots, warnings }
 }
 
 /**

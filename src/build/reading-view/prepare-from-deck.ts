@@ -17,6 +17,7 @@ import { loadArticleDiagrams } from './article-diagrams.ts'
 import { createBrandingAssets, createTitleFontAssets } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
 import { indexSlides } from './index-slides.ts'
+import { insertSlideFigures } from './insert-slide-figures.ts'
 import { loadOutlineAssets } from './outline-assets.ts'
 
 /** A compiled deck and its article. */
@@ -63,7 +64,7 @@ export async function prepareDeckReading(
   const added = outline && (await loadOutlineAssets(outline, { entry, ...located }, siteOptions !== undefined))
   // The lookup adds the article's drawings later, while it compiles.
   for (const [name, svg] of added?.drawings ?? []) drawings.set(name, svg)
-  const prepared = await prepareReading({
+  const ownContent = await prepareReading({
     source,
     file: article,
     language,
@@ -82,6 +83,8 @@ export async function prepareDeckReading(
     slideOf: id => slides.findOwn(id)?.route,
     ...(siteOptions ?? { links: {} }),
   })
+  const visibleSlides = await loadSlides(entry)
+  const prepared = await insertSlideFigures(ownContent, visibleSlides, slides)
   const reading = { ...prepared.reading }
   if (reading.meta.authors.length === 0) reading.meta = { ...reading.meta, authors: lesson?.authors ?? [] }
   // The lookup also found the images of hidden slides, which must not be published.
@@ -94,7 +97,7 @@ export async function prepareDeckReading(
     ...prepared,
     reading,
     slides,
-    visibleSlides: await loadSlides(entry),
+    visibleSlides,
     context: { ...prepared.context, brandingCss: branding.style + titleFont.style },
     files: new Map([...images, ...(added?.images ?? []), ...branding.files, ...titleFont.files]),
   }

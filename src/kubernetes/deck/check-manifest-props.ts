@@ -11,6 +11,11 @@ const RE_MANIFEST = /\b(?:apiVersion|kind)["']?:|^[\s`[]*\{\s*$/
 const RE_AFTER_ATTRIBUTE = /^(?:\s|\/?>|[:@\w-]+=["'])/
 const RE_PRIVATE_FIELD = /\b(?:annotations|addresses|env)["']?\s*:/
 
+function formatPathExample(prop: string): string {
+  if (prop === 'files') return `:files="['./web.yaml']"`
+  return prop === 'input' ? `:input="{ pod: './pod.yaml' }"` : `${prop}="./${prop}.yaml"`
+}
+
 /**
  * kubectl prints both kinds of quotes, and the one that delimits a prop ends it early.
  * @throws UserError at the first such quote
@@ -25,7 +30,7 @@ export function rejectStrayQuotes(markup: string, file: string, lineOffset = 0):
     const quote = markup[cut.end - 1]
     throw new UserError(
       `${file}:${lineOffset + getLineAt(markup, cut.end)}: <${component}>: a quote ends the value of "${cut.name}" here. ` +
-        `Replace each ${quote} inside it with ${quote === '"' ? '&quot;' : '&#39;'}`,
+        `Move the YAML to a file, as in ${formatPathExample(cut.name)}, or replace each ${quote} inside it with ${quote === '"' ? '&quot;' : '&#39;'}`,
     )
   }
 }

@@ -1,7 +1,9 @@
+import type { TextLookup } from '#compiler'
 import type { TagProblem } from '../../extension.ts'
 import type { FoundSceneTag } from '../vite/find-scene-tags.ts'
 import type { SceneRequest } from '../vite/load-scene.ts'
 import type { FieldLine } from './field-lines.ts'
+import type { ResolvedInput } from './input-files/types.ts'
 import type { InputProblem } from './list-scene-warnings.ts'
 import { isBlockName } from '../scene-block/block-name.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'
@@ -14,6 +16,7 @@ import { parseSceneTag } from '../vite/parse-scene-tags.ts'
 import { findUnstrippedManifests } from './check-manifest-props.ts'
 import { describeUnknownName } from './describe-unknown-name.ts'
 import { findFieldLine, getLineAt, listExpressionFields, listYamlFields } from './field-lines.ts'
+import { resolveTagFiles } from './input-files/resolve-tag-files.ts'
 import { listSceneWarnings } from './list-scene-warnings.ts'
 
 function listTagFields({ attributes }: FoundSceneTag, markup: string): FieldLine[] {
@@ -27,7 +30,11 @@ function listTagFields({ attributes }: FoundSceneTag, markup: string): FieldLine
   })
 }
 
-async function checkRequest({ name, input = '', language }: SceneRequest, captions: unknown): Promise<InputProblem[]> {
+async function checkRequest(
+  { name, input = '', language }: SceneRequest,
+  captions: unknown,
+  fileWarnings: readonly string[],
+): Promise<InputProblem[]> {
   const names = [...listSceneNames(), 'cluster-story']
   if (!isBlockName(name) && !names.includes(name))
     return [{ code: 'invalid-prop', message: describeUnknownName('scene', name, names) }]
@@ -42,24 +49,43 @@ async function checkRequest({ name, input = '', language }: SceneRequest, captio
     const { data, notice } = (await loadScene({ name, language: language.slice(0, 2), input: published })).value
     if ('problem' in data) return [{ code: 'invalid-prop', message: data.problem }]
 
-    const warnings = listSceneWarnings({ warnings: data.warnings, stepCount: data.steps.length, captions })
+    const warnings = listSceneWarnings({
+      warnings: [...fileWarnings, ...(data.warnings ?? [])],
+      stepCount: data.steps.length,
+      captions,
+    })
     return notice ? [{ code: 'invalid-prop', message: notice }, ...warnings] : warnings
   } catch (error) {
     return [{ code: 'invalid-prop', message: error instanceof Error ? error.message : String(error) }]
   }
 }
 
-/** Simulates a tag's literal props, and returns its error or its warnings, each with the line of its field. */
-export async function checkSceneTag(tag: FoundSceneTag, markup: string, language?: string): Promise<TagProblem[]> {
+async function listProblems(tag: FoundSceneTag, files: ResolvedInput, language?: string): Promise<InputProblem[]> {
+  if (files.problem) return [{ code: 'invalid-prop', message: files.problem }]
+
   const { request } = parseSceneTag(tag, language)
+  if (!request) return []
+
   const { captions } = getPropValues(tag)
-  const problems = request ? await checkRequest(request, captions === DYNAMIC ? undefined : captions) : []
+  const resolved = { ...request, input: JSON.stringify(files.input) }
+  return checkRequest(resolved, captions === DYNAMIC ? undefined : captions, files.warnings)
+}
+
+/** Simulates a tag's literal props, and returns its error or its warnings, each with the line of its field. */
+export async function checkSceneTag(
+  tag: FoundSceneTag,
+  markup: string,
+  language: string | undefined,
+  findText: TextLookup,
+): Promise<TagProblem[]> {
+  const files = await resolveTagFiles(tag, findText)
+  const problems = await listProblems(tag, files, language)
   if (problems.length === 0) return findUnstrippedManifests(tag, markup)
 
   const fields = listTagFields(tag, markup)
   return problems.map(({ code, message }) => ({
     code,
     line: findFieldLine(fields, message) ?? getLineAt(markup, tag.start),
-    message: `<${tag.component}>: ${message}`,
+    message: `<${tag.component}>: ${files.locate(message)}`,
   }))
 }

@@ -4,6 +4,7 @@ import type { Exercise } from '#compiler/exercises'
 import type { Problem } from '../../build/format-problems.ts'
 import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
 import type { Language } from '../../locales/translate.ts'
+import type { ResolvedSlide } from './input-files/resolve-input-files.ts'
 import type { InputProblem } from './list-scene-warnings.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -33,6 +34,7 @@ import { getSceneSummary } from './cached-scene-cues.ts'
 import { listConfigFields } from './config-fields.ts'
 import { embedRecording } from './embed-recording.ts'
 import { findFieldLine, listYamlFields } from './field-lines.ts'
+import { resolveSlideFiles } from './input-files/resolve-input-files.ts'
 import { listSceneWarnings } from './list-scene-warnings.ts'
 import { upgradeSlideConfig } from './upgrade-slide-config.ts'
 
@@ -46,6 +48,7 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
     { ...config, language: resolveLanguage(config.language) },
     projectRoot,
     requests,
+    findText,
   )
   return {
     illustrations: new Map([...own.illustrations, ...configured.illustrations]),
@@ -61,11 +64,13 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
  * @param deckConfig the deck config
  * @param root the folder in which names are resolved
  * @param directiveRequests illustrations that the article's directives also request
+ * @param findText reads files next to the article
  */
 export async function resolveConfigIllustrations(
   deckConfig: DeckEntry,
   root: string,
   directiveRequests: readonly IllustrationRequest[] = [],
+  findText?: TextLookup,
 ): Promise<ResolvedIllustrations> {
   const illustrations = new Map<string, Illustration>()
   const problems: string[] = []
@@ -79,7 +84,8 @@ export async function resolveConfigIllustrations(
   ]
   const notices = deck.some(isNodeQuestion) ? await checkNodes() : []
   for (const [key, planned] of Object.entries(deckConfig.slides ?? {})) {
-    const requested = withCaptionsProp(planned)
+    const files = await resolveSlideFiles(withCaptionsProp(planned), findText)
+    const requested = files.slide
     const findLine = async (message: string) => findFieldLine(await listConfigFields(deckConfig, key), message)
     const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(requested, deck)).catch(() => ({
       slide: requested,
@@ -99,11 +105,21 @@ export async function resolveConfigIllustrations(
       continue
     }
     try {
+      if (files.problem) throw new UserError(files.problem)
       const illustration = await createIllustration(slide, language)
       if (illustration) illustrations.set(key, illustration)
-      for (const { code, message } of [...(await checkScene(slide, language)), ...findPublishedKey(illustration)]) {
+      for (const { code, message } of [
+        ...(await checkScene(slide, language, files)),
+        ...findPublishedKey(illustration),
+      ]) {
         const line = await findLine(message)
-        warnings.push({ severity: 'warning', code, file: 'deck.config.ts', line, message: `${key}: ${message}` })
+        warnings.push({
+          severity: 'warning',
+          code,
+          file: 'deck.config.ts',
+          line,
+          message: `${key}: ${files.locate(message)}`,
+        })
       }
 
       const { scene, input, layout } = withTagScene(slide)
@@ -123,7 +139,7 @@ export async function resolveConfigIllustrations(
       if (isYamlError(error)) throw error
       const message = getErrorMessage(error)
       const line = await findLine(message)
-      problems.push(`deck.config.ts${line ? `:${line}` : ''}: ${key}: ${message}`)
+      problems.push(`deck.config.ts${line ? `:${line}` : ''}: ${key}: ${files.locate(message)}`)
     }
   }
   return { illustrations, comments, problems, warnings, notices }
@@ -180,23 +196,30 @@ export async function resolveArticleIllustrations(
     if (shadowed) problems.push(`${article}:${line}: slide: ${shadowed}`)
     const fields = inputSource ? listYamlFields(inputSource.text, '', line + inputSource.lineOffset) : []
     const findLine = (message: string) => findFieldLine(fields, message) ?? line
+    const files = await resolveSlideFiles(withCaptionsProp(config), context.findText)
     try {
-      const requested = limitToOwnPart(withCaptionsProp(config), deck)
+      if (files.problem) throw new UserError(files.problem)
+      const requested = limitToOwnPart(files.slide, deck)
       const { slide, notice } = await upgradeSlideConfig(embedRecording(requested, context.findText))
       if (notice) problems.push(`${article}:${line}: slide: ${notice}`)
       const sceneLanguage = languages.find(known => known === language.slice(0, 2)) ?? 'en'
       const illustration = await createIllustration(slide, sceneLanguage)
       if (illustration) illustrations.set(key, illustration)
 
-      for (const { code, message } of await checkScene(slide, sceneLanguage)) {
+      for (const { code, message } of await checkScene(slide, sceneLanguage, files)) {
         const location = { file: article, line: findLine(message) }
-        warnings.push({ severity: 'warning', code, ...location, message: `slide: scene ${config.scene}: ${message}` })
+        warnings.push({
+          severity: 'warning',
+          code,
+          ...location,
+          message: `slide: scene ${config.scene}: ${files.locate(message)}`,
+        })
       }
     } catch (error) {
       if (isYamlError(error)) throw error
       problems.push(
         `${article}:${findLine(getErrorMessage(error))}: slide: ` +
-          `${config.scene === 'cluster-story' ? 'recording' : `scene ${config.scene}`}: ${getErrorMessage(error)}`,
+          `${config.scene === 'cluster-story' ? 'recording' : `scene ${config.scene}`}: ${files.locate(getErrorMessage(error))}`,
       )
     }
   }
@@ -270,12 +293,16 @@ function summarizeSlide(scene: string, input: unknown, language: Language): Retu
   return getSceneSummary(scene, stripSceneInput(scene, input), language)
 }
 
-async function checkScene(slide: SlideConfig, language: Language): Promise<InputProblem[]> {
+async function checkScene(slide: SlideConfig, language: Language, files: ResolvedSlide): Promise<InputProblem[]> {
   const { scene, input, props } = withTagScene(slide)
   if (scene === undefined) return []
 
   const { captions, warnings } = await summarizeSlide(scene, input, language)
-  return listSceneWarnings({ warnings, stepCount: captions.length, captions: props?.captions })
+  return listSceneWarnings({
+    warnings: [...files.warnings, ...warnings],
+    stepCount: captions.length,
+    captions: props?.captions,
+  })
 }
 
 /** For the config. The compiler checks the directives. */

@@ -16,6 +16,7 @@ import { resolveLanguage } from '../../locales/messages.ts'
 import { projectRoot } from '../../paths.ts'
 import { evaluateModule } from '../../slidev/node/evaluate-module.ts'
 import { embedRecording } from '../deck/embed-recording.ts'
+import { resolveSlideFiles } from '../deck/input-files/resolve-input-files.ts'
 import { getBlockName, isBlockName } from '../scene-block/block-name.ts'
 import { embedFiles } from '../scene-block/embed-files.ts'
 import { loadBlockLinks } from '../scene-block/load-scene-block.ts'
@@ -75,6 +76,33 @@ function listSceneSteps({ steps, wide, portrait }: ReadableScene): PageStep[] {
   })
 }
 
+interface PictureContext {
+  language: string
+  hasPlayground: boolean
+}
+
+/** Returns undefined unless the slide has a known scene. @throws UserError if its input is invalid */
+async function renderScenePicture(
+  { scene, input, layout, props }: ReturnType<typeof embedBlock>,
+  { language, hasPlayground }: PictureContext,
+): Promise<PagePicture | undefined> {
+  if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) return undefined
+
+  const publicInput = stripSceneInput(scene, input)
+  const played = await renderScene(scene, publicInput, language)
+  const drawn = { ...played, steps: replaceCaptions(played.steps, props?.captions) }
+  const isQuestion = layout === 'question'
+  const links =
+    hasPlayground && !isQuestion && isBlockName(scene)
+      ? await loadBlockLinks(input as SceneScript)
+      : played.steps.map(step => step.runs ?? null)
+
+  const file = `${scene}-${hashContent(JSON.stringify([drawn, links])).slice(0, 8)}`
+  const { steps, ...extras } = drawn
+  const controls = isQuestion ? undefined : await renderSceneControls(scene, publicInput, resolveLanguage(language))
+  return { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, ...controls, file, links } }
+}
+
 /** Returns the scenes by passage ID. */
 async function renderScenes(
   { passages, language }: ReadingView,
@@ -83,23 +111,32 @@ async function renderScenes(
   // A hidden slide's part of a sequence must not return in another scene.
   const configs = [...passages.map(({ config }) => config), ...Object.values(deck?.slides ?? {})]
   const shown = new Map<string, PagePicture>()
+
   for (const { id, config } of passages) {
-    const { scene, input, layout } = embedBlock(tryEmbedRecording(limitToOwnPart(config, configs), findText), findText)
-    if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) continue
-    const publicInput = stripSceneInput(scene, input)
-    const played = await renderScene(scene, publicInput, language)
-    const drawn = { ...played, steps: replaceCaptions(played.steps, config.props?.captions) }
-    const isQuestion = layout === 'question'
-    const links =
-      hasPlayground && !isQuestion && isBlockName(scene)
-        ? await loadBlockLinks(input as SceneScript)
-        : played.steps.map(step => step.runs ?? null)
-    const file = `${scene}-${hashContent(JSON.stringify([drawn, links])).slice(0, 8)}`
-    const { steps, ...extras } = drawn
-    const controls = isQuestion ? undefined : await renderSceneControls(scene, publicInput, resolveLanguage(language))
-    shown.set(id, { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, ...controls, file, links } })
+    const { slide, problem, locate } = await resolveSlideFiles(limitToOwnPart(config, configs), findText)
+    if (problem) throw new UserError(`scene ${slide.scene}: ${locate(problem)}`)
+
+    const embedded = embedBlock(tryEmbedRecording(slide, findText), findText)
+    const picture = await renderScenePicture(embedded, { language, hasPlayground })
+    if (picture) shown.set(id, picture)
   }
   return shown
+}
+
+export const renderSlideScenes: ReadingViewHooks['renderSlideScenes'] = async ({ content, frontmatter }, context) => {
+  // Vue's parser is loaded only for a deck that has custom slides.
+  const { listSlideScenes } = await import('./list-slide-scenes.ts')
+  const pictures: PagePicture[] = []
+
+  for (const config of listSlideScenes(content)) {
+    // An invalid scene shows its error on the slide, and compiling it has reported it.
+    const story = await simulateStory(config.scene!, config.input, context.language).catch(() => undefined)
+    if (!story || story.value.some(({ problem }) => problem !== undefined)) continue
+
+    const picture = await renderScenePicture({ ...config, layout: frontmatter.layout }, context)
+    if (picture) pictures.push(picture)
+  }
+  return pictures
 }
 
 /**

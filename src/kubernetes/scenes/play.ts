@@ -4,6 +4,8 @@ import type { Scene, Show } from './scene.ts'
 import type { Phrase } from './text-types.ts'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { upgradeFrames } from '../compat/index.ts'
+import { findPrebuiltWatch } from './prebuilt-watch.ts'
+import { SceneInputError } from './scene.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
 
 /** Prefix of the message keys that all scenes share. */
@@ -29,6 +31,10 @@ export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): reado
 
 /** Like `playScene`, but runs the scene's `prepare` first, so it takes any slide's input. */
 export async function prepareAndPlay<Input>(scene: Scene<Input>, rawInput?: unknown): Promise<readonly SceneFrame[]> {
+  const prebuilt = findPrebuiltWatch(scene.name, rawInput)
+  if (prebuilt && 'problem' in prebuilt) throw new SceneInputError(prebuilt.problem)
+  if (prebuilt) return prebuilt.frames
+
   const { input } = migrateSceneInput(scene, rawInput)
   if (!scene.prepare || input === undefined) return playScene(scene, input)
   return runScript(scene, await scene.prepare(scene.read(input)))

@@ -14,7 +14,7 @@ export interface SceneTag {
 export const SCENE_TAGS = {
   EtcdWatch: {
     scene: 'etcd-watch',
-    props: ['watchers', 'setup', 'writes', 'resource', 'files'],
+    props: ['watchers', 'setup', 'writes', 'resource', 'files', 'prebuilt'],
     input: SINGLE_PART_INPUT,
   },
   SchedulerDecision: { scene: 'scheduler-decision', props: ['nodes', 'pod', 'pods', 'points'] },

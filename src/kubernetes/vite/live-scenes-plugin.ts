@@ -1,5 +1,4 @@
 import type { Plugin } from 'vite'
-import type { BlockLookup } from './scenes-plugin.ts'
 import { normalize } from 'node:path'
 import { hashContent } from '../../cache.ts'
 import { isBlockName } from '../scene-block/block-name.ts'
@@ -27,8 +26,8 @@ interface LiveScenesOptions {
    * build (`./`) emits them, and the decks load them from there.
    */
   playgroundUrl?: string | undefined
-  /** The playground doesn't know a deck's scene blocks, so their clusters are part of the deck. */
-  findBlock?: BlockLookup
+  /** Returns a scene block's JSON input. The playground doesn't know a deck's blocks, so the deck has their clusters. */
+  findBlock?: (name: string) => string | undefined
 }
 
 /**

@@ -7,6 +7,7 @@ import { applySessionMessage, createSessionState, toSessionMessages } from '../l
 import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
 import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
+import { createInputFilesPlugin } from './input-files-plugin.ts'
 import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plugin.ts'
 import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { createRealClusterPlugin } from './real-cluster-plugin.ts'
@@ -29,7 +30,8 @@ export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[
   const getIncludedScenes = () => findLiveSceneNames(options.data.slides)
   const findBlock = (name: string) => findBlockRequests(options.data.slides).find(block => block.name === name)?.input
   return [
-    createScenesPlugin(findBlock),
+    createScenesPlugin(),
+    createInputFilesPlugin(options),
     createSceneWrappersPlugin(),
     // In dev, offer all scenes, because the author may add any of them.
     createLiveScenesPlugin(

@@ -5,7 +5,7 @@ import { stripSceneInput } from '../scenes/strip-scene-input.ts'
 import { findSceneTags, getPropValues } from './find-scene-tags.ts'
 import { DYNAMIC } from './parse-literal.ts'
 
-interface TextEdit {
+export interface TextEdit {
   start: number
   end: number
   text: string
@@ -16,6 +16,27 @@ const RE_INDENT = /^[ \t]*/
 /** JSON for a single-quoted attribute. */
 export function toJsonAttribute(value: unknown): string {
   return JSON.stringify(value).replace(/&/g, '&amp;').replace(/'/g, '&#39;').replace(/</g, '&lt;')
+}
+
+/** Writes a value as JSON, on as many lines as the attribute had. */
+export function replaceAttribute(
+  markup: string,
+  tag: FoundSceneTag,
+  { start, end }: SceneAttribute,
+  name: string,
+  value: unknown,
+): TextEdit {
+  const [indent] = RE_INDENT.exec(markup.slice(markup.lastIndexOf('\n', tag.start) + 1))!
+  const lineBreaks = markup.slice(start, end).split('\n').length - 1
+  const json = value === undefined ? 'undefined' : toJsonAttribute(value)
+
+  // Comments keep the line numbers. A blank line would end the tag in Markdown.
+  return { start, end, text: `:${name}='${json}${`\n${indent}/**/`.repeat(lineBreaks)}'` }
+}
+
+/** The edits are in source order. */
+export function applyEdits(markup: string, edits: readonly TextEdit[]): string {
+  return edits.reduceRight((result, { start, end, text }) => result.slice(0, start) + text + result.slice(end), markup)
 }
 
 function stripProp({ component }: FoundSceneTag, scene: string, { name, value }: SceneAttribute): unknown {
@@ -29,18 +50,14 @@ function listTagEdits(tag: FoundSceneTag, markup: string): TextEdit[] {
     ? SCENE_TAGS[component]
     : { scene: getPropValues(tag).name, props: ['input'] }
   if (typeof scene !== 'string' || !isReactiveScene(scene)) return []
-  const [indent] = RE_INDENT.exec(markup.slice(markup.lastIndexOf('\n', tag.start) + 1))!
 
   return tag.attributes.flatMap(attribute => {
     const { name, value, start, end } = attribute
     if (![...props, 'captions'].includes(name) || value === DYNAMIC || value === undefined) return []
 
     const stripped = stripProp(tag, scene, attribute)
-    const lineBreaks = markup.slice(start, end).split('\n').length - 1
-    if (lineBreaks === 0 && JSON.stringify(stripped) === JSON.stringify(value)) return []
-
-    // Comments keep the line numbers. A blank line would end the tag in Markdown.
-    return { start, end, text: `:${name}='${toJsonAttribute(stripped)}${`\n${indent}/**/`.repeat(lineBreaks)}'` }
+    const isUnchanged = !markup.slice(start, end).includes('\n') && JSON.stringify(stripped) === JSON.stringify(value)
+    return isUnchanged ? [] : replaceAttribute(markup, tag, attribute, name, stripped)
   })
 }
 
@@ -54,8 +71,5 @@ export function listPropEdits(markup: string): TextEdit[] {
 
 /** Returns the Markdown to publish. Every line keeps its number. */
 export function stripSceneProps(markup: string): string {
-  return listPropEdits(markup).reduceRight(
-    (result, { start, end, text }) => result.slice(0, start) + text + result.slice(end),
-    markup,
-  )
+  return applyEdits(markup, listPropEdits(markup))
 }

@@ -43,7 +43,7 @@ it.each([
   [`:pod="{\n"kind": "Pod" }"`, 2, '&quot;'],
 ])('refuses a manifest that a quote cuts off: %j', (prop, line, entity) => {
   expect(() => stripProps(`<SchedulerDecision ${prop} />`, 'a.slide.md')).toThrow(
-    new RegExp(`^a.slide.md:${line}: .*${entity}$`),
+    new RegExp(`^a.slide.md:${line}: .*Move the YAML to a file, as in (pod|nodes)="./\\1.yaml".*${entity}$`),
   )
 })
 
@@ -54,7 +54,7 @@ it.each([
   [':pod="{ cpu }"', []],
 ])('says whether %s publishes private fields', async (prop, codes) => {
   const markdown = `<SchedulerDecision ${prop} />`
-  const problems = await findTagProblems(parseTags(markdown)[0]!, markdown, 'en')
+  const problems = await findTagProblems(parseTags(markdown)[0]!, markdown, 'en', () => undefined)
   expect(problems.map(({ code }) => code)).toEqual(codes)
 })
 

@@ -25,7 +25,7 @@ function keepStructure(directive: PositionedDirective, hasSection: boolean): Pos
   if (end) return directive
 
   const kept = hasSection ? { file, skip, text, break: isBreak } : { file }
-  return Object.values(kept).some(Boolean) ? { ...kept, line, offset, config: {} } : undefined
+  return Object.values(kept).some(Boolean) ? { ...kept, line, offset, config: {}, isOnHiddenSlide: true } : undefined
 }
 
 export function removeHiddenDirectives(

@@ -72,8 +72,11 @@ export interface CompileOptions {
 
 export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'
 
-/** Loads a text file of the article's site. Returns undefined if it is missing or not allowed. */
-export type TextLookup = (address: string) => string | undefined
+/**
+ * Loads a text file of the article's site. Returns undefined if it is missing or not allowed, and may then pass the cause
+ * and its fix to `onRefusal`.
+ */
+export type TextLookup = (address: string, options?: { onRefusal?: (cause: string) => void }) => string | undefined
 
 /** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
 export interface BaseArticle {

@@ -54,4 +54,6 @@ export interface PositionedDirective extends Directive {
   offset: number
   /** The text of the `scene` or `exercise` block that it replaces. */
   code?: string
+  /** `slide: this, hide` hides it, so it has only what still applies to visible slides. */
+  isOnHiddenSlide?: true
 }

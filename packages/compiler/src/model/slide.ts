@@ -42,6 +42,8 @@ export interface Slide {
   cues: string[]
   /** The path of a hand-written slide, relative to the deck. */
   file?: string
+  /** A custom slide whose scenes stay out of the reading view and the handout. */
+  slidesOnly?: true
   /** The sources of a hand-written slide, for the last check. */
   publishedFiles?: PublishedFile[]
   /** Its part key before it was retitled. Route aliases are numbered by this key. */

@@ -13,6 +13,7 @@ import { resolveProjectPath } from '../../../paths.ts'
 import { getComponentName, toPascalCase } from '../../../slidev/node/component-names.ts'
 import { findDrawingFiles } from '../../../slidev/node/drawing-imports.ts'
 import { formatProblem } from '../../format-problems.ts'
+import { createTextLookup } from '../include-lookup.ts'
 import { extractTemplate } from './extract-template.ts'
 import { findDeckComponents, isElement, isElementAttribute, isIcon, listRootComponents } from './known-names.ts'
 import { parseTags } from './parse-tags.ts'
@@ -169,7 +170,8 @@ async function checkPropNames(tag: Tag, props: string[]): Promise<TagProblem[]> 
 /** Reports the error that the slide would show, or its warnings. Only the browser can check props that aren't literals. */
 async function checkPropValues(tag: Tag, context: SlideContext): Promise<TagProblem[]> {
   const hooks = await extension.loadTags?.()
-  if (tag.name !== 'Diagram') return hooks?.findTagProblems(tag, context.written, context.language) ?? []
+  const { written, language, path } = context
+  if (tag.name !== 'Diagram') return hooks?.findTagProblems(tag, written, language, createTextLookup(path)) ?? []
 
   const problem = findDiagramProblem(tag, context)
   return problem ? [{ code: 'invalid-prop', line: tag.line, message: `<${tag.name}>: ${problem}` }] : []

@@ -4,6 +4,7 @@
  */
 import type { Scene } from '../scene.ts'
 import { isObject } from '../field-filters.ts'
+import { findPrebuiltWatch } from '../prebuilt-watch.ts'
 import { isSinglePartInput } from '../scene-sequences.ts'
 import { SceneInputError } from '../scene.ts'
 
@@ -67,6 +68,7 @@ export interface MigratedInput {
  */
 export function migrateSceneInput(scene: Pick<Scene, 'name' | 'read'>, input: unknown): MigratedInput {
   if (isSinglePartInput(scene.name, input)) return { input: undefined }
+  if (findPrebuiltWatch(scene.name, input)) return { input }
   try {
     scene.read(input)
     return { input }

@@ -1,13 +1,21 @@
+import type { PublishedFile } from '../../model/compile-options.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { createText } from '../../model/nodes.ts'
+import { findMarkers } from '../../parse/privacy/find-markers.ts'
 import { getRole } from '../layouts/registry.ts'
 import { createEmptySlide } from './create-slide.ts'
+
+function hasHideMarker({ kind, text }: PublishedFile): boolean {
+  return (
+    kind === 'custom slide' && findMarkers(text).some(({ name, isExempt }) => name.startsWith('slide:') && !isExempt)
+  )
+}
 
 /** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
 export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
   if (options.short) return slides
-  return article.directives.reduce((all, { file, line }) => {
+  return article.directives.reduce((all, { file, line, isOnHiddenSlide }) => {
     const found = file === undefined ? undefined : options.findSlide?.(file)
     if (file === undefined || !found) return all
     if ('problem' in found) {
@@ -20,10 +28,12 @@ export function insertCustomSlides(slides: Slide[], { article, report, options }
       .at(-1)!
       .replace(/\.slide\.md$/, '')
     const { section } = all[at]!
+    // Neither hides a custom slide, but its author may have meant that, so no other output gets its content.
+    const slidesOnly = isOnHiddenSlide || found.files?.some(hasHideMarker) || undefined
     const customSlides = found.slides.map(({ src, title = name }, i): Slide => {
       const id = i === 0 ? name : `${name}-${i + 1}`
       const empty = createEmptySlide(id, [createText(title)], { first: line, last: line })
-      return { ...empty, section, file: src, publishedFiles: found.files }
+      return { ...empty, section, file: src, slidesOnly, publishedFiles: found.files }
     })
     return all.toSpliced(at + 1, 0, ...customSlides)
   }, slides)

@@ -40,6 +40,7 @@ export function serializeSlide(
       frontmatter: {
         src: slide.file,
         routeAlias: slide.alias,
+        ...(slide.slidesOnly && { slidesOnly: true }),
         ...serializeSection(slide, language),
         source: `${file}:${source.first}`,
       },

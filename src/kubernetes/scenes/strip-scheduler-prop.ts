@@ -30,7 +30,7 @@ function parseYaml(text: string): unknown {
   try {
     const values: unknown[] = documents.map(document => document.toJS()).filter(value => value !== null)
     if (values.some(value => typeof value !== 'object'))
-      return { yamlError: 'expected YAML with "key: value" lines, not a file name or a table. Use kubectl get -o yaml' }
+      return { yamlError: 'expected YAML with "key: value" lines, not a table. Use kubectl get -o yaml' }
     return values.length === 1 ? values[0] : values
   } catch {
     return { yamlError: 'invalid YAML: an alias is unknown or used too often. Write out its value' }

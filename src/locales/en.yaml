@@ -108,8 +108,6 @@ scene:
       victims: Pods that must leave
       priority: Their highest priority
     rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} hostPort {port in use} spread {high skew} podAffinity {no affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
-    plugins: '{count, plural, one {Plugin} other {Plugins}}: {names}.'
-    binding: 'The write is POST pods/{pod}/binding.'
     skipped: skipped
     cordoned: cordoned
     is-tolerated: '{name} tolerated'

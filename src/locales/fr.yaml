@@ -108,8 +108,6 @@ scene:
       victims: Pods à évincer
       priority: Leur priorité maximale
     rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
-    plugins: '{count, plural, one {Plugin} other {Plugins}} : {names}.'
-    binding: 'L’écriture est POST pods/{pod}/binding.'
     skipped: non testé
     cordoned: cordon
     is-tolerated: '{name} toléré'

@@ -3,7 +3,6 @@ import type { SchedulingInput } from './scheduler/input/scheduling-input.ts'
 import type { RecordedPod, RunningPod } from './scheduler/record-scheduling.ts'
 import { defineScene } from '#scene'
 import { shortenNames } from '../../src/kubernetes/scenes/shorten-names.ts'
-import { createFootnote } from './scheduler/create-footnote.ts'
 import { MAX_NAME_LENGTH } from './scheduler/describe-decision.ts'
 import { explainFirstPod, explainFurtherReplicas } from './scheduler/explain-decision.ts'
 import { readSchedulingInput } from './scheduler/input/scheduling-input.ts'
@@ -50,8 +49,6 @@ export default defineScene<SchedulingInput>({
 
     for (const step of steps) {
       const { caption, params, chart, snapshot } = step
-      // The last step of a scored decision keeps the scene's own note.
-      const note = step === steps.at(-1) && chart.plugins.length > 0 ? undefined : createFootnote(chart)
       show(
         caption,
         { pod: chart.pod.name, ...params },
@@ -60,7 +57,6 @@ export default defineScene<SchedulingInput>({
           actors: [{ id: 'kube-scheduler', state: 'works' }],
           nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
           chart,
-          ...(note && { simplified: note }),
           ...(step === still && { isStill: true }),
         },
       )

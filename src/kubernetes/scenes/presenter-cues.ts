@@ -41,17 +41,14 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
   const translateScene = createTranslator(language, readMessages(language))
   const summary: SceneSummary = { captions: [], cues: [], warnings: [] }
   for (const scene of await loadSceneSequence(name, input)) {
-    const frames = await prepareAndPlay(scene, input)
-    for (const { index, caption, simplified, chart, warnings = [] } of frames) {
+    for (const { caption, simplified, chart, warnings = [] } of await prepareAndPlay(scene, input)) {
       const step = caption.key.split('.').at(-1)!
       const cue =
         lines[scene.name]?.[step] === undefined
           ? ''
           : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
       summary.captions.push(translateScene(caption))
-      // Until its last step, a scheduling chart's footer only names plugins.
-      const note = chart?.type === 'scheduling' && index < frames.length - 1 ? undefined : simplified
-      summary.cues.push([cue, note ? translateScene(note) : ''].filter(Boolean).join(' '))
+      summary.cues.push([cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join(' '))
       summary.warnings.push(...warnings)
       if (chart?.type === 'scheduling') summary.chosenNode ??= chart.chosen
     }

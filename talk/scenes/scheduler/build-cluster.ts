@@ -55,6 +55,7 @@ export function startCluster(input: SchedulingInput): Simulation {
   for (const { object, path } of input.nodes) blameRefusal(path, () => setNodeState(cluster, object))
   for (const { object, path } of input.pods) blameRefusal(path, () => createRunningPod(cluster, object, input))
   if (input.selector) blameRefusal(input.podPath, () => create(cluster, buildWorkload(input)))
+  if (input.kind === 'StatefulSet') create(cluster, buildHeadlessService(input))
   pass(cluster, SETTLE_MS)
 
   return cluster
@@ -224,4 +225,11 @@ function buildWorkload(input: SchedulingInput): KubernetesObject & { spec: objec
     // No pod becomes Ready while the kubelets are paused, and the running pods must not be replaced.
     spec: { ...spec, podManagementPolicy: 'Parallel', updateStrategy: { type: 'OnDelete' } },
   }
+}
+
+/** The real scheduler spreads a StatefulSet's pods by its selector. The simulated one gets that from a Service only. */
+function buildHeadlessService({ pod, selector }: SchedulingInput): KubernetesObject & { spec: object } {
+  const { namespace, labels } = pod.metadata
+  const spec = { clusterIP: 'None', selector: selector?.matchExpressions?.length ? labels : selector?.matchLabels }
+  return { apiVersion: 'v1', kind: 'Service', metadata: { name: DEPLOYMENT_NAME, namespace }, spec }
 }

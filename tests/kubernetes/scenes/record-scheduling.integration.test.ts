@@ -179,6 +179,14 @@ describe('a StatefulSet', () => {
     expect(warnings).toEqual([])
   })
 
+  it('is spread by default, like a Deployment', () => {
+    const listSpread = (pod: object) =>
+      record({ nodes: [BIG, SMALL], pod }).pods[1]!.decision.nodes.map(({ weighted }) => weighted!.PodTopologySpread)
+
+    expect(listSpread(createStatefulSet(2))).toEqual(listSpread(createDeployment(2)))
+    expect(new Set(listSpread(createStatefulSet(2))).size).toBe(2)
+  })
+
   it.each([
     ['OrderedReady', ['big', undefined]],
     ['Parallel', ['big', undefined, undefined]],

@@ -21,6 +21,8 @@ const PADDING = { x: 12, y: 5, baseline: 17 }
 /** For the bold reason at the start. */
 const WRAP_MARGIN = 14
 const MAX_LINES = { twoRows: 2, threeRows: 4 }
+/** A phone would shrink a taller chart until its text is hard to read. */
+const MAX_PORTRAIT_HEIGHT = 700
 const SLIDE_DISTANCE = 20
 
 export function wrapFailure({ width, isPortrait }: ChartCanvas, message: string): FailureMessage {
@@ -30,7 +32,9 @@ export function wrapFailure({ width, isPortrait }: ChartCanvas, message: string)
   return { lines: clampLines(lines, MAX_LINES.threeRows), rowCount: lines.length > MAX_LINES.twoRows ? 3 : 2 }
 }
 
-export function drawFailure(canvas: ChartCanvas, { lines }: FailureMessage, { x, y, w }: Omit<Box, 'h'>): void {
+export function drawFailure(canvas: ChartCanvas, message: FailureMessage, { x, y, w }: Omit<Box, 'h'>): void {
+  const freeLines = Math.floor((MAX_PORTRAIT_HEIGHT - y - 2 * PADDING.y) / LINE_HEIGHT)
+  const lines = clampLines(message.lines, Math.max(freeLines, MAX_LINES.threeRows))
   const box = createBox(x, y, w, lines.length * LINE_HEIGHT + 2 * PADDING.y)
   const left = box.x + PADDING.x
   const getBaseline = (row: number) => box.y + PADDING.y + PADDING.baseline + row * LINE_HEIGHT

@@ -6,6 +6,7 @@ import type { ChartCanvas } from '../chart-builder.ts'
 import { createPath, createSymbol, getActorId, getColour } from '../../shapes.ts'
 import { centreLabel, createBox, createLabel, drawArrow, drawComponentBox } from '../chart-builder.ts'
 import { LEAD, wipe } from '../motion-presets.ts'
+import { drawPluginNames } from './plugin-names.ts'
 import { ACCENT, ACCENT_TINT, ON_ACCENT } from './theme.ts'
 import { WRITE_SENT_AT } from './timing.ts'
 
@@ -34,6 +35,7 @@ export function drawHeader(canvas: ChartCanvas, chart: SchedulingChart, area: Bo
   ])
   canvas.add('kube-scheduler', scheduler, createName('kube-scheduler', scheduler))
   drawPhases(canvas, chart, phases)
+  drawPluginNames(canvas, chart, createBox(area.x, phases.y + phases.h, area.w, area.h - HEADER_SPACE.h - cardHeight))
   drawMessage(
     canvas,
     createBox(area.x + area.w - ARROW.inset, apiServer.y + apiServer.h, ARROW.width, SCHEDULER_GAP + NAME.height),

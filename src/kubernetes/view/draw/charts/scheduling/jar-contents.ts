@@ -240,7 +240,8 @@ function createIncomingBlock(
 
   const { request } = node.resource
   const quantity = t('quantity', { unit: node.resource.unit, count: request })
-  return kind && { id, kind, texts: [t('pod-quantity', { pod: name, quantity }), name], length: request * unit }
+  const texts = request > 0 ? [t('pod-quantity', { pod: name, quantity }), name] : [name]
+  return kind && { id, kind, texts, length: request * unit }
 }
 
 /** The pod is tried on each open node. It stays on those that are still in the running, or that explain its failure. */

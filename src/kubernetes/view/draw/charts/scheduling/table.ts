@@ -17,6 +17,7 @@ const CELL = { marginX: 3, marginY: 3, padding: 1.5, radius: 6, baseline: 7 }
 const ICON = { radius: 10, gap: 4, tickSize: 10 }
 const ICON_WIDTH = 2 * ICON.radius + ICON.gap
 const PILL_PADDING = 12
+const REJECTION_PADDING = 8
 const SUM_STYLE = { size: 22, weight: 700 }
 const SUM_LINE = { stroke: ink, width: 2 }
 /** Light enough for the text on it, in both colour schemes. */
@@ -155,13 +156,15 @@ function drawRejection(canvas: ChartCanvas, table: Table, node: CandidateNode, b
 
   const isWordTooWide = title.split(' ').some(word => measureLabel(word) > maxWidth)
   const titleLines = wrapAnywhere(title, maxWidth, { size: isWordTooWide ? 18 : 20 })
-  const maxLines = Math.floor((box.h - ICON_WIDTH - 2 * CELL.marginY) / LINE_HEIGHT)
+  const maxLines = Math.floor((box.h - ICON_WIDTH - REJECTION_PADDING) / LINE_HEIGHT)
   if (maxLines < titleLines.length) {
     const texts = [...value.map(text => `${title} · ${text}`), title]
     return canvas.add(id, box, createVerdict(box, texts, false), fadeIn(LEAD))
   }
 
-  const lines = [...titleLines, pickLargeText([...value, ''], maxWidth)].filter(Boolean).slice(0, maxLines)
+  const lines = [...titleLines, pickLargeText([...value, ''], maxWidth - REJECTION_PADDING)]
+    .filter(Boolean)
+    .slice(0, maxLines)
   const top = box.y + (box.h - ICON_WIDTH - lines.length * LINE_HEIGHT) / 2
   const shapes = [
     fillBox(box, { r: CELL.radius, fill: FAILURE_TINT }),

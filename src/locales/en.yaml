@@ -214,6 +214,7 @@ scene:
     on-node: '{program} on {node}'
     parts: '{first} · {last}'
     removed: '{path} removed'
+    items: '{path}: {count, plural, one {one item} other {# items}}'
     list: '{first}, {last}'
     times: '{type}{count, plural, one {} =2 { twice} other { # times}}'
     replica-set: '{age, select, new {new} other {old}} {isShort, select, true {rs} other {ReplicaSet}}'
@@ -230,18 +231,19 @@ scene:
       rolled-out: '{writer} creates a new ReplicaSet with {replicas, plural, one {one replica} other {# replicas}}.'
       scaled: '{writer} scales {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}} {direction, select, down {down} other {up}} to {replicas}.'
       ready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} Ready.'
+      finished: '{writer} {writers, plural, one {reports} other {report}} {object} as {result}.'
       status: '{writer} {writers, plural, one {updates} other {update}} the status of {object}.'
       terminating: '{writer} only {writers, plural, one {marks} other {mark}} {object} for deletion, with a deletionTimestamp.'
       held: '{writer} {writers, plural, one {asks} other {ask}} to delete {object}, but {hasDetail, select, true {the finalizer {detail} keeps} other {finalizers keep}} {objects, plural, one {it} other {them}}.'
       deleted: '{program, select, etcd {The lease of {object} expires} other {{writer} {isApiServer, select, true {deletes} other {{writers, plural, one {has} other {have}} the API server delete}} {object}}}.'
       finalized: '{writer} removes the last finalizer, which deletes {object}.'
       mixed: '{writer} {writers, plural, one {changes} other {change}} {object}{deleted, plural, =0 {} one {, and one is deleted} other {, and # are deleted}}.'
-    repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}{created, plural, =0 {{deleted, plural, =0 {} one {, and one pod is deleted} other {, and # pods are deleted}}} other {: {created, plural, one {one pod is} other {# pods are}} created{deleted, plural, =0 {} one { and one is deleted} other { and # are deleted}}}}.'
+    repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
     refused: 'The API server answers {status}{reason, select, Conflict {: the object has changed since it was read} other {}}. There is no revision, so there is no event.'
     failed: The command fails before its write. There is no revision, so there is no event.
-    unchanged: The object stays the same, so the API server writes nothing to etcd. There is no revision and no event.
-    not-sent: kubectl has nothing to change, so it sends no write. There is no revision and no event.
-    counted: '{subject} {count, plural, one {gets} other {get}} {counts}.'
+    unchanged: The request changes nothing, so the API server writes nothing to etcd. There is no revision and no event.
+    not-sent: kubectl sends no write, so there is no revision and no event.
+    counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
     converted: '{subject} {count, plural, one {gets} other {get}} {counts}, because of the selector.'
     offline: '{subject} {count, plural, one {is} other {are}} offline.'
     other-namespace: '{subject} {count, plural, one {watches} other {watch}} another namespace.'

@@ -3,6 +3,8 @@ import type { Unstructured } from '#cluster/apiserver'
 import type { Revision } from './list-revisions.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 
+const RESULTS = ['Succeeded', 'Complete', 'Failed']
+
 export function isStatusUpdate({ type, request }: Revision): boolean {
   return type === 'MODIFIED' && request.resource.endsWith('/status') && request.client !== 'kubectl'
 }
@@ -11,13 +13,26 @@ export function isScaleDown({ object, previous }: Revision): boolean {
   return object.spec?.replicas < previous?.spec?.replicas
 }
 
-export function isReady(pod?: Unstructured): boolean {
-  return pod?.status?.conditions?.some(({ type, status }: Unstructured) => type === 'Ready' && status === 'True')
+function hasCondition(status: Unstructured | undefined, type: string): boolean {
+  return status?.conditions?.some((condition: Unstructured) => condition.type === type && condition.status === 'True')
 }
+
+export const isReady = (pod?: Unstructured): boolean => hasCondition(pod?.status, 'Ready')
 
 export function becomesReady(revision: Revision): boolean {
   const { object, previous } = revision
   return object.kind === 'Pod' && isStatusUpdate(revision) && isReady(object) && !isReady(previous)
+}
+
+/** How a pod or a Job has ended: `Succeeded`, `Complete` or `Failed`. */
+export function findResult({ kind, status }: Unstructured): string | undefined {
+  if (kind === 'Pod') return RESULTS.find(result => result === status?.phase)
+  return kind === 'Job' ? RESULTS.find(result => hasCondition(status, result)) : undefined
+}
+
+/** A pod that is being deleted ends too, but that is no result of its work. */
+export function finishes({ object, previous = object }: Revision): boolean {
+  return !object.metadata.deletionTimestamp && findResult(object) !== findResult(previous)
 }
 
 /** Revisions have the same action if one kind of client does the same thing, to any object. */

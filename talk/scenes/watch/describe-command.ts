@@ -27,16 +27,19 @@ const RE_SECRET_ARGUMENT = /^(?:--from-literal[= ](?:[\w.-]+=)?|--docker-passwor
 const RE_QUOTE = /["']/g
 const RE_SECRET_FLAG = /^(?:--from-literal|--docker-password|--patch|-p)$/
 const RE_READ_ONLY =
-  /^(?:\$ )?(?:(?:kubectl|k) )?(?:get|describe|logs|top|explain|events|wait|diff|exec|version|auth|config|cluster-info|api-\w+|rollout (?:status|history))\b/
+  /^(?:\$ )?(?:(?:kubectl|k) +)?(?:-[^\s=]+(?:=| +)\S+ +)*(?:get|describe|logs|top|explain|events|wait|diff|exec|version|auth|config|cluster-info|api-\w+|rollout (?:status|history))\b/
 const RE_UNKNOWN_COMMAND = /unknown command "([^"]+)" for "kubectl"/
 const RE_UNMODELLED = /not modelled/
 const RE_QUOTED_OBJECT = /\{.*\}/g
 const RE_MISSING_FILE = /the path .* does not exist/
-const RE_ERROR_PREFIX = /^(?:error|Error from server(?: \(\w+\))?): (?:Operation cannot be fulfilled on [^:]+: )?/
+const RE_ERROR_PREFIX = /^(?:error|Error from server(?: \(\w+\))?): /
+/** It repeats the request and the status, and leaves no room for the cause. */
+const RE_PREAMBLE =
+  /^(?:Operation cannot be fulfilled on |error when evicting )[^:]+: |^[^:]+ is (?:forbidden|invalid): /
 const RE_MESSAGE_END = /\n(?!\*)|; please|: (?:Invalid value: )?(?:\w+\.\w+)?"?[[{]/
 /** The parts of an error that can't be a value from a manifest. */
 const RE_SAFE_PARTS =
-  /(?<=is invalid: (?:\n\* )?)[\w.]+|the object has been modified|already exists|not found|is immutable|exceeded quota|not modelled|Required value|the path "[^"]*" does not exist|error (?:parsing|validating)|illegal base64 data|line \d+/g
+  /(?<=is invalid: (?:\n\* )?)(?:[\w.]|\[\d+\])+|(?:Invalid|Unsupported|Duplicate) value|(?:pod updates )?may not change (?:fields|once set)|disallowed by cluster policy|violates PodSecurity|the object has been modified|already exists|not found|is immutable|exceeded quota|not modelled|Required value|the path "[^"]*" does not exist|error (?:parsing|validating)|illegal base64 data|line \d+/g
 
 function hideSecretValues(line: string): string {
   const words: string[] = []
@@ -121,7 +124,7 @@ function describeError(text: string, result: CommandResult): string {
   if (manifests.length > 0 || mentionsSecret(text, result)) return listSafeParts(error)
 
   // A rejected value can come from an object that an earlier command has read from a file.
-  const [message = ''] = error.replace(RE_ERROR_PREFIX, '').split(RE_MESSAGE_END)
+  const [message = ''] = error.replace(RE_ERROR_PREFIX, '').replace(RE_PREAMBLE, '').split(RE_MESSAGE_END)
   return message.replace(RE_WHITESPACE, ' ').slice(0, MAX_MESSAGE_LENGTH)
 }
 

@@ -6,7 +6,7 @@ import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import { CONTROLLER_EVENT_NAMES } from '../../../src/kubernetes/scenes/match-trace.ts'
 import { writers } from '../../../src/kubernetes/scenes/program-by-writer.ts'
-import { becomesReady, isReady, isStatusUpdate } from './classify-revision.ts'
+import { becomesReady, findResult, finishes, isReady, isStatusUpdate } from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 import { createPhrase } from './phrases.ts'
@@ -16,6 +16,7 @@ type Outcome =
   | 'created'
   | 'bound'
   | 'ready'
+  | 'finished'
   | 'scaled'
   | 'changed'
   | 'status'
@@ -42,9 +43,17 @@ const MAX_CHANGE_LENGTH = 40
 const MAX_VALUES = 3
 /** The start of a path that a request's label has no room for. */
 const RE_PATH_PREFIX = /^.*ontainers\[\d+\]\.|^(?:spec\.template\.)?(?:metadata|spec)\.|^status\.|^…state\./
-/** Fields whose values are a file's content, rather than a setting. */
-const RE_CONTENT_PATH = /\b(?:data|binaryData|env|args|command|annotations)\b/
-const RE_COLLECTION_OR_LINES = /^[[{]|\\n/
+/** The domain of an annotation, or of one of Kubernetes' own labels. */
+const RE_DOMAIN = /(?<=^annotations\.)[\w.-]+(?=\/)|(?<=^labels\.)[\w.-]*kubernetes\.io(?=\/)/
+/** The fields whose values may be published when they come from a file. */
+const PUBLIC_PATHS = [
+  /^(?:spec\.template\.)?metadata\.(?:labels\.|finalizers\b)/,
+  /^spec\.(?:replicas|nodeName|unschedulable|suspend|paused|taints)$/,
+  /^spec\.(?:template\.spec\.)?(?:initC|c)ontainers\[\d+\]\.image$/,
+  /^status\.(?:phase|\w*[Rr]eplicas|active|succeeded|failed|conditions\[\w+\])$/,
+  /^…state\.waiting\.reason$/,
+]
+const RE_WORD_SEPARATOR = /[\s"'=:,{}]+/
 const RE_CONTROLLER_SUFFIX = /-controller$/
 
 function getProgram({ client }: WriteRequest): Writer {
@@ -88,6 +97,7 @@ function getOutcome(revisions: readonly Revision[]): Outcome {
   if (last.type === 'DELETED') return ['update', 'patch'].includes(last.request.verb) ? 'finalized' : 'deleted'
   if (firstType === 'ADDED') return 'created'
   if (becomesReady(last)) return 'ready'
+  if (finishes(last)) return 'finished'
   if (isStatusUpdate(last)) return 'status'
   if (last.request.resource === 'pods/binding') return 'bound'
 
@@ -100,7 +110,8 @@ function getOutcome(revisions: readonly Revision[]): Outcome {
 /** Keeps the fields that changed in every object, with the values of all. */
 function mergeFields([first = [], ...others]: readonly ChangedField[][]): ChangedField[] {
   return first.flatMap(field => {
-    const isSame = ({ path, isRemoved }: ChangedField) => path === field.path && isRemoved === field.isRemoved
+    const isSame = ({ path, isRemoved, itemCount }: ChangedField) =>
+      path === field.path && isRemoved === field.isRemoved && itemCount === field.itemCount
     const matches = [field, ...others.map(fields => fields.find(isSame))]
     if (matches.includes(undefined)) return []
 
@@ -109,11 +120,13 @@ function mergeFields([first = [], ...others]: readonly ChangedField[][]): Change
   })
 }
 
-/** Leaves out a value that may be the content of a file, unless the command shows it anyway. */
+/** Any other value may be a file's content, so it is left out unless the command itself sets it. */
 function hideFileContent(field: ChangedField, command: string): ChangedField {
   const { path, value = '' } = field
-  const isContent = RE_CONTENT_PATH.test(path) || RE_COLLECTION_OR_LINES.test(value)
-  return isContent && !command.includes(value) ? { ...field, value: undefined } : field
+  const words = command.split(RE_WORD_SEPARATOR)
+  const isInCommand = words.includes(path.split('.').at(-1)!) && words.includes(value)
+
+  return isInCommand || PUBLIC_PATHS.some(pattern => pattern.test(path)) ? field : { ...field, value: undefined }
 }
 
 /** `revisions` have the same action. */
@@ -129,14 +142,18 @@ export function summarizeStep(revisions: readonly Revision[], command: string, h
   return { outcome: isScaling && fields[0]!.value ? 'scaled' : outcome!, fields }
 }
 
-function formatField({ path, isRemoved, value }: ChangedField): Text {
+function formatField({ path, isRemoved, value, itemCount }: ChangedField): Text {
   if (isRemoved) return createPhrase('removed', { path })
+  if (itemCount) return createPhrase('items', { path, count: itemCount })
   return value === undefined ? path : `${path}: ${value}`
 }
 
 /** `image: nginx:1.28`. Fields after the first are listed while there is room. */
 function describeFields(fields: readonly ChangedField[]): Text {
-  const shortFields = fields.map(field => ({ ...field, path: field.path.replace(RE_PATH_PREFIX, '') }))
+  const shortFields = fields.map(field => ({
+    ...field,
+    path: field.path.replace(RE_PATH_PREFIX, '').replace(RE_DOMAIN, '…'),
+  }))
   const measure = (count: number) =>
     shortFields
       .slice(0, count)
@@ -158,16 +175,19 @@ export function describeScaling({ previous, object }: Revision): { direction: st
 export function describeChange({ outcome, fields }: StepSummary, object: Text, last: Revision): Text {
   if (outcome === 'scaled') return createPhrase('scale', describeScaling(last))
   if (outcome === 'bound' && fields[0]?.value) return { key: 'bind', params: { node: fields[0].value } }
-  if (['changed', 'status'].includes(outcome) && fields.length > 0) return describeFields(fields)
+  if (['changed', 'status', 'finished'].includes(outcome) && fields.length > 0) return describeFields(fields)
 
   return createPhrase('change', { outcome, object })
 }
 
-/** What etcd's card says about an object: a pod's node or state, or a number of replicas. */
+/** What etcd's card says about an object: a pod's node or state, a Job's result, or a number of replicas. */
 export function describeState(revision: Revision): Text | undefined {
   const { kind, metadata, spec } = revision.object
   if (revision.type === 'DELETED') return undefined
   if (metadata.deletionTimestamp) return 'Terminating'
+
+  const result = findResult(revision.object)
+  if (result) return result
   if (kind === 'Pod') return isReady(revision.object) ? 'Ready' : (spec.nodeName ?? { key: 'no-node' })
 
   const isScaled = typeof spec?.replicas === 'number' && spec.replicas !== revision.previous?.spec?.replicas

@@ -2,7 +2,7 @@
 import type { Revision } from './list-revisions.ts'
 import type { RankedRevision } from './rank-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { getAction, isStatusUpdate } from './classify-revision.ts'
+import { getAction, isScaleDown, isStatusUpdate } from './classify-revision.ts'
 import { compareRanks, getRank, isConverted, rankRevisions, RANKS } from './rank-revisions.ts'
 
 /** The revisions of one step. */
@@ -90,12 +90,18 @@ function foldAround(picks: readonly RankedRevision[], ranked: readonly RankedRev
 
 /** Chooses the steps of a command that has too many. If the rest repeats the first round, it is the last step. */
 function chooseFolds(ranked: readonly RankedRevision[], stepCount: number): Fold[] {
-  const firstRound = getFirstRound(ranked)
-  const rest = ranked.slice(firstRound.length)
-  const picks = pickRevisions(firstRound, stepCount - 1)
+  // If the first round is too short to fill the other steps, they go on until the last scale-down.
+  const { length } = getFirstRound(ranked)
+  const lastScaleDown = ranked.findLastIndex(({ revision }) => isScaleDown(revision))
+  const start = ranked.slice(0, length < stepCount - 1 ? Math.max(length, lastScaleDown) : length)
+  const rest = ranked.slice(start.length)
+  const picks = pickRevisions(start, stepCount - 1)
 
-  const repeated = picks.length === stepCount - 1 && rest.find(({ action }) => action === picks.at(-1)?.action)
-  if (repeated) return [...foldAround(picks, firstRound), createFold(rest, repeated.action, true)]
+  // A rollout ends with the old ReplicaSet at 0, whichever action came last in its first round.
+  const isRepeat = ({ action }: RankedRevision) => action === picks.at(-1)!.action
+  const hasAllPicks = picks.length > 0 && picks.length === stepCount - 1
+  const last = hasAllPicks && (rest.find(({ revision }) => isScaleDown(revision)) ?? rest.find(isRepeat))
+  if (last) return [...foldAround(picks, start), createFold(rest, last.action, isRepeat(last))]
 
   return foldAround(pickRevisions(ranked, stepCount), ranked)
 }

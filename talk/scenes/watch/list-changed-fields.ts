@@ -7,6 +7,8 @@ export interface ChangedField {
   isRemoved: boolean
   /** In YAML's flow style. Missing for a timestamp and for a Secret's fields. */
   value?: string
+  /** Replaces the value of a list whose items have no names. */
+  itemCount?: number
 }
 
 /** What changes along with other fields. */
@@ -17,6 +19,7 @@ const RE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/
 const RE_SECRET_FIELD = /^(?!metadata\.labels\b)/
 /** Its whole path leaves no room for the object. */
 const WAITING_REASON = 'state.waiting.reason'
+const RE_DOMAIN = /^[\w.-]+(?=\/)/
 const MAX_VALUE_LENGTH = 48
 
 /** The fields that say most come first. Only those of the first rank that has changed are listed. */
@@ -47,6 +50,15 @@ function describeField(path: string, value: unknown): ChangedField {
   return { path, isRemoved: false, value: RE_TIMESTAMP.test(text) ? undefined : shortText }
 }
 
+/** A list of objects is too long to read, so it has only their names, or else its length. */
+function describeList(path: string, items: Unstructured[]): ChangedField {
+  const names = items.map(({ name, key }) => name ?? key)
+  if (names.some(name => typeof name !== 'string')) return { path, isRemoved: false, itemCount: items.length }
+
+  const shortNames = names.map(name => name.replace(RE_DOMAIN, '…'))
+  return describeField(path, shortNames)
+}
+
 /** Conditions are identified by their type, and only their status counts. */
 function compareConditions(before: Unstructured[], after: Unstructured[]): ChangedField[] {
   return after
@@ -66,6 +78,7 @@ function compareValues(before: any, after: any, path: string): ChangedField[] {
   if (Array.isArray(before) && Array.isArray(after) && before.length === after.length)
     return after.flatMap((item, index) => compareValues(before[index], item, `${path}[${index}]`))
 
+  if (Array.isArray(after) && after.every(isObject)) return [describeList(path, after)]
   if (!isObject(before ?? {}) || !isObject(after ?? {})) return [describeField(path, after)]
 
   const names = new Set([...Object.keys(after ?? {}), ...Object.keys(before ?? {})])

@@ -1,12 +1,13 @@
 /** Ranks a command's revisions by how much they teach. */
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { becomesReady, getAction, isScaleDown, isStatusUpdate } from './classify-revision.ts'
+import { becomesReady, findResult, finishes, getAction, isScaleDown, isStatusUpdate } from './classify-revision.ts'
 
 /** What deserves a step, most first. */
 export const RANKS = [
   'command',
   'scale-down',
+  'result',
   'ready',
   'match',
   'creation',
@@ -39,6 +40,7 @@ function isCrashing({ key }: Revision, { revisions }: RecordedWrite): boolean {
 export function getRank(revision: Revision, write: RecordedWrite): RankedRevision['rank'] {
   if (revision.request.client === 'kubectl') return 'command'
   if (isScaleDown(revision)) return 'scale-down'
+  if (finishes(revision)) return 'result'
   if (becomesReady(revision) && !isCrashing(revision, write)) return 'ready'
   if (isConverted(revision, write)) return 'match'
   if (isStatusUpdate(revision)) return 'status'
@@ -56,8 +58,9 @@ export function rankRevisions(write: RecordedWrite): RankedRevision[] {
   return write.revisions.map((revision, index) => {
     const rank = getRank(revision, write)
     const { by, client, resource } = revision.request
-    const isStatus = rank === 'status' || rank === 'ready'
-    const action = isStatus ? `${rank} ${by ?? client.split('/')[0]} ${resource}` : getAction(revision)
+    const isStatus = rank === 'status' || rank === 'ready' || rank === 'result'
+    const change = rank === 'result' ? findResult(revision.object) : rank
+    const action = isStatus ? `${change} ${by ?? client.split('/')[0]} ${resource}` : getAction(revision)
 
     const isRepeat = rank !== 'status' && seenActions.has(`${rank} ${action}`)
     seenActions.add(`${rank} ${action}`)

@@ -103,10 +103,11 @@ async function runWrite(
 ): Promise<Omit<RecordedWrite, 'watchers' | 'time'>> {
   const inputPath = `writes[${index}]`
   const text = input.writes[index]!.replace(RE_FAILURE_MARK, '')
+  const mustFail = text !== input.writes[index]
   const command = formatCommand(text)
 
-  const result = await runCommand(input.continues ? expandPodLetters(cluster, text) : text, inputPath)
-  if (!input.continues) checkResult(text, result, inputPath, RE_FAILURE_MARK.test(input.writes[index]!))
+  const result = await runCommand(input.continues ? expandPodLetters(cluster, text) : text, inputPath, mustFail)
+  if (!input.continues) checkResult(text, result, inputPath, mustFail)
 
   const write = { command, index, warnings: result.warnings }
   const noRevision = describeNoRevision(text, result)

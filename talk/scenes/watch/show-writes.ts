@@ -99,11 +99,13 @@ function createRevisionSteps(story: WatchStory, write: RecordedWrite, fold: Fold
   const isPair = summary.outcome === 'created' && main.length === 2
   const object = isPair ? main.map(revision => story.label([revision]).name).join(', ') : labels.label
   const change = describeChange(summary, object, main.at(-1)!)
+  // A change to several objects already counts or lists them.
+  const isRepeatedChange = repeats && main.every(({ key }) => key === main[0]!.key)
   const chart: CommandWatchChart = {
     ...createChart(story, write, revisions),
     request: {
       senders: [describeSender(main, listComponents(story, write))],
-      text: repeats ? createPhrase('repeated-change', { count: repeats, change }) : change,
+      text: isRepeatedChange ? createPhrase('repeated-change', { count: repeats, change }) : change,
     },
     watchers: deliverRevisions(story, write, fold),
     etcdKey: main.at(-1)!.key,
@@ -113,7 +115,7 @@ function createRevisionSteps(story: WatchStory, write: RecordedWrite, fold: Fold
 
   if (write.revisions.length > 1) {
     const messages = [...writeMessages, ...listEventMessages(chart, writeMessages.length + 1)]
-    return [{ caption: 'delivered', params: { reasons: explainStep(step) }, chart, messages }]
+    return [{ caption: 'delivered', params: { reasons: explainStep(step, write.watchers) }, chart, messages }]
   }
 
   const storedChart = { ...chart, watchers: listIdleWatchers(story, write) }

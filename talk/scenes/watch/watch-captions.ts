@@ -10,7 +10,9 @@ import type { StepSummary } from './describe-revisions.ts'
 import type { Fold } from './fold-revisions.ts'
 import type { ObjectLabels } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
+import type { RecordedWatcher } from './record-writes.ts'
 import { isDeepEqual } from '#cluster/json'
+import { findResult } from './classify-revision.ts'
 import { describeScaling } from './describe-revisions.ts'
 import { groupBy } from './group-by.ts'
 import { createPhrase, estimateLength } from './phrases.ts'
@@ -57,9 +59,9 @@ const LENGTH = {
   longWrite: 52,
   reason: 40,
   brief: 16,
+  preposition: 6,
   times: 10,
   repeats: 30,
-  totals: 52,
 }
 
 const UNWATCHED: Sentence = { phrase: createPhrase('unwatched'), length: LENGTH.reason }
@@ -136,23 +138,13 @@ function explainWrite(step: DescribedStep, detail = getDetail(step)): Sentence {
     detail,
     hasDetail: String(detail !== ''),
     revisions: main.length,
-    created: countType(main, 'ADDED'),
+    result: findResult(main.at(-1)!.object) ?? '',
     deleted: countType(main, 'DELETED'),
     ...describeScaling(main.at(-1)!),
   }
 
   const length = estimateWriteLength(step.outcome, program) + estimateLength(labels.name) + detail.length
   return { phrase: createPhrase(`writes.${outcome}`, params), length }
-}
-
-/** `That happens twice more`, and how many pods these revisions create and delete. */
-function explainRepeats(count: number, revisions: readonly Revision[]): Sentence {
-  const pods = revisions.filter(({ object }) => object.kind === 'Pod')
-  const created = countType(pods, 'ADDED')
-  const deleted = countType(pods, 'DELETED')
-
-  const length = LENGTH.repeats + (created + deleted > 0 ? LENGTH.totals : 0)
-  return { phrase: createPhrase('repeats', { count, created, deleted }), length }
 }
 
 /** An event has another type than its revision when the object starts or stops matching the selector. */
@@ -167,13 +159,14 @@ function getReason({ events, missReason }: CommandWatcher, isBrief: boolean): st
   return isBrief ? 'counted' : type.toLowerCase()
 }
 
-/** One sentence for each group of watchers that got the same. `namedObject` is the one that the caption has named. */
-function explainWatchers(watchers: readonly CommandWatcher[], isBrief: boolean, namedObject?: Text): Sentence[] {
+/** One sentence for each group of watchers that got the same. `writtenObject` is the one that the caption has named. */
+function explainWatchers(watchers: readonly CommandWatcher[], isBrief: boolean, writtenObject?: Text): Sentence[] {
   const getRank = (watcher: CommandWatcher) => REASONS.indexOf(getReason(watcher, isBrief))
   const getKey = (watcher: CommandWatcher) =>
     JSON.stringify([getRank(watcher), watcher.events?.counts, watcher.events?.label])
   const sorted = watchers.filter(watcher => getRank(watcher) >= 0).sort((a, b) => getRank(a) - getRank(b))
 
+  let namedObject = writtenObject
   return groupBy(sorted, getKey).map((group, index) => {
     const { events } = group[0]!
     // Beside the write, there is room to explain only one change of type.
@@ -186,10 +179,11 @@ function explainWatchers(watchers: readonly CommandWatcher[], isBrief: boolean, 
     const countsLength = named ? estimateCountsLength(named) : 0
     if (reason !== 'counted') namedObject = label
 
-    const params = { subject, count, object, counts }
+    const hasOthers = reason === 'counted' && writtenObject !== undefined && !isDeepEqual(label, writtenObject)
+    const params = { subject, count, object: hasOthers ? label : object, counts, hasOthers: String(hasOthers) }
     const phrase = SCENE_REASONS.includes(reason) ? { key: `reasons.${reason}`, params } : createPhrase(reason, params)
     const restLength = ['counted', 'offline'].includes(reason)
-      ? LENGTH.brief + countsLength
+      ? LENGTH.brief + countsLength + (hasOthers ? LENGTH.preposition + estimateLength(label) : 0)
       : LENGTH.reason + estimateLength(object) + (reason === 'converted' ? countsLength : 0)
     return { phrase, length: length + restLength, isConversion: CONVERSIONS.includes(reason) }
   })
@@ -220,17 +214,23 @@ export function explainDelivery({ chart }: DescribedStep): Phrase {
 }
 
 /** The caption of a step that writes and delivers. The write gives way to a conversion, since the chart shows it. */
-export function explainStep(step: DescribedStep): Phrase {
+export function explainStep(step: DescribedStep, recorded: readonly RecordedWatcher[]): Phrase {
+  // Those that get the write itself come first.
+  const receivers = step.chart.watchers.filter((_, index) =>
+    step.main.some(({ number }) => recorded[index]!.events.has(number)),
+  )
+  const watchers = [...new Set([...receivers, ...step.chart.watchers])]
+
   const namedObject = step.repeats ? undefined : step.labels.label
-  const [first = UNWATCHED, ...others] = explainWatchers(step.chart.watchers, true, namedObject)
+  const [first = UNWATCHED, ...others] = explainWatchers(watchers, true, namedObject)
 
   const openings = step.repeats
-    ? [explainRepeats(step.repeats, step.revisions), explainRepeats(step.repeats, [])]
+    ? [{ phrase: createPhrase('repeats', { count: step.repeats }), length: LENGTH.repeats }]
     : [explainWrite(step), explainWrite(step, '')]
   if (!first.isConversion) return fitSentences([openings[0]!, first, ...others])
 
   const opening = openings.find(({ length }) => length + first.length <= MAX_LENGTH.caption)
-  return fitSentences(opening ? [opening, first, ...others] : explainWatchers(step.chart.watchers, true))
+  return fitSentences(opening ? [opening, first, ...others] : explainWatchers(watchers, true))
 }
 
 export function explainNoRevision({ isFailure, request, status = '' }: NoRevision): Phrase {

@@ -18,11 +18,13 @@ export interface CommandResult {
   warnings: CommandWarning[]
 }
 
-/** `inputPath` names the command in warnings, as in `writes[0]`. */
-export type CommandRunner = (command: string, inputPath: string) => Promise<CommandResult>
+/** `inputPath` names the command in warnings, as in `writes[0]`. `mustFail` is set if it starts with `! `. */
+export type CommandRunner = (command: string, inputPath: string, mustFail?: boolean) => Promise<CommandResult>
 
 /** The simulated kubectl gives up after this many ms, where the real one waits until it is interrupted. */
 const KUBECTL_TIMEOUT_MS = 600_000
+/** The status of an eviction that a disruption budget forbids. */
+const TOO_MANY_REQUESTS = 429
 export const RE_CONTINUATION = /\\\n\s*/g
 const RE_LEADING_DOT = /^\.(?:\/|$)/
 const RE_UNMODELLED = /not modelled: ([^\s:]+):.*/g
@@ -71,7 +73,7 @@ export async function createCommandRunner(
   const { createPublicCluster, parseCommandLine } = await import('#cluster/public-cluster')
   let namespace = 'default'
 
-  return async (command, inputPath) => {
+  return async (command, inputPath, mustFail) => {
     const readFiles: string[] = []
     const workspace: KubectlWorkspace = {
       namespace,
@@ -91,12 +93,16 @@ export async function createCommandRunner(
     const start = { time: cluster.now, traceLength: cluster.trace.length }
     const { code, errors } = await createPublicCluster(cluster, workspace).kubectl(command)
     const [, ...inputLines] = command.trim().replace(RE_CONTINUATION, '').split('\n')
-    const isSuccess = code === 0 || isStillWaiting(cluster, start)
+    const responses = cluster.trace.slice(start.traceLength).filter(isResponseToKubectl)
+
+    // A blocked drain has cordoned its node and keeps retrying, so it counts as a failure only if it is marked as one.
+    const isBlocked = mustFail && responses.some(({ summary }) => Number(summary.status) === TOO_MANY_REQUESTS)
+    const isSuccess = code === 0 || (!isBlocked && isStillWaiting(cluster, start))
 
     return {
       error: isSuccess ? undefined : errors.trim(),
       manifests: [...readFiles.map(name => files[name]!), ...inputLines],
-      responses: cluster.trace.slice(start.traceLength).filter(isResponseToKubectl),
+      responses,
       warnings: isSuccess ? listWarnings(errors, readFiles, inputPath) : [],
     }
   }

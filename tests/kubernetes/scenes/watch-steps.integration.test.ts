@@ -5,6 +5,10 @@ import { describe, expect, it } from 'vitest'
 import { playInput } from '../../../src/kubernetes/scenes/play-input.ts'
 import { playScene, prepareAndPlay } from '../../../src/kubernetes/scenes/play.ts'
 import { getSceneCaptions } from '../../../src/kubernetes/scenes/presenter-cues.ts'
+import { drawPortraitScene } from '../../../src/kubernetes/view/draw/portrait/scene.ts'
+import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
+import { readMessages } from '../../../src/locales/read.ts'
+import { createTranslator } from '../../../src/locales/translate.ts'
 import scene from '../../../talk/scenes/etcd-watch.ts'
 import { drawInEnglish } from './chart-timing.ts'
 import { playSteps } from './play-watch-steps.ts'
@@ -31,7 +35,7 @@ describe('a rolling update', () => {
       expect.stringMatching(/creates pod \w{5}\./),
       expect.stringMatching(/reports that pod \w{5} is Ready\./),
       expect.stringContaining('scales the old ReplicaSet down to 2.'),
-      expect.stringContaining('That happens twice more: 2 pods are created and 3 are deleted.'),
+      expect.stringContaining('That happens twice more. '),
     ])
   })
 
@@ -45,6 +49,30 @@ describe('a rolling update', () => {
       { name: 'events', resource: 'events' },
     ]
     expect((await playRollout([SETS, PODS, ...others], replicas)).join()).toContain('scales the old ReplicaSet down')
+  })
+
+  describe.each([[[SETS]], [[SETS, PODS]]])('for the watchers %j', watchers => {
+    it.each([
+      [10, '25%', '25%'],
+      [3, 0, 1],
+      [2, 1, 1],
+      [4, '100%', 0],
+    ])(
+      'takes %i old replicas to 0, with maxSurge %s and maxUnavailable %s',
+      async (replicas, maxSurge, maxUnavailable) => {
+        const patch = JSON.stringify({ spec: { strategy: { rollingUpdate: { maxSurge, maxUnavailable } } } })
+        const setup = [createDeployment(replicas), `kubectl patch deployment tea -p '${patch}'`]
+
+        expect((await playSteps({ watchers, setup, writes: [SET_IMAGE] })).join()).toContain('scale down to 0')
+      },
+    )
+  })
+
+  it('doesn’t multiply a count of pods by the repeats', async () => {
+    const patch = `kubectl patch deployment tea -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'`
+    const steps = await playSteps({ watchers: [SETS, PODS], setup: [createDeployment(3), patch], writes: [SET_IMAGE] })
+
+    expect(steps.at(-1)).toContain('| 2 pods: Ready |')
   })
 })
 
@@ -101,6 +129,64 @@ it('lets only the API server delete from etcd', async () => {
   expect((await getSceneCaptions('etcd-watch', input, 'en')).at(-1)).toContain('has the API server delete pod/a.')
 })
 
+it('names the watcher of a write first, and the objects of other events', async () => {
+  const watchers = [
+    { name: 'old-node', fieldSelector: 'spec.nodeName=node-2' },
+    PODS,
+    { name: 'nodes', resource: 'nodes' },
+  ]
+  const input = { watchers, setup: [createDeployment(2)], writes: ['kubectl drain node-2'] }
+
+  expect(await getSceneCaptions('etcd-watch', input, 'en')).toContainEqual(
+    expect.stringMatching(/creates pod \w{5}\. pods gets ADDED and MODIFIED \d times, for 2 pods\./),
+  )
+})
+
+it.each([
+  ['job a --image=busybox -- date', /reports job\/a as Complete/],
+  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /reports job\/a-\d+ as Complete/],
+  ['job a --image=busybox -- false', /reports pod \w{5} as Failed/],
+])('shows the result of kubectl create %s', async (command, result) => {
+  const input = { watchers: [{ name: 'jobs', resource: 'jobs' }, PODS], writes: [`kubectl create ${command}`] }
+  expect((await getSceneCaptions('etcd-watch', input, 'en')).join()).toMatch(result)
+})
+
+it.each([
+  ['endpointslices', 'kubectl scale deployment tea --replicas=3', 'endpoints: 3 items'],
+  ['nodes', 'kubectl cordon node-1', 'taints: […/unschedulable]'],
+  ['deployments', 'kubectl rollout restart deployment/tea', 'annotations.…/restartedAt'],
+])('shortens a long change to %s', async (resource, command, change) => {
+  const setup = [createDeployment(2), 'kubectl expose deployment tea --port=80']
+  expect((await playSteps({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(`| ${change} |`)
+})
+
+it.each([
+  ['kubectl delete pod -l app=tea', 'Terminating'],
+  ['kubectl delete pod checkout-service-canary', 'Terminating'],
+  [SET_IMAGE, 'replicas: 2'],
+])('has the state on etcd’s card after %s, in French and on a phone', async (command, state) => {
+  const setup = [createDeployment(command === SET_IMAGE ? 3 : 1), 'kubectl run checkout-service-canary --image=nginx']
+  const frames = await prepareAndPlay(scene, { watchers: [SETS, PODS], setup, writes: [command] })
+  const french = createTranslator('fr', readMessages('fr'))
+
+  for (const drawings of [drawScene(frames, french), drawPortraitScene(frames, french).drawings]) {
+    const cards = drawings.flatMap(({ parts }) => parts).filter(({ id }) => /^etcd\/\d/.test(id))
+    expect(cards.flatMap(listTexts).map(({ text }) => text)).toContain(state)
+  }
+})
+
+it('leaves a gap between an event’s type and its revision', async () => {
+  const input = { watchers: [SETS, PODS], setup: [createDeployment(3)], writes: [SET_IMAGE] }
+  const drawings = drawInEnglish(await prepareAndPlay(scene, input))
+  const titles = drawings.flatMap(({ parts, lines }) => [...parts, ...lines]).map(listTexts)
+  const gaps = titles.flatMap(([type, revision]) =>
+    revision?.text.startsWith('rv ') ? revision.left - type!.right : [],
+  )
+
+  expect(gaps.length).toBeGreaterThan(0)
+  expect(Math.min(...gaps)).toBeGreaterThan(5)
+})
+
 describe('a write without a revision', () => {
   const input = {
     resource: 'configmaps',
@@ -126,6 +212,45 @@ describe('a write without a revision', () => {
     expect((await playSteps({ ...input, writes }))[2]).toBe(`kubectl | ${result}`)
     expect(after!.history.map(({ lastRevision }) => lastRevision)).toEqual([before!.history[0]!.lastRevision])
     expect([after!.watchers[0]!.events, others]).toEqual([undefined, []])
+  })
+
+  it.each([
+    ['kubectl create configmap new --dry-run=server', 'The request changes nothing'],
+    ['kubectl create configmap new --dry-run=client', 'kubectl sends no write'],
+  ])('claims no object for %s', async (command, caption) => {
+    const captions = await getSceneCaptions('etcd-watch', { ...input, writes: [command] }, 'en')
+    expect(captions).toEqual([expect.stringContaining(caption)])
+  })
+
+  it.each(['-n default', '--namespace=default'])('is refused if it only reads, after %s', async flag => {
+    await expect(listCharts({ ...input, writes: [`kubectl ${flag} get configmaps`] })).rejects.toThrow('changes no')
+  })
+
+  it('ends a drain that a budget blocks, if it is marked', async () => {
+    const spec = 'spec: { minAvailable: 1, selector: { matchLabels: { app: tea } } }'
+    const files = { 'a.yaml': `{ apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: { name: a }, ${spec} }` }
+    const setup = [createDeployment(1), 'kubectl apply -f a.yaml']
+    const play = (write: string) => playSteps({ resource: 'nodes', watchers: [PODS], files, setup, writes: [write] })
+
+    const unmarked = await play('kubectl drain node-2')
+    expect(unmarked).toHaveLength(3)
+    expect(await play('! kubectl drain node-2')).toEqual([
+      ...unmarked,
+      expect.stringMatching(/429 TooManyRequests · Cannot evict pod .* disruption budget/),
+    ])
+  })
+
+  it.each([
+    ['! kubectl run b --image=nginx', '403 Forbidden · exceeded quota: small'],
+    ['! kubectl apply -f a.yaml', '422 Invalid · spec: pod updates may not change fields'],
+  ])('starts with the cause of %s', async (command, error) => {
+    const spec = 'spec: { containers: [{ name: a, image: nginx, args: [private] }] }'
+    const files = { 'a.yaml': `{ apiVersion: v1, kind: Pod, metadata: { name: a }, ${spec} }` }
+    const setup = ['kubectl create quota small --hard=pods=1', 'kubectl run a --image=nginx']
+
+    const [step] = await playSteps({ watchers: [PODS], files, setup, writes: [command] })
+    expect(step).toContain(error)
+    expect(step).not.toContain('private')
   })
 
   it('follows the revisions of a command that fails halfway', async () => {
@@ -178,6 +303,26 @@ describe('the frames and errors', () => {
   }
   const watchers = ['secrets', 'configmaps'].map(resource => ({ name: resource, resource }))
   const setup = ['kubectl apply -f one.yaml', 'kubectl apply -f a.yaml']
+
+  it.each([
+    ['workingDir: /private', 'workingDir'],
+    // The file's name in the command is no reason to show a value.
+    ['workingDir: next.yaml', 'workingDir'],
+    ['env: [{ name: private }]', 'env'],
+    ['image: nginx:1.28', 'image: nginx:1.28'],
+  ])('have a file’s value only for a harmless field: %s', async (field, change) => {
+    const container = `{ name: nginx, ${field.startsWith('image') ? '' : 'image: nginx:1.27, '}${field} }`
+    const template = `{ metadata: { labels: { app: tea } }, spec: { containers: [${container}] } }`
+    const spec = `{ selector: { matchLabels: { app: tea } }, template: ${template} }`
+    const steps = await playSteps({
+      watchers: [SETS],
+      files: { 'next.yaml': `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: tea }, spec: ${spec} }` },
+      setup: [createDeployment(1)],
+      writes: ['kubectl replace -f next.yaml'],
+    })
+
+    expect(steps[0]).toBe(`kubectl | labels.app removed · ${change} | -`)
+  })
 
   /** With and without `! `. */
   function playBothForms(command: string) {

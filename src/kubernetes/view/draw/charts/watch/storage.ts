@@ -57,8 +57,13 @@ export function drawEtcdKey({ canvas, step, layout: { etcd, etcdKey: box }, time
   canvas.add('etcd/key', box, shapes, times.stored !== undefined && fadeIn(times.stored))
 }
 
-/** The object is beside the number and its state below. If the object needs more room, they change places. */
-function drawRevision(box: Box, { number, labels = [], note, operation }: StoredRevision, isNew: boolean): Shape[] {
+/**
+ * The object is beside the number and its state below. If the object needs more room, they change places. If neither
+ * fits beside the number, the latest card keeps the state, since the key names its object.
+ */
+function drawRevision(box: Box, revision: StoredRevision, isLatest: boolean, isActive: boolean): Shape[] {
+  const { number, labels = [], note, operation } = revision
+  const isNew = isLatest && isActive
   const colour = getColour('etcd')
   const contrast = getColour('etcd', 'on')
   const width = box.w - 2 * CARD.padding
@@ -76,17 +81,22 @@ function drawRevision(box: Box, { number, labels = [], note, operation }: Stored
   }
 
   const besideLabel = findFitting(labels.slice(0, 2), besideWidth, labelStyle)
-  const lines = besideLabel
-    ? [drawLine(0, besideLabel, labelStyle), drawLine(1, note ?? operation)]
-    : [
-        drawLine(0, findFitting([note, operation], besideWidth)),
-        drawLine(1, findFitting(labels, width) ?? labels.at(-1)),
-      ]
+  const narrowLabel = findFitting(labels, besideWidth)
+  const isNoteBelow = note && !findFitting([note], besideWidth) && (narrowLabel || isLatest)
+
+  function drawLines(): Shape[][] {
+    if (besideLabel) return [drawLine(0, besideLabel, labelStyle), drawLine(1, note ?? operation)]
+    if (isNoteBelow) return [drawLine(0, narrowLabel ?? findFitting([operation], besideWidth)), drawLine(1, note)]
+    return [
+      drawLine(0, findFitting([note, operation], besideWidth)),
+      drawLine(1, findFitting(labels, width) ?? labels.at(-1)),
+    ]
+  }
 
   return [
     fillBox(box, { fill: isNew ? colour : paper, stroke: colour, width: 2 }),
     createLabel(box.x + CARD.padding, box.y + CARD.baselines[0], number, numberStyle),
-    ...lines.flat(),
+    ...drawLines().flat(),
   ]
 }
 
@@ -126,8 +136,9 @@ export function drawEtcd({ canvas, step, layout: { etcd }, times }: WatchContext
   let y = etcd.y + top
   for (const revision of visible) {
     const box = createBox(etcd.x + CARD.margin, y, etcd.w - 2 * CARD.margin, getCardHeight(revision))
-    const isNew = revision === latest && isActive
-    const shapes = revision.labels ? drawRevision(box, revision, isNew) : drawPlaceholder(box, revision.number)
+    const shapes = revision.labels
+      ? drawRevision(box, revision, revision === latest, isActive)
+      : drawPlaceholder(box, revision.number)
 
     const scrolling = step.command !== undefined && morph(LEAD)
     canvas.add(`etcd/${revision.id}`, box, shapes, (isArriving(revision) && arrival) || scrolling)

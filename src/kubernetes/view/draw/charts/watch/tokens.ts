@@ -18,7 +18,7 @@ export const ARROW_BOX = { halfWidth: 12, heightWithLabel: 46 }
 
 const RADIUS = 8
 const INSET = 4
-const TITLE = { padding: 6, minGap: 2 }
+const TITLE = { padding: 6, minGap: 6 }
 /** Sizes, and baselines from the middle of a token. */
 const LINES = {
   regular: { title: { size: 23, baseline: -3 }, detail: { size: 20, baseline: 19 } },

@@ -139,6 +139,16 @@ it.each([
   expect(figures).toEqual([])
 })
 
+it('reports a colon before a path', async () => {
+  enterProject({
+    'talk.md': createArticle(`Text.\n\n${INCLUDE}`),
+    'a.slide.md': '<SchedulerDecision :pod="./pod.yaml" />',
+  })
+  expect((await compileDeck()).warnings).toEqual([
+    expect.stringMatching(/^a.slide.md:1: .*Remove the colon before pod/),
+  ])
+})
+
 it('waits for a missing file', async () => {
   const folder = enterProject({
     'talk.md': createArticle(`Text.\n\n${INCLUDE}`),

@@ -1,7 +1,7 @@
 import type { StepDrawing } from '../../src/kubernetes/view/draw/drawing-pieces.ts'
 import { mount } from '@vue/test-utils'
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { ClusterView } from '../../src/kubernetes/view/ClusterView.ts'
 import { createPiece, renderPiece } from '../../src/kubernetes/view/draw/drawing-pieces.ts'
 import { createText } from '../../src/kubernetes/view/draw/shapes.ts'
@@ -50,4 +50,22 @@ it('renders user input as text and in order, regardless of earlier or preloaded 
       },
     ),
   )
+})
+
+it('plays a step of a changed scene from that scene’s previous step', async () => {
+  const createStep = (index: number, text: string) => ({ ...createDrawing(new Map([['a', text]])), index })
+  const original = [createStep(0, 'original')]
+  const changed = [createStep(0, 'changed'), createStep(1, 'next')]
+  changed[1]!.parts[0]!.motion = { tweens: [['opacity', '0', '1', 0, 100]], replaces: [0, 100] }
+  const animate = vi.fn(() => ({ cancel() {} }))
+  Object.assign(HTMLElement.prototype, { animate })
+  Object.assign(SVGElement.prototype, { animate })
+
+  const wrapper = mount(ClusterView, {
+    props: { drawing: original[0]!, sequence: original, wayTo: () => 'messages' as const },
+  })
+  await wrapper.setProps({ drawing: changed[1]!, sequence: changed })
+
+  expect(animate.mock.contexts.map(element => (element as Element).textContent).sort()).toEqual(['changed', 'next'])
+  wrapper.unmount()
 })

@@ -19,6 +19,8 @@ import { findFieldLine, getLineAt, listExpressionFields, listYamlFields } from '
 import { resolveTagFiles } from './input-files/resolve-tag-files.ts'
 import { listSceneWarnings } from './list-scene-warnings.ts'
 
+const RE_RELATIVE_PATH = /^\.{1,2}\//
+
 function listTagFields({ attributes }: FoundSceneTag, markup: string): FieldLine[] {
   return attributes.flatMap(({ name, isBound, text, start }): FieldLine[] => {
     const firstLine = getLineAt(markup, start)
@@ -62,6 +64,15 @@ async function checkRequest(
 
 async function listProblems(tag: FoundSceneTag, files: ResolvedInput, language?: string): Promise<InputProblem[]> {
   if (files.problem) return [{ code: 'invalid-prop', message: files.problem }]
+
+  const boundPath = tag.attributes.find(({ isBound, text }) => isBound && RE_RELATIVE_PATH.test(text))
+  if (boundPath)
+    return [
+      {
+        code: 'invalid-prop',
+        message: `${boundPath.name}: a path isn't an expression. Remove the colon before ${boundPath.name}`,
+      },
+    ]
 
   const { request } = parseSceneTag(tag, language)
   if (!request) return []

@@ -48,9 +48,13 @@ export const ClusterView = defineComponent({
         const old = mounted.get(before)!
         if (!mounted.has(now)) mountAll(props.sequence?.includes(now) ? props.sequence : [now], old)
         showDrawing(mounted.get(now)!, old)
+
+        // A changed scene can have another layout, so its step starts from its own previous one.
         const transition = props.wayTo?.(now, before)
-        previous = transition === 'messages' ? old : undefined
-        motion.start(old, mounted.get(now)!, transition)
+        const ownPrevious = props.sequence?.[props.sequence.indexOf(now) - 1]
+        const start = (transition === 'messages' && ownPrevious && mounted.get(ownPrevious)) || old
+        previous = transition === 'messages' ? start : undefined
+        motion.start(start, mounted.get(now)!, transition)
       },
       { flush: 'post' },
     )

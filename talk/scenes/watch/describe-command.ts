@@ -39,7 +39,7 @@ const RE_PREAMBLE =
 const RE_MESSAGE_END = /\n(?!\*)|; please|: (?:Invalid value: )?(?:\w+\.\w+)?"?[[{]/
 /** The parts of an error that can't be a value from a manifest. */
 const RE_SAFE_PARTS =
-  /(?<=is invalid: (?:\n\* )?)(?:[\w.]|\[\d+\])+|(?:Invalid|Unsupported|Duplicate) value|(?:pod updates )?may not change (?:fields|once set)|disallowed by cluster policy|violates PodSecurity|the object has been modified|already exists|not found|is immutable|exceeded quota|not modelled|Required value|the path "[^"]*" does not exist|error (?:parsing|validating)|illegal base64 data|line \d+/g
+  /(?<=is invalid: (?:\n\* )?)(?:[\w.]|\[\d+\])+|(?:Invalid|Unsupported|Duplicate) value|(?:pod updates )?may not change (?:fields|once set)|disallowed by cluster policy|violates PodSecurity|the object has been modified|already exists|not found|is immutable|exceeded quota|not modelled(?:: [\w.[\]-]+(?=:))?|unknown field "[\w.[\]-]+"|Required value|the path "[^"]*" does not exist|error (?:parsing|validating)|illegal base64 data|line \d+/g
 
 function hideSecretValues(line: string): string {
   const words: string[] = []

@@ -317,11 +317,6 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
 </style>
 
 <style>
-/* Slidev's toolbar would cover the controls. */
-html.with-scene-controls #page-root nav {
-  display: none;
-}
-
 /* On a phone, the controls need this space. */
 body:has(> .slide-controls.open) :is(.article-text, .reader-turn) {
   display: none;

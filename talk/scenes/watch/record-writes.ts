@@ -119,7 +119,7 @@ async function runWrite(
   waitForEffects(cluster, input, afterRevision)
   const isWatched = ({ object }: Revision) => clients.some(({ kind }) => kind === object.kind)
   const revisions = listRevisions(cluster, afterRevision, inputPath).filter(item => isWatched(item) || isDirect(item))
-  if (!input.continues && !revisions.some(isWatched)) throw createUnwatchedError(input, command, inputPath)
+  if (!input.continues && !mustFail && !revisions.some(isWatched)) throw createUnwatchedError(input, command, inputPath)
 
   return { ...write, revisions, noRevision: noRevision.isFailure || revisions.length === 0 ? noRevision : undefined }
 }

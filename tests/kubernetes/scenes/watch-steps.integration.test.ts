@@ -253,6 +253,16 @@ describe('a write without a revision', () => {
     expect(step).not.toContain('private')
   })
 
+  it('is the only step of a refused Service, although the API server allocates an address first', async () => {
+    const create = 'kubectl create service clusterip shop --tcp=80'
+    const steps = await playSteps({
+      watchers: [{ name: 'dns', resource: 'services' }],
+      setup: [create],
+      writes: [`! ${create}`],
+    })
+    expect(steps).toEqual([expect.stringContaining('409 AlreadyExists')])
+  })
+
   it('follows the revisions of a command that fails halfway', async () => {
     const steps = await playSteps({ ...input, writes: ['! kubectl create -f two.yaml'] })
     expect(steps.slice(1)).toEqual([

@@ -133,6 +133,18 @@ export function checkTable(step: DrawnStep): void {
     }
 
     const filterCells = cells.filter(({ row }) => row !== 'victims' && row !== 'priority')
+    const isRetried =
+      chart.stage !== 'filter' &&
+      hasVerdicts &&
+      chart.stage !== 'preempt' &&
+      node.name === record.preemption?.nominatedNode
+    if (isRetried) {
+      expect(record.preemption!.retry.decision.chosen).toBe(node.name)
+      expect(filterCells.filter(({ verdict, text }) => verdict !== 'passed' || text !== '')).toEqual([])
+      checkPreemptionCells(step, node, cells)
+      continue
+    }
+
     for (const cell of filterCells) checkFilterCell(step, node, cell)
     if (hasVerdicts)
       expect(

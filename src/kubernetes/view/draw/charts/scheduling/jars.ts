@@ -171,7 +171,7 @@ function createItem({ kind, texts, isBlank, isLabel }: JarItem, box: Box): Shape
 function getMotion(
   { isPortrait }: ChartCanvas,
   { stage }: SchedulingChart,
-  { kind }: JarItem,
+  { kind, from }: JarItem,
   box: Box,
   card: Box,
 ): Motion | false {
@@ -183,7 +183,7 @@ function getMotion(
     const move = slideIn(round(card.x - box.x), round(card.y - box.y), POD_MOVES_AT, TRIP)
     return { ...move, replaces: [POD_MOVES_AT + TRIP - CHANGE, POD_MOVES_AT + TRIP] }
   }
-  if (kind === 'evicted') return slideFromRim(-2 * DROP_DISTANCE, LEAD)
+  if (kind === 'evicted') return slideFromRim(-from / 2, LEAD)
   if (kind === 'victim') return fadeIn(WRITTEN_AT)
   if (kind === 'trial' || kind === 'refused')
     return stage === 'filter' ? slideFromRim(DROP_DISTANCE, LEAD) : fadeIn(LEAD)

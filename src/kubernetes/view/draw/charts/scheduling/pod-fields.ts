@@ -44,7 +44,8 @@ function formatPodRule(rule: PodRule): string[] {
   if (kind === 'hostPort') return [`hostPort: ${selector}`]
 
   const topology = `topologyKey: ${stripPrefix(topologyKey)}`
-  if (kind !== 'spread') return [`${kind}:`, `${isRequired ? 'required' : `weight ${weight}`}, ${selector}`, topology]
+  if (kind !== 'spread' && isRequired) return [`${kind}:`, `required, ${selector}`, topology]
+  if (kind !== 'spread') return [`${kind}:`, `preferred, ${selector}`, topology, `weight: ${weight}`]
 
   return [
     `maxSkew: ${maxSkew}`,

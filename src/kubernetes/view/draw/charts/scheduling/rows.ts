@@ -9,7 +9,7 @@ import {
   NODE_UNSCHEDULABLE,
   stripPrefix,
 } from '../../../../scenes/scheduler-filters.ts'
-import { getVictimPriority, hasLowestVictims, RESOURCES_FIT } from '../../../../scenes/scheduler-plugins.ts'
+import { getVictimPriority, hasLowestVictims, isBoundTo, RESOURCES_FIT } from '../../../../scenes/scheduler-plugins.ts'
 import { wrapFailure } from './failure.ts'
 import { fitFilterRows, listFilterRows } from './filter-rows.ts'
 import { listScoreRows } from './score-rows.ts'
@@ -39,7 +39,8 @@ export function createTable(canvas: ChartCanvas, chart: SchedulingChart, charts:
 
   if (chart.nodes.some(node => node.victims)) {
     const preemption = listPreemptionRows(t, chart)
-    return { rows: [...fitFilterRows(t, filters, MAX_ROWS - preemption.length), ...preemption], fields: ['priority'] }
+    const rows = fitFilterRows(t, filters, MAX_ROWS - preemption.length).map(row => withRetry(row, chart))
+    return { rows: [...rows, ...preemption], fields: ['priority'] }
   }
 
   const failure = chart.failure === undefined ? undefined : wrapFailure(canvas, chart.failure)
@@ -73,6 +74,13 @@ function withoutVerdicts(row: Row): Row {
   }
 
   return { ...row, getCell }
+}
+
+/** Once its victims have left, the nominated node passes the filters. Its earlier values no longer hold. */
+function withRetry(row: Row, chart: SchedulingChart): Row {
+  const getRetriedCell = (node: CandidateNode): Cell | undefined =>
+    row.getCell(node)?.state && { texts: [], state: 'passed' }
+  return { ...row, getCell: node => (isBoundTo(chart, node) ? getRetriedCell(node) : row.getCell(node)) }
 }
 
 function explainRejection(

@@ -211,7 +211,7 @@ scene:
     on-node: '{program} de {node}'
     parts: '{first} · {last}'
     removed: '{path} retiré'
-    items: '{path} : {count, plural, one {un élément} other {# éléments}}'
+    items: '{path} : {count, plural, one {un élément} other {# éléments}}'
     list: '{first}, {last}'
     times: '{type}{count, plural, one {} =2 { deux fois} other { # fois}}'
     replica-set: '{age, select, new {nouveau} other {ancien}} {isShort, select, true {rs} other {ReplicaSet}}'

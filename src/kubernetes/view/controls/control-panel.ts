@@ -66,13 +66,20 @@ export function mountControlPanel(
   const message = root.querySelector<HTMLElement>('.control-panel [role=status]')!
   const input = root.querySelector<HTMLInputElement>('.control-panel input')
   let state: ControlState = []
+  let isCommandRefused = false
 
+  /** A refused command stays in the field with its message, also if the simulator finishes loading meanwhile. */
   function setStatus(status: PanelStatus): void {
-    message.textContent = message.dataset[status] ?? ''
+    message.textContent = message.dataset[isCommandRefused ? 'refused' : status] ?? ''
+  }
+
+  function clearStatus(): void {
+    isCommandRefused = false
+    setStatus('idle')
   }
 
   function applyChange(change: string): void {
-    setStatus('idle')
+    clearStatus()
     onChange(change === RESET ? [] : [...state, change])
   }
 
@@ -92,7 +99,9 @@ export function mountControlPanel(
     event.preventDefault()
     const command = input!.value.trim().replace(RE_PROMPT, '')
     if (!command) return
-    if (!controls.acceptsCommand!(command)) return setStatus('refused')
+
+    isCommandRefused = !controls.acceptsCommand!(command)
+    if (isCommandRefused) return setStatus('refused')
 
     input!.value = ''
     applyChange(command)
@@ -100,7 +109,7 @@ export function mountControlPanel(
 
   if (input) {
     input.form!.onsubmit = submitCommand
-    input.oninput = () => setStatus('idle')
+    input.oninput = clearStatus
   }
 
   return {

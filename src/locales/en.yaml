@@ -144,13 +144,13 @@ scene:
     replicaset-controller: ReplicaSet controller
   # Why the scheduler's filters rule nodes out, in a caption.
   rejection:
-    subject: '{form, select, single {{first}} pair {{first} and {second}} every {every node} other {{count, plural, one {one node} other {# nodes}}}}'
+    subject: '{form, select, single {{first}} pair {{first} and {second}} every {every node} number {{count, plural, one {one} other {#}}} other {{count, plural, one {one node} other {# nodes}}}}'
     clause: >-
       {subject} {cause, select,
       NodeUnschedulable {{count, plural, one {is} other {are}} cordoned}
-      TaintToleration {{count, plural, one {has} other {have}} an untolerated taint}
-      NodeAffinity {{count, plural, one {lacks} other {lack}} the required labels}
-      NodeResourcesFit {{count, plural, one {has} other {have}} {resource, select, cpu {too little free CPU} gpu {too few free GPUs} pods {too many pods} other {too little free {resource}}}}
+      TaintToleration {{count, plural, one {is} other {are}} tainted}
+      NodeAffinity {{count, plural, one {lacks} other {lack}} the labels}
+      NodeResourcesFit {{resource, select, pods {{count, plural, one {has} other {have}} too many pods} other {{count, plural, one {lacks} other {lack}} {resource, select, cpu {CPU} gpu {GPUs} other {{resource}}}}}}
       hostPort {already {count, plural, one {uses} other {use}} port {selector}}
       spread {would exceed maxSkew {maxSkew, number} per {topology}}
       noDomain {{count, plural, one {has} other {have}} no {topology} label}
@@ -158,8 +158,8 @@ scene:
       podAntiAffinity {already {count, plural, one {has} other {have}} a pod with {selector}{topology, select, node {} other { in the same {topology}}}}
       refusal {{count, plural, one {is} other {are}} ruled out by another pod’s anti-affinity}
       other {{count, plural, one {fails} other {fail}} {cause}}}
-    other-filters: '{count, number} more fail other filters'
-    list: '{first}, {count, plural, one {and } other {}}{rest}'
+    other-filters: '{count, number} fail other filters'
+    list: '{first}; {rest}'
   change:
     cordoned: '{node} is cordoned'
     uncordoned: '{node} is uncordoned'

@@ -143,22 +143,22 @@ scene:
     kubelets: '{count, number} kubelets'
     replicaset-controller: contrôleur de ReplicaSet
   rejection:
-    subject: '{form, select, single {{first}} pair {{first} et {second}} every {chaque nœud} other {{count, plural, one {un nœud} other {# nœuds}}}}'
+    subject: '{form, select, single {{first}} pair {{first} et {second}} every {tous les nœuds} number {{count, number}} other {{count, plural, one {un nœud} other {# nœuds}}}}'
     clause: >-
-      {subject} {cause, select,
-      NodeUnschedulable {{count, plural, one {est} other {sont}} en cordon}
-      TaintToleration {{count, plural, one {a} other {ont}} un taint non toléré}
-      NodeAffinity {{count, plural, one {a} other {ont}} d’autres labels}
-      NodeResourcesFit {{resource, select, pods {{count, plural, one {a} other {ont}} trop de pods} other {{count, plural, one {manque} other {manquent}} de {resource, select, cpu {CPU} gpu {GPU} memory {mémoire} storage {stockage} other {{resource}}}}}}
-      hostPort {{count, plural, one {utilise} other {utilisent}} déjà le port {selector}}
-      spread {{count, plural, one {dépasserait} other {dépasseraient}} maxSkew {maxSkew, number} par {topology, select, node {nœud} other {{topology}}}}
-      noDomain {{count, plural, one {est} other {sont}} sans label {topology}}
-      podAffinity {{count, plural, one {est} other {sont}} sans pod {selector}{topology, select, node {} other { (même {topology})}}}
-      podAntiAffinity {{count, plural, one {a} other {ont}} déjà un pod {selector}{topology, select, node {} other { (même {topology})}}}
-      refusal {{count, plural, one {est exclu} other {sont exclus}} par l’anti-affinité d’un autre pod}
-      other {{count, plural, one {échoue} other {échouent}} à {cause}}}
-    other-filters: '{count, number} autres échouent ailleurs'
-    list: '{first}, {count, plural, one {et } other {}}{rest}'
+      {cause, select,
+      NodeUnschedulable {en cordon}
+      TaintToleration {taint non toléré}
+      NodeAffinity {mauvais labels}
+      NodeResourcesFit {{resource, select, pods {trop de pods} cpu {CPU insuffisant} gpu {GPU insuffisants} memory {mémoire insuffisante} storage {stockage insuffisant} other {manque de {resource}}}}
+      hostPort {port {selector} déjà utilisé}
+      spread {maxSkew {maxSkew, number} dépassé par {topology, select, node {nœud} other {{topology}}}}
+      noDomain {pas de label {topology}}
+      podAffinity {aucun pod {selector}{topology, select, node {} other { de même {topology}}}}
+      podAntiAffinity {déjà un pod {selector}{topology, select, node {} other { de même {topology}}}}
+      refusal {anti-affinité d’un autre pod}
+      other {échec à {cause}}} ({subject})
+    other-filters: 'autres filtres ({count, number})'
+    list: '{first}, {rest}'
   change:
     cordoned: '{node} est fermé (cordon)'
     uncordoned: '{node} est rouvert (uncordon)'

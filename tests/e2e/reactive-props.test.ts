@@ -91,7 +91,7 @@ it('reruns the scheduler when a slider moves, and keeps the step', async () => {
 
   // The scene is shorter while no node fits.
   await slider.fill('10')
-  await expect.poll(readCaption).toContain('No node fits')
+  await expect.poll(readCaption).toContain('stays Pending: every node lacks CPU')
   await expect.poll(readPosition).toBe('3.2')
   await slider.fill('1')
   await expect.poll(readPosition).toBe('3.3')

@@ -37,9 +37,9 @@ export interface Step {
 
 type Caption = Pick<Step, 'caption' | 'params'>
 
-/** How many reasons fit in a caption. A replica's has its outcome too. */
+/** How many reasons fit in a caption. One that also states the pod's outcome has room for fewer. */
 const FILTER_REASONS = 3
-const REPLICA_REASONS = 2
+const OUTCOME_REASONS = 2
 
 /** Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. */
 export function explainFirstPod(record: RecordedPod, points: boolean): Step[] {
@@ -62,7 +62,7 @@ export function explainFurtherReplicas(records: readonly RecordedPod[]): Step[] 
     const described = describeRecord(record)
     const chart = record.preemption ? applyPreemption(described, record.preemption) : described
     const others = index === shownCount - 1 ? records.length - shownCount : 0
-    const pending = { caption: 'next-pending', params: { others, ...explainRejections(chart, REPLICA_REASONS) } }
+    const pending = { caption: 'next-pending', params: { others, ...explainRejections(chart, OUTCOME_REASONS) } }
     const caption = record.nodeName ? explainReplica(chart) : pending
     const failure = record.nodeName ? undefined : record.decision.message
 
@@ -150,7 +150,7 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
     return [
       {
         caption: 'nothing-fits',
-        params: explainRejections(chart, FILTER_REASONS),
+        params: explainRejections(chart, OUTCOME_REASONS),
         chart: { ...chart, stage: 'unschedulable', failure: decision.message! },
         snapshot: written,
       },
@@ -183,7 +183,7 @@ function explainReplica(chart: DecisionChart): Caption {
   const { label: node, victims, replicas } = getChosenNode(chart)
   if (victims) return { caption: 'next-preempt', params: { node, victims: describeVictims(victims) } }
   if (chart.plugins.length === 0)
-    return { caption: 'next-only', params: { node, ...explainRejections(chart, REPLICA_REASONS) } }
+    return { caption: 'next-only', params: { node, ...explainRejections(chart, OUTCOME_REASONS) } }
 
   // "Already has a replica" explains the choice only if the winner has none, and would have lost otherwise.
   const advantage = findDecidingAdvantage(chart)

@@ -10,6 +10,8 @@ interface RejectedGroup {
   nodes: CandidateNode[]
 }
 
+type SubjectForm = 'single' | 'pair' | 'every' | 'counted' | 'number'
+
 /** Nodes are counted instead of named if their names take more characters in all. */
 const MAX_NAMES_LENGTH = 26
 
@@ -23,7 +25,12 @@ export function explainRejections(chart: DecisionChart, maxClauses: number): { o
     .flatMap(({ nodes }) => (nodes.length > 2 ? [] : nodes))
     .map(({ label }) => label)
     .join('').length
-  const clauses = explained.map(group => explainGroup(chart, group, namesLength <= MAX_NAMES_LENGTH))
+  const forms = explained.map(({ nodes }) => getSubjectForm(chart, nodes, namesLength <= MAX_NAMES_LENGTH))
+
+  // Only the first count needs the word "nodes".
+  const clauses = explained.map((group, index) =>
+    explainGroup(group, forms[index] === 'counted' && forms.indexOf('counted') < index ? 'number' : forms[index]!),
+  )
 
   const count = groups.slice(explained.length).flatMap(({ nodes }) => nodes).length
   if (count > 0) clauses.push(createPhrase('other-filters', { count }))
@@ -47,17 +54,20 @@ function groupByCause(chart: DecisionChart): RejectedGroup[] {
   return [...groups.values()].sort((a, b) => b.nodes.length - a.nodes.length)
 }
 
-function explainGroup({ nodes: allNodes }: DecisionChart, { cause, nodes }: RejectedGroup, isNamed: boolean): Phrase {
+function getSubjectForm(chart: DecisionChart, nodes: readonly CandidateNode[], isNamed: boolean): SubjectForm {
+  if (nodes.length > 1 && nodes.length === chart.nodes.length) return 'every'
+  if (!isNamed || nodes.length > 2 || nodes.some(node => node.isHidden)) return 'counted'
+  return nodes.length === 1 ? 'single' : 'pair'
+}
+
+function explainGroup({ cause, nodes }: RejectedGroup, form: SubjectForm): Phrase {
   const { plugin, resource, rule, lacksDomain } = cause
-  const isEvery = nodes.length > 1 && nodes.length === allNodes.length
-  const namedForm = nodes.length === 1 ? 'single' : 'pair'
-  const countedForm = isNamed && nodes.length <= 2 && !nodes.some(node => node.isHidden) ? namedForm : 'counted'
   const names = { first: nodes[0]!.label, second: nodes[1]?.label ?? '' }
 
   return createPhrase('clause', {
     cause: lacksDomain ? 'noDomain' : (rule?.kind ?? plugin),
-    subject: createPhrase('subject', { form: isEvery ? 'every' : countedForm, count: nodes.length, ...names }),
-    count: isEvery ? 1 : nodes.length,
+    subject: createPhrase('subject', { form, count: nodes.length, ...names }),
+    count: form === 'every' ? 1 : nodes.length,
     resource: stripPrefix(resource ?? '').replace('ephemeral-', ''),
     selector: rule?.selector ?? '',
     topology: stripPrefix(rule?.topologyKey ?? 'node'),
@@ -67,5 +77,5 @@ function explainGroup({ nodes: allNodes }: DecisionChart, { cause, nodes }: Reje
 
 function joinClauses([first, ...others]: readonly Phrase[]): Phrase {
   if (others.length === 0) return first!
-  return createPhrase('list', { first: first!, rest: joinClauses(others), count: others.length })
+  return createPhrase('list', { first: first!, rest: joinClauses(others) })
 }

@@ -54,7 +54,7 @@ describe('the filter step', () => {
       'c/capacity': '0 pods',
     })
     expect(readStep(frames, 'filter')).toMatchObject({
-      'caption': 'Filter: a has too little free memory, b has too few free GPUs, and c has too many pods.',
+      'caption': 'Filter: a lacks memory; b lacks GPUs; c has too many pods.',
       'a/pod/train': 'train: 6 GiB',
       'a/row/memory': '4 GiB free',
       [`b/row/${GPU}`]: '0 GPUs free',

@@ -146,7 +146,7 @@ scene:
     subject: '{form, select, single {{first}} pair {{first} et {second}} every {tous les nœuds} number {{count, number}} other {{count, plural, one {un nœud} other {# nœuds}}}}'
     clause: >-
       {cause, select,
-      NodeUnschedulable {en cordon}
+      NodeUnschedulable {{count, plural, one {nœud} other {nœuds}} en cordon}
       TaintToleration {taint non toléré}
       NodeAffinity {mauvais labels}
       NodeResourcesFit {{resource, select, pods {trop de pods} cpu {CPU insuffisant} gpu {GPU insuffisants} memory {mémoire insuffisante} storage {stockage insuffisant} other {manque de {resource}}}}

@@ -24,11 +24,6 @@ function diagram(name: string, steps: string[][]): SlideConfig {
   return { diagram: name, steps, wide: true, lead: 'below' }
 }
 
-/** A chapter's opening map, with some components highlighted. */
-function map(name: string, highlight: string[]): SlideConfig {
-  return { diagram: name, highlight, wide: true, lead: 'below', opensChapter: true, minutes: 0.5 }
-}
-
 /** Opens the chapter about the nth of the five control plane components. */
 function componentOpener(actor: string, nth: number): SlideConfig {
   return {
@@ -43,23 +38,13 @@ function question(scene: string): SlideConfig {
   return { layout: 'question', scene }
 }
 
-// Node IDs of control-plane.*.mmd in talk/diagrams/.
-const CONTROL_PLANE = [
-  'kube-apiserver',
-  'etcd',
-  'kube-scheduler',
-  'kube-controller-manager',
-  'cloud-controller-manager',
-]
-
 /**
  * Slide options for both languages, by heading id, in the talk's order. Titles, captions and notes are in the articles.
- * The slides up to `end` take about 44 minutes with their eight audience questions, and those marked `short` about 20.
+ * The slides up to `end` take about 45 minutes with their eight audience questions, and those marked `short` about 20.
  */
 const slides: Record<string, SlideConfig> = {
   'cover': { component: 'ClusterStrand', props: { view: 'night' }, night: true, minutes: 0.5 },
   'who-gets-up': { ...illustration('Street', 2, { view: 'question' }), night: true, short: true, minutes: 1.5 },
-  'desired-state': { ...illustration('OrderOrGoal', 2), night: 1, minutes: 1 },
   'four-words': { ...illustration('FourWords', 3), minutes: 1 },
 
   'control-plane': { diagram: 'core-components', wide: true, opensChapter: true, short: true, minutes: 1.5 },
@@ -88,11 +73,12 @@ const slides: Record<string, SlideConfig> = {
   },
   'two-layers': { ...illustration('FirstCard', 1), minutes: 1 },
 
-  'map-controllers': {
-    ...map('core-components', ['kube-controller-manager']),
+  'control-loop': {
+    ...illustration('ControlLoop', 3),
     ...componentOpener('kube-controller-manager', 1),
+    minutes: 1,
+    keyStep: 3,
   },
-  'control-loop': { ...illustration('ControlLoop', 3), minutes: 1, keyStep: 3 },
   'deployment-life': { scene: 'deployment-life', wide: true, short: true, minutes: 2.5 },
 
   'api-request': {
@@ -106,12 +92,22 @@ const slides: Record<string, SlideConfig> = {
   'etcd-watch': { component: 'EtcdWatch', wide: true, actor: 'etcd', short: true, minutes: 2.5, keyStep: 5 },
 
   'map-scheduler': { ...illustration('UsageOrRequests', 2), ...componentOpener('kube-scheduler', 4), minutes: 1 },
-  'which-node': { ...illustration('NodeJars', 0, { tells: 'question' }), actor: 'kube-scheduler', minutes: 1 },
+  'which-node': {
+    ...illustration('NodeJars', 0, { tells: 'question', asks: 'filter' }),
+    actor: 'kube-scheduler',
+    minutes: 1,
+  },
   'scheduler-decision': { component: 'SchedulerDecision', actor: 'kube-scheduler', short: true, minutes: 2.5 },
 
   'the-service': { ...illustration('SameDoor', 2), actor: 'kubelet', opensChapter: true, minutes: 1, keyStep: 2 },
   'worker-node': { ...illustration('WorkerNode', 3), actor: 'kubelet', minutes: 1.5 },
   'first-visit': { scene: 'first-visit', wide: true, actor: 'kube-proxy', short: true, minutes: 1 },
+  'rolling-update': {
+    kicker: { en: 'Updates · kube-controller-manager', fr: 'Mises à jour · kube-controller-manager' },
+    actor: 'kube-controller-manager',
+    minutes: 2.5,
+    keyStep: 4,
+  },
   'scheduler-unschedulable': {
     ...illustration('NodeJars', 3, { tells: 'no-room' }),
     actor: 'kube-scheduler',
@@ -127,12 +123,8 @@ const slides: Record<string, SlideConfig> = {
   },
 
   'map-solutions': { ...illustration('ControlPlaneOutage', 3), opensChapter: true, minutes: 1.5 },
-  'own-nodes': { ...illustration('EtcdQuorum', 2), minutes: 1, keyStep: 2 },
 
-  'when-something-breaks': {
-    ...map('control-plane', [...CONTROL_PLANE, 'kubelet-1', 'runtime-1', 'proxy-1', 'pod-a']),
-    night: true,
-  },
+  'when-something-breaks': { ...illustration('PowerCut', 1), opensChapter: true, night: true, minutes: 0.5 },
   'node-silent': {
     scene: 'node-silent',
     wide: true,
@@ -153,6 +145,7 @@ const slides: Record<string, SlideConfig> = {
   'who-got-up': { ...illustration('Street', 7, { view: 'answer' }), night: true, short: true, minutes: 2 },
 
   'who-runs-what': { ...illustration('WhoRunsWhat', 2), opensChapter: true, minutes: 1.5 },
+  'then-and-now': { ...illustration('ThenAndNow', 1), minutes: 1 },
 
   'landscape': { ...illustration('LandscapeLayers', 1), opensChapter: true, minutes: 1 },
   'exams': { ...illustration('ExamOverview', 0), minutes: 1 },
@@ -178,6 +171,7 @@ const slides: Record<string, SlideConfig> = {
   'lab-mend': { ...terminal('mend-image', 2), minutes: 1.5 },
   'lab-drain': { ...terminal('drain-node', 3), minutes: 2 },
 
+  'desired-state': { ...illustration('OrderOrGoal', 2), night: 1, minutes: 1 },
   'five-sentences': { ...illustration('SixPictures', 1), minutes: 2, keyStep: 1 },
   'as-it-was': { wide: true, minutes: 2, keyStep: 7 },
   'api-conflict': { scene: 'api-conflict', wide: true, actor: 'kube-apiserver', minutes: 2, keyStep: 3 },
@@ -198,9 +192,9 @@ const slides: Record<string, SlideConfig> = {
   },
   'watch-breaks': { scene: 'watch-breaks', wide: true, actor: 'etcd', minutes: 2, keyStep: 4 },
   'etcd-raft': { scene: 'etcd-raft', actor: 'etcd', minutes: 2.5, keyStep: 3 },
+  'own-nodes': { ...illustration('EtcdQuorum', 2), minutes: 1, keyStep: 2 },
   'three-machines': { diagram: 'own-nodes', wide: true, minutes: 1 },
   'static-pods': { ...illustration('StaticPods', 1), minutes: 1 },
-  'rolling-update': { actor: 'kube-controller-manager', minutes: 2.5, keyStep: 4 },
   'bad-rollout': { actor: 'kube-controller-manager', minutes: 1.5, keyStep: 4 },
   'twelve-pods': { scene: 'scheduler-unschedulable', wide: true, actor: 'kube-scheduler', minutes: 2, keyStep: 2 },
   'preemption': { scene: 'preemption', wide: true, actor: 'kube-scheduler', minutes: 1.5 },
@@ -237,7 +231,6 @@ const OVER_BREAKFAST = { en: 'over breakfast', fr: 'au petit déjeuner' }
 /** The story's time in the footer, one per click if it changes. A note explains an unexpected time. */
 const times: Record<string, StoryTime> = {
   'who-gets-up': [['3:06', '3:07', '3:13']],
-  'desired-state': [['18:00', '3:07', '3:13'], { en: 'the evening before', fr: 'la veille au soir' }],
   'four-words': ['18:00', { en: 'nine hours earlier', fr: 'neuf heures plus tôt' }],
   'control-plane': ['18:00'],
   'two-doors': ['18:00'],
@@ -245,7 +238,6 @@ const times: Record<string, StoryTime> = {
   'lab-cluster': ['18:00'],
   'the-thread': ['18:00'],
   'two-layers': ['18:00'],
-  'map-controllers': ['18:00'],
   'control-loop': ['18:00'],
   'deployment-life': ['18:00'],
   'api-request': SLOW_MOTION,
@@ -257,15 +249,16 @@ const times: Record<string, StoryTime> = {
   'the-service': SLOW_MOTION,
   'worker-node': [['18:00', '18:00', '18:05', '18:05'], SLOW_MOTION[1]],
   'first-visit': ['18:05'],
+  'rolling-update': ['20:00', { en: 'what if', fr: 'hypothèse' }],
   'scheduler-unschedulable': ['22:00', { en: 'another team', fr: 'une autre équipe' }],
   'cloud-tasks': ['22:05'],
   'map-solutions': ['23:00', { en: 'before bed', fr: 'avant de dormir' }],
-  'own-nodes': ['23:30', { en: 'lights out', fr: 'extinction des feux' }],
-  'when-something-breaks': ['3:07'],
+  'when-something-breaks': [['3:06', '3:07']],
   'node-silent': ['3:07'],
   'node-lost': [['3:10', '3:12', '3:12', '3:12', '3:13', '3:13']],
   'who-got-up': ['3:13', { en: 'replay', fr: 'récapitulatif' }],
   'who-runs-what': ['7:30', OVER_BREAKFAST],
+  'then-and-now': ['7:35', OVER_BREAKFAST],
   'landscape': ['7:40', OVER_BREAKFAST],
   'exams': ['7:50', OVER_BREAKFAST],
   'cheat-sheet': ['8:00'],

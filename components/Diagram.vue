@@ -3,7 +3,7 @@ import type { ActorName } from '../src/components/symbols/symbols.ts'
 import { computed, onMounted, useId, useTemplateRef, watch } from 'vue'
 import { listDiagramSteps } from '../src/components/diagram/diagram-steps.ts'
 import DiagramCaption from '../src/components/diagram/DiagramCaption.vue'
-import DiagramCaptionsPage from '../src/components/diagram/DiagramCaptionsPage.vue'
+import DiagramPrintPages from '../src/components/diagram/DiagramPrintPages.vue'
 import { highlightNodes } from '../src/components/diagram/highlight-nodes.ts'
 import { selectLabels } from '../src/components/diagram/quiz-labels.ts'
 import SvgDrawing from '../src/components/diagram/SvgDrawing.vue'
@@ -62,7 +62,6 @@ const attributes = computed(() =>
 )
 const caption = computed(() => shown.value.captionParts)
 const hasCaptions = computed(() => picture.value.steps[0]!.captionParts !== undefined)
-const clickCaptions = computed(() => picture.value.steps.slice(1).flatMap(({ captionParts }) => captionParts ?? []))
 
 const { $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
@@ -118,5 +117,9 @@ const classes = computed(() => ({
       <DiagramCaption :caption="caption" />
     </p>
   </Teleport>
-  <DiagramCaptionsPage v-if="hasCaptions && isSinglePagePrint && !picture.summary" :captions="clickCaptions" />
+  <DiagramPrintPages
+    v-if="drawing && hasCaptions && isSinglePagePrint && !picture.summary"
+    :drawing
+    :steps="picture.steps"
+  />
 </template>

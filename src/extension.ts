@@ -5,7 +5,7 @@
 import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
-import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, TextLookup } from '#compiler'
+import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, Slide, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { Tag } from './build/deck/tags/parse-tags.ts'
@@ -59,6 +59,8 @@ export interface ResolvedIllustrations {
 
 export interface IllustrationHooks {
   resolveIllustrations: (context: IllustrationContext) => Promise<ResolvedIllustrations>
+  /** Checks the slides of a compiled deck against the files that their illustrations read. */
+  checkSlides: (slides: readonly Slide[]) => Problem[]
 }
 
 /** A warning unless it says otherwise. Its line counts from the start of the slide. */

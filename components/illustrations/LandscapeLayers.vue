@@ -3,7 +3,7 @@ import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
 import { drawCncfLandscape } from '../../talk/components/illustrations/cncf-landscape.ts'
 import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
 
-/** The CNCF's projects by maturity level, and the landscape's main categories. */
+/** The layers of the CNCF landscape, with a few graduated projects each. */
 </script>
 
 <template>

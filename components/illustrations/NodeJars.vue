@@ -13,9 +13,11 @@ import SteppedIllustration from '../../talk/components/illustrations/SteppedIllu
 import { getPodInput } from '../../talk/scenes/scheduler/input/pod-input.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
-const { tells } = defineProps<{
+const { tells, asks } = defineProps<{
   /** The sequence to show: the opening question, filtering and scoring, no capacity left, or rescheduling at night. */
   tells: 'question' | 'choice' | 'no-room' | 'night'
+  /** What a viewer answers by choosing a node: which one wins (the default), or which ones the filters rule out. */
+  asks?: 'winner' | 'filter'
 }>()
 
 const language = getDeckLanguage()
@@ -31,6 +33,6 @@ const stories = {
   <SteppedIllustration
     :name="`NodeJars/${tells}`"
     :frames="stories[tells](language)"
-    :load-feedback="() => loadNodeFeedback(language)"
+    :load-feedback="() => loadNodeFeedback(language, asks)"
   />
 </template>

@@ -38,6 +38,7 @@ export type {
   ImageLookup,
   RemoteImage,
 } from './src/model/image-lookup.ts'
+export { toPlainText } from './src/model/nodes.ts'
 export type { OutlinePassage } from './src/model/outline-passage.ts'
 export { getOutlinePassageId } from './src/model/outline-passage.ts'
 export { SELECTABLE_LAYOUTS } from './src/model/selectable-layouts.ts'
@@ -45,7 +46,7 @@ export type { Slide } from './src/model/slide.ts'
 export { attachDrawingLeaks } from './src/output/privacy/find-file-leaks.ts'
 export { findSecrets, SECRET_WARNING } from './src/output/privacy/find-secrets.ts'
 export type { ReadingPassage, ReadingView } from './src/output/reading-view/create-reading-view.ts'
-export { PICTURE_POSITION } from './src/output/reading-view/create-reading-view.ts'
+export { PICTURE_POSITION, QUESTION_POSITION } from './src/output/reading-view/create-reading-view.ts'
 export type { CodeDecorations } from './src/output/reading-view/render-html.ts'
 export { serializeDeck } from './src/output/slidev/serialize-deck.ts'
 export { loadBibtexParser } from './src/parse/citations/bibliography.ts'

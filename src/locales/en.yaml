@@ -516,6 +516,8 @@ node-choice:
   only: 'Right: only {node} passes the filters.'
   lower: 'It fits, but {winner} wins {best} to {total}: {reason}.'
   filtered: '{node} is filtered out: {reasons}.'
+  infeasible: 'Right: {node} is filtered out: {reasons}.'
+  feasible: '{node} passes the filters, so it still has a chance.'
 reader:
   article:
     label: Article text

@@ -515,6 +515,8 @@ node-choice:
   only: 'C’est juste : seul {node} passe les filtres.'
   lower: 'Il tient, mais {winner} gagne {best} à {total} : {reason}.'
   filtered: '{node} est écarté : {reasons}.'
+  infeasible: 'C’est juste : {node} est écarté ({reasons}).'
+  feasible: '{node} passe les filtres : il reste en lice.'
 reader:
   article:
     label: Texte de l’article

@@ -10,13 +10,17 @@ import { createSearch } from './search.ts'
 /** A single character is a query only in scripts where it can be a word. */
 const RE_QUERY = /\S.*\S|[\p{Script=Han}\p{Script=Hangul}]/u
 
-function renderResult({ link, isSlide, heading, excerpt }: SearchResult, slideLabel: string): string {
-  const [before, match, after] = excerpt.map(escapeHtml)
+function renderMarked(parts: readonly string[]): string {
+  const [before, match, after] = parts.map(escapeHtml)
+  return `${before}${match && `<mark>${match}</mark>`}${after}`
+}
+
+function renderResult({ link, isSlide, heading, headingMatch, excerpt }: SearchResult, slideLabel: string): string {
+  const { start = 0, end = 0 } = headingMatch ?? {}
+  const title = renderMarked([heading.slice(0, start), heading.slice(start, end), heading.slice(end)])
   const badge = isSlide ? `<small>${escapeHtml(slideLabel)} </small>` : ''
-  return (
-    `<a dir="auto" href="${escapeHtml(resolveSiteUrl(link))}">${badge}<b>${escapeHtml(heading)}</b>` +
-    `${before}${match && `<mark>${match}</mark>`}${after}</a>`
-  )
+
+  return `<a dir="auto" href="${escapeHtml(resolveSiteUrl(link))}">${badge}<b>${title}</b>${renderMarked(excerpt)}</a>`
 }
 
 function renderResults(results: readonly SearchResult[], contents: TableOfContents): string {

@@ -1,7 +1,10 @@
-/** Splits a query into terms, and finds them in text. */
-import { getMessages } from '../locales/messages.ts'
+/** Turns words into patterns, and finds them in text. */
 
 const MIN_STEM_LENGTH = 3
+/** A shorter word is one edit away from too many others, so only its letters may be swapped. */
+const MIN_EDITED_LENGTH = 5
+/** Without digits, because node-7 isn't a misspelling of node-1. */
+const RE_CORRECTABLE = /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}-]{4,40}$/u
 /** Other punctuation belongs to names such as C++, node-2 and spec.nodeName. */
 const RE_SEPARATOR = /[\s'‘’"“”«»()?!¿¡,;、。？！「」]|[.:](?=\s|$)/
 /** The pronoun of a French question, as in "est-ce" and "reste-t-il". */
@@ -10,9 +13,11 @@ const RE_UNSPACED_SCRIPT = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana
 /** Particles and verb endings. */
 const RE_HIRAGANA = /^\p{Script=Hiragana}+$/u
 const LETTER = '[\\p{Script=Latin}\\p{Script=Cyrillic}\\p{Script=Greek}\\d]'
+/** The same scripts as ranges, which compile much faster in a pattern that repeats them. */
+const ANY_LETTER = '[a-z\\u00DF-\\u052F]'
 
 /** A word of a query, or all of it. Its patterns apply to normalized text. */
-export type Term = readonly { pattern: RegExp; quality: number }[]
+export type Term = readonly { pattern: RegExp; quality: number; isPartial?: boolean }[]
 
 export interface TermMatch {
   /** From 0 to 1. */
@@ -48,38 +53,75 @@ function splitUnspacedText(text: string): string[] {
     .flatMap((run, index) => (index % 2 ? run : Array.from(segmenter.segment(run), ({ segment }) => segment)))
 }
 
-/** A whole word is the best match, then another form of it, then the start of a word, then any part. */
-function createTerm(word: string, suffixes: readonly string[]): Term {
-  const stems = suffixes
-    .filter(suffix => word.endsWith(suffix) && word.length - suffix.length >= MIN_STEM_LENGTH)
-    .map(suffix => word.slice(0, -suffix.length))
-  const exact = toPattern(word)
-  const inflected = `(?:${[word, ...stems].map(toPattern).join('|')})(?:${suffixes.map(toPattern).join('|')})?`
-
-  return [
-    { source: `(?<!${LETTER})${exact}(?!${LETTER})`, quality: 1 },
-    { source: `(?<!${LETTER})${inflected}(?!${LETTER})`, quality: 0.8 },
-    { source: `(?<!${LETTER})${exact}`, quality: 0.5 },
-    { source: exact, quality: RE_UNSPACED_SCRIPT.test(word) ? 1 : 0.2 },
-  ].map(({ source, quality }) => ({ pattern: new RegExp(source, 'u'), quality }))
-}
-
-/** The keywords leave out the words of a question, such as "why is my", unless the query has no others. */
-export function parseQuery(query: string, language: string): { phrase: Term; keywords: Term[] } {
-  const t = getMessages('site', language)
-  const stopWords = normalizeForSearch(t('search-stop-words')).split(' ')
-  const suffixes = normalizeForSearch(t('search-suffixes')).split(' ')
-
-  const written = cleanText(query)
+export function splitWords(text: string): string[] {
+  return cleanText(text)
     .replace(RE_INVERTED_PRONOUN, '')
     .split(RE_SEPARATOR)
     .flatMap(splitUnspacedText)
     .filter(Boolean)
-  const words = [...new Set(written.map(normalizeForSearch))]
-  const keywords = words.filter(word => !stopWords.includes(word) && !RE_HIRAGANA.test(word))
+    .map(normalizeForSearch)
+}
 
-  const phrase = createTerm(normalizeForSearch(cleanText(query).trim()), suffixes)
-  return { phrase, keywords: keywords.length > 0 ? keywords.map(word => createTerm(word, suffixes)) : [phrase] }
+export const isParticle = (word: string): boolean => RE_HIRAGANA.test(word)
+
+function listStems(word: string, suffixes: readonly string[]): string[] {
+  return suffixes
+    .filter(suffix => word.endsWith(suffix) && word.length - suffix.length >= MIN_STEM_LENGTH)
+    .map(suffix => word.slice(0, -suffix.length))
+}
+
+/** Matches one of the patterns as a whole word, with an optional suffix. */
+function toWordPattern(patterns: readonly string[], suffixes: readonly string[] = []): string {
+  return `(?<!${LETTER})(?:${patterns.join('|')})(?:${suffixes.map(toPattern).join('|')})?(?!${LETTER})`
+}
+
+const compilePatterns = (patterns: { source: string; quality: number; isPartial?: boolean }[]): Term =>
+  patterns.map(({ source, ...rest }) => ({ pattern: new RegExp(source, 'u'), ...rest }))
+
+/** A whole word is the best match, then another form of it, then the start of a word, then any part. */
+export function createTerm(word: string, suffixes: readonly string[]): Term {
+  const exact = toPattern(word)
+  const stems = listStems(word, suffixes).map(toPattern)
+  const isUnspaced = RE_UNSPACED_SCRIPT.test(word)
+
+  return compilePatterns([
+    { source: toWordPattern([exact]), quality: 1 },
+    { source: toWordPattern([exact, ...stems], suffixes), quality: 0.8 },
+    { source: `(?<!${LETTER})${exact}`, quality: 0.5, isPartial: true },
+    { source: exact, quality: isUnspaced ? 1 : 0.2, isPartial: !isUnspaced },
+  ])
+}
+
+/** Matches the word that an alias stands for. It ranks below the alias itself. */
+export function createAliasTerm(word: string, suffixes: readonly string[]): Term {
+  return compilePatterns([{ source: toWordPattern([toPattern(word)], suffixes), quality: 0.7 }])
+}
+
+/** Lists a pattern for each typo: two swapped letters, or an extra, a wrong or a missing one. */
+function listCorrections(word: string): string[] {
+  return [...word].flatMap((letter, index) => {
+    const before = word.slice(0, index)
+    const after = word.slice(index + 1)
+    const swapped = toPattern(before + after.slice(0, 1) + letter + after.slice(1))
+    if (word.length < MIN_EDITED_LENGTH) return swapped
+
+    const extraOrWrong = `${toPattern(before)}${ANY_LETTER}?${toPattern(after)}`
+    const missing = `${toPattern(before)}(?:${ANY_LETTER}|-)${toPattern(letter + after)}`
+    return [swapped, extraOrWrong, missing]
+  })
+}
+
+/** Matches the words that are one typo away. */
+export function createTypoTerm(word: string, suffixes: readonly string[]): Term {
+  if (!RE_CORRECTABLE.test(word)) return []
+
+  const corrections = listCorrections(word)
+  const stems = listStems(word, suffixes).filter(stem => stem.length > MIN_EDITED_LENGTH)
+
+  return compilePatterns([
+    { source: toWordPattern(corrections), quality: 0.6 },
+    { source: toWordPattern([...corrections, ...stems.flatMap(listCorrections)], suffixes), quality: 0.5 },
+  ])
 }
 
 export function findTerm(term: Term, normalizedText: string): TermMatch | undefined {

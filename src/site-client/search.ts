@@ -2,7 +2,8 @@ import type { View } from './page-state.ts'
 import type { Term, TermMatch } from './search-terms.ts'
 import type { SearchPassage, SearchStep, TableOfContents, Unit } from './table-of-contents.ts'
 import { findSection, getReadingLink, getSlideLink } from './links.ts'
-import { cleanText, findTerm, normalizeForSearch, parseQuery } from './search-terms.ts'
+import { createQueryParser } from './search-query.ts'
+import { cleanText, findTerm, normalizeForSearch } from './search-terms.ts'
 
 const MAX_RESULTS = 20
 /** A result that lacks a term is listed only if it has this share of the best score. */
@@ -24,6 +25,8 @@ export interface SearchResult {
   link: string
   isSlide: boolean
   heading: string
+  /** The range to mark in the heading. */
+  headingMatch?: TermMatch
   /** The text before the match, the match, and the text after it. */
   excerpt: [string, string, string]
 }
@@ -92,10 +95,10 @@ function matchFields({ fields }: Entry, terms: readonly Term[]): FieldMatch[] {
 const hasTerm = (fields: readonly FieldMatch[], term: number) => fields.some(({ matches }) => matches[term])
 const getTermScore = ({ kind, matches }: FieldMatch, term: number) => WEIGHTS[kind] * (matches[term]?.quality ?? 0)
 
-/** Whether a heading is just the query, or its only keyword. */
+/** Whether a heading is just the query, or what all of its keywords stand for. */
 function isDefinition({ kind, text, matches: [phrase, ...keywords] }: FieldMatch): boolean {
-  const match = keywords.length === 1 ? keywords[0] : phrase
-  return kind === 'heading' && match?.start === 0 && match.end === text.length
+  const isWhole = (match?: TermMatch) => match?.start === 0 && match.end === text.length
+  return kind === 'heading' && (isWhole(phrase) || keywords.every(isWhole))
 }
 
 /** Terms count more if they are rare, in the heading, repeated, or in the same field. */
@@ -115,13 +118,15 @@ function findBestField(fields: readonly FieldMatch[], rarities: readonly number[
   return fields[scores.indexOf(Math.max(...scores))]
 }
 
-/** Marks the rarest term, and shortens the text around it at word boundaries. */
-function createExcerpt(
-  { kind, text, step, matches }: FieldMatch,
-  rarities: readonly number[],
-): SearchResult['excerpt'] {
+function findRarestMatch({ matches }: FieldMatch, rarities: readonly number[]): TermMatch | undefined {
   const found = rarities.map((rarity, term) => (matches[term] ? rarity : 0))
-  const { start = 0, end = 0 } = matches[found.indexOf(Math.max(...found))] ?? {}
+  return matches[found.indexOf(Math.max(...found))]
+}
+
+/** Marks the rarest term, and shortens the text around it at word boundaries. */
+function createExcerpt(field: FieldMatch, rarities: readonly number[]): SearchResult['excerpt'] {
+  const { kind, text, step } = field
+  const { start = 0, end = 0 } = findRarestMatch(field, rarities) ?? {}
   const before = text.slice(0, start)
   // A label says little without its caption.
   const after = text.slice(end) + (kind === 'label' && step?.caption ? ` · ${cleanText(step.caption)}` : '')
@@ -147,11 +152,13 @@ const isQuotable = ({ kind, step }: Field) => kind !== 'heading' && kind !== 'ex
 function createResult(entry: Entry, fields: FieldMatch[], rarities: readonly number[], view?: View): SearchResult {
   const opening = entry.fields.find(({ kind }) => kind === 'text') ?? entry.fields.find(isQuotable)
   const quoted = findBestField(fields.filter(isQuotable), rarities) ?? (opening && { ...opening, matches: [] })
+  const heading = fields.find(({ kind }) => kind === 'heading')
 
   return {
     ...resolveLink(entry, findBestField(fields, rarities)!, view),
     unit: entry.unit,
     heading: cleanText(entry.passage.heading),
+    headingMatch: heading && findRarestMatch(heading, rarities),
     excerpt: quoted ? createExcerpt(quoted, rarities) : ['', '', ''],
   }
 }
@@ -165,9 +172,12 @@ function getRarity(passages: readonly FieldMatch[][], term: number): number {
 /** Returns a function that finds the passages with at least half of a query's keywords, best first and each once. */
 export function createSearch(index: SearchIndex, contents: TableOfContents) {
   const entries = listEntries(index, contents)
+  const indexText = entries.flatMap(({ fields }) => fields.map(({ normalized }) => normalized)).join('\n')
+  const aliasGroups = entries.flatMap(({ passage }) => passage.aliasGroups ?? [])
+  const parseQuery = createQueryParser(contents.language, indexText, aliasGroups)
 
   return (query: string, page: { folder?: string; view?: View } = {}): SearchResult[] => {
-    const { phrase, keywords } = parseQuery(query, contents.language)
+    const { phrase, keywords } = parseQuery(query)
     const terms = [phrase, ...keywords]
     const matched = entries.map(entry => matchFields(entry, terms))
     const rarities = terms.map((_, term) => getRarity(matched, term))

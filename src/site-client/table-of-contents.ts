@@ -41,6 +41,12 @@ export interface SearchStep {
   isAnswer?: boolean
 }
 
+/** A search for one of the aliases also finds the names. */
+export interface AliasGroup {
+  names: string[]
+  aliases: string[]
+}
+
 /** A browser may have cached the index and site.js from different releases, so new fields must be optional. */
 export interface SearchPassage {
   /** The ID of its section. */
@@ -53,6 +59,8 @@ export interface SearchPassage {
   slide?: string
   /** Of all its pictures. */
   steps?: SearchStep[]
+  /** Of the glossary terms that it defines. */
+  aliasGroups?: AliasGroup[]
 }
 
 /** Describes one deck. It doesn't depend on the other lessons, so it is cached with the lesson's files. */

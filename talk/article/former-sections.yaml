@@ -1,3 +1,10 @@
 # The sections that an ID covered in an earlier release, and no longer contains. In an adapted talk, `hide` hides them too.
 kube-proxy: [the-service]
 kubernetes-solutions: [map-solutions, control-plane-home]
+why-and-what: [desired-state]
+control-plane-failure: [control-plane-home]
+rollouts: [rolling-update]
+further-topics: [rolling-update, then-and-now]
+ovhcloud: [then-and-now]
+ovh-kaas: [then-and-now]
+bare-metal: [then-and-now]

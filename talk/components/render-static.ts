@@ -3,6 +3,7 @@ import type { SlideConfig } from '#compiler/config'
 import type { PageStep } from '../../src/build/reading-view/page-picture.ts'
 import type { StaticIllustrations } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import type { Language } from '../../src/locales/translate.ts'
+import type { NodeQuestion } from '../scenes/scheduler/explain-node-choices.ts'
 import type { LoopPods } from './illustrations/control-loop.ts'
 import type { IllustrationFrame } from './illustrations/frame-parts.ts'
 import type { StreetView } from './street/steps.ts'
@@ -27,9 +28,11 @@ import { IllustrationSvg } from './illustrations/IllustrationSvg.ts'
 import { loadNodeFeedback } from './illustrations/load-node-feedback.ts'
 import { drawNodeChoice, drawNodeQuestion, drawNoRoom, drawRoomAtNight } from './illustrations/node-jars.ts'
 import { drawOrderOrGoal } from './illustrations/order-or-goal.ts'
+import { drawPowerCut } from './illustrations/power-cut.ts'
 import { drawSameDoor } from './illustrations/same-door.ts'
 import { drawSixPictures } from './illustrations/six-pictures.ts'
 import { drawStaticPods } from './illustrations/static-pods.ts'
+import { drawThenAndNow } from './illustrations/then-and-now.ts'
 import { drawUsageOrRequests } from './illustrations/usage-or-requests.ts'
 import { drawWhoRunsWhat } from './illustrations/who-runs-what.ts'
 import { drawWorkerNode } from './illustrations/worker-node.ts'
@@ -121,8 +124,10 @@ const FRAME_FACTORIES: FrameFactories = {
   LandscapeLayers: (language, _, isPortrait) => drawCncfLandscape(language, isPortrait),
   NodeJars: (language, { tells }, isPortrait) => jars[tells as keyof typeof jars](language, isPortrait),
   OrderOrGoal: (language, _, isPortrait) => drawOrderOrGoal(language, isPortrait),
+  PowerCut: (language, _, isPortrait) => drawPowerCut(language, isPortrait),
   SameDoor: (language, _, isPortrait) => drawSameDoor(language, isPortrait),
   SixPictures: (language, _, isPortrait) => drawSixPictures(language, isPortrait),
+  ThenAndNow: (language, _, isPortrait) => drawThenAndNow(language, isPortrait),
   WhoRunsWhat: (language, _, isPortrait) => drawWhoRunsWhat(language, isPortrait),
   WrongChain: (language, _, isPortrait) => drawWrongChain(language, isPortrait),
 }
@@ -171,7 +176,8 @@ async function renderIllustration(
   if (!steps) return undefined
 
   const isNight = night !== undefined
-  const feedback = steps[0]!.parts.some(part => part.choice) ? await loadNodeFeedback(language) : undefined
+  const { asks } = props as { asks?: NodeQuestion }
+  const feedback = steps[0]!.parts.some(part => part.choice) ? await loadNodeFeedback(language, asks) : undefined
   const portraitFrames = FRAME_FACTORIES[component]!(language, props as Record<string, unknown>, true)
   return Promise.all(
     steps.map(async (step, index) => {

@@ -2,6 +2,7 @@
 # The first of several synonyms heads their entry in the reading view and the handout.
 en:
   admission: The API server step in which plugins and policies can modify or reject an object before it is stored.
+  affinity: A pod’s rules for the nodes that it requires or prefers, based on their labels or on the pods that they run.
   allocatable: The CPU and memory on a node that are available to pods.
   authentication: Establishes who is making a request. Invalid credentials get a 401.
   authorization: Checks that the user is allowed to make a request. If not, the answer is 403.
@@ -70,6 +71,7 @@ en:
   kubeconfig: The file that gives kubectl a cluster’s address and your credentials.
   kubectl: The command-line client for the Kubernetes API.
   kubelet: The agent on each node. It runs the node’s pods and reports their status.
+  kubernetes: An open source system that runs containers on a cluster of machines and keeps them in their desired state.
   label: A key and value on an object, used to select it.
   landscape: The CNCF’s catalogue of cloud native projects, products and companies.
   leader: The one copy of a component that has been elected to be in charge.
@@ -136,6 +138,8 @@ en:
   webhook: An external service that the API server calls, for example during admission.
 fr:
   admission: L’étape où, dans le serveur d’API, des plugins et des règles peuvent modifier ou refuser un objet avant son enregistrement.
+  affinité: &affinity Les règles d’un pod sur les nœuds qu’il exige ou préfère, d’après leurs labels ou les pods qu’ils exécutent.
+  affinity: *affinity
   allocatable: &allocatable Le CPU et la mémoire d’un nœud qui sont disponibles pour les pods.
   allouable: *allocatable
   authentification: Établit qui envoie une requête. Des identifiants invalides donnent un 401.
@@ -208,6 +212,7 @@ fr:
   kubeconfig: Le fichier qui donne à kubectl l’adresse d’un cluster et vos identifiants.
   kubectl: Le client en ligne de commande de l’API Kubernetes.
   kubelet: L’agent présent sur chaque nœud. Il en exécute les pods et publie leur état.
+  kubernetes: Un système open source qui exécute des conteneurs sur un cluster de machines et les maintient dans l’état souhaité.
   label: Une clé et une valeur posées sur un objet, qui servent à le sélectionner.
   leader: La copie d’un composant qui a été élue pour diriger.
   lease: Un petit objet qu’un composant renouvelle régulièrement pour montrer qu’il est en vie.
@@ -270,3 +275,55 @@ fr:
   validée: Une écriture dans etcd est validée dès qu’un quorum l’a enregistrée.
   watch: Une requête à l’API qui reste ouverte et transmet chaque changement.
   webhook: Un service externe que le serveur d’API appelle, par exemple pendant l’admission.
+# Other words that find a term in the site's search. A line applies to every language that defines one of its words.
+aliases:
+  affinity: [affinité, nodeSelector]
+  authentication: [authentification, authn, login]
+  authorization: [autorisation, authorisation, authz]
+  bare metal: [baremetal, bare-metal, on-prem, on-premises, serveur dédié]
+  cloud-controller-manager: [ccm]
+  configmap: [cm, config map]
+  container: [conteneur]
+  control loop: [boucle de contrôle, reconcile loop, reconciliation loop]
+  control plane: [plan de contrôle, controlplane, master, maître]
+  controller: [contrôleur]
+  coredns: [kubedns, kube-dns, service discovery, découverte de services]
+  current state: [état actuel, actual state, état réel]
+  daemonset: [ds, daemon set]
+  deployment: [deploy, déploiement]
+  desired state: [état souhaité, état désiré, état voulu]
+  endpointslice: [ep, point de terminaison]
+  etcd: [database, datastore, kv, base de données, valeurs de clés]
+  event: [événement]
+  high availability: [haute disponibilité, ha]
+  kube-apiserver: [apiserver, api-server, api server, serveur d’api, serveur api]
+  kube-controller-manager: [kcm, gestionnaire de contrôleurs]
+  kube-proxy: [kubeproxy]
+  kube-scheduler: [planificateur, planifier, planification, ordonnanceur, ordonnancement]
+  kubectl: [cli, kubecontrol]
+  kubernetes: [k8s]
+  label: [étiquette]
+  landscape: [panorama, paysage]
+  limit: [limite]
+  liveness probe: [health check, healthcheck, sonde de vivacité]
+  loadbalancer: [lb, load balancer, équilibreur de charge, répartiteur de charge]
+  managed: [managé, hosted, infogéré]
+  manifest: [manifeste, yml]
+  namespace: [ns, espace de noms]
+  node: [nœud, minion]
+  readiness probe: [health check, healthcheck, sonde]
+  replica: [réplica, réplique]
+  replicaset: [rs, replica set, replication controller, contrôleur de réplication, ensemble de réplication]
+  rollback: [undo, retour arrière]
+  rolling update: [mise à jour progressive, zero downtime]
+  runtime: [docker, moteur de conteneurs]
+  selector: [sélecteur]
+  self-healing: [autoréparation, auto-réparation, auto-healing]
+  service: [svc]
+  service account: [compte de service, serviceaccount]
+  statefulset: [sts, stateful set]
+  static pod: [pod statique]
+  taint: [teinte]
+  toleration: [tolérance]
+  version skew: [écart de versions]
+  watch: [surveillant]

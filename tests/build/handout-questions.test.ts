@@ -15,7 +15,10 @@ function listParts(body: string, captions: string[], title = 'Why?'): string {
   const steps = captions.map(caption => ({ caption, frame: { wide: '<svg></svg>' }, isPrinted: true }))
   const reading = buildReadingView(`# Pods\n\n## ${title} {#topic}\n\n${body}`, {
     file: 'a.md',
-    findImage: file => resolveDrawing(DRAWING, { file, hash: () => '0' })!.image,
+    findImage: file =>
+      file.endsWith('.png')
+        ? { url: file, width: 800, height: 500 }
+        : resolveDrawing(DRAWING, { file, hash: () => '0' })!.image,
     hasSteps: () => true,
   })
   const id = reading.passages.at(-1)!.figures?.[0]?.id ?? 'topic'
@@ -35,20 +38,22 @@ function listParts(body: string, captions: string[], title = 'Why?'): string {
 }
 
 it.each([
-  [`${QUESTION}${ANSWER}**LEAD.** TEXT`, ['FIRST', 'LAST'], 'FIRST QUESTION LINES LAST LEAD TEXT'],
-  [`${QUESTION}TEXT`, ['ONLY'], 'ONLY QUESTION LINES TEXT'],
+  [`${QUESTION}${ANSWER}**LEAD.** TEXT`, ['FIRST', 'LAST'], 'QUESTION FIRST LINES LAST LEAD TEXT'],
+  [`${QUESTION}TEXT`, ['ONLY'], 'QUESTION LINES ONLY TEXT'],
   [`${ANSWER}**LEAD.**`, ['FIRST', 'LAST'], 'FIRST LINES LAST LEAD'],
   [`${ANSWER}**LEAD.**`, ['ONLY'], 'ONLY LEAD LINES'],
-  [`${QUESTION}ABOVE\n\n${SCENE}BELOW`, ['FIRST', 'LAST'], 'ABOVE FIRST QUESTION LINES LAST BELOW'],
+  [`${QUESTION}ABOVE\n\n${SCENE}BELOW`, ['FIRST', 'LAST'], 'ABOVE QUESTION FIRST LINES LAST BELOW'],
   [`${QUESTION}TEXT`, ['QUESTION?'], 'QUESTION LINES TEXT'],
   [`${QUESTION}TEXT`, [], 'TEXT QUESTION LINES'],
+  [`${QUESTION}ABOVE\n\n![IMAGE](a.png)\n\nBELOW`, [], 'ABOVE QUESTION LINES IMAGE BELOW'],
+  ['- [ ] YES\n- [x] NOT\n\n![IMAGE](a.png)', [], 'YES NOT IMAGE'],
 ])('asks before it answers: %j with the steps %j', (body, captions, order) => {
   expect(listParts(body, captions)).toBe(order)
 })
 
 it('asks with the first step of a drawing in the text', () => {
   const parts = listParts(`${QUESTION}ABOVE\n\n![a](a.drawing.svg)\n\nBELOW`, ['FIRST', 'LAST'])
-  expect(parts).toBe('ABOVE FIRST QUESTION LINES LAST BELOW')
+  expect(parts).toBe('ABOVE QUESTION FIRST LINES LAST BELOW')
 })
 
 it('repeats a heading that asks beside its lines, if text comes between them', () => {

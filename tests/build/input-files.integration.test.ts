@@ -60,6 +60,22 @@ async function compileOutputs(article?: string) {
   return { ...deck, pages, figures }
 }
 
+it('shows the scene of a text-only section only in the reading view and the handout', async () => {
+  enterProject({ 'talk.md': createArticle(`<!-- slide: text -->\n\n${DIRECTIVE}\n\nText.`) })
+  const { files, pages, figures } = await compileOutputs()
+
+  expect(files).not.toContain('<Scene')
+  expect(figures).toEqual(['two'])
+  for (const page of pages) expect(page).toContain('zebra')
+})
+
+it('captions a custom slide’s figure in the language of its tag', async () => {
+  enterProject({ 'talk.md': createArticle(`Text.\n\n${INCLUDE}`), 'a.slide.md': TAG.replace('/>', 'lang="fr" />') })
+  const { pages } = await compileOutputs()
+
+  for (const page of pages) expect(page).toContain('Le pod zebra est Pending')
+})
+
 const WATCH = createWatch(['./pod.yaml'], 'kubectl apply -f pod.yaml')
 const createConfig = (slide: object) =>
   `export default ${JSON.stringify({ decks: [{ article: 'talk.md', language: 'en', output: 'a.md', slides: { two: slide } }] })}`

@@ -123,3 +123,13 @@ it('keeps apart the steps and the text that answer a drawing’s question', asyn
   expect(passage).toMatchObject({ text: '', explanation: 'Bees store honey.' })
   expect(passage!.steps!.map(({ isAnswer }) => isAnswer)).toEqual([undefined, true])
 })
+
+it.each([
+  '- **Time to live (TTL, expiry)**: a duration.\n- **Cache**: a store.',
+  '### Time to live (TTL, expiry)\n\nA duration.\n\n### Cache\n\nA store.',
+])('lists the aliases in the glossary %j', async glossary => {
+  const index = await readIndex({ 'a.md': `# Caches\n\n## Reads\n\nSet a TTL.\n\n## Glossary\n\n${glossary}` })
+  expect(index.flatMap(({ aliasGroups = [] }) => aliasGroups)).toEqual([
+    { names: ['Time to live'], aliases: ['TTL', 'expiry'] },
+  ])
+})

@@ -8,8 +8,8 @@ import { FIXTURES, readText } from './upgraded-clone.ts'
 /** By release, the subsections of each ID that covered more than before. Add those of each new release. */
 const released: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'talk-sections.json'))
 
-async function listSections(frontmatter: string): Promise<string[]> {
-  const source = `---\nextends: kubernetes\n${frontmatter}\n---\n`
+async function listSections(frontmatter: string, body = ''): Promise<string[]> {
+  const source = `---\nextends: kubernetes\n${frontmatter}\n---\n${body}`
   const { base, config } = (await loadBaseArticle(source, { article: 'a.md' }))!
   return buildReadingView(source, { file: 'a.md', base, deckConfig: config }).passages.map(({ id }) => id)
 }
@@ -27,4 +27,37 @@ it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', 
 
   // Add these to talk/article/former-sections.yaml.
   expect(published).toEqual([])
+})
+
+it.each([
+  ['ovh-kaas', 'then-and-now'],
+  ['bare-metal', 'then-and-now'],
+  ['further-topics', 'then-and-now'],
+  ['further-topics', 'rolling-update'],
+  ['scheduler-decision', 'limits'],
+  ['worker-node', 'probes'],
+  ['own-nodes', 'version-skew'],
+])('hiding %s also hides %s, which has text from it', async (hidden, id) => {
+  expect(await listSections('lang: en')).toContain(id)
+  expect(await listSections(`lang: en\nhide: [${hidden}]`)).not.toContain(id)
+})
+
+it('keeps the slides that moved to the appendix in a talk that hides the appendix, unless it hides them too', async () => {
+  const ids = await listSections('hide: [more, lab, further-topics]')
+  expect(ids[ids.indexOf('who-gets-up') + 1]).toBe('desired-state')
+  expect(ids.slice(ids.indexOf('map-solutions'), ids.indexOf('when-something-breaks'))).toContain('own-nodes')
+  expect(ids.at(-1)).toBe('end')
+
+  const fewer = await listSections('hide: [further-topics, why-and-what, own-nodes]')
+  expect(fewer.filter(id => ['desired-state', 'own-nodes', 'version-skew'].includes(id))).toEqual([])
+})
+
+it.each([
+  ['desired-state', 'four-words', ''],
+  ['own-nodes', 'when-something-breaks', ''],
+  ['own-nodes', 'when-something-breaks', 'hide: [own-nodes]'],
+])('keeps a section that follows %s before %s (%s)', async (anchor, next, frontmatter) => {
+  const ids = await listSections(frontmatter, `\n## Mine\n\n<!-- slide: after ${anchor} -->\n\nOur own text.\n`)
+  expect(ids.indexOf('mine')).toBeGreaterThan(Math.max(ids.indexOf(anchor), ids.indexOf('who-gets-up')))
+  expect(ids.indexOf('mine')).toBeLessThan(ids.indexOf(next))
 })

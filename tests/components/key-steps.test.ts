@@ -24,7 +24,7 @@ function renderPage(body: string, captions: string[], config: SlideConfig = {}):
   const steps = captions.map(caption => ({ frame, caption, isStill: caption.endsWith('*') }))
   const html = renderReadingPage(reading, {
     translate: createTranslator('en', readMessages('en')),
-    pictures: markKeySteps(new Map([['topic', { steps }]]), reading.passages),
+    pictures: markKeySteps(new Map(steps.length > 0 ? [['topic', { steps }]] : []), reading.passages),
     getSlideRoute: () => undefined,
     links: {},
     exercises: new Map(),
@@ -82,22 +82,39 @@ it('opens the step in the URL', () => {
   expect(getCaption()).toBe('Two')
 })
 
-it.each([
-  [QUESTION, 'Who?'],
-  [ANSWER, 'Which comes first?'],
-])('rests on the question of %j, and keeps the explanation for the answer', (directives, question) => {
-  renderPage(`${directives}**Lead.** Text.`, [question, 'Two*', 'Three'])
-  runScript()
-  expect(getCaption()).toBe(question)
-  expect(document.querySelector('.passage:not(.answered) .ask + .explanation')!.textContent).toMatch(/Lead.\s*Text./)
+/** The text that a reader sees by scrolling, without the players' controls. */
+function listVisibleText(): string[] {
+  return [...document.querySelectorAll('.passage p, label, .ask > button')]
+    .filter(element => !element.closest('[hidden], .step-list > li:not(.now)'))
+    .map(element => element.textContent.trim())
+}
 
-  click('.ask button')
-  expect(getCaption()).toBe('Two*')
-  expect(document.querySelector('.answered .explanation')).not.toBeNull()
+it.each([
+  [QUESTION, 'Who?', ['Who?', 'Answer', 'Two*', 'Lead.', 'Text.']],
+  [QUESTION, 'One', ['Who?', 'Answer', 'Two*', 'Lead.', 'Text.']],
+  [ANSWER, 'Which comes first?', ['Which comes first?', 'Answer', 'Two*', 'Lead.', 'Text.']],
+  [ANSWER, 'One', ['Answer', 'Two*', 'Lead.', 'Text.']],
+])('asks %j before a picture that opens with %j, and hides only the answer', (directives, caption, visible) => {
+  renderPage(`${directives}**Lead.** Text.`, [caption, 'Two*', 'Three'])
+  expect(listVisibleText()).toContain('Nobody.')
+
+  runScript()
+  expect(listVisibleText()).toEqual(visible)
+
+  click('.ask > button')
+  expect(listVisibleText()).toContain('Nobody.')
 })
 
-it('hides no text if the question comes after it', () => {
-  renderPage(`${QUESTION}Text.`, ['One', 'Two'])
-  expect(getCaption()).toBe('Two')
-  expect(document.querySelector('.explanation')).toBeNull()
+it('shows a first step that asks with the question, and keeps the URLs of the steps', () => {
+  history.replaceState(null, '', '#topic~step-1')
+  renderPage(`${QUESTION}Text.`, ['Who?', 'Two', 'Three'])
+  runScript()
+
+  expect(document.querySelector('.ask .player img')!.getAttribute('src')).toMatch(/\.0\.svg$/)
+  expect(document.querySelector('.ask ~ .player .position')!.textContent).toBe('1 of 3')
+})
+
+it('keeps a quiz’s choices between the text above and below them', () => {
+  renderPage('Above.\n\n- [ ] Yes\n- [x] No\n\nBelow.', [], { layout: 'question' })
+  expect(listVisibleText().filter(text => /^(?:Above|a Yes|Below)/.test(text))).toEqual(['Above.', 'a Yes', 'Below.'])
 })

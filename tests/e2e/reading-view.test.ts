@@ -194,33 +194,29 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
-  it('shows nothing that answers a picture’s question until the reader asks', async () => {
-    await open(`${language}/read/#map-solutions`, {}, async page => {
-      const passage = page.locator('.passage:has(#map-solutions)')
-      const position = passage.locator('.position')
-      expect(await position.textContent()).toMatch(/^1\s/)
-      expect(await passage.locator('.lead').isVisible()).toBe(false)
+  it.each([true, false])(
+    'asks before each picture, and hides no explanation (JavaScript: %s)',
+    async javaScriptEnabled => {
+      await open(`${language}/read/`, { ...phone, javaScriptEnabled }, async page => {
+        const explanation = ':is(.lead, .passage > :is(p, ol, ul), .player)'
+        expect(await page.locator(`${explanation}:not(:visible)`).count()).toBe(0)
+        expect(await page.locator('.passage:has(#who-got-up) > ol > li:visible').count()).toBe(7)
 
-      await passage.locator('.ask button').click()
-      expect(await position.textContent()).toMatch(/^4\s/)
+        expect(await page.locator('.ask ~ .player').count()).toBeGreaterThan(10)
+        expect(await page.locator('.player:has(.step-controls) ~ .ask').count()).toBe(0)
+        expect((await page.locator('.answer:visible').count()) > 0).toBe(!javaScriptEnabled)
+      })
+    },
+  )
+
+  it('holds back only the output of a command', async () => {
+    await open(`${language}/read/#lab-delete`, {}, async page => {
+      const passage = page.locator('.passage:has(#lab-delete)')
       expect(await passage.locator('.lead').isVisible()).toBe(true)
-    })
-  })
+      expect(await passage.locator('.session:visible').textContent()).not.toContain('Running')
 
-  it('blurs the scheduler’s decision only while its open question is on screen', async () => {
-    await open(`${language}/read/#which-node`, { viewport: { width: 1440, height: 1300 } }, async page => {
-      const button = page.locator('.passage:has(#which-node) .ask button')
-      const decision = page.locator('.passage:has(#scheduler-decision) .player')
-      const readFilter = () => decision.evaluate(figure => getComputedStyle(figure).filter)
-      await expect.poll(readFilter).toContain('blur')
-
-      await decision.evaluate(figure => figure.scrollIntoView())
-      await expect.poll(readFilter).toBe('none')
-
-      await button.scrollIntoViewIfNeeded()
-      await expect.poll(readFilter).toContain('blur')
-      await button.click()
-      await expect.poll(readFilter).toBe('none')
+      await passage.locator('.prompt button').click()
+      expect(await passage.locator('.session:visible').textContent()).toContain('Running')
     })
   })
 
@@ -236,7 +232,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
       // After a tap, the space bar advances the slides unless Tab has moved the focus.
       await getNode('node-1').press('Tab')
       await page.keyboard.press('Space')
-      await expect.poll(() => page.locator(reply).textContent()).toContain('638')
+      await expect.poll(() => page.locator(reply).textContent()).toMatch(/node-2 (?:passes|passe) /)
       expect(await getNode('node-2').getAttribute('aria-pressed')).toBe('true')
       expect(page.url()).toContain('which-node')
     })

@@ -1,8 +1,22 @@
 /** Checks that the development server serves our sources without altering their literals. */
-import { globSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
 import { projectRoot } from '../../src/build/run-command.ts'
+
+const BROWSER_FOLDERS = [
+  'packages/cluster/src',
+  'components',
+  'src/components',
+  'src/kubernetes/exercises/ui',
+  'src/kubernetes/live',
+  'src/kubernetes/scenes',
+  'src/kubernetes/view',
+  'src/locales',
+  'src/slidev/client/layouts',
+  'talk/components',
+  'talk/scenes',
+]
 
 /** AST properties that are stripped before the code reaches a browser. */
 const TYPE_KEYS = new Set([
@@ -46,10 +60,11 @@ function collectLiterals(name: string, code: string): string[] {
  */
 export async function findAlteredLiterals(url: string): Promise<string[]> {
   // Standalone pages are built separately.
-  const files = globSync(
-    '{packages/cluster/src,components,src/{components,kubernetes/{exercises/ui,live,scenes,view},locales,slidev/client/layouts},talk/{components,scenes}}/**/*.{ts,vue}',
-    { cwd: projectRoot },
-  ).filter(file => !/\.d\.ts$|\/page\//.test(file))
+  const files = BROWSER_FOLDERS.flatMap(folder =>
+    readdirSync(join(projectRoot, folder), { recursive: true, encoding: 'utf8' }).map(
+      file => `${folder}/${file.replaceAll('\\', '/')}`,
+    ),
+  ).filter(file => /\.(?:ts|vue)$/.test(file) && !/\.d\.ts$|\/page\//.test(file))
   const differences: string[] = []
   for (const file of files) {
     const code = readFileSync(join(projectRoot, file), 'utf8')

@@ -30,7 +30,7 @@ async function createShortDeck(): Promise<string> {
   const findSlide = (tag: string) => deck.slides.find(({ content }) => content.includes(tag))!
   return stringify({
     ...deck,
-    slides: [deck.slides[0]!, findSlide('<Diagram '), findSlide('<Scene '), deck.slides.at(-1)!],
+    slides: [deck.slides[0]!, findSlide('```mermaid'), findSlide('<Scene '), deck.slides.at(-1)!],
   })
 }
 

@@ -1,7 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import config from '../../deck.config.ts'
 import { projectRoot } from '../../src/build/run-command.ts'
 import { replaceCaptions } from '../../src/components/diagram/replace-captions.ts'
@@ -9,6 +7,7 @@ import { parseDrawing } from '../../src/components/drawing-registry.ts'
 import { playScene } from '../../src/kubernetes/scenes/play.ts'
 import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { isFullRun } from './full-run.ts'
 
@@ -61,7 +60,7 @@ function hasStepCaptions(content: string, written: string[] = []): boolean {
   const name = /<Diagram name="([\w-]+)"(?! numbered| :steps| :highlight)/.exec(content)?.[1]
   const drawing = join(projectRoot, 'talk/diagrams/drawn', `${name}.en.svg`)
   const captions = existsSync(drawing) ? parseDrawing(readFileSync(drawing, 'utf8'))?.captions : undefined
-  // An answer without a question replaces the page of captions.
+  // An answer without a question replaces the pages of the steps.
   return captions !== undefined && (captions.question !== undefined || !replaceCaptions(captions, written).answer)
 }
 
@@ -90,9 +89,9 @@ export function findLongScene(slides: SourceSlide[]): SourceSlide {
   return slides.find(({ alias }) => alias === 'deployment-life')!
 }
 
-/** Reads a deck's slides with Slidev's parser. */
+/** Reads a deck's slides as Slidev sees them. */
 export async function readSourceSlides(entry: string): Promise<SourceSlide[]> {
-  const { slides } = parseSync(await readFile(entry, 'utf8'), entry)
+  const slides = await readSlides(entry)
   return slides.map(({ content, frontmatter, title }, index) => ({
     number: index + 1,
     // The compiler inserts word joiners so that Slidev doesn't parse a title as Markdown.

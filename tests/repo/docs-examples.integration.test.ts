@@ -9,6 +9,8 @@ import { listPages, readCodeBlocks } from './read-docs.ts'
 
 /** Not articles of their own: a custom slide, a course's index, a link to a lesson, an outline, a part of the talk. */
 const RE_INCOMPLETE = /^layout: |^---\n(?:.+\n)+---(?![\s\S])|\]\(\d\d-[\w-]+\.md|^source: |slide: captions/m
+/** One section, which asks to have no slide. */
+const RE_WITHOUT_SLIDE = /^#+ .+\n\n<!-- slide: (?:hide|text) -->(?![\s\S]*\n#)/m
 const RE_FIGURE = /^```(?:scene|exercise|mermaid)$|slide: (?:scene|exercise|recording) /gm
 const RE_HEADING_OR_ITEM = /^(?:#{1,6}|-|\d\.) (?:\*\*|\[[ x]\] )?([^*{\n]+)/gm
 
@@ -29,8 +31,8 @@ const examples = listPages().flatMap(page => {
 
 it.each(examples)('compiles $name without a warning, and shows its content', async ({ source }) => {
   const folder = createProject({
-    // A directive needs a heading to apply to.
-    'a.md': /^<!--[^>]*-->$/.test(source) ? `## Example\n\n${source}` : source,
+    // A directive needs a heading to apply to, and an article's only heading would be its title.
+    'a.md': /^<!--[^>]*-->$/.test(source) || RE_WITHOUT_SLIDE.test(source) ? `## Example\n\n${source}` : source,
     'refs.bib': '@misc{ongaro2014, author = {Diego Ongaro}, title = {Consensus}, year = 2014}',
     'upload.drawing.svg': '<svg viewBox="0 0 868 330"><rect class="box" width="90" height="90"/></svg>',
     'try.slide.md': '# Your turn',
@@ -47,6 +49,9 @@ it.each(examples)('compiles $name without a warning, and shows its content', asy
   expect(warnings).toEqual([])
 
   const shown = parseSync(text, 'a.md').slides.map(({ content }) => content)
+  if (RE_WITHOUT_SLIDE.test(source))
+    return expect(shown.join('\n')).not.toContain(/^#+ ([^{\n]+)/.exec(source)![1]!.trim())
+
   const prose = source.replace(/^```[\s\S]+?^```/gm, '')
   for (const [, words = ''] of prose.matchAll(RE_HEADING_OR_ITEM)) expect(shown.join('\n')).toContain(words.trim())
   const figures = shown.filter(content => /^<[A-Z]/m.test(content))

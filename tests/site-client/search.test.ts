@@ -96,3 +96,51 @@ it.each([
 it.each(['zebra', 'zebra lion object', '??'])('finds nothing for %j', query => {
   expect(search([STORAGE], query)).toEqual([])
 })
+
+it.each([
+  ['schedular', 'The |scheduler| decides.'],
+  ['sheduler', 'The |scheduler| decides.'],
+  ['schedduler', 'The |scheduler| decides.'],
+  ['shceduler', 'The |scheduler| decides.'],
+  ['kube-schedular', 'Run |kube-scheduler| now.'],
+  ['kubeproxy', 'Run |kube-proxy| now.'],
+  ['contoller', 'Two |controllers| run.'],
+  ['contollers', 'A |controller| runs.'],
+  ['what is etdc', 'Back up |etcd|.'],
+  ['neoud', 'Un |nœud| tombe.'],
+])('tolerates the typo in %j', (query, excerpt) => {
+  expect(search(toPassages(excerpt.replaceAll('|', ''), 'Other words.'), query)).toEqual([['a/read/#0', excerpt]])
+})
+
+it.each(['shedular', 'pdo', 'pad', 'mode', 'node-7'])('doesn’t correct %j', query => {
+  expect(search(toPassages('The scheduler binds a pod to node-1.'), query)).toEqual([])
+})
+
+it('doesn’t correct a word that the site has', () => {
+  expect(search(toPassages('A patch is sent.', 'A watch is open.'), 'watch')).toEqual([
+    ['a/read/#1', 'A |watch| is open.'],
+  ])
+})
+
+const NAMESPACE: SearchPassage = {
+  id: 'term',
+  heading: 'Namespace',
+  text: 'A group.',
+  aliasGroups: [{ names: ['namespace'], aliases: ['ns', 'espace de noms', 'projet'] }],
+}
+
+it.each(['ns', 'what is a NS?', 'espaces de noms', 'porjet'])('finds a term by its alias in %j', query => {
+  expect(search([...toPassages('Namespaces have quotas.', 'It runs a demo.'), NAMESPACE], query)).toEqual([
+    ['a/read/#term', '||A group.'],
+    ['a/read/#0', '|Namespaces| have quotas.'],
+  ])
+})
+
+it('ranks an alias above its term, and doesn’t expand the term or a part of an alias', () => {
+  const passages = [...toPassages('Use a namespace.', 'Use a ns.'), NAMESPACE]
+  const listLinks = (query: string) => search(passages, query).map(([link]) => link)
+
+  expect(listLinks('ns').filter(link => link !== 'a/read/#term')).toEqual(['a/read/#1', 'a/read/#0'])
+  expect(listLinks('namespace')).toEqual(['a/read/#term', 'a/read/#0'])
+  expect(listLinks('noms')).toEqual([])
+})

@@ -1,3 +1,4 @@
+import type { ReadingView } from '#compiler'
 import type { ActorId } from '../../src/kubernetes/scenes/actors.ts'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,10 +8,16 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '#compiler'
+import config from '../../deck.config.ts'
+import { listPrintedSteps } from '../../src/components/picture-steps.ts'
+import { renderForReadingView } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
 import { actorIds } from '../../src/kubernetes/scenes/actors.ts'
 import { getSceneCaptions } from '../../src/kubernetes/scenes/presenter-cues.ts'
 import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
+import { readSlides } from '../../src/slidev/node/restore-deck.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import { readTaggedDeck } from './read-tagged-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -83,7 +90,7 @@ function readComponentRows(): Component[] {
 /** Returns content and notes by slide id. The parts of a split slide are joined. */
 function readSlideTexts(deck: string): Map<string, string> {
   const texts = new Map<string, string>()
-  for (const { frontmatter, content, note } of parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides) {
+  for (const { frontmatter, content, note } of parseSync(readTaggedDeck(deck), deck).slides) {
     const id = String(frontmatter.routeAlias).replace(/-\d+$/, match => (frontmatter.part ? '' : match))
     texts.set(
       id,
@@ -109,6 +116,39 @@ describe.each([
   })
 })
 
+/** Returns the text of the steps that the PDF prints of a slide's diagram, scene or illustration. */
+async function readPictureText(id: string, content: string, reading: ReadingView): Promise<string> {
+  const { language } = reading
+  const diagram = /<Diagram name="([\w-]+)"/.exec(content)?.[1]
+  if (diagram) return readSvgText(readFileSync(join(root, `talk/diagrams/drawn/${diagram}.${language}.svg`), 'utf8'))
+
+  const passages = reading.passages.filter(passage => passage.id === id)
+  const { pictures } = await renderForReadingView({ ...reading, passages }, { hasPlayground: false })
+  return listPrintedSteps(pictures.get(id)!.steps)
+    .map(({ frame, caption = '' }) => `${readSvgText(frame.wide)} ${caption}`)
+    .join(' ')
+}
+
+/** Leaves out titles and descriptions, which only screen readers get. */
+function readSvgText(svg: string): string {
+  return Array.from(svg.matchAll(/<text\b[^>]*>(.*?)<\/text>/gs), ([, text]) => text!.replace(/<[^>]*>/g, '')).join(' ')
+}
+
+describe.each(config.decks)('the article’s terms on the main slides ($language)', async deckConfig => {
+  const { article, output } = deckConfig
+  const reading = buildReadingView(readFileSync(join(root, article), 'utf8'), { file: article, deckConfig })
+  const slides = await readSlides(join(root, output))
+
+  it.each(readTables()[2]!)('%s', { timeout: 60_000 }, async (_, id, en, fr) => {
+    const end = slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === 'end')
+    const { title, content } = slides.slice(0, end).find(({ frontmatter }) => frontmatter.routeAlias === id)!
+
+    const text = normalizeText(`${title} ${await readPictureText(id, content, reading)}`)
+    const terms = (deckConfig.language === 'fr' ? fr : en).split(';').map(term => normalizeText(term).trim())
+    expect(terms.filter(term => !text.includes(term))).toEqual([])
+  })
+})
+
 /** Counts the clicks of a scene, an illustration or a diagram. */
 async function countClicks(content: string, note: string, language: 'en' | 'fr'): Promise<number> {
   const scene = findSceneRequests(content)[0]?.name
@@ -123,10 +163,7 @@ describe.each([
   ['fr', 'slides.fr.md'],
 ] as const)('coverage of each component (%s)', (language, deck) => {
   const slides = new Map(
-    parseSync(readFileSync(join(root, deck), 'utf8'), deck).slides.map(slide => [
-      String(slide.frontmatter.routeAlias),
-      slide,
-    ]),
+    parseSync(readTaggedDeck(deck), deck).slides.map(slide => [String(slide.frontmatter.routeAlias), slide]),
   )
 
   it('lists every component', () => {

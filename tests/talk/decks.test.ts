@@ -4,6 +4,7 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { columns, countLines, toTextRuns, weights } from '#compiler/measure'
 import { look } from '../../talk/tokens.ts'
+import { readTaggedDeck } from './read-tagged-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -25,7 +26,7 @@ interface Slide {
 
 /** Reads the generated slides. A custom slide is only a `src` reference here. */
 function readSlides(deck: string): Slide[] {
-  const { slides } = parseSync(readFileSync(join(root, deck), 'utf8'), deck)
+  const { slides } = parseSync(readTaggedDeck(deck), deck)
   return slides
     .filter(({ frontmatter }) => !frontmatter.src)
     .map(({ frontmatter, content, note = '', title = '' }) => ({
@@ -109,16 +110,17 @@ describe.each([
     expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(
       `takes about ${Math.round(sumMinutes(deck))} minutes`,
     )
+    expect(sumMinutes(deck)).toBeLessThanOrEqual(45)
     // Two more questions are slide titles.
     expect(deck.filter(({ ask }) => ask !== '')).toHaveLength(6)
   })
 
-  it('shows the core components within six slides, and their map at most three times', () => {
+  it('shows the core components within six slides, and their map only once', () => {
     const maps = deck.filter(({ pictures }) =>
       /^<Diagram name="(?:core-components|control-plane)"/.test(pictures[0] ?? ''),
     )
     expect(deck.indexOf(maps[0]!)).toBeLessThan(6)
-    expect(maps).toHaveLength(3)
+    expect(maps).toHaveLength(1)
   })
 
   it('names the section on every slide after the cover', () => {
@@ -126,9 +128,10 @@ describe.each([
   })
 
   it('ends with the answer, the vendors, the CNCF, the exams, the cheat sheet and the closing slide', () => {
-    expect(deck.slice(-6).map(({ id }) => id)).toEqual([
+    expect(deck.slice(-7).map(({ id }) => id)).toEqual([
       'who-got-up',
       'who-runs-what',
+      'then-and-now',
       'landscape',
       'exams',
       'cheat-sheet',

@@ -49,11 +49,15 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
   edit('talk/diagrams/macro-architecture.en.mmd', 'rules --> pods', 'rules --> pods\n  dns(CoreDNS) --> kube-apiserver')
   edit('snippets/nodes.yaml', 'name: node-4, cpu: 4, memory: 16Gi', 'name: big-1, cpu: 16, memory: 64Gi')
   edit('snippets/web.yaml', 'cpu: "2"', 'cpu: "3"')
+  edit('snippets/web.yaml', 'image: nginx', 'image: nginx:1.27')
+  edit(ARTICLE, 'draft = false', 'draft = false\nauthor = "Ada Lovelace"')
   edit('deck.config.ts', "illustration('FourWords', 3), minutes: 1 ", "illustration('FourWords', 3), minutes: 3 ")
 
-  const ids = ['two-doors', 'the-thread', 'map-etcd', 'etcd-watch', 'which-node', 'scheduler-decision']
+  const ids = ['cover', 'two-doors', 'the-thread', 'map-etcd', 'etcd-watch', 'which-node', 'scheduler-decision']
   const { text, stderr } = await exportSlides(ids)
   for (const words of [
+    'Ada Lovelace',
+    'nginx:1.27',
     'Where does B live?',
     'One object, one key.',
     'Just one watch feeds',
@@ -69,6 +73,29 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
   expect(stderr).toMatch(/macro-architecture\.en\.mmd:\d+: note: %% rows omits dns/)
   expect(stderr).toContain('the scheduler now picks big-1, but the story continues on node-2')
   expect(await readTiming()).toEqual(timing.map(minutes => minutes + 2))
+})
+
+it('names the shown slides that contradict an edited manifest', { timeout: 600_000 }, () => {
+  const { clone, edit, podium } = openClone()
+  const listNotices = (stderr: string) => stderr.split('\n').filter(line => line.startsWith('snippets/'))
+  edit('snippets/web.yaml', 'cpu: "2"', 'cpu: "3"')
+  edit(ARTICLE, '{#cncf}', '{#cncf}\n\n<!-- slide: hide -->')
+  edit(ARTICLE, '{#twelve-pods}', '{#twelve-pods}\n\n<!-- slide: hide -->')
+
+  const { stderr } = podium('deck', '--lang', 'en')
+  const [notice, ...others] = listNotices(stderr)
+  expect(stderr).not.toContain('warning')
+  expect(others).toEqual([])
+  expect(notice).toMatch(
+    /^snippets\/web\.yaml: note: cpu changed from 2 to 3, .*\d \(map-scheduler\).*\d \(node-lost\)/,
+  )
+  expect(notice).not.toMatch(/twelve-pods|etcd-raft/)
+
+  writeFileSync(join(clone, 'mine.md'), '---\nextends: kubernetes\nlang: fr\nhide: [node-lost]\n---\n')
+  const adapted = podium('check', 'mine.md', '--strict')
+  expect(adapted.status, adapted.stderr).toBe(0)
+  expect(listNotices(adapted.stderr)).toEqual([expect.stringContaining('(map-scheduler)')])
+  expect(adapted.stderr).not.toContain('(node-lost)')
 })
 
 it.each([
@@ -125,4 +152,27 @@ routeAlias: borrowed
   expect(podium('deck', '--lang', 'en').stderr).toContain('a copy is kept as slides.backup.md')
   expect(readText(clone, 'slides.backup.md')).toBe(edited)
   expect(readText(clone, 'slides.md')).toBe(generated)
+})
+
+it('exports the Mermaid fences that were edited in slides.md', { timeout: 600_000 }, async () => {
+  const { clone, edit, exportSlides } = openClone()
+  edit('slides.md', 'balancer[load balancer]', 'balancer[HAProxy]')
+  edit('slides.md', '  %% captions\n  %% step api-1', '  %% Ask Canary about this\n$&')
+  edit('slides.md', '  rules --> pods\n', '$&  dns(CoreDNS) --> kube-apiserver\n  %% step dnss\n')
+  const added =
+    '\n---\nrouteAlias: scaled\n---\n\n```mermaid {scale: 0.8}\ngraph LR\n  %% Canary\n  Seed --> Tree\n```\n'
+  const edited = (readText(clone, 'slides.md') + added).replaceAll('\n', '\r\n')
+  writeFileSync(join(clone, 'slides.md'), edited)
+
+  const { text, stderr } = await exportSlides(['two-doors', 'three-machines', 'scaled'])
+  // One page before the first click, and one for each step.
+  expect(text.match(/CoreDNS/g)).toHaveLength(3)
+  expect(text.match(/HAProxy/g)).toHaveLength(5)
+  expect(text).toContain(findTalkCaptions('Diagram', { name: 'own-nodes' }, 'en')!.at(-1))
+  expect(text).toContain('Seed')
+
+  const line = edited.split('\r\n').indexOf('  %% step dnss') + 1
+  expect(stderr).toContain(`slides.md:${line}: note: this line is read as a comment`)
+  expect(stderr).toMatch(/slides\.md:\d+: note: %% rows omits dns/)
+  expect(readText(clone, 'slides.md')).toBe(edited)
 })

@@ -21,3 +21,9 @@ it.each(config.decks)(
     expect(terms.filter(term => !RE_NAME.test(term) && !keys.some(key => term.toLowerCase().includes(key)))).toEqual([])
   },
 )
+
+it.each(config.decks)('each line of aliases has a term of the glossary ($language)', ({ language }) => {
+  const lines = Object.entries(glossaries.aliases!).map(line => line.flat())
+  expect(lines.length).toBeGreaterThan(30)
+  expect(lines.filter(words => !words.some(word => word in glossaries[language]!))).toEqual([])
+})

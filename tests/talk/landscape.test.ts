@@ -45,10 +45,21 @@ describe('talk/article/landscape.json', () => {
       distribution: Distribution.length,
       installer: Installer.length,
     })
-    expect(landscape).toMatchObject({ items: LANDSCAPE.entries, maturity: LANDSCAPE.projects })
     expect(landscape.categories).toHaveLength(LANDSCAPE.categoryCount)
-    for (const { key, entries } of LANDSCAPE.categories)
-      expect(landscape.categories.find(({ name }) => name.toLowerCase().startsWith(key))?.items, key).toBe(entries)
+  })
+
+  it.each(LANDSCAPE.categories)('lists $projects as graduated projects of $key', ({ key, projects }) => {
+    const graduated = landscape.categories
+      .find(({ name }) => name.toLowerCase().startsWith(key))!
+      .subcategories.flatMap(sub => sub.projects)
+      .filter(({ maturity }) => maturity === 'graduated')
+    expect(graduated.map(({ name }) => name)).toEqual(expect.arrayContaining(projects))
+  })
+
+  it('lists a certified offering of each vendor in the article’s two cases', () => {
+    const certified = Object.values(landscape.certifiedKubernetes).flat().join('\n')
+    for (const name of ['OVH Managed', 'Platform9', 'Red Hat OpenShift', 'VMware Tanzu Kubernetes Grid', 'Rancher'])
+      expect(certified).toContain(name)
   })
 
   it('has maturity counts that match its project lists', () => {

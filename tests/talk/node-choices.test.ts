@@ -21,3 +21,11 @@ it.each([
   const nodes = cpus.map((cpu, index) => createNode(`n${index}`, cpu))
   expect(Object.values(explainNodeChoices('fr', { nodes })).map(({ isRight }) => isRight)).toEqual(expected)
 })
+
+it('takes the filtered nodes as right when asked which have no chance', () => {
+  const feedback = explainNodeChoices('en', {}, 'filter')
+
+  expect(Object.keys(feedback).filter(node => feedback[node]!.isRight)).toEqual(['node-3', 'gpu-1'])
+  expect(feedback['node-3']!.text).toBe('Right: node-3 is filtered out: Insufficient cpu.')
+  expect(feedback['node-2']!.text).toBe('node-2 passes the filters, so it still has a chance.')
+})

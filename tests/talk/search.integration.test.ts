@@ -14,6 +14,9 @@ const QUESTIONS: Record<string, Record<string, string>> = {
     'what happens when a node dies': 'node-lost',
     'how does the scheduler choose a node': 'scheduler-decision',
     'who creates pods': 'map-controllers',
+    'version skew': 'version-skew',
+    'memory limit': 'limits',
+    'liveness probe': 'probes',
   },
   fr: {
     'Pourquoi mon pod est Pending ?': 'scheduler-unschedulable',
@@ -40,6 +43,20 @@ describe.each(config.decks)('searching the talk in $language', deck => {
   it.each(Object.entries(QUESTIONS[language] ?? {}))('answers %j', (query, id) => {
     const ids = search(query).map(({ link }) => /#([\w-]+)/.exec(link)![1])
     expect(ids.slice(0, 3)).toContain(id)
+  })
+
+  it.each([
+    ['schedular', /^(?:kube-)?scheduler$/i],
+    ['planificateur', /^(?:kube-)?scheduler$/i],
+    ['ordonanceur', /^(?:kube-)?scheduler$/i],
+    ['k8s', /^Kubernetes$/],
+    ['espace de noms', /^(?:namespaces?|noms)$/i],
+    ['équilibreurs de charge', /^LoadBalancer$/],
+  ])('marks what %j stands for', (query, expected) => {
+    const marks = search(query)
+      .slice(0, 3)
+      .map(({ heading, headingMatch: match, excerpt }) => (match ? heading.slice(match.start, match.end) : excerpt[1]))
+    expect(marks).toEqual(Array.from({ length: 3 }, () => expect.stringMatching(expected)))
   })
 
   it('opens the step that has a label', () => {

@@ -54,6 +54,8 @@ const illustrations: Record<string, (language: 'en' | 'fr') => IllustrationFrame
   controlPlaneOutage: drawTag('ControlPlaneOutage'),
   etcdQuorum: drawTag('EtcdQuorum'),
   staticPods: drawTag('StaticPods'),
+  powerCut: drawTag('PowerCut'),
+  thenAndNow: drawTag('ThenAndNow'),
   yourGoal: language => addCaptions(drawYourGoal(language, file), findTalkCaptions('MarkedFile', {}, language)),
 }
 

@@ -47,15 +47,21 @@ it.each(['en', 'fr'] as const)('has one caption per step, and labels that fit th
   expect(actions.filter(action => measureText(action, 26, 560) > 248)).toEqual([])
 })
 
-it('points to the exercises with a URL that fits, a link without it, or a hint if the deck isn’t hosted', () => {
+it('points to the exercises with a URL that fits, or else a link without it', () => {
   expect(getExercisesLabel('en', 'example.org/play')).toBe('Exercises: example.org/play')
   expect(getExercisesLabel('en', 'training.example.org/courses/kubernetes/architecture/play')).toBe('Try the exercises')
-  expect(getExercisesLabel('en')).toBe('Exercises are on the talk’s website')
 })
 
 it('also points to the handout in print', () => {
   expect(getExercisesLabel('en', 'a.org/play', true)).toBe('Handout, exercises: a.org/play')
-  expect(getExercisesLabel('en', undefined, true)).toBe('Handout and exercises on the site')
+})
+
+it.each(['en', 'fr'] as const)('suggests a local cluster, and no site, if there is no URL (%s)', language => {
+  for (const isPrint of [false, true]) {
+    const label = getExercisesLabel(language, undefined, isPrint)
+    expect(label).toMatch(/^[^:]+: minikube start --nodes 3$/)
+    expect(measureText(label, 20)).toBeLessThanOrEqual(340)
+  }
 })
 
 it('still shows the lost B in the question’s last step, which the PDF prints', () => {

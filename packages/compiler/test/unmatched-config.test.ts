@@ -72,3 +72,21 @@ it('reports a duplicate id with both lines', () => {
     'a.en.md:5: id same is already used on line 1, so this heading gets same-1. Rename one of them',
   ])
 })
+
+const HIDDEN = '## Extra {#extra}\n\n$1### Deeper still\n\n- etcd - the store\n\n$2## Last\n\ntext'
+
+it.each([
+  HIDDEN.replace('$1', '<!-- slide: hide -->\n\n').replace('$2', ''),
+  HIDDEN.replace('{#extra}', '{#extra .hidden}').replace(/\$\d/g, ''),
+  `<!-- slide: hide start -->\n\n${HIDDEN.replace('$1', '').replace('$2', '<!-- slide: hide end -->\n\n')}`,
+])('accepts the entries of hidden sections, and links to them, in %j', hidden => {
+  const source = `# Talk\n\n## First\n\nSee [more](#deeper-still).\n\n${hidden}`
+  const config = { 'extra': {}, 'deeper-still': {}, 'deeper-still/etcd': {}, 'unheard-of': {} }
+  const { notices, text } = compile(source, { file: 'a.md' })
+
+  expect(getWarnings(config, { source })).toEqual([expect.stringContaining('unheard-of: no heading')])
+  expect(notices.map(formatDiagnostic)).toContain(
+    'a.md:5: link to #deeper-still leads to a hidden section, so only its text is kept',
+  )
+  expect(text).not.toMatch(/deeper/i)
+})

@@ -45,12 +45,20 @@ describe('the safeguard', () => {
   it.each([
     ['scene', 1, '<!-- slide: scene pod-starts -->\n\n# T\n\n## A\n\nText.'],
     ['scene', 5, '# T\n\n## A\n\n<!-- slide: scene pod-starts -->\n<!-- slide: scene pod-lost -->'],
+    ['scene', 5, '# T\n\n## A\n\n<!-- slide: scene pod-starts -->\n<!-- slide: skip -->\n\nText.'],
     ['image', 7, '# T\n\n## A\n\n<!-- slide: scene pod-starts -->\n\n![](a.png)'],
     ['exercise', 9, '# T\n\n## A\n\nText.\n\n<!-- slide: end -->\n\n<!-- slide: exercise typo -->'],
   ])('warns about a lost %s on line %i', (kind, line, source) => {
     expect(compileSlides(source).warnings).toMatchObject([
       { code: 'content-omitted', line, message: expect.stringContaining(`this ${kind} is on no slide`) },
     ])
+  })
+
+  it('is silent about the scene of a text-only section, which the reading view shows', () => {
+    const source = '# T\n\n## A\n\nText.\n\n## B\n\n<!-- slide: text -->\n<!-- slide: scene pod-starts -->\n\nText.'
+    const { slides, warnings } = compileSlides(source)
+    expect(slides.join()).not.toContain('[scene]')
+    expect(warnings).toEqual([])
   })
 
   it('warns about a heading that has only a footnote', () => {

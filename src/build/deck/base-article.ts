@@ -35,6 +35,7 @@ const parsedBases = new Map<string, Pick<LoadedBase, 'base' | 'requests'>>()
 
 /** Beside the talk's article. */
 const FORMER_SECTIONS_FILE = 'former-sections.yaml'
+const FORMER_PLACES_FILE = 'former-places.yaml'
 
 async function readBase(path: string, file: string): Promise<Pick<LoadedBase, 'base' | 'requests'>> {
   const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
@@ -42,8 +43,9 @@ async function readBase(path: string, file: string): Promise<Pick<LoadedBase, 'b
   if (parsed?.base.source !== source) {
     const findText = createTextLookup(path)
     const formerSections = parse(findText(FORMER_SECTIONS_FILE) ?? '{}') as BaseArticle['formerSections']
+    const formerPlaces = parse(findText(FORMER_PLACES_FILE) ?? '{}') as BaseArticle['formerPlaces']
     const { requests } = collectAssetRequests(source, file, findText)
-    parsed = { base: { source, file, findText, formerSections }, requests }
+    parsed = { base: { source, file, findText, formerSections, formerPlaces }, requests }
     parsedBases.set(path, parsed)
   }
   return parsed

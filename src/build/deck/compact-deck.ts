@@ -3,7 +3,10 @@ import type { DeckEntry } from '#compiler/config'
 import { isDeepStrictEqual } from 'node:util'
 import { parseSync } from '@slidev/parser'
 import { getSlideMinutes, serializeDeck } from '#compiler'
+import { readNamedSources } from '../../named-diagrams.ts'
 import { findCaptionsOfTag } from '../../slidev/node/borrow-captions.ts'
+import { convertTagsToFences } from '../../slidev/node/fences/named-fences.ts'
+import { DRAWS_FENCES } from '../../slidev/node/fences/restore-fences.ts'
 import { ARTICLE_END, ARTICLE_START, CONFIG_REFERENCE, listRunningTimes } from '../../slidev/node/restore-deck.ts'
 
 /** In a note's `<pre>`, these are safe as they are. Two dashes could end the note. */
@@ -32,6 +35,7 @@ function compactHeadmatter(
   return {
     title,
     ...CONFIG_REFERENCE,
+    ...DRAWS_FENCES,
     look: isDeepStrictEqual(look, shared.look) ? undefined : look,
     moved: ownMoved.length > 0 ? Object.fromEntries(ownMoved) : undefined,
     ...rest,
@@ -39,7 +43,7 @@ function compactHeadmatter(
 }
 
 /**
- * Returns a deck as it is committed: without line numbers, and without what `restoreDeck` can derive.
+ * Returns a deck as it is committed: with Mermaid fences, without line numbers, and without what `restoreDeck` can derive.
  * @param deck the compiled deck
  * @param config its entry in the built-in config
  * @param comments lines of a comment for a slide's front matter, by slide key
@@ -54,6 +58,7 @@ export async function compactDeck(
     if (getSlideMinutes(slide) !== 1) slides[at]!.frontmatter.minutes ??= getSlideMinutes(slide)
   })
   const times = await listRunningTimes(slides.map(({ frontmatter }) => frontmatter))
+  const diagrams = readNamedSources(config.language)
   const header = [
     `Edit ${config.article}, then run "npm run deck".`,
     'If you edit this file instead, Podium uses your version until you run that command, which keeps a backup.',
@@ -73,7 +78,7 @@ export async function compactDeck(
           at === 0
             ? compactHeadmatter(frontmatter, config)
             : { ...frontmatter, title: isTitleRepeated ? undefined : frontmatter.title },
-        content,
+        content: convertTagsToFences(content, diagrams),
         note: compactNote(note, articleNotes, times[at]!),
       }
     }),

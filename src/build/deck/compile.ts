@@ -26,6 +26,7 @@ import { createLookups } from './create-lookups.ts'
 import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
 import { createDownloadLookup } from './download-lookup.ts'
+import { drawEditedFences } from './draw-edited-fences.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
@@ -80,6 +81,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
 
   const handWritten = new Map(lookups.customSlides.sources)
   if (isCommittedOutput && hasEdits) handWritten.set(output, readFileSync(output, 'utf8'))
+  const fences = await drawEditedFences(handWritten.get(output), output, { check })
   const tagWarnings = await checkHandWrittenFiles(handWritten, {
     entry: output,
     text,
@@ -95,9 +97,10 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...parseProblems('warning', 'illustration', resolved.problems),
     ...(resolved.warnings ?? []),
+    ...(await checkIllustratedSlides(deck, resolved)),
     ...parseProblems('notice', 'legacy-format', resolved.notices ?? []),
-    ...parseProblems('warning', 'diagram', [...redrawn.problems, ...drawn.problems]),
-    ...parseProblems('notice', 'diagram', [...redrawn.notices, ...drawn.notices]),
+    ...parseProblems('warning', 'diagram', [...redrawn.problems, ...drawn.problems, ...fences.problems]),
+    ...parseProblems('notice', 'diagram', [...redrawn.notices, ...drawn.notices, ...fences.notices]),
     ...parseProblems('warning', 'custom-slide', stubWarnings),
   ]
   const problems = collectProblems(sources, deck, assetWarnings, options)
@@ -190,6 +193,11 @@ async function checkHandWrittenFiles(files: ReadonlyMap<string, string>, deck: C
   if (files.size === 0) return []
   const { checkTags } = await import('./tags/check-tags.ts')
   return checkTags(files, deck)
+}
+
+async function checkIllustratedSlides({ slides }: Deck, { illustrations }: ResolvedIllustrations): Promise<Problem[]> {
+  const hooks = illustrations.size > 0 ? await extension.loadIllustrations?.() : undefined
+  return hooks?.checkSlides(slides) ?? []
 }
 
 /** The extension is loaded only for a deck that needs it. */

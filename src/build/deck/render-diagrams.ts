@@ -9,6 +9,7 @@ import { getSvgSize } from '#compiler/utils'
 import { parseSizeError } from '#unfold'
 import { hashContent } from '../../cache.ts'
 import { checkReleasedStates, chooseRenderer } from '../../diagrams/choose-renderer.ts'
+import { getDiagramName } from '../../diagrams/diagram-name.ts'
 import { renderWithCache } from '../diagram-cache.ts'
 import { loadIcons } from './load-icons.ts'
 
@@ -32,12 +33,14 @@ const MIN_READABLE_FONT_SIZE = 11
  * @param article its name in messages
  * @param output path of the deck; the SVG files go into its images/
  * @param path of the article, whose project may have icon packs
+ * @param fallback what happens to a diagram that fails, for messages
  */
 export async function renderArticleDiagrams(
   requests: { source: string; line: number }[],
   article: string,
   output: string,
   path = article,
+  fallback = 'shown as code',
 ): Promise<ArticleDiagrams> {
   const icons = new Map(requests.map(({ source }) => [source, loadIcons(source, path)]))
   const drawn: ArticleDiagrams = { diagrams: new Map(), files: new Map(), icons, problems: [], notices: [] }
@@ -51,7 +54,7 @@ export async function renderArticleDiagrams(
     )
   } catch (error) {
     drawn.problems.push(
-      `${article}:${requests[0]!.line - 1}: the diagrams can't be rendered and are shown as code: ` +
+      `${article}:${requests[0]!.line - 1}: the diagrams can't be rendered and are ${fallback}: ` +
         `${(error as Error).message.split('\n')[0]}`,
     )
     return drawn
@@ -60,7 +63,7 @@ export async function renderArticleDiagrams(
     const { value: result = [], error } = results.get(source)!
     if (error !== undefined) {
       const { problem, line: offset } = describeMermaidError(error, source)
-      drawn.problems.push(`${article}:${line + offset}: ${problem}. The diagram is shown as code`)
+      drawn.problems.push(`${article}:${line + offset}: ${problem}. The diagram is ${fallback}`)
       continue
     }
     for (const warning of [...chooseRenderer(source, icons.get(source)).warnings, ...checkReleasedStates(source)])
@@ -69,9 +72,8 @@ export async function renderArticleDiagrams(
     const notice = result[0]?.notice
     if (notice) drawn.notices.push(`${article}:${line + notice.line}: ${notice.message}`)
 
-    const hash = hashContent(source).slice(0, 8)
     const parts = result.map(({ svg }, i): DrawnDiagram => {
-      const name = `diagram-${hash}${i === 0 ? '' : `-${i + 1}`}`
+      const name = getDiagramName(source) + (i === 0 ? '' : `-${i + 1}`)
       drawn.files.set(join(dirname(output), 'images', `${name}.svg`), Buffer.from(svg))
       return {
         name,

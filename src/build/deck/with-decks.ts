@@ -32,7 +32,8 @@ const printedNotices = new Set<string>()
 /** Prints each notice once, even if its line number changes while `present` watches the article. */
 export function reportNotices(decks: Pick<CompiledDeck, 'notices'>[]): void {
   const getKey = (notice: string) => notice.replace(/:\d+: /, '')
-  const added = decks.flatMap(deck => deck.notices).filter(notice => !printedNotices.has(getKey(notice)))
+  const notices = new Set(decks.flatMap(deck => deck.notices))
+  const added = [...notices].filter(notice => !printedNotices.has(getKey(notice)))
   for (const notice of added) {
     printedNotices.add(getKey(notice))
     logProgress(notice)

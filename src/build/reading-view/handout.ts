@@ -3,13 +3,12 @@ import type { Translate } from '../../locales/translate.ts'
 import type { PagePicture, PageStep } from './page-picture.ts'
 import type { PageContext } from './page.ts'
 import type { PagePassage } from './passages.ts'
-import { SCENE_BLOCK } from '#compiler'
 import { listPrintedSteps } from '../../components/picture-steps.ts'
 import { escapeHtml } from '../meta-tags.ts'
-import { listShownSteps } from './page-picture.ts'
-import { getPagePassages, insertPictures, renderChoices } from './passages.ts'
+import { getPosingStep, listShownSteps } from './page-picture.ts'
+import { getPagePassages, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
-import { getQuestionPictureId } from './question-picture.ts'
+import { findPictureAfterQuestion, posesQuestion, splitAtQuestion } from './split-at-question.ts'
 
 /** In mm. */
 export const PAPER_SIZES = { a4: { width: 210, height: 297 }, letter: { width: 215.9, height: 279.4 } } as const
@@ -85,6 +84,7 @@ function renderAnswerSpace(
   { question, choices }: ReadingPassage,
   asked: NumberedQuestion | undefined,
   translate: Translate,
+  pictureHtml = '',
 ): string {
   if (!question && !asked && choices.length === 0) return ''
   const rows = renderChoices(choices)
@@ -95,29 +95,27 @@ function renderAnswerSpace(
       `<a href="#answer-${asked.number}" data-page="answer-${asked.number}">0</a></p>`
     : ''
   return (
-    `<div class="ask">${question ? `<p class="question">${escapeHtml(question)}</p>` : ''}` +
+    `<div class="ask">${question ? `<p class="question">${escapeHtml(question)}</p>` : ''}${pictureHtml}` +
     `${rows ? `<ul class="choices">${rows}</ul>` : `<div class="lines">${'<i></i>'.repeat(WRITING_LINES)}</div>`}` +
     `${answerLink}</div>`
   )
 }
 
 /** Asks with the picture's first step, as the presenter does. The text and the later steps give the answer away. */
-function askBeforeAnswer(
+function askBeforePicture(
   passage: ReadingPassage,
-  pictureId: string,
-  pictures: PageContext['pictures'],
-  answerSpace: string,
+  picture: PagePicture,
+  asked: NumberedQuestion | undefined,
+  { pictures, translate }: Pick<PageContext, 'pictures' | 'translate'>,
 ): string {
-  const [first, ...later] = pictures.get(pictureId)!.steps
-  const asking = first!.caption === (passage.question ?? passage.title) ? { frame: first!.frame } : first!
-  const question = `<div class="asking">${renderSteps([asking])}${answerSpace}</div>`
-  const answer = renderSteps(listPrintedSteps(later))
-  const renderText = (own: string) =>
-    insertPictures(passage, pictures, (picture, id) => (id === pictureId ? own : renderPicture(picture)))
+  const showsFirst = picture.steps.length > 1 || posesQuestion(passage, picture, pictures)
+  const first = showsFirst ? renderSteps([getPosingStep(picture, passage.question ?? passage.title)]) : ''
+  const later = renderSteps(listPrintedSteps(picture.steps.slice(showsFirst ? 1 : 0)))
 
-  // A picture that the author placed is introduced by the text above it.
-  const isPlaced = passage.config.scene === SCENE_BLOCK || pictureId !== passage.id
-  return isPlaced ? renderText(question + answer) : question + renderText(answer)
+  const { above, below } = splitAtQuestion(passage, pictures, other =>
+    other === picture ? later : renderPicture(other),
+  )
+  return above + renderAnswerSpace(passage, asked, translate, first) + below
 }
 
 function renderPassage(
@@ -131,21 +129,20 @@ function renderPassage(
     : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
   if (kind === 'name') return heading
 
-  const pictureId = getQuestionPictureId(passage, pictures)
-  const picture = pictures.get(pictureId)
-  const answerSpace = renderAnswerSpace(passage, asked, translate)
-  if (answerSpace && picture && !picture.isQuestion && (question || picture.steps.length > 1))
-    return `<section class="${kind}-passage">${heading}${askBeforeAnswer(passage, pictureId, pictures, answerSpace)}</section>`
+  const picture = findPictureAfterQuestion(passage, pictures)
+  if (picture)
+    return `<section class="${kind}-passage">${heading}${askBeforePicture(passage, picture, asked, { pictures, translate })}</section>`
 
   const commands = splitTerminalQuestion(passage)?.typed
-  const content = commands ?? insertPictures(passage, pictures, renderPicture)
+  const { above, below } = commands ? { above: commands, below: '' } : splitAtQuestion(passage, pictures, renderPicture)
+  const answerSpace = renderAnswerSpace(passage, asked, translate)
   if (answerSpace === '' || question)
-    return `<section class="${kind}-passage">${heading}${content}${answerSpace}</section>`
+    return `<section class="${kind}-passage">${heading}${above}${answerSpace}${below}</section>`
 
   // The heading asks. It stays on the page of the lines, which repeat it if text comes between them.
-  const isApart = !commands && content !== '' && passage.choices.length === 0
+  const isApart = !commands && above !== '' && passage.choices.length === 0
   const lines = isApart ? renderAnswerSpace({ ...passage, question: passage.title }, asked, translate) : answerSpace
-  return `<section class="${kind}-passage asking">${heading}${content}${lines}</section>`
+  return `<section class="${kind}-passage asking">${heading}${above}${lines}${below}</section>`
 }
 
 /** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */

@@ -1,3 +1,4 @@
+import type { AliasGroup } from '../../site-client/table-of-contents.ts'
 import type { PagePassage } from './passages.ts'
 import { countWords } from '#compiler'
 import { escapeHtml } from '../meta-tags.ts'
@@ -31,10 +32,17 @@ const toKey = (text: string) => text.toLowerCase().replace(/\s+/g, ' ')
 
 export const getTermId = (term: string): string => `glossary:${toKey(term).replaceAll(' ', '-')}`
 
-/** "Time to live (TTL):" → "Time to live", "TTL" */
-function splitSpellings(text: string): string[] {
-  const [, name = '', alias = ''] = /^(.*?)(?: \(([^()]+)\))?$/s.exec(text.replace(/(?<![\s:.])[\s:.]+$/, '')) ?? []
-  return countWords(name) > MAX_TERM_WORDS ? [] : [name, ...(/^\p{Lu}{2,}$/u.test(alias) ? [alias] : [])]
+/** Reads "Time to live (TTL, expiry):". A long text is not a term. */
+function parseTerm(text: string): AliasGroup {
+  const [, name = '', aliases] = /^(.*?)(?: \(([^()]+)\))?$/s.exec(text.replace(/(?<![\s:.])[\s:.]+$/, '')) ?? []
+  return countWords(name) > MAX_TERM_WORDS
+    ? { names: [], aliases: [] }
+    : { names: [name], aliases: aliases?.split(/,\s*/) ?? [] }
+}
+
+/** Of the aliases, only acronyms are linked, because the parentheses may hold a remark instead. */
+function listSpellings({ names, aliases }: AliasGroup): string[] {
+  return [...names, ...aliases.filter(alias => /^\p{Lu}{2,}$/u.test(alias))]
 }
 
 /** Returns the indexes of the article's own glossary and its subsections. */
@@ -53,18 +61,36 @@ function readDefinitions(passage: PagePassage, isSubsection: boolean, ids: Set<s
     ? `<p><strong>${lead}</strong>${passage.bodyHtml.startsWith('<p>') ? ` ${passage.bodyHtml.slice(3)}` : `</p>${passage.bodyHtml}`}`
     : passage.bodyHtml
   const terms: Term[] = []
-  const bodyHtml = html.replace(RE_ENTRY, (tag, ...groups: (string | undefined)[]) => {
-    const [name, term = ''] = groups.slice(0, 8).filter(Boolean)
-    const spellings = splitSpellings(extractHtmlText(term))
+  const groups: AliasGroup[] = []
+  const bodyHtml = html.replace(RE_ENTRY, (tag, ...captures: (string | undefined)[]) => {
+    const [name, term = ''] = captures.slice(0, 8).filter(Boolean)
+    const group = parseTerm(extractHtmlText(term))
+    const spellings = listSpellings(group)
     const id = getTermId(spellings[0] ?? '')
     if (!spellings[0] || ids.has(id)) return tag
     ids.add(id)
+    groups.push(group)
     terms.push(...spellings.map((spelling): Term => [spelling, id]))
     return `<${name} id="${escapeHtml(id)}">`
   })
-  if (isSubsection && new Set(terms.map(([, id]) => id)).size < 2 && passage.title.length > 1)
-    return { passage, terms: splitSpellings(passage.title).map((spelling): Term => [spelling, passage.id]) }
-  return { passage: terms.length > 0 ? { ...passage, leadHtml: '', bodyHtml } : passage, terms }
+
+  if (isSubsection && groups.length < 2 && passage.title.length > 1) {
+    const group = parseTerm(passage.title)
+    return { passage, terms: listSpellings(group).map((spelling): Term => [spelling, passage.id]), groups: [group] }
+  }
+  return { passage: terms.length > 0 ? { ...passage, leadHtml: '', bodyHtml } : passage, terms, groups }
+}
+
+/** Returns the aliases in the article's own glossary, by the ID of the passage that defines them. */
+export function mapOwnAliases(passages: readonly PagePassage[]): Map<string, AliasGroup[]> {
+  const ids = new Set<string>()
+
+  return new Map(
+    findGlossary(passages).map((index, nth) => {
+      const { passage, groups } = readDefinitions(passages[index]!, nth > 0, ids)
+      return [passage.id, groups.filter(({ aliases }) => aliases.length > 0)]
+    }),
+  )
 }
 
 /**

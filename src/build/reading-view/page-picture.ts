@@ -21,6 +21,8 @@ export interface SceneExtras extends Omit<ReadableScene, 'steps'> {
   links?: readonly (string | null)[]
   /** Markup of the scene's own controls. It is in the page, so that the text doesn't move when the scene loads. */
   controlsHtml?: string
+  /** What the controls start from. It loads with the animation. */
+  controlsOptions?: unknown
   /** Writes what its controls load on first use. */
   writeFiles?: (folder: string) => Promise<void>
 }
@@ -37,4 +39,10 @@ export interface PagePicture {
 /** A question shows only its first frame. */
 export function listShownSteps({ steps, isQuestion }: PagePicture): PageStep[] {
   return isQuestion ? [{ ...steps[0]!, caption: undefined }] : steps
+}
+
+/** A picture's first step, without a caption that only repeats the question. */
+export function getPosingStep({ steps }: PagePicture, question: string): PageStep {
+  const first = steps[0]!
+  return first.caption === question ? { ...first, caption: undefined } : first
 }

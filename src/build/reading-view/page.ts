@@ -2,17 +2,18 @@ import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '../../locales/translate.ts'
 import type { Chapter } from '../../site-client/table-of-contents.ts'
 import type { SiteHeader } from '../site/render-site-header.ts'
+import type { GlossaryEntry } from './build-glossary.ts'
 import type { PagePicture } from './page-picture.ts'
 import type { PagePassage } from './passages.ts'
 import { renderInlineCode } from '../../components/inline-code.ts'
 import { escapeHtml, renderMetaTags } from '../meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
 import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
-import { getPagePassages, groupByChapter, insertPictures, renderChoices } from './passages.ts'
+import { getPagePassages, groupByChapter, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
-import { getQuestionPictureId, isAskedByPicture } from './question-picture.ts'
-import { renderPicture } from './render-picture.ts'
+import { renderFirstStep, renderPicture } from './render-picture.ts'
 import { getExerciseUrl, renderSidebar } from './render-sidebar.ts'
+import { findPictureAfterQuestion, posesQuestion, splitAtQuestion } from './split-at-question.ts'
 
 /** File name of the link preview image, next to the page. */
 export const SHARE_IMAGE = 'share.png'
@@ -56,7 +57,7 @@ export interface PageContext {
   /** The page's public URL, needed for the link preview image. */
   address?: string
   /** Shown at the end of the page. */
-  glossary?: readonly (readonly [word: string, meaning: string])[]
+  glossary?: readonly GlossaryEntry[]
 }
 
 function getContentSecurityPolicy(header?: SiteHeader): string {
@@ -110,7 +111,9 @@ function renderExerciseCards(id: string, context: PageContext): string {
 function renderQuestion(
   { id, question, choices, answerKey, answerHtml }: ReadingPassage,
   { pictures, translate }: PageContext,
+  pictureHtml = '',
 ): string {
+  const prompt = (question === undefined ? '' : `<p class="question">${escapeHtml(question)}</p>`) + pictureHtml
   const sceneAnswer = pictures.get(id)?.scene?.answer
   const answer = answerHtml || (sceneAnswer ? `<p>${escapeHtml(sceneAnswer)}</p>` : '')
   const label = escapeHtml(translate({ key: 'reading.answer' }))
@@ -126,27 +129,23 @@ function renderQuestion(
       .join('')
     return (
       '<fieldset class="ask choices">' +
-      `<legend>${escapeHtml(translate({ key: 'reading.question' }))}</legend>${rows}${revealed}</fieldset>`
+      `<legend>${escapeHtml(translate({ key: 'reading.question' }))}</legend>${prompt}${rows}${revealed}</fieldset>`
     )
   }
-  return question === undefined
-    ? answer
-      ? `<div class="ask">${revealed}</div>`
-      : ''
-    : `<div class="ask"><p class="question">${escapeHtml(question)}</p>${revealed}</div>`
+  return prompt || revealed ? `<div class="ask">${prompt}${revealed}</div>` : ''
 }
 
-/** Puts the answer right below the picture. If the picture asks, the text after it explains the answer, and waits too. */
-function renderPictureQuestion(item: PagePassage, context: PageContext, isAsking: boolean): string {
+/** Renders a passage's text and pictures, with its question before the picture that answers it. */
+function renderContent(item: PagePassage, context: PageContext): string {
   const { pictures } = context
-  const pictureId = getQuestionPictureId(item, pictures)
-  const marker = '<!-- question -->'
-  const [above, below = ''] = insertPictures(item, pictures, (picture, id) =>
-    id === pictureId ? renderPicture(picture, context, isAsking) + marker : renderPicture(picture, context),
-  ).split(marker)
+  const following = findPictureAfterQuestion(item, pictures)
+  const posing = following && posesQuestion(item, following, pictures) ? following : undefined
 
-  const answer = renderQuestion(isAsking ? { ...item, question: undefined } : item, context)
-  return above + answer + (isAsking && answer ? `<div class="explanation">${below}</div>` : below)
+  const { above, below } = splitAtQuestion(item, pictures, picture =>
+    picture === posing && picture.steps.length === 1 ? '' : renderPicture(picture, context),
+  )
+  const firstStep = posing && renderFirstStep(posing, context, item.question ?? item.title)
+  return above + renderQuestion(item, context, firstStep) + below
 }
 
 function renderPassage(item: PagePassage, context: PageContext, language: string): string {
@@ -162,16 +161,13 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     const asked = renderQuestion({ ...item, answerHtml, question: context.translate({ key: 'reading.tap' }) }, context)
     return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${renderExerciseCards(id, context)}`
   }
-  const isAsking = isAskedByPicture(item, context.pictures)
-  if (isAsking || context.pictures.get(id)?.steps[0]!.feedback)
-    return `${heading}\n${renderPictureQuestion(item, context, isAsking)}\n${renderExerciseCards(id, context)}`
   // The command's output answers the title, so it comes before the explanation.
   const [session] =
     config.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
   const content = session
-    ? `<div class="lab">${session}${lead}${bodyHtml.replace(session, '')}</div>`
-    : insertPictures(item, context.pictures, picture => renderPicture(picture, context))
-  return `${heading}\n${content}\n${renderQuestion(item, context)}\n${renderExerciseCards(id, context)}`
+    ? `<div class="lab">${session}</div>${lead}${bodyHtml.replace(session, '')}${renderQuestion(item, context)}`
+    : renderContent(item, context)
+  return `${heading}\n${content}\n${renderExerciseCards(id, context)}`
 }
 
 function getPassageClass({ kind, isFromOutline }: PagePassage): string {

@@ -1,8 +1,10 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { PagePicture } from './page-picture.ts'
 import type { OfferedExercise, PageContext } from './page.ts'
-import { PICTURE_POSITION } from '#compiler'
+import { PICTURE_POSITION, QUESTION_POSITION } from '#compiler'
 import { escapeHtml } from '../meta-tags.ts'
+
+const RE_BEFORE_QUESTION = new RegExp(`(?=${QUESTION_POSITION})|$`)
 
 /** A bold lead that is only the start of a sentence is merged back into its paragraph. */
 function mergePartialLead(passage: ReadingPassage): ReadingPassage {
@@ -61,16 +63,16 @@ export function listFirstOffers(
 export function insertPictures(
   { id, leadHtml, bodyHtml, figures = [] }: ReadingPassage,
   pictures: PageContext['pictures'],
-  render: (picture: PagePicture, id: string) => string,
+  render: (picture: PagePicture) => string,
 ): string {
   const renderById = (pictureId: string) => {
     const picture = pictures.get(pictureId)
-    return picture ? render(picture, pictureId) : ''
+    return picture ? render(picture) : ''
   }
 
   let html = (leadHtml && `<div class="lead">${leadHtml}</div>`) + bodyHtml
   if (!html.includes(PICTURE_POSITION))
-    html = pictures.get(id)?.isQuestion ? html + PICTURE_POSITION : PICTURE_POSITION + html
+    html = pictures.get(id)?.isQuestion ? html.replace(RE_BEFORE_QUESTION, PICTURE_POSITION) : PICTURE_POSITION + html
 
   for (const figure of [{ id, position: PICTURE_POSITION }, ...figures])
     html = html.replace(figure.position, () => renderById(figure.id))

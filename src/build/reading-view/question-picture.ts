@@ -3,9 +3,9 @@ import type { PageContext } from './page.ts'
 
 const RE_ASKS = /[?？؟]\s*$/
 
-/** The ID of the picture that a passage's question is about: its own, or else the only one in its text. */
+/** The ID of the picture that a passage's question is about: its own, or else the first in its text. */
 export function getQuestionPictureId({ id, figures = [] }: ReadingPassage, pictures: PageContext['pictures']): string {
-  return !pictures.has(id) && figures.length === 1 ? figures[0]!.id : id
+  return !pictures.has(id) && figures.length > 0 ? figures[0]!.id : id
 }
 
 /** Whether the picture's first caption asks the passage's question, which its later steps then answer. */

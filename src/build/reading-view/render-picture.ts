@@ -3,7 +3,7 @@ import type { PageContext } from './page.ts'
 import { hashContent } from '../../cache.ts'
 import { findStillStep, getStepId } from '../../components/picture-steps.ts'
 import { escapeHtml } from '../meta-tags.ts'
-import { listShownSteps } from './page-picture.ts'
+import { getPosingStep, listShownSteps } from './page-picture.ts'
 
 const RE_SIZE = /width="([\d.]+)" height="([\d.]+)"/
 const RE_DESCRIPTION = /<desc[^>]*>([^<]*)</
@@ -27,8 +27,8 @@ function renderAltText({ frame, altText }: PageStep): string {
 }
 
 /** Each caption has an image of its frame, which is displayed only in print and without JavaScript. */
-function renderStepList(picture: PagePicture, file: string, still: number): string {
-  const items = listShownSteps(picture).map((step, index) => {
+function renderStepList(steps: readonly PageStep[], file: string, still: number): string {
+  const items = steps.map((step, index) => {
     const attributes = index === still ? ' class="now"' : ''
     const image = `<img loading="lazy" src="scenes/${file}.${index}.svg" alt="${index === still ? renderAltText(step) : ''}">`
     const caption = step.caption ? `<p>${escapeHtml(step.caption)}</p>` : ''
@@ -73,30 +73,40 @@ function renderFeedback({ feedback }: PageStep, { translate }: PageContext): str
   return `<div class="feedback" aria-live="polite">${prompt}${replies.join('')}</div>`
 }
 
-/**
- * Renders a picture at its key step, for step-player.ts.
- * @param picture one of `context.pictures`
- * @param context the page
- * @param isAsking rests on the first step instead, until the reader has asked for the answer
- */
-export function renderPicture(picture: PagePicture, context: PageContext, isAsking = false): string {
-  const [id] = [...context.pictures].find(([, other]) => other === picture)!
+function findPictureId(picture: PagePicture, { pictures }: PageContext): string {
+  return [...pictures].find(([, other]) => other === picture)![0]
+}
+
+function renderFigure(picture: PagePicture, id: string, content: string[]): string {
+  const attributes = `class="player${picture.scene ? ' scene' : ''}" data-file="${getPictureFile(picture)}"`
+  return `<figure ${attributes}>${renderAnchor(id)}${content.join('')}</figure>`
+}
+
+function renderStage(step: PageStep, bar: string, context: PageContext): string {
+  return `<div class="stage">${renderView(step)}<div class="step-bar">${bar}</div>${renderFeedback(step, context)}</div>`
+}
+
+/** Renders one of `context.pictures` at its key step, for step-player.ts. */
+export function renderPicture(picture: PagePicture, context: PageContext): string {
+  const id = findPictureId(picture, context)
   const steps = listShownSteps(picture)
-  const keyStep = findStillStep(steps)
-  const still = isAsking ? 0 : keyStep
-  const file = getPictureFile(picture)
+  const still = findStillStep(steps)
 
   const { controlsHtml, simplified } = (!picture.isQuestion && picture.scene) || {}
   const hasSteps = steps.length > 1 || controlsHtml !== undefined
-  const bar = renderStepList(picture, file, still) + (hasSteps ? renderControls(picture, context) : '')
+  const bar = renderStepList(steps, getPictureFile(picture), still) + (hasSteps ? renderControls(picture, context) : '')
 
-  return [
-    `<figure class="player${picture.scene ? ' scene' : ''}" data-file="${file}"${isAsking ? ` data-answer-step="${keyStep}"` : ''}>`,
-    renderAnchor(id),
-    `<div class="stage">${renderView(steps[still]!)}<div class="step-bar">${bar}</div>${renderFeedback(steps[still]!, context)}</div>`,
+  return renderFigure(picture, id, [
+    renderStage(steps[still]!, bar, context),
     hasSteps ? renderRestartLink(id, context) : '',
     controlsHtml ? `<div class="scene-controls">${controlsHtml}</div>` : '',
     simplified ? `<figcaption>${escapeHtml(simplified)}</figcaption>` : '',
-    '</figure>',
-  ].join('')
+  ])
+}
+
+/** Renders the step that poses a question, without controls. A longer picture follows in full, and keeps its URLs. */
+export function renderFirstStep(picture: PagePicture, context: PageContext, question: string): string {
+  const id = findPictureId(picture, context) + (picture.steps.length > 1 ? '~question' : '')
+  const step = getPosingStep(picture, question)
+  return renderFigure(picture, id, [renderStage(step, renderStepList([step], getPictureFile(picture), 0), context)])
 }

@@ -8,7 +8,7 @@ import { getStepId } from '../../components/picture-steps.ts'
 import { cleanText } from '../../site-client/search-terms.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
 import { extractHtmlText, listSvgLabels } from './html-text.ts'
-import { getTermId } from './link-glossary.ts'
+import { getTermId, mapOwnAliases } from './link-glossary.ts'
 import { listShownSteps } from './page-picture.ts'
 import { getPagePassages } from './passages.ts'
 import { getQuestionPictureId, isAskedByPicture } from './question-picture.ts'
@@ -102,7 +102,7 @@ function listSteps(passage: ReadingPassage, { context, slides }: DeckReading, de
   return [...ownSteps, ...figureSteps, ...(labels.length > 0 ? [{ id, labels, ...(slide && { slide }) }] : [])]
 }
 
-/** Leaves out the answer. The text that follows an Answer button gives it away, so it is kept apart. */
+/** Leaves out the answer. A question's explanation gives it away, so it is kept apart, and no result quotes it. */
 function getPassageText(passage: ReadingPassage, { reading, context }: DeckReading): PassageText {
   const { leadHtml, bodyHtml, question, choices, config, answerHtml } = passage
   const join = (...lines: (string | undefined)[]) => lines.filter(Boolean).join('\n')
@@ -132,6 +132,7 @@ export function listSearchPassages(prepared: DeckReading): SearchPassage[] {
   const { reading, context } = prepared
   const passages = getPagePassages(reading).filter(({ kind }) => kind !== 'name')
   const deck = listSlides(prepared, passages)
+  const ownAliases = mapOwnAliases(passages)
 
   const sections = passages
     .filter(({ continues }) => continues === undefined)
@@ -141,11 +142,23 @@ export function listSearchPassages(prepared: DeckReading): SearchPassage[] {
       const steps = [passage, ...rest].flatMap(part => listSteps(part, prepared, deck))
       const bodyHtml = [passage, ...rest].map(part => part.bodyHtml).join('\n')
       const text = getPassageText({ ...passage, bodyHtml }, prepared)
+      const aliasGroups = ownAliases.get(passage.id) ?? []
 
-      return { id: passage.id, heading: passage.title, ...text, ...(steps.length > 0 && { steps }) }
+      return {
+        id: passage.id,
+        heading: passage.title,
+        ...text,
+        ...(steps.length > 0 && { steps }),
+        ...(aliasGroups.length > 0 && { aliasGroups }),
+      }
     })
   const titles = listSlideTitles(deck, [reading.title, ...passages.map(({ title }) => title)])
-  const terms = (context.glossary ?? []).map(([term, text]) => ({ id: getTermId(term), heading: term, text }))
+  const terms = (context.glossary ?? []).map(([term, text, aliasGroup]) => ({
+    id: getTermId(term),
+    heading: term,
+    text,
+    aliasGroups: aliasGroup && [aliasGroup],
+  }))
 
   return [...sections, ...titles, ...terms]
 }

@@ -27,7 +27,7 @@ function serializeFrames({ steps, scene }: PagePicture, shape: keyof SvgFrame): 
   if (!scene) return JSON.stringify(steps.map(({ frame }) => frame[shape]))
 
   const altTexts = steps.map(({ altText, caption }) => altText || caption)
-  return JSON.stringify({ ...scene[shape], links: scene.links, altTexts })
+  return JSON.stringify({ ...scene[shape], links: scene.links, altTexts, controlsOptions: scene.controlsOptions })
 }
 
 async function writePicture(picture: PagePicture, folder: string): Promise<void> {

@@ -1,13 +1,5 @@
 import { createButton } from './create-button.ts'
 
-/** Bubbles from an answer when it is revealed. */
-export const ANSWER_EVENT = 'answer'
-
-/** Presses the Answer button of an element's passage. */
-export function revealAnswer(element: Element): void {
-  element.closest('.passage')!.querySelector<HTMLElement>('.ask > button')?.click()
-}
-
 /**
  * Answers and command output are in the HTML, so they show without JavaScript. This hides them until the reader
  * responds.
@@ -19,7 +11,6 @@ export function setupQuestions(words: Record<string, string>): void {
     answer.hidden = true
     if (question.matches('.choices')) setupChoices(question, answer, words)
     else answer.before(createRevealButton(words.answer!, answer))
-    if (question.parentElement!.querySelector('.feedback')) trackOnScreen(question)
     const code = question.closest('.which')
     code?.querySelectorAll('.line').forEach(line =>
       line.addEventListener('click', () => {
@@ -32,21 +23,13 @@ export function setupQuestions(words: Record<string, string>): void {
   document.querySelectorAll<HTMLElement>('.lab').forEach(lab => setupRunButton(lab, words.run!))
 }
 
-function trackOnScreen(question: HTMLElement): void {
-  const observer = new IntersectionObserver(entries => {
-    question.classList.toggle('on-screen', entries.at(-1)!.isIntersecting)
-  })
-  observer.observe(question)
-}
-
 function createRevealButton(label: string, answer: HTMLElement): HTMLButtonElement {
   const show = createButton(label, () => {
     answer.hidden = false
-    show.closest('.which, .passage')?.classList.add('answered')
+    show.closest('.which')?.classList.add('answered')
     show.remove()
     answer.tabIndex = -1
     answer.focus({ preventScroll: true })
-    answer.dispatchEvent(new Event(ANSWER_EVENT, { bubbles: true }))
   })
   return show
 }
@@ -91,20 +74,19 @@ function setupChoices(question: HTMLElement, answer: HTMLElement, words: Record<
   answer.before(check)
 }
 
-/** Shows only the command until the reader runs it, then reveals the output and explanation. */
+/** Shows only the command until the reader runs it, then reveals the output. */
 function setupRunButton(lab: HTMLElement, label: string): void {
   const session = lab.querySelector<HTMLElement>('.session')
   const command = session?.querySelector('b')
   if (!session || !command) return
   const first = session.cloneNode(false) as HTMLElement
   first.append(Object.assign(document.createElement('code'), { innerHTML: command.outerHTML }))
-  const parts = [...lab.children].filter((part): part is HTMLElement => part instanceof HTMLElement)
-  parts.forEach(part => (part.hidden = true))
+  session.hidden = true
   const prompt = document.createElement('div')
   prompt.className = 'prompt'
   const run = createButton(label, () => {
     prompt.remove()
-    parts.forEach(part => (part.hidden = false))
+    session.hidden = false
     session.focus({ preventScroll: true })
   })
   prompt.append(first, run)

@@ -2,7 +2,6 @@ import type { StepPlayer, StepView } from '../picture-steps.ts'
 import { findStillStep } from '../picture-steps.ts'
 import { findEnlargeableImage } from './lightbox.ts'
 import { loadPicture } from './load-picture.ts'
-import { ANSWER_EVENT, revealAnswer } from './reveal-answers.ts'
 
 function createItem(caption = ''): HTMLLIElement {
   const item = document.createElement('li')
@@ -61,7 +60,6 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>, styl
 
   function openLinkedStep(): void {
     const linked = stepIds.findIndex(id => [id, encodeURIComponent(id)].includes(location.hash.slice(1)))
-    if (linked >= 0 && figure.closest('.explanation')) revealAnswer(figure)
     goTo(linked, 'start')
   }
 
@@ -96,14 +94,6 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>, styl
 
   openLinkedStep()
   addEventListener('hashchange', openLinkedStep)
-
-  const { answerStep } = figure.dataset
-  if (answerStep) {
-    figure.closest('.passage')!.addEventListener(ANSWER_EVENT, () => {
-      step = Number(answerStep)
-      render()
-    })
-  }
 
   previous?.addEventListener('click', () => goTo(step - 1))
   next?.addEventListener('click', () => goTo(step + 1))

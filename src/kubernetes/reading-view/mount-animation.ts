@@ -1,4 +1,5 @@
 import type { StepView } from '../../components/picture-steps.ts'
+import type { ControlsOptions } from '../view/controls/types.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { MountedDrawing } from '../view/mounted-drawing.ts'
 import type { PackedAnimation } from './scene-animation.ts'
@@ -8,6 +9,7 @@ import { unpackDrawings } from './scene-animation.ts'
 
 export interface SceneFile extends PackedAnimation, Pick<StepView, 'links'> {
   altTexts: string[]
+  controlsOptions?: ControlsOptions
 }
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')

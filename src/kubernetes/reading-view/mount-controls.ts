@@ -27,7 +27,7 @@ function loadSimulator(): Promise<typeof import('./animate-change.ts')> {
 
 /** Mounts a scene that the reader can change. The first change loads the simulator. */
 export function mountControls({ root, container, scene, player }: MountOptions): StepView {
-  const controls = createControls(JSON.parse(root.dataset.options!))
+  const controls = createControls(scene.controlsOptions!)
   const panel = mountControlPanel(root, controls, state => void setState(state))
   const isPortrait = scene.size[0] < VIEW_SIZE.width
 

@@ -10,7 +10,7 @@ document.querySelector('style')!.before(Object.assign(document.createElement('st
 /** Mounts a scene from its JSON file, with its controls if it has any. */
 export function mountScene(container: HTMLElement, file: unknown, player: StepPlayer): StepView {
   const scene = file as SceneFile
-  const root = player.figure.querySelector<HTMLElement>('.scene-controls > [data-options]')
+  const root = player.figure.querySelector<HTMLElement>('.scene-controls > [data-language]')
 
   return root ? mountControls({ root, container, scene, player }) : mountAnimation(container, scene)
 }

@@ -97,9 +97,9 @@ async function renderScenePicture(
       ? await loadBlockLinks(input as SceneScript)
       : played.steps.map(step => step.runs ?? null)
 
-  const file = `${scene}-${hashContent(JSON.stringify([drawn, links])).slice(0, 8)}`
-  const { steps, ...extras } = drawn
   const controls = isQuestion ? undefined : await renderSceneControls(scene, publicInput, resolveLanguage(language))
+  const file = `${scene}-${hashContent(JSON.stringify([drawn, links, controls?.controlsOptions])).slice(0, 8)}`
+  const { steps, ...extras } = drawn
   return { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, ...controls, file, links } }
 }
 
@@ -128,12 +128,12 @@ export const renderSlideScenes: ReadingViewHooks['renderSlideScenes'] = async ({
   const { listSlideScenes } = await import('./list-slide-scenes.ts')
   const pictures: PagePicture[] = []
 
-  for (const config of listSlideScenes(content)) {
+  for (const { language, ...config } of listSlideScenes(content, context.language)) {
     // An invalid scene shows its error on the slide, and compiling it has reported it.
-    const story = await simulateStory(config.scene!, config.input, context.language).catch(() => undefined)
+    const story = await simulateStory(config.scene!, config.input, language).catch(() => undefined)
     if (!story || story.value.some(({ problem }) => problem !== undefined)) continue
 
-    const picture = await renderScenePicture({ ...config, layout: frontmatter.layout }, context)
+    const picture = await renderScenePicture({ ...config, layout: frontmatter.layout }, { ...context, language })
     if (picture) pictures.push(picture)
   }
   return pictures

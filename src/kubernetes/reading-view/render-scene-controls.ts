@@ -1,6 +1,5 @@
 import type { SceneExtras } from '../../build/reading-view/page-picture.ts'
 import type { Language } from '../../locales/translate.ts'
-import { escapeHtml } from '../../build/meta-tags.ts'
 import { getMessages } from '../../locales/messages.ts'
 import { renderControlPanel } from '../view/controls/control-panel.ts'
 import { createControls } from '../view/controls/create-controls.ts'
@@ -12,11 +11,11 @@ export async function renderSceneControls(
   name: string,
   input: unknown,
   language: Language,
-): Promise<Pick<SceneExtras, 'controlsHtml' | 'writeFiles'> | undefined> {
+): Promise<Pick<SceneExtras, 'controlsHtml' | 'controlsOptions' | 'writeFiles'> | undefined> {
   const options = await loadControlsOptions(name, input)
   if (!options) return undefined
 
   const panel = renderControlPanel(createControls(options), getMessages('scene-controls', language))
-  const attributes = `data-options="${escapeHtml(JSON.stringify(options))}" data-language="${language}"`
-  return { controlsHtml: `<div ${attributes}>${panel}</div>`, writeFiles: writeSimulator }
+  const controlsHtml = `<div data-language="${language}">${panel}</div>`
+  return { controlsHtml, controlsOptions: options, writeFiles: writeSimulator }
 }

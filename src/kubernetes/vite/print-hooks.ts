@@ -6,8 +6,9 @@ import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { findSceneRequests } from './scene-imports.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
-/** Modules that only interactive mode loads. They include the simulator, which would triple the build time. */
-const RE_INTERACTIVE = /\/kubernetes\/live\/ui\/|\/ExerciseOnSlide\.vue$|^virtual:podium\/running/
+/** Modules that load only when a viewer interacts. They include the simulator, which would triple the build time. */
+const RE_INTERACTIVE =
+  /\/kubernetes\/live\/ui\/|\/ExerciseOnSlide\.vue$|\/explain-node-choices\.ts$|^virtual:podium\/running/
 
 const skipInteractiveModePlugin: Plugin = {
   name: 'podium:skip-interactive-mode',

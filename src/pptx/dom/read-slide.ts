@@ -33,7 +33,7 @@ const CONTAINERS =
   '.slide-byline, .cover-image, .cover-agenda, .section-row, .end-link, ' +
   '.section-text, .end-text, .table-box, .slidev-code-wrapper, blockquote, div:not([class], [style]), ' +
   '.slide-caption, .slide-closing, .items, .items > li, .item-number, .bar-chart, .bar-chart > div, .quiz-answer, p:has(> img:only-child)'
-const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .diagram-words, .items)'
+const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .items)'
 const SECONDARY_TEXT =
   '.slide-kicker, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .code-title, .bar-chart p, .item-number > p'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */

@@ -5,8 +5,10 @@ import { parseDocument } from 'yaml'
 import legacy from '#extension/captions'
 import content from '#extension/content'
 import { findComponentFile } from '../../component-files.ts'
+import { readNamedSources } from '../../named-diagrams.ts'
 import { resolveProjectPath } from '../../paths.ts'
 import { SLIDEV_LAYOUTS } from '../shared/slidev-layouts.ts'
+import { convertFencesToTags } from './fences/named-fences.ts'
 
 interface CaptionedTag {
   markup: string
@@ -39,6 +41,14 @@ const UNCAPTIONED_TAGS = new Set([
   'SixPictures',
 ])
 
+let lastDeck = { text: '', tagged: '' }
+
+/** Memoized, because most slides of a deck look for captions. */
+function withDiagramTags(text: string, language: string): string {
+  if (lastDeck.text !== text) lastDeck = { text, tagged: convertFencesToTags(text, readNamedSources(language)) }
+  return lastDeck.tagged
+}
+
 /** Every export calls this, so it doesn't parse the whole deck. */
 function listCaptionedTags(language: string): CaptionedTag[] {
   const paths = [language.slice(0, 2).toLowerCase(), 'en']
@@ -46,12 +56,14 @@ function listCaptionedTags(language: string): CaptionedTag[] {
     .map(resolveProjectPath)
   const path = paths.find(existsSync)
   const deck = path ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : ''
-  return [...deck.matchAll(RE_CAPTIONED_SLIDE)].map(([, yaml, markup, name]) => ({
-    markup: markup!,
-    id: [name, RE_VARIANT.exec(markup!)?.[1]].filter(Boolean).join('/'),
-    isUntranslated: path !== paths[0],
-    readCaptions: () => parseDocument(yaml!).toJS()?.captions,
-  }))
+  return [...withDiagramTags(deck, path === paths[0] ? language.toLowerCase() : 'en').matchAll(RE_CAPTIONED_SLIDE)].map(
+    ([, yaml, markup, name]) => ({
+      markup: markup!,
+      id: [name, RE_VARIANT.exec(markup!)?.[1]].filter(Boolean).join('/'),
+      isUntranslated: path !== paths[0],
+      readCaptions: () => parseDocument(yaml!).toJS()?.captions,
+    }),
+  )
 }
 
 function listIds(tags: CaptionedTag[]): string[] {

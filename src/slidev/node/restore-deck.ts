@@ -6,6 +6,7 @@ import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
 import extension from '#extension'
+import { createFenceContext, restoreFences } from './fences/restore-fences.ts'
 
 /** The headmatter of a deck that takes its theme tokens and redirects from the config. */
 export const CONFIG_REFERENCE = { config: 'deck.config.ts' }
@@ -25,7 +26,7 @@ async function findDeckEntry(path: string, language: string): Promise<DeckEntry 
 
 /** Returns the headmatter with the config's theme tokens and redirects. */
 export async function restoreHeadmatter(headmatter: Record<string, any>, path: string): Promise<Record<string, any>> {
-  const { config, ...own } = headmatter
+  const { config, diagrams, ...own } = headmatter
   if (config !== CONFIG_REFERENCE.config) return headmatter
   const { look, moved } = (await findDeckEntry(path, own.lang))?.headmatter ?? {}
   return { look, ...own, moved: { ...(moved as object), ...own.moved } }
@@ -72,10 +73,14 @@ export async function listRunningTimes(slides: readonly Record<string, any>[]): 
   return timings.map(timing => (timing.minutes ? formatTiming(timing, slides[0]!.lang ?? 'en') : ''))
 }
 
-/** Restores a committed deck's theme tokens, redirects, titles and running times. Returns any other deck as it is. */
+/** Restores a committed deck's theme, redirects, titles, running times and diagrams. Returns any other deck as it is. */
 export async function restoreDeck(text: string, path: string): Promise<string> {
   if (!isCompactDeck(text)) return text
   const { slides } = parseSync(text.replace(/^\uFEFF/, ''), path)
+
+  const context = createFenceContext(slides[0]!.frontmatter, path)
+  for (const slide of slides) slide.content = restoreFences(slide.content, context)
+
   slides[0]!.frontmatter = await restoreHeadmatter(slides[0]!.frontmatter, path)
   const times = await listRunningTimes(slides.map(({ frontmatter }) => frontmatter))
   return slides.map((slide, at) => restoreSlide(slide, times[at]!)).join('\n')

@@ -10,11 +10,20 @@ import {
   createText as write,
 } from '../../../src/kubernetes/view/draw/shapes.ts'
 import { getMessages } from '../../../src/locales/messages.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart, moveParts } from './frame-parts.ts'
 import { drawArrow, drawCard, drawLines, middle } from './shapes.ts'
 
 /** The ends of the arch and the card widths, in px. The portrait layout is narrower. */
-const LANDSCAPE_LAYOUT = { x1: 206, x2: 588, card: 101, wanted: 168, sum: 58, beside: 32, podsAt: 638 }
+const LANDSCAPE_LAYOUT = {
+  x1: 206,
+  x2: 588,
+  card: 101,
+  wanted: 168,
+  sum: 58,
+  beside: 32,
+  podsAt: 638,
+  others: { x: 676, y: 26 },
+}
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   x1: 140,
   x2: 424,
@@ -23,8 +32,11 @@ const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   sum: 52,
   beside: 24,
   podsAt: 410,
+  others: { x: 12, y: 428 },
 }
 export const PORTRAIT_WIDTH = 560
+/** A chapter's first slide has its title on a band, which covers the top of the picture. */
+const TITLE_BAND_OVERLAP = 22
 const top = 12
 const apiServer = { y: 246, h: 116 }
 const hue = getColour('replicaset-controller')
@@ -33,6 +45,27 @@ const hue = getColour('replicaset-controller')
 export interface LoopPods {
   there: readonly string[]
   writes: readonly string[]
+}
+
+const OTHER_CONTROLLERS = ['Deployment', 'Node', 'EndpointSlice']
+
+/** Says that the loop is one of many in its program. */
+function drawOtherControllers(
+  { x, y }: { x: number; y: number },
+  heading: string,
+  isPortrait: boolean,
+): IllustrationPart {
+  const names = OTHER_CONTROLLERS.map((name, index) => {
+    const left = x + (isPortrait ? [0, 190, 310][index]! : 0)
+    const baseline = y + (isPortrait ? 36 : 56 + index * 29)
+    return [
+      createSymbol('kube-controller-manager', left, baseline - 18, 22, hue),
+      write(left + 29, baseline, name, { size: 20, weight: 600, fill: hue }),
+    ]
+  })
+  const lines = drawLines(x, y, isPortrait ? heading.replace('\n', ' ') : heading, { size: 20, fill: soft })
+
+  return createPart('other-controllers', [lines, ...names], { turn: 1 })
 }
 
 /** A control loop: observe, compare, act, and repeat. */
@@ -49,6 +82,7 @@ export function drawControlLoop(
     sum: sumSize,
     beside,
     podsAt,
+    others,
   } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const [crown, radius] = [(x1 + x2) / 2, (x2 - x1) / 2]
   const t = getMessages('illustrations.control-loop', language)
@@ -172,7 +206,7 @@ export function drawControlLoop(
     ],
     { comes: 'left', turn: 2 },
   )
-  return [
+  const frames = [
     { parts: [ground, name, looks, ...found] },
     {
       parts: [ground, name, looks, ahead, drawSum(there.length), ...found],
@@ -183,8 +217,19 @@ export function drawControlLoop(
       isPrinted: true,
     },
     {
-      parts: [ground, name, looks, ahead, drawSum(wanted), ...drawPods(all), back],
+      parts: [
+        ground,
+        name,
+        looks,
+        ahead,
+        drawSum(wanted),
+        ...drawPods(all),
+        back,
+        drawOtherControllers(others, t('others'), isPortrait),
+      ],
       isPrinted: true,
     },
   ]
+
+  return frames.map(frame => ({ ...frame, parts: moveParts(frame.parts, [0, TITLE_BAND_OVERLAP]) }))
 }

@@ -78,6 +78,7 @@ export function drawEtcdKeys(language: Language, isPortrait = false): Illustrati
   const store = createPart('store', [
     drawBox('etcd', { x: 290, y: 27, w: 577, h: 346 }, 'idle').shape,
     drawName('etcd', [348, 55], 'etcd', hue, 24),
+    createText(398, 63, t('key-value'), { size: 22, weight: 560, fill: hue }),
     createRect(306, 153, 545, 45, { fill: hue }),
     drawRoute(
       [

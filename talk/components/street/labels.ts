@@ -21,8 +21,8 @@ const ACTORS = ['node-controller', 'endpointslice', 'kube-proxy', 'eviction', 'r
 const MAX_LINK_WIDTH = 340
 
 /**
- * The closing slide's pointer to the exercises, and in print to the handout. It spells out the URL if there is one and
- * it fits.
+ * The closing slide's pointer to the exercises, and in print to the handout. It spells out the URL if it fits. Without
+ * a URL there may be no site, so it suggests a cluster of your own.
  */
 export function getExercisesLabel(language: Language, url?: string, isPrint = false): string {
   const t = getMessages('illustrations.street', language)

@@ -1,4 +1,4 @@
-/** Replies to "Where would you put it?" with what the simulated scheduler decided about each node. */
+/** Replies to the choice of a node with what the simulated scheduler decided about each node. */
 import type { ChoiceFeedback, FeedbackByChoice } from '../../../src/components/picture-choices.ts'
 import type { CandidateNode } from '../../../src/kubernetes/scenes/chart-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
@@ -8,6 +8,15 @@ import { describeDecision } from './describe-decision.ts'
 import { formatAdvantage } from './format-advantage.ts'
 import { readSchedulingInput } from './input/scheduling-input.ts'
 import { recordScheduling } from './record-scheduling.ts'
+
+/** `winner` asks "Where would you put it?", and `filter` asks "Which nodes have no chance?" */
+export type NodeQuestion = 'winner' | 'filter'
+
+function explainFilter({ label: node, rejection }: CandidateNode, language: string): ChoiceFeedback {
+  const t = getMessages('node-choice', language)
+  if (!rejection) return { text: t('feasible', { node }), isRight: false }
+  return { text: t('infeasible', { node, reasons: rejection.reasons.join(', ') }), isRight: true }
+}
 
 function explainNode(node: CandidateNode, chart: DecisionChart, language: string): ChoiceFeedback {
   const t = getMessages('node-choice', language)
@@ -25,10 +34,16 @@ function explainNode(node: CandidateNode, chart: DecisionChart, language: string
 }
 
 /** The input is that of `scheduler-decision`, and defaults to the files in snippets/ */
-export function explainNodeChoices(language: string, input: unknown = {}): FeedbackByChoice {
+export function explainNodeChoices(
+  language: string,
+  input: unknown = {},
+  question: NodeQuestion = 'winner',
+): FeedbackByChoice {
   // The scheduler's own slide reports the warnings.
   const { decision, pod, name, nodes, runningPods } = recordScheduling(readSchedulingInput(input), () => {})[0]!
   const chart = describeDecision(decision, pod, name, nodes, runningPods)
 
-  return Object.fromEntries(chart.nodes.map(node => [node.name, explainNode(node, chart, language)]))
+  const explain = (node: CandidateNode): ChoiceFeedback =>
+    question === 'filter' ? explainFilter(node, language) : explainNode(node, chart, language)
+  return Object.fromEntries(chart.nodes.map(node => [node.name, explain(node)]))
 }

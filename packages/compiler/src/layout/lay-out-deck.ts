@@ -69,7 +69,7 @@ export function layOutDeck(deck: DeckContext, options: CompileOptions, hooks: La
     context,
     branding: draft.branding,
     minutes: getMinutes(slides),
-    configWarnings: findUnmatchedEntries(deck.deckConfig, context.structure, draft.slides),
+    configWarnings: findUnmatchedEntries(deck.deckConfig, context, draft.slides),
   }
 }
 

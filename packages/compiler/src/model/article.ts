@@ -21,6 +21,8 @@ export interface Article {
   formulas: SourceFormula[]
   /** The macros that hidden text defines. */
   hiddenMacros: Macros
+  /** The IDs of hidden headings, which the deck config and links may still name. */
+  hiddenIds: Set<string>
   /** Attempts to hide text, for the last check. Their lines are those of `file`, even in a joined article. */
   nearMisses: Leak[]
   /** Undefined without a bibliography. */

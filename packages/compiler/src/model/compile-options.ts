@@ -87,6 +87,8 @@ export interface BaseArticle {
   findText?: TextLookup
   /** By ID, the sections that it once contained. Hiding it hides them too. */
   formerSections?: Record<string, string[]>
+  /** By the ID of a section that has moved to another chapter, the section that it followed. */
+  formerPlaces?: Record<string, string>
 }
 
 /** A rendered diagram, or one part of it. */

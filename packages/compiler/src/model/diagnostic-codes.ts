@@ -7,7 +7,7 @@ export const DIAGNOSTIC_CODES = {
   'author-addition':
     'Outline: a slide has facts that aren’t checked, in a scene or declared with `adds:` or `from: none`',
   'bibliography-not-loaded': 'The bibliography file can’t be read',
-  'broken-link': 'A link leads nowhere, so only its text is kept',
+  'broken-link': 'A link leads nowhere, so only its text is kept. A notice if it leads to a hidden section',
   'caption-count': 'A list of captions doesn’t match its slide’s clicks',
   'citation-ambiguous': 'Outline: a cited phrase is in several places',
   'citation-missing': 'Outline: a slide has no `from:` comment',
@@ -76,6 +76,7 @@ export const DIAGNOSTIC_CODES = {
   'slide-empty': 'Outline: a slide has only a title',
   'slide-overflow': 'Outline: a slide’s content doesn’t fit',
   'source-not-found': 'Outline: `source:` is missing, or names no readable article',
+  'snippet-edited': 'Slides of the Kubernetes talk still assume a value that you changed in `snippets/`',
   'source-published': 'An outline in a course publishes an article that would otherwise be held back',
   'scene-as-code': 'A `scene` block is shown as code, not as an animation',
   'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
@@ -84,6 +85,8 @@ export const DIAGNOSTIC_CODES = {
     'A `scene` block or a scene’s input uses something that the simulator doesn’t model. A notice if no slide shows its effect',
   'scene-prompt-missing': 'A command in a `scene` block doesn’t run, because other lines have a `$` prompt',
   'scene-text-cut': 'A scene’s caption, or a command or its output in a `scene` block, doesn’t fit',
+  'section-moved':
+    'A section has moved to another chapter, but keeps its former place, because `hide:` or `slide: after` depends on it',
   'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',
   'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',
   'subsections-hidden': 'A `slide: hide` also hides subsections, or an ID in `hide:` also hides what it once covered',

@@ -11,7 +11,10 @@ import { createReporter } from '../model/diagnostics.ts'
 import { hidesChunksByDefault } from './privacy/private-code-chunks.ts'
 
 /** What all bodies of an article add to, and the files that they can read. */
-interface SharedState extends Pick<Article, 'report' | 'formulas' | 'hiddenMacros' | 'nearMisses' | 'citations'> {
+interface SharedState extends Pick<
+  Article,
+  'report' | 'formulas' | 'hiddenMacros' | 'hiddenIds' | 'nearMisses' | 'citations'
+> {
   findText: TextLookup
   /** Whether a Markdown file has text that a copy of it would publish. */
   hasPrivateText: (source: string, file: string) => boolean
@@ -62,6 +65,7 @@ export function createSharedState(file: string): SharedState {
     report: createReporter(file),
     formulas: [],
     hiddenMacros: new Map(),
+    hiddenIds: new Set(),
     nearMisses: [],
     citations: undefined,
     findText: () => undefined,

@@ -18,6 +18,7 @@ import { parseMarkdown } from './markdown/parse.ts'
 import { unwrapIndentedFences } from './markdown/unwrap-indented-fences.ts'
 import { normalizeMarkerSpaces } from './normalize-source.ts'
 import { classifySource, restoreCommentLines } from './privacy/classify.ts'
+import { collectHiddenIds } from './privacy/collect-hidden-ids.ts'
 import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
 import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
 import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
@@ -86,6 +87,7 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
     tool,
   })
   collectHiddenMacros(classified.hiddenText, options.hiddenMacros)
+  collectHiddenIds(classified.hiddenText, options.hiddenIds)
   collectNearMisses(classified.nearMisses, options)
 
   const { text: publicText, warnings } = isArticle ? convertSlidevPages(classified, tool === 'slidev') : classified

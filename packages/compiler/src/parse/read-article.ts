@@ -58,7 +58,7 @@ export function readArticle(
 
   const { meta, body, bodyLine } = split
   const base = createReadContext(split, file)
-  const { report, formulas, hiddenMacros, nearMisses } = base
+  const { report, formulas, hiddenMacros, hiddenIds, nearMisses } = base
   const typo = meta.misspeltExtends
   if (typo) report.notify(typo.line, typo.message, 'frontmatter-value')
 
@@ -87,6 +87,7 @@ export function readArticle(
     speakerNotes: [],
     formulas,
     hiddenMacros,
+    hiddenIds,
     nearMisses,
     embeddedImages,
     citations,

@@ -12,6 +12,7 @@ import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
 import { createDownloadsPlugin } from '../downloads-plugin.ts'
 import { readDeckDrawings } from '../drawing-imports.ts'
 import { createEscapePathsPlugins } from '../escape-paths.ts'
+import { createShowDrawnFencesPlugin } from '../fences/show-drawn-fences.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
@@ -68,6 +69,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createSourceLinesPlugin(options),
     createInvalidateSlidesPlugin(options),
     createRecheckChangesPlugin(),
+    createShowDrawnFencesPlugin(options),
     createLinkComponentPlugin(),
     createClientDepsPlugin(options),
     createOptimizeDepsPlugin(options),

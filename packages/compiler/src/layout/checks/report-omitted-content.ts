@@ -1,5 +1,6 @@
 /** The last safeguard: public content that is on no slide gets a warning, unless a documented rule leaves it out. */
 import type { Image, Nodes } from 'mdast'
+import type { PositionedDirective } from '../../model/directive.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
@@ -9,6 +10,7 @@ import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
+import { splitIntoSections } from '../sections/build-structure.ts'
 
 function findUnskippedImages(block: Nodes): Image[] {
   return findNodes(block, 'image', ({ data }) => data?.skipped)
@@ -23,6 +25,20 @@ function getImageKey({ url, position }: Image): string {
 function isSkipped({ blocks, isEmptied, hasNoSlide }: Section): boolean {
   if (isEmptied || hasNoSlide) return true
   return blocks.length > 0 && blocks.every(({ data }) => data?.skipped || data?.isUnreferenced)
+}
+
+/** The scene of a section that `slide: text` keeps off the slides is still a figure in the reading view. */
+function isReadingViewFigure(directive: PositionedDirective, { article }: TransformContext): boolean {
+  // The deck's structure has merged such a section into the one before it.
+  const { sections } = splitIntoSections(article)
+  const findSection = ({ line }: PositionedDirective) => sections.findLast(({ firstLine }) => firstLine <= line)
+
+  const section = findSection(directive)
+  const directives = article.directives.filter(other => findSection(other) === section)
+  const hasPublicText = section?.blocks.some(({ data }) => !data?.private) ?? false
+
+  const isLastScene = directive === directives.findLast(({ config }) => config.scene)
+  return isLastScene && hasPublicText && directives.some(({ text }) => text)
 }
 
 /**
@@ -68,9 +84,11 @@ export function reportOmittedContent(
   const { coverImage } = article.meta
   if (coverImage && !slides[0]?.slots.length) warn(article.bodyLine, 'image', 'Shorten the text beside it')
 
-  for (const { config, line } of article.directives) {
+  for (const directive of article.directives) {
+    const { config, line } = directive
     const illustration = illustrations.get(getIllustrationKey(config) ?? '')
     const kind = config.task === undefined ? 'scene' : 'exercise'
-    if (illustration && !markups.has(illustration.markup)) warn(line, kind, 'Move it below a heading of its own')
+    if (illustration && !markups.has(illustration.markup) && !isReadingViewFigure(directive, context))
+      warn(line, kind, 'Move it below a heading of its own')
   }
 }

@@ -1,7 +1,7 @@
 import type { DeckEntry } from '../../model/deck-config.ts'
 import type { Diagnostic } from '../../model/diagnostics.ts'
 import type { Slide } from '../../model/slide.ts'
-import type { ArticleStructure } from '../sections/build-structure.ts'
+import type { TransformContext } from '../transform-context.ts'
 import { closestMatch } from 'leven'
 
 /** Slides that every deck has, whatever its article's headings. */
@@ -13,7 +13,7 @@ const BUILT_IN_IDS = ['cover', 'end']
  */
 export function findUnmatchedEntries(
   deckConfig: DeckEntry | undefined,
-  { sections, coverAnchors }: ArticleStructure,
+  { article, structure: { sections, coverAnchors } }: TransformContext,
   slides: Slide[],
 ): Diagnostic[] {
   if (!deckConfig?.slides) return []
@@ -33,8 +33,10 @@ export function findUnmatchedEntries(
           'or remove the entry'
       : `write {#${heading}} at the end of its heading, or remove the entry`
   }
+  const isHidden = (id: string) => article.hiddenIds.has(id) && !lines.has(id)
+
   return keys
-    .filter(key => !lines.has(key) && !BUILT_IN_IDS.includes(key))
+    .filter(key => !lines.has(key) && !BUILT_IN_IDS.includes(key) && !isHidden(key.split('/')[0]!))
     .map(key => ({
       code: 'unmatched-config',
       file: 'deck.config.ts',

@@ -36,8 +36,15 @@ export function resolveLinks(slides: Slide[], context: TransformContext): Slide[
     const download = lesson ? undefined : resolveDownload(node.url)
     if (download) return download.link ? toDownloadNode(node, download.link) : node.children
 
+    const line = getStartLine(node, article)
+    if (node.url.startsWith('#') && article.hiddenIds.has(decodeUrl(node.url.slice(1)))) {
+      const message = `link to ${truncateUrl(node.url)} leads to a hidden section, so only its text is kept`
+      article.report.notify(line, message, 'broken-link')
+      return node.children
+    }
+
     const where = lesson || node.url.startsWith('#') ? 'to a missing heading' : 'outside the deck'
-    broken[where].push({ url: node.url, line: getStartLine(node, article) })
+    broken[where].push({ url: node.url, line })
     return node.children
   }
 

@@ -12,7 +12,7 @@ import type { HtmlRenderOptions } from './render-html.ts'
 import { isChoiceList } from '../../layout/layouts/question.ts'
 import { getRole } from '../../layout/layouts/registry.ts'
 import { splitIntoSections } from '../../layout/sections/build-structure.ts'
-import { isLeadIn } from '../../model/blocks.ts'
+import { isImageBlock, isLeadIn } from '../../model/blocks.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { countBlocksAbove, getOutlinePassageId } from '../../model/outline-passage.ts'
@@ -23,6 +23,7 @@ import { findFigures, findOwnCaptions, hasOwnPicture } from './find-pictures.ts'
 import { renderHtml } from './render-html.ts'
 
 export const PICTURE_POSITION = '<!-- picture -->'
+export const QUESTION_POSITION = '<!-- question -->'
 
 const MAX_LEVEL = 6
 const RE_QUESTION_MARK = /[?？؟]/
@@ -45,7 +46,7 @@ export interface ReadingPassage {
   isFromOutline?: true
   /** The first sentence, if it is bold. */
   leadHtml: string
-  /** Has {@link PICTURE_POSITION} if its own picture belongs inside the text. */
+  /** Has {@link PICTURE_POSITION} if its own picture belongs inside the text, and likewise {@link QUESTION_POSITION}. */
   bodyHtml: string
   /** The captions of its illustration. */
   captions?: string[]
@@ -241,7 +242,12 @@ function buildPassage(
     blocks.filter(block => block !== choices),
     config,
   )
-  const { blocks: text, figures } = findFigures(captioned, id, config, renderOptions.hasSteps)
+  const { blocks: figured, figures } = findFigures(captioned, id, config, renderOptions.hasSteps)
+
+  const question =
+    directives.findLast(directive => directive.question !== undefined)?.question ?? getTranslation(config.ask, language)
+  const firstImage = question === undefined ? -1 : figured.findIndex(isImageBlock)
+  const text = markQuestion(figured, choices ? blocks.indexOf(choices) : firstImage)
 
   const scene = directives.findLast(directive => directive.config.scene === SCENE_BLOCK)
   const split = scene ? countBlocksBefore(text, scene.offset) : countOpeningBlocks(text, toPlainText(title), config)
@@ -257,8 +263,7 @@ function buildPassage(
     titleHtml: renderInlineHtml(title, renderOptions),
     leadHtml: lead ? renderHtml([lead], renderOptions) : '',
     bodyHtml: split === undefined ? above : above + PICTURE_POSITION + renderHtml(text.slice(split), renderOptions),
-    question:
-      directives.findLast(({ question }) => question !== undefined)?.question ?? getTranslation(config.ask, language),
+    question,
     captions,
     figures,
     choices: choices?.children.map(item => toPlainText(item)) ?? [],
@@ -266,6 +271,15 @@ function buildPassage(
     answerHtml: renderHtml(answer, renderOptions),
     config,
   }
+}
+
+/** Puts the question before the block at an index, if there is one. */
+function markQuestion(blocks: RootContent[], index: number): RootContent[] {
+  if (!blocks[index]) return blocks
+
+  const { position } = blocks[index]
+  const marker: Paragraph = { type: 'paragraph', children: [], position, data: { marker: QUESTION_POSITION } }
+  return [...blocks.slice(0, index), marker, ...blocks.slice(index)]
 }
 
 function countBlocksBefore(blocks: RootContent[], offset: number): number {
@@ -276,7 +290,8 @@ function countBlocksBefore(blocks: RootContent[], offset: number): number {
 /** A picture follows the opening paragraph, unless that answers the title or introduces the next block. */
 function countOpeningBlocks([first]: RootContent[], title: string, config: SlideConfig): number | undefined {
   const isAsking = getRole(config) === 'question' || RE_QUESTION_MARK.test(title)
-  return hasOwnPicture(config) && !isAsking && first?.type === 'paragraph' && !isLeadIn(first) ? 1 : undefined
+  const isOpening = first?.type === 'paragraph' && !first.data?.marker && !isLeadIn(first)
+  return hasOwnPicture(config) && !isAsking && isOpening ? 1 : undefined
 }
 
 /** A scene's commands as a terminal session, starting with those that prepare its cluster. */

@@ -4,6 +4,7 @@ import type { Article } from '../../model/article.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
 import { SKIP, visit } from 'unist-util-visit'
+import { getHeadingId } from '../../model/headings.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
@@ -16,7 +17,7 @@ import { flagPrivate, getHeadingDepth, isBlank, isIncludedBy } from './source-bl
 export function applyVisibility(
   blocks: SourceBlock[],
   article: Article,
-): Omit<SourceBlock, 'position'> & Pick<Article, 'nearMisses'> {
+): Omit<SourceBlock, 'position'> & Pick<Article, 'nearMisses' | 'hiddenIds'> {
   const { report } = article
   const hidden = findHiddenBlocks(blocks, report)
   const shown = blocks.filter(block => !hidden.has(block))
@@ -46,6 +47,7 @@ export function applyVisibility(
     slideDirectives: visible.flatMap(({ slideDirectives }) => slideDirectives),
     speakerNotes: visible.flatMap(({ speakerNotes }) => speakerNotes),
     nearMisses: filterPublicMisses(article, blocks, isPublic),
+    hiddenIds: new Set([...article.hiddenIds, ...findNodes(removed, 'heading').map(getHeadingId)]),
   }
 }
 

@@ -18,6 +18,7 @@ import { rewriteTree } from '../../model/tree.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../normalize-article.ts'
 import { hideSections } from './hide-sections.ts'
+import { reportFormerPlaces, restoreFormerPlaces } from './restore-former-places.ts'
 import { findSubtreeEnd, joinParts, splitIntoParts } from './split-into-parts.ts'
 
 interface AdaptOptions {
@@ -180,7 +181,9 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
   const findSection = createSectionFinder(parts, moved, own)
   const closing = parts.find(isClosing)
   const hasOwnClosing = sections.some(isClosing)
+  const restored = restoreFormerPlaces(parts, own, base)
   hideSections(parts, findSection, own, base)
+  reportFormerPlaces(restored, own)
   if (closing && hasOwnClosing) closing.isHidden = true
   const taken = new Set(['cover', 'end', ...parts.flatMap(({ id, isHidden }) => (isHidden ? [] : id))])
   const renamed = renameDuplicates([...title, ...sections], taken)
@@ -209,7 +212,11 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
   const filter = <T>(table: Record<string, T>, isKept: (key: string, value: T) => boolean) =>
     Object.fromEntries(Object.entries(table).filter(([key, value]) => isKept(key, value)))
   return {
-    article: { ...joinParts(visible, own), meta },
+    article: {
+      ...joinParts(visible, own),
+      meta,
+      hiddenIds: new Set([...own.hiddenIds, ...inherited.hiddenIds, ...hiddenIds]),
+    },
     deckConfig: deckConfig && {
       ...deckConfig,
       headmatter: { ...deckConfig.headmatter, moved: filter(moved, (_, to) => !hiddenIds.has(to.split('?')[0]!)) },

@@ -2,15 +2,10 @@
 import type { Article } from '../../model/article.ts'
 import type { BaseArticle } from '../../model/compile-options.ts'
 import type { NamedPart } from './split-into-parts.ts'
-import { findSubtreeEnd } from './split-into-parts.ts'
+import { listSubtree } from './split-into-parts.ts'
 
 /** Returns the section of an ID, or reports that there is none. `key` starts the message. */
 export type SectionFinder = (id: string, line: number, key: string) => NamedPart | undefined
-
-function listSubtree(section: NamedPart, parts: NamedPart[]): NamedPart[] {
-  const index = parts.indexOf(section)
-  return parts.slice(index, findSubtreeEnd(parts, index))
-}
 
 /** Hides the sections that have moved out of a hidden one, except those that `show:` names and their headings. */
 function hideFormerSections(ids: string[], shown: NamedPart[], parts: NamedPart[]): NamedPart[] {

@@ -148,3 +148,8 @@ export function joinParts(parts: Part[], own: Article): Article {
     locateLine,
   }
 }
+
+export function listSubtree(section: NamedPart, parts: NamedPart[]): NamedPart[] {
+  const index = parts.indexOf(section)
+  return parts.slice(index, findSubtreeEnd(parts, index))
+}

@@ -11,6 +11,7 @@ import { body, columns, gaps, getBodyHeight, title } from '../../text/measure/ge
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { findPublicNodes } from '../public-content.ts'
 import { appendDiagramContext, findDiagramSeries, splitDiagramContext } from './diagram-context.ts'
+import { stripDiagramComments } from './strip-diagram-comments.ts'
 
 /** Returns each Mermaid block's source, with its context. */
 function listDiagrams(article: Article): Map<Nodes, string> {
@@ -56,21 +57,14 @@ export function replaceDiagrams(article: Article, { diagrams }: NormalizeContext
     if (!isDiagram(node)) return undefined
 
     const drawings = diagrams.get(sources.get(node)!) ?? withoutContext.get(getDiagramSource(node))
-    if (!drawings) return { ...node, value: stripComments(node.value) }
+    // Readers of the drawing would never see its comments, so the code that replaces it must not show them.
+    if (!drawings) return { ...node, value: stripDiagramComments(node.value).replace(/^\n+/, '') }
 
     const data = { ...node.data, drawn: true, skipped: true }
     return [...drawings.map(drawing => createDiagramImage(drawing, node)), { ...node, data }]
   }
 
   return { ...article, tree: rewriteTree(article.tree, { enter: replaceDiagram }) }
-}
-
-/** A quoted label or an init directive, which stay, or else a comment with the line break before a whole-line one. */
-const RE_COMMENT = /("[^"\n]*"|%%\{\s*(?:init|initialize|config|wrap)\b(?:[^%]|%(?!%))*\}%%)|\n[ \t]*%%(?!\{).*|%%.*/g
-
-/** Readers of the drawing would never see its comments, so the code that replaces it must not show them. */
-function stripComments(source: string): string {
-  return source.replace(RE_COMMENT, '$1').replace(/^\n+/, '')
 }
 
 function isDiagram(node: Nodes): node is Code {

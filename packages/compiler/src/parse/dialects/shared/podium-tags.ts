@@ -21,6 +21,7 @@ const OTHER_COMPONENTS = new Set([
   'MarkedFile',
   'NodeJars',
   'OrderOrGoal',
+  'PowerCut',
   'SameDoor',
   'SixPictures',
   'StaticPods',

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { drawPowerCut } from '../../talk/components/illustrations/power-cut.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+
+/** Pod B on its node, which then loses power. */
+</script>
+
+<template>
+  <SteppedIllustration name="PowerCut" :frames="drawPowerCut(getDeckLanguage())" />
+</template>

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
+import { drawThenAndNow } from '../../talk/components/illustrations/then-and-now.ts'
+
+/** The original article's two cases, and who owns each product today. */
+</script>
+
+<template>
+  <SteppedIllustration name="ThenAndNow" :frames="drawThenAndNow(getDeckLanguage())" />
+</template>

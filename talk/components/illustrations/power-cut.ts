@@ -1,0 +1,72 @@
+import type { Box, Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import type { Language } from '../../../src/locales/translate.ts'
+import type { IllustrationFrame } from './frame-parts.ts'
+import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import { createPath, createRect, createText, getColour, ink, red } from '../../../src/kubernetes/view/draw/shapes.ts'
+import { getMessages } from '../../../src/locales/messages.ts'
+import { facts } from './five-checks.ts'
+import { createPart } from './frame-parts.ts'
+import { chosen, shop } from './node-jars/story.ts'
+import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
+
+/** `clock` is the middle of the time's baseline, and `clues` the first of two boxes. */
+const LANDSCAPE_LAYOUT = { node: { x: 40, y: 96 }, clock: { x: 660, y: 140 }, clues: { x: 470, y: 172, w: 380 } }
+const PORTRAIT_LAYOUT = { node: { x: 0, y: 96 }, clock: { x: 460, y: 240 }, clues: { x: 0, y: 392, w: 570 } }
+const NODE = { w: 340, h: 246 }
+const CLUE = { h: 86, pitch: 98 }
+
+const HEARTBEAT = 'h22l8 -26l12 42l8 -16h18'
+const BEAT_COUNT = 5
+const BEAT_WIDTH = 68
+
+/** The kubelet's heartbeats, which go flat after the second if the node is lost. */
+function drawHeartbeats(x: number, y: number, isLost: boolean): Shape[] {
+  const beats = isLost ? 2 : BEAT_COUNT
+  const line = createPath(`M${x} ${y}${HEARTBEAT.repeat(beats)}`, { stroke: getColour('kubelet'), width: 4 })
+  if (!isLost) return [line]
+
+  return [line, createPath(`M${x + beats * BEAT_WIDTH} ${y}H${x + NODE.w}`, { stroke: red, width: 4 })]
+}
+
+function drawClue({ x, y, w, h }: Box, name: string, text: string): Shape[] {
+  return [
+    createRect(x, y, w, h, { r: 8, fill: HIGHLIGHT.fill }),
+    createText(x + 16, y + 33, name, { size: 22, weight: 750, fill: HIGHLIGHT.text }),
+    ...drawLines(x + 16, y + 66, text, { size: 24, weight: 560, fill: HIGHLIGHT.text }),
+  ]
+}
+
+/** Pod B on its node just before 3:07, and then the power cut, with the talk's two clues. */
+export function drawPowerCut(language: Language, isPortrait = false): IllustrationFrame[] {
+  const { node, clock, clues } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
+  const t = getMessages('illustrations.power-cut', language)
+
+  function drawNode(isLost: boolean): Shape[] {
+    const style = { ...middle, weight: 750, fill: isLost ? red : ink }
+    return [
+      ...drawHeartbeats(node.x, node.y - 30, isLost),
+      ...drawMachine(node.x, node.y, NODE.w, NODE.h, { lost: isLost, width: 6 }),
+      ...drawPod(node.x + NODE.w / 2, node.y + NODE.h / 2, 100, 'B', isLost ? 'lost' : 'runs'),
+      createText(node.x + NODE.w / 2, node.y + NODE.h + 32, chosen, { ...style, size: 26 }),
+      createText(clock.x, clock.y, isLost ? '3:07' : '3:06', { ...style, size: isPortrait ? 92 : 112 }),
+    ]
+  }
+
+  const clueTexts = [
+    t('toleration', { seconds: facts.seconds }),
+    t('spare-cpus', { node: shop.node, count: shop.cpu - shop.asks }),
+  ]
+  const clueParts = clueTexts.map((text, index) => {
+    const box = { ...clues, y: clues.y + index * CLUE.pitch, h: CLUE.h }
+    return createPart(`clue-${index}`, drawClue(box, t('clue', { number: index + 1 }), text), { turn: index + 1 })
+  })
+
+  return [
+    { parts: [createPart('running', drawNode(false))], altText: t('descriptions.running', { node: chosen }) },
+    {
+      parts: [createPart('lost', drawNode(true)), ...clueParts],
+      altText: `${t('descriptions.lost', { node: chosen })} ${clueTexts.join('. ')}.`,
+      isPrinted: true,
+    },
+  ]
+}

@@ -16,10 +16,10 @@ const RESTRICTED_IMPORTS: { files: string[]; forbidden: string[]; ignores?: stri
   { files: [`${CLUSTER}/informer/**`], forbidden: ['etcd', 'kubectl', ...API_CLIENTS] },
   { files: API_CLIENTS.map(folder => `${CLUSTER}/${folder}/**`), forbidden: ['etcd', 'kubectl'] },
   {
-    files: ['src/components/**', 'src/kubernetes/{view,*/ui}/**', 'components/**', 'src/slidev/client/layouts/**'],
+    files: ['packages/client/src/**', 'packages/kubernetes/src/{view,*/ui}/**', 'components/**', 'packages/client/src/slidev/layouts/**'],
     forbidden: ['#compiler'],
   },
-  { files: ['src/slidev/client/layouts/**'], forbidden: ['#compiler', 'slidev'] },
+  { files: ['packages/client/src/slidev/layouts/**'], forbidden: ['#compiler', 'slidev'] },
 ]
 
 const NONDETERMINISTIC_PROPERTIES = [
@@ -90,7 +90,7 @@ export default antfu(
     settings: { layers: LAYERS, stages: COMPILER_STAGES },
     rules: { 'podium/layers': 'error' },
   },
-  { files: ['src/build/**', 'src/kubernetes/commands/**'], rules: { 'antfu/no-top-level-await': 'off' } },
+  { files: ['packages/cli/src/build/**', 'packages/kubernetes/src/commands/**'], rules: { 'antfu/no-top-level-await': 'off' } },
   {
     files: ['{components,packages,scripts,setup,src,talk}/**/*.{ts,vue}'],
     ignores: ['packages/*/test/**'],
@@ -110,7 +110,7 @@ export default antfu(
     rules: { 'no-restricted-imports': forbidImports(forbidden) },
   })),
   {
-    files: [`${CLUSTER}/**`, 'src/kubernetes/scenes/**', 'talk/scenes/**'],
+    files: [`${CLUSTER}/**`, 'packages/kubernetes/src/scenes/**', 'talk/scenes/**'],
     rules: {
       'no-restricted-properties': ['error', ...NONDETERMINISTIC_PROPERTIES],
       'no-restricted-globals': ['error', ...NONDETERMINISTIC_GLOBALS],

@@ -7,8 +7,8 @@ import vue from '@vitejs/plugin-vue'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
-import { createMessageCatalogsPlugin } from './src/slidev/node/message-catalogs-plugin.ts'
-import { createYamlMessagesPlugin } from './src/slidev/node/yaml-messages-plugin.ts'
+import { createMessageCatalogsPlugin } from './packages/cli/src/slidev/message-catalogs-plugin.ts'
+import { createYamlMessagesPlugin } from './packages/cli/src/slidev/yaml-messages-plugin.ts'
 import './scripts/typescript.js'
 
 /**

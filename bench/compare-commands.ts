@@ -5,8 +5,8 @@ import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { resolve } from 'node:path'
 import process from 'node:process'
-import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
-import { resolveProjectPath } from '../src/paths.ts'
+import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
+import { resolveProjectPath } from '../packages/base/src/paths.ts'
 import { measureMedianPair } from './compare-times.ts'
 
 export const podiumBin = resolveProjectPath('bin/podium.js')
@@ -17,7 +17,7 @@ export const ARTICLES = {
   math: resolveProjectPath('bench/articles/math.md'),
   diagrams: resolveProjectPath('bench/articles/diagrams.md'),
   drawings: resolveProjectPath('bench/articles/drawings.md'),
-  example: resolveProjectPath('src/editor/example/sky.en.md'),
+  example: resolveProjectPath('packages/editor/src/example/sky.en.md'),
 }
 
 export interface Command {

@@ -8,7 +8,7 @@ import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { resolveProjectPath } from '../src/paths.ts'
+import { resolveProjectPath } from '../packages/base/src/paths.ts'
 import { report, reportRatio } from './report.ts'
 
 const LESSONS = Number(process.env.LESSONS ?? 6)
@@ -22,7 +22,7 @@ const getFileName = (number: number) => `${number}-lesson-${number}.md`
 
 /** Each lesson is the example article with its own text and diagram, and a link to the next lesson. */
 async function writeCourse(name: string, count: number): Promise<void> {
-  const example = resolveProjectPath('src/editor/example')
+  const example = resolveProjectPath('packages/editor/src/example')
   const text = await readFile(join(example, 'sky.en.md'), 'utf8')
   await cp(example, join(folder, name), { recursive: true, filter: path => !path.endsWith('.md') })
   for (let number = 1; number <= count; number++) {

@@ -2,4 +2,4 @@
 import { load } from './load.js'
 
 // eslint-disable-next-line antfu/no-top-level-await -- the exports must be ready on import
-export const { ArticleError, compile, defineDecks } = await load('src/index.ts')
+export const { ArticleError, compile, defineDecks } = await load('packages/cli/src/index.ts')

@@ -23,7 +23,7 @@ export function findBundledEntry(source: string): string | undefined
 export function load<T>(source: string, version?: string): Promise<T>
 
 /**
- * Returns a Slidev setup function that calls one in src/slidev/node/setup/. Slidev loads its setup files with jiti, which
+ * Returns a Slidev setup function that calls one in packages/cli/src/slidev/setup/. Slidev loads its setup files with jiti, which
  * would compile all their imports with Babel, and evaluate them again for each file and each save.
  */
 export function createSetup(name: string): (...args: unknown[]) => Promise<unknown>

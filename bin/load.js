@@ -46,6 +46,6 @@ export function createSetup(name) {
   return async (...args) => {
     // In a folder such as `100% talks`, Slidev's jiti can't import this file natively, and would compile all of Podium.
     const loader = await module.createRequire(import.meta.url)('./native-import.cjs')(import.meta.url)
-    return (await loader.load(`src/slidev/node/setup/${name}.ts`)).default(...args)
+    return (await loader.load(`packages/cli/src/slidev/setup/${name}.ts`)).default(...args)
   }
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import type { PrebuiltWatch } from '../src/kubernetes/scenes/prebuilt-watch.ts'
+import type { PrebuiltWatch } from '../packages/kubernetes/src/scenes/prebuilt-watch.ts'
 import type { WatchedResource, WatcherInput } from '../talk/scenes/etcd-watch.ts'
-import { getTagInput } from '../src/kubernetes/scenes/scene-tags.ts'
+import { getTagInput } from '../packages/kubernetes/src/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
 
 /**
@@ -16,7 +16,7 @@ import Scene from './Scene.vue'
  * />
  *
  * @see {@link file://./../talk/scenes/etcd-watch.ts} the script
- * @see {@link file://./../src/kubernetes/view/draw/charts/watch/streams.ts} the chart
+ * @see {@link file://./../packages/kubernetes/src/view/draw/charts/watch/streams.ts} the chart
  */
 const props = defineProps<{
   /**

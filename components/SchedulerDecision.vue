@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { NodeInput, PodInput, RunningPodInput } from '../talk/scenes/scheduler/input/cluster-input.ts'
-import { getTagInput } from '../src/kubernetes/scenes/scene-tags.ts'
+import { getTagInput } from '../packages/kubernetes/src/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
 
 /** A Kubernetes object, or a List of them. A string is the path of its file, or its YAML. */
@@ -23,7 +23,7 @@ interface Manifest {
  * />
  *
  * @see {@link file://./../talk/scenes/scheduler-decision.ts} the script
- * @see {@link file://./../src/kubernetes/view/draw/charts/scheduling/index.ts} the chart
+ * @see {@link file://./../packages/kubernetes/src/view/draw/charts/scheduling/index.ts} the chart
  */
 const props = withDefaults(
   defineProps<{

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { getDeckLanguage } from '../src/components/slide/deck-language.ts'
-import { useCaptions } from '../src/components/slide/useCaptions.ts'
-import { useMessages } from '../src/components/slide/useMessages.ts'
-import { useSinglePagePrint } from '../src/components/slide/useSinglePagePrint.ts'
-import { useSteps } from '../src/components/slide/useSteps.ts'
-import { isRealCluster } from '../src/kubernetes/live/ui/host-connection.ts'
-import SceneProblem from '../src/kubernetes/view/SceneProblem.vue'
-import { describeSnippetProblem } from '../src/kubernetes/view/snippet-problem.ts'
+import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
+import { useCaptions } from '../packages/client/src/slide/useCaptions.ts'
+import { useMessages } from '../packages/client/src/slide/useMessages.ts'
+import { useSinglePagePrint } from '../packages/client/src/slide/useSinglePagePrint.ts'
+import { useSteps } from '../packages/client/src/slide/useSteps.ts'
+import { isRealCluster } from '../packages/kubernetes/src/live/ui/host-connection.ts'
+import SceneProblem from '../packages/kubernetes/src/view/SceneProblem.vue'
+import { describeSnippetProblem } from '../packages/kubernetes/src/view/snippet-problem.ts'
 import { describeEffects } from '../talk/components/lab/describe-effects.ts'
 import { fitTerminal } from '../talk/components/lab/fit-terminal.ts'
 import LabDiagram from '../talk/components/lab/LabDiagram.vue'
@@ -76,7 +76,7 @@ const terminalStyle = computed(() => {
 })
 /** When presenting with a real cluster, the commands are typed there. */
 const RealClusterOverlay = isRealCluster
-  ? defineAsyncComponent(() => import('../src/kubernetes/live/ui/real-cluster/RealClusterOverlay.vue'))
+  ? defineAsyncComponent(() => import('../packages/kubernetes/src/live/ui/real-cluster/RealClusterOverlay.vue'))
   : undefined
 const acts = computed(() => session.value?.acts[currentCommand.value - 1])
 const isAnswerRevealed = computed(() => isSinglePagePrint.value || executedCount.value > 0)

@@ -1,18 +1,18 @@
 /** Builds the bundle and the renderer that the package ships, unless they are up to date. */
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { buildRenderer } from '../src/build/pdf/prebuilt/build-renderer.ts'
-import { buildForProduction } from '../src/build/production-build.ts'
-import { runAndReport } from '../src/build/run-command.ts'
-import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '../src/cache.ts'
-import { LOCKED_PACKAGES_FILE, selectRuntimePackages } from '../src/cli/init/locked-packages.ts'
-import { UserError } from '../src/errors.ts'
-import { getInstallationHash } from '../src/installation-hash.ts'
-import { resolveProjectPath } from '../src/paths.ts'
-import { READERS_FILE } from '../src/renderer/print/protocol.ts'
-import { LICENSES_FILE } from '../src/slidev/node/strip-unused-client.ts'
-import { renameUnlessExists } from '../src/write-and-rename.ts'
+import { buildRenderer } from '../packages/cli/src/build/pdf/prebuilt/build-renderer.ts'
+import { buildForProduction } from '../packages/cli/src/build/production-build.ts'
+import { runAndReport } from '../packages/cli/src/build/run-command.ts'
+import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '../packages/base/src/cache.ts'
+import { LOCKED_PACKAGES_FILE, selectRuntimePackages } from '../packages/cli/src/init/locked-packages.ts'
+import { UserError } from '../packages/base/src/errors.ts'
+import { getInstallationHash } from '../packages/cli/src/installation-hash.ts'
+import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { READERS_FILE } from '../packages/client/src/renderer/print/protocol.ts'
+import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
+import { renameUnlessExists } from '../packages/base/src/write-and-rename.ts'
 import { createBundleConfig } from './bundle-config.ts'
 
 /** Replaces a folder in dist/ only if it has the `entry` file of an earlier build. */
@@ -36,7 +36,7 @@ async function updateFolder(name: string, entry: string, build: (outDir: string)
 
 /** Vite's list of licences leaves out the packages that a style sheet imports. */
 function addStyleLicenses(outDir: string): void {
-  const css = readFileSync(resolveProjectPath('src/renderer/slidev-base.css'), 'utf8')
+  const css = readFileSync(resolveProjectPath('packages/client/src/renderer/slidev-base.css'), 'utf8')
   for (const name of new Set(css.match(/(?<=@import ')(?:@[\w-]+\/)?[\w-]+/g))) {
     const folder = resolveProjectPath(`node_modules/${name}`)
     const file = readdirSync(folder).find(entry => /^licen[cs]e/i.test(entry))!

@@ -3,31 +3,31 @@ import { existsSync } from 'node:fs'
 import { basename, relative, resolve } from 'node:path'
 import { normalizePath } from 'vite'
 import { getEntryName } from '../bin/load.js'
-import { listFilesRecursively } from '../src/cache.ts'
-import { listSceneNames } from '../src/kubernetes/scenes/find-scene-files.ts'
-import { rewriteReleasedImports } from '../src/kubernetes/scenes/upgrade/rewrite-imports.ts'
-import { ILLUSTRATIONS_FILE, SCENE_FOLDERS, SNIPPET_READER_FILE } from '../src/kubernetes/talk-paths.ts'
-import { projectRoot, resolveProjectPath } from '../src/paths.ts'
-import { LICENSES_FILE } from '../src/slidev/node/strip-unused-client.ts'
+import { listFilesRecursively } from '../packages/base/src/cache.ts'
+import { listSceneNames } from '../packages/kubernetes/src/scenes/find-scene-files.ts'
+import { rewriteReleasedImports } from '../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
+import { ILLUSTRATIONS_FILE, SCENE_FOLDERS, SNIPPET_READER_FILE } from '../packages/kubernetes/src/talk-paths.ts'
+import { projectRoot, resolveProjectPath } from '../packages/base/src/paths.ts'
+import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
 
 /** Every module that is imported by path, with `load` or `evaluateModule`. */
 const ENTRIES = [
   // Processes and threads
-  'src/cli/podium.ts',
-  'src/build/deck/compiler-worker.ts',
+  'packages/cli/src/podium.ts',
+  'packages/cli/src/build/deck/compiler-worker.ts',
   // Libraries
-  'src/index.ts',
+  'packages/cli/src/index.ts',
   'packages/cluster/index.ts',
-  'src/kubernetes/scenes/scene-api.ts',
+  'packages/kubernetes/src/scenes/scene-api.ts',
   // Slidev's process
-  'src/slidev/node/deck-preparser.ts',
-  ...listFilesRecursively([resolveProjectPath('src/slidev/node/setup')]),
+  'packages/cli/src/slidev/deck-preparser.ts',
+  ...listFilesRecursively([resolveProjectPath('packages/cli/src/slidev/setup')]),
   // Scenes and the talk
-  'src/kubernetes/live/recording/cluster-story.ts',
-  'src/kubernetes/reading-view/create-scene-animation.ts',
-  'src/kubernetes/scenes/play-chapter.ts',
-  'src/kubernetes/view/controls/resolve-controls-options.ts',
-  'src/kubernetes/vite/draw-scene-data.ts',
+  'packages/kubernetes/src/live/recording/cluster-story.ts',
+  'packages/kubernetes/src/reading-view/create-scene-animation.ts',
+  'packages/kubernetes/src/scenes/play-chapter.ts',
+  'packages/kubernetes/src/view/controls/resolve-controls-options.ts',
+  'packages/kubernetes/src/vite/draw-scene-data.ts',
   'deck.config.ts',
   ILLUSTRATIONS_FILE,
   SNIPPET_READER_FILE,

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { THEME_NAMES } from '#compiler/branding'
-import { compileArticle } from '../src/build/deck/compile.ts'
-import { withPrintView } from '../src/build/pdf/export-pdf.ts'
-import { listPageIds, showPage, takeScreenshot } from '../src/build/slide-export/screenshot.ts'
-import { withTemporaryFolder } from '../src/build/temporary-folder.ts'
+import { compileArticle } from '../packages/cli/src/build/deck/compile.ts'
+import { withPrintView } from '../packages/cli/src/build/pdf/export-pdf.ts'
+import { listPageIds, showPage, takeScreenshot } from '../packages/cli/src/build/slide-export/screenshot.ts'
+import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 
 const LAYOUT_GALLERY = join(import.meta.dirname, 'layout-gallery.md')
 const THEME_SAMPLE = join(import.meta.dirname, 'theme-sample.md')

@@ -1,16 +1,16 @@
 /** Generates docs/reference/cli.md from the command definitions, and diagnostics.md from the codes. */
-import type { Command } from '../src/cli/define-subcommand.ts'
-import type { HelpRow } from '../src/cli/help.ts'
+import type { Command } from '../packages/cli/src/define-subcommand.ts'
+import type { HelpRow } from '../packages/cli/src/help.ts'
 import { writeFile } from 'node:fs/promises'
 import { DIAGNOSTIC_CODES } from '#compiler'
-import { isMainModule } from '../src/build/is-main-module.ts'
-import { loadAllCommands } from '../src/cli/command-list.ts'
-import { describeCommand, GLOBAL_OPTIONS } from '../src/cli/help.ts'
-import { resolveProjectPath } from '../src/paths.ts'
+import { isMainModule } from '../packages/cli/src/build/is-main-module.ts'
+import { loadAllCommands } from '../packages/cli/src/command-list.ts'
+import { describeCommand, GLOBAL_OPTIONS } from '../packages/cli/src/help.ts'
+import { resolveProjectPath } from '../packages/base/src/paths.ts'
 
 export const CLI_REFERENCE_PATH: string = resolveProjectPath('docs/reference/cli.md')
 
-const INTRODUCTION = `<!-- Generated from src/cli/commands by "npm run docs:cli". Don't edit this file. -->
+const INTRODUCTION = `<!-- Generated from packages/cli/src/commands by "npm run docs:cli". Don't edit this file. -->
 
 # CLI reference
 

@@ -1,20 +1,20 @@
 /** Records which version of the renderer drew the talk's diagrams. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { hashContent } from '../src/cache.ts'
-import { resolveProjectPath } from '../src/paths.ts'
+import { hashContent } from '../packages/base/src/cache.ts'
+import { resolveProjectPath } from '../packages/base/src/paths.ts'
 import { hashModuleGraph } from './module-graph.ts'
 
 const HASH_FILE = resolveProjectPath('talk/diagrams/drawn/renderer-hash.txt')
 
 /** A change in one of these modules, or in anything they import, makes every rendered SVG stale. */
 const RENDERER_ENTRIES = [
-  'src/diagrams/draw-flowchart.ts',
-  'src/diagrams/layout.ts',
-  'src/diagrams/prepare-page.ts',
-  'src/diagrams/sequence/draw.ts',
-  'src/diagrams/sequence/parse.ts',
-  'src/diagrams/portrait/render.ts',
+  'packages/diagrams/src/mermaid/draw-flowchart.ts',
+  'packages/diagrams/src/mermaid/layout.ts',
+  'packages/diagrams/src/mermaid/prepare-page.ts',
+  'packages/diagrams/src/mermaid/sequence/draw.ts',
+  'packages/diagrams/src/mermaid/sequence/parse.ts',
+  'packages/diagrams/src/mermaid/portrait/render.ts',
 ].map(resolveProjectPath)
 
 function hashRenderer(): string {

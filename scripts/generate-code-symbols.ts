@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import process from 'node:process'
 import subsetFont from 'subset-font'
-import { resolveProjectPath } from '../src/paths.ts'
+import { resolveProjectPath } from '../packages/base/src/paths.ts'
 
 /** Must match `unicode-range` in code-symbols.css. */
 const FIRST = 0x2190
@@ -20,4 +20,4 @@ const subset = await subsetFont(await readFile(process.argv[2]!), characters.joi
   preserveNameIds: LICENSE_NAME_IDS,
 })
 
-await writeFile(resolveProjectPath('src/styles/fonts/code-symbols.woff2'), subset)
+await writeFile(resolveProjectPath('packages/client/src/styles/fonts/code-symbols.woff2'), subset)

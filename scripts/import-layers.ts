@@ -1,28 +1,28 @@
 import type { Rule } from 'eslint'
 import { dirname, relative, resolve, sep } from 'node:path'
-import { projectRoot } from '../src/paths.ts'
+import { projectRoot } from '../packages/base/src/paths.ts'
 
 /** The layers from top to bottom, as listed in docs/architecture.md. */
 export const LAYERS: readonly string[] = [
   'scripts',
   'components',
   'talk',
-  'src/kubernetes',
-  'src/cli',
-  'src/build',
-  'src/editor',
-  'src/renderer',
+  'packages/kubernetes/src',
+  'packages/cli/src',
+  'packages/cli/src/build',
+  'packages/editor/src',
+  'packages/client/src/renderer',
   'setup',
-  'src/slidev',
-  'src/diagrams',
-  'src/drawings',
-  'src/components',
-  'src/site-client',
-  'src/converters',
-  'src/pptx',
-  'src/images',
-  'src/locales',
-  'src/styles',
+  'packages/cli/src/slidev',
+  'packages/diagrams/src/mermaid',
+  'packages/diagrams/src/drawings',
+  'packages/client/src',
+  'packages/client/src/site',
+  'packages/formats/src/converters',
+  'packages/formats/src/pptx',
+  'packages/formats/src/images',
+  'packages/client/src/locales',
+  'packages/client/src/styles',
   'packages/compiler',
   'packages/unfold',
   'packages/cluster',
@@ -35,7 +35,7 @@ export const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'tr
 const TOOLKIT_TAGS = ['components/Diagram.vue']
 
 /** Code for earlier releases. Its entry points are the index, for scenes, and the files in talk/. */
-const COMPAT = 'src/kubernetes/compat/'
+const COMPAT = 'packages/kubernetes/src/compat/'
 
 const RE_PACKAGE = /^packages\/[^/]+/
 const RE_PACKAGE_INTERNALS = /^packages\/[^/]+\/(?!test\/|README)/
@@ -45,7 +45,7 @@ function toProjectPath(path: string): string {
 }
 
 function getLayer(file: string): string | undefined {
-  return TOOLKIT_TAGS.includes(file) ? 'src/components' : LAYERS.find(layer => file.startsWith(`${layer}/`))
+  return TOOLKIT_TAGS.includes(file) ? 'packages/client/src' : LAYERS.find(layer => file.startsWith(`${layer}/`))
 }
 
 /** Returns the index of a file's stage. Any other file of a package comes after all stages. */
@@ -57,7 +57,7 @@ function getStageIndex(file: string): number {
 /** Resolves a relative or `#package` import to a path in the project. Returns undefined for npm packages. */
 function resolveImport(specifier: string, importer: string): string | undefined {
   if (specifier.startsWith('.')) return toProjectPath(resolve(dirname(importer), specifier))
-  if (specifier === '#scene') return 'src/kubernetes/scenes/scene-api.ts'
+  if (specifier === '#scene') return 'packages/kubernetes/src/scenes/scene-api.ts'
   const name = /^#(cluster|compiler|unfold)(?:\/|$)/.exec(specifier)?.[1]
   return name && `packages/${name}/`
 }
@@ -76,14 +76,14 @@ function findViolation(
     return imported !== `${importedPackage}/` && RE_PACKAGE_INTERNALS.test(imported) ? 'internals' : undefined
   const [own, other] = [getLayer(file), getLayer(imported)]
   // The files directly in src/ belong to no layer, but they are part of the toolkit.
-  if (!own && file.startsWith('src/')) return other === 'talk' || other === 'src/kubernetes' ? 'upwards' : undefined
+  if (!own && file.startsWith('src/')) return other === 'talk' || other === 'packages/kubernetes/src' ? 'upwards' : undefined
   return own && other && LAYERS.indexOf(other) < LAYERS.indexOf(own) ? 'upwards' : undefined
 }
 
 /**
  * ESLint rule: a layer imports only from the layers below it, and a stage of the compiler only from those before it. A
  * package imports nothing else from Podium, and others import a package only through its entry points. Paths are
- * resolved because folder names are ambiguous, as with `components/` and `src/components/`.
+ * resolved because folder names are ambiguous, as with `components/` and `packages/client/src/`.
  */
 export const layerImportsRule: Rule.RuleModule = {
   meta: {

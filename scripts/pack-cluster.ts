@@ -4,9 +4,9 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import { build } from 'vite'
-import { runAndReport } from '../src/build/run-command.ts'
-import { writeOutputFolder } from '../src/build/safe-write/folder.ts'
-import { projectRoot } from '../src/paths.ts'
+import { runAndReport } from '../packages/cli/src/build/run-command.ts'
+import { writeOutputFolder } from '../packages/cli/src/build/safe-write/folder.ts'
+import { projectRoot } from '../packages/base/src/paths.ts'
 
 const source = join(projectRoot, 'packages/cluster')
 

@@ -7,18 +7,18 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { stripVTControlCharacters } from 'node:util'
-import { launchChromium } from '../src/build/chromium.ts'
-import { escapeHtml } from '../src/build/meta-tags.ts'
-import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-command.ts'
-import { UserError } from '../src/errors.ts'
-import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
+import { launchChromium } from '../packages/cli/src/build/chromium.ts'
+import { escapeHtml } from '../packages/cli/src/build/meta-tags.ts'
+import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/build/run-command.ts'
+import { UserError } from '../packages/base/src/errors.ts'
+import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
 import { captureLayouts, captureThemes } from './capture-galleries.ts'
 import { captureOutline } from './capture-outline.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
 import { renderSceneGallery } from './render-scene-gallery.ts'
 
 const OUTPUT = join(projectRoot, 'docs/images')
-const SAMPLE_ARTICLE = join(projectRoot, 'src/cli/init/template/talk.md')
+const SAMPLE_ARTICLE = join(projectRoot, 'packages/cli/src/init/template/talk.md')
 
 const TALK_SLIDE = 'deployment-life?clicks=3'
 /** The headings of the sample article that the README shows, with their slides' route aliases. */
@@ -35,7 +35,7 @@ async function withPresentation(
   args: string[],
   use: (waitForUrl: (pattern: RegExp) => Promise<string>) => Promise<void>,
 ): Promise<void> {
-  const command = [...process.execArgv, 'src/cli/podium.ts', 'present', ...args, '--no-open']
+  const command = [...process.execArgv, 'packages/cli/src/podium.ts', 'present', ...args, '--no-open']
   const server = spawn(process.execPath, command, { cwd: projectRoot, stdio: ['ignore', 'pipe', 'inherit'] })
   const closed = once(server, 'close')
   let output = ''

@@ -1,22 +1,22 @@
-import type { StepDrawing } from '../src/kubernetes/view/draw/drawing-pieces.ts'
-import type { Language } from '../src/locales/translate.ts'
+import type { StepDrawing } from '../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import type { Language } from '../packages/client/src/locales/translate.ts'
 import { existsSync } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { launchChromium } from '../src/build/chromium.ts'
-import { isMainModule } from '../src/build/is-main-module.ts'
-import { parseCommandLine, projectRoot, runAndReport } from '../src/build/run-command.ts'
-import { CaptionText } from '../src/components/slide/CaptionText.ts'
-import { UserError } from '../src/errors.ts'
-import { resolveSceneFile } from '../src/kubernetes/scenes/find-scene-files.ts'
-import { playScene } from '../src/kubernetes/scenes/play.ts'
-import { ClusterView } from '../src/kubernetes/view/ClusterView.ts'
-import { drawScene } from '../src/kubernetes/view/draw/scene.ts'
-import { readMessages } from '../src/locales/read.ts'
-import { createTranslator } from '../src/locales/translate.ts'
+import { launchChromium } from '../packages/cli/src/build/chromium.ts'
+import { isMainModule } from '../packages/cli/src/build/is-main-module.ts'
+import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/build/run-command.ts'
+import { CaptionText } from '../packages/client/src/slide/CaptionText.ts'
+import { UserError } from '../packages/base/src/errors.ts'
+import { resolveSceneFile } from '../packages/kubernetes/src/scenes/find-scene-files.ts'
+import { playScene } from '../packages/kubernetes/src/scenes/play.ts'
+import { ClusterView } from '../packages/kubernetes/src/view/ClusterView.ts'
+import { drawScene } from '../packages/kubernetes/src/view/draw/scene.ts'
+import { readMessages } from '../packages/client/src/locales/read.ts'
+import { createTranslator } from '../packages/client/src/locales/translate.ts'
 
 const usage = `Usage: npm run scene -- SCENE... [--lang CODE] [--dark] [--step N]
 Render every step of a scene to dist/sheet/SCENE.png, without Slidev. SCENE is a name in talk/scenes/ or a path.
@@ -41,7 +41,7 @@ export async function renderSceneSheet(
     }),
   )
   const styles = await Promise.all(
-    ['src/styles/tokens.css', 'src/kubernetes/view/cluster-view.css'].map(file =>
+    ['packages/client/src/styles/tokens.css', 'packages/kubernetes/src/view/cluster-view.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
   )

@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
-import { ensureChromium } from '../src/build/chromium.ts'
-import { runAndReport } from '../src/build/run-command.ts'
-import { UserError } from '../src/errors.ts'
-import { cacheFolder, projectRoot } from '../src/paths.ts'
+import { ensureChromium } from '../packages/cli/src/build/chromium.ts'
+import { runAndReport } from '../packages/cli/src/build/run-command.ts'
+import { UserError } from '../packages/base/src/errors.ts'
+import { cacheFolder, projectRoot } from '../packages/base/src/paths.ts'
 
 interface Suite {
   /** Projects of vitest.config.ts. */

@@ -1,14 +1,14 @@
 import type { ComponentPublicInstance } from 'vue'
 import { defineAppSetup } from '@slidev/types'
-import { enableOfflineCache } from '../src/components/slide-viewer/offline-cache.ts'
-import { useMessages } from '../src/components/slide/useMessages.ts'
-import { SLIDEV_ELEMENTS_KEY } from '../src/components/slide/useSlidevElements.ts'
-import { findMissingFont, formatMissingFontWarning } from '../src/slidev/client/missing-font.ts'
-import { setDefaultNotesSize } from '../src/slidev/client/notes-panel-size.ts'
-import { blockCrossOriginMessages, stripPasswordFromUrl } from '../src/slidev/client/page-guard.ts'
-import { createPresenterNotifier } from '../src/slidev/client/presenter-message.ts'
-import { markSlideError } from '../src/slidev/shared/mark-slide-error.ts'
-import { SLIDEV_SELECTORS } from '../src/slidev/shared/slidev-internals.ts'
+import { enableOfflineCache } from '../packages/client/src/slide-viewer/offline-cache.ts'
+import { useMessages } from '../packages/client/src/slide/useMessages.ts'
+import { SLIDEV_ELEMENTS_KEY } from '../packages/client/src/slide/useSlidevElements.ts'
+import { findMissingFont, formatMissingFontWarning } from '../packages/client/src/slidev/missing-font.ts'
+import { setDefaultNotesSize } from '../packages/client/src/slidev/notes-panel-size.ts'
+import { blockCrossOriginMessages, stripPasswordFromUrl } from '../packages/client/src/slidev/page-guard.ts'
+import { createPresenterNotifier } from '../packages/client/src/slidev/presenter-message.ts'
+import { markSlideError } from '../packages/client/src/shared/mark-slide-error.ts'
+import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
 
 export default defineAppSetup(({ app, router }) => {
   app.provide(SLIDEV_ELEMENTS_KEY, SLIDEV_SELECTORS)

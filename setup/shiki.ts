@@ -4,9 +4,9 @@ import {
   breakPathsTransformer,
   hangingIndentTransformer,
   nowrapOptionsTransformer,
-} from '../src/slidev/shared/code-wrapping.ts'
-import { continuedCommandsTransformer } from '../src/slidev/shared/continued-commands.ts'
-import { diffSignsTransformer } from '../src/slidev/shared/diff-signs.ts'
+} from '../packages/client/src/shared/code-wrapping.ts'
+import { continuedCommandsTransformer } from '../packages/client/src/shared/continued-commands.ts'
+import { diffSignsTransformer } from '../packages/client/src/shared/diff-signs.ts'
 
 /** The TextMate scopes that each token of the theme colours. */
 const SCOPES_BY_TOKEN = {

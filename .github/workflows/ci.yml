@@ -56,4 +56,4 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      - run: node bin/podium.js build src/cli/init/template/talk.md --strict --output dist/sample
+      - run: node bin/podium.js build packages/cli/src/init/template/talk.md --strict --output dist/sample

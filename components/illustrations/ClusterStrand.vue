@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { StrandViewName } from '../../talk/components/strand/views.ts'
 import { computed, ref, watch } from 'vue'
-import { useIsSlideActive, useSlideContext } from '../../src/components/slide/client.ts'
-import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { useIsSlideActive, useSlideContext } from '../../packages/client/src/slide/client.ts'
+import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
 import { StrandPicture } from '../../talk/components/strand/StrandPicture.ts'
 
 /** The illustration on the cover, section and closing slides: `<ClusterStrand view="nodes" />`. */

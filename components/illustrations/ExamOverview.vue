@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
 import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'
 import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import nodes from '../../snippets/nodes.yaml?data'
 import web from '../../snippets/web.yaml?data'
-import { getDeckLanguage } from '../../src/components/slide/deck-language.ts'
+import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
 import { loadNodeFeedback } from '../../talk/components/illustrations/load-node-feedback.ts'
 import {
   drawNodeChoice,

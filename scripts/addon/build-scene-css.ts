@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { readColourTokens } from '../../src/build/reading-view/scene-svg.ts'
-import { projectRoot } from '../../src/build/run-command.ts'
+import { readColourTokens } from '../../packages/cli/src/build/reading-view/scene-svg.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { SCENE_FONTS } from './copy-fonts.ts'
 
 /** The colour variables are scoped to the scene, so they don't leak into the deck. */
 export async function buildSceneCss(): Promise<string> {
   const [view, scene] = await Promise.all(
-    ['src/kubernetes/view/cluster-view.css', 'src/kubernetes/view/addon/scene.css'].map(file =>
+    ['packages/kubernetes/src/view/cluster-view.css', 'packages/kubernetes/src/view/addon/scene.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
   )

@@ -1,15 +1,15 @@
 import type { Plugin } from 'vite'
 import vue from '@vitejs/plugin-vue'
 import { normalizePath } from 'vite'
-import { buildForProduction } from '../../src/build/production-build.ts'
-import { SCENE_TAGS } from '../../src/kubernetes/scenes/scene-tags.ts'
-import { createYamlDataPlugin } from '../../src/kubernetes/vite/yaml-data-plugin.ts'
-import { listLanguages, readMessages } from '../../src/locales/read.ts'
-import { projectRoot, resolveProjectPath } from '../../src/paths.ts'
-import { createMessageCatalogsPlugin } from '../../src/slidev/node/message-catalogs-plugin.ts'
-import { LICENSES_FILE } from '../../src/slidev/node/strip-unused-client.ts'
+import { buildForProduction } from '../../packages/cli/src/build/production-build.ts'
+import { SCENE_TAGS } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
+import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
+import { listLanguages, readMessages } from '../../packages/client/src/locales/read.ts'
+import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { createMessageCatalogsPlugin } from '../../packages/cli/src/slidev/message-catalogs-plugin.ts'
+import { LICENSES_FILE } from '../../packages/cli/src/slidev/strip-unused-client.ts'
 
-const MESSAGE_READER = normalizePath(resolveProjectPath('src/locales/read.ts'))
+const MESSAGE_READER = normalizePath(resolveProjectPath('packages/client/src/locales/read.ts'))
 const RE_COMPILER = /[\\/]packages[\\/]compiler[\\/]/
 
 function generateMessageReader(): string {
@@ -46,7 +46,7 @@ export async function bundleComponents(outDir: string): Promise<void> {
       minify: false,
       target: 'es2022',
       license: { fileName: LICENSES_FILE },
-      lib: { entry: { podiumScene: 'src/kubernetes/view/addon/scene-component.ts', ...tags }, formats: ['es'] },
+      lib: { entry: { podiumScene: 'packages/kubernetes/src/view/addon/scene-component.ts', ...tags }, formats: ['es'] },
       rolldownOptions: {
         external: ['vue', '@slidev/client'],
         makeAbsoluteExternalsRelative: false,

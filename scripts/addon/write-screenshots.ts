@@ -1,8 +1,8 @@
 import type { AddonScene } from './pack-scenes.ts'
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { unpackDrawings } from '../../src/kubernetes/reading-view/scene-animation.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { unpackDrawings } from '../../packages/kubernetes/src/reading-view/scene-animation.ts'
 import { renderSceneSheet } from '../render-scene-sheet.ts'
 
 /** The step with the most messages. The last one wins a tie. */

@@ -2,7 +2,7 @@
 import type { IllustrationFrame } from './illustrations/frame-parts.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { escapeHtml } from '../../src/build/meta-tags.ts'
+import { escapeHtml } from '../../packages/cli/src/build/meta-tags.ts'
 import { PORTRAIT_WIDTH as LOOP_WIDTH } from './illustrations/control-loop.ts'
 import { IllustrationSvg } from './illustrations/IllustrationSvg.ts'
 import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures.ts'

@@ -1,12 +1,12 @@
 import type { Unstructured } from '#cluster/apiserver'
-import type { ObjectDetail } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { ObjectDetail } from '../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { FrameContent, Message } from '../../packages/kubernetes/src/scenes/frame.ts'
 import type { TrackedRequest } from './helpers/track-request.ts'
 import { addApiClient } from '#cluster/apiserver'
 import { createFromManifest } from '#cluster/simulation'
 import { defineScene } from '#scene'
-import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 import { formatRefusal, trackRequest } from './helpers/track-request.ts'
 
 const manifest = `

@@ -1,9 +1,9 @@
 import type { Pod } from '#cluster/objects'
 import { clusterHandlers, runUntil } from '#cluster/simulation'
 import { defineScene, listObjects } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { createFieldText } from '../../src/kubernetes/scenes/object-cards.ts'
-import { getPodLetter, SHOP_POD_SUFFIXES } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { createFieldText } from '../../packages/kubernetes/src/scenes/object-cards.ts'
+import { getPodLetter, SHOP_POD_SUFFIXES } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
 import { createScaleLine, getImageError, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
 import { BAD_HASH, createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './helpers/shop-cluster.ts'
 

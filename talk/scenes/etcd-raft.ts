@@ -1,8 +1,8 @@
 import type { RaftEntry as LogEntry } from '#cluster/etcd'
-import type { RaftEntry, RaftView } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { Id } from '../../src/kubernetes/scenes/frame-parts.ts'
-import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
-import type { Text } from '../../src/kubernetes/scenes/text-types.ts'
+import type { RaftEntry, RaftView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { Id } from '../../packages/kubernetes/src/scenes/frame-parts.ts'
+import type { FrameContent, Message } from '../../packages/kubernetes/src/scenes/frame.ts'
+import type { Text } from '../../packages/kubernetes/src/scenes/text-types.ts'
 import {
   addEtcdClient,
   addEtcdCluster,
@@ -16,7 +16,7 @@ import {
 } from '#cluster/etcd'
 import { createSimulation, operate, runTo, runUntil, setLatency } from '#cluster/simulation'
 import { defineScene } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 
 const server = 'kube-apiserver'
 /** The first revision shown. Earlier ones are Leases and similar. */

@@ -1,7 +1,7 @@
 import { defineScene } from '#scene'
-import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
 import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
 import { visitUntilForwarded } from './helpers/visitor-requests.ts'
 

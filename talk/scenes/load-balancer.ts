@@ -1,5 +1,5 @@
 import { defineScene, withVerb } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 import {
   CLOUD_MANAGER,
   createCloudCall,

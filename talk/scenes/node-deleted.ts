@@ -2,7 +2,7 @@ import { deleteMachine } from '#cluster/cloud'
 import { switchNode } from '#cluster/kubelet'
 import { operate, pass } from '#cluster/simulation'
 import { defineScene, withVerb } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 import {
   CLOUD_MANAGER,
   createCloudCall,

@@ -3,10 +3,10 @@ import { checkpoint } from '#cluster/checkpoint'
 import { switchNode } from '#cluster/kubelet'
 import { clusterHandlers, joinNode, operate, pass, runUntil } from '#cluster/simulation'
 import { defineScene, listObjects } from '#scene'
-import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { takeSnapshot } from '../../src/kubernetes/scenes/story.ts'
+import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import { takeSnapshot } from '../../packages/kubernetes/src/scenes/story.ts'
 
 /**
  * Question: after a node loses power, when does its pod run elsewhere? Runs the cluster until the replacement is ready.

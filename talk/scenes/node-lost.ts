@@ -1,5 +1,5 @@
 import { defineScene } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 import { playNodeFailure } from './helpers/node-failure.ts'
 
 const steps = ['tolerated', 'evicted', 'replaced', 'bound', 'ready', 'repaired']

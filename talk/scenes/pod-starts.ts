@@ -1,14 +1,14 @@
 import type { Pod } from '#cluster/objects'
-import type { NodeDetailView } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
-import type { Snapshot } from '../../src/kubernetes/scenes/story.ts'
+import type { NodeDetailView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { ScriptLine } from '../../packages/kubernetes/src/scenes/match-trace.ts'
+import type { Snapshot } from '../../packages/kubernetes/src/scenes/story.ts'
 import { getContainerdState, killProgram } from '#cluster/kubelet'
 import { createFromManifest, operate } from '#cluster/simulation'
 import { defineScene, observeCluster, withVerb } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { getNodeView } from '../../src/kubernetes/scenes/node-view.ts'
-import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { getNodeView } from '../../packages/kubernetes/src/scenes/node-view.ts'
+import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
 
 const [node, pod, card] = ['node-2', 'fvqk5', 'Pod/fvqk5'] as const
 const runtime = `${node}/containerd`

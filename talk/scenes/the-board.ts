@@ -1,7 +1,7 @@
-import type { ScriptLine } from '../../src/kubernetes/scenes/match-trace.ts'
+import type { ScriptLine } from '../../packages/kubernetes/src/scenes/match-trace.ts'
 import { defineScene, observeCluster } from '#scene'
-import { running } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 
 const pods = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']
 

@@ -1,5 +1,5 @@
-import type { EtcdChange, EtcdLogView } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { FrameContent, Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { EtcdChange, EtcdLogView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { FrameContent, Message } from '../../packages/kubernetes/src/scenes/frame.ts'
 import {
   addEtcdClient,
   addEtcdCluster,
@@ -13,8 +13,8 @@ import {
 } from '#cluster/etcd'
 import { createSimulation, runTo } from '#cluster/simulation'
 import { defineScene } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
-import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
 
 /** Writes for one Deployment and its pods. The first five are from a real control plane. */
 const writes = [

@@ -1,5 +1,5 @@
-import type { EtcdChange, FanoutView } from '../../src/kubernetes/scenes/detail-views.ts'
-import type { Message } from '../../src/kubernetes/scenes/frame.ts'
+import type { EtcdChange, FanoutView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { Message } from '../../packages/kubernetes/src/scenes/frame.ts'
 import {
   addApiClient,
   addApiServer,
@@ -12,7 +12,7 @@ import {
 import { addEtcdCluster, etcdHandlers, waitForEtcdLeader } from '#cluster/etcd'
 import { createSimulation, runTo, runUntil } from '#cluster/simulation'
 import { defineScene } from '#scene'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 
 const handlers = { ...etcdHandlers, ...apiServerHandlers }
 const services = '/api/v1/namespaces/default/services'

@@ -1,8 +1,8 @@
 import { checkpoint } from '#cluster/checkpoint'
 import { createFromManifest, pass } from '#cluster/simulation'
 import { defineScene, observeCluster, withVerb } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
-import { noInput } from '../../src/kubernetes/scenes/input.ts'
+import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
 
 /**
  * Question: which component does the API server call once the Deployment is stored? Runs the cluster until all pods are

@@ -11,7 +11,7 @@ vi.doMock('node:fs', async original => {
   return { ...real, renameSync: vi.fn(real.renameSync) }
 })
 const { renameSync } = await import('node:fs')
-const { writeAtomically } = await import('../../src/build/atomic-write.ts')
+const { writeAtomically } = await import('../../packages/cli/src/build/atomic-write.ts')
 
 let folder: string
 beforeEach(async () => {

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 const decodeEntities = (text = '') => text.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code))

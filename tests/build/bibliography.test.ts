@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 
 it('watches a bibliography, even a missing one, and reads no hidden file', async () => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'podium-')))

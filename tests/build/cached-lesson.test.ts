@@ -1,10 +1,10 @@
-import type { Site, SiteDeck } from '../../src/build/site/site.ts'
+import type { Site, SiteDeck } from '../../packages/cli/src/build/site/site.ts'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterEach, expect, it, vi } from 'vitest'
-import { logWarning } from '../../src/build/log.ts'
-import { copyCachedLesson } from '../../src/build/site/cached-lesson.ts'
+import { logWarning } from '../../packages/cli/src/build/log.ts'
+import { copyCachedLesson } from '../../packages/cli/src/build/site/cached-lesson.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 afterEach(() => {

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { readProps } from '../../src/build/deck/tags/read-props.ts'
-import { findComponentFile } from '../../src/component-files.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { readProps } from '../../packages/cli/src/build/deck/tags/read-props.ts'
+import { findComponentFile } from '../../packages/cli/src/component-files.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 let folder: string
 beforeEach(() => {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { projectRoot } from '../../src/build/run-command.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 
 let folder: string
 
@@ -19,8 +19,8 @@ async function writeExecutable(name: string, exitCode: number): Promise<string> 
 const BROKEN_BROWSER = '#!/bin/sh\necho libnss3.so: >&2\necho no such file >&2\nexit 127\n'
 
 const FINDER = `
-  import { ensureChromium } from './src/build/chromium.ts'
-  import { runAndReport } from './src/build/run-command.ts'
+  import { ensureChromium } from './packages/cli/src/build/chromium.ts'
+  import { runAndReport } from './packages/cli/src/build/run-command.ts'
   await runAndReport(async () => console.log(await ensureChromium()))`
 
 /** Runs `ensureChromium` with only the test folder on PATH. */

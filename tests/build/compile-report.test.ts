@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { createCompileReporter } from '../../src/build/deck/compile-report.ts'
-import { UserError } from '../../src/errors.ts'
+import { createCompileReporter } from '../../packages/cli/src/build/deck/compile-report.ts'
+import { UserError } from '../../packages/base/src/errors.ts'
 
 /** Compiles once per outcome, and returns the terminal and slide messages of each run. */
 async function runSession(outcomes: (string[] | Error)[]): Promise<{ terminal: string[]; slides: string[] }[]> {

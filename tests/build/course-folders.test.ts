@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compileCourse } from '../../src/build/course/compile-course.ts'
-import { listLessons } from '../../src/build/course/list-lessons.ts'
+import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
+import { listLessons } from '../../packages/cli/src/build/course/list-lessons.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 type Files = Record<string, string>

@@ -1,11 +1,11 @@
-import type { Problem } from '../../src/build/format-problems.ts'
+import type { Problem } from '../../packages/cli/src/build/format-problems.ts'
 import { writeFileSync } from 'node:fs'
 import { basename, join, sep } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compileCourse } from '../../src/build/course/compile-course.ts'
-import { listLessons } from '../../src/build/course/list-lessons.ts'
-import { formatError } from '../../src/build/format-error.ts'
+import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
+import { listLessons } from '../../packages/cli/src/build/course/list-lessons.ts'
+import { formatError } from '../../packages/cli/src/build/format-error.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 type Files = Record<string, string>

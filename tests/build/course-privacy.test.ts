@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { BLOCK_MARKERS, fill } from '../../packages/compiler/test/private-content.ts'
-import { compileCourse } from '../../src/build/course/compile-course.ts'
-import { listLessons } from '../../src/build/course/list-lessons.ts'
+import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
+import { listLessons } from '../../packages/cli/src/build/course/list-lessons.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 type Files = Record<string, string>

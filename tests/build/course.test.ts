@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compileCourse } from '../../src/build/course/compile-course.ts'
-import { parseLessonName } from '../../src/build/course/lesson-name.ts'
-import { formatError } from '../../src/build/format-error.ts'
-import { canCacheLesson } from '../../src/build/site/cached-lesson.ts'
+import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
+import { parseLessonName } from '../../packages/cli/src/build/course/lesson-name.ts'
+import { formatError } from '../../packages/cli/src/build/format-error.ts'
+import { canCacheLesson } from '../../packages/cli/src/build/site/cached-lesson.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 const createLesson = (title: string, body = 'Text.', frontmatter = 'lang: en') =>

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { compileOutline, readCitedArticle, readOutline } from '#compiler/outline'
-import { createImageLookup } from '../../src/build/deck/image-lookup.ts'
+import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-crop-'))
 afterAll(() => rmSync(folder, { recursive: true }))

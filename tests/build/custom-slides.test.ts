@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { createSlideLookup } from '../../src/build/deck/custom-slide-lookup.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { createSlideLookup } from '../../packages/cli/src/build/deck/custom-slide-lookup.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 let folder: string
 beforeEach(() => {
@@ -58,7 +58,7 @@ it('keeps the frontmatter if the deck has its own layouts', () => {
 })
 
 it("keeps every key that Podium's layouts and slide components read", () => {
-  const keys = ['src/slidev/client/layouts', 'src/components/slide']
+  const keys = ['packages/client/src/slidev/layouts', 'packages/client/src/slide']
     .map(resolveProjectPath)
     .flatMap(path => readdirSync(path).map(file => readFileSync(join(path, file), 'utf8')))
     .flatMap(code => [...code.matchAll(/\$frontmatter\.(\w+)/g)].map(match => match[1]!))

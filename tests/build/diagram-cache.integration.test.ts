@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, uti
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
-import { ensureChromium } from '../../src/build/chromium.ts'
-import { pruneCache } from '../../src/cache.ts'
-import { cacheFolder } from '../../src/paths.ts'
+import { ensureChromium } from '../../packages/cli/src/build/chromium.ts'
+import { pruneCache } from '../../packages/base/src/cache.ts'
+import { cacheFolder } from '../../packages/base/src/paths.ts'
 import { createProject, PODIUM_CLI, readProject } from '../cli/run-podium.ts'
 
 const ARTICLE = `---

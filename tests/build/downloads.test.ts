@@ -13,9 +13,9 @@ import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { compile } from '#compiler'
 import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/private-content.ts'
-import { compileCourse } from '../../src/build/course/compile-course.ts'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
+import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
 
 function createLesson(file: string, list = `[${file}]`, body = `## Start\n\nDownload [it](<./${file}>) now.`): string {
   return `---\ntitle: Lab\nlang: en\ndownloads: ${list}\n---\n\n${body}\n`

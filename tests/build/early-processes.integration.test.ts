@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 const toUrl = (path: string) => pathToFileURL(resolveProjectPath(path)).href
@@ -12,7 +12,7 @@ const toUrl = (path: string) => pathToFileURL(resolveProjectPath(path)).href
 it('exits if its parent has gone before Slidev starts', async () => {
   const script = `
     if (process.connected) await new Promise(resolve => process.once('disconnect', resolve))
-    await import(${JSON.stringify(toUrl('src/slidev/node/exit-with-parent.js'))})`
+    await import(${JSON.stringify(toUrl('packages/cli/src/slidev/exit-with-parent.js'))})`
   const child = spawn(process.execPath, ['--input-type=module', '-e', script], {
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   })
@@ -24,7 +24,7 @@ it.skipIf(process.platform === 'win32')("ends the renderer's build when the comm
   const script = `
     import { subscribe } from 'node:diagnostics_channel'
     import { load } from ${JSON.stringify(toUrl('bin/load.js'))}
-    const { getRendererFolder } = await load('src/build/pdf/prebuilt/renderer-folder.ts')
+    const { getRendererFolder } = await load('packages/cli/src/build/pdf/prebuilt/renderer-folder.ts')
     subscribe('child_process', ({ process: child }) => {
       process.on('exit', () => console.log(child.killed))
       child.once('spawn', () => process.kill(process.pid))

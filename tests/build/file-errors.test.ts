@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { writeAtomically } from '../../src/build/atomic-write.ts'
-import { formatError } from '../../src/build/format-error.ts'
-import { writeOutputFolder } from '../../src/build/safe-write/folder.ts'
-import { createProject, STARTERS } from '../../src/cli/init/create-project.ts'
-import { writeAndRename } from '../../src/write-and-rename.ts'
+import { writeAtomically } from '../../packages/cli/src/build/atomic-write.ts'
+import { formatError } from '../../packages/cli/src/build/format-error.ts'
+import { writeOutputFolder } from '../../packages/cli/src/build/safe-write/folder.ts'
+import { createProject, STARTERS } from '../../packages/cli/src/init/create-project.ts'
+import { writeAndRename } from '../../packages/base/src/write-and-rename.ts'
 
-vi.mock('../../src/cli/init/podium-dependency.ts', async importOriginal => ({
+vi.mock('../../packages/cli/src/init/podium-dependency.ts', async importOriginal => ({
   ...(await importOriginal<object>()),
   packPodium: () => Promise.reject(new Error('packed Podium before checking the folder')),
 }))

@@ -1,7 +1,7 @@
 import { PDFDocument } from 'pdf-lib'
 import { expect, it } from 'vitest'
-import { finishPdf } from '../../src/build/pdf/finish-pdf.ts'
-import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { finishPdf } from '../../packages/cli/src/build/pdf/finish-pdf.ts'
+import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 
 const slides = [
   { slide: 1, title: 'Architecture', isChapter: false },

@@ -1,8 +1,8 @@
 import { PDFDocument, PDFName } from 'pdf-lib'
 import { expect, it } from 'vitest'
-import { setPdfCreator } from '../../src/build/pdf/creator-metadata.ts'
-import { finishPdf } from '../../src/build/pdf/finish-pdf.ts'
-import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
+import { setPdfCreator } from '../../packages/cli/src/build/pdf/creator-metadata.ts'
+import { finishPdf } from '../../packages/cli/src/build/pdf/finish-pdf.ts'
+import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 
 function finishSlides(bytes: Uint8Array): Promise<Uint8Array> {
   return finishPdf(bytes, [{ slide: 1, title: '', isChapter: false }], {})

@@ -4,10 +4,10 @@ import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
 import { ArticleError } from '#compiler'
-import { createWarmCompiler } from '../../src/build/deck/warm-compiler.ts'
-import { formatError } from '../../src/build/format-error.ts'
-import { rethrowUnlessSystemError, UserError } from '../../src/errors.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { createWarmCompiler } from '../../packages/cli/src/build/deck/warm-compiler.ts'
+import { formatError } from '../../packages/cli/src/build/format-error.ts'
+import { rethrowUnlessSystemError, UserError } from '../../packages/base/src/errors.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 async function captureError(action: () => unknown): Promise<unknown> {
   try {
@@ -19,7 +19,7 @@ async function captureError(action: () => unknown): Promise<unknown> {
 }
 
 function runPodium(args: string[], nodeArgs: string[] = []) {
-  const command = [...nodeArgs, resolveProjectPath('src/cli/podium.ts'), ...args]
+  const command = [...nodeArgs, resolveProjectPath('packages/cli/src/podium.ts'), ...args]
   const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' })
   return { status, lines: stderr.trimEnd().split('\n') }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
-import { buildGlossary } from '../../src/build/reading-view/build-glossary.ts'
-import { renderReadingPage } from '../../src/build/reading-view/page.ts'
+import { buildGlossary } from '../../packages/cli/src/build/reading-view/build-glossary.ts'
+import { renderReadingPage } from '../../packages/cli/src/build/reading-view/page.ts'
 
 /** Returns each link as its text and its target's ID. */
 function listLinks(source: string, glossary?: [string, string][]): string[] {

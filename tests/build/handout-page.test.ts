@@ -1,15 +1,15 @@
-import type { PageContext } from '../../src/build/reading-view/page.ts'
+import type { PageContext } from '../../packages/cli/src/build/reading-view/page.ts'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
-import { createBrandingAssets } from '../../src/build/reading-view/branding-assets.ts'
-import { renderHandout } from '../../src/build/reading-view/handout.ts'
-import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
-import { renderReadingPage } from '../../src/build/reading-view/page.ts'
-import { readMessages } from '../../src/locales/read.ts'
-import { createTranslator } from '../../src/locales/translate.ts'
+import { createBrandingAssets } from '../../packages/cli/src/build/reading-view/branding-assets.ts'
+import { renderHandout } from '../../packages/cli/src/build/reading-view/handout.ts'
+import { createCodeHighlighter } from '../../packages/cli/src/build/reading-view/highlight-code.ts'
+import { renderReadingPage } from '../../packages/cli/src/build/reading-view/page.ts'
+import { readMessages } from '../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 
 const around: PageContext = {
   translate: createTranslator('en', readMessages('en')),

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
-import { renderHandout } from '../../src/build/reading-view/handout.ts'
-import { resolveDrawing } from '../../src/drawings/resolve-drawing.ts'
-import { readMessages } from '../../src/locales/read.ts'
-import { createTranslator } from '../../src/locales/translate.ts'
+import { renderHandout } from '../../packages/cli/src/build/reading-view/handout.ts'
+import { resolveDrawing } from '../../packages/diagrams/src/drawings/resolve-drawing.ts'
+import { readMessages } from '../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 
 const QUESTION = '<!-- slide: question QUESTION? -->\n\n'
 const ANSWER = '<!-- answer: KEY -->\n\n'

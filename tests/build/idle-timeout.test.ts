@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-chromium'
 import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { withIdleTimeout } from '../../src/build/idle-timeout.ts'
+import { withIdleTimeout } from '../../packages/cli/src/build/idle-timeout.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

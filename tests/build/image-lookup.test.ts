@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { buildReadingView, compile } from '#compiler'
-import { createImageLookup } from '../../src/build/deck/image-lookup.ts'
-import { InputFiles } from '../../src/editor/worker/input-files.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
+import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-ZQ-'))
 const project = join(folder, 'my talk')

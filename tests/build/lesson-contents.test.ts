@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { PDFDocument } from 'pdf-lib'
 import { expect, it, onTestFinished } from 'vitest'
 import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/private-content.ts'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { finishPdf } from '../../src/build/pdf/finish-pdf.ts'
-import { createLessonContents } from '../../src/build/reading-view/lesson-contents.ts'
-import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
-import { resolvePdfPages } from '../../src/build/reading-view/resolve-pdf-pages.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { finishPdf } from '../../packages/cli/src/build/pdf/finish-pdf.ts'
+import { createLessonContents } from '../../packages/cli/src/build/reading-view/lesson-contents.ts'
+import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
+import { resolvePdfPages } from '../../packages/cli/src/build/reading-view/resolve-pdf-pages.ts'
 
 const LONG = 'The bees fly out in the morning and come back at night. '.repeat(5)
 

@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { writeOutputFolder } from '../../src/build/safe-write/folder.ts'
-import { formatManifest } from '../../src/build/safe-write/generated-files-manifest.ts'
-import { keepUsersNotFoundPage } from '../../src/build/site/keep-users-not-found-page.ts'
+import { writeOutputFolder } from '../../packages/cli/src/build/safe-write/folder.ts'
+import { formatManifest } from '../../packages/cli/src/build/safe-write/generated-files-manifest.ts'
+import { keepUsersNotFoundPage } from '../../packages/cli/src/build/site/keep-users-not-found-page.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 function createSite(files: Record<string, string> = {}) {

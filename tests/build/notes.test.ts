@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { renderNotes } from '../../src/build/pdf/print-speaker-notes.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { renderNotes } from '../../packages/cli/src/build/pdf/print-speaker-notes.ts'
 
 it('prints the notes of each slide under its title, including custom slides', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-notes-'))

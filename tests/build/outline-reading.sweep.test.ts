@@ -11,11 +11,11 @@ import {
   OUTLINE_MARKERS,
 } from '../../packages/compiler/test/private-content.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { renderHandout } from '../../src/build/reading-view/handout.ts'
-import { createLessonContents } from '../../src/build/reading-view/lesson-contents.ts'
-import { renderReadingPage } from '../../src/build/reading-view/page.ts'
-import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { renderHandout } from '../../packages/cli/src/build/reading-view/handout.ts'
+import { createLessonContents } from '../../packages/cli/src/build/reading-view/lesson-contents.ts'
+import { renderReadingPage } from '../../packages/cli/src/build/reading-view/page.ts'
+import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
 
 const createDrawing = (label: string) =>
   `<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">${label}</text></svg>`

@@ -5,10 +5,10 @@ import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { writeOutputFolder } from '../../src/build/safe-write/folder.ts'
-import { formatManifest, MANIFEST_FILE } from '../../src/build/safe-write/generated-files-manifest.ts'
-import { listReleasedSiteFiles } from '../../src/build/site/list-legacy-site-files.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { writeOutputFolder } from '../../packages/cli/src/build/safe-write/folder.ts'
+import { formatManifest, MANIFEST_FILE } from '../../packages/cli/src/build/safe-write/generated-files-manifest.ts'
+import { listReleasedSiteFiles } from '../../packages/cli/src/build/site/list-legacy-site-files.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 type Files = Record<string, string>
 
@@ -112,7 +112,7 @@ it('keeps the last good site when a build is killed, and cleans up on the next o
     '-e',
     `
     import { mkdirSync, writeFileSync } from 'node:fs'
-    import { writeOutputFolder } from '${pathToFileURL(resolveProjectPath('src/build/safe-write/folder.ts')).href}'
+    import { writeOutputFolder } from '${pathToFileURL(resolveProjectPath('packages/cli/src/build/safe-write/folder.ts')).href}'
     await writeOutputFolder({ path: ${JSON.stringify(site)} }, async (draft) => {
       mkdirSync(draft)
       writeFileSync(draft + '/index.html', 'half')

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { createPartialSaveGuard } from '../../src/build/deck/partial-save-guard.ts'
-import { isSaveComplete, watchInputs } from '../../src/build/deck/watch-inputs.ts'
+import { createPartialSaveGuard } from '../../packages/cli/src/build/deck/partial-save-guard.ts'
+import { isSaveComplete, watchInputs } from '../../packages/cli/src/build/deck/watch-inputs.ts'
 
 function createArticle(word: string) {
   return Array.from({ length: 300 }, (_, i) => `Line ${i} of an article about ${i === 7 ? word : 'clusters'}.\n`).join(

@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { renderPortraitDiagram } from '../../src/diagrams/portrait/render.ts'
-import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from '../../src/diagrams/portrait/size.ts'
-import { preparePage } from '../../src/diagrams/prepare-page.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { renderPortraitDiagram } from '../../packages/diagrams/src/mermaid/portrait/render.ts'
+import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from '../../packages/diagrams/src/mermaid/portrait/size.ts'
+import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
 
 let browser: Browser
 let page: Page

@@ -1,7 +1,7 @@
 import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { logWarning } from '../../src/build/log.ts'
-import { withProgress } from '../../src/build/progress.ts'
+import { logWarning } from '../../packages/cli/src/build/log.ts'
+import { withProgress } from '../../packages/cli/src/build/progress.ts'
 
 describe('withProgress', () => {
   const { isTTY } = process.stderr

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { prepareReading, writeReadingView } from '../../src/build/reading-view/build.ts'
+import { prepareReading, writeReadingView } from '../../packages/cli/src/build/reading-view/build.ts'
 
 /** Builds a reading view whose font subset and diagram depend on `label`. Returns its files by relative path. */
 async function buildFiles(label: string): Promise<Map<string, string>> {

@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
 
 const ARTICLE = `---
 lang: en

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
-import { renderArticleDiagrams } from '../../src/build/deck/render-diagrams.ts'
-import { parseDrawing } from '../../src/components/drawing-registry.ts'
+import { renderArticleDiagrams } from '../../packages/cli/src/build/deck/render-diagrams.ts'
+import { parseDrawing } from '../../packages/client/src/drawing-registry.ts'
 
 const broken = `flowchart LR
   %% who reads it

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { expect, it } from 'vitest'
-import { sanitizeSvg } from '../../src/build/remote-images/sanitize-svg.ts'
+import { sanitizeSvg } from '../../packages/cli/src/build/remote-images/sanitize-svg.ts'
 
 function wrap(content: string): string {
   return `<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink">${content}</svg>`

@@ -4,9 +4,9 @@ import { join, relative } from 'node:path'
 import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { buildSite } from '../../src/build/site/build-site.ts'
-import { projectRoot } from '../../src/paths.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { buildSite } from '../../packages/cli/src/build/site/build-site.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 const KEY = `ghp_${'a1B2'.repeat(9)}`

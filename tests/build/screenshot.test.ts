@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { expect, it } from 'vitest'
-import { takeScreenshot } from '../../src/build/slide-export/screenshot.ts'
+import { takeScreenshot } from '../../packages/cli/src/build/slide-export/screenshot.ts'
 
 async function captureFrames(frames: string[]) {
   const page = { screenshot: async () => Buffer.from(frames.shift()!) }

@@ -2,12 +2,12 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/private-content.ts'
-import { compileCourse } from '../../src/build/course/compile-course.ts'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { listSvgLabels } from '../../src/build/reading-view/html-text.ts'
-import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
-import { renderDiagramSteps } from '../../src/build/reading-view/render-diagram-steps.ts'
-import { listSearchPassages } from '../../src/build/reading-view/search-passages.ts'
+import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { listSvgLabels } from '../../packages/cli/src/build/reading-view/html-text.ts'
+import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
+import { renderDiagramSteps } from '../../packages/cli/src/build/reading-view/render-diagram-steps.ts'
+import { listSearchPassages } from '../../packages/cli/src/build/reading-view/search-passages.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 const createDrawing = (first: string, second: string) =>

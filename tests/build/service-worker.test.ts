@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { writeServiceWorker } from '../../src/build/site/generate-service-worker.ts'
+import { writeServiceWorker } from '../../packages/cli/src/build/site/generate-service-worker.ts'
 
 let folder: string
 beforeEach(async () => void (folder = await mkdtemp(join(tmpdir(), 'podium-test-'))))

@@ -1,11 +1,11 @@
-import type { Site, SiteDeck } from '../../src/build/site/site.ts'
-import type { Chapter, LessonContents, SiteData } from '../../src/site-client/table-of-contents.ts'
+import type { Site, SiteDeck } from '../../packages/cli/src/build/site/site.ts'
+import type { Chapter, LessonContents, SiteData } from '../../packages/client/src/site/table-of-contents.ts'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { getDeckFolder } from '../../src/build/site/site.ts'
-import { writeSharedFiles } from '../../src/build/site/write-shared-files.ts'
+import { getDeckFolder } from '../../packages/cli/src/build/site/site.ts'
+import { writeSharedFiles } from '../../packages/cli/src/build/site/write-shared-files.ts'
 
 function createChapter(id: string, overrides: Partial<Chapter> = {}): Chapter {
   const sections = [{ id, title: id, slide: `${id}-slide` }]

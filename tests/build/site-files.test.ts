@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { getSvgSize } from '#compiler/utils'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { createTextLookup } from '../../src/build/deck/include-lookup.ts'
-import { createSiteResolver } from '../../src/build/deck/resolve-site-generator-paths.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { createTextLookup } from '../../packages/cli/src/build/deck/include-lookup.ts'
+import { createSiteResolver } from '../../packages/cli/src/build/deck/resolve-site-generator-paths.ts'
 
 function createFolder(): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'podium-test-')))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { buildSite } from '../../src/build/site/build-site.ts'
-import { usesCluster } from '../../src/kubernetes/site/uses-cluster.ts'
+import { buildSite } from '../../packages/cli/src/build/site/build-site.ts'
+import { usesCluster } from '../../packages/kubernetes/src/site/uses-cluster.ts'
 
 const decks = [
   { entry: 'slides.md', language: 'en', title: 'Kubernetes <architecture>' },

@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync,
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, sep, win32 } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { canCacheLesson } from '../../src/build/site/cached-lesson.ts'
-import { formatSpecifier, listStubs, readStubTargets } from '../../src/slidev/node/stubs.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { canCacheLesson } from '../../packages/cli/src/build/site/cached-lesson.ts'
+import { formatSpecifier, listStubs, readStubTargets } from '../../packages/cli/src/slidev/stubs.ts'
 
 const ARTICLE = '# Talk\n\n## One\n\nText.\n\n'
 const INCLUDE = '<!-- slide: file a.slide.md -->\n'

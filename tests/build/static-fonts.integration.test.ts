@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { PDFDict, PDFDocument, PDFName } from 'pdf-lib'
 import { expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { replaceVariableFonts } from '../../src/build/pdf/replace-variable-fonts.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { replaceVariableFonts } from '../../packages/cli/src/build/pdf/replace-variable-fonts.ts'
 
 const inter = fileURLToPath(import.meta.resolve('@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2'))
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { compile } from '#compiler'
-import { summarizeText } from '../../src/build/deck/summarize-text.ts'
+import { summarizeText } from '../../packages/cli/src/build/deck/summarize-text.ts'
 
 function createParagraph(paragraph: number): string {
   const createSentence = (_: unknown, index: number) =>

@@ -9,7 +9,7 @@ import {
   withIsolatedTmpdir,
   withReusableFolder,
   withTemporaryFolder,
-} from '../../src/build/temporary-folder.ts'
+} from '../../packages/cli/src/build/temporary-folder.ts'
 
 let folder: string
 beforeEach(async () => {

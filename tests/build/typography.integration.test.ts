@@ -1,8 +1,8 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { fitTableWords } from '../../src/components/slide/fit-table-words.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { fitTableWords } from '../../packages/client/src/slide/fit-table-words.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 let browser: Browser
 beforeAll(async () => {
@@ -12,7 +12,7 @@ afterAll(() => browser.close())
 
 async function openSlide(html: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 868, height: 552 } })
-  const body = `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="src/styles/all.css">
+  const body = `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="packages/client/src/styles/all.css">
     <div class="slidev-layout podium"><div class="slide-text">${html}</div></div>`
 
   await page.route('**', route => {

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { waitForAll } from '../../src/build/wait-for-all.ts'
+import { waitForAll } from '../../packages/cli/src/build/wait-for-all.ts'
 
 it('returns the results in order', async () => {
   expect(await waitForAll([setImmediate('slow'), Promise.resolve('fast')])).toEqual(['slow', 'fast'])

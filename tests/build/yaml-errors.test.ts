@@ -1,12 +1,12 @@
 import { resolve } from 'node:path'
 import { build, normalizePath } from 'vite'
 import { expect, it, vi } from 'vitest'
-import { formatError } from '../../src/build/format-error.ts'
-import { parseSnippet } from '../../src/kubernetes/scenes/parse-snippet.ts'
-import { createTranslator } from '../../src/locales/translate.ts'
-import { parseYamlMapping } from '../../src/parse-yaml.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { createYamlMessagesPlugin } from '../../src/slidev/node/yaml-messages-plugin.ts'
+import { formatError } from '../../packages/cli/src/build/format-error.ts'
+import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { parseYamlMapping } from '../../packages/base/src/parse-yaml.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { createYamlMessagesPlugin } from '../../packages/cli/src/slidev/yaml-messages-plugin.ts'
 
 const GLOSSARY = normalizePath(resolveProjectPath('talk/locales/glossary.yaml'))
 const INVALID = 'en:\n  pod: Note: this\n'

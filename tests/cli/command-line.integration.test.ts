@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { loadAllCommands, loadCommand } from '../../src/cli/command-list.ts'
-import { defineSubcommand } from '../../src/cli/define-subcommand.ts'
-import { formatCommandHelp } from '../../src/cli/help.ts'
-import { readPackageJson } from '../../src/cli/package-json.ts'
-import { formatSetVariable, quoteArgument } from '../../src/format-shell-command.ts'
+import { loadAllCommands, loadCommand } from '../../packages/cli/src/command-list.ts'
+import { defineSubcommand } from '../../packages/cli/src/define-subcommand.ts'
+import { formatCommandHelp } from '../../packages/cli/src/help.ts'
+import { readPackageJson } from '../../packages/cli/src/package-json.ts'
+import { formatSetVariable, quoteArgument } from '../../packages/cli/src/format-shell-command.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
 /** Parses a command line with a real command's arguments, without running that command. */

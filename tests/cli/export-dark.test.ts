@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { EXPORTERS } from '../../src/build/exporters.ts'
-import exportCommand from '../../src/cli/commands/export.ts'
+import { EXPORTERS } from '../../packages/cli/src/build/exporters.ts'
+import exportCommand from '../../packages/cli/src/commands/export.ts'
 
 it('lets --dark override the colorSchema of an article', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'podium-dark-'))

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { EXPORTERS } from '../../src/build/exporters.ts'
-import { getImageNames } from '../../src/build/slide-export/export-png.ts'
-import exportCommand from '../../src/cli/commands/export.ts'
+import { EXPORTERS } from '../../packages/cli/src/build/exporters.ts'
+import { getImageNames } from '../../packages/cli/src/build/slide-export/export-png.ts'
+import exportCommand from '../../packages/cli/src/commands/export.ts'
 
 function createArticle(): string {
   const folder = mkdtempSync(join(tmpdir(), 'podium-formats-'))

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { formatLockfile } from '../../src/cli/init/format-lockfile.ts'
-import { selectRuntimePackages } from '../../src/cli/init/locked-packages.ts'
-import { findRemoteSource } from '../../src/cli/init/podium-dependency.ts'
+import { formatLockfile } from '../../packages/cli/src/init/format-lockfile.ts'
+import { selectRuntimePackages } from '../../packages/cli/src/init/locked-packages.ts'
+import { findRemoteSource } from '../../packages/cli/src/init/podium-dependency.ts'
 import { createProject } from './run-podium.ts'
 
 it('keeps the packages that run on any platform, with their flags and without URLs', () => {

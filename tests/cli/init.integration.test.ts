@@ -6,8 +6,8 @@ import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { findRemoteSpecifier } from '../../src/cli/init/podium-dependency.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { findRemoteSpecifier } from '../../packages/cli/src/init/podium-dependency.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { checkLockfile } from '../package/check-lockfile.ts'
 import { createProject, readProject, runPodium, SOURCE_CLI } from './run-podium.ts'
 
@@ -42,7 +42,7 @@ it('creates a project that contains and locks its dependency, and whose article 
   expect(name).toBe('cafe-talk')
   expect(Object.keys(files)).toEqual(expect.arrayContaining(['.gitignore', '.github/workflows/pages.yml']))
   const tarball = gunzipSync(readFileSync(join(folder, devDependencies['podium-slides'].replace('file:', ''))))
-  for (const file of ['src/cli/init/template/gitignore', 'dist/node/src.cli.podium.js'])
+  for (const file of ['packages/cli/src/init/template/gitignore', 'dist/node/src.cli.podium.js'])
     expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
   // npm would warn about it.
   expect(tarball.includes('"prepare": "node')).toBe(false)
@@ -122,7 +122,7 @@ it.each([
 const hasActionlint = spawnSync('actionlint', ['-version']).status === 0
 
 it.skipIf(!hasActionlint)('has GitHub workflows that pass actionlint (needs actionlint)', () => {
-  const workflows = ['src/cli/init/template/pages.yml', '.github/workflows/pages.yml', '.github/workflows/ci.yml'].map(
+  const workflows = ['packages/cli/src/init/template/pages.yml', '.github/workflows/pages.yml', '.github/workflows/ci.yml'].map(
     resolveProjectPath,
   )
   expect(spawnSync('actionlint', workflows, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })

@@ -6,8 +6,8 @@ import { createContext, runInContext } from 'node:vm'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { getCacheFolder, TEMPORARY_PREFIX } from '../../bin/cache-folder.js'
 import { getOldNodeNotice } from '../../bin/old-node.js'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { RE_NON_SLIDEV_PACKAGE } from '../../src/slidev/shared/slidev-internals.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { RE_NON_SLIDEV_PACKAGE } from '../../packages/client/src/shared/slidev-internals.ts'
 
 let folder: string
 beforeEach(async () => {

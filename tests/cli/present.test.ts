@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createCoalescingRunner, hasScreen } from '../../src/cli/present.ts'
+import { createCoalescingRunner, hasScreen } from '../../packages/cli/src/present.ts'
 
 it.each([
   ['linux', {}, false],

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { loadProject, selectDecks } from '../../src/build/deck/project-config.ts'
-import { listFilesRecursively } from '../../src/cache.ts'
-import { createProjectCompiler } from '../../src/cli/project-compiler.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { loadProject, selectDecks } from '../../packages/cli/src/build/deck/project-config.ts'
+import { listFilesRecursively } from '../../packages/base/src/cache.ts'
+import { createProjectCompiler } from '../../packages/cli/src/project-compiler.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createClone, runNode } from '../compat/upgraded-clone.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */
@@ -86,8 +86,8 @@ it("shows a new clone's committed deck without compiling it, unless a source was
   const paths = readdirSync(clone).filter(name => name !== 'node_modules')
   for (const file of listFilesRecursively(paths.map(name => join(clone, name)))) utimesSync(file, checkout, checkout)
   const program = `
-    import { loadProject, selectDecks } from './src/build/deck/project-config.ts'
-    import { createProjectCompiler } from './src/cli/project-compiler.ts'
+    import { loadProject, selectDecks } from './packages/cli/src/build/deck/project-config.ts'
+    import { createProjectCompiler } from './packages/cli/src/project-compiler.ts'
     const project = await loadProject()
     const { compile } = createProjectCompiler(project, selectDecks(project)[0], { outDir: '.' })
     process.on('worker', () => {

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { onTestFinished } from 'vitest'
-import { cacheFolder, resolveProjectPath } from '../../src/paths.ts'
+import { cacheFolder, resolveProjectPath } from '../../packages/base/src/paths.ts'
 
-export const SOURCE_CLI = resolveProjectPath('src/cli/podium.ts')
+export const SOURCE_CLI = resolveProjectPath('packages/cli/src/podium.ts')
 
 /** The bundle starts in half the time, but only the suites of `scripts/test.ts` build it. */
 export const PODIUM_CLI = process.env.TEST_BUNDLE ? resolveProjectPath('tests/cli/bundled-podium.js') : SOURCE_CLI

@@ -1,6 +1,6 @@
 /** The slides.md of 9d3ebe8a, which its owner edited by hand and kept through an upgrade. */
 import type { SourceSlideInfo } from '@slidev/types'
-import type { PdfContent } from '../../src/build/pdf/read-pdf.ts'
+import type { PdfContent } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { spawnSync } from 'node:child_process'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,9 +8,9 @@ import process from 'node:process'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import config from '../../deck.config.ts'
-import { isEditedDeck } from '../../src/build/deck/deck-checksum.ts'
-import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
-import { restoreDeck } from '../../src/slidev/node/restore-deck.ts'
+import { isEditedDeck } from '../../packages/cli/src/build/deck/deck-checksum.ts'
+import { normalizePdfText, readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { createClone, FIXTURES, readText } from './upgraded-clone.ts'
 
 const RE_SCENE_TAG = /<(?:Scene|EtcdWatch|SchedulerDecision)\s/
@@ -61,7 +61,7 @@ it('keeps the deck and exports every slide after the talk has changed', { timeou
   appendFileSync(join(clone, config.decks[0]!.article), '\n## Added by the upgrade\n\nThis section is new.\n')
 
   // Not `runNode`: with its PODIUM_CACHE, Podium acts as an installed package, which compiles the article.
-  const args = ['src/cli/podium.ts', 'export', '--lang', 'en', '-o', 'dist']
+  const args = ['packages/cli/src/podium.ts', 'export', '--lang', 'en', '-o', 'dist']
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   expect(readText(clone, 'slides.md')).toBe(edited)

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
-import { projectRoot } from '../../src/paths.ts'
-import { findParentSlide, resolveMovedSlide } from '../../src/slidev/client/resolve-moved-slide.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
+import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 const RELEASE = join(FIXTURES, '79d6fb1c')
@@ -77,7 +77,7 @@ describe('an article that uses every directive of 79d6fb1c', () => {
 
   beforeAll(() => {
     folder = fs.mkdtempSync(join(tmpdir(), 'every-directive-'))
-    const cli = ['--import', './scripts/typescript.js', 'src/cli/podium.ts']
+    const cli = ['--import', './scripts/typescript.js', 'packages/cli/src/podium.ts']
     const { status, stderr } = runNode(projectRoot, ...cli, 'deck', ARTICLE, '--out', folder, '--strict')
     if (status !== 0) throw new Error(stderr)
     deck = readDeck(folder, 'directives.md')
@@ -113,7 +113,7 @@ it.each([
   const clone = createClone()
   for (const path of ['deck.config.ts', 'talk/article'])
     fs.cpSync(join(talk, path), join(clone, path), { recursive: true })
-  const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'deck', '--lang', 'en', '--strict', '--out', 'out')
+  const { status, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--lang', 'en', '--strict', '--out', 'out')
   expect(status, stderr).toBe(0)
   const { open } = readDeck(join(clone, 'out'), 'slides.md')
   const ids: string[] = JSON.parse(readText(FIXTURES, 'slides.json'))[release]

@@ -3,8 +3,8 @@ import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { Document, parse } from 'yaml'
-import { flattenMessages } from '../../src/locales/read.ts'
-import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { flattenMessages } from '../../packages/client/src/locales/read.ts'
+import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 type Outputs = Record<'slides' | 'notes' | 'reading' | 'handout', string>
@@ -23,9 +23,9 @@ function edit(clone: string, file: string, from: string, to: string): void {
 function createCloneWithReleasedCaptions(version: '9d3ebe8a' | 'latest' = 'latest'): string {
   const clone = createClone()
   const reworded: Record<string, string[]> =
-    version === 'latest' ? JSON.parse(readText(clone, 'src/kubernetes/compat/talk/reworded-captions.json')) : {}
+    version === 'latest' ? JSON.parse(readText(clone, 'packages/kubernetes/src/compat/talk/reworded-captions.json')) : {}
   const released: Record<string, Record<string, string>[]> = JSON.parse(
-    readText(clone, 'src/kubernetes/compat/talk/moved-captions.json'),
+    readText(clone, 'packages/kubernetes/src/compat/talk/moved-captions.json'),
   )
 
   for (const language of ['en', 'fr']) {
@@ -60,7 +60,7 @@ function inspect(clone: string, language: string): Outputs {
   const article = readText(clone, getArticle(language))
   writeFileSync(join(clone, getArticle(language)), article.replaceAll('```scene', '```text'))
 
-  const compiled = runNode(clone, 'src/cli/podium.ts', 'deck', '--out', '.', '--lang', language)
+  const compiled = runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--out', '.', '--lang', language)
   expect(compiled.status, compiled.stderr).toBe(0)
 
   const { status, stdout, stderr } = runNode(clone, 'tests/compat/inspect-captions.ts', language)
@@ -123,7 +123,7 @@ it('keeps the order and the number of a slide’s captions', () => {
   const second = 'etcd is the only stateful component. Back it up.'
   const lists = JSON.stringify([[second, first], ['Mine', first], [second], []])
   const script = `import { load } from './bin/load.js'
-const { upgradeCaptions } = await load('src/kubernetes/compat/talk/captions.ts')
+const { upgradeCaptions } = await load('packages/kubernetes/src/compat/talk/captions.ts')
 console.log(JSON.stringify(${lists}.map(list => upgradeCaptions('EtcdKeys', 'en', list))))`
   writeFileSync(join(clone, 'upgrade.js'), script)
 

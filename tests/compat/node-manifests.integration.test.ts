@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { selectMarkedText } from '../../src/kubernetes/compat/talk/nodes.ts'
-import { parseSnippet } from '../../src/kubernetes/scenes/parse-snippet.ts'
+import { selectMarkedText } from '../../packages/kubernetes/src/compat/talk/nodes.ts'
+import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const released = readText(FIXTURES, '8beba6ae/nodes.yaml')
@@ -23,7 +23,7 @@ function compileTalk(nodes: string): ReturnType<typeof runNode> {
   writeFileSync(join(clone, 'nodes.md'), ['# Nodes\n', ...sections].join('\n'))
   writeFileSync(join(clone, 'deck.config.ts'), `export default ${JSON.stringify({ decks })}`)
 
-  return runNode(clone, 'src/cli/podium.ts', 'deck', '--strict', '--lang', 'en')
+  return runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--strict', '--lang', 'en')
 }
 
 it.each([

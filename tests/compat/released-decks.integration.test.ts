@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { collectAssetRequests, compile } from '#compiler'
-import { findComponentFile } from '../../src/component-files.ts'
+import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import {
   resolveArticleIllustrations,
   resolveConfigIllustrations,
-} from '../../src/kubernetes/deck/resolve-illustrations.ts'
-import { projectRoot } from '../../src/paths.ts'
+} from '../../packages/kubernetes/src/deck/resolve-illustrations.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 
 /** The only notices allowed for each release are about features that were replaced. */
 const EXPECTED_NOTICES: Record<string, string[]> = {
@@ -68,7 +68,7 @@ describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release =
 
   it('finds every layout and component that the deck uses', () => {
     const { slides } = parseSync(read('slides.md'), 'slides.md')
-    const layouts = slides.map(({ frontmatter }) => `src/slidev/client/layouts/${frontmatter.layout}.vue`)
+    const layouts = slides.map(({ frontmatter }) => `packages/client/src/slidev/layouts/${frontmatter.layout}.vue`)
     const tags = slides.flatMap(({ content }) => [...content.matchAll(/<([A-Z]\w+)/g)].map(([, name]) => name!))
     expect(layouts.filter(file => !existsSync(join(projectRoot, file)))).toEqual([])
     expect(tags.filter(tag => !findComponentFile(tag))).toEqual([])

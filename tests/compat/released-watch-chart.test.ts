@@ -1,7 +1,7 @@
-import type { FrameContent } from '../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent } from '../../packages/kubernetes/src/scenes/frame.ts'
 import { expect, it } from 'vitest'
-import { defineScene } from '../../src/kubernetes/scenes/define-scene.ts'
-import { playScene } from '../../src/kubernetes/scenes/play.ts'
+import { defineScene } from '../../packages/kubernetes/src/scenes/define-scene.ts'
+import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { drawInEnglish } from '../kubernetes/scenes/chart-timing.ts'
 
 it('draws the watch chart of a scene that was copied from 0.8.0', () => {

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { rewriteReleasedImports } from '../../src/kubernetes/scenes/upgrade/rewrite-imports.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { rewriteReleasedImports } from '../../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const INSPECT_SCRIPT = 'tests/compat/inspect-slides.ts'
@@ -43,7 +43,7 @@ function createUpgradedClone(release: string): string {
   return clone
 }
 
-const compileDecks = (clone: string) => runNode(clone, 'src/cli/podium.ts', 'deck', '--strict', '--out', '.')
+const compileDecks = (clone: string) => runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--strict', '--out', '.')
 
 const POD_DELETED = { scene: 'pod-deleted', en: 'The new pod has no node yet.', fr: 'Le nouveau pod n’a pas encore' }
 

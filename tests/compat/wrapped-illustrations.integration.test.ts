@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readPdf } from '../../src/build/pdf/read-pdf.ts'
-import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
@@ -19,7 +19,7 @@ it('exports a clone of 8beba6ae with a wrapped illustration and Node manifests',
   const clone = createClone()
   for (const [file, text] of Object.entries(FILES)) writeFileSync(join(clone, file), text)
 
-  const { status, stderr } = runNode(clone, 'src/cli/podium.ts', 'export', '--lang', 'en', '-o', 'out')
+  const { status, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'export', '--lang', 'en', '-o', 'out')
   expect(status, stderr).toBe(0)
 
   const { pages } = await readPdf(readFileSync(join(clone, 'out/mine.en.pdf')))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
+import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 
 function borrow(markup: string, layout = 'picture'): Record<string, string[]> | undefined {
   const frontmatter: { layout: string; borrowedCaptions?: Record<string, string[]> } = { layout }

@@ -5,10 +5,10 @@ import { load } from '@slidev/parser/fs'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { createFontLookup } from '../../src/build/deck/font-lookup.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { createFontLookup } from '../../packages/cli/src/build/deck/font-lookup.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plugin.ts'
 
 function createArticle(front: string, body = '## One\n\nFirst.\n\n## Two\n\nSecond.') {
   return `---\nlang: en\n${front}\n---\n\n# T\n\n${body}\n`
@@ -47,7 +47,7 @@ async function buildStyles(entry: string): Promise<string> {
       outDir: out,
       emptyOutDir: true,
       minify: false,
-      rolldownOptions: { input: resolveProjectPath('src/styles/branding.css') },
+      rolldownOptions: { input: resolveProjectPath('packages/client/src/styles/branding.css') },
     },
   })
   const [sheet] = (await readdir(join(out, 'assets'))).filter(name => name.endsWith('.css'))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile, splitFrontMatter } from '#compiler'
-import { getSlideActions } from '../../src/editor/edits/actions.ts'
+import { getSlideActions } from '../../packages/editor/src/edits/actions.ts'
 import { compileEditorDeck, getEditOutcome } from '../editor/helpers.ts'
 
 const lesson = `What to bring

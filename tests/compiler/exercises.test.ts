@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { buildReadingView, collectAssetRequests, compile } from '#compiler'
-import { resolveArticleIllustrations } from '../../src/kubernetes/deck/resolve-illustrations.ts'
+import { resolveArticleIllustrations } from '../../packages/kubernetes/src/deck/resolve-illustrations.ts'
 
 const createExerciseBlock = (yaml: string) => `\`\`\`exercise\n${yaml}\n\`\`\``
 const article = `---

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compileOutline, createOutlinePrompt, readCitedArticle, readOutline } from '#compiler/outline'
-import { createImageLookup } from '../../src/build/deck/image-lookup.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 const ARTICLE = `# Keys

@@ -20,8 +20,8 @@ import {
   INLINE_MARKERS,
 } from '../../packages/compiler/test/private-content.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { isDrawingFile, resolveDrawing } from '../../src/drawings/resolve-drawing.ts'
-import { buildLesson } from '../../src/editor/worker/lesson.ts'
+import { isDrawingFile, resolveDrawing } from '../../packages/diagrams/src/drawings/resolve-drawing.ts'
+import { buildLesson } from '../../packages/editor/src/worker/lesson.ts'
 
 /** The slides as a site without `--notes` has them: with only the public lines of their notes. */
 function readPublishedSlides({ text }: Deck): unknown[] {

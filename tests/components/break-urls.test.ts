@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { breakUrls } from '../../src/components/slide/break-urls.ts'
+import { breakUrls } from '../../packages/client/src/slide/break-urls.ts'
 
 it.each([
   ['example.org/reference/bakery?loaf=rye', 'example.org|/reference|/bakery|?loaf=rye'],

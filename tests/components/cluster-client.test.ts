@@ -1,9 +1,9 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
-import { createClusterClient } from '../../src/kubernetes/live/ui/cluster-client.ts'
+import { createClusterClient } from '../../packages/kubernetes/src/live/ui/cluster-client.ts'
 
 let arrive: (beginning: unknown) => void
-vi.mock('../../src/kubernetes/live/ui/load-scene-step.ts', () => ({
+vi.mock('../../packages/kubernetes/src/live/ui/load-scene-step.ts', () => ({
   loadSceneStep: () => new Promise(resolve => (arrive = resolve)),
 }))
 

@@ -2,11 +2,11 @@ import { mount } from '@vue/test-utils'
 import { describe, expect, it, vi } from 'vitest'
 import { ref } from 'vue'
 import ClusterMap from '../../components/illustrations/ClusterMap.vue'
-import { actors, symbols } from '../../src/components/symbols/symbols.ts'
-import { actorIds } from '../../src/kubernetes/scenes/actors.ts'
+import { actors, symbols } from '../../packages/diagrams/src/symbols.ts'
+import { actorIds } from '../../packages/kubernetes/src/scenes/actors.ts'
 
 const navigate = vi.fn()
-vi.mock('../../src/components/slide/client.ts', () => ({
+vi.mock('../../packages/client/src/slide/client.ts', () => ({
   configs: () => ({}),
   useNav: () => ({
     slides: ref([

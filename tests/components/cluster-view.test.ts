@@ -1,10 +1,10 @@
-import type { StepDrawing } from '../../src/kubernetes/view/draw/drawing-pieces.ts'
+import type { StepDrawing } from '../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import { mount } from '@vue/test-utils'
 import fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
-import { ClusterView } from '../../src/kubernetes/view/ClusterView.ts'
-import { createPiece, renderPiece } from '../../src/kubernetes/view/draw/drawing-pieces.ts'
-import { createText } from '../../src/kubernetes/view/draw/shapes.ts'
+import { ClusterView } from '../../packages/kubernetes/src/view/ClusterView.ts'
+import { createPiece, renderPiece } from '../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import { createText } from '../../packages/kubernetes/src/view/draw/shapes.ts'
 
 function createDrawing(things: ReadonlyMap<string, string>): StepDrawing {
   const parts = [...things].map(([id, text], at) =>

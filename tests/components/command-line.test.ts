@@ -1,11 +1,11 @@
-import type { ShellState } from '../../src/kubernetes/live/ui/protocol.ts'
+import type { ShellState } from '../../packages/kubernetes/src/live/ui/protocol.ts'
 import { flushPromises, mount } from '@vue/test-utils'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { nextTick, ref } from 'vue'
-import { runBuiltinCommand } from '../../src/kubernetes/live/ui/builtin-commands.ts'
-import ClusterTerminal from '../../src/kubernetes/live/ui/ClusterTerminal.vue'
-import { getInteractiveMessages } from '../../src/kubernetes/live/ui/i18n.ts'
-import ObjectEditor from '../../src/kubernetes/live/ui/ObjectEditor.vue'
+import { runBuiltinCommand } from '../../packages/kubernetes/src/live/ui/builtin-commands.ts'
+import ClusterTerminal from '../../packages/kubernetes/src/live/ui/ClusterTerminal.vue'
+import { getInteractiveMessages } from '../../packages/kubernetes/src/live/ui/i18n.ts'
+import ObjectEditor from '../../packages/kubernetes/src/live/ui/ObjectEditor.vue'
 
 /**
  * Mounts a command line on a fake cluster that replies on demand. Typing mimics the browser: a character is inserted

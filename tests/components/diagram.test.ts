@@ -2,12 +2,12 @@ import { mount } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { nextTick, ref } from 'vue'
 import Diagram from '../../components/Diagram.vue'
-import { addDrawing } from '../../src/components/drawing-registry.ts'
+import { addDrawing } from '../../packages/client/src/drawing-registry.ts'
 
 const offset = ref(-1)
 const navigate = vi.fn()
 
-vi.mock('../../src/components/slide/client.ts', () => ({
+vi.mock('../../packages/client/src/slide/client.ts', () => ({
   useSlideContext: () => ({
     $frontmatter: {},
     $renderContext: ref('slide'),

@@ -1,9 +1,9 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import SlideView from '../../src/editor/SlideView.vue'
-import { highlightCode } from '../../src/renderer/highlight-code.ts'
-import { renderSlots } from '../../src/renderer/render-markdown.ts'
-import '../../src/editor/slidev-client.ts'
+import SlideView from '../../packages/editor/src/SlideView.vue'
+import { highlightCode } from '../../packages/client/src/renderer/highlight-code.ts'
+import { renderSlots } from '../../packages/client/src/renderer/render-markdown.ts'
+import '../../packages/editor/src/slidev-client.ts'
 
 async function mountSlide(content: string, frontmatter = {}) {
   const parts = await renderSlots(content, highlightCode)

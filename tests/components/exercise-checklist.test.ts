@@ -1,8 +1,8 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { parseExercise } from '#compiler/exercises'
-import ExerciseChecklist from '../../src/kubernetes/exercises/ui/ExerciseChecklist.vue'
-import { getExerciseMessages } from '../../src/kubernetes/exercises/ui/i18n.ts'
+import ExerciseChecklist from '../../packages/kubernetes/src/exercises/ui/ExerciseChecklist.vue'
+import { getExerciseMessages } from '../../packages/kubernetes/src/exercises/ui/i18n.ts'
 
 it.each([
   ['', true, 'Condition 1'],

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { handleGestures } from '../../src/components/slide-viewer/gestures.ts'
+import { handleGestures } from '../../packages/client/src/slide-viewer/gestures.ts'
 
 describe('slide gestures', () => {
   let events: string[]

@@ -1,15 +1,15 @@
 import { mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { h, nextTick, ref } from 'vue'
-import Bullets from '../../src/slidev/client/layouts/bullets.vue'
-import PictureText from '../../src/slidev/client/layouts/picture-text.vue'
-import Question from '../../src/slidev/client/layouts/question.vue'
-import Stack from '../../src/slidev/client/layouts/stack.vue'
+import Bullets from '../../packages/client/src/slidev/layouts/bullets.vue'
+import PictureText from '../../packages/client/src/slidev/layouts/picture-text.vue'
+import Question from '../../packages/client/src/slidev/layouts/question.vue'
+import Stack from '../../packages/client/src/slidev/layouts/stack.vue'
 
 const clicks = ref(0)
 const frontmatter: Record<string, unknown> = {}
 const isPrintMode = ref(false)
-vi.mock('../../src/components/slide/client.ts', () => ({
+vi.mock('../../packages/client/src/slide/client.ts', () => ({
   configs: () => ({}),
   useIsSlideActive: () => ({ value: true }),
   useNav: () => ({

@@ -1,12 +1,12 @@
 import type { SlideConfig } from '#compiler/config'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { buildReadingView } from '#compiler'
-import { markKeySteps } from '../../src/build/reading-view/mark-key-steps.ts'
-import { renderReadingPage } from '../../src/build/reading-view/page.ts'
-import { setupQuestions } from '../../src/components/reading-view-client/reveal-answers.ts'
-import { setupStepPlayers } from '../../src/components/reading-view-client/step-player.ts'
-import { readMessages } from '../../src/locales/read.ts'
-import { createTranslator } from '../../src/locales/translate.ts'
+import { markKeySteps } from '../../packages/cli/src/build/reading-view/mark-key-steps.ts'
+import { renderReadingPage } from '../../packages/cli/src/build/reading-view/page.ts'
+import { setupQuestions } from '../../packages/client/src/reading-view/reveal-answers.ts'
+import { setupStepPlayers } from '../../packages/client/src/reading-view/step-player.ts'
+import { readMessages } from '../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 
 const ANSWER = '<!-- answer: Nobody. -->\n\n'
 const QUESTION = `<!-- slide: question Who? -->\n\n${ANSWER}`

@@ -2,8 +2,8 @@ import type { FunctionalComponent } from 'vue'
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { h } from 'vue'
-import { preventHyphenBreaks as formatHtml } from '../../src/build/reading-view/prevent-hyphen-breaks.ts'
-import { preventHyphenBreaks } from '../../src/locales/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks as formatHtml } from '../../packages/cli/src/build/reading-view/prevent-hyphen-breaks.ts'
+import { preventHyphenBreaks } from '../../packages/client/src/locales/prevent-hyphen-breaks.ts'
 
 function renderParagraph(...children: Parameters<typeof h>[2][]) {
   return mount({ render: () => preventHyphenBreaks(h('p', { class: 'text' }, children as string[])) }).html()

@@ -1,9 +1,9 @@
-import type { SiteData, TableOfContents } from '../../src/site-client/table-of-contents.ts'
+import type { SiteData, TableOfContents } from '../../packages/client/src/site/table-of-contents.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { effectScope } from 'vue'
-import { useOtherLanguages } from '../../src/components/slide-viewer/useOtherLanguages.ts'
-import { listTranslations } from '../../src/site-client/header.ts'
-import { updatePageState } from '../../src/site-client/page-state.ts'
+import { useOtherLanguages } from '../../packages/client/src/slide-viewer/useOtherLanguages.ts'
+import { listTranslations } from '../../packages/client/src/site/header.ts'
+import { updatePageState } from '../../packages/client/src/site/page-state.ts'
 
 vi.mock('@slidev/client', () => ({}))
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getPageCounter } from '../../src/components/slide/page-counter.ts'
+import { getPageCounter } from '../../packages/client/src/slide/page-counter.ts'
 
 it('counts the talk up to its closing slide, and the appendix separately', () => {
   const layouts = ['cover', 'picture', 'end', 'section', 'table']

@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest'
 async function getLanguageForPath(path: string): Promise<string> {
   history.replaceState(null, '', path)
   vi.resetModules()
-  return (await import('../../src/kubernetes/live/ui/page/page-language.ts')).language
+  return (await import('../../packages/kubernetes/src/live/ui/page/page-language.ts')).language
 }
 
 it('takes the language from the URL, even if the host omits .html', async () => {

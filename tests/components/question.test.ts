@@ -1,12 +1,12 @@
 import { mount } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { h } from 'vue'
-import { correctAnswers, readerAnswers } from '../../src/components/slide-viewer/answer-store.ts'
-import ReaderAnswer from '../../src/components/slide-viewer/ReaderAnswer.vue'
-import Question from '../../src/slidev/client/layouts/question.vue'
+import { correctAnswers, readerAnswers } from '../../packages/client/src/slide-viewer/answer-store.ts'
+import ReaderAnswer from '../../packages/client/src/slide-viewer/ReaderAnswer.vue'
+import Question from '../../packages/client/src/slidev/layouts/question.vue'
 
 const page = vi.hoisted(() => ({ value: 4 }))
-vi.mock('../../src/components/slide/client.ts', () => ({
+vi.mock('../../packages/client/src/slide/client.ts', () => ({
   configs: () => ({}),
   useIsSlideActive: () => ({ value: true }),
   useNav: () => ({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { setupQuestions } from '../../src/components/reading-view-client/reveal-answers.ts'
+import { setupQuestions } from '../../packages/client/src/reading-view/reveal-answers.ts'
 
 it.each([
   [0, 'Wrong'],

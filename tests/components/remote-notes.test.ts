@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { splitNotesByClick } from '../../src/slidev/client/remote/split-notes.ts'
+import { splitNotesByClick } from '../../packages/client/src/slidev/remote/split-notes.ts'
 
 const click = (number: number, text: string) =>
   `<p><span class="slidev-note-click-mark" data-clicks="${number}"></span> ${text}</p>`

@@ -4,7 +4,7 @@ import {
   getTimeAtClick,
   getTimelinePosition,
   toMinutesSinceNoon,
-} from '../../src/components/slide/story-clock.ts'
+} from '../../packages/client/src/slide/story-clock.ts'
 
 /** A flash-forward to the night, then the evening before, the night again and the morning. */
 const story = [

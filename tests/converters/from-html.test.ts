@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { htmlToMarkdown } from '../../src/converters/html-to-markdown.ts'
+import { htmlToMarkdown } from '../../packages/formats/src/converters/html-to-markdown.ts'
 
 it('keeps the headings and lists of a lesson that was copied out of Word', () => {
   const item = (dot: string, words: string) => `<p class=MsoListParagraph style='mso-list:l0 level1 lfo1'>

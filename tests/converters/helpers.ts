@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { parseSync } from '@slidev/parser'
 import { strFromU8, strToU8 } from 'fflate'
 import { compile } from '#compiler'
-import { cropImage } from '../../src/build/import/crop-image.ts'
-import { unpack } from '../../src/converters/unpack.ts'
+import { cropImage } from '../../packages/cli/src/build/import/crop-image.ts'
+import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 import { createWordDocument } from '../e2e/word-document.ts'
 
 export const hasPandoc = spawnSync('pandoc', ['--version']).status === 0

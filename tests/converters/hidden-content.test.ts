@@ -1,7 +1,7 @@
 /** Solutions and hidden cells of notebooks and LaTeX. Private text starts with `ZQ`. */
-import type { ImportWarningType } from '../../src/converters/types.ts'
+import type { ImportWarningType } from '../../packages/formats/src/converters/types.ts'
 import { describe, expect, it } from 'vitest'
-import { prepareLatex } from '../../src/converters/prepare-latex.ts'
+import { prepareLatex } from '../../packages/formats/src/converters/prepare-latex.ts'
 import { createNotebook, importFile } from './helpers.ts'
 
 const code = (source: string, metadata = {}, output = 'ZQ') => ({

@@ -1,8 +1,8 @@
-import type { ImportWarningType } from '../../src/converters/types.ts'
+import type { ImportWarningType } from '../../packages/formats/src/converters/types.ts'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { prepareOpenDocument } from '../../src/converters/prepare-open-document.ts'
-import { prepareRichText } from '../../src/converters/prepare-rich-text.ts'
+import { prepareOpenDocument } from '../../packages/formats/src/converters/prepare-open-document.ts'
+import { prepareRichText } from '../../packages/formats/src/converters/prepare-rich-text.ts'
 
 function prepareRtf(body: string) {
   const warnings = new Set<ImportWarningType>()

@@ -1,8 +1,8 @@
 import { Buffer } from 'node:buffer'
 import { strToU8, zipSync } from 'fflate'
 import { describe, expect, it, vi } from 'vitest'
-import { SizeLimitError } from '../../src/converters/size-budget.ts'
-import { unpack } from '../../src/converters/unpack.ts'
+import { SizeLimitError } from '../../packages/formats/src/converters/size-budget.ts'
+import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 
 const options = { cropImage: vi.fn() }
 

@@ -1,11 +1,11 @@
-import type { ImportOptions } from '../../src/converters/types.ts'
+import type { ImportOptions } from '../../packages/formats/src/converters/types.ts'
 import { readFileSync } from 'node:fs'
 import { strFromU8, strToU8 } from 'fflate'
 import { describe, expect, it, vi } from 'vitest'
-import { htmlToMarkdown } from '../../src/converters/html-to-markdown.ts'
-import { unpack } from '../../src/converters/unpack.ts'
-import { readJpegOrientation } from '../../src/images/strip-jpeg.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { htmlToMarkdown } from '../../packages/formats/src/converters/html-to-markdown.ts'
+import { unpack } from '../../packages/formats/src/converters/unpack.ts'
+import { readJpegOrientation } from '../../packages/formats/src/images/strip-jpeg.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createWordDocument } from '../e2e/word-document.ts'
 
 async function convert(bytes: Uint8Array, cropImage: ImportOptions['cropImage'] = async () => strToU8('cropped')) {

@@ -1,8 +1,8 @@
-import type { DiagramLayout, LayoutNode } from '../../src/diagrams/layout-types.ts'
+import type { DiagramLayout, LayoutNode } from '../../packages/diagrams/src/mermaid/layout-types.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { drawLayout } from '../../src/diagrams/draw-layout.ts'
-import { shapes } from '../../src/diagrams/shapes.ts'
+import { drawLayout } from '../../packages/diagrams/src/mermaid/draw-layout.ts'
+import { shapes } from '../../packages/diagrams/src/mermaid/shapes.ts'
 
 function createNode(id: string, x: number, y: number): LayoutNode {
   return {

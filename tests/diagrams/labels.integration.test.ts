@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'playwright-core'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { preparePage } from '../../src/diagrams/prepare-page.ts'
-import { renderDiagram } from '../../src/diagrams/render.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
+import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
 
 let browser: Browser
 let page: Page

@@ -1,6 +1,6 @@
-import type { DiagramLayout, LayoutNode } from '../../src/diagrams/layout-types.ts'
+import type { DiagramLayout, LayoutNode } from '../../packages/diagrams/src/mermaid/layout-types.ts'
 import { describe, expect, it } from 'vitest'
-import { applyLayoutOverrides, parseLayoutOverrides } from '../../src/diagrams/layout-overrides.ts'
+import { applyLayoutOverrides, parseLayoutOverrides } from '../../packages/diagrams/src/mermaid/layout-overrides.ts'
 
 function createNode(id: string, x: number, y: number): LayoutNode {
   return {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { chooseRenderer } from '../../src/diagrams/choose-renderer.ts'
+import { chooseRenderer } from '../../packages/diagrams/src/mermaid/choose-renderer.ts'
 
 it.each([
   ['flowchart LR\n  a --> b[fa:fa-user Teacher]', 'fa:fa-user'],

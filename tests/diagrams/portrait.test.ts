@@ -1,12 +1,12 @@
-import type { DiagramLayout, LayoutNode } from '../../src/diagrams/layout-types.ts'
-import type { Sequence, SequenceRow } from '../../src/diagrams/sequence/parse.ts'
+import type { DiagramLayout, LayoutNode } from '../../packages/diagrams/src/mermaid/layout-types.ts'
+import type { Sequence, SequenceRow } from '../../packages/diagrams/src/mermaid/sequence/parse.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { drawPortraitRows } from '../../src/diagrams/portrait/draw-rows.ts'
-import { drawPortraitSequence } from '../../src/diagrams/portrait/draw-sequence.ts'
-import { drawFlowchartList } from '../../src/diagrams/portrait/flowchart-list.ts'
-import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from '../../src/diagrams/portrait/size.ts'
-import { drawSequenceList } from '../../src/diagrams/sequence/draw-list.ts'
+import { drawPortraitRows } from '../../packages/diagrams/src/mermaid/portrait/draw-rows.ts'
+import { drawPortraitSequence } from '../../packages/diagrams/src/mermaid/portrait/draw-sequence.ts'
+import { drawFlowchartList } from '../../packages/diagrams/src/mermaid/portrait/flowchart-list.ts'
+import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from '../../packages/diagrams/src/mermaid/portrait/size.ts'
+import { drawSequenceList } from '../../packages/diagrams/src/mermaid/sequence/draw-list.ts'
 
 const readTexts = (svg: string) => [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, words]) => words)
 function createMessage(from: number, to: number, text: string): SequenceRow {

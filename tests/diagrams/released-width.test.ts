@@ -1,6 +1,6 @@
-import type { Graph, GraphEdge, GraphNode } from '../../src/diagrams/stage/types.ts'
+import type { Graph, GraphEdge, GraphNode } from '../../packages/diagrams/src/mermaid/stage/types.ts'
 import { expect, it } from 'vitest'
-import { isNarrow, shrinkToColumn, wasNarrowOnStage } from '../../src/diagrams/keep-released-width.ts'
+import { isNarrow, shrinkToColumn, wasNarrowOnStage } from '../../packages/diagrams/src/mermaid/keep-released-width.ts'
 
 /** Each link is two letters, from a to d. */
 function createGraph(...links: string[]): Graph {

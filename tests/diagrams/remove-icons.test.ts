@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { removeIcons } from '../../src/diagrams/remove-icons.ts'
+import { removeIcons } from '../../packages/diagrams/src/mermaid/remove-icons.ts'
 
 it.each([
   ['a[fa:fa-car Car] --> b(A fa:fa-camera perhaps?)', 'a[Car] --> b(A perhaps?)'],

@@ -1,13 +1,13 @@
-import type { DiagramLayout, LayoutNode } from '../../src/diagrams/layout-types.ts'
+import type { DiagramLayout, LayoutNode } from '../../packages/diagrams/src/mermaid/layout-types.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { selectLabels } from '../../src/components/diagram/quiz-labels.ts'
-import { drawFlowchart } from '../../src/diagrams/draw-flowchart.ts'
-import { drawPortraitRows } from '../../src/diagrams/portrait/draw-rows.ts'
-import { completeRows } from '../../src/diagrams/rows/complete-rows.ts'
-import { routeEdges } from '../../src/diagrams/rows/edge-routing.ts'
-import { parseRows } from '../../src/diagrams/rows/parse.ts'
-import { placeInRows } from '../../src/diagrams/rows/place-nodes.ts'
+import { selectLabels } from '../../packages/client/src/diagram/quiz-labels.ts'
+import { drawFlowchart } from '../../packages/diagrams/src/mermaid/draw-flowchart.ts'
+import { drawPortraitRows } from '../../packages/diagrams/src/mermaid/portrait/draw-rows.ts'
+import { completeRows } from '../../packages/diagrams/src/mermaid/rows/complete-rows.ts'
+import { routeEdges } from '../../packages/diagrams/src/mermaid/rows/edge-routing.ts'
+import { parseRows } from '../../packages/diagrams/src/mermaid/rows/parse.ts'
+import { placeInRows } from '../../packages/diagrams/src/mermaid/rows/place-nodes.ts'
 
 function createNode(id: string, x: number, y: number): LayoutNode {
   return {

@@ -1,8 +1,8 @@
-import type { Sequence, SequenceRow } from '../../src/diagrams/sequence/parse.ts'
+import type { Sequence, SequenceRow } from '../../packages/diagrams/src/mermaid/sequence/parse.ts'
 import { expect, it } from 'vitest'
-import { drawSequence, drawStagedSequence } from '../../src/diagrams/sequence/draw.ts'
-import { DIAGRAM_BOX } from '../../src/diagrams/svg-utils.ts'
-import { measureLabel, splitAtSeparators, wrapText } from '../../src/diagrams/text-metrics.ts'
+import { drawSequence, drawStagedSequence } from '../../packages/diagrams/src/mermaid/sequence/draw.ts'
+import { DIAGRAM_BOX } from '../../packages/diagrams/src/mermaid/svg-utils.ts'
+import { measureLabel, splitAtSeparators, wrapText } from '../../packages/diagrams/src/mermaid/text-metrics.ts'
 
 const participants = ['Browser', 'Shop', 'Bank'].map(text => ({ id: text, text }))
 function createMessage(text: string, from = 0, to = 1): SequenceRow {

@@ -1,11 +1,11 @@
-import type { Graph, GraphEdge, GraphNode, Placement } from '../../src/diagrams/stage/types.ts'
+import type { Graph, GraphEdge, GraphNode, Placement } from '../../packages/diagrams/src/mermaid/stage/types.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
-import { fitGraphs } from '../../src/diagrams/stage/fit-graphs.ts'
-import { crosses, overlaps } from '../../src/diagrams/stage/geometry.ts'
-import { placeFlowcharts } from '../../src/diagrams/stage/place-flowchart.ts'
-import { STAGE } from '../../src/diagrams/svg-utils.ts'
+import { fitGraphs } from '../../packages/diagrams/src/mermaid/stage/fit-graphs.ts'
+import { crosses, overlaps } from '../../packages/diagrams/src/mermaid/stage/geometry.ts'
+import { placeFlowcharts } from '../../packages/diagrams/src/mermaid/stage/place-flowchart.ts'
+import { STAGE } from '../../packages/diagrams/src/mermaid/svg-utils.ts'
 
 function createNode(id: string, more: Partial<GraphNode> = {}): GraphNode {
   return { id, lines: [id], shape: 'box', classes: [], ...more }

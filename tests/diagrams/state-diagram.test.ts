@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { convertStateDiagram } from '../../src/diagrams/convert-state-diagram.ts'
+import { convertStateDiagram } from '../../packages/diagrams/src/mermaid/convert-state-diagram.ts'
 
 it('converts a state diagram to a flowchart line by line', () => {
   expect(

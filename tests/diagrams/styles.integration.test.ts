@@ -2,12 +2,12 @@ import type { Browser, Page } from 'playwright-core'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { getSvgSize } from '#compiler/utils'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { highlightMarkup } from '../../src/components/diagram/highlight-nodes.ts'
-import { renderPortraitDiagram } from '../../src/diagrams/portrait/render.ts'
-import { preparePage } from '../../src/diagrams/prepare-page.ts'
-import { renderDiagram } from '../../src/diagrams/render.ts'
-import { projectRoot } from '../../src/paths.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { highlightMarkup } from '../../packages/client/src/diagram/highlight-nodes.ts'
+import { renderPortraitDiagram } from '../../packages/diagrams/src/mermaid/portrait/render.ts'
+import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
+import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 
 const CHAIN = 'flowchart TD\na[Write] --> b[Stamp] --> c[Post]'
 const RED = 'rgb(255, 0, 0)'
@@ -23,7 +23,7 @@ beforeAll(async () => {
   viewer = await browser.newPage({ offline: true })
   await preparePage(page)
   for (const name of ['tokens', 'diagram'])
-    await viewer.addStyleTag({ path: join(projectRoot, `src/styles/${name}.css`) })
+    await viewer.addStyleTag({ path: join(projectRoot, `packages/client/src/styles/${name}.css`) })
 })
 afterAll(() => browser.close())
 

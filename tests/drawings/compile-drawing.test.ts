@@ -1,7 +1,7 @@
 import { DOMParser } from '@xmldom/xmldom'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compileDrawing } from '../../src/drawings/compile-drawing.ts'
+import { compileDrawing } from '../../packages/diagrams/src/drawings/compile-drawing.ts'
 import { draw, wrapSvg } from './draw.ts'
 
 const XMLNS = 'xmlns="http://www.w3.org/2000/svg"'

@@ -1,9 +1,9 @@
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { getContrastRatio } from '#unfold/colors'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { HUES } from '../../src/drawings/read-style.ts'
-import { resolveTheme } from '../../src/slidev/shared/themes.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { HUES } from '../../packages/diagrams/src/drawings/read-style.ts'
+import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
 import { draw } from './draw.ts'
 
 const ALL_HUES = ['', ...HUES]
@@ -63,8 +63,8 @@ describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
     const page = await browser.newPage()
     const body = `<body class="on-${background}">${DRAWINGS.join('')}</body>`
     await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${body}</html>`)
-    await page.addStyleTag({ path: 'src/styles/tokens.css' })
-    await page.addStyleTag({ path: 'src/styles/drawing.css' })
+    await page.addStyleTag({ path: 'packages/client/src/styles/tokens.css' })
+    await page.addStyleTag({ path: 'packages/client/src/styles/drawing.css' })
 
     const colours = await page.evaluate(readColours, tokens[background]!)
     await page.close()

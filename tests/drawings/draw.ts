@@ -1,6 +1,6 @@
-import type { CompiledDrawing } from '../../src/drawings/compile-drawing.ts'
-import { compileDrawing } from '../../src/drawings/compile-drawing.ts'
-import { findIcon } from '../../src/drawings/find-icon.ts'
+import type { CompiledDrawing } from '../../packages/diagrams/src/drawings/compile-drawing.ts'
+import { compileDrawing } from '../../packages/diagrams/src/drawings/compile-drawing.ts'
+import { findIcon } from '../../packages/diagrams/src/drawings/find-icon.ts'
 
 /** The body starts on line 2. */
 export function wrapSvg(body: string, viewBox = '0 0 868 330'): string {

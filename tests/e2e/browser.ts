@@ -1,5 +1,5 @@
 import type { Browser, LaunchOptions } from 'playwright-chromium'
-import { launchChromium } from '../../src/build/chromium.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { findProgram } from './engines/engine.ts'
 import { isFullRun } from './full-run.ts'
 import { PAGE_LOAD_TIMEOUT } from './talk-server.ts'

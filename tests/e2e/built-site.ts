@@ -7,11 +7,11 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll } from 'vitest'
-import { createDeckTmpdir } from '../../src/build/deck-tmpdir.ts'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { projectRoot } from '../../src/build/run-command.ts'
-import { buildSite } from '../../src/build/site/build-site.ts'
-import { isProcessAlive, withTemporaryFolder } from '../../src/build/temporary-folder.ts'
+import { createDeckTmpdir } from '../../packages/cli/src/build/deck-tmpdir.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
+import { buildSite } from '../../packages/cli/src/build/site/build-site.ts'
+import { isProcessAlive, withTemporaryFolder } from '../../packages/cli/src/build/temporary-folder.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
 import { isFullRun } from './full-run.ts'
@@ -25,7 +25,6 @@ const SOURCES = [
   'public',
   'setup',
   'snippets',
-  'src',
   'talk',
   'tests/fixtures/scenes',
   'tests/fixtures/small-site',
@@ -90,7 +89,7 @@ async function buildCached(name: string, build: (out: string) => Promise<unknown
  */
 export function getBuiltSite(): Promise<string> {
   return isFullRun
-    ? buildCached('whole-site', out => runCommand('node', ['src/cli/podium.ts', 'build', '--out', out]))
+    ? buildCached('whole-site', out => runCommand('node', ['packages/cli/src/podium.ts', 'build', '--out', out]))
     : buildCached('site', out => runCommand('node', ['tests/e2e/build-site.ts', out]))
 }
 

@@ -2,14 +2,14 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createProject, PODIUM_CLI, runPodium } from '../cli/run-podium.ts'
 import { getPodiumArguments, QUICK_STARTS, RE_BROWSER_COMMAND, readShellLines } from '../repo/read-docs.ts'
 import { launchBrowser } from './browser.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
 
 it('presents, exports, builds and previews the sample article with the commands of the quick starts', async () => {
-  const folder = createProject({ 'talk.md': readFileSync(resolveProjectPath('src/cli/init/template/talk.md'), 'utf8') })
+  const folder = createProject({ 'talk.md': readFileSync(resolveProjectPath('packages/cli/src/init/template/talk.md'), 'utf8') })
   const lines = QUICK_STARTS.flatMap(page => readShellLines(page))
   const commands = new Set(lines.flatMap(line => getPodiumArguments(line) ?? []))
   const browser = await launchBrowser()

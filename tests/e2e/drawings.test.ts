@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { readPdfText } from '../../src/build/pdf/read-pdf.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createProject, PODIUM_CLI, readProject, SOURCE_CLI } from '../cli/run-podium.ts'
 
-const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|src\/diagrams\/(?:render|prepare-page)\.ts/
+const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|diagrams\/src\/mermaid\/(?:render|prepare-page)\.ts/
 const RE_LABEL = /Stale|Fresh|Reload|\{\{6\*7\}\}\{id\}|Done/g
 const RE_WHITESPACE = /\s/g
 
@@ -28,7 +28,7 @@ it('prints each state that a click removes and the last, as text, without Mermai
   ])
 
   const modules = Object.values(readProject(env.NODE_V8_COVERAGE)).join()
-  expect(modules.includes('src/drawings/compile-drawing.ts')).toBe(true)
+  expect(modules.includes('packages/diagrams/src/drawings/compile-drawing.ts')).toBe(true)
   expect(RE_DIAGRAM_RENDERER.exec(modules)?.[0]).toBeUndefined()
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readBuiltInExercises } from '../../src/kubernetes/vite/exercises.ts'
+import { readBuiltInExercises } from '../../packages/kubernetes/src/vite/exercises.ts'
 import releasedStorage from '../fixtures/released/79d6fb1c.exercise-storage.json' with { type: 'json' }
 import { findAxeViolations } from './axe.ts'
 import { useBuiltSite } from './built-site.ts'

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { exportPdf } from '../../src/build/pdf/export-pdf.ts'
-import { preloadBrowser, preloadPage, releaseBrowser, shareBrowser, withPage } from '../../src/build/shared-browser.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { exportPdf } from '../../packages/cli/src/build/pdf/export-pdf.ts'
+import { preloadBrowser, preloadPage, releaseBrowser, shareBrowser, withPage } from '../../packages/cli/src/build/shared-browser.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 it('counts the slides of a long PDF export, and finishes it without the browser', async () => {

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { compile } from '#compiler'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { withPrintView } from '../../src/build/pdf/export-pdf.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { withPrintView } from '../../packages/cli/src/build/pdf/export-pdf.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 const WORDS = {
   de: 'Jeder Client wartet nach einem Fehler zufällig lange, weil sonst alle Anfragen gleichzeitig wiederkommen'.split(

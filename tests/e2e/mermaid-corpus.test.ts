@@ -10,10 +10,10 @@ import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { build } from 'rolldown'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { preparePage } from '../../src/diagrams/prepare-page.ts'
-import { renderDiagram } from '../../src/diagrams/render.ts'
-import { projectRoot } from '../../src/paths.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
+import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 
 const folder = process.env.MERMAID_CORPUS ?? join(projectRoot, 'tests/fixtures/mermaid')
 const examples: { id: string; code: string }[] = JSON.parse(readFileSync(join(folder, 'examples.json'), 'utf8'))
@@ -60,8 +60,8 @@ beforeAll(async () => {
   renderer = await context.newPage()
   viewer = await context.newPage()
   await Promise.all([preparePage(renderer), preparePage(viewer)])
-  for (const path of ['styles/tokens.css', 'styles/diagram.css', 'components/diagram/unfolding.css'])
-    await viewer.addStyleTag({ content: readFileSync(join(projectRoot, 'src', path), 'utf8') })
+  for (const path of ['styles/tokens.css', 'styles/diagram.css', 'diagram/unfolding.css'])
+    await viewer.addStyleTag({ content: readFileSync(join(projectRoot, 'packages/client/src', path), 'utf8') })
   await viewer.addStyleTag({ content: SHEET_STYLE })
   await viewer.addScriptTag({ content: await bundleViewer() })
 })

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { build } from 'rolldown'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
-import { writeServiceWorker } from '../../src/build/site/generate-service-worker.ts'
+import { writeServiceWorker } from '../../packages/cli/src/build/site/generate-service-worker.ts'
 import { launchBrowser } from './browser.ts'
 
 /** Answers a request in place of the server. */
@@ -53,7 +53,7 @@ function restoreServer(): void {
 
 beforeAll(async () => {
   const { output } = await build({
-    input: 'src/site-client/offline-copies.ts',
+    input: 'packages/client/src/site/offline-copies.ts',
     output: { format: 'iife', name: 'client' },
     write: false,
   })

@@ -1,10 +1,10 @@
-import type { PdfContent } from '../../src/build/pdf/read-pdf.ts'
+import type { PdfContent } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import type { SourceSlide } from './source-slides.ts'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
-import { getPageCounter } from '../../src/components/slide/page-counter.ts'
+import { normalizePdfText, readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { getPageCounter } from '../../packages/client/src/slide/page-counter.ts'
 import { getBuiltSite } from './built-site.ts'
 import { decksToTest, listPrintedTimes, readSourceSlides } from './source-slides.ts'
 

@@ -1,11 +1,11 @@
 import type { AddressInfo } from 'node:net'
-import type { LocalServer as FileServer } from '../../src/build/local-server.ts'
+import type { LocalServer as FileServer } from '../../packages/cli/src/build/local-server.ts'
 import { readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
-import { startLocalServer } from '../../src/build/local-server.ts'
-import { serveFolder } from '../../src/build/site/serve-folder.ts'
-import { getMimeType } from '../../src/mime-types.ts'
+import { startLocalServer } from '../../packages/cli/src/build/local-server.ts'
+import { serveFolder } from '../../packages/cli/src/build/site/serve-folder.ts'
+import { getMimeType } from '../../packages/formats/src/mime-types.ts'
 
 export type { FileServer }
 export { serveFolder }

@@ -2,18 +2,21 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
-import { projectRoot } from '../../src/build/run-command.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 
 const BROWSER_FOLDERS = [
   'packages/cluster/src',
   'components',
-  'src/components',
-  'src/kubernetes/exercises/ui',
-  'src/kubernetes/live',
-  'src/kubernetes/scenes',
-  'src/kubernetes/view',
-  'src/locales',
-  'src/slidev/client/layouts',
+  'packages/client/src/diagram',
+  'packages/client/src/reading-view',
+  'packages/client/src/slide',
+  'packages/client/src/slide-viewer',
+  'packages/kubernetes/src/exercises/ui',
+  'packages/kubernetes/src/live',
+  'packages/kubernetes/src/scenes',
+  'packages/kubernetes/src/view',
+  'packages/client/src/locales',
+  'packages/client/src/slidev/layouts',
   'talk/components',
   'talk/scenes',
 ]

@@ -1,16 +1,16 @@
 /** The header, home page and results. The lessons' pages are stand-ins with only the header, so nothing is built. */
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
-import type { Site } from '../../src/build/site/site.ts'
-import type { LessonContents } from '../../src/site-client/table-of-contents.ts'
+import type { Site } from '../../packages/cli/src/build/site/site.ts'
+import type { LessonContents } from '../../packages/client/src/site/table-of-contents.ts'
 import type { FileServer } from './serve.ts'
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { renderSiteHeader } from '../../src/build/site/render-site-header.ts'
-import { getDeckPage } from '../../src/build/site/site.ts'
-import { writeSharedFiles } from '../../src/build/site/write-shared-files.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { renderSiteHeader } from '../../packages/cli/src/build/site/render-site-header.ts'
+import { getDeckPage } from '../../packages/cli/src/build/site/site.ts'
+import { writeSharedFiles } from '../../packages/cli/src/build/site/write-shared-files.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { findAxeViolations } from './axe.ts'
 import { launchBrowser } from './browser.ts'
 import { serveFolder, serveWithoutSlashes } from './serve.ts'
@@ -53,7 +53,7 @@ beforeAll(async () => {
     { language: 'fr', title: 'Services web' },
   ]
   const site: Site = { decks, course, address: undefined, notes: false, hasPlayground: true, playgrounds: [] }
-  const tokens = await readFile(resolveProjectPath('src/styles/tokens.css'), 'utf8')
+  const tokens = await readFile(resolveProjectPath('packages/client/src/styles/tokens.css'), 'utf8')
   const out = join(folder, 'one')
   for (const deck of decks) {
     for (const view of ['slides', 'read'] as const) {

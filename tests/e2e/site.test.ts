@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-chromium'
-import type { Language } from '../../src/locales/translate.ts'
+import type { Language } from '../../packages/client/src/locales/translate.ts'
 import { readFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { projectRoot } from '../../src/build/run-command.ts'
-import { getSceneCaptions } from '../../src/kubernetes/scenes/presenter-cues.ts'
-import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
+import { getSceneCaptions } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { findAxeViolations } from './axe.ts'
 import { useBuiltSite } from './built-site.ts'
 import { waitForSlide } from './geometry.ts'
@@ -198,7 +198,7 @@ it('contains no local paths and no development build of Vue', async () => {
   const names = (await readdir(site.folder(), { recursive: true })).filter(name => /\.(?:js|html|css)$/.test(name))
   const found = names.filter(name => {
     const text = readFileSync(join(site.folder(), name), 'utf8')
-    return text.includes(join(projectRoot, 'src')) || text.includes('[Vue warn]')
+    return text.includes(join(projectRoot, 'packages')) || text.includes('[Vue warn]')
   })
   expect(found).toEqual([])
 })

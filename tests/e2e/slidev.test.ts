@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { parseSync, stringify } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { readPdf } from '../../src/build/pdf/read-pdf.ts'
-import { projectRoot } from '../../src/build/run-command.ts'
+import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { findFreePort } from '../free-port.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
@@ -72,7 +72,7 @@ describe('the standard Slidev commands', () => {
 
   it.each([
     ['slidev', [plainSlidevDeck], plainSlidevDeck],
-    ['node', ['src/cli/podium.ts', 'present', '--no-open'], 'slides.md'],
+    ['node', ['packages/cli/src/podium.ts', 'present', '--no-open'], 'slides.md'],
   ])('%s serves the deck, and presenter mode follows a clicker', async (program, args, entry) => {
     const { child, url, end } = await startTalk(program, [...args, '--port', `${await findFreePort()}`])
     const browser = await launchBrowser()

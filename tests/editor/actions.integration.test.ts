@@ -1,7 +1,7 @@
-import type { ArticleEdit } from '../../src/editor/edits/actions.ts'
+import type { ArticleEdit } from '../../packages/editor/src/edits/actions.ts'
 import { describe, expect, it } from 'vitest'
-import { addSentence, getSlideActions, hideSlide, pickSentence } from '../../src/editor/edits/actions.ts'
-import { removeDirective } from '../../src/editor/edits/edit-directives.ts'
+import { addSentence, getSlideActions, hideSlide, pickSentence } from '../../packages/editor/src/edits/actions.ts'
+import { removeDirective } from '../../packages/editor/src/edits/edit-directives.ts'
 import { compileEditorDeck, getEditOutcome } from './helpers.ts'
 
 const article = `---

@@ -1,21 +1,21 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { recompile } from '../../src/editor/article-state.ts'
-import { deck } from '../../src/editor/slidev-client.ts'
+import { recompile } from '../../packages/editor/src/article-state.ts'
+import { deck } from '../../packages/editor/src/slidev-client.ts'
 
 const { rendered, shownBeforeEach } = vi.hoisted(() => ({
   rendered: [] as string[],
   shownBeforeEach: [] as string[][],
 }))
 
-vi.mock('../../src/editor/i18n.ts', () => ({ translate: (key: string) => key }))
-vi.mock('../../src/editor/worker/client.ts', () => ({
+vi.mock('../../packages/editor/src/i18n.ts', () => ({ translate: (key: string) => key }))
+vi.mock('../../packages/editor/src/worker/client.ts', () => ({
   callWorker: async () => ({
     slides: [],
     drawings: Object.fromEntries(rendered.map(name => [name, '<svg/>'])),
     pendingDiagrams: ['a', 'invalid', 'b'].filter(name => !rendered.includes(name)).map(source => ({ source })),
   }),
 }))
-vi.mock('../../src/editor/diagram-renderer.ts', () => ({
+vi.mock('../../packages/editor/src/diagram-renderer.ts', () => ({
   async renderDiagramInFrame(source: string) {
     shownBeforeEach.push(Object.keys(deck.value!.drawings))
     vi.advanceTimersByTime(500)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { serveEditor } from '../../src/build/site/editor-server.ts'
+import { serveEditor } from '../../packages/cli/src/build/site/editor-server.ts'
 
 let folder: string
 let path: string

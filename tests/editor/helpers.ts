@@ -1,6 +1,6 @@
 import type { Deck } from '#compiler'
-import type { ArticleEdit } from '../../src/editor/edits/actions.ts'
-import type { EditorDeck } from '../../src/editor/worker/types.ts'
+import type { ArticleEdit } from '../../packages/editor/src/edits/actions.ts'
+import type { EditorDeck } from '../../packages/editor/src/worker/types.ts'
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { parseSync } from '@slidev/parser'
@@ -12,9 +12,9 @@ import {
   findSourcePassages,
   listPublicLines,
 } from '#compiler/source'
-import { getSlideActions, hideSlide, showSentences } from '../../src/editor/edits/actions.ts'
-import { buildLesson } from '../../src/editor/worker/lesson.ts'
-import { toEditorPassages } from '../../src/editor/worker/passage-text.ts'
+import { getSlideActions, hideSlide, showSentences } from '../../packages/editor/src/edits/actions.ts'
+import { buildLesson } from '../../packages/editor/src/worker/lesson.ts'
+import { toEditorPassages } from '../../packages/editor/src/worker/passage-text.ts'
 
 /** Builds a deck like the editor's, but without rendering: a slide's parts are its Markdown. */
 export function compileEditorDeck(source: string): EditorDeck & Pick<Deck, 'notices'> {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { hideSlide } from '../../src/editor/edits/actions.ts'
-import { removeRangeMarkers } from '../../src/editor/edits/edit-directives.ts'
+import { hideSlide } from '../../packages/editor/src/edits/actions.ts'
+import { removeRangeMarkers } from '../../packages/editor/src/edits/edit-directives.ts'
 import { compileEditorDeck, getEditOutcome } from './helpers.ts'
 
 const article = `# Ponds

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { ARTICLE } from '../../packages/compiler/test/outline-fixtures.ts'
-import { buildEditorDeck } from '../../src/editor/worker/build-deck.ts'
-import { InputFiles } from '../../src/editor/worker/input-files.ts'
+import { buildEditorDeck } from '../../packages/editor/src/worker/build-deck.ts'
+import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 
 function build(source: string, files: Record<string, string>) {
   const outline = `---\nsource: ${source}\n---\n\n## Tests are slow\n<!-- from: "The tests take" -->\n\nThey take 41 minutes\n`

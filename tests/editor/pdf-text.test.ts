@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getSlideActions, hideSlide } from '../../src/editor/edits/actions.ts'
+import { getSlideActions, hideSlide } from '../../packages/editor/src/edits/actions.ts'
 import { compileEditorDeck, getEditOutcome } from './helpers.ts'
 
 /** It has no blank lines, and a page break in the middle of a sentence. */

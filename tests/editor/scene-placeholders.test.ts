@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { buildEditorDeck } from '../../src/editor/worker/build-deck.ts'
-import { InputFiles } from '../../src/editor/worker/input-files.ts'
+import { buildEditorDeck } from '../../packages/editor/src/worker/build-deck.ts'
+import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 
 it.each([
   ['<!-- slide: scene node-lost -->', 'node-lost'],

@@ -5,8 +5,8 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchChromium } from '../../src/build/chromium.ts'
-import { normalizePdfText, readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { normalizePdfText, readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { findAxeViolations } from '../e2e/axe.ts'
 import { getBuiltSite } from '../e2e/built-site.ts'
 import { runCommand } from '../e2e/command.ts'
@@ -80,7 +80,7 @@ describe.each(decks)('the deck in $language', ({ language, entry }) => {
 
 it.each([[[]], [['--dark']], [['--short']]])('exports a PDF with a page per click: %j', async options => {
   const out = join(folder, options.join('') || 'plain')
-  await runCommand('node', ['src/cli/podium.ts', 'export', '--with-clicks', '--out', out, ...options])
+  await runCommand('node', ['packages/cli/src/podium.ts', 'export', '--with-clicks', '--out', out, ...options])
   for (const { language, entry } of decks) {
     const name = (await readdir(out)).find(name => name.endsWith(`.${language}.pdf`))!
     const pdf = await readPdf(await readFile(join(out, name)))

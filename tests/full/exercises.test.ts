@@ -1,6 +1,6 @@
 /** Solves every exercise in the built site by typing its solution, on a laptop and on a phone. */
 import { describe, it } from 'vitest'
-import { readBuiltInExercises } from '../../src/kubernetes/vite/exercises.ts'
+import { readBuiltInExercises } from '../../packages/kubernetes/src/vite/exercises.ts'
 import { useBuiltSite } from '../e2e/built-site.ts'
 import { openExercise, phone, runCommands, speedUp, waitForSolved } from '../e2e/exercise-page.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { listBaselines } from '../../src/kubernetes/live/link-baselines.ts'
+import { listBaselines } from '../../packages/kubernetes/src/live/link-baselines.ts'
 import { expectBaselinesRestore } from '../kubernetes/live/expect-baselines-restore.ts'
 
 it('restores every step that a released link can name, with the same objects and containers', async () => {

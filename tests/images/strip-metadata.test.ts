@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { imageSize } from 'image-size'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { readOrientation } from '../../src/images/exif-orientation.ts'
-import { stripDataUrl, stripImageMetadata } from '../../src/images/strip-metadata.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { readOrientation } from '../../packages/formats/src/images/exif-orientation.ts'
+import { stripDataUrl, stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 /** The fixtures have EXIF with GPS, XMP, IPTC, comments and a thumbnail, wherever the format allows. */
 const readPhoto = (extension: string) =>

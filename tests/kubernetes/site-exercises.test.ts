@@ -1,4 +1,4 @@
-import type { DeckPlayground } from '../../src/extension.ts'
+import type { DeckPlayground } from '../../packages/cli/src/extension.ts'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,11 +6,11 @@ import { expect, it, onTestFinished } from 'vitest'
 import { buildReadingView } from '#compiler'
 import { parseExercise } from '#compiler/exercises'
 import talk from '../../deck.config.ts'
-import { renderForReadingView } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
-import { collectExercises } from '../../src/kubernetes/site/collect-exercises.ts'
-import { describePlayground } from '../../src/kubernetes/site/describe-playground.ts'
-import { readBuiltInExercises } from '../../src/kubernetes/vite/exercises.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { renderForReadingView } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
+import { collectExercises } from '../../packages/kubernetes/src/site/collect-exercises.ts'
+import { describePlayground } from '../../packages/kubernetes/src/site/describe-playground.ts'
+import { readBuiltInExercises } from '../../packages/kubernetes/src/vite/exercises.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 function createLesson(file: string, ids: string[], builtInIds: string[] = []): DeckPlayground {
   const [lesson = '', language = 'en'] = file.replace(/\.md$/, '').split('.')

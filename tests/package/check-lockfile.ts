@@ -1,9 +1,9 @@
-import type { LockedPackages } from '../../src/cli/init/locked-packages.ts'
+import type { LockedPackages } from '../../packages/cli/src/init/locked-packages.ts'
 import { execSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { projectRoot } from '../../src/paths.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 import { getNpmEnvironment } from '../e2e/command.ts'
 
 const readLockfile = (folder: string) => readFileSync(join(folder, 'package-lock.json'), 'utf8')

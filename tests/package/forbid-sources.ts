@@ -1,11 +1,11 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listTransitiveImports } from '../../scripts/module-graph.ts'
-import { listFilesRecursively } from '../../src/cache.ts'
+import { listFilesRecursively } from '../../packages/base/src/cache.ts'
 
 /** Makes an installed package's sources throw in Node, which must run only the bundle. Browsers can still run them. */
 export function forbidSources(root: string): void {
-  const sources = listFilesRecursively(['deck.config.ts', 'packages', 'src', 'talk'].map(path => join(root, path)))
+  const sources = listFilesRecursively(['deck.config.ts', 'packages', 'talk'].map(path => join(root, path)))
   // Slidev loads this setup file in the browser too, so it can't import the bundle.
   const allowed = listTransitiveImports([join(root, 'setup/shiki.ts')])
   for (const file of sources.filter(file => /(?<!\.d)\.ts$/.test(file) && !allowed.includes(file)))

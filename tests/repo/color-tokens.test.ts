@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { actors } from '../../src/components/symbols/symbols.ts'
+import { actors } from '../../packages/diagrams/src/symbols.ts'
 
-const css = readFileSync(new URL('../../src/styles/tokens.css', import.meta.url), 'utf8')
+const css = readFileSync(new URL('../../packages/client/src/styles/tokens.css', import.meta.url), 'utf8')
 const [lightBlock, darkBlock] = css.split('html.dark {')
 
 function parseColors(block: string): Record<string, string> {

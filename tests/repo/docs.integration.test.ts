@@ -4,9 +4,9 @@ import { join, posix, resolve } from 'node:path'
 import GithubSlugger from 'github-slugger'
 import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
-import { loadCommand } from '../../src/cli/command-list.ts'
-import { defineSubcommand } from '../../src/cli/define-subcommand.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { loadCommand } from '../../packages/cli/src/command-list.ts'
+import { defineSubcommand } from '../../packages/cli/src/define-subcommand.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createProject, runPodium } from '../cli/run-podium.ts'
 import {
   getPodiumArguments,

@@ -3,7 +3,7 @@ import { chmodSync, cpSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 import { createProject } from '../cli/run-podium.ts'
 import { findProgram } from '../e2e/engines/engine.ts'
 import { readCodeBlocks } from './read-docs.ts'
@@ -15,7 +15,7 @@ function createFreshClone(npmStatus: number, files: Record<string, string> = {})
   const folder = createProject({
     'package.json': readText('package.json'),
     'mock/npm': `#!/bin/sh\necho "mock npm $1"\nexit ${npmStatus}\n`,
-    'src/cli/podium.ts': `console.log('mock podium')`,
+    'packages/cli/src/podium.ts': `console.log('mock podium')`,
     'scripts/typescript.js': '',
     'scripts/ensure-dev-tools.js': readText('scripts/ensure-dev-tools.js'),
     ...files,

@@ -3,7 +3,7 @@ import { ESLint } from 'eslint'
 import { describe, expect, it } from 'vitest'
 import { canLint } from '../../scripts/can-lint.ts'
 import { COMPILER_STAGES, LAYERS } from '../../scripts/import-layers.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 // These files don't exist, so they have no types.
 const eslint = new ESLint({
@@ -35,7 +35,7 @@ describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
     ['src/cli/x.ts', '../kubernetes/index.ts'],
     ['src/cli/x.ts', '#scene'],
     ['src/kubernetes/view/x.ts', '../compat/draw/panels.ts'],
-    ['talk/scenes/x.ts', '../../src/kubernetes/compat/traffic.ts'],
+    ['talk/scenes/x.ts', '../../packages/kubernetes/src/compat/traffic.ts'],
     ['src/x.ts', './kubernetes/index.ts'],
     ['setup/x.ts', '../src/kubernetes/index.ts'],
     ['src/kubernetes/live/ui/x.ts', '../../../../components/Scene.vue'],

@@ -1,11 +1,11 @@
-import type { PrintDeck } from '../../src/renderer/print/protocol.ts'
+import type { PrintDeck } from '../../packages/client/src/renderer/print/protocol.ts'
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join, posix } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { servePrintPage } from '../../src/build/pdf/prebuilt/serve-print-page.ts'
-import { projectRoot } from '../../src/paths.ts'
+import { servePrintPage } from '../../packages/cli/src/build/pdf/prebuilt/serve-print-page.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 import { listPages } from './read-docs.ts'
 
@@ -53,7 +53,7 @@ describe('the npm package', () => {
 
   it('contains the files that AGENTS.md and the skill point to', () => {
     const read = (file: string) => readFileSync(join(projectRoot, file), 'utf8')
-    const skill = /node_modules\/podium-slides\/(\S+\.md)/.exec(read('src/cli/init/template/agents.md'))?.[1] ?? ''
+    const skill = /node_modules\/podium-slides\/(\S+\.md)/.exec(read('packages/cli/src/init/template/agents.md'))?.[1] ?? ''
     const pages = [...read(skill).matchAll(/`((?:guide|reference)\/\S+\.md)`/g)].map(([, page]) => `docs/${page}`)
     expect(pages).toContain('docs/guide/outlines.md')
     expect([skill, ...pages].filter(file => !files.has(file))).toEqual([])
@@ -114,7 +114,7 @@ describe('the npm package', () => {
     expect(files).toContain(`dist/${folder}/licenses.txt`)
     for (const name of names) expect(read(`dist/${folder}/licenses.txt`)).toContain(`## ${name}`)
     const built = [...files].filter(file => file.startsWith(`dist/${folder}/`))
-    expect(built.filter(file => read(file).includes(join(projectRoot, 'src')))).toEqual([])
+    expect(built.filter(file => read(file).includes(join(projectRoot, 'packages')))).toEqual([])
   })
 
   it("serves every font of the renderer, without a copy of Fontsource's", async () => {

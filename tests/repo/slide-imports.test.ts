@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { expect, it } from 'vitest'
-import { projectRoot } from '../../src/build/run-command.ts'
+import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { decks } from '../e2e/source-slides.ts'
 
 /** Returns static and dynamic imports, without type-only ones. */
@@ -38,6 +38,6 @@ it("no layout or slide component imports Slidev's client, which would reload all
   expect(used.length).toBeGreaterThan(3)
   const seen = new Set<string>()
   expect(
-    [...listVueFiles('src/slidev/client/layouts'), ...used].flatMap(file => findSlidevClientImports(file, [], seen)),
+    [...listVueFiles('packages/client/src/slidev/layouts'), ...used].flatMap(file => findSlidevClientImports(file, [], seen)),
   ).toEqual([])
 })

@@ -1,4 +1,4 @@
-import type { Messages } from '../../src/locales/translate.ts'
+import type { Messages } from '../../packages/client/src/locales/translate.ts'
 import { execFileSync } from 'node:child_process'
 import {
   cpSync,
@@ -16,11 +16,13 @@ import process from 'node:process'
 import { IntlMessageFormat } from 'intl-messageformat'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
-import { resolveLanguage } from '../../src/locales/messages.ts'
-import { flattenMessages, listCatalogFiles, readNamespace } from '../../src/locales/read.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
+import { resolveLanguage } from '../../packages/client/src/locales/messages.ts'
+import { flattenMessages, listCatalogFiles, readNamespace } from '../../packages/client/src/locales/read.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
-const sources = ['src', 'components', 'setup', 'talk'].flatMap(folder =>
+const PACKAGES = ['cli', 'client', 'diagrams', 'editor', 'formats', 'kubernetes'].map(name => `packages/${name}/src`)
+
+const sources = [...PACKAGES, 'components', 'setup', 'talk'].flatMap(folder =>
   readdirSync(resolveProjectPath(folder), { recursive: true, encoding: 'utf8' })
     .filter(name => /\.(?:ts|vue)$/.test(name))
     .map(name => `${folder}/${name.replaceAll('\\', '/')}`)
@@ -60,9 +62,9 @@ describe('source files', () => {
   })
 
   it.each([
-    ['src/editor/', ['editor']],
-    ['src/kubernetes/live/ui/', ['interactive']],
-    ['src/kubernetes/exercises/ui/', ['exercises', 'interactive']],
+    ['packages/editor/src/', ['editor']],
+    ['packages/kubernetes/src/live/ui/', ['interactive']],
+    ['packages/kubernetes/src/exercises/ui/', ['exercises', 'interactive']],
   ])('in %s pass only existing keys to their shared formatter', (folder, namespaces) => {
     const known = namespaces.flatMap(namespace => Object.keys(readNamespace(namespace, 'en')))
     const used = sources
@@ -118,11 +120,11 @@ reader:
   navigation:
     next: Weiter
 `
-const PAGE = `import { getMessages, languages } from './src/locales/messages.ts'
+const PAGE = `import { getMessages, languages } from './packages/client/src/locales/messages.ts'
 const t = getMessages('slide.footer', 'de-AT')
 console.log(JSON.stringify([languages, t('step', { step: 2, count: 5 }), t('time', { hours: 3, minutes: '07' })]))`
 const BUILD = `import { build } from 'vite'
-import { createMessageCatalogsPlugin } from './src/slidev/node/message-catalogs-plugin.ts'
+import { createMessageCatalogsPlugin } from './packages/cli/src/slidev/message-catalogs-plugin.ts'
 const rolldownOptions = { input: 'page.ts', output: { entryFileNames: 'page.js' } }
 await build({ configFile: false, plugins: [createMessageCatalogsPlugin()], build: { rolldownOptions } })`
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readPdf } from '../../src/build/pdf/read-pdf.ts'
+import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = '---\ntitle: Tea\nlang: en\n---\n\n## Brewing\n\nUse water that has just boiled.\n'
@@ -13,7 +13,7 @@ function runPodium(clone: string, ...args: string[]) {
 
 it('checks, exports and builds an article without the Kubernetes code and the talk', async () => {
   const clone = createClone()
-  for (const path of ['src/kubernetes', 'talk', 'packages/cluster', 'deck.config.ts'])
+  for (const path of ['packages/kubernetes/src', 'talk', 'packages/cluster', 'deck.config.ts'])
     rmSync(join(clone, path), { recursive: true })
   const manifest = JSON.parse(readText(clone, 'package.json'))
   Object.assign(manifest.imports, { '#extension': './src/none.ts', '#extension/*': './src/none.ts' })

@@ -1,6 +1,6 @@
-import type { Section, TableOfContents, Unit } from '../../src/site-client/table-of-contents.ts'
+import type { Section, TableOfContents, Unit } from '../../packages/client/src/site/table-of-contents.ts'
 import { expect, it } from 'vitest'
-import { getLinks, translatePosition } from '../../src/site-client/links.ts'
+import { getLinks, translatePosition } from '../../packages/client/src/site/links.ts'
 
 function createContents(folder: string, sections: Omit<Section, 'title'>[]): TableOfContents {
   const base = { title: '', summary: '', minutes: 1, lesson: '', folder }

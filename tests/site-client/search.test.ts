@@ -1,7 +1,7 @@
-import type { View } from '../../src/site-client/page-state.ts'
-import type { SearchPassage, TableOfContents } from '../../src/site-client/table-of-contents.ts'
+import type { View } from '../../packages/client/src/site/page-state.ts'
+import type { SearchPassage, TableOfContents } from '../../packages/client/src/site/table-of-contents.ts'
 import { expect, it } from 'vitest'
-import { createSearch } from '../../src/site-client/search.ts'
+import { createSearch } from '../../packages/client/src/site/search.ts'
 
 /** Each passage is a section with a slide of the same name. */
 function search(passages: SearchPassage[], query: string, language = 'en', view?: View) {

@@ -2,9 +2,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { resolveProjectPath, REUSABLE_FOLDER_PREFIX } from '../../src/paths.ts'
-import { CLIENT_DEPS } from '../../src/slidev/node/client-deps.ts'
-import { claimViteCacheDir } from '../../src/slidev/node/vite-cache-dir.ts'
+import { resolveProjectPath, REUSABLE_FOLDER_PREFIX } from '../../packages/base/src/paths.ts'
+import { CLIENT_DEPS } from '../../packages/cli/src/slidev/client-deps.ts'
+import { claimViteCacheDir } from '../../packages/cli/src/slidev/vite-cache-dir.ts'
 
 /** Lists a module's package imports. Returns none for a Node-only module. */
 function listPackageImports(file: string): string[] {
@@ -17,14 +17,14 @@ function listPackageImports(file: string): string[] {
 it('pre-bundles every package that slides and live clusters import', () => {
   const files = [
     'components',
-    'src/components',
-    'src/slidev/client/layouts',
-    'src/kubernetes/live',
-    'src/kubernetes/exercises/ui',
-    'src/kubernetes/view',
-    'src/locales',
+    'packages/client/src',
+    'packages/client/src/slidev/layouts',
+    'packages/kubernetes/src/live',
+    'packages/kubernetes/src/exercises/ui',
+    'packages/kubernetes/src/view',
+    'packages/client/src/locales',
     'packages/cluster/src',
-    'src/kubernetes/scenes',
+    'packages/kubernetes/src/scenes',
     'talk/components',
     'talk/scenes',
   ]

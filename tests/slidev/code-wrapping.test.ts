@@ -1,11 +1,11 @@
 import { codeToHtml } from 'shiki'
 import { expect, it } from 'vitest'
-import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
+import { createCodeHighlighter } from '../../packages/cli/src/build/reading-view/highlight-code.ts'
 import {
   breakPathsTransformer,
   hangingIndentTransformer,
   nowrapOptionsTransformer,
-} from '../../src/slidev/shared/code-wrapping.ts'
+} from '../../packages/client/src/shared/code-wrapping.ts'
 
 it('breaks a long command between words and after slashes, but not inside an option', async () => {
   const command = 'kubectl rollout status deploy/web --timeout=60s -n shop # https://example.org/a/very/long/address'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
-import { findContinuedLines } from '../../src/slidev/shared/continued-commands.ts'
+import { createCodeHighlighter } from '../../packages/cli/src/build/reading-view/highlight-code.ts'
+import { findContinuedLines } from '../../packages/client/src/shared/continued-commands.ts'
 
 it.each([
   ['$ a \\\n b \\\n c\nout', [1, 2]],

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import subsetFont from 'subset-font'
 import { expect, it } from 'vitest'
-import { getFontSubset } from '../../src/slidev/node/font-subset-cache.ts'
+import { getFontSubset } from '../../packages/cli/src/slidev/font-subset-cache.ts'
 
 const require = createRequire(import.meta.url)
 const font = readFileSync(require.resolve('@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2'))

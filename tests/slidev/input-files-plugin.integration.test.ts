@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createServer, normalizePath } from 'vite'
 import { expect, it, onTestFinished } from 'vitest'
-import { createTextLookup } from '../../src/build/deck/include-lookup.ts'
-import { embedFiles } from '../../src/kubernetes/deck/tag-hooks.ts'
-import { createInputFilesPlugin } from '../../src/kubernetes/vite/input-files-plugin.ts'
+import { createTextLookup } from '../../packages/cli/src/build/deck/include-lookup.ts'
+import { embedFiles } from '../../packages/kubernetes/src/deck/tag-hooks.ts'
+import { createInputFilesPlugin } from '../../packages/kubernetes/src/vite/input-files-plugin.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 it('compiles a hand-written slide again when its file is created or saved', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer, normalizePath } from 'vite'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { createInvalidateSlidesPlugin } from '../../src/slidev/node/invalidate-slides.ts'
+import { createInvalidateSlidesPlugin } from '../../packages/cli/src/slidev/invalidate-slides.ts'
 
 it('serves the latest save even if the previous one was still being transformed', async () => {
   const root = await mkdtemp(join(tmpdir(), 'podium-fresh-'))

@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { createServer } from 'vite'
 import { expect, it } from 'vitest'
-import { createLinkComponentPlugin } from '../../src/slidev/node/link-component.ts'
+import { createLinkComponentPlugin } from '../../packages/cli/src/slidev/link-component.ts'
 import { createProject } from '../cli/run-podium.ts'
 
 it('gives <Link> the same instance of the client as other importers get in an installed package', async () => {

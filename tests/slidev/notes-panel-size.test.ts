@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { setDefaultNotesSize } from '../../src/slidev/client/notes-panel-size.ts'
+import { setDefaultNotesSize } from '../../packages/client/src/slidev/notes-panel-size.ts'
 
 function createStorage(entries: Record<string, string> = {}) {
   const store = new Map(Object.entries(entries))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mapPositionAfterEdit } from '../../src/slidev/shared/talk-position.ts'
+import { mapPositionAfterEdit } from '../../packages/client/src/shared/talk-position.ts'
 
 const before = ['cover', 'goal', 'etcd', 'scheduler', 'kubelet', 'end']
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer } from 'vite'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { createRecheckChangesPlugin } from '../../src/slidev/node/recheck-changes.ts'
+import { createRecheckChangesPlugin } from '../../packages/cli/src/slidev/recheck-changes.ts'
 
 /** Starts a dev server that watches one file, and records the file's content at each `change` event. */
 async function watchStyles(content: string) {

@@ -17,7 +17,7 @@ const networkInterfaces = vi.fn()
 vi.resetModules()
 vi.doMock('node:dgram', () => ({ createSocket: () => new UnroutedSocket() }))
 vi.doMock('node:os', () => ({ networkInterfaces }))
-const { formatRemoteInstructions } = await import('../../src/slidev/node/guard/remote-access.ts')
+const { formatRemoteInstructions } = await import('../../packages/cli/src/slidev/guard/remote-access.ts')
 afterAll(() => {
   vi.doUnmock('node:dgram')
   vi.doUnmock('node:os')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { extractMarkup } from '../../src/slidev/node/scan-edited-deck.ts'
+import { extractMarkup } from '../../packages/cli/src/slidev/scan-edited-deck.ts'
 
 it('gives UnoCSS the markup of a slide, but not its prose or code', () => {
   const markup = [`<div :class="a > 1 && 'p-4'" m-2>`, '<script setup>\nconst color = "text-red"\n</script>', '{.flex}']

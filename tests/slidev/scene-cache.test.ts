@@ -2,7 +2,7 @@ import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { evaluateModule } from '../../src/slidev/node/evaluate-module.ts'
+import { evaluateModule } from '../../packages/cli/src/slidev/evaluate-module.ts'
 
 let folder: string
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findSlideNumbers, formatSlideErrors } from '../../src/slidev/node/slide-errors.ts'
+import { findSlideNumbers, formatSlideErrors } from '../../packages/cli/src/slidev/slide-errors.ts'
 
 const BUILD_OUTPUT = `
   Slidev  v53.0.0 (global)

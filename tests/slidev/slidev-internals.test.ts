@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { expect, it } from 'vitest'
-import { projectRoot } from '../../src/paths.ts'
-import { CLIENT_PATCHES } from '../../src/slidev/node/accessible-controls.ts'
-import { VITE_HMR_CONNECT } from '../../src/slidev/node/reconnect.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
+import { CLIENT_PATCHES } from '../../packages/cli/src/slidev/accessible-controls.ts'
+import { VITE_HMR_CONNECT } from '../../packages/cli/src/slidev/reconnect.ts'
 
 const require = createRequire(import.meta.url)
 const resolvePackageFolder = (name: string) => dirname(require.resolve(`${name}/package.json`))
@@ -110,12 +110,12 @@ it.each(INTERNALS)('the installed Slidev has what %s relies on', (_, source, tex
 
 const RE_INTERNAL_NAME =
   /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page(?!s)|slide|note|presenter|color|code|katex)|__slidev_|@slidev\/(?:client\/\w+|slides|theme-default\/\w+)|#slidev\/[\w-]+|data-slidev-no|slidevNo|maxMap/g
-/** Tests and src/slidev/ may use any of them, except for the layouts, which the renderer shares. */
-const RE_UNRESTRICTED = /\/(?:test|node_modules)\/|^src\/slidev\/(?!client\/layouts\/)/
+/** Tests and the Slidev integration may use any of them, except for the layouts, which the renderer shares. */
+const RE_UNRESTRICTED = /\/(?:test|node_modules)\/|^packages\/(?:cli\/src\/slidev|client\/src\/(?:shared|slidev))\/(?!layouts\/)/
 
 /** Reads the README's table of exceptions, with one entry for each name. */
 function readExceptions() {
-  const table = read(projectRoot, 'src/slidev/README.md').split('## Internals in other folders')[1]!
+  const table = read(projectRoot, 'packages/cli/src/slidev/README.md').split('## Internals in other folders')[1]!
   return [...table.matchAll(/^\| `([^`]+)` \| `([^|]+)` \|/gm)].flatMap(([, path, names]) =>
     names!.split('`, `').map(name => ({ path: path!, name })),
   )
@@ -123,7 +123,7 @@ function readExceptions() {
 
 it('other folders use exactly the internals that the README lists', () => {
   const exceptions = readExceptions()
-  const files = ['bin', 'components', 'packages', 'setup', 'src', 'talk']
+  const files = ['bin', 'components', 'packages', 'setup', 'talk']
     .flatMap(folder => readdirSync(join(projectRoot, folder), { recursive: true, withFileTypes: true }))
     .map(entry => relative(projectRoot, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
     .filter(file => /\.(?:[jt]s|vue|css)$/.test(file) && !RE_UNRESTRICTED.test(file))

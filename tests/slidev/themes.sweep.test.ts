@@ -1,4 +1,4 @@
-import type { BrandingConfig } from '../../src/slidev/shared/branding-css.ts'
+import type { BrandingConfig } from '../../packages/client/src/shared/branding-css.ts'
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
@@ -12,12 +12,12 @@ import { compile } from '#compiler'
 import { THEME_NAMES } from '#compiler/branding'
 import { getContrastRatio } from '#unfold/colors'
 import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
-import { createTitleFontAssets } from '../../src/build/reading-view/branding-assets.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { createBrandingPlugin } from '../../src/slidev/node/branding-plugin.ts'
-import { createLogoBackground } from '../../src/slidev/shared/branding-css.ts'
-import { toHex, toOklch } from '../../src/slidev/shared/oklch.ts'
-import { resolveTheme } from '../../src/slidev/shared/themes.ts'
+import { createTitleFontAssets } from '../../packages/cli/src/build/reading-view/branding-assets.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plugin.ts'
+import { createLogoBackground } from '../../packages/client/src/shared/branding-css.ts'
+import { toHex, toOklch } from '../../packages/client/src/shared/oklch.ts'
+import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
 
 const SYNTAX = ['keyword', 'function', 'string', 'number', 'type']
 const PAPER_TEXT = ['ink', 'ink-soft', 'part-0', 'contrast', 'good', 'bad']
@@ -88,7 +88,7 @@ describe('theme colours', () => {
   })
 
   it('has the default theme in tokens.css', () => {
-    const [light, dark] = readFileSync(resolveProjectPath('src/styles/tokens.css'), 'utf8')
+    const [light, dark] = readFileSync(resolveProjectPath('packages/client/src/styles/tokens.css'), 'utf8')
       .split('html.dark {')
       .map(block => Object.fromEntries(Array.from(block.matchAll(/--([\w-]+): (#\w+);/g), match => match.slice(1))))
     expect(light).toMatchObject(resolveTheme().light)

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path'
 import process from 'node:process'
 import { createServer, normalizePath } from 'vite'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { createWarmUpPlugin } from '../../src/slidev/node/warm-up.ts'
+import { createWarmUpPlugin } from '../../packages/cli/src/slidev/warm-up.ts'
 
 it('transforms static and dynamic imports, but not the files that a module only watches', async () => {
   const root = normalizePath(await realpath(await mkdtemp(join(tmpdir(), 'podium-warm-up-'))))

@@ -1,15 +1,15 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
-import type { Session } from '../../src/kubernetes/live/ui/session-state.ts'
+import type { Session } from '../../packages/kubernetes/src/live/ui/session-state.ts'
 import { describe, expect, it, vi } from 'vitest'
-import { createRelayedState } from '../../src/kubernetes/vite/slidev-hooks.ts'
+import { createRelayedState } from '../../packages/kubernetes/src/vite/slidev-hooks.ts'
 
 type Listener = (payload: unknown, client: { send: (event: string, data: unknown) => void }) => void
 
 /** Loads the plugin afresh for a deck with these slides, as Slidev does on every start. */
 async function startServer(slides: string[], entry = '/talk/slides.md') {
   vi.resetModules()
-  const { createWindowSyncPlugin } = await import('../../src/slidev/node/window-sync.ts')
+  const { createWindowSyncPlugin } = await import('../../packages/cli/src/slidev/window-sync.ts')
   const data = { slides: slides.map(routeAlias => ({ frontmatter: { routeAlias } })) }
   const plugin: Plugin = createWindowSyncPlugin(
     { data, mode: 'dev', entry } as unknown as ResolvedSlidevOptions,

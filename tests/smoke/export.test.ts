@@ -1,6 +1,6 @@
 import process from 'node:process'
 import { it } from 'vitest'
-import { findChromium } from '../../src/slidev/node/find-chromium.ts'
+import { findChromium } from '../../packages/cli/src/slidev/find-chromium.ts'
 import { expectSamplePdf } from './expect-sample-pdf.ts'
 
 it('exports an article’s PDF next to it', async ({ skip }) => {

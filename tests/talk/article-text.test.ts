@@ -3,8 +3,8 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import config from '../../deck.config.ts'
-import { renderArticlePassages } from '../../src/slidev/node/import-article-text.ts'
-import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { renderArticlePassages } from '../../packages/cli/src/slidev/import-article-text.ts'
+import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 
 /** Returns the article text that the site shows next to slide "A". */
 function renderArticleText(markdown: string, config: SlideConfig = {}): string {

@@ -1,4 +1,4 @@
-import type { Messages } from '../../src/locales/translate.ts'
+import type { Messages } from '../../packages/client/src/locales/translate.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import remarkFrontmatter from 'remark-frontmatter'
@@ -7,9 +7,9 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
-import { flattenMessages, readMessages } from '../../src/locales/read.ts'
-import { createTranslator } from '../../src/locales/translate.ts'
-import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
 const parser = unified().use(remarkParse).use(remarkFrontmatter, ['toml']).use(remarkGfm)
@@ -127,12 +127,12 @@ describe('french typography', () => {
   it('applies to text in components and diagrams', () => {
     const words = listFiles([
       'components',
-      'src/components',
-      'src/kubernetes/exercises/ui',
-      'src/kubernetes/live/ui',
-      'src/kubernetes/view',
-      'src/slidev/client/layouts',
-      'src/diagrams',
+      'packages/client/src',
+      'packages/kubernetes/src/exercises/ui',
+      'packages/kubernetes/src/live/ui',
+      'packages/kubernetes/src/view',
+      'packages/client/src/slidev/layouts',
+      'packages/diagrams/src/mermaid',
       'talk/components',
       'talk/diagrams',
     ]).flatMap(file => {

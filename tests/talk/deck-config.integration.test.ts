@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { withTemporaryFolder } from '../../src/build/temporary-folder.ts'
+import { withTemporaryFolder } from '../../packages/cli/src/build/temporary-folder.ts'
 
 const root = join(import.meta.dirname, '../..')
 
 const runDeck = (...args: string[]) =>
-  spawnSync(process.execPath, ['--no-warnings', join(root, 'src/cli/podium.ts'), 'deck', ...args], {
+  spawnSync(process.execPath, ['--no-warnings', join(root, 'packages/cli/src/podium.ts'), 'deck', ...args], {
     cwd: root,
     encoding: 'utf8',
   })

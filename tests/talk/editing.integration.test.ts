@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { readPdf } from '../../src/build/pdf/read-pdf.ts'
-import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
-import { readSlides } from '../../src/slidev/node/restore-deck.ts'
+import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { createClone, readText } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
@@ -19,7 +19,7 @@ function openClone() {
     writeFileSync(join(clone, file), readText(clone, file).replace(from, to))
   }
   const podium = (...args: string[]) =>
-    spawnSync(process.execPath, ['src/cli/podium.ts', ...args], { cwd: clone, encoding: 'utf8' })
+    spawnSync(process.execPath, ['packages/cli/src/podium.ts', ...args], { cwd: clone, encoding: 'utf8' })
   const exportSlides = async (ids: string[]) => {
     const slides = await readSlides(join(clone, 'slides.md'))
     const range = ids.map(id => slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === id) + 1).join(',')

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import config from '../../deck.config.ts'
-import { readNamedSources } from '../../src/named-diagrams.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { convertFencesToTags } from '../../src/slidev/node/fences/named-fences.ts'
+import { readNamedSources } from '../../packages/cli/src/named-diagrams.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { convertFencesToTags } from '../../packages/cli/src/slidev/fences/named-fences.ts'
 
 /** Reads a committed deck as it is written, but with a `<Diagram>` for each Mermaid fence. */
 export function readTaggedDeck(name: string): string {

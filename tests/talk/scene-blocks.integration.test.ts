@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { buildReadingView, parseSceneBlock } from '#compiler'
 import config from '../../deck.config.ts'
-import { renderForReadingView } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
-import { loadBlockFrames } from '../../src/kubernetes/scene-block/load-scene-block.ts'
-import { projectRoot } from '../../src/paths.ts'
+import { renderForReadingView } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
+import { loadBlockFrames } from '../../packages/kubernetes/src/scene-block/load-scene-block.ts'
+import { projectRoot } from '../../packages/base/src/paths.ts'
 
 const readBlocks = (article: string) =>
   [...readFileSync(join(projectRoot, article), 'utf8').matchAll(/^```scene\n([\s\S]*?)\n```$/gm)].map(

@@ -1,10 +1,10 @@
-import type { View } from '../../src/site-client/page-state.ts'
+import type { View } from '../../packages/client/src/site/page-state.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import config from '../../deck.config.ts'
-import { createLessonContents } from '../../src/build/reading-view/lesson-contents.ts'
-import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { createSearch } from '../../src/site-client/search.ts'
+import { createLessonContents } from '../../packages/cli/src/build/reading-view/lesson-contents.ts'
+import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { createSearch } from '../../packages/client/src/site/search.ts'
 
 /** What a student types, and a slide that must be among the first three results. */
 const QUESTIONS: Record<string, Record<string, string>> = {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { listDeploymentEdits, listNodeEdits } from '../../src/kubernetes/deck/snippet-edits/list-snippet-edits.ts'
-import { FIXED_VALUES } from '../../src/kubernetes/deck/snippet-edits/story-values.ts'
-import { DEPLOYMENT_MANIFEST } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { listDeploymentEdits, listNodeEdits } from '../../packages/kubernetes/src/deck/snippet-edits/list-snippet-edits.ts'
+import { FIXED_VALUES } from '../../packages/kubernetes/src/deck/snippet-edits/story-values.ts'
+import { DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 
 const NODES = readFileSync('snippets/nodes.yaml', 'utf8')
 

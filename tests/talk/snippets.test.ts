@@ -4,7 +4,7 @@ import { Deployment } from 'kubernetes-models/apps/v1'
 import { Service } from 'kubernetes-models/v1'
 import { describe, expect, it } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { DEPLOYMENT_MANIFEST, EXAMPLE_NODES } from '../../src/kubernetes/scenes/example-cluster.ts'
+import { DEPLOYMENT_MANIFEST, EXAMPLE_NODES } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { readDefaultNodes } from '../../talk/scenes/scheduler/input/read-snippets.ts'
 
 const root = join(import.meta.dirname, '../..')

@@ -1,5 +1,5 @@
 import type { Deployment, Pod } from '#cluster/objects'
-import type { WatchChart } from '../../src/kubernetes/scenes/chart-types.ts'
+import type { WatchChart } from '../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { IllustrationFrame } from '../../talk/components/illustrations/frame-parts.ts'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,12 +11,12 @@ import {
   DEPLOYMENT_MANIFEST,
   EXAMPLE_NODES,
   running,
-} from '../../src/kubernetes/scenes/example-cluster.ts'
-import { playScene } from '../../src/kubernetes/scenes/play.ts'
-import { getPodLetter } from '../../src/kubernetes/scenes/pod-letters.ts'
-import { getColour } from '../../src/kubernetes/view/draw/shapes.ts'
-import { measureText } from '../../src/kubernetes/view/draw/text-metrics.ts'
-import { findTalkCaptions } from '../../src/slidev/node/borrow-captions.ts'
+} from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
+import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import { getColour } from '../../packages/kubernetes/src/view/draw/shapes.ts'
+import { measureText } from '../../packages/kubernetes/src/view/draw/text-metrics.ts'
+import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
 import { addCaptions } from '../../talk/components/illustrations/frame-parts.ts'
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { expect, it } from 'vitest'
-import { usesCluster } from '../../src/kubernetes/site/uses-cluster.ts'
-import { findSceneRequests } from '../../src/kubernetes/vite/scene-imports.ts'
-import { resolveProjectPath } from '../../src/paths.ts'
-import { borrowCaptions } from '../../src/slidev/node/borrow-captions.ts'
-import { readSlides, restoreDeck } from '../../src/slidev/node/restore-deck.ts'
+import { usesCluster } from '../../packages/kubernetes/src/site/uses-cluster.ts'
+import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
+import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import { readSlides, restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 
 it.each([
   ['<EtcdWatch/>', 'etcd-watch', { part: true }],

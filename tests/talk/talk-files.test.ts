@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { loadIllustrations } from '../../src/kubernetes/reading-view/render-for-reading-view.ts'
-import { DEFAULT_CHECKPOINT } from '../../src/kubernetes/scenes/default-checkpoint.ts'
-import { playScene } from '../../src/kubernetes/scenes/play.ts'
-import { loadScene } from '../../src/kubernetes/scenes/presenter-cues.ts'
-import { EXERCISE_SCENE } from '../../src/kubernetes/talk-paths.ts'
+import { loadIllustrations } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
+import { DEFAULT_CHECKPOINT } from '../../packages/kubernetes/src/scenes/default-checkpoint.ts'
+import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
+import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { EXERCISE_SCENE } from '../../packages/kubernetes/src/talk-paths.ts'
 
 it('exercises start from the same step in Node and in the browser', async () => {
   const frames = playScene(await loadScene(EXERCISE_SCENE))

@@ -1,8 +1,8 @@
 import type { FunctionalComponent } from 'vue'
-import type { ActorName } from '../../../src/components/symbols/symbols.ts'
+import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
 import { h } from 'vue'
-import { renderShape } from '../../../src/kubernetes/view/draw/shapes-to-svg.ts'
-import { createRect, createSymbol } from '../../../src/kubernetes/view/draw/shapes.ts'
+import { renderShape } from '../../../packages/kubernetes/src/view/draw/shapes-to-svg.ts'
+import { createRect, createSymbol } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 
 const NODE_ROW = 48
 const HEIGHT = 19

@@ -1,7 +1,7 @@
 import type { FunctionalComponent } from 'vue'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import { h } from 'vue'
-import { renderShape } from '../../../src/kubernetes/view/draw/shapes-to-svg.ts'
+import { renderShape } from '../../../packages/kubernetes/src/view/draw/shapes-to-svg.ts'
 import { height, width } from './frame-parts.ts'
 
 function renderPart({ shapes, choice }: IllustrationPart): string {

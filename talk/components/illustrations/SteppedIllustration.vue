@@ -1,19 +1,19 @@
 <script setup lang="ts">
-import type { FeedbackByChoice } from '../../../src/components/picture-choices.ts'
+import type { FeedbackByChoice } from '../../../packages/client/src/picture-choices.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
-import { listPrintedSteps } from '../../../src/components/picture-steps.ts'
-import { CaptionText } from '../../../src/components/slide/CaptionText.ts'
-import { useIsSlideActive, useNav, useSlideContext } from '../../../src/components/slide/client.ts'
-import { printClicksBySlide } from '../../../src/components/slide/print-clicks.ts'
-import SlideFooter from '../../../src/components/slide/SlideFooter.vue'
-import SlideFrame from '../../../src/components/slide/SlideFrame.vue'
-import { useActor } from '../../../src/components/slide/useActor.ts'
-import { useCaptions } from '../../../src/components/slide/useCaptions.ts'
-import { useExtraPrintPages } from '../../../src/components/slide/useExtraPrintPages.ts'
-import { usePortrait } from '../../../src/components/slide/usePortrait.ts'
-import { useSinglePagePrint } from '../../../src/components/slide/useSinglePagePrint.ts'
-import { useSteps } from '../../../src/components/slide/useSteps.ts'
+import { listPrintedSteps } from '../../../packages/client/src/picture-steps.ts'
+import { CaptionText } from '../../../packages/client/src/slide/CaptionText.ts'
+import { useIsSlideActive, useNav, useSlideContext } from '../../../packages/client/src/slide/client.ts'
+import { printClicksBySlide } from '../../../packages/client/src/slide/print-clicks.ts'
+import SlideFooter from '../../../packages/client/src/slide/SlideFooter.vue'
+import SlideFrame from '../../../packages/client/src/slide/SlideFrame.vue'
+import { useActor } from '../../../packages/client/src/slide/useActor.ts'
+import { useCaptions } from '../../../packages/client/src/slide/useCaptions.ts'
+import { useExtraPrintPages } from '../../../packages/client/src/slide/useExtraPrintPages.ts'
+import { usePortrait } from '../../../packages/client/src/slide/usePortrait.ts'
+import { useSinglePagePrint } from '../../../packages/client/src/slide/useSinglePagePrint.ts'
+import { useSteps } from '../../../packages/client/src/slide/useSteps.ts'
 import { ChapterLocator } from './ChapterLocator.ts'
 import { addCaptions } from './frame-parts.ts'
 import { IllustrationSvg } from './IllustrationSvg.ts'
@@ -101,4 +101,4 @@ const isBelow = usePortrait(computed(() => live.value && caption.value !== undef
 
 <style src="./illustration.css"></style>
 
-<style src="../../../src/styles/picture-choices.css"></style>
+<style src="../../../packages/client/src/styles/picture-choices.css"></style>

@@ -1,5 +1,5 @@
-import type { Box, Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
   createPath,
@@ -13,8 +13,8 @@ import {
   raised,
   soft,
   splitInTwoLines,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { drawBox, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
 import { drawCentredLines, drawMachine, drawPod, middle } from './shapes.ts'

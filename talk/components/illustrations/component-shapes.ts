@@ -1,6 +1,6 @@
 /** Components and the arrows between them, in px of the slide canvas. */
-import type { SymbolName } from '../../../src/components/symbols/symbols.ts'
-import type { Box, Hue, Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import type { SymbolName } from '../../../packages/diagrams/src/symbols.ts'
+import type { Box, Hue, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import {
   createPath,
   createRect,
@@ -13,8 +13,8 @@ import {
   paper,
   round,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
 import { drawArrow, drawLines, middle } from './shapes.ts'
 
 type Point = readonly [x: number, y: number]

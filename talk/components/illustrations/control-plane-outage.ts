@@ -1,6 +1,6 @@
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
-import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   drawServiceBox,
   drawStripLabel,
@@ -8,7 +8,7 @@ import {
   drawVisitorFigure,
   drawVisitorLane,
   served,
-} from '../../../src/kubernetes/view/draw/charts/visitors.ts'
+} from '../../../packages/kubernetes/src/view/draw/charts/visitors.ts'
 import {
   createCross,
   createPath,
@@ -20,8 +20,8 @@ import {
   raised,
   red,
   round,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawComponent, drawDisc, drawName, drawRoute } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'

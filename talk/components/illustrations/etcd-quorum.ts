@@ -1,6 +1,6 @@
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
-import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   createCross,
   createPath,
@@ -14,8 +14,8 @@ import {
   paper,
   red,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawComponent, drawName, drawRoute, drawTickBadge } from './component-shapes.ts'
 import { createPart, moveParts } from './frame-parts.ts'
 import { drawLines, middle } from './shapes.ts'

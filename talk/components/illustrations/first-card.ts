@@ -1,5 +1,5 @@
-import type { Hue } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Hue } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
   apiServerFill,
@@ -12,8 +12,8 @@ import {
   ink,
   paper,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawArrow, drawCard, drawLines } from './shapes.ts'
 

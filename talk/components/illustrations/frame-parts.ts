@@ -1,5 +1,5 @@
-import type { PictureStep } from '../../../src/components/picture-steps.ts'
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import type { PictureStep } from '../../../packages/client/src/picture-steps.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 
 /** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */
 export interface IllustrationPart {

@@ -1,4 +1,4 @@
-import type { FeedbackByChoice } from '../../../src/components/picture-choices.ts'
+import type { FeedbackByChoice } from '../../../packages/client/src/picture-choices.ts'
 import type { NodeQuestion } from '../../scenes/scheduler/explain-node-choices.ts'
 
 /** Loads the simulator, which a slide needs only once someone chooses a node. */

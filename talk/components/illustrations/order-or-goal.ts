@@ -1,5 +1,5 @@
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
   createPath,
@@ -11,8 +11,8 @@ import {
   red,
   soft,
   createText as write,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawMachine, drawPerson, drawPhone, drawPod, drawSleeper, middle } from './shapes.ts'
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
   createPath,
@@ -8,8 +8,8 @@ import {
   paper,
   soft,
   createText as write,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { createPart, moveParts } from './frame-parts.ts'
 import { drawArrow, drawLines, drawPerson, drawPod, middle } from './shapes.ts'
 

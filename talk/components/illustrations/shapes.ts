@@ -1,4 +1,4 @@
-import type { Hue, Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import type { Hue, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import {
   createCross,
   createPath,
@@ -13,7 +13,7 @@ import {
   red,
   round,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 
 /** Shapes that the illustrations share, in px of the slide canvas. */
 

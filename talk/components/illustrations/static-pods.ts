@@ -1,6 +1,6 @@
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
-import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   createPath,
   createRect,
@@ -12,8 +12,8 @@ import {
   ink,
   raised,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawComponent, drawDisc, drawRoute, drawWatch } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
 import { drawLines, drawMachine, middle } from './shapes.ts'

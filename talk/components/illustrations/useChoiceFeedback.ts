@@ -1,7 +1,7 @@
 import type { Ref } from 'vue'
-import type { ChoiceFeedback, FeedbackByChoice } from '../../../src/components/picture-choices.ts'
+import type { ChoiceFeedback, FeedbackByChoice } from '../../../packages/client/src/picture-choices.ts'
 import { shallowRef, watchPostEffect } from 'vue'
-import { enableChoices } from '../../../src/components/picture-choices.ts'
+import { enableChoices } from '../../../packages/client/src/picture-choices.ts'
 
 interface ChoiceFeedbackOptions {
   /** False in print, in the overview and while another slide is shown. */

@@ -1,7 +1,7 @@
-import type { Box, Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
-import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   createRect,
   createSymbol,
@@ -11,8 +11,8 @@ import {
   ink,
   soft,
   splitInTwoLines,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawName } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
 import { drawCentredLines, drawLines, middle } from './shapes.ts'

@@ -1,8 +1,8 @@
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
-import { HIGHLIGHT } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
-import { served } from '../../../src/kubernetes/view/draw/charts/visitors.ts'
+import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
+import { served } from '../../../packages/kubernetes/src/view/draw/charts/visitors.ts'
 import {
   createPath,
   createText,
@@ -12,8 +12,8 @@ import {
   ink,
   paper,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
 import { createPart } from './frame-parts.ts'
 import { facts } from './same-door.ts'

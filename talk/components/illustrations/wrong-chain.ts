@@ -1,6 +1,6 @@
-import type { SymbolName } from '../../../src/components/symbols/symbols.ts'
-import type { Hue } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { SymbolName } from '../../../packages/diagrams/src/symbols.ts'
+import type { Hue } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
 import {
   apiServerFill,
@@ -14,9 +14,9 @@ import {
   red,
   splitInTwoLines,
   createText as write,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawArrow, middle } from './shapes.ts'
 

@@ -1,5 +1,5 @@
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame } from './frame-parts.ts'
 import {
   createPath,
@@ -10,8 +10,8 @@ import {
   getHexagonPathData,
   raised,
   createText as write,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { createPart } from './frame-parts.ts'
 import { drawCard, drawMachine, drawPod, middle } from './shapes.ts'
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import type { ActorName } from '../../../src/components/symbols/symbols.ts'
+import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
 import type { ActorLabels } from './describe-effects.ts'
 import type { CommandEffects } from './sessions.ts'
 import { computed } from 'vue'
-import { useMessages } from '../../../src/components/slide/useMessages.ts'
-import ActorSymbol from '../../../src/components/symbols/ActorSymbol.vue'
+import { useMessages } from '../../../packages/client/src/slide/useMessages.ts'
+import ActorSymbol from '../../../packages/client/src/slide/ActorSymbol.vue'
 
 /** A small control plane diagram. The components that act are highlighted in turn, each with what it does. */
 const props = defineProps<{ said: ActorLabels; pods: CommandEffects['pods'] }>()

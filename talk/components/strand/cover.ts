@@ -1,6 +1,6 @@
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { StrandLabels } from './labels.ts'
-import { createPath, createText, edge, getColour, ink, red } from '../../../src/kubernetes/view/draw/shapes.ts'
+import { createPath, createText, edge, getColour, ink, red } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 
 const POD = { x: 742, y: 226, r: 140 }
 const LIFELINE_Y = 400

@@ -1,4 +1,4 @@
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { StrandLabels } from './labels.ts'
 import {
   apiServerFill,
@@ -16,8 +16,8 @@ import {
   red,
   round,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
-import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
 
 /**
  * The cluster overview: one strand from the prompt to the visitor. Each arch is a component that reads from the API

@@ -1,9 +1,9 @@
 import type { FunctionalComponent, VNode } from 'vue'
-import type { Shape } from '../../../src/kubernetes/view/draw/shapes.ts'
-import type { Language } from '../../../src/locales/translate.ts'
+import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
 import type { StreetStep, StreetView } from './steps.ts'
 import { h } from 'vue'
-import { renderShape } from '../../../src/kubernetes/view/draw/shapes-to-svg.ts'
+import { renderShape } from '../../../packages/kubernetes/src/view/draw/shapes-to-svg.ts'
 import {
   createCross,
   createPath,
@@ -18,7 +18,7 @@ import {
   raised,
   red,
   soft,
-} from '../../../src/kubernetes/view/draw/shapes.ts'
+} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { drawLines } from '../illustrations/shapes.ts'
 import { getStreetLabels } from './labels.ts'
 import { neighbours, STREET_NODES, STREET_STEPS } from './steps.ts'

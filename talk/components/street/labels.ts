@@ -1,6 +1,6 @@
-import type { Language } from '../../../src/locales/translate.ts'
-import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+import type { Language } from '../../../packages/client/src/locales/translate.ts'
+import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 
 interface StreetLabels {
   you: string

@@ -1,4 +1,4 @@
-import type { ActorName } from '../../../src/components/symbols/symbols.ts'
+import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
 
 /** The talk's opening question, its answer, or the morning after. */
 export type StreetView = 'question' | 'answer' | 'morning'

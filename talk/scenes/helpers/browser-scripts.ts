@@ -1,4 +1,4 @@
-import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 
 /** `#browser-scripts`: the scripts that the browser loads for reactive props. */
 export const BROWSER_SCRIPTS: Readonly<Record<string, () => Promise<{ default: Scene<any> }>>> = {

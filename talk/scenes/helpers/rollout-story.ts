@@ -1,14 +1,14 @@
 /** Shared by the rollout scenes: the Deployment `shop` with its ReplicaSets, their images and their pods. */
 import type { Deployment, KubernetesObject, Pod, ReplicaSet } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { Card, Id, Pod as Process } from '../../../src/kubernetes/scenes/frame-parts.ts'
-import type { Figure } from '../../../src/kubernetes/scenes/frame.ts'
-import type { ScriptLine } from '../../../src/kubernetes/scenes/match-trace.ts'
-import type { Snapshot, Story } from '../../../src/kubernetes/scenes/story.ts'
+import type { Card, Id, Pod as Process } from '../../../packages/kubernetes/src/scenes/frame-parts.ts'
+import type { Figure } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { ScriptLine } from '../../../packages/kubernetes/src/scenes/match-trace.ts'
+import type { Snapshot, Story } from '../../../packages/kubernetes/src/scenes/story.ts'
 import { getShortName, listObjects, observeCluster } from '#scene'
-import { getNodeView } from '../../../src/kubernetes/scenes/node-view.ts'
-import { createFieldText, getCardId } from '../../../src/kubernetes/scenes/object-cards.ts'
-import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
+import { getNodeView } from '../../../packages/kubernetes/src/scenes/node-view.ts'
+import { createFieldText, getCardId } from '../../../packages/kubernetes/src/scenes/object-cards.ts'
+import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
 
 export const shop: Id = 'Deployment/shop'
 export const getReplicaSetId = (hash: string): Id => `ReplicaSet/${hash}`

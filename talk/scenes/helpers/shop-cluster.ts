@@ -6,8 +6,8 @@ import {
   createExampleCluster,
   createServiceManifest,
   DEPLOYMENT_MANIFEST,
-} from '../../../src/kubernetes/scenes/example-cluster.ts'
-import { SHOP_POD_SUFFIXES } from '../../../src/kubernetes/scenes/pod-letters.ts'
+} from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { SHOP_POD_SUFFIXES } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
 
 export const MISSING_IMAGE = 'nginx:missing'
 

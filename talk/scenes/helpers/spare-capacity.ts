@@ -4,7 +4,7 @@
  */
 import type { Pod } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { NodeFailureChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { NodeFailureChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { checkpoint } from '#cluster/checkpoint'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { createFromManifest, kubectl, pass } from '#cluster/simulation'

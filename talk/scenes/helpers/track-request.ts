@@ -1,7 +1,7 @@
 /** Tracks a single API request through its stages, for scenes that show its progress. */
 import type { ApiRequest, RequestDetails, RequestStage, Unstructured } from '#cluster/apiserver'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
-import type { FrameContent, Message } from '../../../src/kubernetes/scenes/frame.ts'
+import type { FrameContent, Message } from '../../../packages/kubernetes/src/scenes/frame.ts'
 import { ask, getApiClient, getApiServer, getRequestDetails } from '#cluster/apiserver'
 import { clusterHandlers, runUntil } from '#cluster/simulation'
 

@@ -1,11 +1,11 @@
 /** Shared by the traffic scenes: the Service, its EndpointSlice, and each node's current rules. */
 import type { Service } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { FrameContent } from '../../../src/kubernetes/scenes/frame.ts'
-import type { Story } from '../../../src/kubernetes/scenes/story.ts'
+import type { FrameContent } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { Story } from '../../../packages/kubernetes/src/scenes/story.ts'
 import type { VisitResult } from './visitor-requests.ts'
 import { observeCluster } from '#scene'
-import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
+import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
 import { listBackendPods } from './visitor-requests.ts'
 
 export const port = 30080

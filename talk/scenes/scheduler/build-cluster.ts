@@ -17,9 +17,9 @@ import {
   RefusedError,
   runUntil,
 } from '#cluster/simulation'
-import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
-import { WEB_POD_SUFFIXES } from '../../../src/kubernetes/scenes/pod-letters.ts'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { createExampleCluster } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { WEB_POD_SUFFIXES } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { addDeprecatedLabels, replaceDeprecatedSelector, restoreDeprecatedSelector } from './deprecated-labels.ts'
 import { SYSTEM_PRIORITY_CLASSES } from './input/priority-input.ts'
 import { getOrdinal } from './input/stateful-set-input.ts'

@@ -1,6 +1,6 @@
 /** Compares the cluster that the scheduler sees with the input, and warns where the result would mislead. */
 import type { LabelSelector, Node, Taint } from '#cluster/objects'
-import type { Warn } from '../../../src/kubernetes/scenes/scene.ts'
+import type { Warn } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import type { Located } from './input/running-pods-input.ts'
 import type { SchedulingInput } from './input/scheduling-input.ts'
 import type { SchedulingAttempt } from './record-scheduling.ts'

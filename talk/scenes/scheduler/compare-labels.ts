@@ -1,6 +1,6 @@
 /** Explains the NodeAffinity plugin: which of each node's labels meet a pod's rules, by the scheduler's own matcher. */
 import type { Node as KubeNode, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '#cluster/objects'
-import type { ComparedNode, LabelComparison, LabelRule } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { ComparedNode, LabelComparison, LabelRule } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { matchesNodeSelectorTerm } from '#cluster/scheduler'
 
 /** A node meets the rule if it matches one of the terms. */

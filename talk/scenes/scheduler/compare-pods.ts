@@ -1,7 +1,7 @@
 /** Explains the rules that depend on other pods: which pods each one matches, by the scheduler's own matchers. */
 import type { Node as KubeNode, Pod } from '#cluster/objects'
 import type { AffinityTerm, NodeInfo, PodInfo, RelatedObjects, SchedulingCycle, Selector } from '#cluster/scheduler'
-import type { PodRule, PodRuleResult } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { PodRule, PodRuleResult } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { RunningPod } from './record-scheduling.ts'
 import {
   buildClusterSnapshot,

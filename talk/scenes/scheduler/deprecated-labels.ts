@@ -1,6 +1,6 @@
 /** To the scheduler, a label such as `beta.kubernetes.io/os` is like any other. */
 import type { Pod } from '#cluster/objects'
-import { REQUIRED } from '../../../src/kubernetes/scenes/scheduling-fields.ts'
+import { REQUIRED } from '../../../packages/kubernetes/src/scenes/scheduling-fields.ts'
 
 const PLATFORM_LABELS = ['kubernetes.io/os', 'kubernetes.io/arch']
 

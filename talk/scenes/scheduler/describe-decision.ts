@@ -1,10 +1,10 @@
 /** Converts a decision of the simulated scheduler to the data of the scheduling chart. */
 import type { Node as KubeNode, Pod, Taint, Toleration } from '#cluster/objects'
 import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
-import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { RecordedPod, RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
-import { stripPrefix } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
+import { stripPrefix } from '../../../packages/kubernetes/src/scenes/scheduler-filters.ts'
 import {
   BALANCED_ALLOCATION,
   getMaxPoints,
@@ -12,8 +12,8 @@ import {
   RESOURCES_FIT,
   TAINT_TOLERATION,
   TOPOLOGY_SPREAD,
-} from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
-import { shortenNames } from '../../../src/kubernetes/scenes/shorten-names.ts'
+} from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
+import { shortenNames } from '../../../packages/kubernetes/src/scenes/shorten-names.ts'
 import { listLabelRules } from './compare-labels.ts'
 import { comparePods } from './compare-pods.ts'
 import {

@@ -1,9 +1,9 @@
 /** Chooses the resource that the scheduling chart draws for a node, and converts the scheduler's amounts for display. */
 import type { Pod } from '#cluster/objects'
 import type { SchedulingDecision } from '#cluster/scheduler'
-import type { NodeResource } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { NodeResource } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { createPodInfo } from '#cluster/scheduler'
-import { parseShortages, stripPrefix } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
+import { parseShortages, stripPrefix } from '../../../packages/kubernetes/src/scenes/scheduler-filters.ts'
 
 interface Unit {
   name: string

@@ -4,10 +4,10 @@ import type {
   LabelComparison,
   SchedulingChart,
   Victims,
-} from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { Advantage } from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
-import type { Snapshot } from '../../../src/kubernetes/scenes/story.ts'
-import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+} from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { Advantage } from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
+import type { Snapshot } from '../../../packages/kubernetes/src/scenes/story.ts'
+import type { Phrase, Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RecordedPod } from './record-scheduling.ts'
 import {
@@ -20,7 +20,7 @@ import {
   NODE_AFFINITY,
   RESOURCES_FIT,
   TOPOLOGY_SPREAD,
-} from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
+} from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { applyPreemption, describeRecord } from './describe-decision.ts'
 import { describeMainRequest } from './describe-resources.ts'

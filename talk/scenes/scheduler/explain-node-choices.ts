@@ -1,9 +1,9 @@
 /** Replies to the choice of a node with what the simulated scheduler decided about each node. */
-import type { ChoiceFeedback, FeedbackByChoice } from '../../../src/components/picture-choices.ts'
-import type { CandidateNode } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { ChoiceFeedback, FeedbackByChoice } from '../../../packages/client/src/picture-choices.ts'
+import type { CandidateNode } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
-import { findDecidingAdvantage } from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+import { findDecidingAdvantage } from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { describeDecision } from './describe-decision.ts'
 import { formatAdvantage } from './format-advantage.ts'
 import { readSchedulingInput } from './input/scheduling-input.ts'

@@ -1,9 +1,9 @@
 /** Says in a caption why the filters ruled nodes out. */
-import type { CandidateNode } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { RejectionCause } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
-import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { CandidateNode } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { RejectionCause } from '../../../packages/kubernetes/src/scenes/scheduler-filters.ts'
+import type { Phrase, Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
-import { findRejectionCause, stripPrefix } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
+import { findRejectionCause, stripPrefix } from '../../../packages/kubernetes/src/scenes/scheduler-filters.ts'
 
 interface RejectedGroup {
   cause: RejectionCause

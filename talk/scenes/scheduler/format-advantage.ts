@@ -1,5 +1,5 @@
-import type { Advantage } from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
-import { getMessages } from '../../../src/locales/messages.ts'
+import type { Advantage } from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 
 /** Says why a node beat its rival, in the words of the scheduler's captions. */
 export function formatAdvantage({ plugin, rival }: Advantage, language: string): string {

@@ -1,14 +1,14 @@
 /** Chooses the nodes that a scene draws. They keep their columns in all its steps, and captions name no others. */
-import type { CandidateNode } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { CandidateNode } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
-import { findRejectionCause, getDomain } from '../../../src/kubernetes/scenes/scheduler-filters.ts'
+import { findRejectionCause, getDomain } from '../../../packages/kubernetes/src/scenes/scheduler-filters.ts'
 import {
   findDecidingAdvantage,
   getPoints,
   getVictimPriority,
   listFeasibleNodes,
   RESOURCES_FIT,
-} from '../../../src/kubernetes/scenes/scheduler-plugins.ts'
+} from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
 
 export const MAX_DRAWN_NODES = 5
 

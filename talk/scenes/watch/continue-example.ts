@@ -4,7 +4,7 @@ import type { RecordedWrite } from './record-writes.ts'
 import type { WatchClient } from './watch-client.ts'
 import type { ExampleWatcher } from './watch-example-cluster.ts'
 import { pass } from '#cluster/simulation'
-import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
+import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
 import { getCurrentRevision, listRevisions } from './list-revisions.ts'
 import { createOnePodDeployment, describeSelector, EXAMPLE_WATCHERS, waitForWrite } from './watch-example-cluster.ts'
 

@@ -1,7 +1,7 @@
 /** What the frames and errors say about a command. They are published, so they quote neither a Secret nor a file. */
 import type { TracedMessage } from '#cluster/simulation'
 import type { CommandResult } from './watch-commands.ts'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { RE_CONTINUATION } from './watch-commands.ts'
 
 /** Why a command ends without a revision. */

@@ -5,15 +5,15 @@ import type {
   CommandWatcher,
   EventGroup,
   StepEvents,
-} from '../../../src/kubernetes/scenes/command-watch-types.ts'
-import type { Text } from '../../../src/kubernetes/scenes/text-types.ts'
+} from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { Fold } from './fold-revisions.ts'
 import type { ObjectLabeller } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
 import type { Watcher, WatchInput } from './watch-input.ts'
 import { getShortName } from '#scene'
-import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
+import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
 import { groupBy } from './group-by.ts'
 import { ALL_NAMESPACES } from './watch-input.ts'
 

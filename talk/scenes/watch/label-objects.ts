@@ -1,10 +1,10 @@
 /** Short, distinct labels for the objects of a custom watch. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { Text } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { Revision } from './list-revisions.ts'
 import { resourceTypes } from '#cluster/apiserver'
-import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
-import { shortenNames } from '../../../src/kubernetes/scenes/shorten-names.ts'
+import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import { shortenNames } from '../../../packages/kubernetes/src/scenes/shorten-names.ts'
 import { groupBy } from './group-by.ts'
 import { createPhrase } from './phrases.ts'
 

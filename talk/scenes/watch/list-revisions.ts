@@ -2,7 +2,7 @@
 import type { Unstructured } from '#cluster/apiserver'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import { getApiServer } from '#cluster/apiserver'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 
 export interface WriteRequest {
   /** The program: `kubectl`, `kubelet/node-2`. */

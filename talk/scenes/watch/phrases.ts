@@ -1,4 +1,4 @@
-import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { Phrase, Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 
 const PHRASE_LENGTH = 12
 

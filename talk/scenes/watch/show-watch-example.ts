@@ -1,14 +1,14 @@
 /** The steps of the talk's watch: a pod is created and bound, then a thousand kubelets watch. */
 import type { Simulation, TracedMessage } from '#cluster/simulation'
-import type { PodWatcher, WatchChart } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { Message } from '../../../src/kubernetes/scenes/frame.ts'
-import type { Show } from '../../../src/kubernetes/scenes/scene.ts'
-import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { PodWatcher, WatchChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { Message } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { Show } from '../../../packages/kubernetes/src/scenes/scene.ts'
+import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { PodWrite } from './watch-example-cluster.ts'
 import { checkpoint } from '#cluster/checkpoint'
 import { getShortName } from '#scene'
-import { createExampleCluster } from '../../../src/kubernetes/scenes/example-cluster.ts'
-import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
+import { createExampleCluster } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
 import {
   CONTROLLER,
   createOnePodDeployment,

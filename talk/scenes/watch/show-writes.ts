@@ -1,8 +1,8 @@
 /** The steps of a custom watch: each revision or fold, with its writer and the events of the watchers. */
-import type { CommandWatchChart, CommandWatcher } from '../../../src/kubernetes/scenes/command-watch-types.ts'
-import type { Message } from '../../../src/kubernetes/scenes/frame.ts'
-import type { Show, Warn } from '../../../src/kubernetes/scenes/scene.ts'
-import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { CommandWatchChart, CommandWatcher } from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { Message } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { Show, Warn } from '../../../packages/kubernetes/src/scenes/scene.ts'
+import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { NamedClient } from './describe-revisions.ts'
 import type { WatchStory } from './describe-watchers.ts'

@@ -3,8 +3,8 @@ import type {
   CommandWatchChart,
   CommandWatcher,
   EventGroup,
-} from '../../../src/kubernetes/scenes/command-watch-types.ts'
-import type { Phrase, Text } from '../../../src/kubernetes/scenes/text-types.ts'
+} from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { Phrase, Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { StepSummary } from './describe-revisions.ts'
 import type { Fold } from './fold-revisions.ts'

@@ -1,12 +1,12 @@
 /** A watcher of a custom watch, as a client of the simulated API server. */
 import type { ResourceType, Unstructured } from '#cluster/apiserver'
 import type { Simulation } from '#cluster/simulation'
-import type { PodWatcher } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { PodWatcher } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { Watcher } from './watch-input.ts'
 import { getApiServer, resourceTypes, sendAndWait } from '#cluster/apiserver'
 import { clusterHandlers, connect, runUntil } from '#cluster/simulation'
-import { readChoice } from '../../../src/kubernetes/scenes/input.ts'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { readChoice } from '../../../packages/kubernetes/src/scenes/input.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { ALL_NAMESPACES } from './watch-input.ts'
 
 type ServedResource = Pick<ResourceType, 'group' | 'version' | 'resource' | 'kind' | 'namespaced'>

@@ -1,12 +1,12 @@
 /** Runs the cluster of the talk's watch, and finds a pod's writes and events in its trace. */
 import type { Deployment, Pod } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
-import type { PodEvent, PodWatcher } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { PodEvent, PodWatcher } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { addApiClient, ask, getApiServer } from '#cluster/apiserver'
 import { readManifests } from '#cluster/objects'
 import { clusterHandlers, pass, runUntil } from '#cluster/simulation'
 import { sendRequest } from '#scene'
-import { DEPLOYMENT_MANIFEST } from '../../../src/kubernetes/scenes/example-cluster.ts'
+import { DEPLOYMENT_MANIFEST } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
 
 export interface PodWrite {
   pod: Pod

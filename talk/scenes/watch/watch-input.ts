@@ -1,5 +1,5 @@
 /** Reads the input of `etcd-watch`: the watchers and kubectl commands of a custom watch. */
-import type { InputValue } from '../../../src/kubernetes/scenes/input.ts'
+import type { InputValue } from '../../../packages/kubernetes/src/scenes/input.ts'
 import { isObject } from '#cluster/json'
 import {
   createInputError,
@@ -7,8 +7,8 @@ import {
   readInteger,
   readList,
   readString,
-} from '../../../src/kubernetes/scenes/input.ts'
-import { removeIndent } from '../../../src/kubernetes/scenes/remove-indent.ts'
+} from '../../../packages/kubernetes/src/scenes/input.ts'
+import { removeIndent } from '../../../packages/kubernetes/src/scenes/remove-indent.ts'
 import { EXAMPLE_WATCHERS } from './watch-example-cluster.ts'
 
 /** A resource's plural name, such as `pods` or `endpointslices`. */

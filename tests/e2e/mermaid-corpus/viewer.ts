@@ -4,8 +4,8 @@ import { createUnfoldAnimation, groupMovesByLine, showStep } from '#unfold'
 import { applyColourScheme } from '#unfold/colors'
 import { readDiagram } from '#unfold/mermaid'
 import { renderUnfoldingDiagram } from '#unfold/render'
-import { collectDiagramElements } from '../../../src/components/diagram/collect-elements.ts'
-import { parseDrawing } from '../../../src/components/drawing-registry.ts'
+import { collectDiagramElements } from '../../../packages/client/src/diagram/collect-elements.ts'
+import { parseDrawing } from '../../../packages/client/src/drawing-registry.ts'
 import {
   findFaintLabels,
   readAuthorFills,

@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readExercises, readPublicExercises } from '../../../src/kubernetes/commands/exercises/read.ts'
-import { verifyExercises } from '../../../src/kubernetes/commands/exercises/verify.ts'
+import { readExercises, readPublicExercises } from '../../../packages/kubernetes/src/commands/exercises/read.ts'
+import { verifyExercises } from '../../../packages/kubernetes/src/commands/exercises/verify.ts'
 
 it('runs each exercise of an article and reports problems with their line', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-tasks-'))

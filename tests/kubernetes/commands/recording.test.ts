@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parseDirective } from '#compiler'
-import { readAuditLog } from '../../../src/kubernetes/commands/recording/read-audit.ts'
-import { readNarration, renderRecordingPage } from '../../../src/kubernetes/commands/recording/render-html.ts'
-import { embedRecording } from '../../../src/kubernetes/deck/embed-recording.ts'
+import { readAuditLog } from '../../../packages/kubernetes/src/commands/recording/read-audit.ts'
+import { readNarration, renderRecordingPage } from '../../../packages/kubernetes/src/commands/recording/render-html.ts'
+import { embedRecording } from '../../../packages/kubernetes/src/deck/embed-recording.ts'
 
 const fixtures = join(import.meta.dirname, '../../fixtures')
 const log = join(fixtures, '../../packages/cluster/test/fixtures/recordings/real/night-audit.jsonl.gz')

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import {
   compareResourceVersions,
   createWriterTracker,
-} from '../../../src/kubernetes/live/attribution/writer-tracker.ts'
+} from '../../../packages/kubernetes/src/live/attribution/writer-tracker.ts'
 
 function createManagedFieldsEntry(manager: string, subresource?: string, time = '2026-01-01T00:00:09Z'): Unstructured {
   return {

@@ -1,4 +1,4 @@
-import type { ClusterRun } from '../../../src/kubernetes/live/cluster-run.ts'
+import type { ClusterRun } from '../../../packages/kubernetes/src/live/cluster-run.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { deserializeSimulation, serializeSimulation } from '#cluster/checkpoint'
 import { connect, list } from '#cluster/simulation'
@@ -9,9 +9,9 @@ import {
   seekRun,
   sendRunRequest,
   syncRun,
-} from '../../../src/kubernetes/live/cluster-run.ts'
-import { getSwitches } from '../../../src/kubernetes/live/switches.ts'
-import { running } from '../../../src/kubernetes/scenes/example-cluster.ts'
+} from '../../../packages/kubernetes/src/live/cluster-run.ts'
+import { getSwitches } from '../../../packages/kubernetes/src/live/switches.ts'
+import { running } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
 
 function createScaleRequest(replicas: number) {
   return {

@@ -1,8 +1,8 @@
-import type { ComponentSwitch } from '../../../src/kubernetes/live/switches.ts'
+import type { ComponentSwitch } from '../../../packages/kubernetes/src/live/switches.ts'
 import { expect, it } from 'vitest'
 import { connect } from '#cluster/simulation'
-import { applyCompletion } from '../../../src/kubernetes/live/apply-completion.ts'
-import { completeLine } from '../../../src/kubernetes/live/complete-line.ts'
+import { applyCompletion } from '../../../packages/kubernetes/src/live/apply-completion.ts'
+import { completeLine } from '../../../packages/kubernetes/src/live/complete-line.ts'
 import { createOnDemandApi, createTestCluster } from './kubectl-session.ts'
 
 const cluster = createTestCluster()

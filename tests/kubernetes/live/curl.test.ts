@@ -2,8 +2,8 @@ import type { Simulation } from '#cluster/simulation'
 import { expect, it } from 'vitest'
 import { splitWords } from '#cluster/kubectl'
 import { list, operate } from '#cluster/simulation'
-import { runCurl } from '../../../src/kubernetes/live/curl.ts'
-import { running } from '../../../src/kubernetes/scenes/example-cluster.ts'
+import { runCurl } from '../../../packages/kubernetes/src/live/curl.ts'
+import { running } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
 
 const runCurlLine = (cluster: Simulation, line: string, chance: number) =>
   runCurl(cluster, splitWords(line).slice(1), chance)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { startCluster } from '#cluster'
-import { isValidFieldValue } from '../../../src/kubernetes/live/editable-fields.ts'
+import { isValidFieldValue } from '../../../packages/kubernetes/src/live/editable-fields.ts'
 
 it('rejects a patch with an invalid quantity like the real API server', async () => {
   const cluster = startCluster({ nodes: 1 })

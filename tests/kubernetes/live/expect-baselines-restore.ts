@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
-import { getBaseline } from '../../../src/kubernetes/live/link-baselines.ts'
-import { restoreSnapshot } from '../../../src/kubernetes/live/restore-snapshot.ts'
-import { createSnapshot } from '../../../src/kubernetes/live/snapshot.ts'
+import { getBaseline } from '../../../packages/kubernetes/src/live/link-baselines.ts'
+import { restoreSnapshot } from '../../../packages/kubernetes/src/live/restore-snapshot.ts'
+import { createSnapshot } from '../../../packages/kubernetes/src/live/snapshot.ts'
 
 /**
  * Restores link baselines on the current simulator, and checks that etcd, node disks and all other durable state are

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { writeKubeconfig } from '../../../src/kubernetes/live/server/kubeconfig.ts'
-import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
+import { writeKubeconfig } from '../../../packages/kubernetes/src/live/server/kubeconfig.ts'
+import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import { createTestCluster, onDemandClock } from './kubectl-session.ts'
 
 /** The client's packages need Node 22. */

@@ -1,7 +1,7 @@
 import type { KubectlApi } from '#cluster/kubectl'
 /** A sequence of commands that the built-in kubectl and a real one each run on identical clusters. */
 import type { ClusterConnection, Simulation } from '#cluster/simulation'
-import type { ClusterClock } from '../../../src/kubernetes/live/server/serve.ts'
+import type { ClusterClock } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import { getApiServer } from '#cluster/apiserver'
 import { clusterHandlers, runTo, startCluster, step } from '#cluster/simulation'
 import { createConnectionApi } from './connection-api.ts'

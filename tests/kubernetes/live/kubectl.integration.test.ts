@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { checkpoint } from '#cluster/checkpoint'
 import { commands, runKubectl, usages } from '#cluster/kubectl'
 import { connect } from '#cluster/simulation'
-import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
+import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import {
   createOnDemandApi,
   createTestCluster,

@@ -1,4 +1,4 @@
-import type { ClusterRun } from '../../../src/kubernetes/live/cluster-run.ts'
+import type { ClusterRun } from '../../../packages/kubernetes/src/live/cluster-run.ts'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -9,14 +9,14 @@ import {
   performAction,
   seekRun,
   sendRunRequest,
-} from '../../../src/kubernetes/live/cluster-run.ts'
-import { createLink, MAX_LINK_LENGTH } from '../../../src/kubernetes/live/create-link.ts'
-import { applyJsonDiff, createJsonDiff } from '../../../src/kubernetes/live/json-diff.ts'
-import { getBaseline, listBaselines } from '../../../src/kubernetes/live/link-baselines.ts'
-import { openLink } from '../../../src/kubernetes/live/open-link.ts'
-import { restoreSnapshot } from '../../../src/kubernetes/live/restore-snapshot.ts'
-import { createSnapshot } from '../../../src/kubernetes/live/snapshot.ts'
-import { DEFAULT_CHECKPOINT } from '../../../src/kubernetes/scenes/default-checkpoint.ts'
+} from '../../../packages/kubernetes/src/live/cluster-run.ts'
+import { createLink, MAX_LINK_LENGTH } from '../../../packages/kubernetes/src/live/create-link.ts'
+import { applyJsonDiff, createJsonDiff } from '../../../packages/kubernetes/src/live/json-diff.ts'
+import { getBaseline, listBaselines } from '../../../packages/kubernetes/src/live/link-baselines.ts'
+import { openLink } from '../../../packages/kubernetes/src/live/open-link.ts'
+import { restoreSnapshot } from '../../../packages/kubernetes/src/live/restore-snapshot.ts'
+import { createSnapshot } from '../../../packages/kubernetes/src/live/snapshot.ts'
+import { DEFAULT_CHECKPOINT } from '../../../packages/kubernetes/src/scenes/default-checkpoint.ts'
 import { expectBaselinesRestore } from './expect-baselines-restore.ts'
 
 const seen = { cards: ['Deployment/web', 'Pod/fvqk5'], actors: ['kube-scheduler'] } as const

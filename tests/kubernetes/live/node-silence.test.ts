@@ -1,6 +1,6 @@
-import type { ClusterAction } from '../../../src/kubernetes/live/action-history.ts'
+import type { ClusterAction } from '../../../packages/kubernetes/src/live/action-history.ts'
 import { expect, it } from 'vitest'
-import { getNodeSilence } from '../../../src/kubernetes/live/time-since-heartbeat.ts'
+import { getNodeSilence } from '../../../packages/kubernetes/src/live/time-since-heartbeat.ts'
 
 const clock = { label: { key: 'scenes.node-lost.silent', params: { node: 'node-2' } }, seconds: 50, marks: [50, 350] }
 const began = 100_000

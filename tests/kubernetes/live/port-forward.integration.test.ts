@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '#cluster/simulation'
-import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
+import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import { onDemandClock, settleCluster } from './kubectl-session.ts'
 import { createKubectlEnv, createKubectlRunner, hasKubectlSince, KUBECTL_PATH } from './real-kubectl.ts'
 

@@ -8,10 +8,10 @@ import { createServer as createSecureServer } from 'node:https'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import { resolveTarget } from '../../../src/kubernetes/live/real-cluster/kubectl-proxy.ts'
-import { assertReadable, watchCluster } from '../../../src/kubernetes/live/real-cluster/list-watch.ts'
-import { createStepBuilder } from '../../../src/kubernetes/live/real-cluster/step-builder.ts'
-import { createSelfSignedCertificate } from '../../../src/kubernetes/live/server/self-signed-certificate.ts'
+import { resolveTarget } from '../../../packages/kubernetes/src/live/real-cluster/kubectl-proxy.ts'
+import { assertReadable, watchCluster } from '../../../packages/kubernetes/src/live/real-cluster/list-watch.ts'
+import { createStepBuilder } from '../../../packages/kubernetes/src/live/real-cluster/step-builder.ts'
+import { createSelfSignedCertificate } from '../../../packages/kubernetes/src/live/server/self-signed-certificate.ts'
 
 function createDeployment(name: string, replicas: number, namespace = 'default'): Unstructured {
   return {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
+import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import { createTestCluster, onDemandClock } from './kubectl-session.ts'
 import { createKubectlRunner, KUBECTL_PATH } from './real-kubectl.ts'
 

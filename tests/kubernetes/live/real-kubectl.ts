@@ -1,6 +1,6 @@
 import type { Simulation } from '#cluster/simulation'
 /** Runs a real kubectl against a served cluster. */
-import type { ServedCluster } from '../../../src/kubernetes/live/server/serve.ts'
+import type { ServedCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import type { SessionCommand } from './kubectl-session.ts'
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { splitWords } from '#cluster/kubectl'
-import { writeKubeconfig } from '../../../src/kubernetes/live/server/kubeconfig.ts'
-import { serveCluster } from '../../../src/kubernetes/live/server/serve.ts'
+import { writeKubeconfig } from '../../../packages/kubernetes/src/live/server/kubeconfig.ts'
+import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import { createTestCluster, onDemandClock, session, settleCluster } from './kubectl-session.ts'
 
 /** Set KUBECTL to use a binary that isn't on the PATH. */

@@ -3,18 +3,18 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { buildRecordingSteps, getStepsBetween } from '../../../src/kubernetes/live/recording/build-steps.ts'
-import { compressRecording, decompressRecording } from '../../../src/kubernetes/live/recording/compress.ts'
+import { buildRecordingSteps, getStepsBetween } from '../../../packages/kubernetes/src/live/recording/build-steps.ts'
+import { compressRecording, decompressRecording } from '../../../packages/kubernetes/src/live/recording/compress.ts'
 import {
   createLineWriter,
   parseRecording,
   sliceByLines,
   sliceByTime,
-} from '../../../src/kubernetes/live/recording/file-format.ts'
-import { convertAuditLog } from '../../../src/kubernetes/live/recording/from-audit-log.ts'
-import { parseAuditRecord } from '../../../src/kubernetes/live/recording/parse-audit-log.ts'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { loadScene } from '../../../src/kubernetes/scenes/presenter-cues.ts'
+} from '../../../packages/kubernetes/src/live/recording/file-format.ts'
+import { convertAuditLog } from '../../../packages/kubernetes/src/live/recording/from-audit-log.ts'
+import { parseAuditRecord } from '../../../packages/kubernetes/src/live/recording/parse-audit-log.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { loadScene } from '../../../packages/kubernetes/src/scenes/presenter-cues.ts'
 
 const fixtures = join(import.meta.dirname, '../../fixtures')
 const readFixture = (name: string) => readFileSync(join(fixtures, 'stories', name), 'utf8')

@@ -1,4 +1,4 @@
-import type { Session } from '../../../src/kubernetes/live/ui/session-state.ts'
+import type { Session } from '../../../packages/kubernetes/src/live/ui/session-state.ts'
 import { expect, it } from 'vitest'
 import {
   endSession,
@@ -6,7 +6,7 @@ import {
   leaveSlide,
   publishMessage,
   takeSuspendedSession,
-} from '../../../src/kubernetes/live/ui/session-store.ts'
+} from '../../../packages/kubernetes/src/live/ui/session-store.ts'
 
 function startSession(scene: string): Session {
   const beginning = `${scene}/2`

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { list } from '#cluster/simulation'
-import { completeShortName, expandShortNames } from '../../../src/kubernetes/live/short-names.ts'
-import { createViewState, getAllShortNames } from '../../../src/kubernetes/live/view-state.ts'
-import { running } from '../../../src/kubernetes/scenes/example-cluster.ts'
+import { completeShortName, expandShortNames } from '../../../packages/kubernetes/src/live/short-names.ts'
+import { createViewState, getAllShortNames } from '../../../packages/kubernetes/src/live/view-state.ts'
+import { running } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
 
 const fullName = 'web-5cc9cc9585-fvqk5'
 const names = new Map([

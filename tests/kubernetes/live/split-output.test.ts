@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { splitOutput } from '../../../src/kubernetes/live/ui/page/split-output.ts'
+import { splitOutput } from '../../../packages/kubernetes/src/live/ui/page/split-output.ts'
 
 const toBlocks = (chunks: string[]) => splitOutput(chunks.map(text => ({ text, isError: text.startsWith('Error') })))
 const listTables = (...chunks: string[]) => toBlocks(chunks).flatMap(({ lines, isTable }) => (isTable ? [lines] : []))

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it, vi } from 'vitest'
 import { getApiServer } from '#cluster/apiserver'
 import { connect, kubectl, startCluster } from '#cluster/simulation'
-import { followWallClock } from '../../../src/kubernetes/live/run-in-real-time.ts'
+import { followWallClock } from '../../../packages/kubernetes/src/live/run-in-real-time.ts'
 
 it('follows the wall clock, and stays stopped after stop()', async () => {
   const cluster = startCluster({ epoch: Date.now() - 10_000 })

@@ -1,11 +1,11 @@
 /** Checks the inferred author of each change against the audit logs of real clusters with managedFields. */
-import type { ResourceEvent } from '../../../src/kubernetes/live/attribution/writer-tracker.ts'
+import type { ResourceEvent } from '../../../packages/kubernetes/src/live/attribution/writer-tracker.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { recordingsRoot } from '../../../packages/cluster/test/recordings/load-recordings.ts'
-import { createWriterTracker } from '../../../src/kubernetes/live/attribution/writer-tracker.ts'
+import { createWriterTracker } from '../../../packages/kubernetes/src/live/attribution/writer-tracker.ts'
 
 /** `by` is the requesting account and `with` its program. A line without `type` is an initial object. */
 interface Line extends ResourceEvent {

@@ -1,5 +1,5 @@
 import type { ClusterRecording } from '../../../packages/cluster/test/recordings/cluster/recording.ts'
-import type { ResourceEvent } from '../../../src/kubernetes/live/attribution/writer-tracker.ts'
+import type { ResourceEvent } from '../../../packages/kubernetes/src/live/attribution/writer-tracker.ts'
 import { expect } from 'vitest'
 import { nextRandom } from '#cluster/simulation'
 import { readClusterRecording } from '../../../packages/cluster/test/recordings/cluster/recording.ts'
@@ -7,8 +7,8 @@ import { describeRecordings } from '../../../packages/cluster/test/recordings/lo
 import {
   compareResourceVersions,
   createWriterTracker,
-} from '../../../src/kubernetes/live/attribution/writer-tracker.ts'
-import { writers } from '../../../src/kubernetes/scenes/program-by-writer.ts'
+} from '../../../packages/kubernetes/src/live/attribution/writer-tracker.ts'
+import { writers } from '../../../packages/kubernetes/src/scenes/program-by-writer.ts'
 
 /** The recording names processes, while attribution names the controllers inside them. */
 function toProcessName(author: string | undefined) {

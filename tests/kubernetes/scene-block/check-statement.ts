@@ -1,11 +1,11 @@
 /** Checks a caption's statements against the API objects of a replayed cluster, without the code that derived them. */
 import type { Simulation } from '#cluster/simulation'
-import type { PlayedBlock } from '../../../src/kubernetes/scene-block/play-scene-block.ts'
-import type { Statement } from '../../../src/kubernetes/scene-block/statement.ts'
+import type { PlayedBlock } from '../../../packages/kubernetes/src/scene-block/play-scene-block.ts'
+import type { Statement } from '../../../packages/kubernetes/src/scene-block/statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
-import { runCurl } from '../../../src/kubernetes/live/curl.ts'
-import { getSwitches } from '../../../src/kubernetes/live/switches.ts'
+import { runCurl } from '../../../packages/kubernetes/src/live/curl.ts'
+import { getSwitches } from '../../../packages/kubernetes/src/live/switches.ts'
 
 /** The clusters at the previous click and at this one. */
 export interface ClickClusters {

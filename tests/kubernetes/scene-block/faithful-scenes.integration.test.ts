@@ -1,15 +1,15 @@
 /** A scene shows what its commands do, and says so where a real cluster would do something else. */
-import type { WorkloadChart } from '../../../src/kubernetes/scenes/workload-chart-types.ts'
+import type { WorkloadChart } from '../../../packages/kubernetes/src/scenes/workload-chart-types.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseSceneBlock } from '#compiler'
-import { fitsCaption, formatCaption } from '../../../src/kubernetes/scene-block/format-caption.ts'
-import { formatOutput } from '../../../src/kubernetes/scene-block/format-output.ts'
-import { loadBlockFrames } from '../../../src/kubernetes/scene-block/load-scene-block.ts'
-import { createStatement } from '../../../src/kubernetes/scene-block/statement.ts'
-import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
-import { readMessages } from '../../../src/locales/read.ts'
-import { createTranslator } from '../../../src/locales/translate.ts'
+import { fitsCaption, formatCaption } from '../../../packages/kubernetes/src/scene-block/format-caption.ts'
+import { formatOutput } from '../../../packages/kubernetes/src/scene-block/format-output.ts'
+import { loadBlockFrames } from '../../../packages/kubernetes/src/scene-block/load-scene-block.ts'
+import { createStatement } from '../../../packages/kubernetes/src/scene-block/statement.ts'
+import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
+import { readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 
 const translate = createTranslator('en', readMessages('en'))
 

@@ -16,7 +16,7 @@ let copy: string
 
 beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'adding-a-scene-'))
-  for (const path of ['bin', 'packages', 'scripts', 'src', 'talk/scenes', 'talk/locales', 'package.json'])
+  for (const path of ['bin', 'packages', 'scripts', 'talk/scenes', 'talk/locales', 'package.json'])
     cpSync(join(root, path), join(copy, path), { recursive: true })
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'))
   cpSync(join(root, LEGACY, 'locales'), join(copy, 'locales'), { recursive: true })
@@ -33,8 +33,8 @@ it.each([
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, text)
   const program = `
-    const { listSceneNames } = await import('./src/kubernetes/scenes/find-scene-files.ts')
-    const { getSceneCaptions } = await import('./src/kubernetes/scenes/presenter-cues.ts')
+    const { listSceneNames } = await import('./packages/kubernetes/src/scenes/find-scene-files.ts')
+    const { getSceneCaptions } = await import('./packages/kubernetes/src/scenes/presenter-cues.ts')
     const captions = await Promise.all(['en', 'fr'].map(language => getSceneCaptions('pod-deleted', undefined, language)))
     console.log(JSON.stringify([listSceneNames().includes('pod-deleted'), ...captions]))`
   const [isKnown, english, french] = JSON.parse(
@@ -54,7 +54,7 @@ describe("the guide's script in a user's project", () => {
   it('is drawn with its captions, and leaves other code in that folder alone', () => {
     const project = createProject({ ...files, 'scenes/game.ts': 'throw new Error("ran")\nexport default 1' })
     const program = `
-      const { loadScene } = await import('${pathToFileURL(join(root, 'src/kubernetes/vite/load-scene.ts'))}')
+      const { loadScene } = await import('${pathToFileURL(join(root, 'packages/kubernetes/src/vite/load-scene.ts'))}')
       console.log(JSON.stringify((await loadScene({ name: 'pod-deleted', language: 'fr' })).value))
       process.exit()`
     const drawn = execFileSync(process.execPath, ['--input-type=module', '-e', program], {

@@ -1,5 +1,5 @@
-import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
-import type { Phrase } from '../../../src/kubernetes/scenes/text-types.ts'
+import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
+import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
 
 const modules = import.meta.glob<{ default?: Scene }>(['../../../talk/scenes/*.ts', '!**/*.browser.ts'], {

@@ -1,6 +1,6 @@
-import type { RequestStagesView } from '../../../src/kubernetes/scenes/detail-views.ts'
+import type { RequestStagesView } from '../../../packages/kubernetes/src/scenes/detail-views.ts'
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import scene from '../../../talk/scenes/api-request.ts'
 
 const frames = playScene(scene)

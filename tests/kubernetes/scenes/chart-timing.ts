@@ -1,8 +1,8 @@
-import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
-import type { RenderedPart, StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
-import { drawScene } from '../../../src/kubernetes/view/draw/scene.ts'
-import { readMessages } from '../../../src/locales/read.ts'
-import { createTranslator } from '../../../src/locales/translate.ts'
+import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { RenderedPart, StepDrawing } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
+import { readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 
 export function drawInEnglish(frames: readonly SceneFrame[]): StepDrawing[] {
   return drawScene(frames, createTranslator('en', readMessages('en')))

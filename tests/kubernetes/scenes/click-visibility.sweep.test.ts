@@ -1,10 +1,10 @@
 /** Follows every part of every scene through each click. */
-import type { RenderedPart, StepDrawing, Tween } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
-import type { TweenTrack } from '../../../src/kubernetes/view/plan-tweens.ts'
+import type { RenderedPart, StepDrawing, Tween } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import type { TweenTrack } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
 import { describe, expect, it } from 'vitest'
 import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { planTweens } from '../../../src/kubernetes/view/plan-tweens.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
 import { allScenes, sceneVariants } from './all-scenes.ts'
 import { drawInEnglish } from './chart-timing.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
-import { migrateSceneInput } from '../../../src/kubernetes/scenes/upgrade/migrate-input.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
+import { migrateSceneInput } from '../../../packages/kubernetes/src/scenes/upgrade/migrate-input.ts'
 import { readNodes, readPod } from '../../../talk/scenes/scheduler/input/cluster-input.ts'
 
 const node = { name: 'node-1', cpu: 4, memory: '8Gi' }

@@ -1,6 +1,6 @@
-import type { WatchChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { WatchChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import scene from '../../../talk/scenes/etcd-watch.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from './chart-timing.ts'
 

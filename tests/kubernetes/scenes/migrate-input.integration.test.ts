@@ -1,12 +1,12 @@
-import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { describe, expect, it } from 'vitest'
-import { resolveArticleIllustrations } from '../../../src/kubernetes/deck/resolve-illustrations.ts'
-import { upgradeSlideConfig } from '../../../src/kubernetes/deck/upgrade-slide-config.ts'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { getSceneCaptions, loadScene, loadSceneSequence } from '../../../src/kubernetes/scenes/presenter-cues.ts'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
-import { migrateSceneInput } from '../../../src/kubernetes/scenes/upgrade/migrate-input.ts'
-import { createScenesPlugin, getSceneModuleId } from '../../../src/kubernetes/vite/scenes-plugin.ts'
+import { resolveArticleIllustrations } from '../../../packages/kubernetes/src/deck/resolve-illustrations.ts'
+import { upgradeSlideConfig } from '../../../packages/kubernetes/src/deck/upgrade-slide-config.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { getSceneCaptions, loadScene, loadSceneSequence } from '../../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
+import { migrateSceneInput } from '../../../packages/kubernetes/src/scenes/upgrade/migrate-input.ts'
+import { createScenesPlugin, getSceneModuleId } from '../../../packages/kubernetes/src/vite/scenes-plugin.ts'
 
 const createNode = (name: string) => ({ name, cpu: '4', memory: '8Gi', used: { cpu: '1', memory: '2Gi' } })
 const createNodes = (count: number) => Array.from({ length: count }, (_, index) => createNode(`n${index}`))

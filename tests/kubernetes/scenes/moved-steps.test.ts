@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { loadScene } from '../../../src/kubernetes/scenes/presenter-cues.ts'
-import { getScenesToPlay, listStepCandidates } from '../../../src/kubernetes/scenes/scene-sequences.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { loadScene } from '../../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { getScenesToPlay, listStepCandidates } from '../../../packages/kubernetes/src/scenes/scene-sequences.ts'
 
 it.each([
   ['deployment-life', 8],

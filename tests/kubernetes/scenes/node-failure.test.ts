@@ -1,6 +1,6 @@
-import type { NodeFailureChart } from '../../../src/kubernetes/scenes/chart-types.ts'
+import type { NodeFailureChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import lost from '../../../talk/scenes/node-lost.ts'
 import silent from '../../../talk/scenes/node-silent.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from './chart-timing.ts'

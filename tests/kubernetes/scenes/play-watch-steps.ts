@@ -1,8 +1,8 @@
-import type { CommandWatchChart, EventCount } from '../../../src/kubernetes/scenes/command-watch-types.ts'
-import { prepareAndPlay } from '../../../src/kubernetes/scenes/play.ts'
-import { localize } from '../../../src/kubernetes/view/draw/localize.ts'
-import { readMessages } from '../../../src/locales/read.ts'
-import { createTranslator } from '../../../src/locales/translate.ts'
+import type { CommandWatchChart, EventCount } from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import { prepareAndPlay } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { localize } from '../../../packages/kubernetes/src/view/draw/localize.ts'
+import { readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import scene from '../../../talk/scenes/etcd-watch.ts'
 
 const english = createTranslator('en', readMessages('en'))

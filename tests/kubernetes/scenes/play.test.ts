@@ -1,7 +1,7 @@
-import type { Scene } from '../../../src/kubernetes/scenes/scene.ts'
+import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 
 /** A minimal stateful scene that counts up to `to`. */
 function createCounterScene(performed: () => void = () => {}): Scene<{ to: number }> {

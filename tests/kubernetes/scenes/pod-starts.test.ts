@@ -1,6 +1,6 @@
-import type { NodeDetailView } from '../../../src/kubernetes/scenes/detail-views.ts'
+import type { NodeDetailView } from '../../../packages/kubernetes/src/scenes/detail-views.ts'
 import { expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import scene from '../../../talk/scenes/pod-starts.ts'
 
 const frames = playScene(scene)

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { isPodReady } from '#cluster/controllers'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { list, pass } from '#cluster/simulation'
-import { SceneInputError } from '../../../src/kubernetes/scenes/scene.ts'
+import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import {
   avoidPods,
   createContainer,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkCaptions, replaceCaptions } from '../../../src/kubernetes/scenes/replace-captions.ts'
+import { checkCaptions, replaceCaptions } from '../../../packages/kubernetes/src/scenes/replace-captions.ts'
 
 it('replaces captions by step, and keeps those that the list leaves out', () => {
   const steps = ['a', 'b', 'c', 'd'].map(caption => ({ caption }))

@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { expect, it } from 'vitest'
-import { getSceneModuleId } from '../../../src/kubernetes/vite/scenes-plugin.ts'
+import { getSceneModuleId } from '../../../packages/kubernetes/src/vite/scenes-plugin.ts'
 import { OWN_WATCHES } from './own-watches.ts'
 
 const getId = (input: object) => getSceneModuleId({ name: 'etcd-watch', input: JSON.stringify(input), language: 'en' })

@@ -3,12 +3,12 @@ import vue from '@vitejs/plugin-vue'
 import fc from 'fast-check'
 import { build, normalizePath } from 'vite'
 import { expect, it } from 'vitest'
-import { usesCluster } from '../../../src/kubernetes/site/uses-cluster.ts'
-import { addScene, findScene } from '../../../src/kubernetes/view/scene-registry.ts'
-import { parseLiteral } from '../../../src/kubernetes/vite/parse-literal.ts'
-import { findSceneRequests, needsSimulator } from '../../../src/kubernetes/vite/scene-imports.ts'
-import { createSceneWrappersPlugin } from '../../../src/kubernetes/vite/scene-wrappers-plugin.ts'
-import { resolveProjectPath } from '../../../src/paths.ts'
+import { usesCluster } from '../../../packages/kubernetes/src/site/uses-cluster.ts'
+import { addScene, findScene } from '../../../packages/kubernetes/src/view/scene-registry.ts'
+import { parseLiteral } from '../../../packages/kubernetes/src/vite/parse-literal.ts'
+import { findSceneRequests, needsSimulator } from '../../../packages/kubernetes/src/vite/scene-imports.ts'
+import { createSceneWrappersPlugin } from '../../../packages/kubernetes/src/vite/scene-wrappers-plugin.ts'
+import { resolveProjectPath } from '../../../packages/base/src/paths.ts'
 
 it('reads any JSON value that is written as JavaScript', () => {
   const roundTrip = fc.property(fc.json(), json => {

@@ -1,7 +1,7 @@
-import type { SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import type { SchedulingChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import scene from '../../../talk/scenes/scheduler-decision.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from './chart-timing.ts'
 

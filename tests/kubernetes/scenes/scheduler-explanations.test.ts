@@ -1,13 +1,13 @@
-import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
+import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { upgradeFrames } from '../../../src/kubernetes/compat/index.ts'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { getMaxSteps } from '../../../src/kubernetes/scenes/reactive-scenes.ts'
-import { planTweens } from '../../../src/kubernetes/view/plan-tweens.ts'
-import { flattenMessages, readMessages } from '../../../src/locales/read.ts'
-import { createTranslator } from '../../../src/locales/translate.ts'
+import { upgradeFrames } from '../../../packages/kubernetes/src/compat/index.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-scenes.ts'
+import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
+import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import scene from '../../../talk/scenes/scheduler-decision.ts'
 import { listTextBounds } from '../view/measure-marks.ts'
 import { createAffinity, createTerm } from './all-scenes.ts'
@@ -305,7 +305,7 @@ it('draws the winner, the runner-up and a node for each reason out of 50, and co
 
 describe('earlier releases', () => {
   it.each(['en', 'fr'])('have a catalogue in %s that lacks no caption', language => {
-    const keys = ['src/locales', 'tests/fixtures/released/1b90522f/talk/locales'].flatMap(folder =>
+    const keys = ['packages/client/src/locales', 'tests/fixtures/released/1b90522f/talk/locales'].flatMap(folder =>
       Object.keys(flattenMessages(parse(readFileSync(`${folder}/${language}.yaml`, 'utf8')))),
     )
     const needed = scene.printedSteps!.map(step => `scenes.scheduler-decision.captions.${step}`)

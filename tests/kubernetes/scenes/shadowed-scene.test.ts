@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { resolveConfigIllustrations } from '../../../src/kubernetes/deck/resolve-illustrations.ts'
-import { getShadowedSceneWarning } from '../../../src/kubernetes/scenes/find-scene-files.ts'
+import { resolveConfigIllustrations } from '../../../packages/kubernetes/src/deck/resolve-illustrations.ts'
+import { getShadowedSceneWarning } from '../../../packages/kubernetes/src/scenes/find-scene-files.ts'
 
 it("warns if a scene in scenes/ has the name of one of the talk's", async () => {
   const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))

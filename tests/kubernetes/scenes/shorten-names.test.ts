@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { shortenNames } from '../../../src/kubernetes/scenes/shorten-names.ts'
+import { shortenNames } from '../../../packages/kubernetes/src/scenes/shorten-names.ts'
 
 it.each([
   [

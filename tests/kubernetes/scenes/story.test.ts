@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { ask } from '#cluster/apiserver'
 import { readManifests } from '#cluster/objects'
 import { createFromManifest } from '#cluster/simulation'
-import { createExampleCluster, DEPLOYMENT_MANIFEST, running } from '../../../src/kubernetes/scenes/example-cluster.ts'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { tell } from '../../../src/kubernetes/scenes/story.ts'
+import { createExampleCluster, DEPLOYMENT_MANIFEST, running } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { tell } from '../../../packages/kubernetes/src/scenes/story.ts'
 import deploymentLife from '../../../talk/scenes/deployment-life.ts'
 
 const view = { actors: ['kubectl', 'kube-scheduler'], cards: ['Pod/*'], nodes: ['node-1'] } as const

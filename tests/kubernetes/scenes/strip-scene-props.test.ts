@@ -1,12 +1,12 @@
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
-import { parseTags } from '../../../src/build/deck/tags/parse-tags.ts'
-import { findFieldLine, listExpressionFields, listYamlFields } from '../../../src/kubernetes/deck/field-lines.ts'
-import { findTagProblems, stripProps } from '../../../src/kubernetes/deck/tag-hooks.ts'
-import { findSceneTags, getPropValues } from '../../../src/kubernetes/vite/find-scene-tags.ts'
-import { parseExpression } from '../../../src/kubernetes/vite/parse-literal.ts'
-import { findSceneRequests } from '../../../src/kubernetes/vite/scene-imports.ts'
-import { stripSceneProps } from '../../../src/kubernetes/vite/strip-scene-props.ts'
+import { parseTags } from '../../../packages/cli/src/build/deck/tags/parse-tags.ts'
+import { findFieldLine, listExpressionFields, listYamlFields } from '../../../packages/kubernetes/src/deck/field-lines.ts'
+import { findTagProblems, stripProps } from '../../../packages/kubernetes/src/deck/tag-hooks.ts'
+import { findSceneTags, getPropValues } from '../../../packages/kubernetes/src/vite/find-scene-tags.ts'
+import { parseExpression } from '../../../packages/kubernetes/src/vite/parse-literal.ts'
+import { findSceneRequests } from '../../../packages/kubernetes/src/vite/scene-imports.ts'
+import { stripSceneProps } from '../../../packages/kubernetes/src/vite/strip-scene-props.ts'
 
 const POD = `
 # PRIVATE

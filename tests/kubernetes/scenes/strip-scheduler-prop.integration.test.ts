@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { playScene } from '../../../src/kubernetes/scenes/play.ts'
-import { stripSchedulerProp } from '../../../src/kubernetes/scenes/strip-scheduler-prop.ts'
+import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { stripSchedulerProp } from '../../../packages/kubernetes/src/scenes/strip-scheduler-prop.ts'
 import scene from '../../../talk/scenes/scheduler-decision.ts'
 import { readSchedulingInput } from '../../../talk/scenes/scheduler/input/scheduling-input.ts'
 import {

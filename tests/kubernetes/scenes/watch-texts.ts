@@ -1,5 +1,5 @@
-import type { StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
-import { measureLabel } from '../../../src/kubernetes/view/draw/charts/chart-builder.ts'
+import type { StepDrawing } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import { measureLabel } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 
 export interface DrawnText {
   text: string

@@ -1,8 +1,8 @@
 /** Compares what a step of `scheduler-decision` draws with the simulated scheduler's decision. */
 import type { NodeVerdict } from '#cluster/scheduler'
-import type { SchedulingChart } from '../../../src/kubernetes/scenes/chart-types.ts'
-import type { SceneFrame } from '../../../src/kubernetes/scenes/frame.ts'
-import type { StepDrawing } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
+import type { SchedulingChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { StepDrawing } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import type { RecordedPod } from '../../../talk/scenes/scheduler/record-scheduling.ts'
 import { expect } from 'vitest'
 import { listTextBounds } from './measure-marks.ts'

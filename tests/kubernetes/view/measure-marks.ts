@@ -1,4 +1,4 @@
-import { measureText } from '../../../src/kubernetes/view/draw/text-metrics.ts'
+import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
 
 /** The horizontal extent and baseline of each text, in px. */
 export function listTextBounds(marks: string) {

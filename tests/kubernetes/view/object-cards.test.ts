@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { renderPiece } from '../../../src/kubernetes/view/draw/drawing-pieces.ts'
-import { cardHeight, drawCard } from '../../../src/kubernetes/view/draw/object-cards.ts'
+import { renderPiece } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import { cardHeight, drawCard } from '../../../packages/kubernetes/src/view/draw/object-cards.ts'
 import { listTextBounds } from './measure-marks.ts'
 
 const PHONE_CARD = { x: 0, y: 0, w: 126, h: cardHeight.tall }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { wrapOutput } from '../../../src/kubernetes/view/draw/charts/workload-layout.ts'
-import { width } from '../../../src/kubernetes/view/draw/portrait/drawing-helpers.ts'
+import { wrapOutput } from '../../../packages/kubernetes/src/view/draw/charts/workload-layout.ts'
+import { width } from '../../../packages/kubernetes/src/view/draw/portrait/drawing-helpers.ts'
 
 it('keeps the columns of each table aligned on a phone', () => {
   const output = [

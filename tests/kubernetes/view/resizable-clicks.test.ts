@@ -4,7 +4,7 @@ import type { Ref } from 'vue'
 import fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { createApp, onMounted, ref } from 'vue'
-import { registerResizableClicks } from '../../../src/kubernetes/view/resizable-clicks.ts'
+import { registerResizableClicks } from '../../../packages/kubernetes/src/view/resizable-clicks.ts'
 
 /** Not a literal, because Slidev's sources don't pass our type check. */
 const SLIDEV_CLICKS = '@slidev/client/composables/useClicks.ts'

@@ -1,4 +1,4 @@
-import type { Language } from '../../../../src/locales/translate.ts'
+import type { Language } from '../../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame } from '../frame-parts.ts'
 import {
   createCross,
@@ -8,7 +8,7 @@ import {
   paper,
   red,
   splitInTwoLines,
-} from '../../../../src/kubernetes/view/draw/shapes.ts'
+} from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { createPart } from '../frame-parts.ts'
 import { drawLines, middle } from '../shapes.ts'
 import { createEveningParts } from './evening-parts.ts'

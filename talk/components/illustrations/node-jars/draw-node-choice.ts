@@ -1,4 +1,4 @@
-import type { Language } from '../../../../src/locales/translate.ts'
+import type { Language } from '../../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame, IllustrationPart } from '../frame-parts.ts'
 import type { Jar } from './story.ts'
 import {
@@ -12,8 +12,8 @@ import {
   paper,
   red,
   soft,
-} from '../../../../src/kubernetes/view/draw/shapes.ts'
-import { getMessages } from '../../../../src/locales/messages.ts'
+} from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getMessages } from '../../../../packages/client/src/locales/messages.ts'
 import { createPart } from '../frame-parts.ts'
 import { middle } from '../shapes.ts'
 import { createJarLayout } from './jar-layout.ts'

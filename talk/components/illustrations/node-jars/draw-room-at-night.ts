@@ -1,4 +1,4 @@
-import type { Language } from '../../../../src/locales/translate.ts'
+import type { Language } from '../../../../packages/client/src/locales/translate.ts'
 import type { IllustrationFrame } from '../frame-parts.ts'
 import { createPart } from '../frame-parts.ts'
 import { createEveningParts } from './evening-parts.ts'

@@ -1,4 +1,4 @@
-import type { Shape } from '../../../../src/kubernetes/view/draw/shapes.ts'
+import type { Shape } from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Jar } from './story.ts'
 import {
   createPath,
@@ -8,8 +8,8 @@ import {
   ink,
   paper,
   red,
-} from '../../../../src/kubernetes/view/draw/shapes.ts'
-import { measureText } from '../../../../src/kubernetes/view/draw/text-metrics.ts'
+} from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { measureText } from '../../../../packages/kubernetes/src/view/draw/text-metrics.ts'
 import { middle } from '../shapes.ts'
 
 /** `fill` is the share of the width that the jars take, and `inset` the gap beside a block. */

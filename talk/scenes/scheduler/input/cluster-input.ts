@@ -1,13 +1,13 @@
 /** Converts the short forms of nodes and pods to manifests. Each function throws a SceneInputError. */
 import type { Node, Pod, Taint, TaintEffect } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
 import type { Resources } from './field-input.ts'
 import type { Placement } from './placement-input.ts'
 import { isValidLabelValue } from '#cluster/apiserver'
-import { isObject } from '../../../../src/kubernetes/scenes/field-filters.ts'
-import { createInputError, readFields, readList, readString } from '../../../../src/kubernetes/scenes/input.ts'
-import { isOtherResource } from '../../../../src/kubernetes/scenes/scheduling-fields.ts'
+import { isObject } from '../../../../packages/kubernetes/src/scenes/field-filters.ts'
+import { createInputError, readFields, readList, readString } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import { isOtherResource } from '../../../../packages/kubernetes/src/scenes/scheduling-fields.ts'
 import {
   getField,
   isModelledResource,

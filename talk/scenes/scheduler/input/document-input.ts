@@ -1,9 +1,9 @@
 /** Splits a prop into its manifests and short forms. */
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
-import { isObject } from '../../../../src/kubernetes/scenes/field-filters.ts'
-import { createInputError, readString } from '../../../../src/kubernetes/scenes/input.ts'
-import { stripSchedulerProp } from '../../../../src/kubernetes/scenes/strip-scheduler-prop.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
+import { isObject } from '../../../../packages/kubernetes/src/scenes/field-filters.ts'
+import { createInputError, readString } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import { stripSchedulerProp } from '../../../../packages/kubernetes/src/scenes/strip-scheduler-prop.ts'
 import { getField, readOptional } from './field-input.ts'
 import { rejectMisplacedFields } from './manifest-input.ts'
 

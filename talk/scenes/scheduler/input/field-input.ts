@@ -1,9 +1,9 @@
 /** Reads the values that nodes and pods have in common. Each function throws a SceneInputError with the value's path. */
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
 import { isQualifiedName, isValidLabelValue } from '#cluster/apiserver'
 import { parseQuantity } from '#cluster/quantity'
-import { isObject } from '../../../../src/kubernetes/scenes/field-filters.ts'
-import { createInputError, readList, readQuantity, readString } from '../../../../src/kubernetes/scenes/input.ts'
+import { isObject } from '../../../../packages/kubernetes/src/scenes/field-filters.ts'
+import { createInputError, readList, readQuantity, readString } from '../../../../packages/kubernetes/src/scenes/input.ts'
 
 /** Quantities by resource name. */
 export type Resources = Record<string, string>

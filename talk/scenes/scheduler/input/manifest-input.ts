@@ -1,11 +1,11 @@
 /** Reads the manifests of nodes and pods, after `stripSchedulerProp`. Each function throws a SceneInputError. */
 import type { Node, Pod, Taint } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
 import type { Resources } from './field-input.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { parseQuantity } from '#cluster/quantity'
-import { isObject } from '../../../../src/kubernetes/scenes/field-filters.ts'
+import { isObject } from '../../../../packages/kubernetes/src/scenes/field-filters.ts'
 import {
   createInputError,
   readBoolean,
@@ -13,7 +13,7 @@ import {
   readInteger,
   readList,
   readString,
-} from '../../../../src/kubernetes/scenes/input.ts'
+} from '../../../../packages/kubernetes/src/scenes/input.ts'
 import {
   getField,
   isExtendedResource,

@@ -7,16 +7,16 @@ import type {
   Pod,
   Toleration,
 } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
 import {
   createInputError,
   readChoice,
   readFields,
   readList,
   readString,
-} from '../../../../src/kubernetes/scenes/input.ts'
-import { PREFERRED, REQUIRED } from '../../../../src/kubernetes/scenes/scheduling-fields.ts'
+} from '../../../../packages/kubernetes/src/scenes/input.ts'
+import { PREFERRED, REQUIRED } from '../../../../packages/kubernetes/src/scenes/scheduling-fields.ts'
 import {
   getField,
   MAX_ITEMS,

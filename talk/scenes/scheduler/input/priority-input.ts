@@ -1,8 +1,8 @@
 /** Reads pod priorities, from a number or from a PriorityClass among the manifests. */
 import type { Pod } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
-import { createInputError, readBoolean, readChoice, readString } from '../../../../src/kubernetes/scenes/input.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
+import { createInputError, readBoolean, readChoice, readString } from '../../../../packages/kubernetes/src/scenes/input.ts'
 import { getField, readOptional } from './field-input.ts'
 
 export interface PriorityClass {

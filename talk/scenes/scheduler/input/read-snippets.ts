@@ -1,9 +1,9 @@
 import type { NodeInput, PodInput } from './cluster-input.ts'
 import { readFileSync } from 'node:fs'
-import { UserError } from '../../../../src/errors.ts'
-import { readQuantity } from '../../../../src/kubernetes/scenes/input.ts'
-import { parseSnippet } from '../../../../src/kubernetes/scenes/parse-snippet.ts'
-import { resolveProjectPath } from '../../../../src/paths.ts'
+import { UserError } from '../../../../packages/base/src/errors.ts'
+import { readQuantity } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import { parseSnippet } from '../../../../packages/kubernetes/src/scenes/parse-snippet.ts'
+import { resolveProjectPath } from '../../../../packages/base/src/paths.ts'
 import { readNodes } from './cluster-input.ts'
 import { getPodInput } from './pod-input.ts'
 

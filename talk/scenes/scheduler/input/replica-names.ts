@@ -1,5 +1,5 @@
 /** The names under which `scheduler-decision` shows its replicas. */
-import { getPodLetter, WEB_POD_SUFFIXES } from '../../../../src/kubernetes/scenes/pod-letters.ts'
+import { getPodLetter, WEB_POD_SUFFIXES } from '../../../../packages/kubernetes/src/scenes/pod-letters.ts'
 
 export const DEFAULT_POD_NAME = getPodLetter(WEB_POD_SUFFIXES[0]!)
 const DEFAULT_NEXT_POD_NAME = getPodLetter(WEB_POD_SUFFIXES[1]!)

@@ -1,10 +1,10 @@
 /** Reads what a StatefulSet adds to a Deployment: numbered pods, which start in order. */
 import type { LabelSelector, Pod } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
 import type { Located } from './running-pods-input.ts'
 import { compileLabelSelector, matchesSelector } from '#cluster/objects'
-import { createInputError, readChoice } from '../../../../src/kubernetes/scenes/input.ts'
+import { createInputError, readChoice } from '../../../../packages/kubernetes/src/scenes/input.ts'
 import { getField, readOptional, readOptionalList } from './field-input.ts'
 
 /** The pods' `controller-revision-hash` label has the name, a hyphen and ten characters. */

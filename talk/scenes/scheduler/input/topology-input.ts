@@ -7,10 +7,10 @@ import type {
   PodAffinityTerm,
   TopologySpreadConstraint,
 } from '#cluster/objects'
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
-import { createInputError, readChoice, readFields, readInteger } from '../../../../src/kubernetes/scenes/input.ts'
-import { PREFERRED, REQUIRED } from '../../../../src/kubernetes/scenes/scheduling-fields.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
+import { createInputError, readChoice, readFields, readInteger } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import { PREFERRED, REQUIRED } from '../../../../packages/kubernetes/src/scenes/scheduling-fields.ts'
 import { readLabelKey, readLabels, readLabelValue, readOptional, readOptionalList } from './field-input.ts'
 
 const LABEL_OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist']

@@ -1,7 +1,7 @@
 /** Warns about the fields of a pod to schedule that would change the result on a real cluster, but don't here. */
-import type { InputValue } from '../../../../src/kubernetes/scenes/input.ts'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
-import { readString } from '../../../../src/kubernetes/scenes/input.ts'
+import type { InputValue } from '../../../../packages/kubernetes/src/scenes/input.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
+import { readString } from '../../../../packages/kubernetes/src/scenes/input.ts'
 import { getField, isModelledResource, readOptionalList } from './field-input.ts'
 
 const DEFAULT_SCHEDULER = 'default-scheduler'

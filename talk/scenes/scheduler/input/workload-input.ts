@@ -1,9 +1,9 @@
 /** Reads the `pod` prop: a short form, a Pod, a Deployment or a StatefulSet. */
 import type { LabelSelector, Pod } from '#cluster/objects'
-import type { Warn } from '../../../../src/kubernetes/scenes/scene.ts'
+import type { Warn } from '../../../../packages/kubernetes/src/scenes/scene.ts'
 import type { InputDocument } from './document-input.ts'
 import type { PriorityClass } from './priority-input.ts'
-import { createInputError, readInteger } from '../../../../src/kubernetes/scenes/input.ts'
+import { createInputError, readInteger } from '../../../../packages/kubernetes/src/scenes/input.ts'
 import { readShortPod } from './cluster-input.ts'
 import { getField, readOptional } from './field-input.ts'
 import { readIdentity, readPodTemplate } from './manifest-input.ts'

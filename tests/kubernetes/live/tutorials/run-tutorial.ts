@@ -1,9 +1,9 @@
 /** Runs a tutorial with a real kubectl on a cluster with a virtual clock. */
-import type { ServedCluster } from '../../../../src/kubernetes/live/server/serve.ts'
+import type { ServedCluster } from '../../../../packages/kubernetes/src/live/server/serve.ts'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { startCluster } from '#cluster/simulation'
-import { serveCluster } from '../../../../src/kubernetes/live/server/serve.ts'
+import { serveCluster } from '../../../../packages/kubernetes/src/live/server/serve.ts'
 import { onDemandClock, settleCluster } from '../kubectl-session.ts'
 import { createKubectlRunner } from '../real-kubectl.ts'
 

@@ -1,4 +1,4 @@
-/** Reads a list's items as names with a text. src/components/slide/format-items.ts reads the result the same way. */
+/** Reads a list's items as names with a text. packages/client/src/slide/format-items.ts reads the result the same way. */
 import type { List, ListItem, PhrasingContent, RootContent } from 'mdast'
 import type { SlideContent } from './definition.ts'
 import { parseNamedItems, stripNameMarkup } from '../../model/blocks.ts'

@@ -1,4 +1,4 @@
-/** Measurements that several layouts share. Heights are in px, and match src/styles/layouts/. */
+/** Measurements that several layouts share. Heights are in px, and match packages/client/src/styles/layouts/. */
 import type { Paragraph, PhrasingContent } from 'mdast'
 import type { DisplayWeight } from '../../text/measure/display-text.ts'
 import type { SlideContent, SlideSpace } from './definition.ts'

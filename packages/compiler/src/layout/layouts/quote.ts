@@ -8,7 +8,7 @@ import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { getFullHeight, measureCaption, measureClosing, measureDisplay, measureLabel, sum } from './measure.ts'
 import { getDisplayLeading } from './statement.ts'
 
-/** The start of an attribution. The layout uses the same pattern (src/components/slide/format-quote.ts). */
+/** The start of an attribution. The layout uses the same pattern (packages/client/src/slide/format-quote.ts). */
 export const RE_ATTRIBUTION = /^\s*(?:[—–―]|--?)\s*(?=\p{L})/u
 
 /** "Note: …" and "Warning: …" quote nobody, so they get no quotation mark. */

@@ -7,7 +7,7 @@ import { countLines, measureContentWidths, toTextRuns } from './text-metrics.ts'
 /** `--title-weight` or `--light-weight`. */
 export type DisplayWeight = 'title' | 'light'
 
-/** The themes' title fonts, as in src/slidev/shared/themes.ts. Night's is a lighter, and so narrower, Inter. */
+/** The themes' title fonts, as in packages/client/src/shared/themes.ts. Night's is a lighter, and so narrower, Inter. */
 const TITLE_FONTS = [
   // Its tracking is ignored, which leaves room for the author's own font.
   { family: 'sans', title: 640, light: 500, scale: 1, tracking: 0 },

@@ -1,0 +1,185 @@
+import type { FoundImage, ImageLookup } from '#compiler'
+import { Buffer } from 'node:buffer'
+import { createHash } from 'node:crypto'
+import { readFileSync, statSync } from 'node:fs'
+import { dirname, extname, join, relative, sep } from 'node:path'
+import { imageSize } from 'image-size'
+import { attachDrawingLeaks } from '#compiler'
+import {
+  decodeIncludedText,
+  decodeUrl,
+  getPlayerSize,
+  getSvgSize,
+  isLocalPath,
+  isMediaFile,
+  isRemoteUrl,
+} from '#compiler/utils'
+import { hashContent } from '../../../../base/src/cache.ts'
+import { findIcon } from '../../../../diagrams/src/drawings/find-icon.ts'
+import { isDrawingFile, resolveDrawing } from '../../../../diagrams/src/drawings/resolve-drawing.ts'
+import { rethrowUnlessSystemError } from '../../../../base/src/errors.ts'
+import { checkQuickTime, getPublishedExtension } from '../../../../formats/src/images/check-quicktime.ts'
+import { cropImage } from '../../../../formats/src/images/crop-image.ts'
+import { hasLightInk } from '../../../../formats/src/images/light-ink.ts'
+import { stripMediaMetadata } from '../../../../formats/src/images/strip-metadata.ts'
+import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
+import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
+
+/** An image lookup, and the files to write next to the deck (absolute path → bytes). */
+export interface ImageFiles {
+  find: ImageLookup
+  files: Map<string, Uint8Array>
+  /** The SVG of each compiled drawing, by name. */
+  drawings: Map<string, string>
+  /** Absolute paths of the images that the article refers to, including missing ones. */
+  requestedPaths: Set<string>
+}
+
+const EXTENSIONS = new Set(['.png', '.jpg', '.jpeg', '.gif', '.svg', '.webp', '.avif'])
+/** Formats that phones and cameras record but browsers don't play. */
+const RE_UNSUPPORTED_VIDEO = /^\.(?:avi|mkv|wmv|mpe?g|3gp|flv|mts)$/
+const RE_DISK_PREFIX = /^(?:file:|[a-z]:)(?:[\\/]|%5C)/i
+const RE_DATA = /^data:image\/(png|jpe?g|gif|webp);base64,([\w+/=\s]+)$/i
+export const MAX_IMAGE_BYTES = 20_000_000
+const MAX_VIDEO_BYTES = 300_000_000
+
+/** `podium present` would otherwise decode each image on every save. The names contain a content hash. */
+const lightInkByFile = new Map<string, boolean>()
+
+/**
+ * Resolves an article's images: files of its site, downloaded copies and data URLs. They are copied without metadata to
+ * images/ next to the deck, with a content hash in their name, so that the site and the PDF include them.
+ * @param article the article's path
+ * @param output the deck's path
+ * @param embedded the images inside an imported document, by name
+ */
+export function createImageLookup(
+  article: string,
+  output: string,
+  embedded?: ReadonlyMap<string, Uint8Array>,
+): ImageFiles {
+  const site = createSiteResolver(article)
+  const files = new Map<string, Uint8Array>()
+  const drawings = new Map<string, string>()
+  const results = new Map<string, ReturnType<ImageLookup>>()
+  const addFile = (original: Uint8Array, name: string, extension: string): FoundImage | { problem: string } => {
+    let size: { width: number; height: number }
+    let bytes: Uint8Array
+    try {
+      bytes = stripMediaMetadata(original)
+      size = isMediaFile(extension)
+        ? getPlayerSize(extension)
+        : extension === '.svg'
+          ? (getSvgSize(new TextDecoder().decode(bytes)) ?? imageSize(bytes))
+          : imageSize(bytes)
+    } catch {
+      if (isMediaFile(extension)) return { problem: 'is not a valid video. Export it again as MP4' }
+      return { problem: 'is not a valid image. Save it again as PNG or SVG' }
+    }
+    if (!(size.width > 0 && size.height > 0))
+      return { problem: 'has no size. Add width and height, or a viewBox, to the <svg> element' }
+    const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
+    const file = `${name}-${hash}${getPublishedExtension(extension)}`
+    files.set(join(dirname(output), 'images', file), bytes)
+    if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
+    const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
+    return { url: `./images/${file}`, width: size.width, height: size.height, ...ink }
+  }
+  const addDrawing = (source: string, file: string): FoundImage | undefined => {
+    const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon })
+    if (drawing) drawings.set(drawing.name, drawing.svg)
+    return drawing && attachDrawingLeaks(drawing.image, source)
+  }
+  const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
+    const extension = extname(requestedPath).toLowerCase()
+    try {
+      const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_IMAGE_BYTES
+      if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
+      const bytes = readFileSync(path)
+      const drawing = isDrawingFile(requestedPath) && addDrawing(decodeIncludedText(bytes), relative('.', path))
+      if (drawing) return drawing
+
+      const { problem, warning } = extension === '.mov' ? checkQuickTime(bytes) : {}
+      return problem ? { problem } : { ...addFile(bytes, toSlug(path, extension), extension), warning }
+    } catch (error) {
+      rethrowUnlessSystemError(error)
+      return { problem: "can't be read. Check its permissions" }
+    }
+  }
+  const lookupCopy: ImageLookup = url => {
+    const paths = resolveCopyPaths(article, url)
+    const copy = paths.find(isCopy)
+    for (const path of copy ? [copy] : paths) site.requestedPaths.add(path)
+    if (!copy) return { problem: 'is remote. Run with --download-images, or save the file next to the article' }
+    return { ...readImage(copy), isDownloaded: true }
+  }
+  /** Returns undefined if the path may be a site's, such as `/images/a.png`. */
+  const lookupAbsolutePath = (requestedPath: string): ReturnType<ImageLookup> | undefined => {
+    const absolutePath = parseAbsolutePath(requestedPath)
+    if (!absolutePath) return undefined
+
+    const file = site.findByAbsolutePath(absolutePath)
+    if (file) return { ...readImage(file.path, requestedPath), relativePath: file.relativePath }
+
+    const fix = 'Copy it next to the article, and write its relative path'
+    if (findOnDisk(absolutePath)) return { problem: `is outside the project, or in a hidden folder. ${fix}` }
+    return isLocalPath(requestedPath) ? { problem: `not found in the project. ${fix}` } : undefined
+  }
+  const lookup: ImageLookup = url => {
+    if (isRemoteUrl(url)) return lookupCopy(url)
+    const data = RE_DATA.exec(url)
+    if (data) return addFile(Buffer.from(data[2]!, 'base64'), 'image', `.${data[1]!.toLowerCase()}`)
+    if (/^[a-z][a-z0-9+.-]*:/i.test(url) && !RE_DISK_PREFIX.test(url))
+      return { problem: 'has an unsupported URL. Save the file next to the article' }
+    const requestedPath = decodeUrl(url.split(/[?#]/)[0]!)
+    const extension = extname(requestedPath).toLowerCase()
+    if (RE_UNSUPPORTED_VIDEO.test(extension))
+      return { problem: "is in a video format that browsers can't play. Convert it to MP4" }
+    if (!EXTENSIONS.has(extension) && !isMediaFile(extension)) {
+      return {
+        problem: 'has an unsupported format. Use PNG, JPEG, GIF, SVG, WebP, AVIF, MP4, MOV, WebM or MP3',
+      }
+    }
+    const embeddedImage = embedded?.get(requestedPath)
+    if (embeddedImage) return addFile(embeddedImage, toSlug(requestedPath, extension), extension)
+    const onDisk = RE_DISK_PREFIX.test(requestedPath) && lookupAbsolutePath(requestedPath)
+    if (onDisk) return onDisk
+    const path = site.find(requestedPath)
+    const spelling = site.correctLetterCase(requestedPath)
+    const warning = spelling && `has the wrong letter case, so Linux doesn't find it. Write ${spelling}`
+    if (path) return { ...readImage(path, requestedPath), ...(warning && { warning }) }
+    if (warning) return { problem: warning }
+    return lookupAbsolutePath(requestedPath) ?? { problem: 'not found. Add the file, or fix the path' }
+  }
+  const lookupRegion: ImageLookup = url => {
+    const whole = lookup(url)
+    if ('problem' in whole || whole.drawing) return whole
+    const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
+    if (!crop) return whole
+    const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
+    const { hasLightInk, isDownloaded, relativePath } = whole
+    return { ...detail, hasLightInk, isDownloaded, relativePath, wholeUrl: whole.url }
+  }
+  return {
+    files,
+    drawings,
+    requestedPaths: site.requestedPaths,
+    find: (url, source) => {
+      if (source !== undefined) return addDrawing(source, url) ?? addFile(Buffer.from(source), 'image', '.svg')
+      if (!results.has(url)) results.set(url, lookupRegion(url))
+      return results.get(url)!
+    },
+  }
+}
+
+export function toSlug(path: string, extension: string): string {
+  const name = path.split(sep).at(-1)!.slice(0, -extension.length)
+  return (
+    name
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, '')
+      .slice(0, 40) || 'image'
+  )
+}

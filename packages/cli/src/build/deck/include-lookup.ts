@@ -1,0 +1,45 @@
+import type { TextLookup } from '#compiler'
+import { readFileSync } from 'node:fs'
+import { isSecretFile, MAX_ARTICLE_BYTES } from '#compiler'
+import { decodeIncludedText } from '#compiler/utils'
+import { rethrowUnlessSystemError } from '../../../../base/src/errors.ts'
+import { createSiteResolver } from './resolve-site-generator-paths.ts'
+
+/** Returns the real path of a file that an article or outline may read, or undefined. */
+export function findIncludedFile(article: string, url: string, site = createSiteResolver(article)): string | undefined {
+  const path = site.findInProject(url)
+  return path && !isSecretFile(path) ? path : undefined
+}
+
+function readIncludedFile(path: string | undefined): string | { cause: string } {
+  if (!path) return { cause: 'Check the path. Hidden files and files outside the project are never read' }
+  if (isSecretFile(path))
+    return { cause: 'Its name suggests credentials. Use a copy with another name and made-up values' }
+
+  try {
+    const bytes = readFileSync(path)
+    if (bytes.length > MAX_ARTICLE_BYTES) return { cause: 'It is larger than 1 MB. Keep only the part that you show' }
+
+    const text = decodeIncludedText(bytes)
+    return text.includes('\0') ? { cause: 'It is binary, or in an unsupported encoding. Save it as UTF-8' } : text
+  } catch (error) {
+    rethrowUnlessSystemError(error)
+    return { cause: 'Check its permissions' }
+  }
+}
+
+/**
+ * Reads the text files that an article includes. Only non-hidden files of its own site are allowed, so an untrusted
+ * article can't expose other files.
+ * @param article path of the article
+ * @param site records the requested paths, for watching
+ */
+export function createTextLookup(article: string, site = createSiteResolver(article)): TextLookup {
+  return (url, options) => {
+    const result = readIncludedFile(site.findInProject(url))
+    if (typeof result === 'string') return result
+
+    options?.onRefusal?.(result.cause)
+    return undefined
+  }
+}

@@ -1,0 +1,44 @@
+import type { ArticleSource } from '../deck/read-source.ts'
+import { basename } from 'node:path'
+import { ArticleError, decodeArticle } from '#compiler'
+import { isPandocDocument } from '../../../../formats/src/converters/accepted-files.ts'
+import { SizeLimitError } from '../../../../formats/src/converters/size-budget.ts'
+import { unpack } from '../../../../formats/src/converters/unpack.ts'
+import { formatImportWarning } from '../../../../formats/src/converters/warnings.ts'
+import { getMessages } from '../../../../client/src/locales/messages.ts'
+import { cropImage } from './crop-image.ts'
+import { convertWithPandoc } from './pandoc.ts'
+
+async function convert(path: string, bytes: Uint8Array) {
+  try {
+    return isPandocDocument(path)
+      ? await convertWithPandoc({ path, bytes })
+      : { ...(await unpack({ path, bytes }, { cropImage })), messages: [] }
+  } catch (error) {
+    if (error instanceof ArticleError) throw error
+    const [reason] = (error as Error).message.split('\n')
+    const problem =
+      error instanceof SizeLimitError
+        ? `${reason}: split it`
+        : `the file can't be read (${reason}): open it in the program that wrote it and save it again, without a password`
+    throw Object.assign(new ArticleError(path, 1, problem), { cause: error })
+  }
+}
+
+/**
+ * Converts a document to Markdown and images, in memory.
+ * @throws {ArticleError} if it can't be read
+ */
+export async function importDocument(file: string, bytes: Uint8Array): Promise<ArticleSource> {
+  const {
+    files: [article, ...images],
+    warnings,
+    messages,
+  } = await convert(file, bytes)
+  const notices = warnings.map(warning => formatImportWarning(warning, 'this file', getMessages('editor', 'en')))
+  return {
+    source: decodeArticle(article?.bytes ?? new Uint8Array(), file),
+    sourceWarnings: [...notices, ...messages].map(message => `${file}: ${message}`),
+    embedded: new Map(images.map(image => [basename(image.path), image.bytes])),
+  }
+}

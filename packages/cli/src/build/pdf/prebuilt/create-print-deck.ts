@@ -1,0 +1,68 @@
+import type { SourceSlideInfo } from '@slidev/types'
+import type { highlightCode } from '../../../../../client/src/renderer/highlight-code.ts'
+import type { PrintDeck } from '../../../../../client/src/renderer/print/protocol.ts'
+import type { HtmlSlide } from '../../../../../client/src/renderer/render-slide.ts'
+import type { BrandingConfig } from '../../../../../client/src/shared/branding-css.ts'
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import extension from '#extension'
+import { findComponentFile } from '../../../component-files.ts'
+import { resolveProjectPath } from '../../../../../base/src/paths.ts'
+import { renderSlots } from '../../../../../client/src/renderer/render-markdown.ts'
+import { borrowCaptions } from '../../../slidev/borrow-captions.ts'
+import { buildBrandingCss } from '../../../slidev/branding-plugin.ts'
+import { findDrawingFiles } from '../../../slidev/drawing-imports.ts'
+
+/** Front matter that only Slidev implements. `src` imports a hand-written slide. */
+const SLIDEV_ONLY_KEYS = ['src', 'clicks', 'clicksStart', 'zoom', 'hide', 'disabled']
+
+/** Matches what needs Vue's compiler. Text can't match, because `<` is escaped there. */
+const RE_VUE_SYNTAX =
+  /<(?:[A-Z]|v-|script|style|template)|<[\w-]+(?:\s+[^\s"'=>]+(?:="[^"]*"|='[^']*')?)*?\s(?:v-(?!pre\b)|[@#])/
+
+/** Most articles have no code, and Shiki is slow to load. */
+const highlightLazily: typeof highlightCode = async (...args) =>
+  (await import('../../../../../client/src/renderer/highlight-code.ts')).highlightCode(...args)
+
+async function readDrawings(markup: string, folder: string, language?: string): Promise<PrintDeck['drawings']> {
+  const files = findDrawingFiles(markup, folder, language)
+  return Object.fromEntries(
+    await Promise.all(files.map(async ({ name, file }) => [name, await readFile(file, 'utf8')])),
+  )
+}
+
+function hasLayout({ layout }: Record<string, unknown>): boolean {
+  return existsSync(resolveProjectPath(`packages/client/src/slidev/layouts/${String(layout)}.vue`))
+}
+
+/**
+ * Converts a generated deck to data for the print page.
+ * @param sources the deck's parsed slides
+ * @param folder the deck's folder
+ * @returns undefined if a slide needs Slidev
+ */
+export async function createPrintDeck(sources: SourceSlideInfo[], folder: string): Promise<PrintDeck | undefined> {
+  const slides: HtmlSlide[] = []
+  for (const { frontmatter, content } of sources) {
+    if (SLIDEV_ONLY_KEYS.some(key => key in frontmatter) || !hasLayout(frontmatter)) return undefined
+    borrowCaptions(content, frontmatter, sources[0]!.frontmatter.htmlAttrs?.lang)
+    slides.push({ frontmatter, parts: await renderSlots(content, highlightLazily) })
+  }
+  const html = slides.flatMap(({ parts }) => Object.values(parts)).join('\n')
+  const components = [...new Set(Array.from(html.matchAll(/<podium-([A-Z]\w*)/g), match => match[1]!))]
+  const isKnown = (name: string) => findComponentFile(name)?.endsWith('.vue')
+  if (RE_VUE_SYNTAX.test(html) || !components.every(isKnown)) return undefined
+
+  const { title = '', htmlAttrs, look } = sources[0]!.frontmatter
+  // Only real tags count, not those in a code sample.
+  const tags = (html.match(/<podium-[A-Z](?:"[^"]*"|'[^']*'|[^"'>])*>/g) ?? []).join('\n').replaceAll('<podium-', '<')
+  const hooks = components.some(name => name !== 'Diagram') ? await extension.loadPrint?.() : undefined
+  return {
+    title,
+    slides,
+    components,
+    drawings: await readDrawings(tags, folder, htmlAttrs?.lang),
+    scenes: (await hooks?.loadScenes(tags, htmlAttrs?.lang)) ?? [],
+    brandingCss: look ? buildBrandingCss(look as BrandingConfig, folder, file => file) : '',
+  }
+}

@@ -1,0 +1,88 @@
+import type { Page } from 'playwright-core'
+import type { PrintServer } from '../../slidev/print-server.ts'
+import { readFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import process from 'node:process'
+import { rethrowUnlessSystemError, UserError } from '../../../../base/src/errors.ts'
+import { resolveProjectPath, toViteFsUrl } from '../../../../base/src/paths.ts'
+import { READERS_FILE, STATE_ATTRIBUTE } from '../../../../client/src/renderer/print/protocol.ts'
+import { getPrintInfo } from '../../slidev/print-info.ts'
+import { loadPrintInfo, startPrintServer } from '../../slidev/print-server.ts'
+import { readSlides } from '../../slidev/restore-deck.ts'
+import { isEditedDeck } from '../deck/deck-checksum.ts'
+import { DECK_FORMAT } from '../deck/write-decks.ts'
+import { withProgress } from '../progress.ts'
+import { serveFolder } from '../site/serve-folder.ts'
+import { createPrintDeck } from './prebuilt/create-print-deck.ts'
+import { getRendererFolder } from './prebuilt/renderer-folder.ts'
+import { servePrintPage } from './prebuilt/serve-print-page.ts'
+import { waitForSlides } from './prepare-for-print.ts'
+
+/** A served print view, from the prebuilt renderer or from Slidev. */
+export interface PrintSource extends PrintServer {
+  renderer: 'prebuilt' | 'slidev'
+  /** Has no timeout of its own, so wrap it in `withIdleTimeout`. */
+  waitUntilRendered: (page: Page) => Promise<unknown>
+  /** The URL of packages/client/src/renderer/print/readers.ts. A built site doesn't have it. */
+  readersUrl: string
+}
+
+export interface PrintSourceOptions {
+  /** Path of the deck. */
+  entry: string
+  /** A built site that includes Slidev's print view. It is awaited, and replaces the dev server, if the deck needs Slidev. */
+  site?: string | Promise<string>
+  /** Uses Slidev even for a deck that the prebuilt renderer supports. */
+  forceSlidev?: boolean
+}
+
+/** Returns undefined if the deck has hand-written Vue, or if the renderer can't be cached. */
+async function startPrebuiltSource(entry: string): Promise<PrintSource | undefined> {
+  const content = await readFile(entry)
+  if (!DECK_FORMAT.isGenerated(content) || isEditedDeck(content.toString())) return undefined
+  const slides = await readSlides(entry)
+  const deck = await createPrintDeck(slides, dirname(entry))
+  if (!deck) return undefined
+  const variant = deck.components.every(name => name === 'Diagram') ? 'core' : 'full'
+  const folder = await withProgress('Building the renderer (first export only)', () =>
+    getRendererFolder(variant),
+  ).catch(ignoreUnwritableCache)
+  if (!folder) return undefined
+  const { url, close } = await servePrintPage(folder, deck, dirname(entry))
+  return {
+    ...getPrintInfo(slides),
+    renderer: 'prebuilt',
+    errors: [],
+    url: query => `${url}?${query}`,
+    waitUntilRendered: page => page.waitForSelector(`html[${STATE_ATTRIBUTE}]`, { state: 'attached' }),
+    readersUrl: url + READERS_FILE,
+    close,
+  }
+}
+
+function ignoreUnwritableCache(error: unknown): undefined {
+  return rethrowUnlessSystemError(error instanceof UserError ? (error.cause ?? error) : error)
+}
+
+async function startSlidevSource(entry: string, site?: string): Promise<PrintSource> {
+  const serveSite = async (folder: string): Promise<PrintServer> => {
+    const [deck, { url, close }] = [await loadPrintInfo(entry), await serveFolder(folder)]
+    return { ...deck, errors: [], url: query => `${url}?${query}#/print`, close }
+  }
+  const server = await (site === undefined ? startPrintServer(entry) : serveSite(site))
+  return {
+    ...server,
+    renderer: 'slidev',
+    waitUntilRendered: page => waitForSlides(page, server.slides),
+    readersUrl: toViteFsUrl(resolveProjectPath('packages/client/src/renderer/print/readers.ts')),
+  }
+}
+
+/** Serves a deck's print view with the prebuilt renderer if it can, because Slidev compiles its whole app first. */
+export async function startPrintSource({
+  entry,
+  site,
+  forceSlidev = process.env.PODIUM_RENDERER === 'slidev',
+}: PrintSourceOptions): Promise<PrintSource> {
+  return (forceSlidev ? undefined : await startPrebuiltSource(entry)) ?? startSlidevSource(entry, await site)
+}

@@ -1,0 +1,103 @@
+import type { IncomingMessage } from 'node:http'
+import { Buffer } from 'node:buffer'
+import { get as getHttp } from 'node:http'
+import { get as getHttps } from 'node:https'
+import process from 'node:process'
+import { brotliDecompressSync, unzipSync } from 'node:zlib'
+import { useAgent } from 'request-filtering-agent'
+import { isRemoteUrl, normalizeRemoteUrl } from '#compiler/utils'
+import { getErrorCode, UserError } from '../../../../base/src/errors.ts'
+import { MAX_IMAGE_BYTES } from '../deck/image-lookup.ts'
+import { RateLimitError } from './retry-queue.ts'
+
+const TIMEOUT_SECONDS = 30
+const MAX_REDIRECTS = 5
+const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308])
+const HEADERS = { 'accept': 'image/*', 'accept-encoding': 'gzip', 'user-agent': 'podium-slides' }
+const RE_UNKNOWN_ISSUER = /SELF_SIGNED_CERT|UNABLE_TO_(?:GET_ISSUER|VERIFY_LEAF)/
+const TOO_LARGE = `it is larger than ${MAX_IMAGE_BYTES / 1e6} MB. Save a smaller version beside the article`
+
+/** The agent checks the address that it connects to, so a DNS answer can't change after the check. */
+function sendRequest(url: string, signal: AbortSignal): Promise<IncomingMessage> {
+  const agent = useAgent(url, { allowPrivateIPAddress: process.env.PODIUM_ALLOW_PRIVATE_HOSTS === '1' })
+  const get = url.startsWith('https:') ? getHttps : getHttp
+  return new Promise((resolve, reject) => {
+    get(normalizeRemoteUrl(url), { agent, headers: HEADERS, signal }, resolve).on('error', reject)
+  })
+}
+
+function suggestFix(status: number): string {
+  if (status === 401 || status === 403) return 'Save the image from your browser, beside the article'
+  return status >= 500 ? 'Try again later' : 'Check the URL'
+}
+
+async function followRedirects(url: string, signal: AbortSignal, remaining = MAX_REDIRECTS): Promise<IncomingMessage> {
+  const response = await sendRequest(url, signal)
+  const { statusCode = 0, headers } = response
+  if (statusCode === 200) return response
+
+  response.destroy()
+  if (statusCode === 429) throw new RateLimitError(headers['retry-after'])
+  if (!REDIRECT_STATUSES.has(statusCode) || !headers.location)
+    throw new UserError(`the server answered ${statusCode}. ${suggestFix(statusCode)}`)
+  if (remaining === 0) throw new UserError(`it redirects more than ${MAX_REDIRECTS} times. Use its final URL`)
+
+  // Node reads headers as Latin-1, but servers send file names in UTF-8.
+  const target = new URL(Buffer.from(headers.location, 'latin1').toString(), url).href
+  if (!isRemoteUrl(target)) throw new UserError('it redirects to a URL that is not http or https. Check the URL')
+  return followRedirects(target, signal, remaining - 1)
+}
+
+async function readBody(response: IncomingMessage): Promise<Buffer> {
+  const chunks: Buffer[] = []
+  let size = 0
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    size += chunk.length
+    if (size > MAX_IMAGE_BYTES) throw new UserError(TOO_LARGE)
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks)
+}
+
+/** Object stores send a file in the encoding that it was uploaded with, whatever the request accepts. */
+function decompress(body: Buffer, encoding = ''): Buffer {
+  const limit = { maxOutputLength: MAX_IMAGE_BYTES }
+  if (encoding === 'br') return brotliDecompressSync(body, limit)
+  return ['gzip', 'x-gzip', 'deflate'].includes(encoding) ? unzipSync(body, limit) : body
+}
+
+function explainFailure(error: unknown): string {
+  if (error instanceof UserError) return error.message
+
+  const code = getErrorCode(error)
+  if (code === 'ERR_BUFFER_TOO_LARGE') return TOO_LARGE
+  if (RE_UNKNOWN_ISSUER.test(code))
+    return "its certificate has an unknown issuer. If you trust it, set NODE_EXTRA_CA_CERTS to the issuer's PEM file"
+  // The agent's errors have no code.
+  if (String(error).includes('private IP address'))
+    return 'its host has a private address. If you trust it, set PODIUM_ALLOW_PRIVATE_HOSTS=1'
+  return `the request failed (${code || String(error)}). Check the URL and your connection`
+}
+
+/**
+ * Requests a URL without credentials. The time limit covers all redirects and the body.
+ * @throws UserError with the reason for any failure
+ */
+export async function fetchImage(url: string): Promise<Buffer> {
+  const controller = new AbortController()
+  const { signal } = controller
+  const timer = setTimeout(() => controller.abort(), TIMEOUT_SECONDS * 1000)
+
+  try {
+    const response = await followRedirects(new URL(url).href, signal)
+    const body = await readBody(response)
+    signal.throwIfAborted()
+    return decompress(body, response.headers['content-encoding']?.toLowerCase())
+  } catch (error) {
+    if (error instanceof RateLimitError) throw error
+    const reason = signal.aborted ? `it took more than ${TIMEOUT_SECONDS} seconds. Try again` : explainFailure(error)
+    throw new UserError(reason, { cause: error })
+  } finally {
+    clearTimeout(timer)
+  }
+}

@@ -1,0 +1,34 @@
+/**
+ * Chromium aborts all requests, even to localhost, when the machine's network changes. Without these workarounds, a
+ * container that starts would fail or hang a build.
+ */
+import type { Page } from 'playwright-core'
+import { DROPPED_REQUEST_KEY } from '../../../client/src/shared/load-with-retry.ts'
+
+/** Fetches the page's requests in Node, which network changes don't affect. */
+export async function proxyPageRequests(page: Page): Promise<void> {
+  // Requests fail if the page has been closed, and then nothing waits for them.
+  await page.route('**/*', route =>
+    route
+      // Compression would only cost time on the way to this same process.
+      .fetch({ headers: { ...route.request().headers(), 'accept-encoding': 'identity' } })
+      .then(response => route.fulfill({ response }))
+      .catch(() => {}),
+  )
+}
+
+/** Opens a page of the dev server, retrying after a network change. A service worker retries the later requests. */
+export async function gotoWithRetry(page: Page, url: string): Promise<void> {
+  await page.addInitScript(
+    dropped => location.origin === 'null' || sessionStorage.setItem(dropped, 'yes'),
+    DROPPED_REQUEST_KEY,
+  )
+  for (;;) {
+    try {
+      await page.goto(url)
+      return
+    } catch (error) {
+      if (!String(error).includes('ERR_NETWORK_CHANGED')) throw error
+    }
+  }
+}

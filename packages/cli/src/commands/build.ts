@@ -1,0 +1,70 @@
+import type { CompiledDeck } from '../build/deck/types.ts'
+import type { CourseIndex, SiteDeck } from '../build/site/site.ts'
+import { relative, resolve } from 'node:path'
+import process from 'node:process'
+import { summarizeDownloads } from '../build/deck/summarize-downloads.ts'
+import { listArticles, withDecks } from '../build/deck/with-decks.ts'
+import { formatCount, logSummary } from '../build/log.ts'
+import { withOutputWarnings } from '../build/output-warnings.ts'
+import { shareBrowser } from '../build/shared-browser.ts'
+import { assertCanWriteSite, buildSite } from '../build/site/build-site.ts'
+import { getDefaultSitePath, isCourse } from '../build/site/default-site-path.ts'
+import { getDeckFolder } from '../build/site/site.ts'
+import { withSlidevPreload } from '../slidev/slidev-process.ts'
+import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
+
+export default defineSubcommand({
+  name: 'build',
+  description: 'Build a static site with the slides, a reading view and PDFs',
+  examples: [
+    ['podium build talk.md', 'Build into talk-site/'],
+    ['podium build lessons/', 'Build a course into lessons-site/'],
+    ['podium build talk.md -o dist --base https://example.org/talk/', 'Build into dist/, with link previews'],
+  ],
+  maxPositionals: Infinity,
+  args: {
+    ...deckArgs,
+    article: {
+      ...deckArgs.article,
+      description:
+        'Path of the article, or the lessons of a course: a folder or several files (default: the decks of your deck.config.ts, or the Kubernetes talk)',
+    },
+    output: {
+      type: 'string',
+      alias: 'o',
+      valueHint: 'folder',
+      description: 'Output folder (default: NAME-site next to the article or folder, or dist/site without one)',
+    },
+    base: {
+      type: 'string',
+      valueHint: 'url',
+      description: 'Public URL of the site, ending in a slash. Only link previews and links in the PDF need it',
+    },
+    notes: { type: 'boolean', description: 'Publish the speaker notes, in presenter mode and as a PDF' },
+    playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },
+  },
+  async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...args }) {
+    const source = { ...args, downloadImages: args['download-images'] }
+    const build = (decks: (CompiledDeck & SiteDeck)[], course?: CourseIndex[]) =>
+      withOutputWarnings(source.strict, async onWarning => {
+        await buildSite({ decks, course, out, base, notes, playground, onWarning })
+        for (const deck of decks) {
+          const folder = relative(process.cwd(), resolve(out, getDeckFolder(deck, { decks }))) || '.'
+          logSummary(
+            `${folder}/  ${deck.title}, ${formatCount(deck.slides, 'slide')}${course ? `, from ${deck.article}` : ''}`,
+          )
+          if (!course) [...deck.textSummary, ...summarizeDownloads(deck)].forEach(logSummary)
+        }
+      })
+    assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))
+    const compileAndBuild = async () => {
+      if (!isCourse(paths)) return withDecks(source, build)
+      const { withCourse } = await import('../build/course/with-course.ts')
+      await withCourse(paths, source, async ({ decks, course, summary }) => {
+        await build(decks, course)
+        summary.forEach(logSummary)
+      })
+    }
+    await withSlidevPreload(() => shareBrowser(compileAndBuild))
+  },
+})

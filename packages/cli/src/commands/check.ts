@@ -1,0 +1,198 @@
+import type { CompiledCourse } from '../build/course/compile-course.ts'
+import type { ArticleOptions, CompiledDeck } from '../build/deck/types.ts'
+import type { Problem } from '../build/format-problems.ts'
+import { readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import process from 'node:process'
+import { reviewLines } from '#compiler/outline'
+import extension from '#extension'
+import content from '#extension/content'
+import { findCommittedDeck } from '../build/deck/committed-deck.ts'
+import { compileArticle, compileProjectDeck } from '../build/deck/compile.ts'
+import { listMessages } from '../build/deck/deck-problems.ts'
+import { parseMinutes } from '../build/deck/parse-options.ts'
+import { loadProject, selectDecks } from '../build/deck/project-config.ts'
+import { reportNotices } from '../build/deck/with-decks.ts'
+import { formatError, toProblems } from '../build/format-error.ts'
+import { compareLocations, formatProblem } from '../build/format-problems.ts'
+import { formatCount, logSummary } from '../build/log.ts'
+import { isFolder } from '../build/safe-write/real-path.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { parseYamlMapping } from '../../../base/src/parse-yaml.ts'
+import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
+
+interface CheckOptions {
+  lang?: string
+  minutes?: string
+}
+
+async function checkCourse(folder: string, options: ArticleOptions): Promise<Omit<CompiledCourse, 'course'>> {
+  const { compileCourse } = await import('../build/course/compile-course.ts')
+  let compiled: Omit<CompiledCourse, 'course'> = { decks: [], problems: [], summary: [], errors: [] }
+  try {
+    compiled = await compileCourse([folder], options)
+    const hooks = await extension.loadSite?.()
+    hooks?.assertUniqueExercises(await Promise.all(compiled.decks.map(hooks.describePlayground)))
+  } catch (error) {
+    compiled.errors.push(error)
+  }
+  return compiled
+}
+
+function findPageDataErrors(): unknown[] {
+  const errors: unknown[] = []
+  for (const path of (content.pageData ?? []).map(file => resolveProjectPath(file))) {
+    try {
+      parseYamlMapping(path, readFileSync(path, 'utf8'))
+    } catch (error) {
+      errors.push(error)
+    }
+  }
+  return errors
+}
+
+/** Compiles in memory. An invalid article doesn't stop the others. */
+async function compileAll(paths: string[], { lang: language, minutes }: CheckOptions) {
+  const decks: CompiledDeck[] = []
+  const errors: unknown[] = []
+  const courseProblems: Problem[] = []
+  const summary: string[] = []
+  try {
+    const project = paths.length > 0 ? undefined : await loadProject()
+    if (project?.isBuiltIn) errors.push(...findPageDataErrors())
+    const isCommitted = project?.isBuiltIn && minutes === undefined
+    // The temporary folder is never created. The compiler only needs it for relative paths.
+    const outDir = project && isCommitted ? project.root : join(tmpdir(), 'podium-check')
+    const options = {
+      outDir,
+      language,
+      minutes: parseMinutes(minutes),
+      check: true,
+      isCommitted,
+      warnIfNoLanguage: true,
+    }
+    for (const source of project ? selectDecks(project, language) : paths) {
+      if (typeof source === 'string' && isFolder(source)) {
+        const course = await checkCourse(source, options)
+        decks.push(...course.decks)
+        errors.push(...course.errors)
+        courseProblems.push(...course.problems)
+        summary.push(...course.summary)
+        continue
+      }
+      await (typeof source === 'string' ? compileArticle(source, options) : compileProjectDeck(source, options)).then(
+        deck => decks.push(deck),
+        error => errors.push(error),
+      )
+      // An edited deck fails above as out of date, before its tags are checked.
+      if (isCommitted && typeof source !== 'string' && findCommittedDeck(source)?.isEdited)
+        decks.push(await compileProjectDeck(source, { ...options, isCommitted: false }))
+    }
+  } catch (error) {
+    errors.push(error)
+  }
+  return { decks, errors, courseProblems, summary }
+}
+
+/** An error in the config, or in an option, would otherwise appear once per article. */
+function removeDuplicates(problems: Problem[]): Problem[] {
+  return [...new Map(problems.map(problem => [formatProblem(problem), problem])).values()]
+}
+
+function summarizeDeck(
+  { article, citedArticle, title, language, slides, minutes, slideList = [] }: CompiledDeck,
+  withReview?: boolean,
+) {
+  return {
+    article,
+    source: citedArticle?.article,
+    title,
+    language,
+    slides,
+    minutes,
+    slideList: slideList.map(({ lines = [], passage = [], ...slide }) => ({
+      ...slide,
+      review: withReview && passage.length > 0 ? reviewLines(lines, passage, language) : undefined,
+    })),
+  }
+}
+
+function formatReview(deck: CompiledDeck): string {
+  const slides = summarizeDeck(deck, true).slideList.flatMap(({ line, review }, at) => {
+    const pairs = review?.map(({ text, closest = '(no similar sentence)' }) => `  ${text}\n    | ${closest}\n`)
+    return pairs ? `Slide ${at + 1}, ${deck.article}:${line}\n${pairs.join('')}` : []
+  })
+  return slides.join('\n')
+}
+
+export default defineSubcommand({
+  name: 'check',
+  description: 'Report errors and warnings without writing any files',
+  notes: [
+    'Exits with code 1 if there is an error or, with `--strict`, a warning. Notices never fail.',
+    "For an outline, it compares numbers, names, quotations and code with the article. It doesn't check meaning: " +
+      'read the output of `--review` for that.',
+    'With `--json`, stdout is one object with `ok`, `problems`, `notices` and `decks`. A problem has `severity` ' +
+      '(`error` or `warning`), `code` and `message`, and `file` and `line` where they are known. A notice has the ' +
+      'same without `severity`. A deck has `article`, `title`, `language`, `slides`, `minutes` and `slideList`, ' +
+      "whose entries have `title`, `line`, `layout` and `words`. An outline's deck adds `source`, and its slides " +
+      '`cites` and, with `--review`, `review`.',
+  ],
+  examples: [
+    ['podium check talk.md', 'List the problems of an article'],
+    ['podium check lessons/', 'Check a course, with the links between its lessons'],
+    ['podium check one.md two.md --strict --json', 'Fail on warnings too, and print JSON'],
+    ['podium check talk.outline.md --review', "Compare each line of an outline with the article's words"],
+  ],
+  maxPositionals: Infinity,
+  args: {
+    article: {
+      ...deckArgs.article,
+      description:
+        'Paths of articles, or the folder of a course (default: the decks of your deck.config.ts, or the Kubernetes talk)',
+    },
+    lang: deckArgs.lang,
+    minutes: deckArgs.minutes,
+    strict: deckArgs.strict,
+    json: { type: 'boolean', description: 'Print the result as JSON' },
+    review: { type: 'boolean', description: 'Print each line of an outline above the closest sentence that it cites' },
+  },
+  async run({ _: paths, lang, minutes, strict, json, review }) {
+    const { decks, errors, courseProblems, summary } = await compileAll(paths, { lang, minutes })
+    const outlines = decks.filter(({ citedArticle }) => citedArticle)
+    if (review && outlines.length === 0 && errors.length === 0)
+      errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))
+    const found = removeDuplicates([
+      ...errors.flatMap(toProblems),
+      ...courseProblems,
+      ...decks.flatMap(deck => deck.problems),
+    ]).sort(compareLocations)
+    const problems = found.filter(({ severity }) => severity !== 'notice')
+    const errorCount = problems.filter(({ severity }) => severity === 'error').length
+    const ok = (strict ? problems.length : errorCount) === 0
+    if (!ok) process.exitCode = 1
+    if (process.env.PODIUM_DEBUG === '1') errors.forEach(error => console.error(formatError(error)))
+    if (json) {
+      const notices = found.flatMap(({ severity, ...notice }) => (severity === 'notice' ? notice : []))
+      return console.log(
+        JSON.stringify({ ok, problems, notices, decks: decks.map(deck => summarizeDeck(deck, review)) }, undefined, 2),
+      )
+    }
+    if (review) outlines.forEach(deck => console.log(formatReview(deck)))
+    reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
+    problems.forEach(problem => console.error(formatProblem(problem)))
+    summary.forEach(logSummary)
+    if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)
+    logSummary(
+      problems.length === 0
+        ? `No problems found in ${decks.map(({ article }) => article).join(', ')}`
+        : `${formatCount(errorCount, 'error')}, ${formatCount(problems.length - errorCount, 'warning')}`,
+    )
+    if (outlines.length > 0) {
+      const matches = problems.length === 0 ? 'Numbers, names, quotations and code match the article. ' : ''
+      logSummary(`${matches}Meaning is not checked${review ? '' : ': compare it yourself with --review'}`)
+    }
+  },
+})

@@ -1,0 +1,115 @@
+import type { CompiledDeck } from '../build/deck/types.ts'
+import type { Exporter, ExportFormat, FormatFlag } from '../build/exporters.ts'
+import { basename, extname, join } from 'node:path'
+import { getSiblingPath, withDecks } from '../build/deck/with-decks.ts'
+import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../build/exporters.ts'
+import { logSummary, logWarning } from '../build/log.ts'
+import { withOutputWarnings } from '../build/output-warnings.ts'
+import { withRendererPreload } from '../build/pdf/prebuilt/renderer-folder.ts'
+import { withProgress } from '../build/progress.ts'
+import { preloadBrowser, releaseBrowser, shareBrowser } from '../build/shared-browser.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
+
+const formatArgs = Object.fromEntries(
+  FORMAT_FLAGS.map(flag => [flag, { type: 'boolean', description: EXPORTERS[flag].description }]),
+) as Record<FormatFlag, { type: 'boolean'; description: string }>
+
+/** Returns the value of `--format`, which defaults to the extension of `--output`. */
+function getFormatName(format: string | undefined, out = ''): string {
+  const extension = extname(out).slice(1).toLowerCase()
+  if (!Object.hasOwn(SLIDE_FORMATS, extension)) return format ?? 'pdf'
+  // Contact sheets are PNG images too.
+  if (format !== undefined && format.toLowerCase().replace('sheet', 'png') !== extension)
+    logWarning(`${out} doesn't match --format ${format}. Change its extension, or remove --format`)
+  return format ?? extension
+}
+
+function selectFormat(format: string, flags: Partial<Record<FormatFlag, boolean>>): ExportFormat {
+  const selected = Object.entries(SLIDE_FORMATS).find(([name]) => name === format.toLowerCase())?.[1]
+  if (!selected)
+    throw new UserError(`invalid --format "${format}". Use one of: ${Object.keys(SLIDE_FORMATS).join(', ')}`)
+  const flag = FORMAT_FLAGS.find(name => flags[name])
+  if (selected === 'slides') return flag ?? selected
+  if (flag && !(flag === 'notes' && selected === 'pptx'))
+    throw new UserError(`--${flag} doesn't work with the ${selected} format. Export a PDF instead`)
+  return selected
+}
+
+export default defineSubcommand({
+  name: 'export',
+  description: 'Export the slides to PDF, PowerPoint, HTML or PNG, or a handout or the speaker notes to PDF',
+  notes: ['With `--format pptx`, `--notes` adds the speaker notes to the PowerPoint file.'],
+  examples: [
+    ['podium export talk.md', 'Write talk.pdf'],
+    ['podium export talk.md --with-clicks --range 3-8 -o demo.pdf', 'Export every click of slides 3 to 8'],
+    ['podium export talk.md --handout', 'Write talk-handout.pdf'],
+    ['podium export talk.md --format pptx --notes', 'Write talk.pptx, with speaker notes'],
+    ['podium export talk.md --format html', 'Write talk.html, one file that plays in any browser'],
+    ['podium export talk.md --format sheet', 'Write contact sheets of 12 slides each to talk-sheet/'],
+  ],
+  args: {
+    ...deckArgs,
+    'format': {
+      type: 'string',
+      valueHint: Object.keys(SLIDE_FORMATS).join('|'),
+      description: 'File format of the slides (default: the extension of --output, or pdf)',
+    },
+    'output': {
+      type: 'string',
+      alias: 'o',
+      valueHint: 'path',
+      description:
+        'Output file, or folder for PNG and sheets (default: next to the article). Without an article, a folder (default: dist/FORMAT)',
+    },
+    'with-clicks': { type: 'boolean', alias: 'c', description: 'Export one page per click instead of one per slide' },
+    'dark': { type: 'boolean', description: 'Use the dark colour scheme' },
+    ...formatArgs,
+    'letter': { type: 'boolean', description: 'Use US Letter paper instead of A4 for a handout or notes' },
+    'range': { type: 'string', valueHint: 'slides', description: 'Slide numbers to export, such as 3,5-8,20-' },
+  },
+  async run(args) {
+    const { article, 'output': out, lang, short, strict, minutes, 'download-images': downloadImages } = args
+    const { 'with-clicks': withClicks = false, dark = false, letter = false, notes = false, range } = args
+    const options = { withClicks, dark, letter, notes, range }
+    const format = selectFormat(getFormatName(args.format, out), args)
+    const exporter: Exporter = EXPORTERS[format]
+    const articleOutput = article === undefined ? undefined : (out ?? getSiblingPath(article, exporter.articleSuffix))
+    const getPath = (deck: CompiledDeck) =>
+      articleOutput ?? join(out ?? exporter.talkFolder, exporter.getTalkFileName(deck, options))
+
+    const writeDecks = async (decks: CompiledDeck[], onWarning: (warning: string) => void) => {
+      // The talk's file names depend on its decks.
+      if (articleOutput === undefined) await Promise.all(decks.map(deck => exporter.assertCanWrite(getPath(deck))))
+      for (const deck of decks) {
+        const path = getPath(deck)
+        await exporter.backUpEdits?.(path)
+        const summary = await withProgress(`Exporting ${basename(path)}`, setStatus => {
+          const onProgress = (done: number, total: number) => setStatus(`${done} of ${total} slides`)
+          const onPrinted = deck === decks.at(-1) ? releaseBrowser : undefined
+          return exporter.write(deck, path, { ...options, onWarning, onProgress, onStatus: setStatus, onPrinted })
+        })
+        logSummary(`${path}  ${summary}`)
+        if (Object.keys(deck.downloads ?? {}).length > 0)
+          logSummary('An export has no downloads, so their links are text. To offer the files, run "podium build"')
+        deck.textSummary.forEach(logSummary)
+      }
+    }
+
+    const isSlides = !(FORMAT_FLAGS as readonly ExportFormat[]).includes(format)
+    // Handouts and notes are for paper, so only the slides can be dark.
+    const isDark = dark && isSlides
+    const exportDecks = async () => {
+      await preloadBrowser()
+      if (articleOutput !== undefined) await exporter.assertCanWrite(articleOutput)
+      // The browser starts while the compiler loads, and opens its page while the compiler runs.
+      await import('../build/deck/compile.ts')
+      await exporter.preload?.(options)
+      await withDecks({ article, lang, short, strict, minutes, downloadImages, dark: isDark }, decks =>
+        withOutputWarnings(strict, onWarning => writeDecks(decks, onWarning)),
+      )
+    }
+    const preloadsRenderer = article !== undefined && isSlides
+    await shareBrowser(preloadsRenderer ? () => withRendererPreload(exportDecks) : exportDecks)
+  },
+})

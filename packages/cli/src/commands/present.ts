@@ -1,0 +1,132 @@
+import { existsSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import process from 'node:process'
+import extension from '#extension'
+import { parseMinutes } from '../build/deck/parse-options.ts'
+import { createPartialSaveGuard } from '../build/deck/partial-save-guard.ts'
+import { findProjectConfig, getOutputFolder, loadProject, selectDecks } from '../build/deck/project-config.ts'
+import { getDeckName, toSafeFileName } from '../build/deck/safe-file-name.ts'
+import { listRootPaths } from '../build/deck/slidev-root.ts'
+import { createWarmCompiler } from '../build/deck/warm-compiler.ts'
+import { reportNotices, reportWarnings } from '../build/deck/with-decks.ts'
+import { logSummary } from '../build/log.ts'
+import { serveEditor } from '../build/site/editor-server.ts'
+import { withReusableFolder } from '../build/temporary-folder.ts'
+import { isImported } from '../../../formats/src/converters/accepted-files.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { cacheFolder, projectRoot } from '../../../base/src/paths.ts'
+import { assertServableFolder } from '../supported-folders.ts'
+import { deckArgs, defineSubcommand, realClusterArgs } from '../define-subcommand.ts'
+import { present } from '../present.ts'
+
+export default defineSubcommand({
+  name: 'present',
+  description: 'Start the presentation server with live reload',
+  examples: [
+    ['podium present talk.md', 'Present an article'],
+    ['podium present talk.md --remote', 'Control the slides from your phone'],
+    ['podium present --lang fr --short', 'Present the short Kubernetes talk in French'],
+  ],
+  args: {
+    ...deckArgs,
+    port: {
+      type: 'string',
+      alias: 'p',
+      valueHint: 'number',
+      description: 'Port to listen on (default: the first free port from 3030)',
+    },
+    remote: {
+      type: 'string',
+      valueHint: '[password]',
+      description: 'Allow remote control from your network. A password is generated if you omit it',
+    },
+    cluster: {
+      type: 'boolean',
+      description: 'Let kubectl connect to the simulated cluster in interactive mode (key t)',
+    },
+    ...realClusterArgs,
+    context: {
+      type: 'string',
+      valueHint: 'name',
+      description: 'Show the real cluster of this kubeconfig context in interactive mode, read-only',
+    },
+    open: { type: 'boolean', default: true, negativeDescription: "Don't open a browser" },
+  },
+  async run({
+    'article': path,
+    lang,
+    minutes,
+    short = false,
+    strict,
+    'download-images': downloadImages,
+    port,
+    remote,
+    cluster = false,
+    context,
+    namespace,
+    'all-namespaces': isWhole = false,
+    open,
+  }) {
+    const project = path === undefined ? await loadProject() : undefined
+    const shown = project && selectDecks(project, lang)[0]!
+    const article = path ?? shown!.article
+    const hasCluster = cluster || isWhole || (context ?? namespace) !== undefined
+    const hooks = hasCluster ? await extension.loadPresent?.() : undefined
+    const options = { port, remote, open, env: await hooks?.getServerEnv({ cluster, context, namespace, isWhole }) }
+    if (!project?.isBuiltIn && !existsSync(article)) throw new UserError(`${article}:1: file not found`)
+    await withReusableFolder(async folder => {
+      for (const served of [projectRoot, cacheFolder, folder]) assertServableFolder(served)
+
+      const outDir = join(folder, 'deck')
+      if (project?.isBuiltIn) {
+        const { createProjectCompiler } = await import('../project-compiler.ts')
+        const variant = { short, minutes: parseMinutes(minutes) }
+        const compiler = createProjectCompiler(project, shown!, {
+          ...variant,
+          downloadImages,
+          outDir: getOutputFolder(project, variant, outDir),
+        })
+        process.exitCode = await present({ ...compiler, ...options })
+        return
+      }
+      const compiler = createWarmCompiler()
+      let files: string[] = []
+      let isSummarized = false
+      // The editor can write the article, so it is disabled with --remote. It writes only Markdown.
+      const editor =
+        remote === undefined && !isImported(article)
+          ? await serveEditor({ path: resolve(article), files: () => files })
+          : undefined
+      const assertWhole = createPartialSaveGuard()
+      const watched = [resolve(article), findProjectConfig()].filter(file => file !== undefined)
+      process.exitCode = await present({
+        entry: join(outDir, toSafeFileName(getDeckName(article))),
+        compile: async () => {
+          if (!isImported(article)) await assertWhole(article)
+          const deck = await compiler.compile({
+            article,
+            options: {
+              outDir,
+              short,
+              language: lang,
+              minutes: parseMinutes(minutes),
+              downloadImages,
+              warnIfNoLanguage: true,
+            },
+          })
+          files = deck.dependencies
+          const inputs = [...files, ...deck.slidevRoots.flatMap(listRootPaths)]
+          watched.push(...inputs.filter(path => !watched.includes(path)))
+          reportNotices([deck])
+          if (!isSummarized) deck.textSummary.forEach(logSummary)
+          isSummarized = true
+          return strict ? reportWarnings([deck], true)[0]!.warnings : deck.warnings
+        },
+        watch: watched,
+        articles: isImported(article) ? [] : [resolve(article)],
+        editorUrl: editor?.url,
+        ...options,
+      }).finally(() => editor?.close())
+    })
+  },
+})

@@ -1,0 +1,222 @@
+/**
+ * What the toolkit knows about the layer above it. `imports` in package.json registers the implementation, whose entry
+ * points have these types as their default exports. Every field is optional. This is not a plugin API.
+ */
+import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@slidev/types'
+import type { PluginOption } from 'vite'
+import type { Component } from 'vue'
+import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, Slide, TextLookup } from '#compiler'
+import type { DeckEntry } from '#compiler/config'
+import type { Exercise } from '#compiler/exercises'
+import type { Tag } from './build/deck/tags/parse-tags.ts'
+import type { Problem } from './build/format-problems.ts'
+import type { PagePicture } from './build/reading-view/page-picture.ts'
+import type { PageContext } from './build/reading-view/page.ts'
+import type { Site, SiteDeck } from './build/site/site.ts'
+import type { Command } from './define-subcommand.ts'
+import type { StepPlayer, StepView } from '../../client/src/picture-steps.ts'
+import type { PrintDeck } from '../../client/src/renderer/print/protocol.ts'
+import type { SlideScriptGenerator } from './slidev/slide-script-generator.ts'
+
+/** `#extension`, for Node. Its modules load on demand, because every command imports it. */
+export interface Extension {
+  commands?: Record<string, () => Promise<{ default: Command }>>
+  commandAliases?: Record<string, string>
+  /** Imports the config of the project in Podium's own folder, which commands use if they have no other. */
+  importDefaultConfig?: () => Promise<unknown>
+  loadIllustrations?: () => Promise<IllustrationHooks>
+  loadTags?: () => Promise<TagHooks>
+  loadPresent?: () => Promise<PresentHooks>
+  loadSlidev?: () => Promise<SlidevHooks>
+  loadPrint?: () => Promise<PrintHooks>
+  loadReadingView?: () => Promise<ReadingViewHooks>
+  loadSite?: () => Promise<SiteHooks>
+}
+
+export interface IllustrationContext {
+  /** The article's name in messages. */
+  article: string
+  language: string
+  /** From the article's directives. */
+  requests: IllustrationRequest[]
+  config?: DeckEntry
+  findText: TextLookup
+  /** URL of the article's site. */
+  site?: string
+}
+
+/** Illustrations by slide key, and warnings for those that couldn't be resolved. */
+export interface ResolvedIllustrations {
+  illustrations: Map<string, Illustration>
+  /** For a committed deck: the lines of a comment that says where a slide's text comes from. */
+  comments?: Map<string, string[]>
+  problems: string[]
+  /** About illustrations that are shown. */
+  warnings?: Problem[]
+  /** About files in the format of an earlier release. */
+  notices?: string[]
+}
+
+export interface IllustrationHooks {
+  resolveIllustrations: (context: IllustrationContext) => Promise<ResolvedIllustrations>
+  /** Checks the slides of a compiled deck against the files that their illustrations read. */
+  checkSlides: (slides: readonly Slide[]) => Problem[]
+}
+
+/** A warning unless it says otherwise. Its line counts from the start of the slide. */
+export type TagProblem = Required<Pick<Problem, 'code' | 'line' | 'message'>> & Partial<Pick<Problem, 'severity'>>
+
+export interface TagHooks {
+  /**
+   * Removes what must not be published from the props in hand-written Markdown. Every line keeps its number.
+   * @throws UserError if a prop is malformed, so that the rest of it would be published
+   */
+  stripProps: (markdown: string, file: string) => string
+  /** Replaces the paths in those props with what may be published of their files. Every line keeps its number. */
+  embedFiles: (markdown: string, findText: TextLookup) => Promise<string>
+  /**
+   * Returns the error that a hand-written tag would show on its slide, or its warnings.
+   * @param tag with stripped props
+   * @param markdown its slide, as written
+   */
+  findTagProblems: (tag: Tag, markdown: string, language: string, findText: TextLookup) => Promise<TagProblem[]>
+}
+
+/** The options of `podium present` that select a cluster. */
+export interface ClusterOptions {
+  cluster?: boolean
+  context?: string
+  namespace?: string
+  isWhole?: boolean
+}
+
+export interface PresentHooks {
+  /** @throws UserError if the options conflict or the cluster can't be read */
+  getServerEnv: (options: ClusterOptions) => Promise<NodeJS.ProcessEnv>
+}
+
+/** State that the presentation server relays between windows, and replays to a window that joins. */
+export interface RelayedState {
+  event: string
+  /** Returns false for an invalid or outdated message. */
+  apply: (message: unknown) => boolean
+  listMessages: () => unknown[]
+}
+
+export interface SlidevHooks {
+  createVitePlugins: (options: ResolvedSlidevOptions) => PluginOption[]
+  /** They run before the script generators. */
+  markdownTransformers: MarkdownTransformer[]
+  scriptGenerators: SlideScriptGenerator[]
+  createRelayedState: () => RelayedState
+  /** Whether the first slides can appear without this module. */
+  isLazyModule: (url: string) => boolean
+  /** Modules that are slow to generate, so the server prepares them while it is idle. */
+  listSlowModules: (slides: readonly { content: string }[]) => string[]
+}
+
+export interface PrintHooks {
+  createVitePlugins: () => PluginOption[]
+  /** Returns the scenes that the tags in the markup play. */
+  loadScenes: (markup: string, language?: string) => Promise<PrintDeck['scenes']>
+}
+
+export type ReadingViewParts = Pick<PageContext, 'cover' | 'exercises' | 'pictures'>
+
+export interface ReadingViewHooks {
+  renderForReadingView: (
+    reading: ReadingView,
+    context: { config?: DeckEntry; findText?: TextLookup; hasPlayground: boolean },
+  ) => Promise<ReadingViewParts>
+  /** Draws the scenes that a compiled custom slide shows. */
+  renderSlideScenes: (
+    slide: Pick<SlideInfo, 'content' | 'frontmatter'>,
+    context: { language: string; hasPlayground: boolean },
+  ) => Promise<PagePicture[]>
+}
+
+/** What a deck needs from `play/`. It is JSON with only public content, so it can be cached with the deck's files. */
+export interface DeckPlayground {
+  isNeeded: boolean
+  /** The article's name in messages. */
+  file: string
+  /** Shared with the deck's translations. Empty outside a course. */
+  lesson: string
+  language: string
+  /** The exercises that its article defines. */
+  exercises: Omit<Exercise, 'solution' | 'read'>[]
+  /** IDs of the built-in exercises that it offers. */
+  builtInIds: string[]
+}
+
+export interface SiteHooks {
+  describePlayground: (deck: SiteDeck) => Promise<DeckPlayground>
+  /** @throws UserError if two lessons use one ID for different exercises */
+  assertUniqueExercises: (playgrounds: readonly DeckPlayground[]) => void
+  /**
+   * Writes `play/` from `site.playgrounds`, without reading the decks' files. Returns those of its files that the decks
+   * load too, relative to that folder.
+   */
+  writePlayground: (site: Site, out: string) => Promise<string[]>
+}
+
+/** `#extension/content`: paths relative to Podium's folder. It imports nothing, because scenes bundle it. */
+export interface ExtensionContent {
+  /** Entry points that a user's scripts import, and their files. The project may not have Podium installed. */
+  aliases?: Readonly<Record<string, string>>
+  /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
+  diagrams?: string[]
+  /** The default project's deck in a language. Other decks borrow its captions. */
+  getDeckPath?: (language: string) => string
+  /** Files that scenes read instead of importing them. */
+  sceneInputs?: string[]
+  /** A folder of message catalogues that override the toolkit's. */
+  locales?: string
+  /** A YAML file of definitions, by language and term. */
+  glossary?: string
+  /** YAML files that only pages read, so that compiling the default project doesn't find their mistakes. */
+  pageData?: string[]
+  /** Folders with text that slides can show, which font subsets must cover. */
+  texts?: string[]
+  /** Files and folders other than its articles that the default project is compiled from. */
+  sources?: string[]
+}
+
+/** `#extension/captions`, for Node: captions that users keep where earlier releases had them. */
+export interface CaptionExtension {
+  /** The illustrations that had captions, by the ID that `useCaptions` takes. */
+  ids?: string[]
+  /**
+   * Applies those captions to a slide's list, or supplies the list if there is none.
+   * `isUntranslated` says that the list is from a deck in another language.
+   */
+  upgradeCaptions?: (id: string, language: string, written?: string[], isUntranslated?: boolean) => string[] | undefined
+  upgradePassage?: (passage: ReadingPassage, language: string) => ReadingPassage
+}
+
+/** `#extension/client`, for Slidev's pages. */
+export interface ClientExtension {
+  /** Shares state with the other windows. Without options, the deck has no presenter view. */
+  syncWindows?: (options?: { canSend: () => boolean; canReceive: () => boolean; toggleBlackScreen: () => void }) => void
+  leaveSlide?: (isPresented: boolean) => void
+  /** Loads what interactive slides need, in a live presentation. */
+  preload?: () => void
+}
+
+/** `#extension/decorations`, for the slide frame in every renderer. */
+export interface DecorationsExtension {
+  /** Locates a slide's `actor`. */
+  ActorMap?: Component
+}
+
+/** `#extension/print`, for the print page. */
+export interface PrintExtension {
+  /** The tags that slides can use, by file path. */
+  components?: Record<string, () => Promise<Component>>
+  registerScenes?: (scenes: PrintDeck['scenes']) => Promise<void>
+}
+
+/** `#extension/reading`, for the reading view's script. */
+export interface ReadingExtension {
+  loadSceneView?: () => Promise<{ mountScene: (container: HTMLElement, file: unknown, player: StepPlayer) => StepView }>
+}

@@ -1,0 +1,107 @@
+import type { ArticleSource, Project } from './build/deck/project-config.ts'
+import type { CompileFunction, PresentOptions } from './present.ts'
+import { statSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import content from '#extension/content'
+import { findCommittedDeck } from './build/deck/committed-deck.ts'
+import { createPartialSaveGuard } from './build/deck/partial-save-guard.ts'
+import { getDeckOutputPath, selectDecks } from './build/deck/project-config.ts'
+import { createWarmCompiler } from './build/deck/warm-compiler.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../base/src/cache.ts'
+import { LOCALE_FOLDERS } from '../../client/src/locales/read.ts'
+import { resolveProjectPath } from '../../base/src/paths.ts'
+
+/** The decks' inputs, other than the articles. */
+const SOURCES = [...(content.sources ?? []), ...LOCALE_FOLDERS, 'packages/compiler/src', 'packages/formats/src/images'].map(
+  resolveProjectPath,
+)
+
+/** Inputs that invalidate the cache but aren't watched, since they don't change during a talk. */
+const TOOLCHAIN_FILES = ['packages/cli/src/build/deck', 'package.json', 'package-lock.json'].map(resolveProjectPath)
+
+type ProjectDeck = Required<ArticleSource>
+
+const CHECKOUT_DURATION_MS = 10_000
+
+/** Whether files are as a checkout wrote them, all at about the same time. */
+function isFreshCheckout(files: string[]): boolean {
+  const times = files.map(file => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Infinity)
+  return Math.max(...times) - Math.min(...times) < CHECKOUT_DURATION_MS
+}
+
+/**
+ * Compiles the built-in project for `present`: the shown deck first, and each deck only if its inputs changed. The
+ * compiler stays warm as long as only articles change.
+ */
+export function createProjectCompiler(
+  project: Project,
+  shown: ProjectDeck,
+  options: { outDir: string; short?: boolean; minutes?: number; downloadImages?: boolean },
+): Pick<PresentOptions, 'entry' | 'compile' | 'watch' | 'articles'> {
+  const compiler = createWarmCompiler()
+  const waitForCompleteSave = createPartialSaveGuard()
+  const decks = [shown, ...selectDecks(project).filter(({ config }) => config.output !== shown.config.output)]
+  const articles = decks.map(({ path }) => path)
+  const folders = new Set(articles.map(dirname))
+  const stale = new Set(decks)
+  const outcomes = new Map<ProjectDeck, string[] | Error>()
+
+  const getOutputPath = ({ config }: ProjectDeck) => getDeckOutputPath(config, options)
+  const listSources = ({ path }: ProjectDeck) =>
+    listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)]).filter(
+      file => file === path || !articles.includes(file),
+    )
+  const hashSources = (deck: ProjectDeck) => `${hashFiles(listSources(deck))} ${options.minutes}`
+  const getCacheKey = (deck: ProjectDeck) => `decks/${basename(getOutputPath(deck))}.json`
+
+  /** Returns undefined unless the deck on disk is up to date. */
+  const readCachedWarnings = (deck: ProjectDeck) => {
+    const entry = readCache<{ deck: string; warnings: string[] }>(getCacheKey(deck), hashSources(deck))
+    return entry?.deck === hashFiles([getOutputPath(deck)]) ? entry.warnings : undefined
+  }
+
+  const compileDeck = async (deck: ProjectDeck) => {
+    await waitForCompleteSave(deck.path)
+    const writing = compiler.compile({ output: deck.config.output, options })
+    const sources = hashSources(deck)
+    const { warnings } = await writing
+    writeCache(getCacheKey(deck), sources, { deck: hashFiles([getOutputPath(deck)]), warnings })
+    return warnings
+  }
+
+  /** Returns the warnings of all decks, or throws the first error. */
+  const collectWarnings = () =>
+    [...outcomes.values()].flatMap(outcome => {
+      if (outcome instanceof Error) throw outcome
+      return outcome
+    })
+
+  const entry = getOutputPath(shown)
+  let isFirst = true
+  let isWarm = false
+  const compile: CompileFunction = async (paths, again) => {
+    // The deck is watched only to check the tags that are written in it by hand.
+    if (paths.includes(entry) && findCommittedDeck(shown)?.isEdited) stale.add(shown)
+    const changed = paths.filter(path => path !== entry)
+
+    if (changed.some(path => !folders.has(dirname(path)))) compiler.restart()
+    for (const deck of decks) {
+      if (changed.some(path => path === deck.path || !articles.includes(path))) stale.add(deck)
+    }
+    // The first deck was shown as it was. Compile it now, while idle, which also warms up the compiler.
+    if (!isFirst && !isWarm) stale.add(decks[0]!)
+    const next = decks.find(deck => stale.has(deck))
+    if (!next) return collectWarnings()
+    stale.delete(next)
+    let cached = isFirst || next !== decks[0] ? readCachedWarnings(next) : undefined
+    // A new clone has no cache, but its committed deck is up to date.
+    if (isFirst && !cached && isFreshCheckout([getOutputPath(next), ...listSources(next)])) cached = []
+    isFirst = false
+    isWarm ||= !cached
+    outcomes.set(next, cached ?? (await compileDeck(next).catch((error: Error) => error)))
+    const warnings = collectWarnings()
+    if (stale.size > 0) again()
+    return warnings
+  }
+  return { entry, compile, watch: [...folders, ...SOURCES, entry], articles }
+}

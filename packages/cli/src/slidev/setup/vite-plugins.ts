@@ -1,0 +1,95 @@
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { PluginOption } from 'vite'
+import { relative } from 'node:path'
+import { defineVitePluginsSetup } from '@slidev/types'
+import { normalizePath } from 'vite'
+import extension from '#extension'
+import { projectRoot, resolveProjectPath } from '../../../../base/src/paths.ts'
+import { createAccessibleControlsPlugin } from '../accessible-controls.ts'
+import { createBrandingPlugin } from '../branding-plugin.ts'
+import { createClientDepsPlugin } from '../client-deps.ts'
+import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
+import { createDownloadsPlugin } from '../downloads-plugin.ts'
+import { readDeckDrawings } from '../drawing-imports.ts'
+import { createEscapePathsPlugins } from '../escape-paths.ts'
+import { createShowDrawnFencesPlugin } from '../fences/show-drawn-fences.ts'
+import { createGuardPlugin } from '../guard/plugin.ts'
+import { createHoldExportPlugin } from '../hold-export.ts'
+import { createIconLicensePlugin } from '../icon-license-plugin.ts'
+import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
+import { createLinkComponentPlugin } from '../link-component.ts'
+import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
+import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
+import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
+import { createRecheckChangesPlugin } from '../recheck-changes.ts'
+import { createReconnectPlugin } from '../reconnect.ts'
+import { createScanEditedDeckPlugin } from '../scan-edited-deck.ts'
+import { createSkipUnocssPlugin } from '../skip-unocss.ts'
+import { createSourceLinesPlugin } from '../source-lines.ts'
+import { createStripLocalPathsPlugin } from '../strip-local-paths.ts'
+import { createStripPrismStylesPlugin } from '../strip-prism-styles.ts'
+import { createStripUnusedClientPlugin } from '../strip-unused-client.ts'
+import { createStubsPlugin } from '../stubs-plugin.ts'
+import { readStubTargets } from '../stubs.ts'
+import { createSubsetFontsPlugin } from '../subset-fonts.ts'
+import { createTitleFontPlugin } from '../title-font-plugin.ts'
+import { createWarmUpPlugin } from '../warm-up.ts'
+import { createWindowSyncPlugin } from '../window-sync.ts'
+import { createYamlMessagesPlugin } from '../yaml-messages-plugin.ts'
+
+/**
+ * Registers the folder of layouts, styles and global layers as a Slidev root. It can't be listed as an addon: decks
+ * from earlier releases list only Podium's root, and Slidev has no portable path for an addon's addon.
+ */
+function addClientRoot({ roots }: ResolvedSlidevOptions): void {
+  // Slidev's roots have forward slashes on Windows too.
+  const folder = normalizePath(resolveProjectPath('packages/client/src/slidev'))
+  const podium = roots.findIndex(root => relative(root, projectRoot) === '')
+  if (!roots.includes(folder)) roots.splice(Math.max(0, podium), 0, folder)
+}
+
+async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOption[]> {
+  const hooks = await extension.loadSlidev?.()
+  return [
+    createEscapePathsPlugins(options),
+    createWarmUpPlugin(options, hooks),
+    createAccessibleControlsPlugin(options),
+    createGuardPlugin(options),
+    createDownloadsPlugin(options),
+    createReconnectPlugin(options),
+    createDebounceUnocssPlugin(),
+    createSkipUnocssPlugin(),
+    createScanEditedDeckPlugin(options),
+    createStubsPlugin(options),
+    createWindowSyncPlugin(options, hooks?.createRelayedState),
+    createYamlMessagesPlugin(),
+    createMessageCatalogsPlugin(),
+    hooks?.createVitePlugins(options),
+    createDeckMessagePlugin(),
+    createSourceLinesPlugin(options),
+    createInvalidateSlidesPlugin(options),
+    createRecheckChangesPlugin(),
+    createShowDrawnFencesPlugin(options),
+    createLinkComponentPlugin(),
+    createClientDepsPlugin(options),
+    createOptimizeDepsPlugin(options),
+    createStripSourceMapsPlugin(),
+    createStripUnusedClientPlugin(options),
+    createStripPrismStylesPlugin(),
+    createStripLocalPathsPlugin(options),
+    createBrandingPlugin(options),
+    createTitleFontPlugin(),
+    createSubsetFontsPlugin(() => [
+      ...options.data.slides.map(({ source }) => source.raw),
+      ...readStubTargets(options.userRoot),
+      ...readDeckDrawings(options),
+    ]),
+    createIconLicensePlugin(),
+    createHoldExportPlugin(options),
+  ]
+}
+
+export default defineVitePluginsSetup(options => {
+  addClientRoot(options)
+  return createPlugins(options)
+})

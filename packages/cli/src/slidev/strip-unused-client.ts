@@ -1,0 +1,111 @@
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { Plugin } from 'vite'
+import { createRequire } from 'node:module'
+import { resolveProjectPath, toViteFsUrl } from '../../../base/src/paths.ts'
+import { listStubs } from './stubs.ts'
+
+const require = createRequire(import.meta.url)
+
+/** Replaces a module of Slidev's client that the deck doesn't need. */
+interface ModuleReplacement {
+  /** Matches the import specifier. */
+  module: RegExp
+  /** Restricts the replacement to these importers. */
+  importer?: RegExp
+  /** The replacement, as either a module path or source text. */
+  path?: string
+  text?: string
+}
+
+/** Generates a wrapper that loads a component after the first slide has rendered. */
+function generateLazyComponent(path: string): string {
+  const specifier = JSON.stringify(toViteFsUrl(require.resolve(`@slidev/client/${path}`)))
+  return `import { defineAsyncComponent } from 'vue'
+import { waitForIdle } from ${JSON.stringify(toViteFsUrl(resolveProjectPath('packages/client/src/slidev/wait-for-first-slide.ts')))}
+export default defineAsyncComponent(() => waitForIdle().then(() => import(${specifier})))`
+}
+
+/** Lists the Slidev modules that this deck never uses, or doesn't need at startup. */
+function listReplacements({ data, userRoot }: Pick<ResolvedSlidevOptions, 'data' | 'userRoot'>): ModuleReplacement[] {
+  const markdown = data.slides.map(({ content }) => content).join('\n')
+  const hasUserCode = listStubs(userRoot).length > 0
+  const mayUseDirective = (name: string) => hasUserCode || new RegExp(`v-?${name}`, 'i').test(markdown)
+  const stubUnusedDirective = (name: string, create: string): ModuleReplacement[] =>
+    mayUseDirective(name)
+      ? []
+      : [{ module: new RegExp(`/modules/v-${name}$`), text: `export const ${create} = () => ({ install() {} })` }]
+  const hasDrawings = [true, 'build'].includes(data.config.drawings.enabled as string | boolean)
+  const hasTwoslash = data.config.twoslash !== false
+  return [
+    // Vue's template compiler: the site's content security policy forbids it, and all components are precompiled.
+    { module: /\/vue\.esm-bundler\.js$/, path: require.resolve('vue/dist/vue.runtime.esm-bundler.js') },
+    // The YAML library: the client needs one parser function, which `utils` exports without it.
+    { module: /^@slidev\/parser\/core$/, path: '@slidev/parser/utils' },
+    ...stubUnusedDirective('mark', 'createVMarkDirective'),
+    ...stubUnusedDirective('motion', 'createVMotionDirectives'),
+    ...stubUnusedDirective('drag', 'createVDragDirective'),
+    ...(mayUseDirective('drag') ? [] : [{ module: /\/DragControl\.vue$/, text: 'export default {}' }]),
+    ...(hasDrawings
+      ? []
+      : [
+          {
+            module: /^drauu$/,
+            text:
+              'export const createDrauu = () => ({ on() {}, load() {}, clear() {}, dump: ' +
+              '() => "", canUndo: () => false, canRedo: () => false })',
+          },
+        ]),
+    // Twoslash popups.
+    ...(hasTwoslash
+      ? []
+      : [
+          { module: /^@shikijs\/vitepress-twoslash\/client$/, text: 'export default { install() {} }' },
+          {
+            module: /^floating-vue$/,
+            importer: /\/(?:SlidesShow|SlideContainer|VSwitch|print)\.(?:vue|ts)/,
+            text: 'export const recomputeAllPoppers = () => {}',
+          },
+        ]),
+    {
+      module: /\/internals\/Controls\.vue$/,
+      importer: /\/pages\/play\.vue/,
+      text: generateLazyComponent('internals/Controls.vue'),
+    },
+    {
+      module: /\/internals\/NavControls\.vue$/,
+      importer: /\/pages\/play\.vue/,
+      text: generateLazyComponent('internals/NavControls.vue'),
+    },
+  ]
+}
+
+/** The site's file with the licences of bundled fonts and packages. */
+export const LICENSES_FILE = 'licenses.txt'
+
+/** Removes unused parts of Slidev's client from a built site, and defers those the first slide doesn't need. */
+export function createStripUnusedClientPlugin(options: Pick<ResolvedSlidevOptions, 'data' | 'userRoot'>): Plugin {
+  const replacements = listReplacements(options)
+  const prefix = '\0podium:lean:'
+  return {
+    name: 'podium:strip-unused-client',
+    apply: 'build',
+    enforce: 'pre',
+    // Emit one stylesheet, so that later slides never wait for CSS.
+    config: () => ({ build: { cssCodeSplit: false, license: { fileName: LICENSES_FILE } } }),
+    resolveId: {
+      order: 'pre',
+      handler(id, importer = '') {
+        const index = replacements.findIndex(
+          ({ module, importer: importerPattern }) => module.test(id) && (importerPattern?.test(importer) ?? true),
+        )
+        const { path } = replacements[index] ?? {}
+        if (index < 0) return undefined
+        return path ? this.resolve(path, importer, { skipSelf: true }) : `${prefix}${index}`
+      },
+    },
+    load: {
+      filter: { id: /^\0podium:lean:/ },
+      handler: id => replacements[Number(id.slice(prefix.length))]!.text,
+    },
+  }
+}

@@ -1,0 +1,157 @@
+import type { ResolvedSlidevOptions } from '@slidev/types'
+import type { Plugin, WebSocketServer } from 'vite'
+import type { RelayedState } from '../extension.ts'
+import type { PositionUpdate, ScreenState, SlidePosition } from '../../../client/src/shared/talk-position.ts'
+import { z } from 'zod'
+import { mapPositionAfterEdit } from '../../../client/src/shared/talk-position.ts'
+
+const positionShape = { slide: z.string().max(1000), steps: z.int().min(0) }
+const joinSchema = z.strictObject({
+  ...positionShape,
+  isPresenter: z.boolean(),
+  isReloaded: z.boolean(),
+  isAhead: z.boolean(),
+})
+const stepSchema = z.strictObject({ ...positionShape, isPresented: z.boolean(), step: z.string().max(100) })
+const videoSchema = z.strictObject({
+  slide: z.int().min(1),
+  index: z.int().min(0),
+  time: z.number().min(0),
+  isPlaying: z.boolean(),
+  isHeard: z.boolean(),
+})
+const percentSchema = z.number().min(0).max(100)
+const screenSchema = z.strictObject({
+  isBlack: z.boolean().optional(),
+  part: z.strictObject({ x: percentSchema, y: percentSchema }).optional(),
+  again: z.int().min(0).optional(),
+})
+
+/** How many deck edits a window can lag behind and still find its slide. */
+const MAX_SLIDE_LISTS = 50
+
+/** How long windows may take to reconnect after a server restart. */
+const RECONNECT_GRACE_MS = 60_000
+
+/**
+ * State that survives when Slidev restarts its server and reloads this module, for example when an article gets its
+ * first formula.
+ */
+interface SyncState {
+  talk?: PositionUpdate
+  screen?: ScreenState
+  relayed?: RelayedState
+  /** The list of slide names after each change. */
+  slideLists: string[][]
+}
+
+const statesByDeck = ((globalThis as { podiumTalks?: Map<string, SyncState> }).podiumTalks ??= new Map<
+  string,
+  SyncState
+>())
+
+/** Creates a function that maps a position onto the current deck, even if its slide has since been removed. */
+function createPositionResolver(
+  getSlideNames: () => string[],
+  slideLists: string[][],
+): (position: SlidePosition) => SlidePosition | undefined {
+  return position => {
+    const names = getSlideNames()
+    if (slideLists.at(-1)?.join('\n') !== names.join('\n'))
+      slideLists.splice(0, slideLists.length, ...slideLists.slice(-MAX_SLIDE_LISTS), names)
+    const found = names.includes(position.slide)
+      ? position
+      : slideLists
+          .slice(1)
+          .reduce((position, list, index) => mapPositionAfterEdit(position, slideLists[index]!, list), position)
+    return names.includes(found.slide) ? found : undefined
+  }
+}
+
+/** Passes the black screen, zoom, videos and interactive mode on to the other windows. Drops invalid messages. */
+function relayMessages(ws: WebSocketServer, state: SyncState): void {
+  function relay(event: string, accept: (data: unknown) => boolean) {
+    ws.on(event, (data, sender) => {
+      if (accept(data)) [...ws.clients].filter(client => client !== sender).forEach(client => client.send(event, data))
+    })
+  }
+  relay('podium:look', data => {
+    const parsed = screenSchema.safeParse(data)
+    state.screen = parsed.data ?? state.screen
+    return parsed.success
+  })
+  relay('podium:video', data => videoSchema.safeParse(data).success)
+  if (state.relayed) relay(state.relayed.event, data => state.relayed?.apply(data) ?? false)
+}
+
+/**
+ * Stores the talk's position. A new window requests it first (`podium:join`). Navigation in any window is sent here
+ * (`podium:step`) and broadcast (`podium:place`), so all windows see the same order.
+ */
+export function createWindowSyncPlugin(
+  { data, mode, entry }: ResolvedSlidevOptions,
+  createRelayedState?: () => RelayedState,
+): Plugin {
+  const getSlideNames = () => data.slides.map(({ frontmatter }, index) => String(frontmatter.routeAlias ?? index + 1))
+  const state = statesByDeck.get(entry) ?? { slideLists: [], relayed: createRelayedState?.() }
+  statesByDeck.set(entry, state)
+  const resolvePosition = createPositionResolver(getSlideNames, state.slideLists)
+  const windows = new Set<object>()
+  const reconnectDeadline = state.talk ? Date.now() + RECONNECT_GRACE_MS : 0
+  return {
+    name: 'podium:window-sync',
+    transform: {
+      filter: { id: /@slidev\/client\/setup\/root\.ts(?:\?|$)/ },
+      order: 'pre',
+      /** Disables Slidev's built-in window sync. */
+      handler(code) {
+        const patched = code.replaceAll(/syncDirections\.value\.\w+/g, 'false')
+        return patched === code
+          ? this.error('Slidev’s window sync has changed: update the patch in packages/cli/src/slidev/window-sync.ts')
+          : { code: patched, map: null }
+      },
+    },
+    configureServer({ ws }) {
+      if (mode !== 'dev') return
+      ws.on('vite:client:disconnect', (_, client) => windows.delete(client))
+      ws.on('podium:join', (payload, client) => {
+        const request = joinSchema.safeParse(payload).data
+        if (!request) return
+        windows.add(client)
+        // A window opened after all others were closed starts a new talk instead of resuming the last one.
+        if (windows.size === 1 && !request.isReloaded && Date.now() > reconnectDeadline)
+          Object.assign(state, { talk: undefined, screen: undefined, relayed: createRelayedState?.() })
+        const { talk } = state
+        const isFirstPresenter = request.isPresenter && !talk?.isPresented
+        const isPresented = request.isPresenter || (talk?.isPresented ?? false)
+        // A reconnecting presenter window may be ahead of the server. The audience follows the presenter, never the
+        // reverse.
+        const isNewest = request.isPresenter && request.isReloaded && (request.isAhead || !talk?.isPresented)
+        const shared = isNewest ? resolvePosition(request) : talk && resolvePosition(talk)
+        const position = (isPresented ? shared : undefined) ?? resolvePosition(request)
+        const stored = shared ?? position
+        state.talk = stored && { slide: stored.slide, steps: stored.steps, isPresented }
+        // The window handles an unknown slide itself and joins again with a valid one.
+        const { slide, steps } = position ?? request
+        // The window shows its slide once it has joined, so a black screen must arrive first.
+        if (state.screen) client.send('podium:look', state.screen)
+        const { relayed } = state
+        relayed?.listMessages().forEach(message => client.send(relayed.event, message))
+        client.send('podium:joined', { slide, steps, isPresented, isNew: !talk })
+        if (state.talk && (isFirstPresenter || isNewest)) ws.send('podium:place', state.talk)
+      })
+      ws.on('podium:step', payload => {
+        const update = stepSchema.safeParse(payload).data
+        const position = update && resolvePosition(update)
+        if (!position) return
+        state.talk = {
+          slide: position.slide,
+          steps: position.steps,
+          isPresented: update.isPresented || (state.talk?.isPresented ?? false),
+        }
+        ws.send('podium:place', { ...state.talk, step: update.step })
+      })
+      relayMessages(ws, state)
+    },
+  }
+}

@@ -1,0 +1,15 @@
+/** Entry point of the handout. Layout runs in the browser, because it needs measured text. */
+import { sizeFrames } from './handout-layout.ts'
+import '@fontsource-variable/inter/opsz.css'
+import '@fontsource-variable/jetbrains-mono'
+import '../styles/fonts/code-symbols.css'
+import '../styles/tokens.css'
+import '../styles/diagram.css'
+import '../styles/drawing.css'
+import './shared.css'
+import './handout.css'
+
+void document.fonts.ready.then(() => {
+  document.querySelectorAll<HTMLElement>('.steps').forEach(sizeFrames)
+  document.documentElement.classList.add('arranged')
+})

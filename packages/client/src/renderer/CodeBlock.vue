@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { parseRangeString } from '@slidev/parser/utils'
+import { useTemplateRef, watchPostEffect } from 'vue'
+import { useSteps } from '../slide/useSteps.ts'
+
+/** Line numbers and line highlighting, like Slidev's builtin/CodeBlockWrapper.vue. */
+const { ranges, startLine } = defineProps<{
+  /** The highlighted lines at each click, such as `1,4-6`. */
+  ranges: string[]
+  /** Shows line numbers from this one. */
+  startLine?: number
+}>()
+
+const root = useTemplateRef('root')
+const step = useSteps(Math.max(0, ranges.length - 1))
+
+watchPostEffect(() => {
+  const range = ranges[step.value]
+  if (range === undefined || !root.value) return
+  const lines = root.value.querySelectorAll('code > .line')
+  const first = startLine ?? 1
+  const highlighted = new Set(parseRangeString(lines.length + first - 1, range))
+  lines.forEach(({ classList }, index) => {
+    const isHighlighted = highlighted.has(first + index)
+    for (const prefix of ['', 'slidev-code-']) {
+      classList.toggle(`${prefix}highlighted`, isHighlighted)
+      classList.toggle(`${prefix}dishonored`, !isHighlighted)
+    }
+  })
+})
+</script>
+
+<template>
+  <div
+    ref="root"
+    class="slidev-code-wrapper"
+    :class="{ 'slidev-code-line-numbers': startLine !== undefined }"
+    :style="{ 'position': 'relative', '--start': startLine ?? 1 }"
+  >
+    <slot />
+  </div>
+</template>

@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { useSlideContext } from '../../slide/client.ts'
+import SlideEnding from '../../slide/SlideEnding.vue'
+import SlideFrame from '../../slide/SlideFrame.vue'
+
+defineOptions({ inheritAttrs: false })
+
+const { $frontmatter } = useSlideContext()
+</script>
+
+<template>
+  <SlideFrame v-if="$frontmatter.framed" layout="picture">
+    <slot />
+    <template #aside>
+      <slot name="picture" />
+    </template>
+  </SlideFrame>
+  <div v-else-if="$slots.picture" class="slidev-layout podium end illustrated">
+    <slot name="picture" />
+    <div class="end-text">
+      <slot />
+    </div>
+  </div>
+  <SlideEnding v-else layout="end">
+    <slot />
+    <template #link>
+      <slot name="right" />
+    </template>
+  </SlideEnding>
+</template>

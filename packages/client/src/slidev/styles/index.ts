@@ -1,0 +1,13 @@
+import '@fontsource-variable/inter/opsz.css'
+import '@fontsource-variable/inter/opsz-italic.css'
+import '@fontsource-variable/jetbrains-mono/wght.css'
+import '@fontsource-variable/newsreader/opsz.css'
+import '@fontsource-variable/newsreader/opsz-italic.css'
+import '../../styles/all.css'
+import './layouts.ts'
+import '../../styles/diagram.css'
+import '../../styles/drawing.css'
+import '../../styles/reader.css'
+// Not in all.css, because Vite reads a CSS @import from disk and skips the plugin that generates this file.
+import '../../styles/branding.css'
+import '../slidev.css'

@@ -1,0 +1,12 @@
+import { getMessages, resolveLanguage } from '../../client/src/locales/messages.ts'
+
+/** The UI language: `?lang=fr`, otherwise the browser's. Slides use the article's language instead. */
+export const pageLanguage = resolveLanguage(new URLSearchParams(location.search).get('lang') ?? navigator.language)
+
+export const translate = getMessages('editor', pageLanguage)
+
+/** Returns a short label for a directive. */
+export function getDirectiveLabel(directive: string): string {
+  const key = `directive-${directive}`
+  return translate.has(key) ? translate(key) : directive
+}

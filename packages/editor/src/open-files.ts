@@ -1,0 +1,110 @@
+/** The one entry point for files that are dropped, chosen, pasted or served. */
+import type { DecodedText } from '#compiler/utils'
+import type { SaveTarget } from './article-state.ts'
+import type { InputFile } from './worker/types.ts'
+import { ArticleError, decodeText } from '#compiler/utils'
+import { isArchive, isArticle, isOutline } from '../../formats/src/converters/accepted-files.ts'
+import { formatImportWarning } from '../../formats/src/converters/warnings.ts'
+import { article, isChanged, isOpen, recompile, saveTarget, setArticle, sourceArchive } from './article-state.ts'
+import { storeFiles } from './asset-store.ts'
+import { translate } from './i18n.ts'
+import { callWorker } from './worker/client.ts'
+
+const getFileName = ({ path }: InputFile) => path.slice(path.lastIndexOf('/') + 1)
+const getDepth = ({ path }: InputFile) => path.split('/').length
+
+/** @throws {Error} with a message for the user */
+async function unpackAll(archives: InputFile[]): Promise<{ files: InputFile[]; notices: string[] }> {
+  const files: InputFile[] = []
+  const notices = new Set<string>()
+  for (const file of archives) {
+    const name = getFileName(file)
+    const result = await callWorker('unpack', { file }).catch((cause: unknown) => {
+      throw new Error(translate('unreadable', { name }), { cause })
+    })
+    if ('exceededLimit' in result) throw new Error(translate('too-large', { name, limit: result.exceededLimit / 1e6 }))
+    files.push(...result.files)
+    result.warnings.forEach(warning => notices.add(formatImportWarning(warning, name, translate)))
+  }
+  return { files, notices: [...notices] }
+}
+
+/** Prefers the file that can be written back, then an outline, then the least nested, then the longest. */
+function findArticle(files: InputFile[], target: SaveTarget | undefined): InputFile | undefined {
+  const texts = files.filter(({ path }) => isArticle(path))
+  return (
+    texts.find(({ path }) => path === target?.name) ??
+    texts.sort(
+      (a, b) =>
+        Number(isOutline(b.path)) - Number(isOutline(a.path)) ||
+        getDepth(a) - getDepth(b) ||
+        b.bytes.length - a.bytes.length,
+    )[0]
+  )
+}
+
+/** @throws {Error} with a message for the user */
+function decodeFile(file: InputFile): DecodedText {
+  const name = getFileName(file)
+  try {
+    return decodeText(file.bytes, name)
+  } catch (error) {
+    if (!(error instanceof ArticleError)) throw error
+    throw new Error(translate('unknown-encoding', { name, line: error.line }), { cause: error })
+  }
+}
+
+function confirmDiscard(other: string): boolean {
+  // eslint-disable-next-line no-alert -- it blocks typing, so the answer covers every edit
+  return !isChanged.value || window.confirm(translate('confirm-discard', { name: article.name, other }))
+}
+
+/** Assets added to an article from a ZIP or a Word document are saved with it. */
+function addToArchive(assets: InputFile[]): void {
+  if (!sourceArchive.value) return
+  const files = new Map([...sourceArchive.value.files, ...assets].map(file => [file.path, file]))
+  sourceArchive.value = { ...sourceArchive.value, files: [...files.values()] }
+}
+
+async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Promise<boolean> {
+  const plain = input.filter(({ path }) => !isArchive(path))
+  const { files: unpacked, notices } = await unpackAll(input.filter(({ path }) => isArchive(path)))
+  const files = [...unpacked, ...plain]
+  const found = findArticle(plain, target) ?? findArticle(unpacked, undefined)
+  // An open outline that lacks its article takes the next one as its source.
+  const isAwaited = article.problem?.code === 'source-not-found' && found && !isOutline(found.path)
+  const source = isAwaited ? undefined : found
+  if (files.length === 0 || (!source && !isOpen.value)) throw new Error(translate('unsupported-format'))
+  // Nothing is awaited from here on, so no edit can slip in after the confirmation.
+  if (source) {
+    const name = getFileName(source)
+    const { text, encoding } = decodeFile(source)
+    if (!confirmDiscard(name)) return false
+    if (encoding === 'windows-1252') notices.push(translate('windows-1252', { name }))
+    setArticle({ name, text })
+    saveTarget.value = source.path === target?.name ? target : undefined
+    const others = unpacked.filter(file => file !== source)
+    sourceArchive.value = unpacked.includes(source) && others.length ? { path: source.path, files: others } : undefined
+  } else {
+    addToArchive(files)
+  }
+  article.notices = notices
+  void callWorker('files', { files: storeFiles(files) })
+  void recompile()
+  return true
+}
+
+/**
+ * Opens the article among the files, with the others as its assets. Assets alone are added to the open article.
+ * @param input may include ZIP archives and Word documents
+ * @param target where the article is saved; without it, saving downloads a copy
+ * @returns false if nothing changed, because of an error or because the user kept their unsaved edits
+ */
+export async function openFiles(input: InputFile[], target?: SaveTarget): Promise<boolean> {
+  try {
+    return await loadFiles(input, target)
+  } catch (error) {
+    article.problem = { message: (error as Error).message }
+    return false
+  }
+}

@@ -1,0 +1,101 @@
+import type { ImageRegion } from '../../formats/src/pptx/dom/read-slide.ts'
+import type { PptxSlide, PptxTheme, Shape } from '../../formats/src/pptx/types.ts'
+import { createPptx } from '../../formats/src/pptx/create-pptx.ts'
+import { addAnswerPages } from '../../formats/src/pptx/dom/add-answer-pages.ts'
+import { convertNotesToText, readSlide, readTheme } from '../../formats/src/pptx/dom/read-slide.ts'
+import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../../formats/src/pptx/hide-css.ts'
+import { loadOriginalImage } from '../../formats/src/pptx/original-media.ts'
+import { article, recompile } from './article-state.ts'
+import { translate } from './i18n.ts'
+import { cropSlide, drawSlide, isPlainColor, SLIDE_BOX } from './rasterize.ts'
+import { download, withPrintedSlides } from './save.ts'
+import { deck } from './slidev-client.ts'
+
+const PPTX_TYPE = 'application/vnd.openxmlformats-officedocument.presentationml.presentation'
+
+interface ConvertedSlide {
+  /** Of the page. It starts with the slide's number. */
+  id: string
+  slide: PptxSlide
+  isComplete: boolean
+}
+
+function createPlaceholder({ box, alt }: ImageRegion, theme: PptxTheme): Shape {
+  const lines = [translate('pptx-placeholder'), alt].filter(Boolean)
+  const paragraphs = lines.map(text => ({ runs: [{ text, size: 18, color: theme.mutedText }] }))
+  return { type: 'text', role: 'other', box, paragraphs, fill: theme.surface, padding: { x: 12, y: 8 } }
+}
+
+async function convertSlide(page: Element, ids: string[], css: string, theme: PptxTheme): Promise<ConvertedSlide> {
+  const content = readSlide(page, ids)
+  let isComplete = page.querySelector('.missing-scene') === null
+  let withText: Promise<HTMLImageElement> | undefined
+  let withoutText: typeof withText
+  const rasterize = async (region: ImageRegion): Promise<Shape> => {
+    try {
+      const original = await loadOriginalImage(
+        region,
+        async url => new Uint8Array(await (await fetch(url)).arrayBuffer()),
+      )
+      if (original) return original
+      if (!region.hasVideo) {
+        const drawing = region.isInline
+          ? (withText ??= drawSlide(page, css))
+          : (withoutText ??= drawSlide(page, css + HIDE_TEXT_CSS))
+        const image = await cropSlide(await drawing, region.box, region.isPhoto ? 'jpeg' : 'png')
+        return { type: 'image', box: region.box, alt: region.alt, image }
+      }
+    } catch {
+      // The browser refused to draw it. The placeholder and the warning report that.
+    }
+    isComplete = false
+    return createPlaceholder(region, theme)
+  }
+  const shapes = await Promise.all(
+    content.shapes.map(async shape => (shape.type === 'region' ? rasterize(shape) : shape)),
+  )
+  try {
+    const rest = await drawSlide(page, css + HIDE_CONTENT_CSS)
+    const backdrop = isPlainColor(rest) ? undefined : (await cropSlide(rest, SLIDE_BOX, 'png')).bytes
+    return { id: page.id, slide: { ...content, shapes, backdrop }, isComplete }
+  } catch {
+    return { id: page.id, slide: { ...content, shapes }, isComplete: false }
+  }
+}
+
+/** Points links to slides at the IDs of their pages. */
+function linkPages(container: Element, ids: string[]): void {
+  const aliases = deck.value!.slides.map(({ frontmatter }) => frontmatter.routeAlias)
+  for (const anchor of container.querySelectorAll('a[href^="/"], a[href^="#/"]')) {
+    const name = anchor.getAttribute('href')!.replace(/^#?\//, '')
+    const index = aliases.findIndex(alias => alias && [alias, encodeURI(String(alias))].includes(name))
+    const id = ids[index >= 0 ? index : Number(name) - 1]
+    if (id) anchor.setAttribute('href', `#${id}`)
+  }
+}
+
+/** Downloads the slides as a PowerPoint file. Returns the numbers of incomplete slides. */
+export async function savePptx({ withNotes }: { withNotes: boolean }): Promise<number[]> {
+  // Waits for diagrams that are still being drawn.
+  await recompile()
+  const { title, language, slides: sources } = deck.value!
+  // Its own name keeps the private file apart from the one to hand out.
+  const name = article.name.replace(/\.\w+$/, '') + (withNotes ? '-notes' : '')
+  const theme = readTheme()
+  const converted = await withPrintedSlides(async (container, css) => {
+    const slideIds = sources.map((_, index) => `${index + 1}-page`)
+    linkPages(container, slideIds)
+    addAnswerPages([...container.children])
+    const pages = [...container.children]
+    const ids = pages.map(({ id }) => id)
+    const results: ConvertedSlide[] = []
+    for (const page of pages) results.push(await convertSlide(page, ids, css, theme))
+    return results
+  })
+  const slides = converted.map(({ id, slide }) =>
+    withNotes ? { ...slide, notes: convertNotesToText(sources[Number.parseInt(id) - 1]?.note ?? '') } : slide,
+  )
+  const bytes = await createPptx({ title, language, theme, slides })
+  download(`${name}.pptx`, new Blob([bytes as BlobPart], { type: PPTX_TYPE }))
+  return converted.flatMap(({ isComplete }, index) => (isComplete ? [] : [index + 1]))
+}

@@ -1,0 +1,102 @@
+import type { CompileOptions } from '#compiler'
+import type { InputFiles } from './input-files.ts'
+import type { EditorDeck, EditorDiagnostic, EditorSlide, RenderedDiagram, WorkerMethods } from './types.ts'
+import { parseSync } from '@slidev/parser'
+import { collectAssetRequests, compile, formatDiagnostic } from '#compiler'
+import { compileOutline } from '#compiler/outline'
+import {
+  findDirectivePositions,
+  findRangeMarkers,
+  findSlideRanges,
+  findSourcePassages,
+  listPublicLines,
+} from '#compiler/source'
+import { splitDiagramContext } from '#compiler/utils'
+import { findOmissions } from '../../../diagrams/src/mermaid/find-omissions.ts'
+import { highlightCode } from '../../../client/src/renderer/highlight-code.ts'
+import { renderSlots } from '../../../client/src/renderer/render-markdown.ts'
+import { buildLesson, buildOutlineLesson } from './lesson.ts'
+import { openOutline } from './open-outline.ts'
+import { toEditorPassages } from './passage-text.ts'
+import { createScenePlaceholders } from './scene-placeholders.ts'
+
+/**
+ * Compiles an article or an outline for the editor, with the input files and the diagrams rendered so far.
+ * @throws {ArticleError} if the article can't be compiled
+ */
+export async function buildEditorDeck(
+  request: WorkerMethods['deck']['params'],
+  files: InputFiles,
+  diagrams: ReadonlyMap<string, RenderedDiagram[]>,
+): Promise<EditorDeck> {
+  const { file, missing, notHere } = request
+  await files.loadFontParser()
+  const opened = openOutline(request.source, file, files, missing)
+  const source = opened?.outline.markdown ?? request.source
+  const assets: Record<string, string> = {}
+  const findText = (address: string) => files.readText(address)
+  const assetRequests = collectAssetRequests(source, file, findText)
+  // Until a diagram is redrawn for its new neighbours, the compiler uses its last drawing.
+  const latest = new Map([...diagrams].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))
+  const drawn = assetRequests.diagrams.flatMap(
+    ({ source }) => diagrams.get(source) ?? latest.get(splitDiagramContext(source).source) ?? [],
+  )
+  const options: CompileOptions = {
+    file,
+    diagrams,
+    illustrations: createScenePlaceholders(assetRequests.requests),
+    findImage: files.createImageLookup(assets, missing),
+    findFont: files.createFontLookup(assets, missing),
+    findText,
+    findSlide: () => ({ problem: notHere }),
+  }
+  const outlineDeck = opened && compileOutline(opened.outline, opened.cited, options)
+  const deck = outlineDeck ?? compile(source, options)
+  const citedPassages = outlineDeck?.citations.map(({ passage }) => passage)
+  const passages = findSourcePassages(request.source, deck)
+  // An outline is edited as text, not with directives.
+  const places = opened ? [] : findDirectivePositions(source, passages, deck)
+  const ranges = opened ? [] : findSlideRanges(source, passages, deck)
+  const slides: EditorSlide[] = []
+  for (const { frontmatter, content, note } of parseSync(deck.text, 'slides.md').slides) {
+    const { first, last } = deck.slides[slides.length]!.source
+    const { default: noteHtml = '' } = await renderSlots(note ?? '', highlightCode)
+    slides.push({
+      frontmatter,
+      parts: await renderSlots(content, highlightCode),
+      note: noteHtml,
+      lines: [first, last],
+      place: places[slides.length],
+      range: ranges[slides.length],
+    })
+  }
+  const omissions = assetRequests.diagrams.flatMap(({ source, line }) =>
+    findOmissions(source).map(warning => ({ ...warning, line: line + warning.line })),
+  )
+  // They explain what a slide lacks here, such as icons, or a paragraph that became a note.
+  const notices = deck.notices.filter(({ code }) => code === 'drawing' || code === 'ambiguous-note')
+  return {
+    title: deck.title,
+    language: deck.language,
+    minutes: deck.minutes,
+    slides,
+    warnings: [...deck.warnings, ...notices, ...omissions.map(omission => ({ ...omission, file }))].map(
+      ({ line, message, ...warning }): EditorDiagnostic =>
+        warning.file === file
+          ? { ...warning, line, message }
+          : { message: formatDiagnostic({ ...warning, line, message }) },
+    ),
+    passages: passages.flatMap(passage => toEditorPassages(request.source, passage)),
+    publicLines: listPublicLines(deck),
+    hiddenRanges: findRangeMarkers(request.source).ranges.filter(({ unclosed }) => !unclosed),
+    lesson: citedPassages ? buildOutlineLesson(citedPassages) : buildLesson(deck),
+    citedPassages,
+    pendingDiagrams: assetRequests.diagrams.filter(({ source }) => !diagrams.has(source)),
+    text: deck.text,
+    assets,
+    drawings: Object.fromEntries([
+      ...drawn.map(({ name, svg }) => [name, svg] as const),
+      ...[...files.drawings].filter(([name]) => deck.text.includes(name)),
+    ]),
+  }
+}

@@ -1,0 +1,50 @@
+import type { CitedArticle, Outline } from '#compiler/outline'
+import type { InputFiles } from './input-files.ts'
+import { ArticleError } from '#compiler'
+import { readCitedArticle, readOutline } from '#compiler/outline'
+import { isDocument } from '../../../formats/src/converters/accepted-files.ts'
+
+/** The article changes only with the input files, so it isn't read again on every keystroke. */
+const citedByFiles = new WeakMap<InputFiles, CitedArticle>()
+
+function readCited({ source, sourceLine }: Outline, file: string, files: InputFiles, missing: string): CitedArticle {
+  const cached = citedByFiles.get(files)
+  if (cached?.file === source) return cached
+  // A document was converted to Markdown when it was opened.
+  const text = files.readText(isDocument(source) ? source.replace(/\.\w+$/, '.md') : source)
+  if (text === undefined) throw new ArticleError(file, sourceLine, `${source} ${missing}`, 'source-not-found')
+  try {
+    const cited = readCitedArticle(text, {
+      file: source,
+      isImported: isDocument(source),
+      findText: url => files.readText(url),
+      findImage: files.createImageLookup({}, missing),
+      findPrivateImage: files.createImageLookup({}, missing),
+      findFont: files.createFontLookup({}, missing),
+    })
+    citedByFiles.set(files, cited)
+    return cited
+  } catch (error) {
+    if (!(error instanceof ArticleError)) throw error
+    throw new ArticleError(file, sourceLine, `${source}:${error.line}: ${error.message}`, error.code)
+  }
+}
+
+/**
+ * Reads an outline, and its article from the input files.
+ * @param text the open file
+ * @param file its name
+ * @param files the input files
+ * @param missing the message for a missing file
+ * @returns undefined if the file is an article
+ * @throws {ArticleError} if the article is missing or invalid
+ */
+export function openOutline(
+  text: string,
+  file: string,
+  files: InputFiles,
+  missing: string,
+): { outline: Outline; cited: CitedArticle } | undefined {
+  const outline = readOutline(text, file)
+  return outline && { outline, cited: readCited(outline, file, files, missing) }
+}

@@ -1,0 +1,32 @@
+import type { ExerciseBlock } from '#compiler'
+import type { Exercise } from '#compiler/exercises'
+import type { CompiledSource } from '../../../../cli/src/build/deck/types.ts'
+import { resolve } from 'node:path'
+import { findExercises, findPublicExercises, readArticle } from '#compiler'
+import { createTextLookup } from '../../../../cli/src/build/deck/include-lookup.ts'
+import { readSource } from '../../../../cli/src/build/deck/read-source.ts'
+
+/**
+ * Reads all exercises of an article.
+ * @throws {ArticleError} if the article is invalid
+ */
+export async function readExercises(article: string): Promise<ExerciseBlock[]> {
+  const path = resolve(article)
+  const { source } = await readSource(path, article)
+
+  return findExercises(readArticle(source, article, createTextLookup(path)))
+}
+
+/**
+ * Reads the exercises that a site may publish: not those that are hidden or only for the presenter.
+ * @throws {ArticleError} if the article is invalid
+ */
+export async function readPublicExercises({
+  article,
+  path = resolve(article),
+  hiddenParts,
+}: Partial<CompiledSource> & { article: string }): Promise<Exercise[]> {
+  const { source } = hiddenParts ?? (await readSource(path, article))
+
+  return findPublicExercises(source, { file: article, findText: createTextLookup(path), hiddenParts })
+}

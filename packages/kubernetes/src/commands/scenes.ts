@@ -1,0 +1,46 @@
+import { resolve } from 'node:path'
+import { collectAssetRequests, SCENE_BLOCK } from '#compiler'
+import { createTextLookup } from '../../../cli/src/build/deck/include-lookup.ts'
+import { readSource } from '../../../cli/src/build/deck/read-source.ts'
+import { logSummary } from '../../../cli/src/build/log.ts'
+import { deckArgs, defineSubcommand } from '../../../cli/src/define-subcommand.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { languages, resolveLanguage } from '../../../client/src/locales/messages.ts'
+import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
+import { describeScene } from '../scenes/describe-scene.ts'
+import { listSceneNames } from '../scenes/find-scene-files.ts'
+
+async function printBuiltInScenes(lang = 'en'): Promise<void> {
+  for (const name of listSceneNames()) console.log(`${name}\n  ${await describeScene(name, resolveLanguage(lang))}`)
+  logSummary('\nTo use one, write <!-- slide: scene NAME -->. To animate your own commands, write a ```scene block')
+}
+
+async function printCaptions(article: string, lang?: string): Promise<void> {
+  const path = resolve(article)
+  const findText = createTextLookup(path)
+  const { requests, language } = collectAssetRequests((await readSource(path, article)).source, article, findText)
+  const blocks = requests.filter(({ config }) => config.scene === SCENE_BLOCK)
+  if (blocks.length === 0)
+    throw new UserError(`${article}: no scene blocks found. Add a \`\`\`scene code block with kubectl commands`)
+  for (const block of blocks) {
+    const { listing } = await resolveSceneBlock(block, { article, findText, language: lang ?? language ?? 'en' })
+    console.log([`${block === blocks[0] ? '' : '\n'}${article}:${block.line}`, ...listing].join('\n'))
+  }
+}
+
+export default defineSubcommand({
+  name: 'scenes',
+  description: "List the built-in Kubernetes scenes, or the captions of an article's scene blocks",
+  examples: [
+    ['podium scenes --lang fr', 'Describe each built-in scene, in French'],
+    ['podium scenes talk.md', 'Print the numbered captions of the scene blocks in talk.md, ready to paste'],
+  ],
+  args: {
+    article: {
+      ...deckArgs.article,
+      description: 'Path of an article with "scene" code blocks (default: the built-in scenes)',
+    },
+    lang: { type: 'string', valueHint: 'code', description: `Language of the captions: ${languages.join(' or ')}` },
+  },
+  run: ({ article, lang }) => (article === undefined ? printBuiltInScenes(lang) : printCaptions(article, lang)),
+})

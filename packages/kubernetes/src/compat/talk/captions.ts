@@ -1,0 +1,134 @@
+/**
+ * Up to 8beba6ae, users edited and translated captions in the catalogues and in a diagram's source. Those replace
+ * Podium's wording, but never a caption that the user wrote in an article or on a slide.
+ */
+import type { ReadingPassage } from '#compiler'
+import type { SlideConfig } from '#compiler/config'
+import type { Language } from '../../../../client/src/locales/translate.ts'
+import { readFileSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
+import { parseDrawing } from '../../../../client/src/drawing-registry.ts'
+import { UserError } from '../../../../base/src/errors.ts'
+import { resolveLanguage } from '../../../../client/src/locales/messages.ts'
+import { parseMessage } from '../../../../client/src/locales/parse-message.ts'
+import { readTranslatedMessages } from '../../../../client/src/locales/read.ts'
+import { findMessage } from '../../../../client/src/locales/translate.ts'
+import { findNamedDiagram } from '../../../../cli/src/named-diagrams.ts'
+import { resolveProjectPath } from '../../../../base/src/paths.ts'
+import { escapeHtml } from '../../../../client/src/site/escape-html.ts'
+
+/** Its former key under `illustrations`, and its wording in the articles of 9d3ebe8a, by language. */
+type MovedCaption = { key?: string; en: string } & Record<Language, string>
+
+/** By the ID that `useCaptions` takes. It records a release, so it doesn't follow later edits to the talk. */
+const MOVED_CAPTIONS = new Map<string, MovedCaption[]>(
+  Object.entries(
+    JSON.parse(readFileSync(resolveProjectPath('packages/kubernetes/src/compat/talk/moved-captions.json'), 'utf8')),
+  ),
+)
+
+/** Podium's later wordings of a moved caption, oldest first. They aren't the user's, so the user's still replace them. */
+const REWORDED_CAPTIONS: Record<string, string[] | undefined> = JSON.parse(
+  readFileSync(resolveProjectPath('packages/kubernetes/src/compat/talk/reworded-captions.json'), 'utf8'),
+)
+
+/** The placeholders of the former messages. The articles spell out their values. */
+const PARAMS = { count: 138, entries: 2413, graduated: 38, revision: 74, total: 227 }
+
+const RE_ITEM_TEXT = /(?<=<li>(?:\n<p>)?)[^\n<]+/g
+
+export const MOVED_CAPTION_IDS = [...MOVED_CAPTIONS.keys()]
+
+function listWordings({ key, ...wordings }: MovedCaption): string[] {
+  return Object.values(wordings).flatMap(wording => [wording, ...(REWORDED_CAPTIONS[wording] ?? [])])
+}
+
+function readCatalogCaption(key: string, language: Language): string | undefined {
+  const message = findMessage(readTranslatedMessages(language), key)
+  if (message === undefined) return undefined
+
+  try {
+    return String(parseMessage(message, language).format(PARAMS))
+  } catch (cause) {
+    throw new UserError(`locales/${language}.yaml: ${key} has an unmatched brace or an unknown placeholder`, { cause })
+  }
+}
+
+function readDiagramCaptions(diagram: string, language: string): (string | undefined)[] {
+  const file = findNamedDiagram(diagram, language)
+  const captions = file ? parseDrawing(readFileSync(file, 'utf8'))?.captions : undefined
+  if (!captions?.steps.some(({ words }) => words)) return []
+
+  const steps = captions.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
+  return [captions.first ?? '', ...steps, ...(captions.answer ? [captions.answer] : [])]
+}
+
+/** Reads what the user has in the former places, by step. */
+function readLegacyCaptions(id: string, tag: string): (string | undefined)[] {
+  const [component, variant] = id.split('/')
+  if (component === 'Diagram') return readDiagramCaptions(variant!, tag)
+
+  const language = resolveLanguage(tag)
+  return MOVED_CAPTIONS.get(id)!.map(moved => {
+    const key = `illustrations.${moved.key}`
+    // An edit in English must not replace Podium's translation.
+    const isTranslated = language.split('-')[0]! in moved
+    return readCatalogCaption(key, language) ?? (isTranslated ? undefined : readCatalogCaption(key, 'en'))
+  })
+}
+
+/** See `CaptionExtension`. */
+export function upgradeCaptions(
+  id: string,
+  language: string,
+  written?: string[],
+  isUntranslated = false,
+): string[] | undefined {
+  const moved = MOVED_CAPTIONS.get(id)
+  if (!moved || (written && !Array.isArray(written))) return written
+
+  const legacy = readLegacyCaptions(id, language)
+  const captions = written ?? moved.map(caption => caption[language.split('-')[0]!] ?? caption.en)
+  // A slide may have the captions in another order, or only some of them.
+  const steps = captions.map((caption, step) =>
+    isUntranslated ? step : moved.findIndex(candidate => listWordings(candidate).includes(caption)),
+  )
+
+  // The user's diagram may have more or fewer steps.
+  const isUnedited = isUntranslated || isDeepStrictEqual(steps, [...moved.keys()])
+  const isComplete = legacy.length > 0 && !legacy.includes(undefined)
+  if (isUnedited && isComplete) return legacy as string[]
+
+  return captions.map((caption, index) => legacy[steps[index]!] ?? caption)
+}
+
+/** Maps Podium's wording of a slide's captions to the user's. */
+export function getReplacedCaptions(
+  { component, diagram, props }: SlideConfig,
+  language: string,
+): Record<string, string> {
+  const variants = Object.values(props ?? {}).map(value => `${component}/${String(value)}`)
+  const id = [`Diagram/${diagram}`, component ?? '', ...variants].find(name => MOVED_CAPTIONS.has(name))
+  if (!id) return {}
+
+  const legacy = readLegacyCaptions(id, language)
+  const entries = MOVED_CAPTIONS.get(id)!.flatMap((moved, step) => {
+    const replacement = legacy[step]
+    return replacement === undefined ? [] : listWordings(moved).map(wording => [wording, replacement])
+  })
+  return Object.fromEntries(entries)
+}
+
+/** The reading view shows the captions in the illustration, and as a list in the text. */
+export function upgradePassage(passage: ReadingPassage, language: string): ReadingPassage {
+  if (!passage.captions) return passage
+
+  const replaced = new Map(Object.entries(getReplacedCaptions(passage.config, language)))
+  return {
+    ...passage,
+    captions: passage.captions.map(caption => replaced.get(caption) ?? caption),
+    bodyHtml: passage.bodyHtml.replace(RE_ITEM_TEXT, text =>
+      replaced.has(text) ? escapeHtml(replaced.get(text)!) : text,
+    ),
+  }
+}

@@ -1,0 +1,39 @@
+import type { Language } from '../../../client/src/locales/translate.ts'
+import type { SceneSummary } from '../scenes/presenter-cues.ts'
+import content from '#extension/content'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../../base/src/cache.ts'
+import { LOCALE_FOLDERS } from '../../../client/src/locales/read.ts'
+import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { hashProjectScene } from '../scenes/find-scene-files.ts'
+import { SCENE_FOLDERS } from '../talk-paths.ts'
+
+/** Inputs that affect a scene's cues. */
+const SOURCES = [
+  ...SCENE_FOLDERS,
+  'packages/kubernetes/src/scenes',
+  'packages/kubernetes/src/live/recording',
+  'packages/cluster/src',
+  ...LOCALE_FOLDERS,
+  'packages/kubernetes/src/compat',
+  ...(content.sceneInputs ?? []),
+  'package.json',
+  'package-lock.json',
+].map(resolveProjectPath)
+
+let cueCache: { state: string; cues: Record<string, SceneSummary> } | undefined
+
+/** Returns a scene's captions and presenter cues. The scene runs only if its sources changed since they were cached. */
+export async function getSceneSummary(scene: string, input: unknown, language: Language): Promise<SceneSummary> {
+  if (!cueCache) {
+    const state = hashFiles(listFilesRecursively(SOURCES))
+    cueCache = { state, cues: readCache('cues.json', state) ?? {} }
+  }
+  const key = `${language} ${scene} ${JSON.stringify(input) ?? ''} ${hashProjectScene(scene) ?? ''}`
+  const cached = cueCache.cues[key]
+  if (cached) return cached
+  // Imported lazily because the simulator is large.
+  const { summarizeScene } = await import('../scenes/presenter-cues.ts')
+  const cues = (cueCache.cues[key] = await summarizeScene(scene, input, language))
+  writeCache('cues.json', cueCache.state, cueCache.cues)
+  return cues
+}

@@ -1,0 +1,24 @@
+import type { Tag } from '../../../cli/src/build/deck/tags/parse-tags.ts'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { toPascalCase } from '../../../cli/src/slidev/component-names.ts'
+import { describeSnippetProblem, isSnippetTag } from '../view/snippet-problem.ts'
+
+const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/
+
+/** Returns the error that a tag would show in place of the file that its `of` names. */
+export function findSnippetProblem({ name, attributes, source }: Tag): string | undefined {
+  const component = toPascalCase(name)
+  if (!isSnippetTag(component)) return undefined
+
+  const of = attributes.find(attribute => attribute.name === 'of')
+  const isBound = of ? of.value === undefined : source.includes('v-bind=')
+  if (isBound) return undefined
+
+  const folder = resolveProjectPath('snippets')
+  const files = readdirSync(folder, { withFileTypes: true }).filter(entry => !entry.isDirectory())
+  const snippets = Object.fromEntries(files.map(file => [file.name, readFileSync(join(folder, file.name), 'utf8')]))
+  const isDrawn = attributes.some(attribute => RE_DRAWN.test(attribute.source))
+  return describeSnippetProblem(component, { of: of?.value, drawn: isDrawn }, snippets)
+}

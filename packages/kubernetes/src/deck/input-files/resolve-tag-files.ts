@@ -1,0 +1,49 @@
+import type { TextLookup } from '#compiler'
+import type { FoundSceneTag } from '../../vite/find-scene-tags.ts'
+import type { TextEdit } from '../../vite/strip-scene-props.ts'
+import type { ResolvedInput } from './types.ts'
+import { listInputPaths } from '../../../../formats/src/input-paths.ts'
+import { getTagInput, isSceneTag, SCENE_TAGS } from '../../scenes/scene-tags.ts'
+import { findSceneTags, getPropValues } from '../../vite/find-scene-tags.ts'
+import { replaceAttribute } from '../../vite/strip-scene-props.ts'
+import { resolveInputFiles } from './resolve-input-files.ts'
+
+/** A prop with a variable is `DYNAMIC`. */
+function readTag(tag: FoundSceneTag): { scene: unknown; input: unknown } {
+  const { component } = tag
+  const values = getPropValues(tag)
+  return isSceneTag(component)
+    ? { scene: SCENE_TAGS[component].scene, input: getTagInput(component, values) }
+    : { scene: values.name, input: values.input }
+}
+
+/** Lists the paths that the tags in Markdown name. */
+export function listTagPaths(markup: string): string[] {
+  return findSceneTags(markup).flatMap(tag => listInputPaths(readTag(tag).input).map(({ path }) => path))
+}
+
+export function resolveTagFiles(tag: FoundSceneTag, findText: TextLookup): Promise<ResolvedInput> {
+  const { scene, input } = readTag(tag)
+  return resolveInputFiles(scene, input, findText)
+}
+
+async function listTagEdits(tag: FoundSceneTag, markup: string, findText: TextLookup): Promise<TextEdit[]> {
+  const { component, attributes } = tag
+  const { input } = await resolveTagFiles(tag, findText)
+  const names = isSceneTag(component) ? SCENE_TAGS[component].props : ['input']
+  const values = (isSceneTag(component) ? new Object(input) : { input }) as Record<string, unknown>
+
+  return attributes
+    .filter(({ name }) => names.includes(name))
+    .flatMap(attribute => {
+      // A watch's frames take the place of its files, and its other props become undefined.
+      const name = attribute.name === 'files' && values.prebuilt ? 'prebuilt' : attribute.name
+      const isUnchanged = JSON.stringify(values[name]) === JSON.stringify(attribute.value)
+      return isUnchanged && !values.prebuilt ? [] : replaceAttribute(markup, tag, attribute, name, values[name])
+    })
+}
+
+/** Lists the edits that replace the paths in the tags of Markdown with what may be published of their files. */
+export async function listFileEdits(markup: string, findText: TextLookup): Promise<TextEdit[]> {
+  return (await Promise.all(findSceneTags(markup).map(tag => listTagEdits(tag, markup, findText)))).flat()
+}

@@ -1,0 +1,378 @@
+import type { Illustration, IllustrationRequest, TextLookup } from '#compiler'
+import type { DeckEntry, Json, SlideConfig } from '#compiler/config'
+import type { Exercise } from '#compiler/exercises'
+import type { Problem } from '../../../cli/src/build/format-problems.ts'
+import type { IllustrationContext, ResolvedIllustrations } from '../../../cli/src/extension.ts'
+import type { Language } from '../../../client/src/locales/translate.ts'
+import type { ResolvedSlide } from './input-files/resolve-input-files.ts'
+import type { InputProblem } from './list-scene-warnings.ts'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { closestMatch } from 'leven'
+import { ArticleError, findSecrets, SCENE_BLOCK, SECRET_WARNING } from '#compiler'
+import content from '#extension/content'
+import { load } from '../../../../bin/load.js'
+import { findComponentFile } from '../../../cli/src/component-files.ts'
+import { parseDrawing } from '../../../client/src/drawing-registry.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { languages, resolveLanguage } from '../../../client/src/locales/messages.ts'
+import { DIAGRAM_FOLDERS, findNamedDiagram } from '../../../cli/src/named-diagrams.ts'
+import { isYamlError } from '../../../base/src/parse-yaml.ts'
+import { projectRoot } from '../../../base/src/paths.ts'
+import { findTalkCaptions } from '../../../cli/src/slidev/borrow-captions.ts'
+import { getReplacedCaptions } from '../compat/talk/captions.ts'
+import { listNodeNotices } from '../compat/talk/nodes.ts'
+import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
+import { getShadowedSceneWarning, hashProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
+import { limitToOwnPart } from '../scenes/scene-sequences.ts'
+import { isSceneTag, withCaptionsProp, withTagScene } from '../scenes/scene-tags.ts'
+import { stripSceneInput } from '../scenes/strip-scene-input.ts'
+import { SNIPPET_READER_FILE, STORY_PLACEMENT } from '../talk-paths.ts'
+import { readBuiltInExercises } from '../vite/exercises.ts'
+import { stripSceneProps, toJsonAttribute } from '../vite/strip-scene-props.ts'
+import { getSceneSummary } from './cached-scene-cues.ts'
+import { listConfigFields } from './config-fields.ts'
+import { embedRecording } from './embed-recording.ts'
+import { findFieldLine, listYamlFields } from './field-lines.ts'
+import { resolveSlideFiles } from './input-files/resolve-input-files.ts'
+import { listSceneWarnings } from './list-scene-warnings.ts'
+import { upgradeSlideConfig } from './upgrade-slide-config.ts'
+
+/** Turns the illustrations of an article's directives and of its deck config into slide markup. */
+export async function resolveIllustrations(context: IllustrationContext): Promise<ResolvedIllustrations> {
+  const { article, language, requests, config, findText, site } = context
+  const planned = Object.values(config?.slides ?? {}).map(withTagScene)
+  const own = await resolveArticleIllustrations(requests, article, language, { planned, findText, site })
+  if (!config) return own
+  const configured = await resolveConfigIllustrations(
+    { ...config, language: resolveLanguage(config.language) },
+    projectRoot,
+    requests,
+    findText,
+  )
+  return {
+    illustrations: new Map([...own.illustrations, ...configured.illustrations]),
+    comments: configured.comments,
+    notices: configured.notices,
+    problems: [...own.problems, ...configured.problems],
+    warnings: [...(own.warnings ?? []), ...(configured.warnings ?? [])],
+  }
+}
+
+/**
+ * Turns the diagrams, scenes and components of a deck config into slide markup. Runs each scene once.
+ * @param deckConfig the deck config
+ * @param root the folder in which names are resolved
+ * @param directiveRequests illustrations that the article's directives also request
+ * @param findText reads files next to the article
+ */
+export async function resolveConfigIllustrations(
+  deckConfig: DeckEntry,
+  root: string,
+  directiveRequests: readonly IllustrationRequest[] = [],
+  findText?: TextLookup,
+): Promise<ResolvedIllustrations> {
+  const illustrations = new Map<string, Illustration>()
+  const problems: string[] = []
+  const warnings: Problem[] = []
+  const diagrams = new Set(DIAGRAM_FOLDERS.flatMap(folder => [...listFileStems(join(root, folder))]))
+  const comments = new Map<string, string[]>()
+  const language = deckConfig.language as Language
+  const deck = [
+    ...Object.values(deckConfig.slides ?? {}).map(withTagScene),
+    ...directiveRequests.map(({ config }) => config),
+  ]
+  const notices = deck.some(isNodeQuestion) ? await checkNodes() : []
+  for (const [key, planned] of Object.entries(deckConfig.slides ?? {})) {
+    const files = await resolveSlideFiles(withCaptionsProp(planned), findText)
+    const requested = files.slide
+    const findLine = async (message: string) => findFieldLine(await listConfigFields(deckConfig, key), message)
+    const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(requested, deck)).catch(() => ({
+      slide: requested,
+      notice: undefined,
+    }))
+    if (notice) problems.push(`deck.config.ts: ${key}: ${notice}`)
+    const shadowed = slide.scene && getShadowedSceneWarning(slide.scene, root)
+    if (shadowed) problems.push(`deck.config.ts: ${key}: ${shadowed}`)
+    const missing =
+      slide.diagram !== undefined && !diagrams.has(slide.diagram)
+        ? `diagram ${slide.diagram}`
+        : slide.component !== undefined && !findComponentFile(slide.component, root)
+          ? `component ${slide.component}`
+          : undefined
+    if (missing) {
+      problems.push(`deck.config.ts: ${key}: unknown ${missing}`)
+      continue
+    }
+    try {
+      if (files.problem) throw new UserError(files.problem)
+      const illustration = await createIllustration(slide, language)
+      if (illustration) illustrations.set(key, illustration)
+      for (const { code, message } of [
+        ...(await checkScene(slide, language, files)),
+        ...findPublishedKey(illustration),
+      ]) {
+        const line = await findLine(message)
+        warnings.push({
+          severity: 'warning',
+          code,
+          file: 'deck.config.ts',
+          line,
+          message: `${key}: ${files.locate(message)}`,
+        })
+      }
+
+      const { scene, input, layout } = withTagScene(slide)
+      if (scene === undefined || layout === 'question') continue
+      const { captions, chosenNode = 'no node' } = await summarizeSlide(scene, input, language)
+      const source = `The captions are computed from scenes.${scene} in ${content.locales}/${language}.yaml:`
+      comments.set(key, [source, ...captions.map(caption => `  ${caption}`)])
+      const isStory = key === STORY_PLACEMENT.slide && scene === key && input === undefined
+      if (isStory && chosenNode !== STORY_PLACEMENT.node) {
+        problems.push(
+          `snippets/nodes.yaml: the scheduler now picks ${chosenNode}, but the story continues on ` +
+            `${STORY_PLACEMENT.node}. Change the nodes, or the requests in snippets/web.yaml`,
+        )
+      }
+    } catch (error) {
+      // The mistake is in that file, not on this slide.
+      if (isYamlError(error)) throw error
+      const message = getErrorMessage(error)
+      const line = await findLine(message)
+      problems.push(`deck.config.ts${line ? `:${line}` : ''}: ${key}: ${files.locate(message)}`)
+    }
+  }
+  return { illustrations, comments, problems, warnings, notices }
+}
+
+/**
+ * Turns the illustrations that an article's directives request into slide markup.
+ * @param requests from the directives
+ * @param article its name in messages
+ * @param language of the deck; scenes fall back to English
+ * @param context the rest of the deck
+ * @param context.planned slides that the deck config also illustrates
+ * @param context.findText reads files next to the article
+ * @param context.site URL of the article's site
+ */
+export async function resolveArticleIllustrations(
+  requests: IllustrationRequest[],
+  article: string,
+  language: string,
+  context: { planned?: readonly SlideConfig[]; findText?: TextLookup; site?: string } = {},
+): Promise<ResolvedIllustrations> {
+  const illustrations = new Map<string, Illustration>()
+  const problems: string[] = []
+  const warnings: Problem[] = []
+  const scenes = [...listSceneNames(), 'cluster-story']
+  const deck = [...(context.planned ?? []), ...requests.map(({ config }) => config)]
+  const errors: ArticleError[] = []
+  for (const { key, line, config, inputSource } of requests) {
+    if (config.scene === SCENE_BLOCK) {
+      try {
+        const block = await resolveSceneBlock({ key, line, config }, { article, language, findText: context.findText })
+        illustrations.set(key, block.illustration)
+      } catch (error) {
+        if (!(error instanceof ArticleError)) throw error
+        errors.push(error)
+      }
+      continue
+    }
+    if (config.task !== undefined) {
+      const shown = createExerciseIllustration(config.task, language, context.site)
+      if (typeof shown === 'string') problems.push(`${article}:${line}: slide: ${shown}`)
+      else illustrations.set(key, shown)
+      continue
+    }
+    if (!scenes.includes(config.scene!)) {
+      const closest = closestMatch(config.scene!, scenes, { maxDistance: 4 })
+      problems.push(
+        `${article}:${line}: slide: unknown scene "${config.scene}". ` +
+          `${closest ? `Did you mean "${closest}"?` : 'Run "podium scenes" to list them'}`,
+      )
+      continue
+    }
+    const shadowed = getShadowedSceneWarning(config.scene!)
+    if (shadowed) problems.push(`${article}:${line}: slide: ${shadowed}`)
+    const fields = inputSource ? listYamlFields(inputSource.text, '', line + inputSource.lineOffset) : []
+    const findLine = (message: string) => findFieldLine(fields, message) ?? line
+    const files = await resolveSlideFiles(withCaptionsProp(config), context.findText)
+    try {
+      if (files.problem) throw new UserError(files.problem)
+      const requested = limitToOwnPart(files.slide, deck)
+      const { slide, notice } = await upgradeSlideConfig(embedRecording(requested, context.findText))
+      if (notice) problems.push(`${article}:${line}: slide: ${notice}`)
+      const sceneLanguage = languages.find(known => known === language.slice(0, 2)) ?? 'en'
+      const illustration = await createIllustration(slide, sceneLanguage)
+      if (illustration) illustrations.set(key, illustration)
+
+      for (const { code, message } of await checkScene(slide, sceneLanguage, files)) {
+        const location = { file: article, line: findLine(message) }
+        warnings.push({
+          severity: 'warning',
+          code,
+          ...location,
+          message: `slide: scene ${config.scene}: ${files.locate(message)}`,
+        })
+      }
+    } catch (error) {
+      if (isYamlError(error)) throw error
+      problems.push(
+        `${article}:${findLine(getErrorMessage(error))}: slide: ` +
+          `${config.scene === 'cluster-story' ? 'recording' : `scene ${config.scene}`}: ${files.locate(getErrorMessage(error))}`,
+      )
+    }
+  }
+
+  if (errors[0]) throw Object.assign(errors[0], { others: errors.slice(1) })
+  return { illustrations, problems, warnings }
+}
+
+/**
+ * Returns an exercise with its QR code, or a warning if its name is unknown. An inline exercise uses the slide's
+ * heading as its title.
+ */
+function createExerciseIllustration(
+  requested: NonNullable<SlideConfig['task']>,
+  language: string,
+  site?: string,
+): Illustration | string {
+  const known = readBuiltInExercises(resolveLanguage(language))
+  const task = typeof requested === 'string' ? known.find(({ id }) => id === requested) : requested
+  if (!task) {
+    const closest = closestMatch(
+      String(requested),
+      known.map(({ id }) => id),
+      { maxDistance: 3 },
+    )
+    return (
+      `unknown exercise "${requested}". ` +
+      `${closest ? `Did you mean "${closest}"?` : `Built-in exercises: ${known.map(({ id }) => id).join(', ')}`}`
+    )
+  }
+  const props = {
+    id: task.id,
+    title: requested === task ? '' : task.title,
+    story: task.story,
+    goal: task.title ? task.goal : '',
+    site: site ?? '',
+    task: requested === task ? toPublicExercise(task) : '',
+  }
+  return {
+    markup: renderComponentTag('PracticeTask', Object.fromEntries(Object.entries(props).filter(([, value]) => value))),
+    wide: true,
+    speaks: true,
+  }
+}
+
+/** The fields needed to start an inline exercise from its slide. The solution is only for the presenter. */
+function toPublicExercise({ solution, read, part, ...task }: Exercise): Json {
+  return Object.fromEntries(Object.entries(task).filter(([, value]) => String(value) !== '')) as Json
+}
+
+function isNodeQuestion({ component, props }: SlideConfig): boolean {
+  return component === 'NodeJars' && props?.tells === 'question'
+}
+
+/**
+ * Returns the notices about nodes.yaml.
+ * @throws UserError for a mistake in it, which the browser that draws the nodes can't report
+ */
+async function checkNodes(): Promise<string[]> {
+  const { readDefaultNodes } = await load<{ readDefaultNodes: () => unknown }>(SNIPPET_READER_FILE)
+  readDefaultNodes()
+  return listNodeNotices(readFileSync(join(projectRoot, 'snippets/nodes.yaml'), 'utf8'))
+}
+
+function getErrorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
+
+/** Runs a scene with the input that is published. */
+function summarizeSlide(scene: string, input: unknown, language: Language): ReturnType<typeof getSceneSummary> {
+  return getSceneSummary(scene, stripSceneInput(scene, input), language)
+}
+
+async function checkScene(slide: SlideConfig, language: Language, files: ResolvedSlide): Promise<InputProblem[]> {
+  const { scene, input, props } = withTagScene(slide)
+  if (scene === undefined) return []
+
+  const { captions, warnings } = await summarizeSlide(scene, input, language)
+  return listSceneWarnings({
+    warnings: [...files.warnings, ...warnings],
+    stepCount: captions.length,
+    captions: props?.captions,
+  })
+}
+
+/** For the config. The compiler checks the directives. */
+function findPublishedKey(illustration: Illustration | undefined): InputProblem[] {
+  const hasKey = findSecrets(illustration?.markup ?? '').length > 0
+  return hasKey ? [{ code: 'possible-secret', message: `a value ${SECRET_WARNING}` }] : []
+}
+
+async function createIllustration(slide: SlideConfig, language: Language): Promise<Illustration | undefined> {
+  if (slide.scene !== undefined) {
+    const props = { name: slide.scene, input: slide.input, captions: slide.props?.captions }
+    // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
+    const { cues } = await summarizeSlide(slide.scene, slide.input, language)
+    // With it, the deck changes when the script does, so a course doesn't reuse the lesson's cached build.
+    const sceneHash = hashProjectScene(slide.scene)
+    return {
+      markup: renderComponentTag('Scene', props),
+      cues: slide.layout === 'question' ? [] : cues,
+      wide: true,
+      speaks: true,
+      props: { preload: false, ...(sceneHash && { sceneHash }) },
+    }
+  }
+  if (slide.diagram !== undefined) {
+    const drawing = findNamedDiagram(slide.diagram, language)
+    if (!drawing) throw new UserError(`diagram ${slide.diagram} has not been rendered yet. Run npm run diagrams`)
+    if (slide.highlight)
+      return { markup: renderComponentTag('Diagram', { name: slide.diagram, highlight: slide.highlight }) }
+    const steps = slide.steps ? ` :steps='${toJsonAttribute(slide.steps)}'` : ''
+    const markup = `<Diagram name="${slide.diagram}"${steps}${slide.numbered ? ' numbered' : ''} />`
+    const captions = slide.steps ? undefined : parseDrawing(readFileSync(drawing, 'utf8'))?.captions
+    if (!captions) return { markup }
+    const count = captions.steps.length + 1
+    const isWritten = captions.steps.some(({ words }) => words)
+    const cues = isWritten
+      ? captions.steps.map(({ name, words }) => [name, words].filter(Boolean).join(' '))
+      : (findTalkCaptions('Diagram', { name: slide.diagram }, language)?.slice(1, count) ?? [])
+    return {
+      markup,
+      cues: ['', ...(slide.numbered ? [captions.answer ?? ''] : cues)],
+      // One more caption replaces the others in a PDF without clicks.
+      captionCounts: [count, count + 1],
+      replacedCaptions: getReplacedCaptions(slide, language),
+      wide: true,
+      speaks: true,
+    }
+  }
+  if (slide.component === undefined) return undefined
+  const markup = renderComponentTag(slide.component, slide.props)
+  if (isSceneTag(slide.component)) return { ...(await createIllustration(withTagScene(slide), language)), markup }
+  return { markup, captionCounts: getCaptionCounts(slide), replacedCaptions: getReplacedCaptions(slide, language) }
+}
+
+/** A component has a caption before its first click and one per click, unless its clicks lead up to one answer. */
+function getCaptionCounts({ component, props, steps }: SlideConfig): number[] {
+  if (component === 'TerminalSession') return [1]
+  if (component === 'Street' && props?.view === 'answer') return [2]
+  return steps ? [steps.length + 1] : []
+}
+
+function renderComponentTag(name: string, props: Record<string, Json | undefined> = {}): string {
+  const defined = Object.entries(props).filter(([, value]) => value !== undefined)
+  const attributes = defined.map(([name, value]) =>
+    typeof value === 'string' && !value.includes('\n')
+      ? ` ${name}="${value.replace(/&/g, '&amp;').replace(/"/g, '&quot;')}"`
+      : ` :${name}='${toJsonAttribute(value)}'`,
+  )
+  return stripSceneProps(`<${name}${attributes.join('')} />`)
+}
+
+function listFileStems(folder: string): Set<string> {
+  return new Set(existsSync(folder) ? readdirSync(folder).map(file => file.split('.')[0]!) : [])
+}

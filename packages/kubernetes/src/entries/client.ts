@@ -1,0 +1,17 @@
+import type { ClientExtension } from '../../../cli/src/extension.ts'
+import { endSessionsOnNavigation, syncInteractiveMode } from '../live/ui/interactive-sync.ts'
+import { leaveSlide } from '../live/ui/session-store.ts'
+
+const extension: ClientExtension = {
+  syncWindows(options) {
+    syncInteractiveMode(options)
+    if (!options) endSessionsOnNavigation()
+  },
+  leaveSlide,
+  preload() {
+    // A site gets the simulator only if one of its slides imports it.
+    if (__DEV__) void import('../live/ui/lazy-components.ts').then(({ preloadLiveCluster }) => preloadLiveCluster())
+  },
+}
+
+export default extension

@@ -1,0 +1,14 @@
+import type { Component } from 'vue'
+import type { PrintExtension } from '../../../cli/src/extension.ts'
+import type { SceneData } from '../view/played-scene.ts'
+
+const extension: PrintExtension = {
+  components: import.meta.glob<Component>('../../../../components/**/*.vue', { import: 'default' }),
+  async registerScenes(scenes) {
+    if (scenes.length === 0) return
+    const { registerScene } = await import('../view/played-scene.ts')
+    for (const { name, input, data } of scenes) registerScene({ name, input }, data as SceneData)
+  },
+}
+
+export default extension

@@ -1,0 +1,10 @@
+import type { ReadingExtension } from '../../../cli/src/extension.ts'
+import '../view/controls/control-panel.css'
+import '../reading-view/scene-controls.css'
+
+const extension: ReadingExtension = {
+  // The first screen doesn't wait for the animation code.
+  loadSceneView: () => import('../reading-view/mount-scene.ts'),
+}
+
+export default extension

@@ -1,0 +1,98 @@
+import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { FrameContent, SceneFrame } from '../../scenes/frame.ts'
+import type { LocalizedFrame, RenderedPart, StepDrawing } from '../../view/draw/drawing-pieces.ts'
+import type { SceneLayout } from '../../view/draw/layout.ts'
+import type { ComponentSwitch } from '../switches.ts'
+import { drawCluster } from '../../view/draw/cluster.ts'
+import { renderPiece } from '../../view/draw/drawing-pieces.ts'
+import { MAX_NODES } from '../../view/draw/layout.ts'
+import { localize } from '../../view/draw/localize.ts'
+import { describeMessages } from '../../view/draw/scene.ts'
+import { createCross, createRect, red } from '../../view/draw/shapes.ts'
+import { gatherCards, gatherNodes, layOutWithStacking } from '../../view/draw/stack-overflowing-items.ts'
+import { VIEW_SIZE } from '../../view/draw/view-size.ts'
+import { extendLayout, getInitialLayout } from './incremental-layout.ts'
+import { layOutPortrait, renderPortraitApiServer, toPortraitFrame } from './portrait-layout.ts'
+
+export interface RenderedCluster {
+  drawing: StepDrawing
+  size: { width: number; height: number }
+}
+
+/** Draws the current state of the cluster. */
+export type ClusterRenderer = (
+  content: FrameContent,
+  switches: readonly ComponentSwitch[],
+  index: number,
+  /** After a seek, elements don't need to keep their positions. */
+  hasSeeked?: boolean,
+) => RenderedCluster
+
+/** The overlay that marks the API server as stopped. */
+function renderApiServerOutage({ apiServer: { x, y, w, h } }: SceneLayout): RenderedPart {
+  return renderPiece(
+    {
+      id: 'api/off',
+      x,
+      y,
+      w,
+      h,
+      shapes: [createRect(x, y, w, h, { r: 12, stroke: red, width: 3, dash: '9 6' }), ...createCross(x + 14, y + 3)],
+    },
+    0,
+  )
+}
+
+/**
+ * Creates a renderer that keeps elements where the original scene drew them. `isTall` selects the portrait layout.
+ * `keepsServices` draws Services even if other cards must be stacked, because an exercise may be about one.
+ */
+export function createClusterRenderer(
+  sceneFrames: readonly SceneFrame[],
+  translate: Translate,
+  isTall: boolean,
+  keepsServices = false,
+): ClusterRenderer {
+  let sceneLayout: SceneLayout | undefined
+  let lastLayout: SceneLayout | undefined
+  const layOut = (localized: LocalizedFrame): { frame: LocalizedFrame; layout: SceneLayout; height: number } => {
+    if (isTall) {
+      const frame = toPortraitFrame(localized, keepsServices)
+      return { frame, ...layOutPortrait(frame, translate) }
+    }
+    sceneLayout ??= getInitialLayout(sceneFrames, gatherCards([localized])[0]!, translate)
+    const before = {
+      ...sceneLayout,
+      badges: lastLayout?.badges ?? sceneLayout.badges,
+      cards: new Map([...(lastLayout?.cards ?? []), ...sceneLayout.cards]),
+    }
+    const known = new Set([...before.cards.keys(), ...before.nodes.keys()])
+    const laid = layOutWithStacking(
+      gatherNodes([localized], MAX_NODES, known),
+      ([frame]) => extendLayout(before, frame!, translate, keepsServices),
+      known,
+    )
+    return { ...laid, height: VIEW_SIZE.height }
+  }
+  return (content, switches, index, hasSeeked) => {
+    lastLayout = hasSeeked ? undefined : lastLayout
+    const { frame, layout, height } = layOut(localize({ index, time: 0, caption: '' as never, ...content }, translate))
+    lastLayout = layout
+    const { parts, lines } = drawCluster(frame, { ...layout, labelsKubelets: true }, translate)
+    const isApiServerDown = switches.some(({ id, state }) => id === 'api-server' && state === 'off')
+    return {
+      drawing: {
+        index,
+        caption: '',
+        altText: describeMessages(frame, translate),
+        isPrinted: false,
+        parts: [
+          ...parts.map(part => (isTall && part.id === 'api' ? renderPortraitApiServer(layout, translate) : part)),
+          ...(isApiServerDown ? [renderApiServerOutage(layout)] : []),
+        ],
+        lines,
+      },
+      size: { width: layout.apiServer.w, height },
+    }
+  }
+}

@@ -1,0 +1,6 @@
+import { languages, resolveLanguage } from '../../../../../client/src/locales/messages.ts'
+import { chooseLanguage } from '../../../../../client/src/site/preferences.ts'
+
+/** `fr.html` forces French regardless of the reader's preference. Many hosts serve it as `fr`. */
+const pageName = location.pathname.replace(/^.*\/|\.html$/g, '')
+export const language = resolveLanguage(languages.includes(pageName) ? pageName : (chooseLanguage(languages) ?? 'en'))

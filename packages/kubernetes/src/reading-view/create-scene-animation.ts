@@ -1,0 +1,42 @@
+import type { ReadableScene } from '../../../cli/src/build/reading-view/scene-svg.ts'
+import type { Chapter } from '../scenes/play-chapter.ts'
+import type { PackedAnimation } from './scene-animation.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { resolveLanguage } from '../../../client/src/locales/messages.ts'
+import { readMessages } from '../../../client/src/locales/read.ts'
+import { createTranslator } from '../../../client/src/locales/translate.ts'
+import { getCheckpointNames } from '../scenes/scene-sequences.ts'
+import { drawScene } from '../view/draw/scene.ts'
+import { packAnimation, packPortraitAnimation } from './pack-animation.ts'
+
+/**
+ * Renders consecutive chapters as one scene.
+ * @throws UserError if one of them failed to run
+ */
+export function toReadableScene(
+  chapters: readonly Chapter[],
+  language: string,
+): ReadableScene & Record<'wide' | 'portrait', PackedAnimation> {
+  const problem = chapters.find(({ problem }) => problem !== undefined)?.problem
+  if (problem !== undefined) throw new UserError(problem)
+  const uiLanguage = resolveLanguage(language)
+  const translate = createTranslator(uiLanguage, readMessages(uiLanguage))
+  const frameLists = chapters.map(({ frames }) => frames)
+  const drawings = frameLists.flatMap(frames => drawScene(frames, translate))
+  const runs = chapters.flatMap(getCheckpointNames)
+  const last = drawings.at(-1)!
+  return {
+    steps: drawings.map(({ caption, altText, isPrinted, isStill }, index) => ({
+      // A command that only prints something has no caption.
+      caption: caption || (altText.split('\n')[0] ?? ''),
+      altText,
+      ...(isPrinted && { isPrinted }),
+      ...(isStill && { isStill }),
+      ...(runs[index] && { runs: runs[index] }),
+    })),
+    ...(last.simplified && { simplified: last.simplified }),
+    ...(last.answer && { answer: last.answer }),
+    wide: packAnimation(drawings),
+    portrait: packPortraitAnimation(frameLists, translate),
+  }
+}

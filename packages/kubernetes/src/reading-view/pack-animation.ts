@@ -1,0 +1,26 @@
+import type { Translate } from '../../../client/src/locales/translate.ts'
+import type { SceneFrame } from '../scenes/frame.ts'
+import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
+import type { PackedAnimation } from './scene-animation.ts'
+import { dedupeParts } from '../view/dedupe-parts.ts'
+import { drawPortraitScene } from '../view/draw/portrait/scene.ts'
+import { SCENE_SIZE } from '../view/draw/view-size.ts'
+
+const WIDE_SIZE: PackedAnimation['size'] = [SCENE_SIZE.width, 366]
+
+export function packAnimation(drawings: readonly StepDrawing[], size = WIDE_SIZE): PackedAnimation {
+  const { all, ofSteps } = dedupeParts(drawings)
+  return { size, all, steps: drawings.map(({ lines }, index) => ({ parts: ofSteps[index]!, lines })) }
+}
+
+export function packPortraitAnimation(
+  frameLists: readonly (readonly SceneFrame[])[],
+  translate: Translate,
+): PackedAnimation {
+  const all = frameLists.map(frames => drawPortraitScene(frames, translate))
+  const getMaxSize = (side: 0 | 1) => Math.max(...all.map(({ size }) => size[side]))
+  return packAnimation(
+    all.flatMap(({ drawings }) => drawings),
+    [getMaxSize(0), getMaxSize(1)],
+  )
+}

@@ -1,0 +1,184 @@
+import type { ReadingView, SceneScript, TextLookup } from '#compiler'
+import type { DeckEntry, SlideConfig } from '#compiler/config'
+import type { PagePicture, PageStep } from '../../../cli/src/build/reading-view/page-picture.ts'
+import type { OfferedExercise } from '../../../cli/src/build/reading-view/page.ts'
+import type { ReadableScene } from '../../../cli/src/build/reading-view/scene-svg.ts'
+import type { ReadingViewHooks } from '../../../cli/src/extension.ts'
+import type { Language } from '../../../client/src/locales/translate.ts'
+import { join } from 'node:path'
+import { SCENE_BLOCK } from '#compiler'
+import { load } from '../../../../bin/load.js'
+import { escapeHtml } from '../../../cli/src/build/meta-tags.ts'
+import { renderStepSvg } from '../../../cli/src/build/reading-view/scene-svg.ts'
+import { hashContent } from '../../../base/src/cache.ts'
+import { UserError } from '../../../base/src/errors.ts'
+import { resolveLanguage } from '../../../client/src/locales/messages.ts'
+import { projectRoot } from '../../../base/src/paths.ts'
+import { evaluateModule } from '../../../cli/src/slidev/evaluate-module.ts'
+import { embedRecording } from '../deck/embed-recording.ts'
+import { resolveSlideFiles } from '../deck/input-files/resolve-input-files.ts'
+import { getBlockName, isBlockName } from '../scene-block/block-name.ts'
+import { embedFiles } from '../scene-block/embed-files.ts'
+import { loadBlockLinks } from '../scene-block/load-scene-block.ts'
+import { resolveSceneFile } from '../scenes/find-scene-files.ts'
+import { replaceCaptions } from '../scenes/replace-captions.ts'
+import { limitToOwnPart } from '../scenes/scene-sequences.ts'
+import { withCaptionsProp, withTagScene } from '../scenes/scene-tags.ts'
+import { stripSceneInput } from '../scenes/strip-scene-input.ts'
+import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
+import { readBuiltInExercises } from '../vite/exercises.ts'
+import { simulateStory } from '../vite/simulate-scene.ts'
+import { renderSceneControls } from './render-scene-controls.ts'
+
+/** Renders the talk's illustrations to SVG, looking them up by the component that a slide names. */
+export interface StaticIllustrations {
+  /** Returns undefined if the slide's component is not one of the talk's covers. */
+  renderCover: (slide: SlideConfig, language: Language) => Promise<string | undefined>
+  /** Returns undefined if the slide's component has no static version. */
+  render: (slide: SlideConfig, language: Language, captions?: string[]) => Promise<PageStep[] | undefined>
+}
+
+export async function loadIllustrations(): Promise<StaticIllustrations> {
+  return (await load<{ default: StaticIllustrations }>(ILLUSTRATIONS_FILE)).default
+}
+
+/** An invalid recording was already reported when the slides were compiled. */
+function tryEmbedRecording(config: SlideConfig, findText?: TextLookup): SlideConfig {
+  try {
+    return embedRecording(config, findText)
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    return {}
+  }
+}
+
+function embedBlock(config: SlideConfig, findText?: TextLookup): Omit<SlideConfig, 'input'> & { input?: unknown } {
+  if (config.scene !== SCENE_BLOCK) return config
+  const script = embedFiles(config.input as unknown as SceneScript, findText)
+  return { ...config, scene: getBlockName(script), input: script }
+}
+
+async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
+  const { value } = await simulateStory(name, input, language)
+  // The playground has no clusters of scene blocks, so their links contain the cluster instead of naming it.
+  const story = isBlockName(name) ? value.map(chapter => ({ ...chapter, isOwn: false })) : value
+  const code = `// Kept for each scene by itself: ${hashContent(JSON.stringify([name, input]))}
+import { toReadableScene } from ${JSON.stringify(join(projectRoot, 'packages/kubernetes/src/reading-view/create-scene-animation.ts'))}
+export default story => toReadableScene(story, ${JSON.stringify(language)})`
+  return (await evaluateModule<ReadableScene>(code, story)).value
+}
+
+function listSceneSteps({ steps, wide, portrait }: ReadableScene): PageStep[] {
+  return steps.map(({ caption, altText, isPrinted, isStill }, index) => {
+    const label = escapeHtml(altText || caption)
+    const frame = { wide: renderStepSvg(wide, index, label), portrait: renderStepSvg(portrait, index, label) }
+    return { frame, caption, altText, isPrinted, isStill }
+  })
+}
+
+interface PictureContext {
+  language: string
+  hasPlayground: boolean
+}
+
+/** Returns undefined unless the slide has a known scene. @throws UserError if its input is invalid */
+async function renderScenePicture(
+  { scene, input, layout, props }: ReturnType<typeof embedBlock>,
+  { language, hasPlayground }: PictureContext,
+): Promise<PagePicture | undefined> {
+  if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) return undefined
+
+  const publicInput = stripSceneInput(scene, input)
+  const played = await renderScene(scene, publicInput, language)
+  const drawn = { ...played, steps: replaceCaptions(played.steps, props?.captions) }
+  const isQuestion = layout === 'question'
+  const links =
+    hasPlayground && !isQuestion && isBlockName(scene)
+      ? await loadBlockLinks(input as SceneScript)
+      : played.steps.map(step => step.runs ?? null)
+
+  const controls = isQuestion ? undefined : await renderSceneControls(scene, publicInput, resolveLanguage(language))
+  const file = `${scene}-${hashContent(JSON.stringify([drawn, links, controls?.controlsOptions])).slice(0, 8)}`
+  const { steps, ...extras } = drawn
+  return { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, ...controls, file, links } }
+}
+
+/** Returns the scenes by passage ID. */
+async function renderScenes(
+  { passages, language }: ReadingView,
+  { config: deck, findText, hasPlayground }: { config?: DeckEntry; findText?: TextLookup; hasPlayground: boolean },
+): Promise<Map<string, PagePicture>> {
+  // A hidden slide's part of a sequence must not return in another scene.
+  const configs = [...passages.map(({ config }) => config), ...Object.values(deck?.slides ?? {})]
+  const shown = new Map<string, PagePicture>()
+
+  for (const { id, config } of passages) {
+    const { slide, problem, locate } = await resolveSlideFiles(limitToOwnPart(config, configs), findText)
+    if (problem) throw new UserError(`scene ${slide.scene}: ${locate(problem)}`)
+
+    const embedded = embedBlock(tryEmbedRecording(slide, findText), findText)
+    const picture = await renderScenePicture(embedded, { language, hasPlayground })
+    if (picture) shown.set(id, picture)
+  }
+  return shown
+}
+
+export const renderSlideScenes: ReadingViewHooks['renderSlideScenes'] = async ({ content, frontmatter }, context) => {
+  // Vue's parser is loaded only for a deck that has custom slides.
+  const { listSlideScenes } = await import('./list-slide-scenes.ts')
+  const pictures: PagePicture[] = []
+
+  for (const { language, ...config } of listSlideScenes(content, context.language)) {
+    // An invalid scene shows its error on the slide, and compiling it has reported it.
+    const story = await simulateStory(config.scene!, config.input, language).catch(() => undefined)
+    if (!story || story.value.some(({ problem }) => problem !== undefined)) continue
+
+    const picture = await renderScenePicture({ ...config, layout: frontmatter.layout }, { ...context, language })
+    if (picture) pictures.push(picture)
+  }
+  return pictures
+}
+
+/**
+ * The exercises offered after each passage: those it contains or names, and those related to it or its scene. Another
+ * article may share a heading ID with the talk by chance, so only those in the deck config count.
+ */
+function getOfferedExercises(
+  { passages }: ReadingView,
+  language: Language,
+  deck?: DeckEntry,
+): Map<string, OfferedExercise[]> {
+  const known = readBuiltInExercises(language)
+  return new Map(
+    passages.map(({ id, config: { task, scene = '' } }) => [
+      id,
+      typeof task === 'object'
+        ? [{ id: task.id, title: task.title || task.goal }]
+        : known
+            .filter(
+              ({ id: name, read }) =>
+                name === task || (deck?.slides?.[id] && read.includes(id)) || read.includes(scene),
+            )
+            .map(({ id, title, story }) => ({ id, title, story })),
+    ]),
+  )
+}
+
+export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = async (view, context) => {
+  const reading = {
+    ...view,
+    passages: view.passages.map(each => ({ ...each, config: withTagScene(withCaptionsProp(each.config)) })),
+  }
+  const language = resolveLanguage(reading.language)
+  const cover = context.config?.slides?.cover
+  const illustrations = new Map<string, PagePicture>()
+  for (const { id, config, captions } of reading.passages) {
+    const steps = config.component && (await (await loadIllustrations()).render(config, language, captions))
+    if (steps) illustrations.set(id, { steps })
+  }
+  return {
+    cover: cover?.component ? await (await loadIllustrations()).renderCover(cover, language) : undefined,
+    exercises: context.hasPlayground ? getOfferedExercises(reading, language, context.config) : new Map(),
+    pictures: new Map([...illustrations, ...(await renderScenes(reading, context))]),
+  }
+}

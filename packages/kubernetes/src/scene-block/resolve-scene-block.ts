@@ -1,0 +1,63 @@
+import type { Illustration, IllustrationRequest, SceneScript } from '#compiler'
+import type { IllustrationContext } from '../../../cli/src/extension.ts'
+import { ArticleError, SceneBlockError } from '#compiler'
+import { getBlockName } from './block-name.ts'
+import { formatCommand } from './create-frames.ts'
+import { embedFiles, reportEmbeddedFiles } from './embed-files.ts'
+import { loadBlockFrames } from './load-scene-block.ts'
+
+export interface ResolvedSceneBlock {
+  illustration: Illustration
+  /** The commands with a numbered caption for each click, in the block's syntax. */
+  listing: string[]
+}
+
+/** JSON without characters that HTML or Markdown would interpret. */
+function toInertJson(value: unknown): string {
+  return JSON.stringify(value).replace(/[<>&'`$]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+}
+
+/**
+ * Simulates an article's `scene` block.
+ * @throws {ArticleError} if it can't be simulated
+ */
+export async function resolveSceneBlock(
+  { config, line }: IllustrationRequest,
+  { article, language, findText }: Pick<IllustrationContext, 'article' | 'language'> & Partial<IllustrationContext>,
+): Promise<ResolvedSceneBlock> {
+  try {
+    const written = config.input as unknown as SceneScript
+    const script = embedFiles(written, findText)
+    const { captions, simplified = '', played, diagnostics } = await loadBlockFrames(script, language)
+    const commands = script.commands.map(formatCommand)
+    const cues = played.steps.map(({ command }, index) => {
+      const cue = captions[index] || commands[command?.index ?? -1] || ''
+      return index === captions.length - 1 ? `${cue} ${simplified}`.trim() : cue
+    })
+    const listing = script.commands.flatMap(({ text, mustFail, seconds }, index) => [
+      ...played.steps.flatMap(({ command }, step) =>
+        command?.index === index && captions[step] ? [`# ${command.click}/${command.total} ${captions[step]}`] : [],
+      ),
+      `${mustFail ? '! ' : ''}${text}`,
+      ...(seconds === undefined ? [] : [`sleep ${seconds}`]),
+    ])
+    return {
+      illustration: {
+        markup: `<Scene name="${getBlockName(script)}" :input='${toInertJson(script)}' />`,
+        cues,
+        wide: true,
+        speaks: true,
+        props: { preload: false },
+        diagnostics: [...reportEmbeddedFiles(written, script), ...diagnostics].map(each => ({
+          ...each,
+          line: line + each.line,
+          message: `scene: ${each.message}`,
+        })),
+      },
+      listing,
+    }
+  } catch (error) {
+    if (!(error instanceof SceneBlockError)) throw error
+    throw new ArticleError(article, line + error.line, `scene: ${error.message}`, 'invalid-scene')
+  }
+}

@@ -1,0 +1,23 @@
+import type { Translate } from '../../../client/src/locales/translate.ts'
+import type { Chapter } from '../scenes/play-chapter.ts'
+import type { SceneData } from './played-scene.ts'
+import { getCheckpointNames } from '../scenes/scene-sequences.ts'
+import { dedupeParts } from './dedupe-parts.ts'
+import { drawScene } from './draw/scene.ts'
+import { getPlayerLabels } from './player-labels.ts'
+
+/** Draws the sequence of scenes that a slide refers to by one name. Runs in Node and in the browser. */
+export function drawStory(story: readonly Chapter[], name: string, translate: Translate): SceneData {
+  const problem = story.find(({ problem }) => problem !== undefined)?.problem
+  if (problem !== undefined) return { title: translate({ key: 'scene.problem', params: { name } }), problem }
+
+  const drawings = story.flatMap(({ frames }) => drawScene(frames, translate))
+  const { all, ofSteps } = dedupeParts(drawings)
+  return {
+    parts: all,
+    steps: drawings.map((drawing, index) => ({ ...drawing, index, parts: ofSteps[index]! })),
+    labels: getPlayerLabels(translate),
+    running: story.every(({ isOwn }) => isOwn) ? story.flatMap(getCheckpointNames) : [],
+    warnings: story.flatMap(({ frames }) => frames[0]?.warnings ?? []),
+  }
+}

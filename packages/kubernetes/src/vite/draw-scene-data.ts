@@ -1,0 +1,20 @@
+import type { Chapter } from '../scenes/play-chapter.ts'
+import type { SceneData } from '../view/played-scene.ts'
+import type { SceneRequest } from './load-scene.ts'
+import { languages } from '../../../client/src/locales/messages.ts'
+import { readMessages } from '../../../client/src/locales/read.ts'
+import { createTranslator } from '../../../client/src/locales/translate.ts'
+import { drawStory } from '../view/draw-story.ts'
+
+export interface DrawnScene {
+  data: SceneData
+  /** A warning for the author. */
+  notice?: string
+}
+
+/** Draws a sequence of scenes for a slide. */
+export function drawSceneData(story: readonly Chapter[], { name, language }: SceneRequest): DrawnScene {
+  const supportedLanguage = languages.find(item => item === language) ?? 'en'
+  const translate = createTranslator(supportedLanguage, readMessages(supportedLanguage))
+  return { data: drawStory(story, name, translate), notice: story.find(({ notice }) => notice)?.notice }
+}

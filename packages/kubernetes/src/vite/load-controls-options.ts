@@ -1,0 +1,15 @@
+import type { ControlsOptions } from '../view/controls/types.ts'
+import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { evaluateModule } from '../../../cli/src/slidev/evaluate-module.ts'
+import { isReactiveScene } from '../scenes/reactive-scenes.ts'
+
+const RESOLVER_FILE = resolveProjectPath('packages/kubernetes/src/view/controls/resolve-controls-options.ts')
+
+/** Runs `resolveControlsOptions` and caches the result, because reading the snippets loads part of the simulator. */
+export async function loadControlsOptions(name: string, input: unknown): Promise<ControlsOptions | undefined> {
+  if (!isReactiveScene(name)) return undefined
+
+  const code = `import { resolveControlsOptions } from ${JSON.stringify(RESOLVER_FILE)}
+export default resolveControlsOptions(...JSON.parse(${JSON.stringify(JSON.stringify([name, input]))})) ?? null`
+  return (await evaluateModule<ControlsOptions | null>(code)).value ?? undefined
+}

@@ -1,0 +1,33 @@
+import type { Evaluated } from '../../../cli/src/slidev/evaluate-module.ts'
+import type { Chapter } from '../scenes/play-chapter.ts'
+import type { DrawnScene } from './draw-scene-data.ts'
+import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { evaluateModule } from '../../../cli/src/slidev/evaluate-module.ts'
+import { simulateStory } from './simulate-scene.ts'
+
+/** A scene as a slide requests it. `input` is JSON and defaults to the scene's own example. */
+export interface SceneRequest {
+  name: string
+  input?: string | undefined
+  language: string
+}
+
+/** Simulates a slide's scenes, or reports why its input can't be parsed. */
+async function loadStory({ name, input, language }: SceneRequest): Promise<Evaluated<Chapter[]>> {
+  let parsedInput: unknown
+  try {
+    parsedInput = input ? JSON.parse(input) : undefined
+  } catch (error) {
+    return { value: [{ name, frames: [], isOwn: false, problem: (error as Error).message }], dependencies: [] }
+  }
+  return simulateStory(name, parsedInput, language)
+}
+
+/** Simulates and draws a slide's scene. Both steps are cached on disk. */
+export async function loadScene(request: SceneRequest): Promise<Evaluated<DrawnScene>> {
+  const story = await loadStory(request)
+  const code = `import { drawSceneData } from ${JSON.stringify(resolveProjectPath('packages/kubernetes/src/vite/draw-scene-data.ts'))}
+export default story => drawSceneData(story, ${JSON.stringify(request)})`
+  const { value, dependencies } = await evaluateModule<DrawnScene>(code, story.value)
+  return { value, dependencies: [...new Set([...story.dependencies, ...dependencies])] }
+}

@@ -1,7 +1,0 @@
-import { readFileSync } from 'node:fs'
-import { resolveProjectPath } from '../paths.ts'
-
-/** Reads Podium's own package.json. */
-export function readPackageJson(): { name: string; version: string } {
-  return JSON.parse(readFileSync(resolveProjectPath('package.json'), 'utf8'))
-}

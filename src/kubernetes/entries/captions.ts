@@ -1,6 +1,0 @@
-import type { CaptionExtension } from '../../extension.ts'
-import { MOVED_CAPTION_IDS, upgradeCaptions, upgradePassage } from '../compat/talk/captions.ts'
-
-const extension: CaptionExtension = { ids: MOVED_CAPTION_IDS, upgradeCaptions, upgradePassage }
-
-export default extension

@@ -1,6 +1,0 @@
-/** Generated from the exercises by `src/kubernetes/vite/exercises.ts`. */
-declare module 'virtual:podium/tasks' {
-  export const tasks: Readonly<
-    Record<string, () => Promise<{ default: readonly import('./page-exercise.ts').PageExercise[] }>>
-  >
-}

@@ -1,6 +1,0 @@
-import { languages, resolveLanguage } from '../../../../locales/messages.ts'
-import { chooseLanguage } from '../../../../site-client/preferences.ts'
-
-/** `fr.html` forces French regardless of the reader's preference. Many hosts serve it as `fr`. */
-const pageName = location.pathname.replace(/^.*\/|\.html$/g, '')
-export const language = resolveLanguage(languages.includes(pageName) ? pageName : (chooseLanguage(languages) ?? 'en'))

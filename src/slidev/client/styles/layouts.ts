@@ -1,2 +1,0 @@
-// A layout's style sheet needs no registration.
-import.meta.glob('../../../styles/layouts/*.css', { eager: true })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import type { PrebuiltWatch } from '../packages/kubernetes/src/scenes/prebuilt-watch.ts'
-import type { WatchedResource, WatcherInput } from '../talk/scenes/etcd-watch.ts'
+import type { PrebuiltWatch } from '../packages/kubernetes/src/watch/input/prebuilt-watch.ts'
+import type { WatchedResource, WatcherInput } from '../packages/kubernetes/src/watch/etcd-watch.ts'
 import { getTagInput } from '../packages/kubernetes/src/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
 

@@ -8,7 +8,7 @@ import ActorSymbol from '../packages/client/src/slide/ActorSymbol.vue'
 import { selectMarkedText } from '../packages/kubernetes/src/compat/talk/nodes.ts'
 import SceneProblem from '../packages/kubernetes/src/view/SceneProblem.vue'
 import { describeSnippetProblem } from '../packages/kubernetes/src/view/snippet-problem.ts'
-import SteppedIllustration from '../talk/components/illustrations/SteppedIllustration.vue'
+import SteppedIllustration from '../packages/kubernetes/src/illustration/SteppedIllustration.vue'
 import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 
 /** Text by language, with English as the fallback. */

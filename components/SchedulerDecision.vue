@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { NodeInput, PodInput, RunningPodInput } from '../talk/scenes/scheduler/input/cluster-input.ts'
+import type { NodeInput, PodInput, RunningPodInput } from '../packages/kubernetes/src/scheduler/input/cluster-input.ts'
 import { getTagInput } from '../packages/kubernetes/src/scenes/scene-tags.ts'
 import Scene from './Scene.vue'
 

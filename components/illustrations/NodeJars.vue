@@ -2,15 +2,15 @@
 import nodes from '../../snippets/nodes.yaml?data'
 import web from '../../snippets/web.yaml?data'
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { loadNodeFeedback } from '../../talk/components/illustrations/load-node-feedback.ts'
+import { loadNodeFeedback } from '../../packages/kubernetes/src/scheduler/controls/load-node-feedback.ts'
 import {
   drawNodeChoice,
   drawNodeQuestion,
   drawNoRoom,
   drawRoomAtNight,
 } from '../../talk/components/illustrations/node-jars.ts'
-import SteppedIllustration from '../../talk/components/illustrations/SteppedIllustration.vue'
-import { getPodInput } from '../../talk/scenes/scheduler/input/pod-input.ts'
+import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { getPodInput } from '../../packages/kubernetes/src/scheduler/input/pod-input.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
 const { tells, asks } = defineProps<{

@@ -1,10 +1,10 @@
 /** Renders the illustrations' portrait layouts, for phones. */
-import type { IllustrationFrame } from './illustrations/frame-parts.ts'
+import type { IllustrationFrame } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { escapeHtml } from '../../packages/cli/src/build/meta-tags.ts'
 import { PORTRAIT_WIDTH as LOOP_WIDTH } from './illustrations/control-loop.ts'
-import { IllustrationSvg } from './illustrations/IllustrationSvg.ts'
+import { IllustrationSvg } from '../../packages/kubernetes/src/illustration/IllustrationSvg.ts'
 import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures.ts'
 
 type ViewBox = readonly [x: number, y: number, width: number, height: number]

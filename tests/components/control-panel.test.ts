@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { mountControlPanel, renderControlPanel } from '../../packages/kubernetes/src/view/controls/control-panel.ts'
-import { WATCH_CONTROLS } from '../../packages/kubernetes/src/view/controls/watch-controls.ts'
+import { WATCH_CONTROLS } from '../../packages/kubernetes/src/watch/controls/watch-controls.ts'
 
 it('keeps a refused command and its message until it is edited, also if the simulator loads meanwhile', () => {
   const root = document.createElement('div')

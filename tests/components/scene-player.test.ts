@@ -9,7 +9,7 @@ import messages from '../../packages/client/src/locales/en.yaml'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import captions from '../../talk/locales/en.yaml'
 import deploymentLife from '../../talk/scenes/deployment-life.ts'
-import scene from '../../talk/scenes/scheduler-decision.ts'
+import scene from '../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 
 const english = createTranslator('en', { ...messages, ...captions })
 const drawings = drawScene(playScene(scene), english)

@@ -13,7 +13,7 @@ export const EXERCISE_SCENE = 'the-board'
 export const ILLUSTRATIONS_FILE = 'talk/components/render-static.ts'
 
 /** Reads and validates the scheduler's input in snippets/. */
-export const SNIPPET_READER_FILE = 'talk/scenes/scheduler/input/read-snippets.ts'
+export const SNIPPET_READER_FILE = 'packages/kubernetes/src/scheduler/input/read-snippets.ts'
 
 /** The slide on which the scheduler places pod B, and the node that the later slides show it on. */
 export const STORY_PLACEMENT = { slide: 'scheduler-decision', node: 'node-2' }

@@ -1,6 +1,6 @@
 import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   createPath,
   createRect,
@@ -16,7 +16,7 @@ import {
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { drawBox, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawCentredLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const HUE = 'cloud-controller-manager'

@@ -1,10 +1,10 @@
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import { createRect, createText, getColour, raised, round, soft } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { drawComponent, drawRoute } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, middle, MONO_ADVANCE } from './shapes.ts'
 
 const SERVER_URL = 'https://127.0.0.1:6443'

@@ -1,5 +1,5 @@
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   apiServerFill,
   createPath,
@@ -10,7 +10,7 @@ import {
   createText as write,
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart, moveParts } from './frame-parts.ts'
+import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawArrow, drawCard, drawLines, middle } from './shapes.ts'
 
 /** The ends of the arch and the card widths, in px. The portrait layout is narrower. */

@@ -1,5 +1,5 @@
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   drawServiceBox,
@@ -23,7 +23,7 @@ import {
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawComponent, drawDisc, drawName, drawRoute } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const NODES = [

@@ -1,5 +1,5 @@
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   createPath,
@@ -14,7 +14,7 @@ import {
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute } from './component-shapes.ts'
 import { facts } from './five-checks.ts'
-import { createPart, moveParts } from './frame-parts.ts'
+import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawPod, middle, MONO_ADVANCE } from './shapes.ts'
 
 const KEYS = ['/registry/deployments/default/web', '/registry/replicasets/default/web-5cc9cc9585']

@@ -1,5 +1,5 @@
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   createCross,
@@ -17,7 +17,7 @@ import {
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawComponent, drawName, drawRoute, drawTickBadge } from './component-shapes.ts'
-import { createPart, moveParts } from './frame-parts.ts'
+import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, middle } from './shapes.ts'
 
 /** The leader comes first. They fail from the end. */

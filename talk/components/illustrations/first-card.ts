@@ -1,6 +1,6 @@
 import type { Hue } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   apiServerFill,
   createPath,
@@ -14,7 +14,7 @@ import {
   soft,
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawArrow, drawCard, drawLines } from './shapes.ts'
 
 const BAND = { top: 90, h: 236 }

@@ -1,5 +1,5 @@
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   apiServerFill,
   createPath,
@@ -11,7 +11,7 @@ import {
   createText as write,
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart, moveParts } from './frame-parts.ts'
+import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const run = getColour('container-runtime')

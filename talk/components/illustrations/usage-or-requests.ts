@@ -1,6 +1,6 @@
 import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   createCross,
   createPath,
@@ -13,7 +13,7 @@ import {
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawTickBadge } from './component-shapes.ts'
-import { createPart, moveParts } from './frame-parts.ts'
+import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawMachine, drawPod, middle } from './shapes.ts'
 
 /** The usage is an example. */

@@ -1,6 +1,6 @@
 import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
 import {
   createRect,
@@ -14,7 +14,7 @@ import {
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 import { DASH, drawBox, drawName } from './component-shapes.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawCentredLines, drawLines, middle } from './shapes.ts'
 
 /** Certified Kubernetes offerings by kind. A test checks them against talk/article/landscape.json. */

@@ -1,7 +1,7 @@
 import type { SymbolName } from '../../../packages/diagrams/src/symbols.ts'
 import type { Hue } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from './frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   apiServerFill,
   createPath,
@@ -17,7 +17,7 @@ import {
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawArrow, middle } from './shapes.ts'
 
 const programs: readonly [hue: Hue, sign: SymbolName][] = [

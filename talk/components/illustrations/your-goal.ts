@@ -1,6 +1,6 @@
 import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from './frame-parts.ts'
+import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   createPath,
   createRect,
@@ -12,7 +12,7 @@ import {
   createText as write,
 } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from './frame-parts.ts'
+import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawCard, drawMachine, drawPod, middle } from './shapes.ts'
 
 const scheduler = getColour('kube-scheduler')

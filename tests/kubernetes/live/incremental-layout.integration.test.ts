@@ -9,10 +9,10 @@ import { playWithCheckpoints } from '../../../packages/kubernetes/src/scenes/pla
 import { VIEW_SIZE } from '../../../packages/kubernetes/src/view/draw/view-size.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import etcdWatch from '../../../talk/scenes/etcd-watch.ts'
+import etcdWatch from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
-import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
+import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 
 const playedNodeLost = playWithCheckpoints(nodeLost)
 

@@ -1,6 +1,6 @@
 import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
-import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
+import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 
 const modules = import.meta.glob<{ default?: Scene }>(['../../../talk/scenes/*.ts', '!**/*.browser.ts'], {
   eager: true,

@@ -3,10 +3,10 @@ import type { RenderedPart } from '../../../packages/kubernetes/src/view/draw/dr
 import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
-import etcdWatch from '../../../talk/scenes/etcd-watch.ts'
+import etcdWatch from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
-import schedulerDecision from '../../../talk/scenes/scheduler-decision.ts'
+import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { sceneVariants } from './all-scenes.ts'
 import { drawInEnglish, getArrivalTime } from './chart-timing.ts'
 

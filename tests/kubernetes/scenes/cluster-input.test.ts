@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { migrateSceneInput } from '../../../packages/kubernetes/src/scenes/upgrade/migrate-input.ts'
-import { readNodes, readPod } from '../../../talk/scenes/scheduler/input/cluster-input.ts'
+import { readNodes, readPod } from '../../../packages/kubernetes/src/scheduler/input/cluster-input.ts'
 
 const node = { name: 'node-1', cpu: 4, memory: '8Gi' }
 

@@ -1,7 +1,7 @@
 import type { WatchChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { expect, it } from 'vitest'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import scene from '../../../talk/scenes/etcd-watch.ts'
+import scene from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from './chart-timing.ts'
 
 const frames = playScene(scene)

@@ -1,9 +1,9 @@
-import type { CommandWatchChart } from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { CommandWatchChart } from '../../../packages/kubernetes/src/watch/picture/command-watch-types.ts'
 import { expect, it } from 'vitest'
 import { prepareAndPlay } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { getSceneCaptions } from '../../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { getTagInput } from '../../../packages/kubernetes/src/scenes/scene-tags.ts'
-import scene from '../../../talk/scenes/etcd-watch.ts'
+import scene from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { OWN_WATCHES } from './own-watches.ts'
 import { playSteps } from './play-watch-steps.ts'
 

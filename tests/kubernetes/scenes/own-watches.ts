@@ -1,4 +1,4 @@
-import type { WatchedResource, WatcherInput } from '../../../talk/scenes/etcd-watch.ts'
+import type { WatchedResource, WatcherInput } from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 
 /** Inputs of `etcd-watch`. */
 export const OWN_WATCHES = {

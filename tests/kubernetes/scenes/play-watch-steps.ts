@@ -1,9 +1,9 @@
-import type { CommandWatchChart, EventCount } from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { CommandWatchChart, EventCount } from '../../../packages/kubernetes/src/watch/picture/command-watch-types.ts'
 import { prepareAndPlay } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { localize } from '../../../packages/kubernetes/src/view/draw/localize.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import scene from '../../../talk/scenes/etcd-watch.ts'
+import scene from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 
 const english = createTranslator('en', readMessages('en'))
 

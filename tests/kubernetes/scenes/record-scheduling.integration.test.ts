@@ -1,5 +1,5 @@
 import type { Pod } from '#cluster/objects'
-import type { RecordedPod } from '../../../talk/scenes/scheduler/record-scheduling.ts'
+import type { RecordedPod } from '../../../packages/kubernetes/src/scheduler/script/record-scheduling.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isPodReady } from '#cluster/controllers'

@@ -1,5 +1,5 @@
 import type { ControlState, SceneControls } from '../../../packages/kubernetes/src/view/controls/types.ts'
-import type { RecordedPod } from '../../../talk/scenes/scheduler/record-scheduling.ts'
+import type { RecordedPod } from '../../../packages/kubernetes/src/scheduler/script/record-scheduling.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderControlPanel } from '../../../packages/kubernetes/src/view/controls/control-panel.ts'

@@ -2,7 +2,7 @@ import type { SchedulingChart } from '../../../packages/kubernetes/src/scenes/ch
 import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
 import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import scene from '../../../talk/scenes/scheduler-decision.ts'
+import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from './chart-timing.ts'
 
 const getCaptions = (frames: readonly SceneFrame[]) => drawInEnglish(frames).map(({ caption }) => caption)

@@ -8,7 +8,7 @@ import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-sc
 import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
 import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import scene from '../../../talk/scenes/scheduler-decision.ts'
+import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { listTextBounds } from '../view/measure-marks.ts'
 import { createAffinity, createTerm } from './all-scenes.ts'
 import { drawInEnglish, getArrivalTime } from './chart-timing.ts'

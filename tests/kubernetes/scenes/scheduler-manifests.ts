@@ -1,7 +1,7 @@
 /** Builds manifests for the tests of `<SchedulerDecision>`, and records an input with its warnings. */
-import type { RecordedPod } from '../../../talk/scenes/scheduler/record-scheduling.ts'
-import { readSchedulingInput } from '../../../talk/scenes/scheduler/input/scheduling-input.ts'
-import { recordScheduling } from '../../../talk/scenes/scheduler/record-scheduling.ts'
+import type { RecordedPod } from '../../../packages/kubernetes/src/scheduler/script/record-scheduling.ts'
+import { readSchedulingInput } from '../../../packages/kubernetes/src/scheduler/input/scheduling-input.ts'
+import { recordScheduling } from '../../../packages/kubernetes/src/scheduler/script/record-scheduling.ts'
 
 export const ZONE = 'topology.kubernetes.io/zone'
 export const GPU = 'nvidia.com/gpu'

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-scenes.ts'
 import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
-import scene from '../../../talk/scenes/scheduler-decision.ts'
+import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { createAffinity, createTerm, LABELLED_NODES } from './all-scenes.ts'
 import { drawInEnglish } from './chart-timing.ts'
 

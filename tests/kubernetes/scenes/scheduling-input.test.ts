@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { migrateSceneInput } from '../../../packages/kubernetes/src/scenes/upgrade/migrate-input.ts'
-import { readSchedulingInput } from '../../../talk/scenes/scheduler/input/scheduling-input.ts'
+import { readSchedulingInput } from '../../../packages/kubernetes/src/scheduler/input/scheduling-input.ts'
 import {
   avoidPods,
   createContainer,

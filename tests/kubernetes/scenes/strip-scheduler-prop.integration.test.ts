@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { stripSchedulerProp } from '../../../packages/kubernetes/src/scenes/strip-scheduler-prop.ts'
-import scene from '../../../talk/scenes/scheduler-decision.ts'
-import { readSchedulingInput } from '../../../talk/scenes/scheduler/input/scheduling-input.ts'
+import { stripSchedulerProp } from '../../../packages/kubernetes/src/scheduler/input/strip-scheduler-prop.ts'
+import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
+import { readSchedulingInput } from '../../../packages/kubernetes/src/scheduler/input/scheduling-input.ts'
 import {
   avoidPods,
   createContainer,

@@ -9,7 +9,7 @@ import { measureText } from '../../../packages/kubernetes/src/view/draw/text-met
 import { VIEW_SIZE } from '../../../packages/kubernetes/src/view/draw/view-size.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import scene from '../../../talk/scenes/etcd-watch.ts'
+import scene from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { drawInEnglish } from './chart-timing.ts'
 import { OWN_WATCHES } from './own-watches.ts'
 import { playSteps } from './play-watch-steps.ts'

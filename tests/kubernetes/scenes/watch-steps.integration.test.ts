@@ -1,5 +1,5 @@
 /** How a watch divides its commands into steps, and what it keeps out of them. */
-import type { CommandWatchChart } from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { CommandWatchChart } from '../../../packages/kubernetes/src/watch/picture/command-watch-types.ts'
 import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import { describe, expect, it } from 'vitest'
 import { playInput } from '../../../packages/kubernetes/src/scenes/play-input.ts'
@@ -9,7 +9,7 @@ import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/po
 import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import scene from '../../../talk/scenes/etcd-watch.ts'
+import scene from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { drawInEnglish } from './chart-timing.ts'
 import { playSteps } from './play-watch-steps.ts'
 import { listTexts } from './watch-texts.ts'

@@ -1,7 +1,7 @@
 /** For any commands and watchers, the watch chart agrees with the simulator's trace. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { TracedMessage } from '#cluster/simulation'
-import type { CommandWatchChart, EventCount } from '../../../packages/kubernetes/src/scenes/command-watch-types.ts'
+import type { CommandWatchChart, EventCount } from '../../../packages/kubernetes/src/watch/picture/command-watch-types.ts'
 import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
 import type { StepDrawing } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import fc from 'fast-check'
@@ -15,10 +15,10 @@ import { measureText } from '../../../packages/kubernetes/src/view/draw/text-met
 import { VIEW_SIZE } from '../../../packages/kubernetes/src/view/draw/view-size.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import scene from '../../../talk/scenes/etcd-watch.ts'
-import { shortenResource } from '../../../talk/scenes/watch/label-objects.ts'
-import { recordWrites } from '../../../talk/scenes/watch/record-writes.ts'
-import { readWatchInput } from '../../../talk/scenes/watch/watch-input.ts'
+import scene from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
+import { shortenResource } from '../../../packages/kubernetes/src/watch/script/label-objects.ts'
+import { recordWrites } from '../../../packages/kubernetes/src/watch/script/record-writes.ts'
+import { readWatchInput } from '../../../packages/kubernetes/src/watch/input/watch-input.ts'
 import { drawInEnglish, getArrivalTime } from './chart-timing.ts'
 import { findTextProblems, listTexts } from './watch-texts.ts'
 

@@ -3,7 +3,7 @@ import type { NodeVerdict } from '#cluster/scheduler'
 import type { SchedulingChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
 import type { StepDrawing } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
-import type { RecordedPod } from '../../../talk/scenes/scheduler/record-scheduling.ts'
+import type { RecordedPod } from '../../../packages/kubernetes/src/scheduler/script/record-scheduling.ts'
 import { expect } from 'vitest'
 import { listTextBounds } from './measure-marks.ts'
 

@@ -11,7 +11,7 @@ import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/po
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { projectRoot } from '../../../packages/base/src/paths.ts'
-import etcdWatch from '../../../talk/scenes/etcd-watch.ts'
+import etcdWatch from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
 import { OWN_WATCHES } from '../scenes/own-watches.ts'
 import { listSegments, listTextBounds } from './measure-marks.ts'

@@ -1,5 +1,5 @@
 /** Converts the chart that a copy of 0.8.0's `show-writes.ts` shows. */
-import type { CommandWatchChart, CommandWatcher, EventGroup } from '../scenes/command-watch-types.ts'
+import type { CommandWatchChart, CommandWatcher, EventGroup } from '../watch/picture/command-watch-types.ts'
 import type { SceneFrame } from '../scenes/frame.ts'
 
 interface ReleasedEvent {

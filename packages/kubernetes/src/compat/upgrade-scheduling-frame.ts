@@ -1,7 +1,7 @@
 /** Until 0.8.0, the scheduling chart drew only CPU, and its captions had fewer parameters. */
 import type { CandidateNode, NodeTaint, SchedulingChart } from '../scenes/chart-types.ts'
 import type { SceneFrame } from '../scenes/frame.ts'
-import { TAINT_TOLERATION } from '../scenes/scheduler-plugins.ts'
+import { TAINT_TOLERATION } from '../scheduler/script/scheduler-plugins.ts'
 
 interface ReleasedNode extends Omit<CandidateNode, 'taint'> {
   /** In cores. */

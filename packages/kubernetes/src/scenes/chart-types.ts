@@ -1,6 +1,6 @@
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
 import type { PanelChart } from '../compat/index.ts'
-import type { CommandWatchChart } from './command-watch-types.ts'
+import type { CommandWatchChart } from '../watch/picture/command-watch-types.ts'
 import type { Writer } from './program-by-writer.ts'
 import type { Text } from './text-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'

@@ -4,7 +4,7 @@ import type { Scene, Show } from './scene.ts'
 import type { Phrase } from './text-types.ts'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { upgradeFrames } from '../compat/index.ts'
-import { findPrebuiltWatch } from './prebuilt-watch.ts'
+import { findPrebuiltWatch } from '../watch/input/prebuilt-watch.ts'
 import { SceneInputError } from './scene.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
 

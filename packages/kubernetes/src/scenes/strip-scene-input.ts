@@ -1,4 +1,4 @@
-import { stripSchedulerProp } from './strip-scheduler-prop.ts'
+import { stripSchedulerProp } from '../scheduler/input/strip-scheduler-prop.ts'
 
 /** Removes what a scene doesn't read from its input, because a site publishes the rest. */
 export function stripSceneInput<Input>(scene: string, input: Input): Input {

@@ -1,5 +1,5 @@
 import type { Language } from '../../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../frame-parts.ts'
+import type { IllustrationFrame } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   createCross,
   createText,
@@ -9,7 +9,7 @@ import {
   red,
   splitInTwoLines,
 } from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { createPart } from '../frame-parts.ts'
+import { createPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, middle } from '../shapes.ts'
 import { createEveningParts } from './evening-parts.ts'
 import { asks, jars, shop } from './story.ts'

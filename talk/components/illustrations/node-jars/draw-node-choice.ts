@@ -1,5 +1,5 @@
 import type { Language } from '../../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import type { Jar } from './story.ts'
 import {
   createCross,
@@ -14,7 +14,7 @@ import {
   soft,
 } from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../frame-parts.ts'
+import { createPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { middle } from '../shapes.ts'
 import { createJarLayout } from './jar-layout.ts'
 import { asks, chosen, jars } from './story.ts'

@@ -2,7 +2,7 @@ import type { Language } from '../../../../packages/client/src/locales/translate
 import type { Jar } from './story.ts'
 import { edge, paper } from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
 import { getMessages } from '../../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../frame-parts.ts'
+import { createPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { createJarLayout } from './jar-layout.ts'
 import { asks, jars, shop } from './story.ts'
 import { mine, onMine } from './styles.ts'

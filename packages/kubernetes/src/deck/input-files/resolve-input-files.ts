@@ -4,8 +4,8 @@ import type { ResolvedInput } from './types.ts'
 import { isInputPath } from '../../../../formats/src/input-paths.ts'
 import { isObject } from '../../scenes/field-filters.ts'
 import { isSceneTag, SCENE_TAGS, withTagScene } from '../../scenes/scene-tags.ts'
-import { resolveSchedulerFiles } from './resolve-scheduler-files.ts'
-import { rejectWatch, resolveWatchFiles } from './resolve-watch-files.ts'
+import { resolveSchedulerFiles } from '../../scheduler/input/resolve-scheduler-files.ts'
+import { rejectWatch, resolveWatchFiles } from '../../watch/input/resolve-watch-files.ts'
 
 /** Reads the files that a scene's input names. Tags, directives and the config all go through this function. */
 export async function resolveInputFiles(scene: unknown, input: unknown, findText?: TextLookup): Promise<ResolvedInput> {

@@ -4,10 +4,10 @@
  */
 import type { Scene } from '../scene.ts'
 import { isObject } from '../field-filters.ts'
-import { findPrebuiltWatch } from '../prebuilt-watch.ts'
+import { findPrebuiltWatch } from '../../watch/input/prebuilt-watch.ts'
 import { isSinglePartInput } from '../scene-sequences.ts'
 import { SceneInputError } from '../scene.ts'
-import { MAX_NODES } from '../scheduling-fields.ts'
+import { MAX_NODES } from '../../scheduler/input/scheduling-fields.ts'
 
 type Fields = Record<string, unknown>
 

@@ -3,7 +3,7 @@ import type { SceneFrame } from '../../scenes/frame.ts'
 import type { ControlState, SceneControls } from './types.ts'
 import { BROWSER_SCRIPTS } from '#browser-scripts'
 import { prepareAndPlay } from '../../scenes/play.ts'
-import { explainSchedulerChange } from './explain-scheduler-change.ts'
+import { explainSchedulerChange } from '../../scheduler/controls/explain-scheduler-change.ts'
 
 export interface ChangedScene {
   frames: readonly SceneFrame[]

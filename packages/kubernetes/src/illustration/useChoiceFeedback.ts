@@ -1,0 +1,32 @@
+import type { Ref } from 'vue'
+import type { ChoiceFeedback, FeedbackByChoice } from '../../../client/src/picture-choices.ts'
+import { shallowRef, watchPostEffect } from 'vue'
+import { enableChoices } from '../../../client/src/picture-choices.ts'
+
+interface ChoiceFeedbackOptions {
+  /** False in print, in the overview and while another slide is shown. */
+  isLive: Readonly<Ref<boolean>>
+  load?: () => Promise<FeedbackByChoice>
+}
+
+/** Returns the reply to the part of an illustration that the reader chose last. */
+export function useChoiceFeedback(
+  figure: Readonly<Ref<HTMLElement | null>>,
+  { isLive, load }: ChoiceFeedbackOptions,
+): Readonly<Ref<ChoiceFeedback | undefined>> {
+  const feedback = shallowRef<ChoiceFeedback>()
+  let replies: FeedbackByChoice | undefined
+
+  async function choose(name: string): Promise<void> {
+    replies ??= await load?.()
+    feedback.value = replies?.[name]
+  }
+
+  const stop = watchPostEffect(() => {
+    if (!figure.value || !isLive.value) return
+
+    enableChoices(figure.value, name => void choose(name))
+    stop()
+  })
+  return feedback
+}

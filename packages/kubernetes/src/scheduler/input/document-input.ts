@@ -1,0 +1,57 @@
+/** Splits a prop into its manifests and short forms. */
+import type { InputValue } from '../../scenes/input.ts'
+import type { Warn } from '../../scenes/scene.ts'
+import { isObject } from '../../scenes/field-filters.ts'
+import { createInputError, readString } from '../../scenes/input.ts'
+import { stripSchedulerProp } from './strip-scheduler-prop.ts'
+import { getField, readOptional } from './field-input.ts'
+import { rejectMisplacedFields } from './manifest-input.ts'
+
+export interface InputDocument extends InputValue {
+  /** Undefined for a short form. */
+  kind?: string
+}
+
+/** Kinds that often share a file with a pod. Either they don't change where it runs, or they are checked elsewhere. */
+const HARMLESS_KINDS = [
+  'ConfigMap',
+  'Ingress',
+  'Namespace',
+  'NetworkPolicy',
+  'PriorityClass',
+  'Secret',
+  'Service',
+  'ServiceAccount',
+]
+
+function flatten(input: InputValue): InputDocument[] {
+  const { value, path } = input
+  if (Array.isArray(value)) return value.flatMap((item, index) => flatten({ value: item, path: `${path}[${index}]` }))
+
+  if (!isObject(value)) throw createInputError(input, 'expected a manifest, a short form or YAML text')
+  if (typeof value.yamlError === 'string') throw createInputError(input, value.yamlError)
+  if (Array.isArray(value.items)) return flatten(getField(input, 'items'))
+
+  const kind = readOptional(getField(input, 'kind'), readString)
+  if (kind) rejectMisplacedFields(input)
+  return [{ ...input, kind }]
+}
+
+/** Returns the short forms and manifests of a prop, whose path is its name. @throws SceneInputError */
+export function readDocuments(input: InputValue): InputDocument[] {
+  return flatten({ ...input, value: stripSchedulerProp(input.path, input.value) })
+}
+
+/** Returns the short forms, and the manifests of the given kinds. */
+export function selectKinds(
+  documents: readonly InputDocument[],
+  kinds: readonly string[],
+  warn: Warn,
+): InputDocument[] {
+  const isSelected = ({ kind }: InputDocument) => kind === undefined || kinds.includes(kind)
+
+  for (const { kind, path } of documents.filter(document => !isSelected(document))) {
+    if (!HARMLESS_KINDS.includes(kind!)) warn(path, `the ${kind} is ignored. Expected a ${kinds.join(' or a ')}`)
+  }
+  return documents.filter(isSelected)
+}

@@ -1,0 +1,52 @@
+import type { TextLookup } from '#compiler'
+import type { InputPath } from '../../../../formats/src/input-paths.ts'
+import type { InputFile, ResolvedInput } from '../../deck/input-files/types.ts'
+import { isInputPath } from '../../../../formats/src/input-paths.ts'
+import { SceneInputError } from '../../scenes/scene.ts'
+import { stripSchedulerProp } from './strip-scheduler-prop.ts'
+import { findFieldLine, listYamlFields } from '../../deck/field-lines.ts'
+import { RE_MANIFEST_FILE, readInputFile } from '../../deck/input-files/read-input-file.ts'
+
+function readManifestFile(source: InputPath, findText: TextLookup | undefined): InputFile {
+  if (RE_MANIFEST_FILE.test(source.path)) return readInputFile(source, findText)
+  throw new SceneInputError(`${source.field}: ${source.path} isn't read. End its name with .yaml, .yml or .json`)
+}
+
+function locateInFiles(files: readonly InputFile[], message: string): string {
+  for (const { field, path, text } of files.filter(file => message.startsWith(file.field))) {
+    const line = findFieldLine(listYamlFields(text, field, 1), message)
+    if (line) return `${path}:${line}: ${message}`
+  }
+  return message
+}
+
+/** Replaces each path with what scheduling reads of its file. Props without a path keep their identity. */
+export function resolveSchedulerFiles(input: Record<string, unknown>, findText?: TextLookup): ResolvedInput {
+  const files: InputFile[] = []
+  const problems: string[] = []
+
+  function resolveEntry(value: unknown, field: string): unknown {
+    if (!isInputPath(value)) return value
+    try {
+      const file = readManifestFile({ field, path: value }, findText)
+      files.push(file)
+      return file.documents.length === 1 ? file.documents[0] : file.documents
+    } catch (error) {
+      if (!(error instanceof SceneInputError)) throw error
+      problems.push(error.message)
+      // The scene adds the field again.
+      return { yamlError: error.message.slice(`${field}: `.length) }
+    }
+  }
+
+  const resolved = { ...input }
+  for (const prop of ['nodes', 'pod', 'pods'].filter(name => [input[name]].flat().some(isInputPath))) {
+    const value = input[prop]
+    const entries = Array.isArray(value)
+      ? value.map((entry, index) => resolveEntry(entry, `${prop}[${index}]`))
+      : resolveEntry(value, prop)
+    resolved[prop] = stripSchedulerProp(prop, entries)
+  }
+
+  return { input: resolved, problem: problems[0], warnings: [], locate: message => locateInFiles(files, message) }
+}

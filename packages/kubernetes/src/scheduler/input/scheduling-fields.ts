@@ -1,0 +1,244 @@
+/** The allowlist: the fields of manifests and short forms that scheduling reads, or that get a warning. */
+import type { FieldFilter } from '../../scenes/field-filters.ts'
+import { closestMatch } from 'leven'
+import {
+  isObject,
+  keepDigest,
+  keepEach,
+  keepFields,
+  keepMap,
+  keepOnlyFields,
+  keepScalar,
+  keepScalars,
+  redact,
+} from '../../scenes/field-filters.ts'
+
+export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
+export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
+
+export const MAX_NODES = 50
+/** Further replicas aren't scheduled. */
+export const MAX_REPLICAS = 5
+
+const FINISHED_PHASES: unknown[] = ['Succeeded', 'Failed']
+
+/** The volume sources that the scheduler's plugins read. */
+const SCHEDULED_VOLUMES = [
+  'persistentVolumeClaim',
+  'ephemeral',
+  'image',
+  'awsElasticBlockStore',
+  'azureDisk',
+  'cinder',
+  'gcePersistentDisk',
+  'iscsi',
+  'portworxVolume',
+  'rbd',
+  'vsphereVolume',
+]
+
+/** Dropping one of these because it is misspelled or badly indented would change the result. */
+const DECIDING_FIELDS = [
+  'affinity',
+  'labels',
+  'limits',
+  'nodeAffinity',
+  'nodeSelector',
+  'podAffinity',
+  'podAntiAffinity',
+  'priorityClassName',
+  'replicas',
+  'requests',
+  'resources',
+  'taints',
+  'tolerations',
+  'topologySpreadConstraints',
+  'unschedulable',
+]
+
+function isMisplaced(name: string): boolean {
+  return closestMatch(name, DECIDING_FIELDS, { maxDistance: 2 }) !== undefined
+}
+
+/** Whether a short form's field is a resource other than `cpu` and `memory`, such as `nvidia.com/gpu`. */
+export function isOtherResource(name: string): boolean {
+  return name.includes('/') || name === 'ephemeral-storage'
+}
+
+function keepShortForm(filters: Record<string, FieldFilter>): FieldFilter {
+  return value => {
+    const resources = isObject(value) ? Object.keys(value).filter(isOtherResource) : []
+    return keepOnlyFields({ ...filters, ...keepScalars('cpu', 'memory', ...resources) })(value)
+  }
+}
+
+/** A node reports an untagged image as `:latest`. */
+function keepPodImage(image: unknown): unknown {
+  const isUntagged = typeof image === 'string' && image.lastIndexOf(':') <= image.lastIndexOf('/')
+  return keepDigest(isUntagged ? `${image}:latest` : image)
+}
+
+function keepHostIp(address: unknown): unknown {
+  return address === '0.0.0.0' || address === '' ? address : keepDigest(address)
+}
+
+const keepStrings = keepEach(keepScalar)
+const keepRequirements = keepEach(keepOnlyFields({ ...keepScalars('key', 'operator'), values: keepStrings }))
+const keepSelector = keepOnlyFields({ matchLabels: keepMap, matchExpressions: keepRequirements })
+const keepNodeTerm = keepOnlyFields({ matchExpressions: keepRequirements, matchFields: keepRequirements })
+const keepPodTerm = keepOnlyFields({
+  topologyKey: keepScalar,
+  labelSelector: keepSelector,
+  namespaces: keepStrings,
+  namespaceSelector: keepSelector,
+  matchLabelKeys: redact,
+  mismatchLabelKeys: redact,
+})
+const keepPodAffinity = keepOnlyFields({
+  [REQUIRED]: keepEach(keepPodTerm),
+  [PREFERRED]: keepEach(keepOnlyFields({ weight: keepScalar, podAffinityTerm: keepPodTerm })),
+})
+const keepNodeAffinity = keepOnlyFields({
+  [REQUIRED]: keepOnlyFields({ nodeSelectorTerms: keepEach(keepNodeTerm) }),
+  [PREFERRED]: keepEach(keepOnlyFields({ weight: keepScalar, preference: keepNodeTerm })),
+})
+const keepSpreadConstraint = keepOnlyFields({
+  ...keepScalars('maxSkew', 'topologyKey', 'whenUnsatisfiable', 'minDomains', 'nodeAffinityPolicy', 'nodeTaintsPolicy'),
+  labelSelector: keepSelector,
+  matchLabelKeys: redact,
+})
+
+const POD_AFFINITIES = { podAffinity: keepPodAffinity, podAntiAffinity: keepPodAffinity }
+const PLACEMENT = {
+  tolerations: keepEach(keepOnlyFields(keepScalars('key', 'operator', 'value', 'effect', 'tolerationSeconds'))),
+  nodeSelector: keepMap,
+  affinity: keepOnlyFields({ nodeAffinity: keepNodeAffinity, ...POD_AFFINITIES }),
+  topologySpreadConstraints: keepEach(keepSpreadConstraint),
+}
+
+const keepResources = keepFields({ requests: keepMap, limits: keepMap }, name => name !== 'claims')
+const CONTAINER = {
+  resources: keepResources,
+  ports: keepEach(keepFields({ ...keepScalars('containerPort', 'hostPort', 'protocol'), hostIP: keepHostIp })),
+  restartPolicy: keepScalar,
+}
+const POD_SPEC = {
+  ...keepScalars('nodeName', 'hostNetwork', 'priority', 'priorityClassName'),
+  overhead: keepMap,
+  resources: keepResources,
+}
+
+const keepNewContainers = keepEach(keepFields({ ...CONTAINER, image: keepPodImage }, isMisplaced))
+const keepNewPodSpec = keepFields(
+  {
+    ...POD_SPEC,
+    ...PLACEMENT,
+    ...keepScalars('preemptionPolicy', 'schedulerName'),
+    containers: keepNewContainers,
+    initContainers: keepNewContainers,
+    volumes: keepEach(keepFields(Object.fromEntries(SCHEDULED_VOLUMES.map(source => [source, redact])))),
+    resourceClaims: keepEach(redact),
+    schedulingGates: keepEach(redact),
+    schedulingGroup: redact,
+    runtimeClassName: redact,
+  },
+  isMisplaced,
+)
+
+const POD_METADATA = { ...keepScalars('name', 'generateName', 'namespace'), labels: keepMap }
+
+const keepNewPod = keepFields({ metadata: keepFields(POD_METADATA, isMisplaced), spec: keepNewPodSpec }, isMisplaced)
+
+const keepTemplate = keepFields(
+  { metadata: keepFields({ labels: keepMap }, isMisplaced), spec: keepNewPodSpec },
+  isMisplaced,
+)
+
+function keepWorkload(specFilters: Record<string, FieldFilter> = {}): FieldFilter {
+  const spec = { replicas: keepScalar, selector: keepSelector, template: keepTemplate, ...specFilters }
+  return keepFields(
+    { metadata: keepFields(keepScalars('name', 'namespace')), spec: keepFields(spec, isMisplaced) },
+    isMisplaced,
+  )
+}
+
+const keepStatefulSet = keepWorkload({
+  podManagementPolicy: keepScalar,
+  ordinals: keepFields({ start: redact }),
+  volumeClaimTemplates: keepEach(redact),
+})
+
+/** The rules that placed a running pod no longer matter, except for its affinity to other pods. */
+const keepActivePod = keepFields({
+  metadata: keepFields({ ...POD_METADATA, deletionTimestamp: redact }),
+  spec: keepFields({
+    ...POD_SPEC,
+    containers: keepEach(keepFields(CONTAINER)),
+    initContainers: keepEach(keepFields(CONTAINER)),
+    affinity: keepFields(POD_AFFINITIES),
+  }),
+  status: keepFields(keepScalars('phase', 'startTime')),
+})
+
+/** The scheduler ignores a finished pod. */
+export function isFinishedPod(pod: unknown): boolean {
+  return isObject(pod) && isObject(pod.status) && FINISHED_PHASES.includes(pod.status.phase)
+}
+
+function keepListedPod(pod: unknown): unknown {
+  return isFinishedPod(pod) ? keepFields({ status: keepFields({ phase: keepScalar }) })(pod) : keepActivePod(pod)
+}
+
+const keepTaints = keepEach(keepFields(keepScalars('key', 'value', 'effect')))
+const keepNodeStatus = keepFields({
+  allocatable: keepMap,
+  capacity: keepMap,
+  conditions: keepEach(keepFields(keepScalars('type', 'status'))),
+  images: keepEach(keepFields({ names: keepEach(keepDigest), sizeBytes: keepScalar })),
+})
+const keepNode = keepFields(
+  {
+    metadata: keepFields({ name: keepScalar, labels: keepMap }, isMisplaced),
+    spec: keepFields({ unschedulable: keepScalar, taints: keepTaints }, isMisplaced),
+    status: keepNodeStatus,
+  },
+  isMisplaced,
+)
+
+const keepPriorityClass = keepFields({
+  ...keepScalars('value', 'globalDefault', 'preemptionPolicy'),
+  metadata: keepFields({ name: keepScalar }),
+})
+
+const SHORT_POD = { ...keepScalars('name', 'priority'), labels: keepMap }
+
+export interface PropFilters {
+  shortForm: FieldFilter
+  /** By kind. The first is assumed for a manifest without one, as in the API's lists. */
+  manifests: Readonly<Record<string, FieldFilter>>
+  /** By kind. These are read only if the prop has no short form, Pod or Deployment. */
+  fallbacks?: Readonly<Record<string, FieldFilter>>
+}
+
+/** By prop of `<SchedulerDecision>`. */
+export const SCHEDULING_FIELDS: Readonly<Record<string, PropFilters>> = {
+  nodes: {
+    shortForm: keepShortForm({
+      name: keepScalar,
+      labels: keepMap,
+      taints: keepStrings,
+      requested: keepShortForm({}),
+      used: keepShortForm({}),
+    }),
+    manifests: { Node: keepNode },
+  },
+  pod: {
+    shortForm: keepShortForm({ ...SHORT_POD, ...PLACEMENT }),
+    manifests: { Pod: keepNewPod, Deployment: keepWorkload(), PriorityClass: keepPriorityClass },
+    fallbacks: { StatefulSet: keepStatefulSet },
+  },
+  pods: {
+    shortForm: keepShortForm({ ...SHORT_POD, node: keepScalar, affinity: PLACEMENT.affinity }),
+    manifests: { Pod: keepListedPod, PriorityClass: keepPriorityClass },
+  },
+}

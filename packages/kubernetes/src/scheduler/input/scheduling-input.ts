@@ -1,0 +1,161 @@
+/** Reads the input of `scheduler-decision`. Short forms become manifests, so nothing after this tells them apart. */
+import type { Node, Pod } from '#cluster/objects'
+import type { InputValue } from '../../scenes/input.ts'
+import type { Warn } from '../../scenes/scene.ts'
+import type { InputDocument } from './document-input.ts'
+import type { Located } from './running-pods-input.ts'
+import type { Workload } from './workload-input.ts'
+import { readDefaultNodes, readDefaultPod } from '#snippets'
+import { isObject } from '../../scenes/field-filters.ts'
+import { createInputError, readBoolean, readFields, readInteger } from '../../scenes/input.ts'
+import { MAX_NODES, MAX_REPLICAS } from './scheduling-fields.ts'
+import { readShortNode, rejectReplicas, splitNodes } from './cluster-input.ts'
+import { readDocuments, selectKinds } from './document-input.ts'
+import { readNodeManifest } from './manifest-input.ts'
+import { readPriorityClass } from './priority-input.ts'
+import { listReplicaNames } from './replica-names.ts'
+import { readRunningPods } from './running-pods-input.ts'
+import { getOrdinal, listMembers } from './stateful-set-input.ts'
+import { readWorkload } from './workload-input.ts'
+
+export interface InputPod extends Located<Pod> {
+  /** `requested` is the one pod that stands for a node's `requested` field. */
+  origin: 'pods' | 'requested'
+}
+
+export interface SchedulingInput extends Omit<Workload, 'replicas'> {
+  /** If false, and free resources alone explain the choice, the other scores are left out. */
+  points: boolean
+  podPath: string
+  /** The display name of each pod to schedule. */
+  replicaNames: string[]
+  nodes: Located<Node>[]
+  /** The pods that already run. */
+  pods: InputPod[]
+  warnings: Parameters<Warn>[]
+}
+
+/** The defaults are in snippets/. @throws SceneInputError */
+export function readSchedulingInput(input: unknown): SchedulingInput {
+  if (isObject(input) && 'shownReplicas' in input) return readReplicatedInput(input)
+
+  rejectReplicas({ value: input, path: '' })
+
+  const fields = readFields({ value: input ?? {}, path: '' }, ['pod', 'nodes', 'pods', 'points'])
+  const warnings: SchedulingInput['warnings'] = []
+  const warn: Warn = (...warning) => warnings.push(warning)
+
+  const podDocuments = readDocuments(withDefault(fields.pod, readDefaultPod))
+  const runningDocuments = readDocuments(withDefault(fields.pods, () => []))
+  const listKind = (kind: string) => [...podDocuments, ...runningDocuments].filter(document => document.kind === kind)
+  const classes = listKind('PriorityClass').map(readPriorityClass)
+
+  const document = selectWorkload(fields.pod, podDocuments, warn)
+  const { replicas, ...workload } = readWorkload(document, classes, warn)
+  const { nodes, loads } = readNodeList(withDefault(fields.nodes, readDefaultNodes), warn)
+
+  const nodeNames = nodes.map(node => node.object.metadata.name!)
+  const running = readRunningPods(selectKinds(runningDocuments, ['Pod'], warn), nodeNames, classes, warn)
+  const listed = omitScheduledPod(running, workload, warn).map((pod): InputPod => ({ ...pod, origin: 'pods' }))
+  const replicaNames = nameReplicas({ ...workload, replicas }, listed, message =>
+    warn(`${document.path}.spec.replicas`, message),
+  )
+
+  // A Deployment's pods are spread whether or not they have a Service.
+  if (workload.kind === 'Pod' && listed.length > 0) {
+    for (const { path } of listKind('Service')) warn(path, "the Service is ignored, so its pods aren't spread")
+  }
+
+  return {
+    ...workload,
+    points: readBoolean(fields.points, true),
+    podPath: document.path,
+    replicaNames,
+    nodes,
+    pods: [...loads, ...listed],
+    warnings,
+  }
+}
+
+/** The controls set `shownReplicas` to schedule a short form like a Deployment, under the names that it already has. */
+function readReplicatedInput({ shownReplicas, ...fields }: Record<string, unknown>): SchedulingInput {
+  const count = readInteger({ value: shownReplicas, path: 'shownReplicas' }, 1, MAX_REPLICAS)
+  const input = readSchedulingInput(fields)
+  if (input.kind !== 'short') return input
+
+  const takenNames = input.pods.map(({ object }) => object.metadata.name!)
+  return {
+    ...input,
+    kind: 'Deployment',
+    replicaNames: listReplicaNames(input.replicaNames[0]!, count, takenNames, false),
+  }
+}
+
+function withDefault(input: InputValue, readDefault: () => unknown): InputValue {
+  return { ...input, value: input.value ?? readDefault() }
+}
+
+/** A StatefulSet beside another workload is ignored, as in earlier releases. */
+function selectWorkload(input: InputValue, documents: readonly InputDocument[], warn: Warn): InputDocument {
+  const hasOther = documents.some(({ kind = 'Pod' }) => ['Pod', 'Deployment'].includes(kind))
+  const [first, second] = selectKinds(documents, hasOther ? ['Pod', 'Deployment'] : ['StatefulSet'], warn)
+
+  if (!first) {
+    const fix = 'For another workload, write its template as a Pod'
+    throw createInputError(input, `expected a Pod, a Deployment or a StatefulSet. ${fix}`)
+  }
+  if (second) throw createInputError(second, 'only one workload is scheduled. List running pods in "pods"')
+  return first
+}
+
+/** A Deployment's replicas are added to the running pods. A StatefulSet creates only those that are missing. */
+function nameReplicas(
+  { kind, pod: { metadata }, selector, replicas }: Workload,
+  running: readonly Located<Pod>[],
+  warn: (message: string) => void,
+): string[] {
+  const members = kind === 'StatefulSet' ? listMembers(running, metadata, selector!) : []
+  const missing = replicas - members.filter(member => getOrdinal(member, metadata)! < replicas).length
+
+  if (replicas === 0) warn('with 0 replicas there is nothing to schedule, so one is shown')
+  else if (missing === 0) warn('all replicas are already in "pods", so one more is shown')
+  if (missing > MAX_REPLICAS) warn(`only the first ${MAX_REPLICAS} of ${missing} replicas are scheduled`)
+
+  const count = Math.min(Math.max(missing, 1), MAX_REPLICAS)
+  const takenNames = running
+    .filter(({ object }) => object.metadata.namespace === metadata.namespace)
+    .map(({ object }) => object.metadata.name!)
+  const firstName = kind === 'StatefulSet' ? `${metadata.name}-0` : metadata.name!
+
+  return listReplicaNames(firstName, count, takenNames, kind === 'Deployment')
+}
+
+function readNodeList(input: InputValue, warn: Warn): { nodes: Located<Node>[]; loads: InputPod[] } {
+  const documents = selectKinds(readDocuments(input), ['Node'], warn)
+  if (documents.length === 0 || documents.length > MAX_NODES) {
+    const fix = documents.length > 0 ? '. Name the ones to compare: kubectl get nodes NAME NAME -o yaml' : ''
+    throw createInputError(input, `expected 1 to ${MAX_NODES} nodes, but got ${documents.length}${fix}`)
+  }
+
+  const entries = documents.map(document =>
+    document.kind ? { node: readNodeManifest(document) } : readShortNode(document),
+  )
+  const { nodes } = splitNodes(input, entries)
+
+  return {
+    nodes: nodes.map((object, index) => ({ object, path: documents[index]!.path })),
+    loads: entries.flatMap(({ pod }, index) =>
+      pod ? [{ object: pod, path: documents[index]!.path, origin: 'requested' as const }] : [],
+    ),
+  }
+}
+
+/** A Pod that was copied from a cluster is in that cluster's list of pods too. */
+function omitScheduledPod(pods: Located<Pod>[], { kind, pod }: Omit<Workload, 'replicas'>, warn: Warn): Located<Pod>[] {
+  const { name, namespace } = pod.metadata
+  const same = pods.find(({ object }) => object.metadata.name === name && object.metadata.namespace === namespace)
+  if (kind !== 'Pod' || !same) return pods
+
+  warn(same.path, `the pod ${name} is left out, because it is the one to schedule`)
+  return pods.filter(other => other !== same)
+}

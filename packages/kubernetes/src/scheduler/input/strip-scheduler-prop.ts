@@ -1,0 +1,77 @@
+/** Removes what scheduling doesn't read from the props of `<SchedulerDecision>`, so that a site doesn't publish it. */
+import type { PropFilters } from './scheduling-fields.ts'
+import { LineCounter, parseAllDocuments } from 'yaml'
+import { isObject, keepScalar, redact } from '../../scenes/field-filters.ts'
+import { removeIndent } from '../../scenes/remove-indent.ts'
+import { SCHEDULING_FIELDS } from './scheduling-fields.ts'
+
+const MAX_YAML_LENGTH = 2_000_000
+/** A list of strings, each with several documents, each a List. YAML aliases could nest lists without end. */
+const MAX_DEPTH = 3
+/** A short form has no kind. */
+const WORKLOAD_KINDS: unknown[] = [undefined, 'Pod', 'Deployment']
+
+/** Returns the only document, or a list of them. Invalid text becomes a `yamlError`, which doesn't quote it. */
+function parseYaml(text: string): unknown {
+  if (text.length > MAX_YAML_LENGTH)
+    return { yamlError: 'the YAML is larger than 2 MB. Paste fewer nodes, and only their pods' }
+
+  const lineCounter = new LineCounter()
+  const documents = [...parseAllDocuments(removeIndent(text), { lineCounter, merge: true, logLevel: 'error' })]
+
+  // The parser's own messages quote the text.
+  const error = documents.flatMap(document => document.errors)[0]
+  if (error) {
+    const cause = error.code.toLowerCase().replaceAll('_', ' ')
+    const { line } = lineCounter.linePos(error.pos[0])
+    return { yamlError: `invalid YAML in line ${line} of the string (${cause}). Check the indentation and the quotes` }
+  }
+
+  try {
+    const values: unknown[] = documents.map(document => document.toJS()).filter(value => value !== null)
+    if (values.some(value => typeof value !== 'object'))
+      return { yamlError: 'expected YAML with "key: value" lines, not a table. Use kubectl get -o yaml' }
+    return values.length === 1 ? values[0] : values
+  } catch {
+    return { yamlError: 'invalid YAML: an alias is unknown or used too often. Write out its value' }
+  }
+}
+
+function stripObject(object: Record<string, unknown>, { shortForm, manifests }: PropFilters): unknown {
+  if (typeof object.yamlError === 'string') return { yamlError: object.yamlError }
+  if (!['kind', 'apiVersion', 'metadata', 'spec'].some(field => field in object)) return shortForm(object)
+
+  const kind = keepScalar(object.kind ?? Object.keys(manifests)[0])
+  const isRead = typeof kind === 'string' && Object.hasOwn(manifests, kind)
+  return isRead ? { kind, ...(manifests[kind]!(object) as object) } : { kind }
+}
+
+function stripEntry(entry: unknown, filters: PropFilters, depth: number): unknown {
+  const value = typeof entry === 'string' ? parseYaml(entry) : entry
+  const stripAll = (items: unknown[]) =>
+    depth < MAX_DEPTH ? items.map(item => stripEntry(item, filters, depth + 1)) : [null]
+
+  if (Array.isArray(value)) return stripAll(value)
+  if (!isObject(value)) return redact(value)
+  return Array.isArray(value.items) ? { items: stripAll(value.items) } : stripObject(value, filters)
+}
+
+function hasWorkload(stripped: unknown): boolean {
+  if (Array.isArray(stripped)) return stripped.some(hasWorkload)
+  if (!isObject(stripped)) return false
+  return stripped.items ? hasWorkload(stripped.items) : WORKLOAD_KINDS.includes(stripped.kind)
+}
+
+/**
+ * Returns a prop as JSON with only the allowed fields, at the same paths. The scene reads its input through this
+ * function too, so the result has the same frames, warnings and errors. It never throws.
+ */
+export function stripSchedulerProp(prop: string, value: unknown): unknown {
+  if (!Object.hasOwn(SCHEDULING_FIELDS, prop)) return value
+
+  const filters = SCHEDULING_FIELDS[prop]!
+  const stripped = stripEntry(value, filters, 0)
+  if (!filters.fallbacks || hasWorkload(stripped)) return stripped
+
+  return stripEntry(value, { ...filters, manifests: { ...filters.manifests, ...filters.fallbacks } }, 0)
+}

@@ -1,0 +1,288 @@
+/** Lists what is in and on a node's jar. Positions are distances from the jar's floor. */
+import type { CandidateNode, NodePod, SchedulingChart } from '../../scenes/chart-types.ts'
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import { getRejection, NODE_UNSCHEDULABLE, stripPrefix } from '../script/scheduler-filters.ts'
+import {
+  BALANCED_ALLOCATION,
+  findDecidingAdvantage,
+  isBoundTo,
+  RESOURCES_FIT,
+  TAINT_TOLERATION,
+} from '../script/scheduler-plugins.ts'
+import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { listTaintTexts } from './filter-rows.ts'
+import { isScored } from './rows.ts'
+import { listNameTexts } from './text.ts'
+
+export interface JarItem {
+  id: string
+  /** `trial` and `refused` are where the pod would go, and `evicted` is a victim that has left. */
+  kind: 'other' | 'match' | 'victim' | 'trial' | 'refused' | 'bound' | 'lid' | 'softLid' | 'capacity' | 'evicted'
+  /** From the fullest wording to the shortest. */
+  texts: readonly string[]
+  from: number
+  to: number
+  /** It is too small for its text. */
+  isBlank?: boolean
+  /** It names a blank block. */
+  isLabel?: boolean
+}
+
+export interface JarContents {
+  rim: number
+  /** The length of one unit of the resource. Missing if the jar isn't to scale. */
+  unit?: number
+  items: JarItem[]
+}
+
+export interface JarScale {
+  /** The length of the largest jar. */
+  length: number
+  slot: number
+  /** The largest allocatable amount of each resource. Missing if the jars aren't to scale. */
+  largest?: ReadonlyMap<string, number>
+  /** How many pods a jar has room for if it isn't to scale. */
+  podCount: number
+}
+
+type Block = Pick<JarItem, 'id' | 'kind' | 'texts'> & { length: number }
+
+/** The length of a block that has room for a name. */
+export const SLOT = { landscape: 26, portrait: 76 }
+
+const PORTRAIT_TEXT = { maxWidth: 104, padding: 10 }
+const MIN_BLOCK_LENGTH = 6
+const MIN_RIM = 10
+/** How far a pod that doesn't fit is drawn above its jar, as a share of the largest jar. */
+const MAX_OVERFLOW = 0.6
+/** With these, the pod doesn't get into the jar. */
+const CLOSING_PLUGINS = [NODE_UNSCHEDULABLE, TAINT_TOLERATION]
+
+/** Whether resources rule out a node, or else choose among the nodes where no rule about other pods does. */
+export function isDecidedByResources(charts: readonly SchedulingChart[]): boolean {
+  const rejections = charts.flatMap(({ nodes }) => nodes.flatMap(node => getRejection(node)?.plugin ?? []))
+  if (rejections.includes(RESOURCES_FIT)) return true
+  if (charts.some(({ podRules }) => podRules?.length)) return false
+
+  const deciding = findDecidingAdvantage(charts[0]!)?.plugin
+  return deciding ? deciding === RESOURCES_FIT || deciding === BALANCED_ALLOCATION : rejections.length === 0
+}
+
+export function listJarContents(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  scale: JarScale,
+): JarContents {
+  const { name, allocatable, request, unit: unitName } = node.resource
+  const unit = scale.largest && scale.length / (scale.largest.get(name) || request || 1)
+  const rim = unit === undefined ? scale.length : Math.max(MIN_RIM, allocatable * unit)
+
+  const pods = listOccupants(canvas, node)
+  const evicted = node.victims && isBoundTo(chart, node) ? pods.filter(pod => pod.isVictim) : []
+  const staying = pods.filter(pod => !evicted.includes(pod))
+  const blocks =
+    unit === undefined
+      ? listPodBlocks(canvas, chart, node, staying, scale)
+      : listScaledBlocks(canvas, chart, node, staying, unit, scale)
+
+  const incoming = createIncomingBlock(canvas, chart, node, unit, scale)
+  const limit = rim + Math.max(MAX_OVERFLOW * scale.length, scale.slot)
+  const items = stack([], incoming ? [...blocks, incoming] : blocks, 0, limit).map(item =>
+    item.to - item.from < Math.min(scale.slot, getTextLength(canvas, item.texts.at(-1)!)) - 0.5
+      ? { ...item, isBlank: true }
+      : item,
+  )
+
+  // On top of a pod that sticks out, a lid would suggest that it fits, and the capacity that it is that large.
+  const sticksOut = unit !== undefined && items.some(({ kind, to }) => kind === 'refused' && to > rim)
+  const above = sticksOut ? [] : listLids(canvas, chart, node)
+  const capacity = canvas.t('quantity', { unit: unitName, count: allocatable })
+  if (unit !== undefined && !canvas.isPortrait && !sticksOut)
+    above.push({ id: 'capacity', kind: 'capacity', texts: [capacity] })
+  if (evicted.length > 0) above.push({ id: 'victims', kind: 'evicted', texts: listPodTexts(canvas, chart, evicted) })
+
+  const labelled = stack(items, listLabels(canvas, items))
+  const aboveBlocks = above.map(block => ({ ...block, length: getTextLength(canvas, block.texts[0]!) }))
+  return { rim, unit, items: stack(labelled, aboveBlocks, rim) }
+}
+
+/** How much of a jar's length a text takes. On a phone, that is its width. */
+function getTextLength({ isPortrait }: ChartCanvas, text: string): number {
+  if (!isPortrait) return SLOT.landscape
+  return Math.min(PORTRAIT_TEXT.maxWidth, measureLabel(text, { size: 18, weight: 700 }) + PORTRAIT_TEXT.padding)
+}
+
+/** Adds blocks on top of the items, from `start` at the lowest. No block reaches much past `limit`. */
+function stack(items: readonly JarItem[], blocks: readonly Block[], start = 0, limit = Infinity): JarItem[] {
+  const stacked = [...items]
+
+  for (const { length, ...block } of blocks) {
+    const from = Math.max(start, stacked.at(-1)?.to ?? 0)
+    stacked.push({ ...block, from, to: from + Math.max(MIN_BLOCK_LENGTH, Math.min(length, limit - from)) })
+  }
+
+  return stacked
+}
+
+/** Released scenes have only the names of the replicas and the victims, and the sum of the requests. */
+function listOccupants(
+  { t }: ChartCanvas,
+  { occupants, replicas = [], victims, resource }: CandidateNode,
+): readonly NodePod[] {
+  if (occupants) return occupants
+
+  const pods: NodePod[] = replicas.map(name => ({ name, amount: resource.request, priority: 0, isMatch: true }))
+  if (victims) {
+    const name = t('victims', { kind: victims.kind, names: victims.names })
+    pods.push({ name, amount: victims.requested, priority: 0, isMatch: false, isVictim: true })
+  }
+
+  const amount = pods.reduce((rest, pod) => rest - pod.amount, resource.requested)
+  return [{ amount, priority: 0, isMatch: false }, ...pods]
+}
+
+function getKind({ victims }: CandidateNode, { isMatch, isVictim }: NodePod): JarItem['kind'] {
+  if (isVictim && victims) return 'victim'
+  return isMatch ? 'match' : 'other'
+}
+
+function listPodTexts({ t }: ChartCanvas, chart: SchedulingChart, pods: readonly NodePod[]): string[] {
+  const names = pods.flatMap(({ name }) => name ?? [])
+  if (names.length < pods.length) return [t('requested')]
+
+  const [{ name, priority }] = pods as [NodePod]
+  const hasPriority = pods.length === 1 && (chart.pod.priority || priority)
+  return [
+    ...(hasPriority ? [t('with-priority', { name: name!, priority }), `${name} (${priority})`] : []),
+    ...listNameTexts(names),
+  ]
+}
+
+function createPodBlock(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  pods: NodePod[],
+  length: number,
+): Block {
+  const id = `pod/${pods.map(({ name }) => name ?? '').join()}`
+  return { id, kind: getKind(node, pods[0]!), texts: listPodTexts(canvas, chart, pods), length }
+}
+
+/** Possible victims are on top. Among those and among the others, pods too small for their names share a block. */
+function listScaledBlocks(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  pods: readonly NodePod[],
+  unit: number,
+  { slot }: JarScale,
+): Block[] {
+  const getLayer = ({ isVictim, isMatch }: NodePod) => (isVictim ? 2 : Number(isMatch))
+  const isLarge = ({ name, amount }: NodePod) => name !== undefined && amount * unit >= slot
+
+  return [0, 1, 2].flatMap(layer => {
+    const layerPods = pods.filter(pod => getLayer(pod) === layer && (layer > 0 || pod.amount > 0))
+    const groups = [layerPods.filter(pod => !isLarge(pod)), ...layerPods.filter(isLarge).map(pod => [pod])]
+
+    return groups
+      .filter(group => group.length > 0)
+      .map(group =>
+        createPodBlock(
+          canvas,
+          chart,
+          node,
+          group,
+          group.reduce((sum, { amount }) => sum + amount * unit, 0),
+        ),
+      )
+  })
+}
+
+/** Whether a jar that isn't to scale holds the pod. */
+export function isShown({ isMatch, isVictim = false }: NodePod): boolean {
+  return isMatch || isVictim
+}
+
+function getPodLength({ length, slot, podCount }: JarScale): number {
+  return Math.max(slot, length / podCount)
+}
+
+/** Leaves room for the incoming pod. Those that don't fit share the lowest block. */
+function listPodBlocks(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  pods: readonly NodePod[],
+  scale: JarScale,
+): Block[] {
+  const length = getPodLength(scale)
+  const shown = pods.filter(isShown).sort((a, b) => Number(!!a.isVictim) - Number(!!b.isVictim))
+  const ownCount = Math.max(0, Math.floor(scale.length / length + 0.01) - 2)
+  const sharedCount = Math.max(1, shown.length - ownCount)
+  const groups = [shown.slice(0, sharedCount), ...shown.slice(sharedCount).map(pod => [pod])]
+
+  return groups.filter(group => group.length > 0).map(group => createPodBlock(canvas, chart, node, group, length))
+}
+
+function createIncomingBlock(
+  { t }: ChartCanvas,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  unit: number | undefined,
+  scale: JarScale,
+): Block | undefined {
+  const kind = getIncomingKind(chart, node)
+  const { name } = chart.pod
+  const id = `pod/${name}`
+  if (unit === undefined) return kind && { id, kind, texts: [name], length: getPodLength(scale) }
+
+  const { request } = node.resource
+  const quantity = t('quantity', { unit: node.resource.unit, count: request })
+  const texts = request > 0 ? [t('pod-quantity', { pod: name, quantity }), name] : [name]
+  return kind && { id, kind, texts, length: request * unit }
+}
+
+/** The pod is tried on each open node. It stays on those that are still in the running, or that explain its failure. */
+function getIncomingKind(chart: SchedulingChart, node: CandidateNode): JarItem['kind'] | undefined {
+  if (isBoundTo(chart, node)) return 'bound'
+  if (chart.stage === 'pending' || chart.stage === 'required' || node.victims) return undefined
+  if (!node.rejection) return chart.stage === 'bind' || chart.stage === 'next' ? undefined : 'trial'
+
+  const isPlaced = isScored(chart) || chart.stage === 'preempt' || chart.nodes.some(other => isBoundTo(chart, other))
+  return isPlaced || CLOSING_PLUGINS.includes(node.rejection.plugin) ? undefined : 'refused'
+}
+
+/** Names the small blocks on top. A name above a larger block would seem to belong to that one. */
+function listLabels(canvas: ChartCanvas, items: readonly JarItem[]): (Block & { isLabel: true })[] {
+  return items
+    .slice(items.findLastIndex(({ isBlank }) => !isBlank) + 1)
+    .filter(({ kind }) => kind !== 'other')
+    .map(({ id, kind, texts }) => ({
+      id: `${id}/label`,
+      kind,
+      texts,
+      length: getTextLength(canvas, texts.at(-1)!),
+      isLabel: true,
+    }))
+}
+
+function listLids(
+  { t }: ChartCanvas,
+  chart: SchedulingChart,
+  { rejection, taint }: CandidateNode,
+): Omit<Block, 'length'>[] {
+  if (rejection?.plugin === NODE_UNSCHEDULABLE) return [{ id: 'taint', kind: 'lid', texts: [t('cordoned')] }]
+  if (!taint) return []
+  if (taint.outcome !== 'discourages') return [{ id: 'taint', kind: 'lid', texts: listTaintTexts(chart, taint) }]
+
+  const name = stripPrefix(taint.name)
+  return [
+    {
+      id: 'taint',
+      kind: 'softLid',
+      texts: [`${name}:PreferNoSchedule`, 'PreferNoSchedule', t('soft-taint', { name }), name],
+    },
+  ]
+}

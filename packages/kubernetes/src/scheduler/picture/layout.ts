@@ -1,0 +1,151 @@
+/** Places the scheduling chart's areas once for a whole scene. A node is a column, or on a phone a row. */
+import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts'
+import type { Box } from '../../view/draw/shapes.ts'
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { Table } from './rows.ts'
+import { findGroupingRule, getDomain } from '../script/scheduler-filters.ts'
+import { getBoundingBox } from '../../view/draw/shapes.ts'
+import { VIEW_SIZE } from '../../view/draw/view-size.ts'
+import { createBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { wrapAnywhere } from './text.ts'
+import { CANVAS_MARGIN, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
+
+/** Everything that belongs to one node. */
+export interface Lane {
+  name: string
+  jar: Box
+  label: Box
+  /** Has one cell for each row. */
+  cells: Box
+}
+
+export interface Layout {
+  /** The most that the pod's card and the scheduler below it can take. */
+  header: Box
+  /** Has one label for each row. */
+  headings: Box
+  lanes: Lane[]
+  /** The nodes of one topology domain, named by the first of them. */
+  groups: { name: string; title: Box; box: Box }[]
+  /** Counts the nodes that aren't drawn. */
+  summary?: Box
+  /** Returns the part of `headings` or of a lane's `cells` that some rows take. */
+  getRowBox: (area: Box, table: Table, index: number, count?: number) => Box
+  /** Returns the y coordinate below a table. */
+  getBottom: (table: Table) => number
+}
+
+const ROW = { height: 34, minCount: 2 }
+/** By the number of nodes. */
+const HEADER_WIDTHS = [340, 340, 340, 340, 300, 264]
+const HEADER_GAP = 6
+const TITLE_HEIGHT = 26
+const LABEL_MARGIN = 5
+const MAX_NAME_LINES = 2
+const GROUP_GAP = 4
+const PORTRAIT = { headings: 44, jar: 30, cells: 28, gap: 2, maxNameWidth: 150, nameGap: 10 }
+
+/** `portraitHeader` is the header's height on a phone. On a slide, the table decides it. */
+export function layOutChart(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  tables: readonly Table[],
+  portraitHeader: number,
+): Layout {
+  const drawn = chart.nodes.filter(node => !node.isHidden)
+  const getGroupIndex = (node: CandidateNode) =>
+    drawn.findIndex(other => getDomain(chart, other) === getDomain(chart, node))
+  const nodes = drawn.toSorted((a, b) => getGroupIndex(a) - getGroupIndex(b))
+
+  const domains = findGroupingRule(chart) < 0 ? [] : nodes.map(node => getDomain(chart, node))
+  const groups = [...new Set(domains)].map(domain => ({
+    start: domains.indexOf(domain),
+    end: domains.lastIndexOf(domain) + 1,
+  }))
+  const content = { nodes, groups, hasSummary: nodes.length < chart.nodes.length }
+
+  return canvas.isPortrait ? layOutRows(canvas.width, content, portraitHeader) : layOutColumns(content, tables)
+}
+
+interface Content {
+  nodes: readonly { name: string; label: string }[]
+  /** Ranges of `nodes`. */
+  groups: readonly { start: number; end: number }[]
+  hasSummary: boolean
+}
+
+export function wrapNodeName(label: string, width: number): string[] {
+  const lines = wrapAnywhere(label, width - 2 * LABEL_MARGIN, { ...NODE_NAME_STYLE, size: 18 })
+  return lines.length > MAX_NAME_LINES ? [lines[0]!, lines.slice(1).join('')] : lines
+}
+
+function layOutColumns({ nodes, groups, hasSummary }: Content, tables: readonly Table[]): Layout {
+  const rowCount = Math.max(ROW.minCount, ...tables.map(({ rows, failure }) => rows.length + (failure?.rowCount ?? 0)))
+  const tableHeight = rowCount * ROW.height
+  const tableTop = VIEW_SIZE.height - CANVAS_MARGIN - tableHeight
+
+  const headerWidth = HEADER_WIDTHS[nodes.length]!
+  const left = headerWidth + HEADER_GAP
+  const width = (VIEW_SIZE.width - CANVAS_MARGIN - left) / nodes.length
+  const groupTop = CANVAS_MARGIN + (hasSummary ? TITLE_HEIGHT : 0)
+  const jarTop = groupTop + (groups.length > 0 ? TITLE_HEIGHT + GROUP_GAP : 0)
+  const labelHeight = Math.max(...nodes.map(({ label }) => wrapNodeName(label, width).length)) * LINE_HEIGHT
+  const labelTop = tableTop - LABEL_MARGIN - labelHeight
+
+  return {
+    header: createBox(CANVAS_MARGIN, CANVAS_MARGIN, headerWidth - CANVAS_MARGIN, tableTop - HEADER_GAP),
+    headings: createBox(CANVAS_MARGIN, tableTop, left - CANVAS_MARGIN, tableHeight),
+    lanes: nodes.map(({ name }, index) => ({
+      name,
+      jar: createBox(left + index * width, jarTop, width, labelTop - LABEL_MARGIN - jarTop),
+      label: createBox(left + index * width, labelTop, width, labelHeight),
+      cells: createBox(left + index * width, tableTop, width, tableHeight),
+    })),
+    groups: groups.map(({ start, end }) => {
+      const x = left + start * width + GROUP_GAP / 2
+      const box = createBox(x, groupTop, (end - start) * width - GROUP_GAP, tableTop - GROUP_GAP / 2 - groupTop)
+      return { name: nodes[start]!.name, box, title: { ...box, y: box.y + GROUP_GAP / 2, h: TITLE_HEIGHT } }
+    }),
+    summary: hasSummary ? createBox(left, 0, width * nodes.length, TITLE_HEIGHT) : undefined,
+    getRowBox: ({ x, y, w }, _, index, count = 1) => createBox(x, y + index * ROW.height, w, count * ROW.height),
+    getBottom: ({ rows }) => tableTop + rows.length * ROW.height,
+  }
+}
+
+function layOutRows(canvasWidth: number, { nodes, groups, hasSummary }: Content, headerHeight: number): Layout {
+  const left = CANVAS_MARGIN
+  const width = canvasWidth - 2 * CANVAS_MARGIN
+  const widestName = Math.max(...nodes.map(({ label }) => measureLabel(label, NODE_NAME_STYLE)))
+  const nameWidth = Math.min(PORTRAIT.maxNameWidth, widestName) + 2 * PORTRAIT.nameGap
+  const headings = createBox(left, headerHeight + PORTRAIT.gap, width, PORTRAIT.headings)
+
+  const laneHeight = PORTRAIT.jar + PORTRAIT.cells + PORTRAIT.gap
+  const getTop = (index: number) =>
+    headings.y + headings.h + index * laneHeight + groups.filter(({ start }) => start <= index).length * TITLE_HEIGHT
+  const lanes = nodes.map(({ name }, index) => ({
+    name,
+    label: createBox(left, getTop(index) + GROUP_GAP, nameWidth, PORTRAIT.jar - GROUP_GAP),
+    jar: createBox(
+      left + nameWidth,
+      getTop(index) + GROUP_GAP,
+      width - nameWidth - GROUP_GAP,
+      PORTRAIT.jar - GROUP_GAP,
+    ),
+    cells: createBox(left, getTop(index) + PORTRAIT.jar + 1, width, PORTRAIT.cells),
+  }))
+  const bottom = getTop(nodes.length - 1) + laneHeight
+
+  return {
+    header: createBox(left, CANVAS_MARGIN, width, headerHeight),
+    headings,
+    lanes,
+    groups: groups.map(({ start, end }) => {
+      const title = createBox(left, getTop(start) - TITLE_HEIGHT, width, TITLE_HEIGHT)
+      return { name: nodes[start]!.name, title, box: getBoundingBox([title, lanes[end - 1]!.cells]) }
+    }),
+    summary: hasSummary ? createBox(left, bottom, width, TITLE_HEIGHT) : undefined,
+    getRowBox: ({ x, y, w, h }, { rows }, index, count = 1) =>
+      createBox(x + (index * w) / rows.length, y, (count * w) / rows.length, h),
+    getBottom: () => bottom + (hasSummary ? TITLE_HEIGHT : 0),
+  }
+}

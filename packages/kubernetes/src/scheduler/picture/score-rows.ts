@@ -1,0 +1,168 @@
+/** The rows of the scoring stages. The last one is the result of those above it. */
+import type { CandidateNode, LabelComparison, SchedulingChart } from '../../scenes/chart-types.ts'
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { Row } from './row-types.ts'
+import { PLUGIN_BY_RULE, stripPrefix } from '../script/scheduler-filters.ts'
+import {
+  BALANCED_ALLOCATION,
+  findDecidingAdvantage,
+  getMaxPoints,
+  getPoints,
+  isEqualOnAllNodes,
+  listFeasibleNodes,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  TAINT_TOLERATION,
+} from '../script/scheduler-plugins.ts'
+import { listLabelTexts } from './filter-rows.ts'
+
+type Translate = ChartCanvas['t']
+type GetValue = (node: CandidateNode) => number
+
+/** A plugin's score before its weight. */
+const MAX_SCORE = 100
+const MAX_LABEL_ROWS = 2
+
+/** `count` includes the sum. */
+export function listScoreRows(t: Translate, chart: SchedulingChart, count: number): Row[] {
+  if (chart.stage === 'preferred') return listPreferenceRows(t, chart, chart.labels!)
+
+  const isOnlyFreeShare = chart.plugins.length === 1 && chart.plugins[0]!.name === RESOURCES_FIT
+  return isOnlyFreeShare ? listFreeShareRows(t, chart) : listTotalRows(t, chart, count)
+}
+
+function createSumRow(id: string, labels: readonly string[], { nodes }: SchedulingChart, getValue: GetValue): Row {
+  const values = listFeasibleNodes(nodes).map(getValue)
+  const best = Math.max(...values)
+
+  return {
+    id,
+    labels,
+    isSum: true,
+    getCell: node => ({
+      texts: [String(getValue(node))],
+      state: getValue(node) === best && best > 0 ? 'best' : undefined,
+    }),
+  }
+}
+
+function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
+  const createShareRow = (resource: string, getValue: GetValue): Row => {
+    // The plugin assumes a request where the pod has none.
+    const isAssumed = !chart.pod.requests.split(', ').some(request => request.startsWith(`${resource} `))
+    return {
+      id: `free-${resource}`,
+      labels: [...(isAssumed ? [t('row.assumed-share', { resource })] : []), t('row.share', { resource })],
+      fields: [resource],
+      getCell: node => ({ texts: [t('percent', { value: getValue(node) })], share: getValue(node) / 100 }),
+    }
+  }
+
+  return [
+    createShareRow('cpu', node => node.score!.freeCpu),
+    createShareRow('memory', node => node.score!.freeMemory),
+    createSumRow('mean', [t('row.mean')], chart, node => getPoints(node, RESOURCES_FIT)),
+  ]
+}
+
+function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: LabelComparison): Row[] {
+  const keys = comparison.nodes[0]!.labels.map(({ name }) => name)
+  const keyGroups = keys.length > MAX_LABEL_ROWS || keys.length === 0 ? [keys] : keys.map(key => [key])
+  const labelRows = keyGroups.map((group): Row => ({
+    id: `preferred/${group.join()}`,
+    labels: [
+      group.length === 1
+        ? t('row.preferred-label', { name: stripPrefix(group[0]!) })
+        : t('plugin', { name: NODE_AFFINITY }),
+    ],
+    fields: ['preferred'],
+    getCell({ name }) {
+      const { isMatch, labels } = comparison.nodes.find(node => node.name === name)!
+      const own = labels.filter(label => group.includes(label.name))
+      const met = own.filter(label => isMatch && label.isDeciding)
+      const isMet = group.length > 0 ? met.length > 0 : isMatch
+      return { texts: listLabelTexts(t, isMet ? met : own), state: isMet ? 'passed' : 'muted' }
+    },
+  }))
+
+  const weightRow: Row = {
+    id: 'weights',
+    labels: [t('row.weights')],
+    getCell: ({ score }) => ({ texts: [String(score!.affinityWeight)] }),
+  }
+  const hasWeights = chart.nodes.some(({ score }) => score?.affinityWeight !== undefined)
+  const sumRow = createSumRow('affinity', [t('row.affinity-points')], chart, node => getPoints(node, NODE_AFFINITY))
+  return [...labelRows, ...(hasWeights ? [weightRow] : []), sumRow]
+}
+
+/** The plugins whose points differ most have rows of their own, and the others share one. */
+function listTotalRows(t: Translate, chart: SchedulingChart, count: number): Row[] {
+  const { nodes, plugins } = chart
+  const deciding = findDecidingAdvantage(chart)?.plugin
+  const getRange = (plugin: string) =>
+    getMaxPoints(nodes, plugin) - Math.min(...listFeasibleNodes(nodes).map(node => getPoints(node, plugin)))
+  const getImportance = (plugin: string) => (plugin === deciding ? Infinity : getRange(plugin))
+
+  const names = plugins.map(({ name }) => name)
+  const differing = names.filter(name => !isEqualOnAllNodes(nodes, name))
+  const ownCount = differing.length === names.length && names.length < count ? names.length : count - 2
+  const own = differing.toSorted((a, b) => getImportance(b) - getImportance(a)).slice(0, ownCount)
+  const merged = names.filter(name => !own.includes(name))
+
+  return [
+    ...plugins.filter(({ name }) => own.includes(name)).map(plugin => createPluginRow(t, chart, plugin, deciding)),
+    ...(merged.length > 0 ? [createMergedRow(t, chart, merged, own.length)] : []),
+    createSumRow(
+      'total',
+      deciding ? [t('row.total')] : ['long', 'short'].map(length => t('row.tie', { length })),
+      chart,
+      node => node.score!.total,
+    ),
+  ]
+}
+
+function createPluginRow(
+  t: Translate,
+  chart: SchedulingChart,
+  { name, weight }: SchedulingChart['plugins'][number],
+  deciding: string | undefined,
+): Row {
+  const isDeciding = name === deciding
+
+  return {
+    id: name,
+    labels: [t('row.score', { name }), t('plugin-heading', { name })],
+    fields: listScoredFields(chart, name, isDeciding),
+    isDeciding,
+    getCell: node => ({ texts: [String(getPoints(node, name))], share: getPoints(node, name) / (weight * MAX_SCORE) }),
+  }
+}
+
+/** A preference that the author wrote is more telling than the requests, which every pod has. */
+function listScoredFields({ pod, podRules = [] }: SchedulingChart, plugin: string, isDeciding: boolean): string[] {
+  const hasPreference =
+    podRules.some(rule => !rule.isRequired) || pod.labelRules?.some(rule => rule.source === 'preferred')
+  if (plugin === RESOURCES_FIT || plugin === BALANCED_ALLOCATION)
+    return isDeciding && !hasPreference ? ['cpu', 'memory'] : []
+  if (plugin === NODE_AFFINITY) return ['preferred']
+  if (plugin === TAINT_TOLERATION) return ['tolerations']
+
+  return podRules.flatMap(({ kind, isRequired }, index) =>
+    !isRequired && PLUGIN_BY_RULE[kind] === plugin ? `rule-${index}` : [],
+  )
+}
+
+function createMergedRow(t: Translate, { nodes }: SchedulingChart, plugins: readonly string[], others: number): Row {
+  const headings = plugins.map(name => t('plugin-heading', { name }))
+  const terms = plugins.map((name, index) => `${headings[index]} ${getMaxPoints(nodes, name)}`)
+  const isEqual = plugins.every(name => isEqualOnAllNodes(nodes, name))
+
+  return {
+    id: 'scores',
+    labels: [...(isEqual ? [terms.join(' + ')] : []), headings.join(' + '), t('row.scores', { others })],
+    getCell: node => ({
+      texts: [String(plugins.reduce((sum, name) => sum + getPoints(node, name), 0))],
+      state: 'muted',
+    }),
+  }
+}

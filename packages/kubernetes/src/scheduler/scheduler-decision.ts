@@ -1,0 +1,96 @@
+import type { Step } from './script/explain-decision.ts'
+import type { SchedulingInput } from './input/scheduling-input.ts'
+import type { RecordedPod, RunningPod } from './script/record-scheduling.ts'
+import { defineScene } from '#scene'
+import { shortenNames } from '../scenes/shorten-names.ts'
+import { MAX_NAME_LENGTH } from './script/describe-decision.ts'
+import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
+import { readSchedulingInput } from './input/scheduling-input.ts'
+import { recordScheduling } from './script/record-scheduling.ts'
+
+const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
+
+/** How the scheduler places a pod: filter, score, bind. Every verdict and number comes from the simulated scheduler. */
+export default defineScene<SchedulingInput>({
+  name: 'scheduler-decision',
+  // A getter, so that an error in the snippets doesn't break a slide that has its own input.
+  get example() {
+    return readSchedulingInput({})
+  },
+  read: readSchedulingInput,
+  printedSteps: [
+    'pending',
+    'required',
+    'filter',
+    'preempt',
+    'nothing-fits',
+    'free',
+    'free-tied',
+    'preferred',
+    'total',
+    'weighted',
+    'tied',
+    'bound',
+    'spread',
+    'next',
+    'next-only',
+    'next-preempt',
+    'next-pending',
+  ],
+
+  script(input, show, warn) {
+    const [first, ...others] = shortenPodNames(recordScheduling(input, warn))
+    const firstSteps = explainFirstPod(first!, input.points)
+    const isShortForm = input.kind === 'short'
+    const steps = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm))]
+
+    // The short form's second replica is an example, which the author didn't write.
+    const still = (isShortForm ? firstSteps : steps).at(-1)
+
+    for (const step of steps) {
+      const { caption, params, chart, snapshot } = step
+      show(
+        caption,
+        { pod: chart.pod.name, ...params },
+        {
+          ...snapshot,
+          actors: [{ id: 'kube-scheduler', state: 'works' }],
+          nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
+          chart,
+          ...(step === still && { isStill: true }),
+        },
+      )
+    }
+  },
+})
+
+/** The short form has a second replica only to show how the first one changed the totals, or keeps it off a node. */
+function selectReplicas(replicas: RecordedPod[], firstSteps: readonly Step[], isShortForm: boolean): RecordedPod[] {
+  const { stage } = firstSteps.at(-1)!.chart
+  if (stage === 'unschedulable') return []
+  if (!isShortForm) return replicas
+
+  const showsTotals = firstSteps.some(({ chart }) => chart.stage === 'total')
+  return replicas.filter(replica => isKeptApart(replica) || (showsTotals && !replica.decision.scoringSkipped))
+}
+
+function isKeptApart({ decision }: RecordedPod): boolean {
+  return decision.nodes.some(({ firstFailure }) => firstFailure && INTER_POD_FILTERS.includes(firstFailure.plugin))
+}
+
+/** A pod keeps the same name in every step. */
+function shortenPodNames(records: readonly RecordedPod[]): RecordedPod[] {
+  const running = records.flatMap(({ runningPods }) => runningPods.filter(({ origin }) => origin === 'pods'))
+  const names = [...records, ...running].map(({ name }) => name)
+  const labels = shortenNames(names, MAX_NAME_LENGTH)
+  const rename = <T extends RecordedPod | RunningPod>(pod: T): T => ({
+    ...pod,
+    name: labels[names.indexOf(pod.name)] ?? pod.name,
+  })
+
+  return records.map(record => ({
+    ...rename(record),
+    runningPods: record.runningPods.map(rename),
+    preemption: record.preemption && { ...record.preemption, victims: record.preemption.victims.map(rename) },
+  }))
+}

@@ -1,0 +1,233 @@
+/** Chooses the steps and captions that explain a recorded scheduling decision. */
+import type {
+  CandidateNode,
+  LabelComparison,
+  SchedulingChart,
+  Victims,
+} from '../../scenes/chart-types.ts'
+import type { Advantage } from './scheduler-plugins.ts'
+import type { Snapshot } from '../../scenes/story.ts'
+import type { Phrase, Text } from '../../scenes/text-types.ts'
+import type { DecisionChart } from './describe-decision.ts'
+import type { RecordedPod } from './record-scheduling.ts'
+import {
+  findDecidingAdvantage,
+  getMaxPoints,
+  getPoints,
+  hasLowestVictims,
+  isEqualOnAllNodes,
+  listFeasibleNodes,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  TOPOLOGY_SPREAD,
+} from './scheduler-plugins.ts'
+import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
+import { applyPreemption, describeRecord } from './describe-decision.ts'
+import { describeMainRequest } from './describe-resources.ts'
+import { explainRejections } from './explain-rejections.ts'
+
+/** What one click shows. */
+export interface Step {
+  /** A key below `scenes.scheduler-decision.captions` in the locale files. */
+  caption: string
+  params?: Phrase['params']
+  chart: SchedulingChart
+  snapshot: Snapshot
+}
+
+type Caption = Pick<Step, 'caption' | 'params'>
+
+/** How many reasons fit in a caption. One that also states the pod's outcome has room for fewer. */
+const FILTER_REASONS = 3
+const OUTCOME_REASONS = 2
+
+/** Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. */
+export function explainFirstPod(record: RecordedPod, points: boolean): Step[] {
+  const chart = describeRecord(record)
+  const scoring = record.decision.scoringSkipped ? [] : explainScores(record, chart, points)
+
+  return [
+    explainPending(record, chart),
+    ...explainFilters(record, chart),
+    ...scoring,
+    ...explainOutcome(record, scoring.at(-1)?.chart ?? chart),
+  ]
+}
+
+/** One step for each further replica. Those that stay Pending at the end share one. */
+export function explainFurtherReplicas(records: readonly RecordedPod[]): Step[] {
+  const shownCount = records.findLastIndex(record => record.nodeName) + 2
+
+  return records.slice(0, shownCount).map((record, index) => {
+    const described = describeRecord(record)
+    const chart = record.preemption ? applyPreemption(described, record.preemption) : described
+    const others = index === shownCount - 1 ? records.length - shownCount : 0
+    const pending = { caption: 'next-pending', params: { others, ...explainRejections(chart, OUTCOME_REASONS) } }
+    const caption = record.nodeName ? explainReplica(chart) : pending
+    const failure = record.nodeName ? undefined : record.decision.message
+
+    return { ...caption, chart: { ...chart, stage: 'next', failure }, snapshot: record.written }
+  })
+}
+
+/** The scheduler filters and scores in memory, so it sends no message. */
+function createDecidingStep({ notified }: RecordedPod, caption: Caption, chart: SchedulingChart): Step {
+  return { ...caption, chart, snapshot: { ...notified, messages: [] } }
+}
+
+function explainPending({ decision, notified }: RecordedPod, chart: DecisionChart): Step {
+  const { name = 'none', unit = 'cpu', count = 0 } = describeMainRequest(decision) ?? {}
+  const quantity = { key: 'scene.chart.quantity', params: { unit, count } }
+  const resource = name.replace('ephemeral-', '')
+  const rule = findWrittenRule(chart)
+
+  return {
+    caption: 'pending',
+    params: { resource, quantity, cpu: chart.pod.cpu, outcome: rule ? 'rule' : '', rule: rule ?? '' },
+    chart: { ...chart, stage: 'pending' },
+    snapshot: notified,
+  }
+}
+
+/** The field that the author most likely wants to teach. */
+function findWrittenRule({ pod, podRules = [] }: DecisionChart): string | undefined {
+  const podRule = podRules.find(({ kind }) => kind !== 'refusal')
+  if (podRule) return podRule.kind === 'spread' ? 'topologySpreadConstraints' : podRule.kind
+
+  const source = pod.labelRules?.[0]?.source
+  return source && (source === 'nodeSelector' ? source : 'nodeAffinity')
+}
+
+function explainFilters(record: RecordedPod, chart: DecisionChart): Step[] {
+  const count = chart.nodes.filter(node => node.rejection).length
+  const params = { count, ...explainRejections(chart, FILTER_REASONS) }
+
+  return [
+    ...explainLabels(record, chart, 'required', compareRequiredLabels(record.pod, record.nodes)),
+    createDecidingStep(record, { caption: 'filter', params }, { ...chart, stage: 'filter' }),
+  ]
+}
+
+function explainLabels(
+  record: RecordedPod,
+  chart: DecisionChart,
+  stage: 'required' | 'preferred',
+  labels: LabelComparison | undefined,
+): Step[] {
+  if (!labels) return []
+
+  const count = labels.nodes.filter(node => node.isMatch).length
+  const best = getMaxPoints(chart.nodes, NODE_AFFINITY)
+  const isEqual = stage === 'preferred' && count > 0 && isEqualOnAllNodes(chart.nodes, NODE_AFFINITY)
+  const params = { count, best, outcome: isEqual ? 'equal' : 'different' }
+
+  return [createDecidingStep(record, { caption: stage, params }, { ...chart, stage, labels })]
+}
+
+function explainScores(record: RecordedPod, chart: DecisionChart, points: boolean): Step[] {
+  const winner = getChosenNode(chart)
+  const maxPoints = getMaxPoints(chart.nodes, RESOURCES_FIT)
+  const leaders = listFeasibleNodes(chart.nodes).filter(node => getPoints(node, RESOURCES_FIT) === maxPoints)
+  const freeShares = createDecidingStep(
+    record,
+    { caption: leaders.length > 1 ? 'free-tied' : 'free', params: { node: getNodeName(leaders[0]!) } },
+    { ...chart, stage: 'score', plugins: chart.plugins.filter(({ name }) => name === RESOURCES_FIT) },
+  )
+
+  const feasibleNodes = record.nodes.filter((_, index) => chart.nodes[index]!.score)
+  const preferences = explainLabels(record, chart, 'preferred', comparePreferredLabels(record.pod, feasibleNodes))
+  const isTied = record.decision.best.length > 1
+  const isExplained = !isTied && preferences.length === 0 && leaders.length === 1 && leaders[0] === winner
+  if (isExplained && !points) return [freeShares]
+
+  const winCaption = preferences.length > 0 ? 'weighted' : 'total'
+  const totals = { caption: isTied ? 'tied' : winCaption, params: describeWin(chart) }
+  return [freeShares, ...preferences, createDecidingStep(record, totals, { ...chart, stage: 'total' })]
+}
+
+function explainOutcome({ decision, pod, preemption, nodeName, written }: RecordedPod, chart: DecisionChart): Step[] {
+  if (!nodeName) {
+    return [
+      {
+        caption: 'nothing-fits',
+        params: explainRejections(chart, OUTCOME_REASONS),
+        chart: { ...chart, stage: 'unschedulable', failure: decision.message! },
+        snapshot: written,
+      },
+    ]
+  }
+
+  const finalChart = preemption ? applyPreemption(chart, preemption) : chart
+  const { label: node, victims } = getChosenNode(finalChart)
+  const binding: Step = {
+    caption: 'bound',
+    params: { node },
+    chart: { ...finalChart, stage: 'bind' },
+    snapshot: written,
+  }
+  if (!preemption) return [binding]
+
+  const params = {
+    node,
+    priority: pod.spec.priority ?? 0,
+    victims: describeVictims(victims!),
+    outcome: hasLowestVictims(finalChart) ? 'lowest' : '',
+  }
+  return [
+    { caption: 'preempt', params, chart: { ...finalChart, stage: 'preempt' }, snapshot: preemption.evicted },
+    binding,
+  ]
+}
+
+function explainReplica(chart: DecisionChart): Caption {
+  const { label: node, victims, replicas } = getChosenNode(chart)
+  if (victims) return { caption: 'next-preempt', params: { node, victims: describeVictims(victims) } }
+  if (chart.plugins.length === 0)
+    return { caption: 'next-only', params: { node, ...explainRejections(chart, OUTCOME_REASONS) } }
+
+  // "Already has a replica" explains the choice only if the winner has none, and would have lost otherwise.
+  const advantage = findDecidingAdvantage(chart)
+  const isSpread =
+    advantage?.plugin === TOPOLOGY_SPREAD &&
+    advantage.rivalLead > 0 &&
+    advantage.rival.replicas?.length &&
+    !replicas?.length
+
+  return isSpread
+    ? { caption: 'spread', params: { ...describeWin(chart), other: advantage.rival.label } }
+    : { caption: 'next', params: describeWin(chart) }
+}
+
+function describeWin(chart: DecisionChart): Phrase['params'] {
+  const { label, score } = getChosenNode(chart)
+  const advantage = findDecidingAdvantage(chart)
+  const reason = advantage ? explainAdvantage(chart, advantage) : ''
+
+  return { node: label, total: score!.total, outcome: advantage ? 'different' : 'equal', reason }
+}
+
+/** Names the plugin that decided, and the node that it put behind the winner. */
+function explainAdvantage(chart: DecisionChart, { plugin, rival, rivalLead }: Advantage): Phrase {
+  const feasibleNodes = listFeasibleNodes(chart.nodes)
+  const beatenCount = feasibleNodes.filter(
+    node => getPoints(node, plugin) < getPoints(getChosenNode(chart), plugin),
+  ).length
+  const leadsAll = beatenCount > 1 && beatenCount === feasibleNodes.length - 1 && rivalLead <= 0
+
+  return {
+    key: 'scene.chart.advantage',
+    params: { plugin, rival: leadsAll ? { key: 'scene.chart.other-nodes' } : getNodeName(rival) },
+  }
+}
+
+function describeVictims({ kind, names }: Victims): Phrase {
+  return { key: 'scene.chart.victims', params: { kind, names } }
+}
+
+function getNodeName({ label, isHidden }: CandidateNode): Text {
+  return isHidden ? { key: 'scene.chart.hidden-node' } : label
+}
+
+function getChosenNode({ nodes, chosen }: DecisionChart): CandidateNode {
+  return nodes.find(node => node.name === chosen)!
+}

@@ -1,0 +1,79 @@
+/** Reads the scores of a scheduling chart. The captions and the drawing share this, so that they agree. */
+import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts'
+
+export const RESOURCES_FIT = 'NodeResourcesFit'
+export const BALANCED_ALLOCATION = 'NodeResourcesBalancedAllocation'
+export const TAINT_TOLERATION = 'TaintToleration'
+export const TOPOLOGY_SPREAD = 'PodTopologySpread'
+export const NODE_AFFINITY = 'NodeAffinity'
+export const POD_AFFINITY = 'InterPodAffinity'
+
+/** The nodes that passed every filter plugin. */
+export function listFeasibleNodes(nodes: readonly CandidateNode[]): CandidateNode[] {
+  return nodes.filter(node => node.score)
+}
+
+/** Whether the chart's pod is bound to the node by the end of the step. */
+export function isBoundTo({ stage, chosen }: SchedulingChart, node: CandidateNode): boolean {
+  return (stage === 'bind' || stage === 'next') && node.name === chosen
+}
+
+/** The weighted score that a plugin gave a node. */
+export function getPoints(node: CandidateNode, plugin: string): number {
+  return node.score?.plugins[plugin] ?? 0
+}
+
+export function getMaxPoints(nodes: readonly CandidateNode[], plugin: string): number {
+  return Math.max(0, ...nodes.map(node => getPoints(node, plugin)))
+}
+
+/** Whether a plugin gave every feasible node the same points, so that it can't have decided. */
+export function isEqualOnAllNodes(nodes: readonly CandidateNode[], plugin: string): boolean {
+  return new Set(listFeasibleNodes(nodes).map(node => getPoints(node, plugin))).size <= 1
+}
+
+/** A plugin that gave the chosen node more points than a rival. */
+export interface Advantage {
+  plugin: string
+  rival: CandidateNode
+  /** By how much the rival would lead without the plugin. Negative if it would still lose. */
+  rivalLead: number
+}
+
+/**
+ * The advantage over a drawn node that the chosen node could least do without. Undefined for a tie, or if there was no
+ * choice.
+ */
+export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Advantage | undefined {
+  const winner = chart.nodes.find(node => node.name === chart.chosen)
+  const rivals = listFeasibleNodes(chart.nodes).filter(node => node !== winner)
+  if (!winner || rivals.some(rival => rival.score!.total === winner.score!.total)) return undefined
+
+  const advantages = (rivals.every(rival => rival.isHidden) ? rivals : rivals.filter(rival => !rival.isHidden))
+    .flatMap(rival => chart.plugins.flatMap(({ name }) => compareNodes(winner, rival, name) ?? []))
+    .sort((a, b) => b.rivalLead - a.rivalLead)
+
+  // A further replica raises another question: why not the node that won before?
+  const fromEarlierWinner = advantages.find(
+    ({ rival }) => (rival.replicas?.length ?? 0) > (winner.replicas?.length ?? 0),
+  )
+  return fromEarlierWinner ?? advantages[0]
+}
+
+function compareNodes(winner: CandidateNode, rival: CandidateNode, plugin: string): Advantage | undefined {
+  const gain = getPoints(winner, plugin) - getPoints(rival, plugin)
+  return gain > 0 ? { plugin, rival, rivalLead: rival.score!.total - winner.score!.total + gain } : undefined
+}
+
+/** The highest priority among the pods that preemption would evict from a node. Undefined if it wouldn't help there. */
+export function getVictimPriority({ occupants = [] }: CandidateNode): number | undefined {
+  const priorities = occupants.filter(pod => pod.isVictim).map(pod => pod.priority)
+  return priorities.length > 0 ? Math.max(...priorities) : undefined
+}
+
+/** Whether preemption had a choice, and chose its node for the priority of the victims. */
+export function hasLowestVictims({ nodes, chosen }: Omit<SchedulingChart, 'stage'>): boolean {
+  const own = getVictimPriority(nodes.find(node => node.name === chosen)!)
+  const others = nodes.filter(node => node.name !== chosen).flatMap(node => getVictimPriority(node) ?? [])
+  return own !== undefined && others.length > 0 && others.every(priority => priority > own)
+}

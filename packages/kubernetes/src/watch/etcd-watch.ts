@@ -1,0 +1,31 @@
+import type { RecordedWrite } from './script/record-writes.ts'
+import type { WatchInput } from './input/watch-input.ts'
+import { defineScene } from '#scene'
+import { recordWrites } from './script/record-writes.ts'
+import { showWatchExample } from './script/show-watch-example.ts'
+import { showWrites } from './script/show-writes.ts'
+import { readWatchInput } from './input/watch-input.ts'
+
+export type { WatchedResource, WatcherInput } from './input/watch-input.ts'
+
+/** A slide's watchers and commands, to which `prepare` adds their results. Null plays the talk's example. */
+type EtcdWatchInput = (WatchInput & { recording?: RecordedWrite[] }) | null
+
+/**
+ * Watches: a write gets a revision in etcd, and the API server sends it to the watchers whose selector matches. The
+ * captions are under `scenes.etcd-watch` in `talk/locales/`.
+ */
+export default defineScene<EtcdWatchInput>({
+  name: 'etcd-watch',
+  example: null,
+  read: readWatchInput,
+  prepare: async input => input && { ...input, recording: await recordWrites(input) },
+  printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
+
+  script(input, show, warn) {
+    if (!input) return showWatchExample(show)
+
+    if (!input.recording) throw new Error('The writes have not run yet. Play this input with prepareAndPlay().')
+    showWrites(input, input.recording, show, warn)
+  },
+})

@@ -1,8 +1,0 @@
-import type { FeedbackByChoice } from '../../../packages/client/src/picture-choices.ts'
-import type { NodeQuestion } from '../../scenes/scheduler/explain-node-choices.ts'
-
-/** Loads the simulator, which a slide needs only once someone chooses a node. */
-export async function loadNodeFeedback(language: string, question?: NodeQuestion): Promise<FeedbackByChoice> {
-  const { explainNodeChoices } = await import('../../scenes/scheduler/explain-node-choices.ts')
-  return explainNodeChoices(language, {}, question)
-}

@@ -1,8 +1,0 @@
-import type { Advantage } from '../../../packages/kubernetes/src/scenes/scheduler-plugins.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-
-/** Says why a node beat its rival, in the words of the scheduler's captions. */
-export function formatAdvantage({ plugin, rival }: Advantage, language: string): string {
-  const t = getMessages('scene.chart', language)
-  return t('advantage', { plugin, rival: rival.label })
-}

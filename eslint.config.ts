@@ -110,7 +110,7 @@ export default antfu(
     rules: { 'no-restricted-imports': forbidImports(forbidden) },
   })),
   {
-    files: [`${CLUSTER}/**`, 'packages/kubernetes/src/scenes/**', 'talk/scenes/**'],
+    files: [`${CLUSTER}/**`, 'packages/kubernetes/src/{scenes,scheduler,watch}/**', 'talk/scenes/**'],
     rules: {
       'no-restricted-properties': ['error', ...NONDETERMINISTIC_PROPERTIES],
       'no-restricted-globals': ['error', ...NONDETERMINISTIC_GLOBALS],

@@ -1,7 +1,6 @@
 <script setup lang="ts">
-import type { PrebuiltWatch } from '../packages/kubernetes/src/watch/input/prebuilt-watch.ts'
-import type { WatchedResource, WatcherInput } from '../packages/kubernetes/src/watch/etcd-watch.ts'
-import { getTagInput } from '../packages/kubernetes/src/scenes/scene-tags.ts'
+import { getTagInput, PLAYBACK_PROPS } from '../packages/kubernetes/src/scenes/scene-tags.ts'
+import { WATCH_PROPS } from '../packages/kubernetes/src/watch/input/watch-props.ts'
 import Scene from './Scene.vue'
 
 /**
@@ -15,35 +14,11 @@ import Scene from './Scene.vue'
  *   :writes="['kubectl apply -f web.yaml', 'kubectl label pod web app-']"
  * />
  *
- * @see {@link file://./../talk/scenes/etcd-watch.ts} the script
- * @see {@link file://./../packages/kubernetes/src/view/draw/charts/watch/streams.ts} the chart
+ * @see {@link file://./../packages/kubernetes/src/watch/input/watch-props.ts} the props
+ * @see {@link file://./../packages/kubernetes/src/watch/etcd-watch.ts} the script
+ * @see {@link file://./../packages/kubernetes/src/watch/picture/streams.ts} the chart
  */
-const props = defineProps<{
-  /**
-   * One to four clients, each with a `name` and optionally a `resource`, a `namespace`, a `labelSelector`, a
-   * `fieldSelector` and the writes during which it is `offline`.
-   */
-  watchers?: WatcherInput[]
-  /** One to six kubectl commands. Each has up to six steps, which follow its revisions. One that fails starts with `!`. */
-  writes?: string[]
-  /** Up to six kubectl commands that run before the watches open, and aren't shown. */
-  setup?: string[]
-  /**
-   * The paths of the files that the commands read, relative to the slide. They are read at build time, and aren't
-   * published. An object with YAML by file name works too, and is published.
-   */
-  files?: string[] | Record<string, string>
-  /** @internal The build replaces the props of a watch that reads files with its frames. */
-  prebuilt?: PrebuiltWatch
-  /** What the watchers watch unless they name their own, such as `endpointslices`. Defaults to `pods`. */
-  resource?: WatchedResource
-  /** Replaces the captions, one per step. `null` keeps a step's own. */
-  captions?: (string | null)[]
-  /** Caption language. Defaults to the deck's. */
-  lang?: string
-  /** The click at which the animation starts, as for `v-click`. */
-  at?: string | number
-}>()
+const props = defineProps({ ...WATCH_PROPS, ...PLAYBACK_PROPS })
 </script>
 
 <template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
+import ActorSymbol from '../packages/client/src/slide/ActorSymbol.vue'
 import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
 import { useCaptions } from '../packages/client/src/slide/useCaptions.ts'
 import { useMessages } from '../packages/client/src/slide/useMessages.ts'
@@ -91,7 +92,12 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
       v-if="session"
       :said="acts ? describeEffects(acts, getDeckLanguage()) : {}"
       :pods="acts?.pods ?? session.before"
-    />
+      :language="getDeckLanguage()"
+    >
+      <template #symbol="{ actor, x, y }">
+        <ActorSymbol as="g" :name="actor" plain :size="18" :x :y />
+      </template>
+    </LabDiagram>
     <div class="terminal" :style="terminalStyle">
       <template v-for="({ command, answer }, at) of getScreen(executedCount)" :key="at">
         <pre class="command" :class="{ now: at + 1 === Math.max(1, currentCommand) }"><code>{{ command }}</code></pre>

@@ -31,8 +31,9 @@ const ENTRIES = [
   'deck.config.ts',
   ILLUSTRATIONS_FILE,
   SNIPPET_READER_FILE,
+  // The last folder is the user's, and isn't packed.
   ...listSceneNames()
-    .map(name => resolveProjectPath(`${SCENE_FOLDERS[0]}/${name}.ts`))
+    .flatMap(name => SCENE_FOLDERS.slice(0, -1).map(folder => resolveProjectPath(`${folder}/${name}.ts`)))
     .filter(existsSync),
 ]
 

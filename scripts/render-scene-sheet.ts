@@ -19,7 +19,7 @@ import { readMessages } from '../packages/client/src/locales/read.ts'
 import { createTranslator } from '../packages/client/src/locales/translate.ts'
 
 const usage = `Usage: npm run scene -- SCENE... [--lang CODE] [--dark] [--step N]
-Render every step of a scene to dist/sheet/SCENE.png, without Slidev. SCENE is a name in talk/scenes/ or a path.
+Render every step of a scene to dist/sheet/SCENE.png, without Slidev. SCENE is a scene's name or a path.
   --lang CODE      Language (default: en)
   --dark           Use the dark colour scheme
   --step N         Render only this step, at full size`

@@ -2,7 +2,7 @@
 import type { IllustrationFrame } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { escapeHtml } from '../../packages/cli/src/build/meta-tags.ts'
+import { escapeHtml } from '../../packages/client/src/site/escape-html.ts'
 import { PORTRAIT_WIDTH as LOOP_WIDTH } from './illustrations/control-loop.ts'
 import { IllustrationSvg } from '../../packages/kubernetes/src/illustration/IllustrationSvg.ts'
 import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures.ts'

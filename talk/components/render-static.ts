@@ -9,8 +9,7 @@ import type { IllustrationFrame } from '../../packages/kubernetes/src/illustrati
 import type { StreetView } from './street/steps.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { escapeHtml } from '../../packages/cli/src/build/meta-tags.ts'
-import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import { escapeHtml } from '../../packages/client/src/site/escape-html.ts'
 import { readDefaultNodes, readDefaultPod } from '../../packages/kubernetes/src/scheduler/input/read-snippets.ts'
 import { drawCloudControllers } from './illustrations/cloud-controllers.ts'
 import { drawClusterInfo } from './illustrations/cluster-info.ts'
@@ -137,7 +136,7 @@ export function getIllustrationFrames(
   component: string,
   props: Record<string, unknown>,
   language: Language,
-  captions = findTalkCaptions(component, props, language),
+  captions?: string[],
 ): IllustrationFrame[] | undefined {
   if (!Object.hasOwn(FRAME_FACTORIES, component)) return undefined
   return addCaptions(FRAME_FACTORIES[component]!(language, props), captions)
@@ -168,7 +167,7 @@ async function renderFrame(frame: IllustrationFrame, isNight: boolean, isWide: b
 async function renderIllustration(
   { component = '', props = {}, night }: SlideConfig,
   language: Language,
-  captions = findTalkCaptions(component, props, language),
+  captions?: string[],
 ): ReturnType<StaticIllustrations['render']> {
   if (component === 'Street') return renderStreetSteps((props as { view: StreetView }).view, language, captions)
 

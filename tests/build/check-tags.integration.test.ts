@@ -3,8 +3,6 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
-import { readProps } from '../../packages/cli/src/build/deck/tags/read-props.ts'
-import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import { resolveProjectPath } from '../../packages/base/src/paths.ts'
 
 let folder: string
@@ -112,8 +110,8 @@ it.each([
   expect(await checkSlide(source)).toEqual([expect.stringContaining(message)])
 })
 
-it.each(['EtcdWatch', 'SchedulerDecision', 'Scene', 'Diagram', 'EtcdKeys'])('reads the props of <%s>', name => {
-  expect(readProps(findComponentFile(name)!)).toContain('at')
+it.each(['EtcdWatch', 'SchedulerDecision', 'Scene', 'Diagram', 'EtcdKeys'])('knows the props of <%s>', async name => {
+  expect(await checkSlide(`<${name} att="2" />`)).toContainEqual(expect.stringContaining('Did you mean "at"?'))
 })
 
 it('accepts the released tags', async () => {

@@ -8,7 +8,7 @@ import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
-import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import { getCaptionedFrames } from '../talk/illustration-frames.ts'
 import { isFullRun } from './full-run.ts'
 
 /** A slide as written in the deck's Markdown. */
@@ -66,7 +66,7 @@ function hasStepCaptions(content: string, written: string[] = []): boolean {
 
 function findIllustrationFrames(content: string) {
   const [, component = '', tells] = /<([A-Z]\w+)(?: tells="([\w-]+)")? \/>/.exec(content) ?? []
-  return getIllustrationFrames(component, { tells }, 'en') ?? []
+  return getCaptionedFrames(component, { tells }, 'en') ?? []
 }
 
 /** The time of each step that the PDF prints. */

@@ -17,7 +17,13 @@ function listPackageImports(file: string): string[] {
 it('pre-bundles every package that slides and live clusters import', () => {
   const files = [
     'components',
-    'packages/client/src',
+    'packages/client/src/diagram',
+    'packages/client/src/reading-view',
+    'packages/client/src/slide',
+    'packages/client/src/slide-viewer',
+    'packages/kubernetes/src/illustration',
+    'packages/kubernetes/src/scheduler',
+    'packages/kubernetes/src/watch',
     'packages/client/src/slidev/layouts',
     'packages/kubernetes/src/live',
     'packages/kubernetes/src/exercises/ui',

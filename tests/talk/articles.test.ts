@@ -127,7 +127,13 @@ describe('french typography', () => {
   it('applies to text in components and diagrams', () => {
     const words = listFiles([
       'components',
-      'packages/client/src',
+    'packages/client/src/diagram',
+    'packages/client/src/reading-view',
+    'packages/client/src/slide',
+    'packages/client/src/slide-viewer',
+    'packages/kubernetes/src/illustration',
+    'packages/kubernetes/src/scheduler',
+    'packages/kubernetes/src/watch',
       'packages/kubernetes/src/exercises/ui',
       'packages/kubernetes/src/live/ui',
       'packages/kubernetes/src/view',

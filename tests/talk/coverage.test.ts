@@ -16,7 +16,7 @@ import { actorIds } from '../../packages/kubernetes/src/scenes/actors.ts'
 import { getSceneCaptions } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
-import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import { getCaptionedFrames } from './illustration-frames.ts'
 import { readTaggedDeck } from './read-tagged-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -153,7 +153,7 @@ describe.each(config.decks)('the article’s terms on the main slides ($language
 async function countClicks(content: string, note: string, language: 'en' | 'fr'): Promise<number> {
   const scene = findSceneRequests(content)[0]?.name
   if (scene) return (await getSceneCaptions(scene, undefined, language)).length - 1
-  const frames = getIllustrationFrames(/^<(\w+) \/>$/m.exec(content)?.[1] ?? '', {}, language)
+  const frames = getCaptionedFrames(/^<(\w+) \/>$/m.exec(content)?.[1] ?? '', {}, language)
   if (frames) return frames.length - 1
   return /<Diagram .*:steps=/.test(content) ? note.split('[click]').length - 1 : 0
 }

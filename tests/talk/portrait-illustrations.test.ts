@@ -2,7 +2,7 @@ import type { SlideConfig } from '#compiler/config'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { PORTRAIT_VIEW_BOXES } from '../../talk/components/render-portrait.ts'
-import illustrations from '../../talk/components/render-static.ts'
+import { loadIllustrations } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
 
 const RE_TEXT = /<text[^>]*>([^<]*)</g
 const RE_FONT_SIZE = /font-size="([\d.]+)"/g
@@ -35,7 +35,7 @@ function getSmallestFontSize(svg: string): number {
 
 describe.each(['en', 'fr'] as const)('on a phone, in %s', language => {
   it.each(slides)('every step of %j has all its labels, at a readable size', async slide => {
-    const steps = await illustrations.render(slide, language)
+    const steps = await (await loadIllustrations()).render(slide, language)
 
     for (const { frame } of steps!) {
       expect(readLabels(frame.portrait!)).toBe(readLabels(frame.wide))

@@ -7,7 +7,7 @@ import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { getSceneCaptions, loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { readPresenter } from '../../packages/client/src/locales/read.ts'
-import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import { getCaptionedFrames } from './illustration-frames.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -64,7 +64,7 @@ describe.each(config.decks)('presenter cues for illustrations and diagrams ($lan
   const stepped = Object.entries(deck.slides!).filter(([, { steps }]) => steps)
 
   it.each(stepped)('%s has one cue per click at the top of its notes', (id, { component = '', props = {}, steps }) => {
-    const frames = getIllustrationFrames(component, props, deck.language as 'en' | 'fr')
+    const frames = getCaptionedFrames(component, props, deck.language as 'en' | 'fr')
     const [glance = ''] = slides.find(({ frontmatter }) => frontmatter.routeAlias === id)!.note!.split('\n***\n')
     expect(glance.match(/^\[click\] .+$/gm) ?? []).toHaveLength(frames ? frames.length - 1 : steps!.length)
   })

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { SCENE_FOLDERS } from '../../packages/kubernetes/src/talk-paths.ts'
 import { parse } from 'yaml'
 import { listDeploymentEdits, listNodeEdits } from '../../packages/kubernetes/src/deck/snippet-edits/list-snippet-edits.ts'
 import { FIXED_VALUES } from '../../packages/kubernetes/src/deck/snippet-edits/story-values.ts'
@@ -44,7 +45,7 @@ it('finds the pictures that still show a node as it was', () => {
 })
 
 it('lists only pictures that exist', () => {
-  const folders = ['components/illustrations', 'talk/scenes', 'talk/diagrams']
+  const folders = ['components/illustrations', ...SCENE_FOLDERS.slice(0, -1), 'talk/diagrams']
   const names = folders.flatMap(folder => readdirSync(folder).map(file => file.split('.')[0]))
   expect(Object.keys(FIXED_VALUES).filter(key => !names.includes(key.split('/')[0]))).toEqual([])
 })

@@ -22,14 +22,14 @@ import { addCaptions } from '../../packages/kubernetes/src/illustration/frame-pa
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'
 import { facts as doors } from '../../talk/components/illustrations/same-door.ts'
 import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
-import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import { getCaptionedFrames } from './illustration-frames.ts'
 import watch from '../../packages/kubernetes/src/watch/etcd-watch.ts'
 
 const file = readFileSync(join(import.meta.dirname, '../../snippets/web.yaml'), 'utf8')
 const drawTag =
   (component: string, props = {}) =>
   (language: 'en' | 'fr') =>
-    getIllustrationFrames(component, props, language)!
+    getCaptionedFrames(component, props, language)!
 const illustrations: Record<string, (language: 'en' | 'fr') => IllustrationFrame[]> = {
   fourWords: drawTag('FourWords'),
   wrongChain: drawTag('WrongChain'),

@@ -67,6 +67,8 @@ export interface IllustrationHooks {
 export type TagProblem = Required<Pick<Problem, 'code' | 'line' | 'message'>> & Partial<Pick<Problem, 'severity'>>
 
 export interface TagHooks {
+  /** Lists a component's props, unless its file declares them as a type. */
+  listTagProps: (name: string) => string[] | undefined
   /**
    * Removes what must not be published from the props in hand-written Markdown. Every line keeps its number.
    * @throws UserError if a prop is malformed, so that the rest of it would be published

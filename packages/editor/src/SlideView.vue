@@ -2,7 +2,7 @@
 import type { RenderContext } from '../../client/src/renderer/slide-context.ts'
 import type { EditorSlide } from './worker/types.ts'
 import { provide, toRef, watch } from 'vue'
-import Diagram from '../../../components/Diagram.vue'
+import Diagram from '../../client/src/diagram/Diagram.vue'
 import { SLIDEV_ELEMENTS_KEY } from '../../client/src/slide/useSlidevElements.ts'
 import { renderSlide } from '../../client/src/renderer/render-slide.ts'
 import { provideSlideContext } from '../../client/src/renderer/slide-context.ts'

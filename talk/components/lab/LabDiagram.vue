@@ -3,13 +3,12 @@ import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
 import type { ActorLabels } from './describe-effects.ts'
 import type { CommandEffects } from './sessions.ts'
 import { computed } from 'vue'
-import { useMessages } from '../../../packages/client/src/slide/useMessages.ts'
-import ActorSymbol from '../../../packages/client/src/slide/ActorSymbol.vue'
+import { getMessages } from '../../../packages/client/src/locales/messages.ts'
 
 /** A small control plane diagram. The components that act are highlighted in turn, each with what it does. */
-const props = defineProps<{ said: ActorLabels; pods: CommandEffects['pods'] }>()
+const props = defineProps<{ said: ActorLabels; pods: CommandEffects['pods']; language: string }>()
 
-const t = useMessages('illustrations.lab')
+const t = getMessages('illustrations.lab', props.language)
 
 /** In the order in which the components are triggered. Units are px. */
 const places: [who: ActorName, x: number, y: number, width: number][] = [
@@ -87,7 +86,7 @@ const hexagons = computed(() =>
       :style="{ '--hue': `var(--actor-${who})`, '--on': `var(--actor-${who}-ink)`, '--order': order }"
     >
       <rect :x="x" :y="y" :width="width" :height="height" rx="6" />
-      <ActorSymbol as="g" :name="who" plain :size="18" :x="start" :y="y + (does ? 4 : 14)" />
+      <slot name="symbol" :actor="who" :x="start" :y="y + (does ? 4 : 14)" />
       <text :x="start + 24" :y="y + (does ? 19 : 29.5)">{{ name }}</text>
       <text v-if="does" class="does" :x="x + 9" :y="y + 39.5">{{ does }}</text>
     </g>

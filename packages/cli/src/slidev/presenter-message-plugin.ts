@@ -1,13 +1,6 @@
 import type { Plugin } from 'vite'
+import type { DeckMessage } from '../../../client/src/shared/deck-message.ts'
 import process from 'node:process'
-
-/** A status message for the presenter. */
-export interface DeckMessage {
-  /** An empty string clears the message. */
-  text: string
-  /** True if the slides are out of date because of it. Otherwise it is a warning. */
-  isFailure: boolean
-}
 
 /**
  * Forwards status messages, such as compile errors, from the parent CLI process to the browser. They arrive over IPC,

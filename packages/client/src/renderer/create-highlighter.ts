@@ -2,7 +2,7 @@ import type { RegexEngine, ShikiTransformer, ThemeRegistrationRaw } from 'shiki'
 import { createHighlighterCore } from 'shiki/core'
 import { createJavaScriptRegexEngine } from 'shiki/engine/javascript'
 import { bundledLanguages } from 'shiki/langs'
-import shikiSetup from '../../../../setup/shiki.ts'
+import shikiSetup from '../shared/shiki-setup.ts'
 
 interface ShikiOptions {
   themes: Record<string, ThemeRegistrationRaw>

@@ -1,5 +1,5 @@
 import type { Router } from 'vue-router'
-import type { DeckMessage } from '../../../cli/src/slidev/presenter-message-plugin.ts'
+import type { DeckMessage } from '../shared/deck-message.ts'
 import { watch } from 'vue'
 import { showPresenterBanner } from './status-banner.ts'
 

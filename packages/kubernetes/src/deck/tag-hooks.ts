@@ -12,6 +12,8 @@ import { getLineAt } from './field-lines.ts'
 import { findSnippetProblem } from './find-snippet-problem.ts'
 import { listFileEdits } from './input-files/resolve-tag-files.ts'
 
+export { listTagProps } from '../scenes/scene-tags.ts'
+
 export async function embedFiles(markdown: string, findText: TextLookup): Promise<string> {
   return applyEdits(markdown, await listFileEdits(markdown, findText))
 }

@@ -1,5 +1,9 @@
 import type { ExtensionContent } from '../../../cli/src/extension.ts'
 
+const SCENE_CODE = ['scene-block', 'scenes', 'scheduler', 'watch']
+
+const toSourcePath = (folder: string) => `packages/kubernetes/src/${folder}`
+
 /** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
 const content: ExtensionContent = {
   diagrams: ['talk/diagrams', 'diagrams'],
@@ -10,7 +14,7 @@ const content: ExtensionContent = {
   glossary: 'talk/locales/glossary.yaml',
   pageData: ['talk/locales/glossary.yaml', 'talk/tasks.yaml'],
   texts: [
-    ...['exercises/ui', 'live/ui', 'scene-block', 'scenes', 'view'].map(name => `packages/kubernetes/src/${name}`),
+    ...[...SCENE_CODE, 'exercises/ui', 'illustration', 'live/ui', 'view'].map(toSourcePath),
     'talk',
     'snippets',
   ],
@@ -18,9 +22,7 @@ const content: ExtensionContent = {
     'deck.config.ts',
     'snippets',
     ...['diagrams', 'locales', 'scenes'].flatMap(name => [`talk/${name}`, name]),
-    'packages/kubernetes/src/compat',
-    'packages/kubernetes/src/scene-block',
-    'packages/kubernetes/src/scenes',
+    ...[...SCENE_CODE, 'compat'].map(toSourcePath),
     'packages/cluster/src',
   ],
 }

@@ -8,12 +8,14 @@ import type { Language } from '../../../client/src/locales/translate.ts'
 import { join } from 'node:path'
 import { SCENE_BLOCK } from '#compiler'
 import { load } from '../../../../bin/load.js'
+import { rewriteReleasedImports } from '../scenes/upgrade/rewrite-imports.ts'
+import { findTalkCaptions } from '../../../cli/src/slidev/borrow-captions.ts'
 import { escapeHtml } from '../../../cli/src/build/meta-tags.ts'
 import { renderStepSvg } from '../../../cli/src/build/reading-view/scene-svg.ts'
 import { hashContent } from '../../../base/src/cache.ts'
 import { UserError } from '../../../base/src/errors.ts'
 import { resolveLanguage } from '../../../client/src/locales/messages.ts'
-import { projectRoot } from '../../../base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '../../../base/src/paths.ts'
 import { evaluateModule } from '../../../cli/src/slidev/evaluate-module.ts'
 import { embedRecording } from '../deck/embed-recording.ts'
 import { resolveSlideFiles } from '../deck/input-files/resolve-input-files.ts'
@@ -38,8 +40,15 @@ export interface StaticIllustrations {
   render: (slide: SlideConfig, language: Language, captions?: string[]) => Promise<PageStep[] | undefined>
 }
 
+/** An illustration without captions gets those that it has in the talk. */
 export async function loadIllustrations(): Promise<StaticIllustrations> {
-  return (await load<{ default: StaticIllustrations }>(ILLUSTRATIONS_FILE)).default
+  const file = rewriteReleasedImports(resolveProjectPath(ILLUSTRATIONS_FILE))
+  const { render, renderCover } = (await load<{ default: StaticIllustrations }>(file)).default
+  return {
+    renderCover,
+    render: (slide, language, captions = findTalkCaptions(slide.component ?? '', slide.props ?? {}, language)) =>
+      render(slide, language, captions),
+  }
 }
 
 /** An invalid recording was already reported when the slides were compiled. */

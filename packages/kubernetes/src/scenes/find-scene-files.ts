@@ -29,7 +29,7 @@ export function hashProjectScene(name: string): string | undefined {
   return findProjectScene(name) && hashFiles(listFilesRecursively([PROJECT_FOLDER]))
 }
 
-/** Lists the scenes of the talk, of the user's project, and of `scenes/` in a clone. */
+/** Lists the scenes of the components, of the talk, of the user's project, and of `scenes/` in a clone. */
 export function listSceneNames(): string[] {
   const folders = SCENE_FOLDERS.map(resolveProjectPath)
   const files = [
@@ -49,9 +49,10 @@ function listCandidateFiles(name: string, root = projectRoot): string[] {
   return scenes.length > 0 ? scenes : files
 }
 
-/** Returns a warning if a scene in `scenes/` is ignored because the talk has one of the same name. */
+/** Returns a warning if a scene in `scenes/` is ignored because Podium or the talk has one of the same name. */
 export function getShadowedSceneWarning(name: string, root = projectRoot): string | undefined {
-  const [used, ignored] = listCandidateFiles(name, root)
+  const [used, ...others] = listCandidateFiles(name, root)
+  const ignored = others.find(file => file.startsWith('scenes/'))
   return ignored && `${ignored} is ignored because ${used} has the same name. Rename your scene to use it`
 }
 

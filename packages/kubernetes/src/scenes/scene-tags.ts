@@ -1,4 +1,7 @@
+import type { PropType } from 'vue'
 import type { Json, SlideConfig } from '#compiler/config'
+import { SCHEDULER_PROPS } from '../scheduler/input/scheduler-props.ts'
+import { WATCH_PROPS } from '../watch/input/watch-props.ts'
 import { isReactiveScene } from './reactive-scenes.ts'
 import { SINGLE_PART_INPUT } from './scene-sequences.ts'
 
@@ -10,20 +13,35 @@ export interface SceneTag {
   input?: Json
 }
 
+/** The props that a component passes on to `<Scene>` as they are. */
+export const PLAYBACK_PROPS = {
+  /** Replaces the captions, one per step. `null` or an empty string keeps a step's own. */
+  captions: Array as PropType<readonly (string | null)[]>,
+  /** Caption language. Defaults to the deck's. */
+  lang: String,
+  /** The click at which the animation starts, as for `v-click`. */
+  at: [String, Number],
+}
+
 /** The components that wrap `<Scene>`. */
 export const SCENE_TAGS = {
   EtcdWatch: {
     scene: 'etcd-watch',
-    props: ['watchers', 'setup', 'writes', 'resource', 'files', 'prebuilt'],
+    props: Object.keys(WATCH_PROPS),
     input: SINGLE_PART_INPUT,
   },
-  SchedulerDecision: { scene: 'scheduler-decision', props: ['nodes', 'pod', 'pods', 'points'] },
+  SchedulerDecision: { scene: 'scheduler-decision', props: Object.keys(SCHEDULER_PROPS) },
 } satisfies Record<string, SceneTag>
 
 export type SceneTagName = keyof typeof SCENE_TAGS
 
 export function isSceneTag(name: string): name is SceneTagName {
   return Object.hasOwn(SCENE_TAGS, name)
+}
+
+/** Lists all props of a component that wraps `<Scene>`. Returns undefined for any other tag. */
+export function listTagProps(name: string): string[] | undefined {
+  return isSceneTag(name) ? [...SCENE_TAGS[name].props, ...Object.keys(PLAYBACK_PROPS)] : undefined
 }
 
 /** The build and the browser must get the same JSON, because it identifies the simulated scene. */

@@ -17,7 +17,7 @@ import '../../slidev/styles/index.ts'
 import 'virtual:uno.css'
 
 const COMPONENT_FILES = {
-  ...import.meta.glob<Component>('../../../../../components/Diagram.vue', { import: 'default' }),
+  ...import.meta.glob<Component>('../../diagram/Diagram.vue', { import: 'default' }),
   ...extension.components,
 }
 

@@ -1,5 +1,5 @@
 import type { Language } from '../../locales/translate.ts'
-import type { DeckMessage } from '../../../../cli/src/slidev/presenter-message-plugin.ts'
+import type { DeckMessage } from '../../shared/deck-message.ts'
 import type { ScreenState } from '../../shared/talk-position.ts'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'

@@ -21,6 +21,13 @@ export const RENAMED_EXPORTS: ReadonlyMap<string, ReadonlyMap<string, string>> =
   Object.values(renamedModules).map(({ path, exports = {} }) => [path, new Map(Object.entries(exports))]),
 )
 
+const CLIENT = 'packages/client/src/'
+const KUBERNETES = 'packages/kubernetes/src/'
+
+function listComponentFolders(...names: string[]): string[] {
+  return ['scheduler', 'watch'].flatMap(component => names.map(name => `${KUBERNETES}${component}/${name}/`))
+}
+
 /**
  * Maps the modules that a released `deck.config.ts` or scene could import to their current location. Paths are
  * relative to the project root.
@@ -73,9 +80,36 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
     'talk/scenes/scheduler/input/',
     'talk/scenes/watch/',
     'talk/scenes/compat/',
+    // 1d1ddcb0
+    `${KUBERNETES}scheduler/`,
+    `${KUBERNETES}watch/`,
     // For a scene that a merge has moved, as below.
     'src/scenes/',
   ],
+
+  // 1d1ddcb0
+  'src/': ['packages/base/src/', 'packages/cli/src/', 'packages/formats/src/', CLIENT],
+  'src/cli/': 'packages/cli/src/',
+  'src/components/': CLIENT,
+  'src/components/reading-view-client/': `${CLIENT}reading-view/`,
+  'src/components/symbols/': ['packages/diagrams/src/', `${CLIENT}slide/`],
+  'src/diagrams/': ['packages/diagrams/src/mermaid/', 'packages/cli/src/build/deck/'],
+  'src/drawings/': 'packages/diagrams/src/drawings/',
+  'src/editor/': 'packages/editor/src/',
+  'src/kubernetes/': KUBERNETES,
+  'src/kubernetes/deck/input-files/': listComponentFolders('input'),
+  'src/kubernetes/scenes/': listComponentFolders('input', 'script', 'picture'),
+  'src/kubernetes/view/controls/': listComponentFolders('controls'),
+  'src/kubernetes/view/draw/charts/scheduling/': `${KUBERNETES}scheduler/picture/`,
+  'src/kubernetes/view/draw/charts/watch/': `${KUBERNETES}watch/picture/`,
+  'src/site-client/': `${CLIENT}site/`,
+  'src/slidev/client/': `${CLIENT}slidev/`,
+  'src/slidev/node/': 'packages/cli/src/slidev/',
+  'src/slidev/shared/': `${CLIENT}shared/`,
+  'talk/components/illustrations/': [`${KUBERNETES}illustration/`, `${KUBERNETES}scheduler/controls/`],
+  'talk/scenes/helpers/': `${KUBERNETES}scenes/`,
+  'talk/scenes/scheduler/': [`${KUBERNETES}scheduler/script/`, `${KUBERNETES}scheduler/`],
+  'talk/scenes/watch/': [`${KUBERNETES}watch/script/`, `${KUBERNETES}watch/input/`],
 
   // Git follows directory renames, so a merge can move a user's scene without updating its relative imports.
   'talk/model/': 'model/',

@@ -108,11 +108,15 @@ async function checkSlide(markdown: string, context: SlideContext): Promise<TagP
 
     const name = toPascalCase(tag.name)
     const file = files.get(name)
-    const props = file?.startsWith(resolveProjectPath('components')) ? readProps(file) : undefined
+    const props = file?.startsWith(resolveProjectPath('components')) ? await listProps(name, file) : undefined
     if (props) problems.push(...(await checkPropNames(tag, props)), ...(await checkPropValues(tag, context)))
     else if (!files.has(name)) problems.push(...(await checkUnknownTag(tag, context)))
   }
   return problems
+}
+
+async function listProps(name: string, file: string): Promise<string[] | undefined> {
+  return (await extension.loadTags?.())?.listTagProps(name) ?? readProps(file)
 }
 
 /** Code can import, define, register or style a tag in many ways, so any mention counts. */

@@ -1,0 +1,32 @@
+import type { PropType } from 'vue'
+import type { NodeInput, PodInput, RunningPodInput } from './cluster-input.ts'
+
+/** A Kubernetes object, or a List of them. A string is the path of its file, or its YAML. */
+interface Manifest {
+  kind: string
+  [field: string]: unknown
+}
+
+/** The props of `<SchedulerDecision>` that make up its scene's input. */
+export const SCHEDULER_PROPS = {
+  /**
+   * Up to 50 nodes, such as a file with the output of `kubectl get nodes -o yaml`. The short form has `name`, `cpu`
+   * and `memory`, and optionally `requested`, `taints`, `labels` and resources such as `nvidia.com/gpu`. Defaults to
+   * snippets/nodes.yaml.
+   */
+  nodes: [String, Object, Array] as PropType<string | Manifest | (string | Manifest | NodeInput)[]>,
+  /**
+   * The Pod, Deployment or StatefulSet to schedule, or the path of its file. The short form has any of `name`, `cpu`,
+   * `memory`, other resources, `labels`, `priority`, `tolerations`, `nodeSelector`, `affinity` and
+   * `topologySpreadConstraints`. Defaults to the requests in snippets/web.yaml.
+   */
+  pod: [String, Object, Array] as PropType<string | Manifest | PodInput | (string | Manifest)[]>,
+  /**
+   * The pods that already run, such as a file with the output of `kubectl get pods -A -o yaml`. The short form has
+   * `name` and `node`, and optionally `cpu`, `memory`, other resources, `labels`, `priority` and `affinity`.
+   */
+  pods: [String, Object, Array] as PropType<string | Manifest | (string | Manifest | RunningPodInput)[]>,
+  /** With `false`, skips the weighted totals and the next replica if free resources alone explain the choice. */
+  // Without a default, Vue would turn a missing boolean into false.
+  points: { type: Boolean, default: undefined },
+}

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { resolve } from 'node:path'
 import process from 'node:process'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { measureMedianPair } from './compare-times.ts'
 
 export const podiumBin = resolveProjectPath('bin/podium.js')

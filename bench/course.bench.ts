@@ -8,7 +8,7 @@ import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { report, reportRatio } from './report.ts'
 
 const LESSONS = Number(process.env.LESSONS ?? 6)

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { build } from 'vite'
 import { createYamlDataPlugin } from '../packages/kubernetes/src/vite/yaml-data-plugin.ts'
-import { isWithin, projectRoot, resolveProjectPath } from '../packages/base/src/paths.ts'
+import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
 import { report } from './report.ts'
 
 const MAX_KILOBYTES = 282

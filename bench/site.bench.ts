@@ -5,7 +5,7 @@
 import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { projectRoot } from '../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { buildSlides } from '../packages/cli/src/slidev/slidev-process.ts'
 import { getBuiltSite } from '../tests/e2e/built-site.ts'
 import { measureFirstScreen, measureSecondSlide } from './first-load.ts'

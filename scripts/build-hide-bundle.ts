@@ -4,7 +4,7 @@ import { isAbsolute, join, relative } from 'node:path'
 import process from 'node:process'
 import { build } from 'rolldown'
 import { normalizePath } from 'vite'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { extractCompiler } from './extract-compiler.ts'
 
 const COMMIT = '1d1ddcb0'

@@ -5,14 +5,13 @@ import { buildRenderer } from '../packages/cli/src/build/pdf/prebuilt/build-rend
 import { buildForProduction } from '../packages/cli/src/build/production-build.ts'
 import { runAndReport } from '../packages/cli/src/build/run-command.ts'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '../packages/base/src/cache.ts'
+import { hashFiles, listFilesRecursively, readCache, renameUnlessExists, writeCache } from '#base/cache'
 import { LOCKED_PACKAGES_FILE, selectRuntimePackages } from '../packages/cli/src/init/locked-packages.ts'
-import { UserError } from '../packages/base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { getInstallationHash } from '../packages/cli/src/installation-hash.ts'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { READERS_FILE } from '../packages/client/src/renderer/print/protocol.ts'
 import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
-import { renameUnlessExists } from '../packages/base/src/write-and-rename.ts'
 import { createBundleConfig } from './bundle-config.ts'
 
 /** Replaces a folder in dist/ only if it has the `entry` file of an earlier build. */

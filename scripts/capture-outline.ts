@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { withDecks } from '../packages/cli/src/build/deck/with-decks.ts'
 import { escapeHtml } from '../packages/cli/src/build/meta-tags.ts'
 import { capturePages } from '../packages/cli/src/build/slide-export/export-png.ts'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 const OUTLINE = resolveProjectPath('scripts/outline-example/builds.outline.md')
 const DRAWING_SLIDE = 3

@@ -6,7 +6,7 @@ import { DIAGNOSTIC_CODES } from '#compiler'
 import { isMainModule } from '../packages/cli/src/build/is-main-module.ts'
 import { loadAllCommands } from '../packages/cli/src/command-list.ts'
 import { describeCommand, GLOBAL_OPTIONS } from '../packages/cli/src/help.ts'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 export const CLI_REFERENCE_PATH: string = resolveProjectPath('docs/reference/cli.md')
 

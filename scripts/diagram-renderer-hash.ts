@@ -1,8 +1,8 @@
 /** Records which version of the renderer drew the talk's diagrams. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { hashContent } from '../packages/base/src/cache.ts'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { hashContent } from '#base/cache'
+import { resolveProjectPath } from '#base/paths'
 import { hashModuleGraph } from './module-graph.ts'
 
 const HASH_FILE = resolveProjectPath('talk/diagrams/drawn/renderer-hash.txt')

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, renameSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { projectRoot, resolveProjectPath } from '../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 
 /**
  * Copies the compiler of a commit into .podium/, from where it finds the installed dependencies.

@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import process from 'node:process'
 import subsetFont from 'subset-font'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 /** Must match `unicode-range` in code-symbols.css. */
 const FIRST = 0x2190

@@ -5,7 +5,7 @@
  */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { projectRoot } from '../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { measureFamily } from './measure-fonts.ts'
 
 const widths = { sans: measureFamily('sans'), serif: measureFamily('serif'), mono: measureFamily('mono') }

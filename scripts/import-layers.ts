@@ -1,6 +1,6 @@
 import type { Rule } from 'eslint'
 import { dirname, relative, resolve, sep } from 'node:path'
-import { projectRoot } from '../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 
 /** The layers from top to bottom, as listed in docs/architecture.md. */
 export const LAYERS: readonly string[] = [

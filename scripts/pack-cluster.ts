@@ -6,7 +6,7 @@ import process from 'node:process'
 import { build } from 'vite'
 import { runAndReport } from '../packages/cli/src/build/run-command.ts'
 import { writeOutputFolder } from '../packages/cli/src/build/safe-write/folder.ts'
-import { projectRoot } from '../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 
 const source = join(projectRoot, 'packages/cluster')
 

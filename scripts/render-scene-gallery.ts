@@ -18,7 +18,7 @@ import { SCENE_SIZE, VIEW_SIZE } from '../packages/kubernetes/src/view/draw/view
 import { findSceneRequests } from '../packages/kubernetes/src/vite/scene-imports.ts'
 import { readMessages } from '../packages/client/src/locales/read.ts'
 import { createTranslator } from '../packages/client/src/locales/translate.ts'
-import { resolveProjectPath } from '../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 const PAGE = resolveProjectPath('docs/guide/scene-gallery.md')
 const OUTPUT = resolveProjectPath('docs/images/scenes')

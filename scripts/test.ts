@@ -4,8 +4,8 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { ensureChromium } from '../packages/cli/src/build/chromium.ts'
 import { runAndReport } from '../packages/cli/src/build/run-command.ts'
-import { UserError } from '../packages/base/src/errors.ts'
-import { cacheFolder, projectRoot } from '../packages/base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { cacheFolder, projectRoot } from '#base/paths'
 
 interface Suite {
   /** Projects of vitest.config.ts. */

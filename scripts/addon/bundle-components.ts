@@ -5,7 +5,7 @@ import { buildForProduction } from '../../packages/cli/src/build/production-buil
 import { SCENE_TAGS } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
 import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 import { listLanguages, readMessages } from '../../packages/client/src/locales/read.ts'
-import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { createMessageCatalogsPlugin } from '../../packages/cli/src/slidev/message-catalogs-plugin.ts'
 import { LICENSES_FILE } from '../../packages/cli/src/slidev/strip-unused-client.ts'
 

@@ -2,7 +2,7 @@ import type { Buffer } from 'node:buffer'
 import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import subsetFont from 'subset-font'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 /** The fonts in which scenes are measured. They have separate names, so that they don't override a deck's own. */
 export const SCENE_FONTS = {

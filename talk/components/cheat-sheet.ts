@@ -1,4 +1,4 @@
-import type { ActorName } from '../../packages/diagrams/src/symbols.ts'
+import type { ActorName } from '#kubernetes/drawing'
 
 /** The first command to run when a component is suspect. Long commands are continued with a backslash. */
 export const FIRST_COMMANDS: readonly { component: ActorName; command: string; runsOnNode?: boolean }[] = [

@@ -1,10 +1,9 @@
 /** Renders the illustrations' portrait layouts, for phones. */
-import type { IllustrationFrame } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame } from '#kubernetes/drawing'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import { escapeHtml } from '../../packages/client/src/site/escape-html.ts'
+import { escapeHtml, IllustrationSvg } from '#kubernetes/drawing'
 import { PORTRAIT_WIDTH as LOOP_WIDTH } from './illustrations/control-loop.ts'
-import { IllustrationSvg } from '../../packages/kubernetes/src/illustration/IllustrationSvg.ts'
 import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures.ts'
 
 type ViewBox = readonly [x: number, y: number, width: number, height: number]

@@ -1,12 +1,6 @@
-import type { Unstructured } from '#cluster/apiserver'
-import type { ObjectDetail } from '../../packages/kubernetes/src/scenes/detail-views.ts'
-import type { FrameContent, Message } from '../../packages/kubernetes/src/scenes/frame.ts'
+import type { FrameContent, Message, ObjectDetail, Unstructured } from '#kubernetes/scenes'
 import type { TrackedRequest } from './helpers/track-request.ts'
-import { addApiClient } from '#cluster/apiserver'
-import { createFromManifest } from '#cluster/simulation'
-import { defineScene } from '#scene'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { addApiClient, createFromManifest, defineScene, noInput, running } from '#kubernetes/scenes'
 import { formatRefusal, trackRequest } from './helpers/track-request.ts'
 
 const manifest = `

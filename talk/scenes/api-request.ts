@@ -1,13 +1,6 @@
-import type { RequestDetails, Unstructured } from '#cluster/apiserver'
-import type { ObjectDetail, RequestStagesView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
-import type { Message } from '../../packages/kubernetes/src/scenes/frame.ts'
-import type { Text } from '../../packages/kubernetes/src/scenes/text-types.ts'
+import type { Message, ObjectDetail, RequestDetails, RequestStagesView, Text, Unstructured } from '#kubernetes/scenes'
 import type { TrackedRequest } from './helpers/track-request.ts'
-import { addApiClient } from '#cluster/apiserver'
-import { readManifests } from '#cluster/objects'
-import { defineScene } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { addApiClient, createExampleCluster, defineScene, DEPLOYMENT_MANIFEST, noInput, readManifests } from '#kubernetes/scenes'
 import { formatRefusal, trackRequest } from './helpers/track-request.ts'
 
 const gates = ['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission'] as const

@@ -1,9 +1,5 @@
-import type { Pod } from '#cluster/objects'
-import { clusterHandlers, runUntil } from '#cluster/simulation'
-import { defineScene, listObjects } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { createFieldText } from '../../packages/kubernetes/src/scenes/object-cards.ts'
-import { getPodLetter, SHOP_POD_SUFFIXES } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Pod } from '#kubernetes/scenes'
+import { clusterHandlers, createFieldText, defineScene, getPodLetter, listObjects, noInput, runUntil, SHOP_POD_SUFFIXES } from '#kubernetes/scenes'
 import { createScaleLine, getImageError, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
 import { BAD_HASH, createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './helpers/shop-cluster.ts'
 

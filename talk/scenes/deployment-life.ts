@@ -1,9 +1,4 @@
-import { readManifests } from '#cluster/objects'
-import { setLatency } from '#cluster/simulation'
-import { defineScene, observeCluster, sendRequest, withVerb } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { createFieldText } from '../../packages/kubernetes/src/scenes/object-cards.ts'
+import { createExampleCluster, createFieldText, defineScene, DEPLOYMENT_MANIFEST, noInput, observeCluster, readManifests, sendRequest, setLatency, withVerb } from '#kubernetes/scenes'
 
 const REPLICA_SET = 'ReplicaSet/5cc9cc9585'
 const POD_IDS = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']

@@ -1,22 +1,5 @@
-import type { RaftEntry as LogEntry } from '#cluster/etcd'
-import type { RaftEntry, RaftView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
-import type { Id } from '../../packages/kubernetes/src/scenes/frame-parts.ts'
-import type { FrameContent, Message } from '../../packages/kubernetes/src/scenes/frame.ts'
-import type { Text } from '../../packages/kubernetes/src/scenes/text-types.ts'
-import {
-  addEtcdClient,
-  addEtcdCluster,
-  etcdHandlers,
-  findEtcdLeader,
-  getEtcdClient,
-  getEtcdMember,
-  sendEtcdCommand,
-  tickInterval,
-  waitForEtcdLeader,
-} from '#cluster/etcd'
-import { createSimulation, operate, runTo, runUntil, setLatency } from '#cluster/simulation'
-import { defineScene } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import type { FrameContent, Id, LogEntry, Message, RaftEntry, RaftView, Text } from '#kubernetes/scenes'
+import { addEtcdClient, addEtcdCluster, createSimulation, defineScene, etcdHandlers, findEtcdLeader, getEtcdClient, getEtcdMember, noInput, operate, runTo, runUntil, sendEtcdCommand, setLatency, tickInterval, waitForEtcdLeader } from '#kubernetes/scenes'
 
 const server = 'kube-apiserver'
 /** The first revision shown. Earlier ones are Leases and similar. */

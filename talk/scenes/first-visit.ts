@@ -1,7 +1,4 @@
-import { defineScene } from '#scene'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import { defineScene, getPodLetter, noInput, running } from '#kubernetes/scenes'
 import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
 import { visitUntilForwarded } from './helpers/visitor-requests.ts'
 

@@ -1,5 +1,4 @@
-import { defineScene, withVerb } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { defineScene, noInput, withVerb } from '#kubernetes/scenes'
 import {
   CLOUD_MANAGER,
   createCloudCall,

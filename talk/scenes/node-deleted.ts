@@ -1,8 +1,4 @@
-import { deleteMachine } from '#cluster/cloud'
-import { switchNode } from '#cluster/kubelet'
-import { operate, pass } from '#cluster/simulation'
-import { defineScene, withVerb } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { defineScene, deleteMachine, noInput, operate, pass, switchNode, withVerb } from '#kubernetes/scenes'
 import {
   CLOUD_MANAGER,
   createCloudCall,

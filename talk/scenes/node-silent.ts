@@ -1,5 +1,4 @@
-import { defineScene } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { defineScene, noInput } from '#kubernetes/scenes'
 import { playNodeFailure } from './helpers/node-failure.ts'
 
 const steps = ['heartbeat', 'off', 'not-ready', 'out-of-service', 'rules']

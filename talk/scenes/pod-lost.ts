@@ -1,12 +1,5 @@
-import type { Pod } from '#cluster/objects'
-import { checkpoint } from '#cluster/checkpoint'
-import { switchNode } from '#cluster/kubelet'
-import { clusterHandlers, joinNode, operate, pass, runUntil } from '#cluster/simulation'
-import { defineScene, listObjects } from '#scene'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
-import { takeSnapshot } from '../../packages/kubernetes/src/scenes/story.ts'
+import type { Pod } from '#kubernetes/scenes'
+import { checkpoint, clusterHandlers, defineScene, getPodLetter, joinNode, listObjects, noInput, operate, pass, running, runUntil, switchNode, takeSnapshot } from '#kubernetes/scenes'
 
 /** Question: what happens to the pod of an unreachable node? Runs the cluster until three pods are ready again. */
 export default defineScene<null>({

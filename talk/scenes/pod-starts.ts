@@ -1,14 +1,5 @@
-import type { Pod } from '#cluster/objects'
-import type { NodeDetailView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
-import type { ScriptLine } from '../../packages/kubernetes/src/scenes/match-trace.ts'
-import type { Snapshot } from '../../packages/kubernetes/src/scenes/story.ts'
-import { getContainerdState, killProgram } from '#cluster/kubelet'
-import { createFromManifest, operate } from '#cluster/simulation'
-import { defineScene, observeCluster, withVerb } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { getNodeView } from '../../packages/kubernetes/src/scenes/node-view.ts'
-import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { NodeDetailView, Pod, ScriptLine, Snapshot } from '#kubernetes/scenes'
+import { createExampleCluster, createFromManifest, defineScene, DEPLOYMENT_MANIFEST, getContainerdState, getNodeView, getPodLetter, killProgram, noInput, observeCluster, operate, withVerb } from '#kubernetes/scenes'
 
 const [node, pod, card] = ['node-2', 'fvqk5', 'Pod/fvqk5'] as const
 const runtime = `${node}/containerd`

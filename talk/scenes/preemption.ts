@@ -1,9 +1,5 @@
-import type { Pod } from '#cluster/objects'
-import { readManifests } from '#cluster/objects'
-import { clusterHandlers, createFromManifest, joinNode, kubectl, pass, runUntil } from '#cluster/simulation'
-import { defineScene, getShortName, listObjects, withVerb } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Pod } from '#kubernetes/scenes'
+import { clusterHandlers, createFromManifest, defineScene, getPodLetter, getShortName, joinNode, kubectl, listObjects, noInput, pass, readManifests, runUntil, withVerb } from '#kubernetes/scenes'
 import { LATE_POD, mergeSnapshots, overfillCluster, scheduler, startCapacityStory } from './helpers/full-cluster.ts'
 
 const urgent = 'Pod/urgent'

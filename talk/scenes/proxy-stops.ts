@@ -1,9 +1,5 @@
-import type { Service } from '#cluster/objects'
-import { checkpoint } from '#cluster/checkpoint'
-import { operate, pass } from '#cluster/simulation'
-import { defineScene, observeCluster } from '#scene'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import type { Service } from '#kubernetes/scenes'
+import { checkpoint, defineScene, noInput, observeCluster, operate, pass, running } from '#kubernetes/scenes'
 import { tryVisit } from './helpers/visitor-requests.ts'
 
 const visit = ['kernel/node-1', '10.0.0.11', 30080] as const

@@ -1,11 +1,5 @@
-import type { Card, Id } from '../../packages/kubernetes/src/scenes/frame-parts.ts'
-import type { ScriptLine } from '../../packages/kubernetes/src/scenes/match-trace.ts'
-import type { Snapshot } from '../../packages/kubernetes/src/scenes/story.ts'
-import { clusterHandlers, runUntil } from '#cluster/simulation'
-import { defineScene, withVerb } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { createFieldText } from '../../packages/kubernetes/src/scenes/object-cards.ts'
-import { getPodLetter, SHOP_POD_SUFFIXES } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Card, Id, ScriptLine, Snapshot } from '#kubernetes/scenes'
+import { clusterHandlers, createFieldText, defineScene, getPodLetter, noInput, runUntil, SHOP_POD_SUFFIXES, withVerb } from '#kubernetes/scenes'
 import { createScaleLine, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
 import { createShopCluster, NEW_HASH, OLD_HASH, setImage } from './helpers/shop-cluster.ts'
 

@@ -1,9 +1,5 @@
-import type { Pod } from '#cluster/objects'
-import { getKubeScheduler } from '#cluster/scheduler'
-import { joinNode } from '#cluster/simulation'
-import { defineScene, withVerb } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
-import { createFieldText, findCardObjects } from '../../packages/kubernetes/src/scenes/object-cards.ts'
+import type { Pod } from '#kubernetes/scenes'
+import { createFieldText, defineScene, findCardObjects, getKubeScheduler, joinNode, noInput, withVerb } from '#kubernetes/scenes'
 import { getUnschedulableMessage, overfillCluster, scheduler, UNSCHEDULABLE_PODS } from './helpers/full-cluster.ts'
 
 /** Three pods are unschedulable. A node joins, and they are retried once it is ready. */

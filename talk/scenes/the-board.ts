@@ -1,7 +1,5 @@
-import type { ScriptLine } from '../../packages/kubernetes/src/scenes/match-trace.ts'
-import { defineScene, observeCluster } from '#scene'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import type { ScriptLine } from '#kubernetes/scenes'
+import { defineScene, noInput, observeCluster, running } from '#kubernetes/scenes'
 
 const pods = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']
 

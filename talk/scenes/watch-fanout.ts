@@ -1,18 +1,5 @@
-import type { EtcdChange, FanoutView } from '../../packages/kubernetes/src/scenes/detail-views.ts'
-import type { Message } from '../../packages/kubernetes/src/scenes/frame.ts'
-import {
-  addApiClient,
-  addApiServer,
-  apiServerHandlers,
-  ask,
-  getApiServer,
-  isApiServerReady,
-  sendAndWait,
-} from '#cluster/apiserver'
-import { addEtcdCluster, etcdHandlers, waitForEtcdLeader } from '#cluster/etcd'
-import { createSimulation, runTo, runUntil } from '#cluster/simulation'
-import { defineScene } from '#scene'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import type { EtcdChange, FanoutView, Message } from '#kubernetes/scenes'
+import { addApiClient, addApiServer, addEtcdCluster, apiServerHandlers, ask, createSimulation, defineScene, etcdHandlers, getApiServer, isApiServerReady, noInput, runTo, runUntil, sendAndWait, waitForEtcdLeader } from '#kubernetes/scenes'
 
 const handlers = { ...etcdHandlers, ...apiServerHandlers }
 const services = '/api/v1/namespaces/default/services'

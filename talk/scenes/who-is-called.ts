@@ -1,8 +1,4 @@
-import { checkpoint } from '#cluster/checkpoint'
-import { createFromManifest, pass } from '#cluster/simulation'
-import { defineScene, observeCluster, withVerb } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { noInput } from '../../packages/kubernetes/src/scenes/input.ts'
+import { checkpoint, createExampleCluster, createFromManifest, defineScene, DEPLOYMENT_MANIFEST, noInput, observeCluster, pass, withVerb } from '#kubernetes/scenes'
 
 /**
  * Question: which component does the API server call once the Deployment is stored? Runs the cluster until all pods are

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { copyCachedBuild } from '../../packages/cli/src/build/cached-build.ts'
-import { cacheFolder } from '../../packages/base/src/paths.ts'
+import { cacheFolder } from '#base/paths'
 
 let folder: string
 let name: string

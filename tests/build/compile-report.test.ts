@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { createCompileReporter } from '../../packages/cli/src/build/deck/compile-report.ts'
-import { UserError } from '../../packages/base/src/errors.ts'
+import { UserError } from '#base/errors'
 
 /** Compiles once per outcome, and returns the terminal and slide messages of each run. */
 async function runSession(outcomes: (string[] | Error)[]): Promise<{ terminal: string[]; slides: string[] }[]> {

@@ -6,7 +6,7 @@ import { parseSync } from '@slidev/parser'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { createSlideLookup } from '../../packages/cli/src/build/deck/custom-slide-lookup.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 let folder: string
 beforeEach(() => {

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { ensureChromium } from '../../packages/cli/src/build/chromium.ts'
-import { pruneCache } from '../../packages/base/src/cache.ts'
-import { cacheFolder } from '../../packages/base/src/paths.ts'
+import { pruneCache } from '#base/cache'
+import { cacheFolder } from '#base/paths'
 import { createProject, PODIUM_CLI, readProject } from '../cli/run-podium.ts'
 
 const ARTICLE = `---

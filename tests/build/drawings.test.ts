@@ -6,7 +6,7 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
 import { buildEditorDeck } from '../../packages/editor/src/worker/build-deck.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject, readProject } from '../cli/run-podium.ts'
 
 const STATES = readFileSync(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), 'utf8')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 const toUrl = (path: string) => pathToFileURL(resolveProjectPath(path)).href

@@ -8,7 +8,7 @@ import { writeAtomically } from '../../packages/cli/src/build/atomic-write.ts'
 import { formatError } from '../../packages/cli/src/build/format-error.ts'
 import { writeOutputFolder } from '../../packages/cli/src/build/safe-write/folder.ts'
 import { createProject, STARTERS } from '../../packages/cli/src/init/create-project.ts'
-import { writeAndRename } from '../../packages/base/src/write-and-rename.ts'
+import { writeAndRename } from '#base/cache'
 
 vi.mock('../../packages/cli/src/init/podium-dependency.ts', async importOriginal => ({
   ...(await importOriginal<object>()),

@@ -6,8 +6,8 @@ import { expect, it, onTestFinished } from 'vitest'
 import { ArticleError } from '#compiler'
 import { createWarmCompiler } from '../../packages/cli/src/build/deck/warm-compiler.ts'
 import { formatError } from '../../packages/cli/src/build/format-error.ts'
-import { rethrowUnlessSystemError, UserError } from '../../packages/base/src/errors.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { rethrowUnlessSystemError, UserError } from '#base/errors'
+import { resolveProjectPath } from '#base/paths'
 
 async function captureError(action: () => unknown): Promise<unknown> {
   try {

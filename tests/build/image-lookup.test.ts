@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { buildReadingView, compile } from '#compiler'
 import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-ZQ-'))
 const project = join(folder, 'my talk')

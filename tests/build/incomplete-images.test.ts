@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { downloadImage } from '../../packages/cli/src/build/remote-images/download-image.ts'
 import { stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 import { serveImages } from './image-server.ts'
 

@@ -7,7 +7,7 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { renderHandout } from '../../packages/cli/src/build/reading-view/handout.ts'
 import { renderReadingPage } from '../../packages/cli/src/build/reading-view/page.ts'
 import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { createProject, readProject } from '../cli/run-podium.ts'
 
 const createPod = (name: string) => `apiVersion: v1

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { writeOutputFolder } from '../../packages/cli/src/build/safe-write/folder.ts'
 import { formatManifest, MANIFEST_FILE } from '../../packages/cli/src/build/safe-write/generated-files-manifest.ts'
 import { listReleasedSiteFiles } from '../../packages/cli/src/build/site/list-legacy-site-files.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 type Files = Record<string, string>
 

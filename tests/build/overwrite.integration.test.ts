@@ -9,7 +9,7 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { DECK_FORMAT } from '../../packages/cli/src/build/deck/write-decks.ts'
 import { EXPORTERS } from '../../packages/cli/src/build/exporters.ts'
 import { assertCanWritePdf, backUpEditedPdf, setPdfCreator } from '../../packages/cli/src/build/pdf/creator-metadata.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { PODIUM_CLI } from '../cli/run-podium.ts'
 
 const ARTICLE = '# Talk\n\n## A heading\n\nSome text.\n'

@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { buildSite } from '../../packages/cli/src/build/site/build-site.ts'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 const KEY = `ghp_${'a1B2'.repeat(9)}`

@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { fitTableWords } from '../../packages/client/src/slide/fit-table-words.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 let browser: Browser
 beforeAll(async () => {

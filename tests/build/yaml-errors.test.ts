@@ -4,8 +4,8 @@ import { expect, it, vi } from 'vitest'
 import { formatError } from '../../packages/cli/src/build/format-error.ts'
 import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { parseYamlMapping } from '../../packages/base/src/parse-yaml.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { parseYamlMapping } from '#base/yaml'
+import { resolveProjectPath } from '#base/paths'
 import { createYamlMessagesPlugin } from '../../packages/cli/src/slidev/yaml-messages-plugin.ts'
 
 const GLOSSARY = normalizePath(resolveProjectPath('talk/locales/glossary.yaml'))

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { buildForProduction } from '../../packages/cli/src/build/production-build.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { assertBuildableFolder, assertServableFolder } from '../../packages/cli/src/supported-folders.ts'
 import { createProject, PODIUM_CLI, runPodium } from './run-podium.ts'
 

@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { findRemoteSpecifier } from '../../packages/cli/src/init/podium-dependency.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { checkLockfile } from '../package/check-lockfile.ts'
 import { createProject, readProject, runPodium, SOURCE_CLI } from './run-podium.ts'
 

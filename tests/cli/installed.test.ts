@@ -6,7 +6,7 @@ import { createContext, runInContext } from 'node:vm'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { getCacheFolder, TEMPORARY_PREFIX } from '../../bin/cache-folder.js'
 import { getOldNodeNotice } from '../../bin/old-node.js'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { RE_NON_SLIDEV_PACKAGE } from '../../packages/client/src/shared/slidev-internals.ts'
 
 let folder: string

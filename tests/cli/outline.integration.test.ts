@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { ARTICLE } from '../../packages/compiler/test/outline-fixtures.ts'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createNotebook } from '../converters/helpers.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 

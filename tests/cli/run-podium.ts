@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { onTestFinished } from 'vitest'
-import { cacheFolder, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { cacheFolder, resolveProjectPath } from '#base/paths'
 
 export const SOURCE_CLI = resolveProjectPath('packages/cli/src/podium.ts')
 

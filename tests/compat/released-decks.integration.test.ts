@@ -9,7 +9,7 @@ import {
   resolveArticleIllustrations,
   resolveConfigIllustrations,
 } from '../../packages/kubernetes/src/deck/resolve-illustrations.ts'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 
 /** The only notices allowed for each release are about features that were replaced. */
 const EXPECTED_NOTICES: Record<string, string[]> = {

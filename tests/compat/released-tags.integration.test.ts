@@ -11,7 +11,7 @@ import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-impo
 import { simulateChapter, simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
 import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { rewriteReleasedImports } from '../../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const INSPECT_SCRIPT = 'tests/compat/inspect-slides.ts'

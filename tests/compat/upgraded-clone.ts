@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { onTestFinished } from 'vitest'
-import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 
 export const FIXTURES = resolveProjectPath('tests/fixtures/released')
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compileOutline, createOutlinePrompt, readCitedArticle, readOutline } from '#compiler/outline'
 import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 const ARTICLE = `# Keys

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { parseProblem } from '../../packages/cli/src/build/format-problems.ts'
 import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createNotebook, hasPandoc } from './helpers.ts'
 
 let folder: string

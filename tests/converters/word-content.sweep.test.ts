@@ -8,7 +8,7 @@ import { cropImage } from '../../packages/cli/src/build/import/crop-image.ts'
 import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 import { formatImportWarning } from '../../packages/formats/src/converters/warnings.ts'
 import { getMessages } from '../../packages/client/src/locales/messages.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createWordDocument } from '../e2e/word-document.ts'
 import { compileSlides, importFile, importWord } from './helpers.ts'
 import {

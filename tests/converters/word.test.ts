@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { htmlToMarkdown } from '../../packages/formats/src/converters/html-to-markdown.ts'
 import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 import { readJpegOrientation } from '../../packages/formats/src/images/strip-jpeg.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createWordDocument } from '../e2e/word-document.ts'
 
 async function convert(bytes: Uint8Array, cropImage: ImportOptions['cropImage'] = async () => strToU8('cropped')) {

@@ -7,7 +7,7 @@ import { highlightMarkup } from '../../packages/client/src/diagram/highlight-nod
 import { renderPortraitDiagram } from '../../packages/diagrams/src/mermaid/portrait/render.ts'
 import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
 import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 
 const CHAIN = 'flowchart TD\na[Write] --> b[Stamp] --> c[Post]'
 const RED = 'rgb(255, 0, 0)'

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
 import { backUpEditedHtml } from '../../packages/cli/src/build/slide-export/export-html.ts'
 import exportCommand from '../../packages/cli/src/commands/export.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { launchBrowser } from './browser.ts'
 import { swipe } from './touch.ts'
 

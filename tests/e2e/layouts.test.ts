@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { withPrintView } from '../../packages/cli/src/build/pdf/export-pdf.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 const WORDS = {
   de: 'Jeder Client wartet nach einem Fehler zufällig lange, weil sonst alle Anfragen gleichzeitig wiederkommen'.split(

@@ -1,7 +1,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { toViteFsUrl } from '../../packages/base/src/paths.ts'
+import { toViteFsUrl } from '#base/paths'
 import { launchBrowser } from './browser.ts'
 import { presentArticle } from './present-article.ts'
 import { PAGE_LOAD_TIMEOUT } from './talk-server.ts'

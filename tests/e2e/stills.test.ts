@@ -11,7 +11,7 @@ import { replaceImagesWithStills } from '../../packages/cli/src/build/pdf/image-
 import { replaceVideosWithStills } from '../../packages/cli/src/build/pdf/video-stills.ts'
 import { serveFolder } from '../../packages/cli/src/build/site/serve-folder.ts'
 import { cropImage } from '../../packages/formats/src/images/crop-image.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { launchBrowser } from './browser.ts'
 
 let browser: Browser

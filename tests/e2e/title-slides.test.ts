@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { withPrintView } from '../../packages/cli/src/build/pdf/export-pdf.ts'
 import { listPageIds, showPage } from '../../packages/cli/src/build/slide-export/screenshot.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { findLowContrast } from './contrast.ts'
 import { checkSlideGeometry } from './geometry.ts'
 

@@ -8,7 +8,7 @@ import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { serveFolder } from '../../packages/cli/src/build/site/serve-folder.ts'
 import buildCommand from '../../packages/cli/src/commands/build.ts'
 import exportCommand from '../../packages/cli/src/commands/export.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { launchBrowser } from './browser.ts'
 import { waitForSlide } from './geometry.ts'
 

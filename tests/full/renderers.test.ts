@@ -5,7 +5,7 @@ import process from 'node:process'
 import { describe, expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { withTemporaryFolder } from '../../packages/cli/src/build/temporary-folder.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { captureBothRenderers } from '../e2e/capture-print-view.ts'
 
 /** `ARTICLES=folder` compares that folder's articles instead of the fixtures. */

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { stripMediaMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 /** FFmpeg wrote the fixtures, with a location, a creation time and tags that start with ZQ. */
 const readClip = (name: string) => readFileSync(resolveProjectPath(`tests/fixtures/media-metadata/${name}`))

@@ -9,7 +9,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { readOrientation } from '../../packages/formats/src/images/exif-orientation.ts'
 import { stripDataUrl, stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 /** The fixtures have EXIF with GPS, XMP, IPTC, comments and a thumbnail, wherever the format allows. */
 const readPhoto = (extension: string) =>

@@ -10,7 +10,7 @@ import { renderForReadingView } from '../../packages/kubernetes/src/reading-view
 import { collectExercises } from '../../packages/kubernetes/src/site/collect-exercises.ts'
 import { describePlayground } from '../../packages/kubernetes/src/site/describe-playground.ts'
 import { readBuiltInExercises } from '../../packages/kubernetes/src/vite/exercises.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 function createLesson(file: string, ids: string[], builtInIds: string[] = []): DeckPlayground {
   const [lesson = '', language = 'en'] = file.replace(/\.md$/, '').split('.')

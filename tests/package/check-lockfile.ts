@@ -3,7 +3,7 @@ import { execSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { getNpmEnvironment } from '../e2e/command.ts'
 
 const readLockfile = (folder: string) => readFileSync(join(folder, 'package-lock.json'), 'utf8')

@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFailed, onTestFinished
 import { parse } from 'yaml'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
-import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { isFullRun } from '../e2e/full-run.ts'
 import { waitForSlide } from '../e2e/geometry.ts'

@@ -3,7 +3,7 @@ import { chmodSync, readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 /** Runs `.ci/run` as an ordinary user who can install nothing, with an `npm` that only prints what it runs. */

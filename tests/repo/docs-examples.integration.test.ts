@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 import { listPages, readCodeBlocks } from './read-docs.ts'
 

@@ -6,7 +6,7 @@ import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
 import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { defineSubcommand } from '../../packages/cli/src/define-subcommand.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { createProject, runPodium } from '../cli/run-podium.ts'
 import {
   getPodiumArguments,

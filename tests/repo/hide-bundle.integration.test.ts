@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 const hasHistory = spawnSync('git', ['cat-file', '-e', '1d1ddcb0'], { cwd: projectRoot }).status === 0

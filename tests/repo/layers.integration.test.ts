@@ -3,7 +3,7 @@ import { ESLint } from 'eslint'
 import { describe, expect, it } from 'vitest'
 import { canLint } from '../../scripts/can-lint.ts'
 import { COMPILER_STAGES, LAYERS } from '../../scripts/import-layers.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 // These files don't exist, so they have no types.
 const eslint = new ESLint({

@@ -7,7 +7,7 @@ import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
 import { ArticleError, compile, SELECTABLE_LAYOUTS } from '#compiler'
 import * as sceneApi from '#scene'
-import { projectRoot, resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 it('exports compile and defineDecks to plain Node', () => {

@@ -5,7 +5,7 @@ import { createServer } from 'node:http'
 import process from 'node:process'
 import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { createProject } from '../cli/run-podium.ts'
 
 const TEST_FILES = ['tests/smoke/export.test.ts', 'tests/build/idle-timeout.test.ts']

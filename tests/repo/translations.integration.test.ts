@@ -18,7 +18,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
 import { resolveLanguage } from '../../packages/client/src/locales/messages.ts'
 import { flattenMessages, listCatalogFiles, readNamespace } from '../../packages/client/src/locales/read.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 const PACKAGES = ['cli', 'client', 'diagrams', 'editor', 'formats', 'kubernetes'].map(name => `packages/${name}/src`)
 

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { resolveProjectPath, REUSABLE_FOLDER_PREFIX } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath, REUSABLE_FOLDER_PREFIX } from '#base/paths'
 import { CLIENT_DEPS } from '../../packages/cli/src/slidev/client-deps.ts'
 import { claimViteCacheDir } from '../../packages/cli/src/slidev/vite-cache-dir.ts'
 

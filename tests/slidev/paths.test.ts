@@ -3,7 +3,7 @@ import { posix, win32 } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resolveDeckTmpdir } from '../../packages/cli/src/build/deck-tmpdir.ts'
 import { resolveRequestPath } from '../../packages/cli/src/build/site/serve-folder.ts'
-import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '../../packages/base/src/paths.ts'
+import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '#base/paths'
 
 describe('cross-platform paths', () => {
   it('converts a file path to a Vite URL', () => {

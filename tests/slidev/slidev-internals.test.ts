@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { expect, it } from 'vitest'
-import { projectRoot } from '../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { CLIENT_PATCHES } from '../../packages/cli/src/slidev/accessible-controls.ts'
 import { VITE_HMR_CONNECT } from '../../packages/cli/src/slidev/reconnect.ts'
 

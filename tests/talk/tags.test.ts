@@ -3,7 +3,7 @@ import { basename } from 'node:path'
 import { expect, it } from 'vitest'
 import { usesCluster } from '../../packages/kubernetes/src/site/uses-cluster.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
-import { resolveProjectPath } from '../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readSlides, restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 

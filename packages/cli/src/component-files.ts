@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { projectRoot } from '../../base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 
 /** Finds the file of a tag. Like Slidev, it searches the subfolders of components/ too. */
 export function findComponentFile(tag: string, root = projectRoot): string | undefined {

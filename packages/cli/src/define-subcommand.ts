@@ -5,7 +5,7 @@ import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { runCommand } from 'citty'
 import { closestMatch } from 'leven'
-import { UserError } from '../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { quoteArgument } from './format-shell-command.ts'
 
 /** Option names from earlier releases, which still work. */

@@ -14,8 +14,8 @@ import type { PagePicture } from './build/reading-view/page-picture.ts'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './define-subcommand.ts'
-import type { StepPlayer, StepView } from '../../client/src/picture-steps.ts'
-import type { PrintDeck } from '../../client/src/renderer/print/protocol.ts'
+import type { StepPlayer, StepView } from '#client/pictures'
+import type { PrintDeck } from '#client/slidev'
 import type { SlideScriptGenerator } from './slidev/slide-script-generator.ts'
 
 /** `#extension`, for Node. Its modules load on demand, because every command imports it. */

@@ -1,7 +1,7 @@
 /** The help as data, and its terminal rendering. scripts/cli-reference.ts renders the same data as Markdown. */
 import type { ArgDef } from 'citty'
 import type { Command, Example } from './define-subcommand.ts'
-import { resolveProjectPath } from '../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { COMMAND_ALIASES } from './command-list.ts'
 
 export type HelpRow = readonly [term: string, description: string]

@@ -2,8 +2,8 @@ import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import content from '#extension/content'
 import { isPackage } from '../../../bin/load.js'
-import { hashContent } from '../../base/src/cache.ts'
-import { resolveProjectPath } from '../../base/src/paths.ts'
+import { hashContent } from '#base/cache'
+import { resolveProjectPath } from '#base/paths'
 
 /** What Podium's pages are built from. The package files stand for the dependencies. */
 const SOURCES = new Set([

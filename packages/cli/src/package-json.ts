@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { resolveProjectPath } from '../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 /** Reads Podium's own package.json. */
 export function readPackageJson(): { name: string; version: string } {

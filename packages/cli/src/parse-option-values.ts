@@ -1,4 +1,4 @@
-import { getErrorCode, UserError } from '../../base/src/errors.ts'
+import { getErrorCode, UserError } from '#base/errors'
 
 /** @throws UserError unless the text is a whole number in the range */
 export function parseIntegerOption(name: string, text: string, min: number, max: number): number {

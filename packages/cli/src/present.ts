@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process'
-import type { DeckMessage } from '../../client/src/shared/deck-message.ts'
+import type { DeckMessage } from '#client/slidev'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:net'

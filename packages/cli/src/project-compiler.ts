@@ -7,9 +7,9 @@ import { findCommittedDeck } from './build/deck/committed-deck.ts'
 import { createPartialSaveGuard } from './build/deck/partial-save-guard.ts'
 import { getDeckOutputPath, selectDecks } from './build/deck/project-config.ts'
 import { createWarmCompiler } from './build/deck/warm-compiler.ts'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../base/src/cache.ts'
-import { LOCALE_FOLDERS } from '../../client/src/locales/read.ts'
-import { resolveProjectPath } from '../../base/src/paths.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
+import { LOCALE_FOLDERS } from '#client/catalogs'
+import { resolveProjectPath } from '#base/paths'
 
 /** The decks' inputs, other than the articles. */
 const SOURCES = [...(content.sources ?? []), ...LOCALE_FOLDERS, 'packages/compiler/src', 'packages/formats/src/images'].map(

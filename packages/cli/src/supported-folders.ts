@@ -1,6 +1,6 @@
 /** The characters in a folder's path that no plugin can make work (see `slidev/node/escape-paths.ts` for the others). */
 import { sep } from 'node:path'
-import { UserError } from '../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 
 /** Vite reads `#` and `?` as URL syntax. Slidev puts its own path into HTML unescaped, with `String.replace`. */
 const RE_UNBUILDABLE = /[#?"\\]|\$[$&`']/

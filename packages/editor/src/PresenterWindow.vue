@@ -2,7 +2,7 @@
 import type { PresenterRequest, PresenterState } from './presenter-protocol.ts'
 import { useEventListener, useNow } from '@vueuse/core'
 import { computed, ref } from 'vue'
-import { htmlToVNodes } from '../../client/src/renderer/html-to-vnodes.ts'
+import { htmlToVNodes } from '#client/renderer'
 import { brandingStyle } from './apply-branding.ts'
 import { addSharedAssets, resolveAssetUrl } from './asset-store.ts'
 import { translate } from './i18n.ts'

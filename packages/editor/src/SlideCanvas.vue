@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { RenderContext } from '../../client/src/renderer/slide-context.ts'
+import type { RenderContext } from '#client/renderer'
 import type { EditorSlide } from './worker/types.ts'
 import { onMounted, onUnmounted, ref, useTemplateRef } from 'vue'
 import { getSlideKey } from './article-state.ts'

@@ -1,12 +1,9 @@
 <script setup lang="ts">
-import type { RenderContext } from '../../client/src/renderer/slide-context.ts'
+import type { RenderContext } from '#client/renderer'
 import type { EditorSlide } from './worker/types.ts'
 import { provide, toRef, watch } from 'vue'
-import Diagram from '../../client/src/diagram/Diagram.vue'
-import { SLIDEV_ELEMENTS_KEY } from '../../client/src/slide/useSlidevElements.ts'
-import { renderSlide } from '../../client/src/renderer/render-slide.ts'
-import { provideSlideContext } from '../../client/src/renderer/slide-context.ts'
-import SlideTop from '../../client/src/slidev/slide-top.vue'
+import { Diagram, provideSlideContext, renderSlide, slide-top as SlideTop } from '#client/renderer'
+import { SLIDEV_ELEMENTS_KEY } from '#client/slide'
 import { resolveAssetUrl } from './asset-store.ts'
 import ScenePlaceholder from './ScenePlaceholder.vue'
 

@@ -1,9 +1,9 @@
 /** The style sheet for the author's logo, colour and font. The CLI generates the same one. */
-import type { BrandingConfig } from '../../client/src/shared/branding-css.ts'
+import type { BrandingConfig } from '#client/themes'
 import { computed, ref, shallowRef, watch } from 'vue'
-import { toDataUrl } from '../../client/src/renderer/standalone/inline-assets.ts'
-import { findMissingFont } from '../../client/src/slidev/missing-font.ts'
-import { createLogoBackground, generateBrandingCss } from '../../client/src/shared/branding-css.ts'
+import { toDataUrl } from '#client/standalone'
+import { findMissingFont } from '#client/slidev'
+import { createLogoBackground, generateBrandingCss } from '#client/themes'
 import { getAsset } from './asset-store.ts'
 import { deck } from './slidev-client.ts'
 

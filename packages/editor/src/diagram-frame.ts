@@ -7,9 +7,9 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import mermaid from 'mermaid'
 import { getSvgSize } from '#compiler/utils'
-import { renderDiagram } from '../../diagrams/src/mermaid/render.ts'
+import { renderDiagram } from '#diagrams/render'
 import { targetOrigin } from './presenter-protocol.ts'
-import '../../diagrams/src/mermaid/page/index.ts'
+import '#diagrams/page'
 import '@fontsource-variable/inter/opsz.css'
 
 const page = { evaluate: async (work: (input: unknown) => unknown, input: unknown) => work(input) } as unknown as Page

@@ -2,7 +2,7 @@
 import type { SaveTarget } from './article-state.ts'
 import type { FileHandle } from './file-save-target.ts'
 import type { InputFile } from './worker/types.ts'
-import { isAcceptedFile, isArticle, isOutline } from '../../formats/src/converters/accepted-files.ts'
+import { isAcceptedFile, isArticle, isOutline } from '#formats/files'
 import { createFileSaveTarget } from './file-save-target.ts'
 
 export interface FileSelection {

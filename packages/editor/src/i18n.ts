@@ -1,4 +1,4 @@
-import { getMessages, resolveLanguage } from '../../client/src/locales/messages.ts'
+import { getMessages, resolveLanguage } from '#client/messages'
 
 /** The UI language: `?lang=fr`, otherwise the browser's. Slides use the article's language instead. */
 export const pageLanguage = resolveLanguage(new URLSearchParams(location.search).get('lang') ?? navigator.language)

@@ -1,6 +1,6 @@
 /** Rasterizes slides in the page, by drawing a copy of their HTML as an SVG image. */
-import type { Box, MediaFile } from '../../formats/src/pptx/types.ts'
-import { removeInvalidXml } from '../../formats/src/pptx/text-xml.ts'
+import type { Box, MediaFile } from '#formats/read-slides'
+import { removeInvalidXml } from '#formats/read-slides'
 
 export const SLIDE_BOX: Box = { x: 0, y: 0, width: 980, height: 552 }
 const SCALE = 2

@@ -1,6 +1,5 @@
 import { createApp, h, nextTick } from 'vue'
-import { createStandaloneHtml } from '../../client/src/renderer/standalone/create-standalone-html.ts'
-import { collectStyles, inlineMedia } from '../../client/src/renderer/standalone/inline-assets.ts'
+import { collectStyles, createStandaloneHtml, inlineMedia } from '#client/standalone'
 import { article, isChanged, saveTarget, sourceArchive } from './article-state.ts'
 import SlideCanvas from './SlideCanvas.vue'
 import { deck, isPrinting } from './slidev-client.ts'

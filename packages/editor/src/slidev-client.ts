@@ -1,9 +1,9 @@
 import type { Component, ComputedRef } from 'vue'
 import type { EditorDeck } from './worker/types.ts'
 import { computed, inject, ref, shallowRef } from 'vue'
-import { addDrawing } from '../../client/src/drawing-registry.ts'
-import { provideSlidevClient } from '../../client/src/slide/client.ts'
-import { slideContextKey } from '../../client/src/renderer/slide-context.ts'
+import { addDrawing } from '#client/pictures'
+import { provideSlidevClient } from '#client/slide'
+import { slideContextKey } from '#client/renderer'
 
 /** A stand-in for Slidev's client, so that Podium's layouts and components run without Slidev. */
 export const deck = shallowRef<EditorDeck>()

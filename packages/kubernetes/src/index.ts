@@ -1,4 +1,4 @@
-import type { Extension } from '../../cli/src/extension.ts'
+import type { Extension } from '#cli/extension'
 
 const extension: Extension = {
   commands: {

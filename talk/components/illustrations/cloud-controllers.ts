@@ -1,22 +1,6 @@
-import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  ink,
-  paper,
-  raised,
-  soft,
-  splitInTwoLines,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { Box, IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createSymbol, createText, edge, getColour, getMessages, ink, paper, raised, soft, splitInTwoLines } from '#kubernetes/drawing'
 import { drawBox, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawCentredLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const HUE = 'cloud-controller-manager'

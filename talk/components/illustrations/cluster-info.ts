@@ -1,10 +1,6 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import { createRect, createText, getColour, raised, round, soft } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createPart, createRect, createText, getColour, getMessages, HIGHLIGHT, raised, round, soft } from '#kubernetes/drawing'
 import { drawComponent, drawRoute } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, middle, MONO_ADVANCE } from './shapes.ts'
 
 const SERVER_URL = 'https://127.0.0.1:6443'

@@ -1,20 +1,6 @@
 /** Components and the arrows between them, in px of the slide canvas. */
-import type { SymbolName } from '../../../packages/diagrams/src/symbols.ts'
-import type { Box, Hue, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import {
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  createTick,
-  edge,
-  getActorId,
-  getColour,
-  paper,
-  round,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
+import type { Box, Hue, Shape, SymbolName } from '#kubernetes/drawing'
+import { createPath, createRect, createSymbol, createText, createTick, edge, getActorId, getColour, measureText, paper, round, soft } from '#kubernetes/drawing'
 import { drawArrow, drawLines, middle } from './shapes.ts'
 
 type Point = readonly [x: number, y: number]

@@ -1,16 +1,5 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  apiServerFill,
-  createPath,
-  createRect,
-  createSymbol,
-  getColour,
-  soft,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
+import { apiServerFill, createPart, createPath, createRect, createSymbol, createText as write, getColour, getMessages, moveParts, soft } from '#kubernetes/drawing'
 import { drawArrow, drawCard, drawLines, middle } from './shapes.ts'
 
 /** The ends of the arch and the card widths, in px. The portrait layout is narrower. */

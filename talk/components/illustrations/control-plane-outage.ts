@@ -1,29 +1,6 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import {
-  drawServiceBox,
-  drawStripLabel,
-  drawTimeStrip,
-  drawVisitorFigure,
-  drawVisitorLane,
-  served,
-} from '../../../packages/kubernetes/src/view/draw/charts/visitors.ts'
-import {
-  createCross,
-  createPath,
-  createRect,
-  createText,
-  edge,
-  getColour,
-  ink,
-  raised,
-  red,
-  round,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
+import { createCross, createPart, createPath, createRect, createText, drawServiceBox, drawStripLabel, drawTimeStrip, drawVisitorFigure, drawVisitorLane, edge, getColour, getMessages, HIGHLIGHT, ink, raised, red, round, served } from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawDisc, drawName, drawRoute } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const NODES = [

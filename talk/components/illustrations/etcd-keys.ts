@@ -1,20 +1,7 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import {
-  createPath,
-  createRect,
-  createText,
-  getColour,
-  paper,
-  raised,
-  round,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createText, getColour, getMessages, HIGHLIGHT, moveParts, paper, raised, round, soft } from '#kubernetes/drawing'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute } from './component-shapes.ts'
 import { facts } from './five-checks.ts'
-import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawPod, middle, MONO_ADVANCE } from './shapes.ts'
 
 const KEYS = ['/registry/deployments/default/web', '/registry/replicasets/default/web-5cc9cc9585']

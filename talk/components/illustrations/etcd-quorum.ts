@@ -1,23 +1,6 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import {
-  createCross,
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  faint,
-  getColour,
-  ink,
-  paper,
-  red,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
+import { createCross, createPart, createPath, createRect, createSymbol, createText, edge, faint, getColour, getMessages, HIGHLIGHT, ink, moveParts, paper, red, soft } from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawName, drawRoute, drawTickBadge } from './component-shapes.ts'
-import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, middle } from './shapes.ts'
 
 /** The leader comes first. They fail from the end. */

@@ -1,18 +1,5 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createPath,
-  createRect,
-  createText,
-  edge,
-  ink,
-  paper,
-  raised,
-  soft,
-  splitInTwoLines,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createText, edge, getMessages, ink, paper, raised, soft, splitInTwoLines } from '#kubernetes/drawing'
 import { drawArrow, drawLines, middle } from './shapes.ts'
 
 const CARD = { w: 156, h: 120 }

@@ -1,20 +1,5 @@
-import type { Hue } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  apiServerFill,
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  ink,
-  paper,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { Hue, IllustrationFrame, Language } from '#kubernetes/drawing'
+import { apiServerFill, createPart, createPath, createRect, createSymbol, createText, edge, getColour, getMessages, ink, paper, soft } from '#kubernetes/drawing'
 import { drawArrow, drawCard, drawLines } from './shapes.ts'
 
 const BAND = { top: 90, h: 236 }

@@ -1,24 +1,5 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  apiServerFill,
-  createCross,
-  createPath,
-  createRect,
-  createSymbol,
-  createTick,
-  edge,
-  getColour,
-  ink,
-  paper,
-  red,
-  soft,
-  splitInTwoLines,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import { apiServerFill, createCross, createPart, createPath, createRect, createSymbol, createText as write, createTick, edge, getColour, getMessages, ink, paper, red, soft, splitInTwoLines } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPod, middle } from './shapes.ts'
 
 const CHECKS = ['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission']

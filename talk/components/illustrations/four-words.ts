@@ -1,17 +1,5 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  apiServerFill,
-  createPath,
-  createRect,
-  edge,
-  getColour,
-  getHexagonPathData,
-  soft,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { apiServerFill, createPart, createPath, createRect, createText as write, edge, getColour, getHexagonPathData, getMessages, moveParts, soft } from '#kubernetes/drawing'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const run = getColour('container-runtime')

@@ -1,19 +1,5 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createPath,
-  createRect,
-  faint,
-  getColour,
-  ink,
-  raised,
-  red,
-  soft,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createText as write, faint, getColour, getMessages, ink, raised, red, soft } from '#kubernetes/drawing'
 import { drawMachine, drawPerson, drawPhone, drawPod, drawSleeper, middle } from './shapes.ts'
 
 const half = 407

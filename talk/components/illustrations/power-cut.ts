@@ -1,11 +1,6 @@
-import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import { createPath, createRect, createText, getColour, ink, red } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { Box, IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createText, getColour, getMessages, HIGHLIGHT, ink, red } from '#kubernetes/drawing'
 import { facts } from './five-checks.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { chosen, shop } from './node-jars/story.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 

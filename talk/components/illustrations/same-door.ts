@@ -1,16 +1,5 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createPath,
-  createRect,
-  getColour,
-  ink,
-  paper,
-  soft,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createText as write, getColour, getMessages, ink, moveParts, paper, soft } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPerson, drawPod, middle } from './shapes.ts'
 
 /** The pods' IP addresses, and the Service's ClusterIP and NodePort. */

@@ -1,19 +1,5 @@
-import type { Hue, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import {
-  createCross,
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  getHexagonPathData,
-  ink,
-  paper,
-  red,
-  round,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Hue, Shape } from '#kubernetes/drawing'
+import { createCross, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, ink, paper, red, round, soft } from '#kubernetes/drawing'
 
 /** Shapes that the illustrations share, in px of the slide canvas. */
 

@@ -1,21 +1,5 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  apiServerFill,
-  createPath,
-  createRect,
-  createSymbol,
-  edge,
-  getColour,
-  getHexagonPathData,
-  ink,
-  paper,
-  raised,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import { apiServerFill, createPart, createPath, createRect, createSymbol, createText as write, edge, getColour, getHexagonPathData, getMessages, ink, paper, raised } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawMachine, drawPerson, drawPod, middle } from './shapes.ts'
 
 const api = getColour('kube-apiserver')

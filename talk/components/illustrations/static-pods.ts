@@ -1,21 +1,6 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import {
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  getHexagonPathData,
-  ink,
-  raised,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, getMessages, HIGHLIGHT, ink, raised, soft } from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawDisc, drawRoute, drawWatch } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawLines, drawMachine, middle } from './shapes.ts'
 
 const POD_X = 672

@@ -1,10 +1,6 @@
-import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { createRect, createText, edge, faint, paper, raised, soft } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { Box, IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createRect, createText, edge, faint, getMessages, paper, raised, soft } from '#kubernetes/drawing'
 import { drawRoute } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawCentredLines, middle } from './shapes.ts'
 
 /** The original article's two cases, and the products that it names for each. */

@@ -1,19 +1,6 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createCross,
-  createPath,
-  createRect,
-  createText,
-  faint,
-  getColour,
-  ink,
-  round,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import { createCross, createPart, createPath, createRect, createText, faint, getColour, getMessages, ink, moveParts, round } from '#kubernetes/drawing'
 import { DASH, drawTickBadge } from './component-shapes.ts'
-import { createPart, moveParts } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawMachine, drawPod, middle } from './shapes.ts'
 
 /** The usage is an example. */

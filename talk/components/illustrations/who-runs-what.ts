@@ -1,20 +1,6 @@
-import type { Box, Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import {
-  createRect,
-  createSymbol,
-  createText,
-  faint,
-  getColour,
-  ink,
-  soft,
-  splitInTwoLines,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { Box, IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createRect, createSymbol, createText, faint, getColour, getMessages, HIGHLIGHT, ink, soft, splitInTwoLines } from '#kubernetes/drawing'
 import { DASH, drawBox, drawName } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { drawCentredLines, drawLines, middle } from './shapes.ts'
 
 /** Certified Kubernetes offerings by kind. A test checks them against talk/article/landscape.json. */

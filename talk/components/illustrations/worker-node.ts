@@ -1,21 +1,6 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { HIGHLIGHT } from '../../../packages/kubernetes/src/view/draw/charts/chart-builder.ts'
-import { served } from '../../../packages/kubernetes/src/view/draw/charts/visitors.ts'
-import {
-  createPath,
-  createText,
-  edge,
-  getColour,
-  getHexagonPathData,
-  ink,
-  paper,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createPath, createText, edge, getColour, getHexagonPathData, getMessages, HIGHLIGHT, ink, paper, served, soft } from '#kubernetes/drawing'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { facts } from './same-door.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 

@@ -1,23 +1,5 @@
-import type { SymbolName } from '../../../packages/diagrams/src/symbols.ts'
-import type { Hue } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  apiServerFill,
-  createPath,
-  createRect,
-  createSymbol,
-  edge,
-  getColour,
-  ink,
-  paper,
-  red,
-  splitInTwoLines,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { Hue, IllustrationFrame, IllustrationPart, Language, SymbolName } from '#kubernetes/drawing'
+import { apiServerFill, createPart, createPath, createRect, createSymbol, createText as write, edge, getColour, getMessages, ink, measureText, paper, red, splitInTwoLines } from '#kubernetes/drawing'
 import { drawArrow, middle } from './shapes.ts'
 
 const programs: readonly [hue: Hue, sign: SymbolName][] = [

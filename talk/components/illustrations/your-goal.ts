@@ -1,18 +1,5 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createPath,
-  createRect,
-  edge,
-  faint,
-  getColour,
-  getHexagonPathData,
-  raised,
-  createText as write,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import { createPart, createPath, createRect, createText as write, edge, faint, getColour, getHexagonPathData, getMessages, raised } from '#kubernetes/drawing'
 import { drawCard, drawMachine, drawPod, middle } from './shapes.ts'
 
 const scheduler = getColour('kube-scheduler')

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
+import type { ActorName } from '#kubernetes/drawing'
 import type { ActorLabels } from './describe-effects.ts'
 import type { CommandEffects } from './sessions.ts'
 import { computed } from 'vue'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import { getMessages } from '#kubernetes/drawing'
 
 /** A small control plane diagram. The components that act are highlighted in turn, each with what it does. */
 const props = defineProps<{ said: ActorLabels; pods: CommandEffects['pods']; language: string }>()

@@ -1,7 +1,6 @@
-import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
+import type { ActorName, Language } from '#kubernetes/drawing'
 import type { CommandEffects } from './sessions.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import { getMessages } from '#kubernetes/drawing'
 
 /** What each component does for a command, in the order in which they are triggered. */
 export type ActorLabels = Partial<Record<ActorName, string>>

@@ -1,9 +1,8 @@
 import type { FunctionalComponent, VNode } from 'vue'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
+import type { Language } from '#kubernetes/drawing'
 import type { StrandView, StrandViewName } from './views.ts'
 import { h } from 'vue'
-import { renderShape } from '../../../packages/kubernetes/src/view/draw/shapes-to-svg.ts'
-import { round } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { renderShape, round } from '#kubernetes/drawing'
 import { getStrandLabels } from './labels.ts'
 import { STRAND_VIEWS } from './views.ts'
 

@@ -1,6 +1,6 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Shape } from '#kubernetes/drawing'
 import type { StrandLabels } from './labels.ts'
-import { createPath, createText, edge, getColour, ink, red } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { createPath, createText, edge, getColour, ink, red } from '#kubernetes/drawing'
 
 const POD = { x: 742, y: 226, r: 140 }
 const LIFELINE_Y = 400

@@ -1,5 +1,5 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { Language } from '#kubernetes/drawing'
+import { getMessages } from '#kubernetes/drawing'
 
 export interface StrandLabels {
   api: string[]

@@ -1,23 +1,6 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Shape } from '#kubernetes/drawing'
 import type { StrandLabels } from './labels.ts'
-import {
-  apiServerFill,
-  createCross,
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  getHexagonPathData,
-  ink,
-  layOutServerName,
-  paper,
-  red,
-  round,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
+import { apiServerFill, createCross, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, ink, layOutServerName, measureText, paper, red, round, soft } from '#kubernetes/drawing'
 
 /**
  * The cluster overview: one strand from the prompt to the visitor. Each arch is a component that reads from the API

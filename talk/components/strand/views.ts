@@ -1,4 +1,4 @@
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Shape } from '#kubernetes/drawing'
 import type { StrandLabels } from './labels.ts'
 import type { StrandOptions } from './shapes.ts'
 import { drawCover } from './cover.ts'

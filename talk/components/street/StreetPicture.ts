@@ -1,24 +1,8 @@
 import type { FunctionalComponent, VNode } from 'vue'
-import type { Shape } from '../../../packages/kubernetes/src/view/draw/shapes.ts'
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
+import type { Language, Shape } from '#kubernetes/drawing'
 import type { StreetStep, StreetView } from './steps.ts'
 import { h } from 'vue'
-import { renderShape } from '../../../packages/kubernetes/src/view/draw/shapes-to-svg.ts'
-import {
-  createCross,
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  getHexagonPathData,
-  ink,
-  paper,
-  raised,
-  red,
-  soft,
-} from '../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { createCross, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, ink, paper, raised, red, renderShape, soft } from '#kubernetes/drawing'
 import { drawLines } from '../illustrations/shapes.ts'
 import { getStreetLabels } from './labels.ts'
 import { neighbours, STREET_NODES, STREET_STEPS } from './steps.ts'

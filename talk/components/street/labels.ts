@@ -1,6 +1,5 @@
-import type { Language } from '../../../packages/client/src/locales/translate.ts'
-import { measureText } from '../../../packages/kubernetes/src/view/draw/text-metrics.ts'
-import { getMessages } from '../../../packages/client/src/locales/messages.ts'
+import type { Language } from '#kubernetes/drawing'
+import { getMessages, measureText } from '#kubernetes/drawing'
 
 interface StreetLabels {
   you: string

@@ -1,4 +1,4 @@
-import type { ActorName } from '../../../packages/diagrams/src/symbols.ts'
+import type { ActorName } from '#kubernetes/drawing'
 
 /** The talk's opening question, its answer, or the morning after. */
 export type StreetView = 'question' | 'answer' | 'morning'

@@ -1,10 +1,6 @@
 /** The steps of the node failure in 9b7368f, for users' copies of its scenes. The talk itself uses node-failure.ts. */
-import type { Writer } from '../../../packages/kubernetes/src/scenes/program-by-writer.ts'
-import type { Show } from '../../../packages/kubernetes/src/scenes/scene.ts'
-import type { Snapshot } from '../../../packages/kubernetes/src/scenes/story.ts'
-import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
-import { pass } from '#cluster/simulation'
-import { getPodLetter, REPLACEMENT_POD_SUFFIX } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Phrase, Show, Snapshot, Writer } from '#kubernetes/scenes'
+import { getPodLetter, pass, REPLACEMENT_POD_SUFFIX } from '#kubernetes/scenes'
 import { ENDPOINT_SLICE, setPower, startNodeFailureStory } from '../helpers/node-failure.ts'
 import { visitUntilFailure } from '../helpers/visitor-requests.ts'
 

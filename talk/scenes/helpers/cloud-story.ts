@@ -1,14 +1,6 @@
 /** Shared by the cloud scenes: a LoadBalancer Service, the nodes, and the cloud provider's API. */
-import type { Service } from '#cluster/objects'
-import type { Simulation } from '#cluster/simulation'
-import type { Id } from '../../../packages/kubernetes/src/scenes/frame-parts.ts'
-import type { FrameContent, Message } from '../../../packages/kubernetes/src/scenes/frame.ts'
-import type { ScriptLine } from '../../../packages/kubernetes/src/scenes/match-trace.ts'
-import type { Writer } from '../../../packages/kubernetes/src/scenes/program-by-writer.ts'
-import type { Snapshot, Story } from '../../../packages/kubernetes/src/scenes/story.ts'
-import { getCloud } from '#cluster/cloud'
-import { observeCluster, sendRequest } from '#scene'
-import { running } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
+import type { FrameContent, Id, Message, ScriptLine, Service, Simulation, Snapshot, Story, Writer } from '#kubernetes/scenes'
+import { getCloud, observeCluster, running, sendRequest } from '#kubernetes/scenes'
 
 export const CLOUD_MANAGER = 'cloud-controller-manager'
 

@@ -1,18 +1,6 @@
 /** Shared by the scenes in which a Deployment outgrows its cluster. */
-import type { Deployment, Node as KubeNode, KubernetesObject, Pod } from '#cluster/objects'
-import type { Simulation } from '#cluster/simulation'
-import type { Card, Id, Node, Pod as Process } from '../../../packages/kubernetes/src/scenes/frame-parts.ts'
-import type { FrameContent } from '../../../packages/kubernetes/src/scenes/frame.ts'
-import type { Writer } from '../../../packages/kubernetes/src/scenes/program-by-writer.ts'
-import type { Snapshot, Story } from '../../../packages/kubernetes/src/scenes/story.ts'
-import type { Text } from '../../../packages/kubernetes/src/scenes/text-types.ts'
-import { parseQuantity, toMilliValue } from '#cluster/quantity'
-import { createFromManifest, pass, setLatency } from '#cluster/simulation'
-import { getShortName, listObjects, observeCluster, sendRequest } from '#scene'
-import { createExampleCluster, DEPLOYMENT_MANIFEST } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { getNodeView } from '../../../packages/kubernetes/src/scenes/node-view.ts'
-import { createFieldText } from '../../../packages/kubernetes/src/scenes/object-cards.ts'
-import { getPodLetter, WEB_POD_SUFFIXES } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Card, Deployment, DrawnNode as Node, FrameContent, Id, KubernetesObject, Node as KubeNode, Pod, Process, Simulation, Snapshot, Story, Text, Writer } from '#kubernetes/scenes'
+import { createExampleCluster, createFieldText, createFromManifest, DEPLOYMENT_MANIFEST, getNodeView, getPodLetter, getShortName, listObjects, observeCluster, parseQuantity, pass, sendRequest, setLatency, toMilliValue, WEB_POD_SUFFIXES } from '#kubernetes/scenes'
 
 export const scheduler = 'kube-scheduler'
 

@@ -1,14 +1,6 @@
 /** Shared by the rollout scenes: the Deployment `shop` with its ReplicaSets, their images and their pods. */
-import type { Deployment, KubernetesObject, Pod, ReplicaSet } from '#cluster/objects'
-import type { Simulation } from '#cluster/simulation'
-import type { Card, Id, Pod as Process } from '../../../packages/kubernetes/src/scenes/frame-parts.ts'
-import type { Figure } from '../../../packages/kubernetes/src/scenes/frame.ts'
-import type { ScriptLine } from '../../../packages/kubernetes/src/scenes/match-trace.ts'
-import type { Snapshot, Story } from '../../../packages/kubernetes/src/scenes/story.ts'
-import { getShortName, listObjects, observeCluster } from '#scene'
-import { getNodeView } from '../../../packages/kubernetes/src/scenes/node-view.ts'
-import { createFieldText, getCardId } from '../../../packages/kubernetes/src/scenes/object-cards.ts'
-import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Card, Deployment, Figure, Id, KubernetesObject, Pod, Process, ReplicaSet, ScriptLine, Simulation, Snapshot, Story } from '#kubernetes/scenes'
+import { createFieldText, getCardId, getNodeView, getPodLetter, getShortName, listObjects, observeCluster } from '#kubernetes/scenes'
 
 export const shop: Id = 'Deployment/shop'
 export const getReplicaSetId = (hash: string): Id => `ReplicaSet/${hash}`

@@ -1,13 +1,6 @@
 /** The rollout scenes update a separate Deployment, `shop`, so that the three `web` pods stay the same throughout. */
-import type { Simulation } from '#cluster/simulation'
-import { createFromManifest, pass } from '#cluster/simulation'
-import { sendRequest } from '#scene'
-import {
-  createExampleCluster,
-  createServiceManifest,
-  DEPLOYMENT_MANIFEST,
-} from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { SHOP_POD_SUFFIXES } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import type { Simulation } from '#kubernetes/scenes'
+import { createExampleCluster, createFromManifest, createServiceManifest, DEPLOYMENT_MANIFEST, pass, sendRequest, SHOP_POD_SUFFIXES } from '#kubernetes/scenes'
 
 export const MISSING_IMAGE = 'nginx:missing'
 

@@ -2,13 +2,8 @@
  * Simulates the night with the other teams' pods. They run in a copy of the scene's cluster, so that interactive mode
  * still has the capacity to scale up or roll out.
  */
-import type { Pod } from '#cluster/objects'
-import type { Simulation } from '#cluster/simulation'
-import type { NodeFailureChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
-import { checkpoint } from '#cluster/checkpoint'
-import { getKubeScheduler } from '#cluster/scheduler'
-import { createFromManifest, kubectl, pass } from '#cluster/simulation'
-import { listObjects } from '#scene'
+import type { NodeFailureChart, Pod, Simulation } from '#kubernetes/scenes'
+import { checkpoint, createFromManifest, getKubeScheduler, kubectl, listObjects, pass } from '#kubernetes/scenes'
 
 /** What other teams request after the evening's update of `shop`. */
 const OTHER_PODS = [

@@ -1,9 +1,6 @@
 /** Tracks a single API request through its stages, for scenes that show its progress. */
-import type { ApiRequest, RequestDetails, RequestStage, Unstructured } from '#cluster/apiserver'
-import type { Simulation, TracedMessage } from '#cluster/simulation'
-import type { FrameContent, Message } from '../../../packages/kubernetes/src/scenes/frame.ts'
-import { ask, getApiClient, getApiServer, getRequestDetails } from '#cluster/apiserver'
-import { clusterHandlers, runUntil } from '#cluster/simulation'
+import type { ApiRequest, FrameContent, Message, RequestDetails, RequestStage, Simulation, TracedMessage, Unstructured } from '#kubernetes/scenes'
+import { ask, clusterHandlers, getApiClient, getApiServer, getRequestDetails, runUntil } from '#kubernetes/scenes'
 
 const REQUEST_TIMEOUT_MS = 10_000
 

@@ -1,11 +1,7 @@
 /** Shared by the traffic scenes: the Service, its EndpointSlice, and each node's current rules. */
-import type { Service } from '#cluster/objects'
-import type { Simulation } from '#cluster/simulation'
-import type { FrameContent } from '../../../packages/kubernetes/src/scenes/frame.ts'
-import type { Story } from '../../../packages/kubernetes/src/scenes/story.ts'
+import type { FrameContent, Service, Simulation, Story } from '#kubernetes/scenes'
 import type { VisitResult } from './visitor-requests.ts'
-import { observeCluster } from '#scene'
-import { getPodLetter } from '../../../packages/kubernetes/src/scenes/pod-letters.ts'
+import { getPodLetter, observeCluster } from '#kubernetes/scenes'
 import { listBackendPods } from './visitor-requests.ts'
 
 export const port = 30080

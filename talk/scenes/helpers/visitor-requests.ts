@@ -1,9 +1,6 @@
 /** Sends external requests. The kernel picks the backend at random, so these helpers report which pod answered. */
-import type { Pod } from '#cluster/objects'
-import type { Simulation, TracedMessage } from '#cluster/simulation'
-import { addVisitor, connectAsVisitor, getKernel, getVisitor } from '#cluster/kube-proxy'
-import { clusterHandlers, operate, pass, runUntil } from '#cluster/simulation'
-import { getShortName, listObjects } from '#scene'
+import type { Pod, Simulation, TracedMessage } from '#kubernetes/scenes'
+import { addVisitor, clusterHandlers, connectAsVisitor, getKernel, getShortName, getVisitor, listObjects, operate, pass, runUntil } from '#kubernetes/scenes'
 
 /** `pod` is a short name such as `8xgrh`. `via` is the node whose kernel picked it. */
 export interface VisitResult {

@@ -14,7 +14,7 @@ import { VIEW_SIZE } from '../../../packages/kubernetes/src/view/draw/view-size.
 import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { resolveProjectPath } from '../../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 const page = readFileSync(resolveProjectPath('docs/guide/scene-gallery.md'), 'utf8')
 const scripts = new Map(

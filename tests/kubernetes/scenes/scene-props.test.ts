@@ -8,7 +8,7 @@ import { addScene, findScene } from '../../../packages/kubernetes/src/view/scene
 import { parseLiteral } from '../../../packages/kubernetes/src/vite/parse-literal.ts'
 import { findSceneRequests, needsSimulator } from '../../../packages/kubernetes/src/vite/scene-imports.ts'
 import { createSceneWrappersPlugin } from '../../../packages/kubernetes/src/vite/scene-wrappers-plugin.ts'
-import { resolveProjectPath } from '../../../packages/base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 
 it('reads any JSON value that is written as JavaScript', () => {
   const roundTrip = fc.property(fc.json(), json => {

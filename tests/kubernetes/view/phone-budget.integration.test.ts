@@ -10,7 +10,7 @@ import { playScene, prepareAndPlay } from '../../../packages/kubernetes/src/scen
 import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/portrait/scene.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { projectRoot } from '../../../packages/base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import etcdWatch from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
 import { OWN_WATCHES } from '../scenes/own-watches.ts'

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { UserError } from '../../../base/src/errors.ts'
-import { renameWithRetry } from '../../../base/src/write-and-rename.ts'
+import { UserError } from '#base/errors'
+import { renameWithRetry } from '#base/cache'
 import { resolveRealPath } from './safe-write/real-path.ts'
 import { withTemporaryFolder } from './temporary-folder.ts'
 

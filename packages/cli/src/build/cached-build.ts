@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs'
 import { cp, mkdir, readdir, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { hashContent } from '../../../base/src/cache.ts'
-import { rethrowUnlessSystemError } from '../../../base/src/errors.ts'
+import { hashContent, renameUnlessExists, renameWithRetry } from '#base/cache'
+import { rethrowUnlessSystemError } from '#base/errors'
 import { getInstallationHash } from '../installation-hash.ts'
-import { cacheFolder } from '../../../base/src/paths.ts'
-import { renameUnlessExists, renameWithRetry } from '../../../base/src/write-and-rename.ts'
+import { cacheFolder } from '#base/paths'
 import { withTemporaryFolder } from './temporary-folder.ts'
 
 /** A running command may still be using an earlier build, so it is kept for a while after its last use. */

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { stripVTControlCharacters } from 'node:util'
 import { chromium } from 'playwright-core'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import {
   describeBrokenBrowser,
   findChromium,

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { projectRoot } from '../../../base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 
 /**
  * Returns the parent of temporary decks. A deck imports Podium by relative paths, and Windows has none between two

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { getErrorCode } from '../../../base/src/errors.ts'
+import { getErrorCode } from '#base/errors'
 
 /** Node's error for a failed file system call. `dest` is the target of a rename or a copy. */
 type FileError = NodeJS.ErrnoException & { dest?: string }

@@ -4,7 +4,7 @@
  */
 import type { Page } from 'playwright-core'
 import process from 'node:process'
-import { hashContent, pruneCache, readCache, touchCache, writeCache } from '../../../base/src/cache.ts'
+import { hashContent, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
 import { getInstallationHash } from '../installation-hash.ts'
 import { getFontStamp, getPathStamp } from './environment-stamp.ts'
 import { formatCount } from './log.ts'
@@ -75,7 +75,7 @@ export async function renderWithCache<T>(
   }
 
   async function renderAll(missing: string[], page: Page, setStatus: (status: string) => void): Promise<void> {
-    const { preparePage } = await import('../../../diagrams/src/mermaid/prepare-page.ts')
+    const { preparePage } = await import('#diagrams/browser')
     const { ensureChromium } = await import('./chromium.ts')
     await preparePage(page)
     const browser = await ensureChromium()

@@ -3,7 +3,7 @@ import { readdirSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { rethrowUnlessSystemError } from '../../../base/src/errors.ts'
+import { rethrowUnlessSystemError } from '#base/errors'
 
 /** Changes when a file is replaced, or when a folder or one below it gains or loses a file. */
 export function getPathStamp(path: string): string {

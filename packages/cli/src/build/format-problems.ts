@@ -1,5 +1,5 @@
 import type { DiagnosticCode } from '#compiler'
-import { isImported } from '../../../formats/src/converters/accepted-files.ts'
+import { isImported } from '#formats/files'
 
 /** An error, a warning or a notice, as the terminal and `podium check --json` report it. */
 export interface Problem {

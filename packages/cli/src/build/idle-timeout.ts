@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 
 const IDLE_TIMEOUT_MS = 180_000
 

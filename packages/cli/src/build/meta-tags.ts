@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../client/src/site/escape-html.ts'
+import { escapeHtml } from '#client/text'
 
 export { escapeHtml }
 

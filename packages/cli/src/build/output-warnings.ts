@@ -1,4 +1,4 @@
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { formatCount, logWarning } from './log.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { build, InlineConfig } from 'vite'
 import process from 'node:process'
-import { getErrorCode, throwIfDiskIsFull } from '../../../base/src/errors.ts'
-import { projectRoot } from '../../../base/src/paths.ts'
+import { getErrorCode, throwIfDiskIsFull } from '#base/errors'
+import { projectRoot } from '#base/paths'
 import { assertBuildableFolder } from '../supported-folders.ts'
 
 let activeBuilds = 0

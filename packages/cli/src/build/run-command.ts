@@ -3,7 +3,7 @@ import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { formatError } from './format-error.ts'
 
-export { projectRoot } from '../../../base/src/paths.ts'
+export { projectRoot } from '#base/paths'
 
 /** Runs a command. If it throws, prints the error and sets exit code 1. */
 export async function runAndReport(main: () => Promise<void>): Promise<void> {

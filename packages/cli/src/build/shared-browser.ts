@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { withIsolatedTmpdir } from './temporary-folder.ts'
 
 interface SharedBrowser {

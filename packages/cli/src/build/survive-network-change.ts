@@ -3,7 +3,7 @@
  * container that starts would fail or hang a build.
  */
 import type { Page } from 'playwright-core'
-import { DROPPED_REQUEST_KEY } from '../../../client/src/shared/load-with-retry.ts'
+import { DROPPED_REQUEST_KEY } from '#client/slidev'
 
 /** Fetches the page's requests in Node, which network changes don't affect. */
 export async function proxyPageRequests(page: Page): Promise<void> {

@@ -18,9 +18,9 @@ import { formatError, toProblems } from '../build/format-error.ts'
 import { compareLocations, formatProblem } from '../build/format-problems.ts'
 import { formatCount, logSummary } from '../build/log.ts'
 import { isFolder } from '../build/safe-write/real-path.ts'
-import { UserError } from '../../../base/src/errors.ts'
-import { parseYamlMapping } from '../../../base/src/parse-yaml.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { parseYamlMapping } from '#base/yaml'
+import { resolveProjectPath } from '#base/paths'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 interface CheckOptions {

@@ -11,7 +11,7 @@ import { getDeckName } from '../build/deck/safe-file-name.ts'
 import { reportWarnings } from '../build/deck/with-decks.ts'
 import { formatError } from '../build/format-error.ts'
 import { formatCount, logSummary } from '../build/log.ts'
-import { rethrowUnlessSystemError, UserError } from '../../../base/src/errors.ts'
+import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 /** The article's path relative to its deck's folder. It distinguishes the decks of articles with the same name. */

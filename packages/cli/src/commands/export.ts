@@ -8,7 +8,7 @@ import { withOutputWarnings } from '../build/output-warnings.ts'
 import { withRendererPreload } from '../build/pdf/prebuilt/renderer-folder.ts'
 import { withProgress } from '../build/progress.ts'
 import { preloadBrowser, releaseBrowser, shareBrowser } from '../build/shared-browser.ts'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 const formatArgs = Object.fromEntries(

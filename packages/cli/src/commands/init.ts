@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { logSummary, logWarning } from '../build/log.ts'
-import { rethrowUnlessSystemError } from '../../../base/src/errors.ts'
+import { rethrowUnlessSystemError } from '#base/errors'
 import { quoteArgument } from '../format-shell-command.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
 import { createProject, STARTERS } from '../init/create-project.ts'

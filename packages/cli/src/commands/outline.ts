@@ -10,7 +10,7 @@ import { resolveArticle } from '../build/deck/project-config.ts'
 import { getSiblingPath } from '../build/deck/with-decks.ts'
 import { logProgress, logSummary, logWarning } from '../build/log.ts'
 import { resolveRealPath } from '../build/safe-write/real-path.ts'
-import { getErrorCode, UserError } from '../../../base/src/errors.ts'
+import { getErrorCode, UserError } from '#base/errors'
 import { quoteArgument } from '../format-shell-command.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
 

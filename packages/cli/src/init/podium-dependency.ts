@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { withTemporaryFolder } from '../build/temporary-folder.ts'
-import { UserError } from '../../../base/src/errors.ts'
-import { projectRoot } from '../../../base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { projectRoot } from '#base/paths'
 import { readPackageJson } from '../package-json.ts'
 
 /** The fields of a lockfile entry that identify one copy of Podium. */

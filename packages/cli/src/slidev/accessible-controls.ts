@@ -1,8 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { fileURLToPath } from 'node:url'
-import { getMessages } from '../../../client/src/locales/messages.ts'
-import { readNamespace } from '../../../client/src/locales/read.ts'
+import { getMessages } from '#client/messages'
+import { readNamespace } from '#client/catalogs'
 
 /** Replaces Slidev's labels, which the English catalogue quotes exactly, with their translations. */
 function translateLabels(code: string, language: string): string {

@@ -6,8 +6,8 @@ import legacy from '#extension/captions'
 import content from '#extension/content'
 import { findComponentFile } from '../component-files.ts'
 import { readNamedSources } from '../named-diagrams.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
-import { SLIDEV_LAYOUTS } from '../../../client/src/shared/slidev-layouts.ts'
+import { resolveProjectPath } from '#base/paths'
+import { SLIDEV_LAYOUTS } from '#client/slidev'
 import { convertFencesToTags } from './fences/named-fences.ts'
 
 interface CaptionedTag {

@@ -3,8 +3,8 @@ import type { Plugin } from 'vite'
 import { createRequire } from 'node:module'
 import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { hashFiles } from '../../../base/src/cache.ts'
-import { isWithin, projectRoot, resolveProjectPath } from '../../../base/src/paths.ts'
+import { hashFiles } from '#base/cache'
+import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
 import { claimViteCacheDir } from './vite-cache-dir.ts'
 
 const require = createRequire(import.meta.url)

@@ -4,10 +4,10 @@ import { normalize } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import content from '#extension/content'
 import { findBundledEntry, isPackage } from '../../../../bin/load.js'
-import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '../../../base/src/cache.ts'
+import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
 import { getInstallationHash } from '../installation-hash.ts'
-import { listCatalogFiles } from '../../../client/src/locales/read.ts'
-import { projectRoot, resolveProjectPath } from '../../../base/src/paths.ts'
+import { listCatalogFiles } from '#client/catalogs'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 
 /** A scene may read these while it loads. */
 const SCENE_INPUTS = (content.sceneInputs ?? []).map(resolveProjectPath)

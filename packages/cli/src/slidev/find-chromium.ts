@@ -5,8 +5,8 @@ import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { chromium } from 'playwright-core'
-import { readCache, writeCache } from '../../../base/src/cache.ts'
-import { UserError } from '../../../base/src/errors.ts'
+import { readCache, writeCache } from '#base/cache'
+import { UserError } from '#base/errors'
 
 /** Chromium-based browsers to look for on PATH, in order of preference. */
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome', 'microsoft-edge']

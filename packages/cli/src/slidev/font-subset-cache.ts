@@ -3,10 +3,9 @@ import type { Buffer } from 'node:buffer'
 import type subsetFont from 'subset-font'
 import { readFile, utimes } from 'node:fs/promises'
 import { join } from 'node:path'
-import { hashContent, pruneCache } from '../../../base/src/cache.ts'
-import { rethrowUnlessSystemError } from '../../../base/src/errors.ts'
-import { cacheFolder } from '../../../base/src/paths.ts'
-import { writeAndRename } from '../../../base/src/write-and-rename.ts'
+import { hashContent, pruneCache, writeAndRename } from '#base/cache'
+import { rethrowUnlessSystemError } from '#base/errors'
+import { cacheFolder } from '#base/paths'
 
 type SubsetOptions = Parameters<typeof subsetFont>[2]
 

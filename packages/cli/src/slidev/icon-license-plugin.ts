@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { appendFile, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { LICENSES_FILE } from './strip-unused-client.ts'
 
 export function readIconLicense(): Promise<string> {

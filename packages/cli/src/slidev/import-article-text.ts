@@ -1,7 +1,7 @@
 import type { SlideScriptGenerator } from './slide-script-generator.ts'
 import katex from 'katex'
 import { createMarkdownExit } from 'markdown-exit'
-import { resolveProjectPath, toViteFsUrl } from '../../../base/src/paths.ts'
+import { resolveProjectPath, toViteFsUrl } from '#base/paths'
 
 const markdown = createMarkdownExit({ html: true })
 

@@ -1,8 +1,7 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
-import { getCatalog } from '../../../client/src/locales/catalogs.ts'
-import { listCatalogFiles, listLanguages, readMessages } from '../../../client/src/locales/read.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { getCatalog, listCatalogFiles, listLanguages, readMessages } from '#client/catalogs'
+import { resolveProjectPath } from '#base/paths'
 
 const PREFIX = '/@podium/messages/'
 const NODE_MODULE = normalizePath(resolveProjectPath('packages/client/src/locales/catalogs.ts'))

@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite'
-import type { DeckMessage } from '../../../client/src/shared/deck-message.ts'
+import type { DeckMessage } from '#client/slidev'
 import process from 'node:process'
 
 /**

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import { statSync } from 'node:fs'
-import { rethrowUnlessSystemError } from '../../../base/src/errors.ts'
+import { rethrowUnlessSystemError } from '#base/errors'
 
 /** Longer than chokidar's throttle of 50 ms. */
 const RECHECK_DELAY_MS = 100

@@ -2,7 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from '../../../client/src/shared/load-with-retry.ts'
+import { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from '#client/slidev'
 
 const WORKER_URL = '/podium-steady.js'
 /**

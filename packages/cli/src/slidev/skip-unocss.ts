@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite'
-import { RE_COMPILED_SLIDE_MODULE } from '../../../client/src/shared/slidev-internals.ts'
+import { RE_COMPILED_SLIDE_MODULE } from '#client/slidev'
 
 const INCLUDE_COMMENT = '// @unocss-include'
 /** A key of the front matter's JSON. Text can't match, because its quotes are escaped. */

@@ -1,7 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { createRequire } from 'node:module'
-import { resolveProjectPath, toViteFsUrl } from '../../../base/src/paths.ts'
+import { resolveProjectPath, toViteFsUrl } from '#base/paths'
 import { listStubs } from './stubs.ts'
 
 const require = createRequire(import.meta.url)

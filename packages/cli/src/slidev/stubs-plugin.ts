@@ -2,7 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { DevEnvironment, Plugin, ViteDevServer } from 'vite'
 import { join } from 'node:path'
 import { unescape } from 'node:querystring'
-import { isWithin } from '../../../base/src/paths.ts'
+import { isWithin } from '#base/paths'
 import { isStub } from './stubs.ts'
 
 /** Slidev keeps its list of layouts for two seconds. */

@@ -4,7 +4,7 @@
  */
 import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs'
 import path, { dirname, join, resolve } from 'node:path'
-import { hashContent } from '../../../base/src/cache.ts'
+import { hashContent } from '#base/cache'
 import { assertServableFolder } from '../supported-folders.ts'
 
 /** Where a deck's folder has the stubs of Slidev roots. Those of explicit imports are in own/. */

@@ -1,9 +1,9 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { hashContent } from '../../../base/src/cache.ts'
-import { rethrowUnlessSystemError } from '../../../base/src/errors.ts'
-import { cacheFolder, REUSABLE_FOLDER_PREFIX } from '../../../base/src/paths.ts'
+import { hashContent } from '#base/cache'
+import { rethrowUnlessSystemError } from '#base/errors'
+import { cacheFolder, REUSABLE_FOLDER_PREFIX } from '#base/paths'
 
 const CACHE_ROOT = join(cacheFolder, 'prepared')
 /** Holds the path of the deck folder that a cache belongs to. */

@@ -2,7 +2,7 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { DevEnvironment, Plugin } from 'vite'
 import type { SlidevHooks } from '../extension.ts'
 import process from 'node:process'
-import { toViteFsUrl } from '../../../base/src/paths.ts'
+import { toViteFsUrl } from '#base/paths'
 
 interface WarmUpStage {
   slides: number

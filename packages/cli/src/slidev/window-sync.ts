@@ -1,9 +1,9 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, WebSocketServer } from 'vite'
 import type { RelayedState } from '../extension.ts'
-import type { PositionUpdate, ScreenState, SlidePosition } from '../../../client/src/shared/talk-position.ts'
+import type { PositionUpdate, ScreenState, SlidePosition } from '#client/slidev'
 import { z } from 'zod'
-import { mapPositionAfterEdit } from '../../../client/src/shared/talk-position.ts'
+import { mapPositionAfterEdit } from '#client/slidev'
 
 const positionShape = { slide: z.string().max(1000), steps: z.int().min(0) }
 const joinSchema = z.strictObject({

@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
 import content from '#extension/content'
-import { parseYamlMapping } from '../../../base/src/parse-yaml.ts'
-import { isWithin, projectRoot, resolveProjectPath } from '../../../base/src/paths.ts'
+import { parseYamlMapping } from '#base/yaml'
+import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
 
 const EMPTY_GLOSSARY_ID = '\0empty-glossary'
 const RE_CATALOG = /\/locales\/[\w-]+\.yaml$/

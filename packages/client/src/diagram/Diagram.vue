@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ActorName } from '../../../diagrams/src/symbols.ts'
+import type { ActorName } from '#diagrams/symbols'
 import { computed, onMounted, useId, useTemplateRef, watch } from 'vue'
 import { listDiagramSteps } from './diagram-steps.ts'
 import DiagramCaption from './DiagramCaption.vue'

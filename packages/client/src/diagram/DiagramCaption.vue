@@ -2,7 +2,7 @@
 import type { DiagramStepCaption } from '../drawing-registry.ts'
 import { CaptionText } from '../slide/CaptionText.ts'
 import ActorSymbol from '../slide/ActorSymbol.vue'
-import { getSymbolColour } from '../../../diagrams/src/symbols.ts'
+import { getSymbolColour } from '#diagrams/symbols'
 
 /** A step's caption: the actor, in its colour, and what it does. */
 defineProps<{ caption: DiagramStepCaption }>()

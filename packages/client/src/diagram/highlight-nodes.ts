@@ -1,4 +1,4 @@
-import { isActor } from '../../../diagrams/src/symbols.ts'
+import { isActor } from '#diagrams/symbols'
 
 /** Reads an attribute of a node or an edge, in the DOM or in markup. */
 type AttributeReader = (name: string) => string | null | undefined

@@ -1,7 +1,7 @@
 import type { IntlMessageFormat } from 'intl-messageformat'
 /** Catalogue lookup in Node. In a browser, `createMessageCatalogsPlugin` replaces this module. */
 import type { Language } from './translate.ts'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { parseMessage } from './parse-message.ts'
 import { listLanguages, readNamespace } from './read.ts'
 

@@ -1,9 +1,6 @@
 import type { ThemeName } from '#compiler/branding'
 import type { Tokens } from './themes.ts'
-import { encodeLatin1 } from '../../../formats/src/images/bytes.ts'
-import { findContentBounds } from '../../../formats/src/images/content-bounds.ts'
-import { hasLightInk } from '../../../formats/src/images/light-ink.ts'
-import { parsePng } from '../../../formats/src/images/png-pixels.ts'
+import { encodeLatin1, findContentBounds, hasLightInk, parsePng } from '#formats/images'
 import { resolveTheme } from './themes.ts'
 
 /** The `look` field of a deck's headmatter, as the compiler writes it. */

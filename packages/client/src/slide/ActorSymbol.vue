@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import type { SymbolName } from '../../../diagrams/src/symbols.ts'
+import type { SymbolName } from '#diagrams/symbols'
 import { computed } from 'vue'
-import { getSymbolColour, symbols } from '../../../diagrams/src/symbols.ts'
+import { getSymbolColour, symbols } from '#diagrams/symbols'
 
 const props = withDefaults(
   defineProps<{

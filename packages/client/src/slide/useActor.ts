@@ -1,7 +1,7 @@
 import type { ComputedRef } from 'vue'
-import type { ActorName } from '../../../diagrams/src/symbols.ts'
+import type { ActorName } from '#diagrams/symbols'
 import { computed } from 'vue'
-import { isActor } from '../../../diagrams/src/symbols.ts'
+import { isActor } from '#diagrams/symbols'
 import { useSlideContext } from './client.ts'
 
 /** Returns the actor that the current slide is about, from its `actor`, `name` or `title`, or undefined. */

@@ -1,4 +1,4 @@
-import type { ActorName } from '../../../diagrams/src/symbols.ts'
+import type { ActorName } from '#diagrams/symbols'
 import { useNav } from './client.ts'
 import { getFrontmatter } from './frontmatter.ts'
 

@@ -1,4 +1,4 @@
-import { hashContent } from '../../../base/src/cache.ts'
+import { hashContent } from '#base/cache'
 
 /** The name of a diagram's SVG in the deck's images folder. */
 export function getDiagramName(source: string): string {

@@ -12,9 +12,9 @@ import {
   listPublicLines,
 } from '#compiler/source'
 import { splitDiagramContext } from '#compiler/utils'
-import { findOmissions } from '../../../diagrams/src/mermaid/find-omissions.ts'
-import { highlightCode } from '../../../client/src/renderer/highlight-code.ts'
-import { renderSlots } from '../../../client/src/renderer/render-markdown.ts'
+import { findOmissions } from '#diagrams/inspect'
+import { highlightCode } from '#client/highlight'
+import { renderSlots } from '#client/markdown'
 import { buildLesson, buildOutlineLesson } from './lesson.ts'
 import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'

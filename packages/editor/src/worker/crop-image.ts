@@ -1,4 +1,4 @@
-import type { Crop } from '../../../formats/src/converters/types.ts'
+import type { Crop } from '#formats/files'
 
 const JPEG_QUALITY = 0.92
 

@@ -2,9 +2,8 @@ import type { EditorDiagnostic, RenderedDiagram, WorkerRequest, WorkerResponse }
 /** Runs the compiler in a worker, so that a long article never blocks typing. */
 import { loadBibtexParser } from '#compiler'
 import { ArticleError } from '#compiler/utils'
-import { htmlToMarkdown } from '../../../formats/src/converters/html-to-markdown.ts'
-import { SizeLimitError } from '../../../formats/src/converters/size-budget.ts'
-import { unpack } from '../../../formats/src/converters/unpack.ts'
+import { htmlToMarkdown } from '#formats/html'
+import { SizeLimitError, unpack } from '#formats/documents'
 import { buildEditorDeck } from './build-deck.ts'
 import { cropImage } from './crop-image.ts'
 import { InputFiles } from './input-files.ts'

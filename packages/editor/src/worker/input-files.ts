@@ -10,12 +10,9 @@ import { attachDrawingLeaks } from '#compiler'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
-import { isDrawingFile, resolveDrawing } from '../../../diagrams/src/drawings/resolve-drawing.ts'
-import { checkQuickTime, getPublishedExtension } from '../../../formats/src/images/check-quicktime.ts'
-import { cropImage } from '../../../formats/src/images/crop-image.ts'
-import { listCopyPaths } from '../../../formats/src/images/downloaded-copy.ts'
-import { hasLightInk } from '../../../formats/src/images/light-ink.ts'
-import { stripMediaMetadata } from '../../../formats/src/images/strip-metadata.ts'
+import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
+import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
+import { listCopyPaths } from '#formats/downloads'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 

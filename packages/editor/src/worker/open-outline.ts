@@ -2,7 +2,7 @@ import type { CitedArticle, Outline } from '#compiler/outline'
 import type { InputFiles } from './input-files.ts'
 import { ArticleError } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
-import { isDocument } from '../../../formats/src/converters/accepted-files.ts'
+import { isDocument } from '#formats/files'
 
 /** The article changes only with the input files, so it isn't read again on every keystroke. */
 const citedByFiles = new WeakMap<InputFiles, CitedArticle>()

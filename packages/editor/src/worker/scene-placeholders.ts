@@ -1,6 +1,6 @@
 import type { Illustration, IllustrationRequest, SceneScript } from '#compiler'
 import { SCENE_BLOCK } from '#compiler'
-import { listInputPaths } from '../../../formats/src/input-paths.ts'
+import { listInputPaths } from '#formats/files'
 
 const MAX_LINES = 6
 

@@ -1,6 +1,6 @@
 import type { DiagnosticCode, DrawnDiagram } from '#compiler'
 import type { DirectivePosition, SlideRange, SourcePassage, SourceRange } from '#compiler/source'
-import type { ImportResult } from '../../../formats/src/converters/types.ts'
+import type { ImportResult } from '#formats/files'
 
 /** A slide, rendered to HTML. */
 export interface EditorSlide {

@@ -1,5 +1,5 @@
-import type { ClusterOptions } from '../../../cli/src/extension.ts'
-import { UserError } from '../../../base/src/errors.ts'
+import type { ClusterOptions } from '#cli/extension'
+import { UserError } from '#base/errors'
 import { resolveTarget } from '../live/real-cluster/kubectl-proxy.ts'
 import { assertReadable } from '../live/real-cluster/list-watch.ts'
 import { getDefaultKubeconfigPath } from './kubeconfig.ts'

@@ -1,9 +1,9 @@
-import type { Language } from '../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { SceneSummary } from '../scenes/presenter-cues.ts'
 import content from '#extension/content'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '../../../base/src/cache.ts'
-import { LOCALE_FOLDERS } from '../../../client/src/locales/read.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
+import { LOCALE_FOLDERS } from '#client/catalogs'
+import { resolveProjectPath } from '#base/paths'
 import { hashProjectScene } from '../scenes/find-scene-files.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 

@@ -1,7 +1,7 @@
 /** Finds the pasted manifests that can't be stripped, and would be published whole. */
-import type { TagProblem } from '../../../cli/src/extension.ts'
+import type { TagProblem } from '#cli/extension'
 import type { FoundSceneTag, SceneAttribute } from '../vite/find-scene-tags.ts'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { findSceneTags, getPropValues } from '../vite/find-scene-tags.ts'
 import { DYNAMIC } from '../vite/parse-literal.ts'
 import { getLineAt } from './field-lines.ts'

@@ -1,7 +1,7 @@
 import type { TextLookup } from '#compiler'
 import type { Json, SlideConfig } from '#compiler/config'
 import type { RecordingCue } from '../live/recording/cluster-story.ts'
-import { UserError } from '../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { compressRecording } from '../live/recording/compress.ts'
 import { sliceByLines } from '../live/recording/file-format.ts'
 

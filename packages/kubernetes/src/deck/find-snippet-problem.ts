@@ -1,8 +1,8 @@
-import type { Tag } from '../../../cli/src/build/deck/tags/parse-tags.ts'
+import type { Tag } from '#cli/tags'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
-import { toPascalCase } from '../../../cli/src/slidev/component-names.ts'
+import { resolveProjectPath } from '#base/paths'
+import { toPascalCase } from '#cli/evaluate'
 import { describeSnippetProblem, isSnippetTag } from '../view/snippet-problem.ts'
 
 const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/

@@ -1,4 +1,4 @@
-import type { CaptionExtension } from '../../../cli/src/extension.ts'
+import type { CaptionExtension } from '#cli/extension'
 import { MOVED_CAPTION_IDS, upgradeCaptions, upgradePassage } from '../compat/talk/captions.ts'
 
 const extension: CaptionExtension = { ids: MOVED_CAPTION_IDS, upgradeCaptions, upgradePassage }

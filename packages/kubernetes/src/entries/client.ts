@@ -1,4 +1,4 @@
-import type { ClientExtension } from '../../../cli/src/extension.ts'
+import type { ClientExtension } from '#cli/extension'
 import { endSessionsOnNavigation, syncInteractiveMode } from '../live/ui/interactive-sync.ts'
 import { leaveSlide } from '../live/ui/session-store.ts'
 

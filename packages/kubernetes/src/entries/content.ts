@@ -1,4 +1,4 @@
-import type { ExtensionContent } from '../../../cli/src/extension.ts'
+import type { ExtensionContent } from '#cli/extension'
 
 const SCENE_CODE = ['scene-block', 'scenes', 'scheduler', 'watch']
 

@@ -1,4 +1,4 @@
-import type { DecorationsExtension } from '../../../cli/src/extension.ts'
+import type { DecorationsExtension } from '#cli/extension'
 import ActorMap from '../view/ActorMap.vue'
 
 const extension: DecorationsExtension = { ActorMap }

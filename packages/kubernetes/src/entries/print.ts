@@ -1,5 +1,5 @@
 import type { Component } from 'vue'
-import type { PrintExtension } from '../../../cli/src/extension.ts'
+import type { PrintExtension } from '#cli/extension'
 import type { SceneData } from '../view/played-scene.ts'
 
 const extension: PrintExtension = {

@@ -1,4 +1,4 @@
-import type { ReadingExtension } from '../../../cli/src/extension.ts'
+import type { ReadingExtension } from '#cli/extension'
 import '../view/controls/control-panel.css'
 import '../reading-view/scene-controls.css'
 

@@ -1,5 +1,5 @@
 import type { FunctionalComponent } from 'vue'
-import type { ActorName } from '../../../diagrams/src/symbols.ts'
+import type { ActorName } from '#diagrams/symbols'
 import { h } from 'vue'
 import { renderShape } from '../view/draw/shapes-to-svg.ts'
 import { createRect, createSymbol } from '../view/draw/shapes.ts'

@@ -1,4 +1,4 @@
-import type { PictureStep } from '../../../client/src/picture-steps.ts'
+import type { PictureStep } from '#client/pictures'
 import type { Shape } from '../view/draw/shapes.ts'
 
 /** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */

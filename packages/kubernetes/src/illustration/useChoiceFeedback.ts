@@ -1,7 +1,7 @@
 import type { Ref } from 'vue'
-import type { ChoiceFeedback, FeedbackByChoice } from '../../../client/src/picture-choices.ts'
+import type { ChoiceFeedback, FeedbackByChoice } from '#client/pictures'
 import { shallowRef, watchPostEffect } from 'vue'
-import { enableChoices } from '../../../client/src/picture-choices.ts'
+import { enableChoices } from '#client/pictures'
 
 interface ChoiceFeedbackOptions {
   /** False in print, in the overview and while another slide is shown. */

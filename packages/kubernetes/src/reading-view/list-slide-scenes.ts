@@ -1,6 +1,5 @@
 import type { Json, SlideConfig } from '#compiler/config'
-import { extractTemplate } from '../../../cli/src/build/deck/tags/extract-template.ts'
-import { parseTags } from '../../../cli/src/build/deck/tags/parse-tags.ts'
+import { extractTemplate, parseTags } from '#cli/tags'
 import { findSceneTags, getPropValues } from '../vite/find-scene-tags.ts'
 import { DYNAMIC } from '../vite/parse-literal.ts'
 import { parseSceneTag } from '../vite/parse-scene-tags.ts'

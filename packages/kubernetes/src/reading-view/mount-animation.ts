@@ -1,4 +1,4 @@
-import type { StepView } from '../../../client/src/picture-steps.ts'
+import type { StepView } from '#client/pictures'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { MountedDrawing } from '../view/mounted-drawing.ts'
 import type { ControlsOptions } from '../view/controls/types.ts'

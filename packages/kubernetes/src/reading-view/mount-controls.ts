@@ -1,4 +1,4 @@
-import type { StepPlayer, StepView } from '../../../client/src/picture-steps.ts'
+import type { StepPlayer, StepView } from '#client/pictures'
 import type { ControlState } from '../view/controls/types.ts'
 import type { SceneFile } from './mount-animation.ts'
 import { isRefusal, mountControlPanel } from '../view/controls/control-panel.ts'

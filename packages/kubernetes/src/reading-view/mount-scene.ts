@@ -1,4 +1,4 @@
-import type { StepPlayer, StepView } from '../../../client/src/picture-steps.ts'
+import type { StepPlayer, StepView } from '#client/pictures'
 import type { SceneFile } from './mount-animation.ts'
 import styles from '../view/cluster-view.css?inline'
 import { mountAnimation } from './mount-animation.ts'

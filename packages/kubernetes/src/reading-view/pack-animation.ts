@@ -1,4 +1,4 @@
-import type { Translate } from '../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { SceneFrame } from '../scenes/frame.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { PackedAnimation } from './scene-animation.ts'

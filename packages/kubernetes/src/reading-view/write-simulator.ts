@@ -1,9 +1,6 @@
 import { join } from 'node:path'
-import { copyCachedBuild } from '../../../cli/src/build/cached-build.ts'
-import { buildForProduction } from '../../../cli/src/build/production-build.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
-import { createMessageCatalogsPlugin } from '../../../cli/src/slidev/message-catalogs-plugin.ts'
-import { LICENSES_FILE } from '../../../cli/src/slidev/strip-unused-client.ts'
+import { buildForProduction, copyCachedBuild, createMessageCatalogsPlugin, LICENSES_FILE } from '#cli/vite'
+import { resolveProjectPath } from '#base/paths'
 import { createYamlDataPlugin } from '../vite/yaml-data-plugin.ts'
 
 const SOURCE_FOLDER = resolveProjectPath('packages/kubernetes/src/reading-view')

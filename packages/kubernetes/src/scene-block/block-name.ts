@@ -1,5 +1,5 @@
 import type { SceneScript } from '#compiler'
-import { hashContent } from '../../../base/src/cache.ts'
+import { hashContent } from '#base/cache'
 
 /** The scene name of a block. It identifies its module and its live clusters, so it depends on the whole script. */
 export const getBlockName = (script: SceneScript): string => `block-${hashContent(JSON.stringify(script))}`

@@ -1,5 +1,5 @@
 /** Converts the steps of a simulated block to charts in one language. */
-import type { Translate } from '../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { Writer } from '../scenes/program-by-writer.ts'
 import type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart } from '../scenes/workload-chart-types.ts'
 import type { ClusterState, PodState, PodStatus } from './cluster-state.ts'

@@ -1,4 +1,4 @@
-import type { Language, Translate } from '../../../client/src/locales/translate.ts'
+import type { Language, Translate } from '#client/translate'
 import type { Statement } from './statement.ts'
 import { wrapText } from '../view/draw/charts/chart-builder.ts'
 import { VIEW_SIZE } from '../view/draw/view-size.ts'

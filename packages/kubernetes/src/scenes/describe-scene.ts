@@ -1,6 +1,6 @@
-import type { Language } from '../../../client/src/locales/translate.ts'
-import { readNamespace } from '../../../client/src/locales/read.ts'
-import { createTranslator } from '../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
+import { readNamespace } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
 
 /** Returns what a scene shows, in one line. A scene without a `description` message is run for its first caption. */
 export async function describeScene(name: string, language: Language): Promise<string> {

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { hashFiles, listFilesRecursively } from '../../../base/src/cache.ts'
-import { projectRoot, resolveProjectPath, workingDirectory } from '../../../base/src/paths.ts'
+import { hashFiles, listFilesRecursively } from '#base/cache'
+import { projectRoot, resolveProjectPath, workingDirectory } from '#base/paths'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 import { rewriteReleasedImports } from './upgrade/rewrite-imports.ts'
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { createYamlError, parseYamlDocuments } from '../../../base/src/parse-yaml.ts'
+import { createYamlError, parseYamlDocuments } from '#base/yaml'
 import { getLegacyNodes } from '../compat/talk/nodes.ts'
 
 /**

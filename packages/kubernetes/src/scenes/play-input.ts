@@ -1,6 +1,6 @@
 import type { Chapter } from './play-chapter.ts'
 import type { Scene } from './scene.ts'
-import { listInputPaths } from '../../../formats/src/input-paths.ts'
+import { listInputPaths } from '#formats/files'
 import { prepareAndPlay } from './play.ts'
 import { isReactiveScene } from './reactive-scenes.ts'
 import { SceneInputError } from './scene.ts'

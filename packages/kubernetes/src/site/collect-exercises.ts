@@ -1,8 +1,8 @@
-import type { DeckPlayground } from '../../../cli/src/extension.ts'
+import type { DeckPlayground } from '#cli/extension'
 import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
-import { UserError } from '../../../base/src/errors.ts'
-import { languages } from '../../../client/src/locales/messages.ts'
+import { UserError } from '#base/errors'
+import { languages } from '#client/messages'
 import { readBuiltInExercises, toPageExercise } from '../vite/exercises.ts'
 
 /**

@@ -1,10 +1,9 @@
-import type { Language } from '../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { escapeHtml } from '../../../cli/src/build/meta-tags.ts'
-import { writeServiceWorker } from '../../../cli/src/build/site/generate-service-worker.ts'
-import { getLocalizedPageName, PLAYGROUND_FOLDER } from '../../../cli/src/build/site/site-paths.ts'
-import { getMessages, languages } from '../../../client/src/locales/messages.ts'
+import { escapeHtml } from '#cli/markup'
+import { getLocalizedPageName, PLAYGROUND_FOLDER, writeServiceWorker } from '#cli/site'
+import { getMessages, languages } from '#client/messages'
 
 const STYLE = `
 :root { color-scheme: light dark; font: 18px/1.5 system-ui, sans-serif; }

@@ -1,14 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Rolldown } from 'vite'
-import type { LocalServer } from '../../../cli/src/build/local-server.ts'
+import type { LocalServer } from '#cli/server'
 import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
-import { startLocalServer } from '../../../cli/src/build/local-server.ts'
-import { buildForProduction } from '../../../cli/src/build/production-build.ts'
+import { startLocalServer, toRequestListener } from '#cli/server'
+import { buildForProduction } from '#cli/vite'
 /** Serves the page of `podium watch` on localhost, at an unguessable path. */
-import { toRequestListener } from '../../../cli/src/build/request-listener.ts'
-import { createPageConfig } from '../../../cli/src/build/site/page-config.ts'
-import { getMimeType } from '../../../formats/src/mime-types.ts'
+import { createPageConfig } from '#cli/site'
+import { getMimeType } from '#formats/files'
 import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
 
 /** Builds the page in memory and returns its files by name. */

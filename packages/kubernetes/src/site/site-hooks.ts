@@ -1,9 +1,9 @@
-import type { Site } from '../../../cli/src/build/site/site.ts'
+import type { Site } from '#cli/site'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { withProgress } from '../../../cli/src/build/progress.ts'
-import { PLAYGROUND_FOLDER } from '../../../cli/src/build/site/site-paths.ts'
-import { resolveLanguage } from '../../../client/src/locales/messages.ts'
+import { withProgress } from '#cli/log'
+import { PLAYGROUND_FOLDER } from '#cli/site'
+import { resolveLanguage } from '#client/messages'
 import { collectExercises } from './collect-exercises.ts'
 
 export { assertUniqueExercises } from './collect-exercises.ts'

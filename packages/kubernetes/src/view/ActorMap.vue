@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import type { ActorName } from '../../../diagrams/src/symbols.ts'
+import type { ActorName } from '#diagrams/symbols'
 import { computed } from 'vue'
-import { useMessages } from '../../../client/src/slide/useMessages.ts'
-import { useSlideLinks } from '../../../client/src/slide/useSlideLinks.ts'
-import ActorSymbol from '../../../client/src/slide/ActorSymbol.vue'
+import { useMessages, useSlideLinks } from '#client/slide'
+import { ActorSymbol } from '#client/widgets'
 import { actors, connections } from '../scenes/actors.ts'
 
 const props = defineProps<{

@@ -2,10 +2,8 @@
 import type { StepDrawing } from './draw/drawing-pieces.ts'
 import type { PlayerLabels } from './player-labels.ts'
 import { computed, useTemplateRef } from 'vue'
-import { getGlobalTop, useSlideContext } from '../../../client/src/slide/client.ts'
-import SlideFooter from '../../../client/src/slide/SlideFooter.vue'
-import SlideFrame from '../../../client/src/slide/SlideFrame.vue'
-import { useExtraPrintPages } from '../../../client/src/slide/useExtraPrintPages.ts'
+import { getGlobalTop, useSlideContext } from '#client/slide'
+import { SlideFooter, SlideFrame, useExtraPrintPages } from '#client/frame'
 import ScenePlayer from './ScenePlayer.vue'
 
 /** In print, a slide shows a scene's first key step. This adds a page for each of the others. */

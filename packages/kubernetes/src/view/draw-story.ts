@@ -1,4 +1,4 @@
-import type { Translate } from '../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { Chapter } from '../scenes/play-chapter.ts'
 import type { SceneData } from './played-scene.ts'
 import { getCheckpointNames } from '../scenes/scene-sequences.ts'

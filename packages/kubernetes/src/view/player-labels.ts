@@ -1,4 +1,4 @@
-import type { Translate } from '../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 
 /** The player's UI text. */
 export interface PlayerLabels {

@@ -2,7 +2,7 @@ import type { MaybeRefOrGetter } from 'vue'
 import type { ResizableClicks } from './resizable-clicks.ts'
 import { computed, onUnmounted, shallowRef, toValue, useId, watch } from 'vue'
 import { onClicksReady } from '#unfold/clicks'
-import { useNav, useSlideContext } from '../../../client/src/slide/client.ts'
+import { useNav, useSlideContext } from '#client/slide'
 import { registerResizableClicks } from './resizable-clicks.ts'
 
 interface SceneStepsOptions {

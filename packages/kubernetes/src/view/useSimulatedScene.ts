@@ -1,7 +1,7 @@
 import type { Ref } from 'vue'
 import type { SceneProblem } from './scene-registry.ts'
 import { computed, ref, shallowRef, watch } from 'vue'
-import { useIsSlideActive, useNav, useSlideContext } from '../../../client/src/slide/client.ts'
+import { useIsSlideActive, useNav, useSlideContext } from '#client/slide'
 
 /** A simulation blocks the page, so it waits until a dragged slider pauses. */
 const DEBOUNCE_MS = 40

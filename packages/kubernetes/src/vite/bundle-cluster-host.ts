@@ -4,11 +4,10 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { build, normalizePath } from 'vite'
-import { hashFiles } from '../../../base/src/cache.ts'
-import { listCatalogFiles } from '../../../client/src/locales/read.ts'
-import { cacheFolder, resolveProjectPath } from '../../../base/src/paths.ts'
-import { createMessageCatalogsPlugin } from '../../../cli/src/slidev/message-catalogs-plugin.ts'
-import { renameUnlessExists } from '../../../base/src/write-and-rename.ts'
+import { hashFiles, renameUnlessExists } from '#base/cache'
+import { listCatalogFiles } from '#client/catalogs'
+import { cacheFolder, resolveProjectPath } from '#base/paths'
+import { createMessageCatalogsPlugin } from '#cli/vite'
 
 /** The module that runs a cluster in the browser, and the worker that imports it. */
 const HOST_ENTRY = resolveProjectPath('packages/kubernetes/src/live/ui/host.ts')

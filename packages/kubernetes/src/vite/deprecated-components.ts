@@ -1,4 +1,4 @@
-import type { SlideScriptGenerator } from '../../../cli/src/slidev/slide-script-generator.ts'
+import type { SlideScriptGenerator } from '#cli/extension'
 
 /** Removed components and their closest replacements. `components/deprecated/NAME.vue` renders the replacement. */
 export const DEPRECATED_COMPONENTS: Readonly<Record<string, { component: string; props?: Record<string, string> }>> = {

@@ -1,9 +1,9 @@
 import type { Chapter } from '../scenes/play-chapter.ts'
 import type { SceneData } from '../view/played-scene.ts'
 import type { SceneRequest } from './load-scene.ts'
-import { languages } from '../../../client/src/locales/messages.ts'
-import { readMessages } from '../../../client/src/locales/read.ts'
-import { createTranslator } from '../../../client/src/locales/translate.ts'
+import { languages } from '#client/messages'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
 import { drawStory } from '../view/draw-story.ts'
 
 export interface DrawnScene {

@@ -1,7 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
 import { normalizePath } from 'vite'
-import { createSiteResolver } from '../../../cli/src/build/deck/resolve-site-generator-paths.ts'
+import { createSiteResolver } from '#cli/sources'
 import { listTagPaths } from '../deck/input-files/resolve-tag-files.ts'
 
 const RE_SLIDE_ID = /__slidev_(\d+)\.md$/

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import { normalize } from 'node:path'
-import { hashContent } from '../../../base/src/cache.ts'
+import { hashContent } from '#base/cache'
 import { isBlockName } from '../scene-block/block-name.ts'
 import { loadBlockCheckpoints } from '../scene-block/load-scene-block.ts'
 import { listSceneNames } from '../scenes/find-scene-files.ts'

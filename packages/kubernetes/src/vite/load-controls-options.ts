@@ -1,6 +1,6 @@
 import type { ControlsOptions } from '../view/controls/types.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
-import { evaluateModule } from '../../../cli/src/slidev/evaluate-module.ts'
+import { resolveProjectPath } from '#base/paths'
+import { evaluateModule } from '#cli/evaluate'
 import { isReactiveScene } from '../scenes/reactive-scenes.ts'
 
 const RESOLVER_FILE = resolveProjectPath('packages/kubernetes/src/view/controls/resolve-controls-options.ts')

@@ -1,8 +1,8 @@
-import type { Evaluated } from '../../../cli/src/slidev/evaluate-module.ts'
+import type { Evaluated } from '#cli/evaluate'
 import type { Chapter } from '../scenes/play-chapter.ts'
 import type { DrawnScene } from './draw-scene-data.ts'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
-import { evaluateModule } from '../../../cli/src/slidev/evaluate-module.ts'
+import { resolveProjectPath } from '#base/paths'
+import { evaluateModule } from '#cli/evaluate'
 import { simulateStory } from './simulate-scene.ts'
 
 /** A scene as a slide requests it. `input` is JSON and defaults to the scene's own example. */

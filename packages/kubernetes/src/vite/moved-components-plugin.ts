@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite'
 import { basename, dirname, relative, resolve } from 'node:path'
 import { normalizePath } from 'vite'
-import { projectRoot } from '../../../base/src/paths.ts'
-import { findComponentFile } from '../../../cli/src/component-files.ts'
+import { projectRoot } from '#base/paths'
+import { findComponentFile } from '#cli/project'
 import { resolveReleasedModule } from '../scenes/upgrade/rewrite-imports.ts'
 
 /** Earlier releases had every component directly in components/. */

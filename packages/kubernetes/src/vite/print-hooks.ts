@@ -1,5 +1,5 @@
 import type { Plugin, PluginOption } from 'vite'
-import type { PrintDeck } from '../../../client/src/renderer/print/protocol.ts'
+import type { PrintDeck } from '#client/slidev'
 import { createExercisesPlugin } from './exercises.ts'
 import { loadScene } from './load-scene.ts'
 import { createMovedComponentsPlugin } from './moved-components-plugin.ts'

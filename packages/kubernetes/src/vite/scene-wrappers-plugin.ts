@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
-import { resolveProjectPath } from '../../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { SCENE_TAGS } from '../scenes/scene-tags.ts'
 import { RE_SCENE_COMPONENT, SIMULATOR_IMPORT } from './scene-imports.ts'
 

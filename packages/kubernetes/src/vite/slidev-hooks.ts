@@ -1,7 +1,6 @@
 import type { MarkdownTransformer, ResolvedSlidevOptions } from '@slidev/types'
 import type { PluginOption } from 'vite'
-import type { RelayedState } from '../../../cli/src/extension.ts'
-import type { SlideScriptGenerator } from '../../../cli/src/slidev/slide-script-generator.ts'
+import type { RelayedState, SlideScriptGenerator } from '#cli/extension'
 import process from 'node:process'
 import { applySessionMessage, createSessionState, toSessionMessages } from '../live/ui/session-state.ts'
 import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'

@@ -1,15 +1,5 @@
-import type { Language } from '../../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import {
-  createCross,
-  createText,
-  edge,
-  getColour,
-  paper,
-  red,
-  splitInTwoLines,
-} from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { createPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createCross, createPart, createText, edge, getColour, paper, red, splitInTwoLines } from '#kubernetes/drawing'
 import { drawLines, middle } from '../shapes.ts'
 import { createEveningParts } from './evening-parts.ts'
 import { asks, jars, shop } from './story.ts'

@@ -1,20 +1,6 @@
-import type { Language } from '../../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame, IllustrationPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
 import type { Jar } from './story.ts'
-import {
-  createCross,
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  edge,
-  getColour,
-  paper,
-  red,
-  soft,
-} from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { getMessages } from '../../../../packages/client/src/locales/messages.ts'
-import { createPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import { createCross, createPart, createPath, createRect, createSymbol, createText, edge, getColour, getMessages, paper, red, soft } from '#kubernetes/drawing'
 import { middle } from '../shapes.ts'
 import { createJarLayout } from './jar-layout.ts'
 import { asks, chosen, jars } from './story.ts'

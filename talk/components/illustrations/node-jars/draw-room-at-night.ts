@@ -1,6 +1,5 @@
-import type { Language } from '../../../../packages/client/src/locales/translate.ts'
-import type { IllustrationFrame } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
-import { createPart } from '../../../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, Language } from '#kubernetes/drawing'
+import { createPart } from '#kubernetes/drawing'
 import { createEveningParts } from './evening-parts.ts'
 import { asks, chosen, jars, shop } from './story.ts'
 import { mine, onMine } from './styles.ts'

@@ -1,15 +1,6 @@
-import type { Shape } from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
+import type { Shape } from '#kubernetes/drawing'
 import type { Jar } from './story.ts'
-import {
-  createPath,
-  createRect,
-  createText,
-  faint,
-  ink,
-  paper,
-  red,
-} from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
-import { measureText } from '../../../../packages/kubernetes/src/view/draw/text-metrics.ts'
+import { createPath, createRect, createText, faint, ink, measureText, paper, red } from '#kubernetes/drawing'
 import { middle } from '../shapes.ts'
 
 /** `fill` is the share of the width that the jars take, and `inset` the gap beside a block. */

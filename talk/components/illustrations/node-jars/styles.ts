@@ -1,4 +1,4 @@
-import { getColour, red } from '../../../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getColour, red } from '#kubernetes/drawing'
 
 export const kubelet = getColour('kubelet')
 export const scheduler = getColour('kube-scheduler')

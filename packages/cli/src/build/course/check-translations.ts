@@ -2,7 +2,7 @@ import type { LinkTargets } from '#compiler'
 import type { Problem } from '../format-problems.ts'
 import type { CourseFile } from './course-file.ts'
 import GithubSlugger from 'github-slugger'
-import { isArticle } from '../../../../formats/src/converters/accepted-files.ts'
+import { isArticle } from '#formats/files'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { createWarning } from './course-file.ts'
 

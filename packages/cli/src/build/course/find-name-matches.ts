@@ -1,6 +1,6 @@
 import type { CourseFile } from './course-file.ts'
 import { extname } from 'node:path'
-import { isArticle, isImported } from '../../../../formats/src/converters/accepted-files.ts'
+import { isArticle, isImported } from '#formats/files'
 import { listOriginals, listWithArticle } from './course-file.ts'
 import { hasSameName, isWithdrawn, listCopiedNames } from './lesson-name.ts'
 

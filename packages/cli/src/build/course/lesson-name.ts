@@ -1,6 +1,6 @@
 import { basename, extname } from 'node:path'
 import { parseLanguageTag } from '#compiler/utils'
-import { isArticle } from '../../../../formats/src/converters/accepted-files.ts'
+import { isArticle } from '#formats/files'
 
 /** The parts of a lesson's file name. */
 export interface LessonName {

@@ -1,7 +1,7 @@
 import type { DeckSourceOptions } from '../deck/with-decks.ts'
 import type { CompiledCourse } from './compile-course.ts'
 import { join } from 'node:path'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { createDeckTmpdir } from '../deck-tmpdir.ts'
 import { listMessages } from '../deck/deck-problems.ts'
 import { parseMinutes } from '../deck/parse-options.ts'

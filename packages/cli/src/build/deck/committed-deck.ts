@@ -1,8 +1,8 @@
 import type { ArticleSource } from './project-config.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { relative } from 'node:path'
-import { UserError } from '../../../../base/src/errors.ts'
-import { projectRoot, resolveProjectPath } from '../../../../base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { addDeckChecksum, isEditedDeck } from './deck-checksum.ts'
 
 /** A deck of the built-in project, such as slides.md. */

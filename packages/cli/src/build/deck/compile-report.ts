@@ -1,4 +1,4 @@
-import type { DeckMessage } from '../../../../client/src/shared/deck-message.ts'
+import type { DeckMessage } from '#client/slidev'
 import { formatError } from '../format-error.ts'
 import { formatProblem, parseProblem } from '../format-problems.ts'
 

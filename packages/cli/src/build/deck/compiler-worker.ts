@@ -1,7 +1,7 @@
 import type { CompiledDeck } from './types.ts'
 import type { CompileJob, CompileResponse } from './warm-compiler.ts'
 import { parentPort } from 'node:worker_threads'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { serializeError } from '../format-error.ts'
 import { compileArticle, compileProjectDeck } from './compile.ts'
 import { loadProject, selectDecks } from './project-config.ts'

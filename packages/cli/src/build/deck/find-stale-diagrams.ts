@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { sep } from 'node:path'
-import { resolveProjectPath } from '../../../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { DIAGRAM_FOLDERS } from '../../named-diagrams.ts'
 
 const folders = DIAGRAM_FOLDERS.map(name => resolveProjectPath(name) + sep)

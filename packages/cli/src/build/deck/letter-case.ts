@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { rethrowUnlessSystemError } from '../../../../base/src/errors.ts'
+import { rethrowUnlessSystemError } from '#base/errors'
 
 const foldCase = (name: string): string => name.normalize().toLowerCase()
 

@@ -1,4 +1,4 @@
-import type { DiagramIcons, PackIcon } from '../../../../diagrams/src/mermaid/pack-icons.ts'
+import type { DiagramIcons, PackIcon } from '#diagrams/icons'
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
@@ -6,9 +6,9 @@ import { getIconData } from '@iconify/utils/lib/icon-set/get-icon'
 import { iconToSVG } from '@iconify/utils/lib/svg/build'
 import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'
-import { hasDirectives } from '../../../../diagrams/src/mermaid/choose-renderer.ts'
-import { getPackageName, listPackIcons } from '../../../../diagrams/src/mermaid/pack-icons.ts'
-import { resolveProjectPath, workingDirectory } from '../../../../base/src/paths.ts'
+import { hasDirectives } from '#diagrams/inspect'
+import { getPackageName, listPackIcons } from '#diagrams/icons'
+import { resolveProjectPath, workingDirectory } from '#base/paths'
 
 type IconSet = Parameters<typeof getIconData>[0]
 

@@ -1,5 +1,5 @@
 import { parseLanguageTag } from '#compiler/utils'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 
 /**
  * Parses `--minutes`.

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { relative } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { rethrowUnlessSystemError, UserError } from '../../../../base/src/errors.ts'
+import { rethrowUnlessSystemError, UserError } from '#base/errors'
 
 /** In bytes. A shorter file is written in one piece. */
 const BLOCK_SIZE = 4096

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import process from 'node:process'
 import extension from '#extension'
-import { UserError } from '../../../../base/src/errors.ts'
-import { projectRoot, resolveProjectPath } from '../../../../base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 
 /** A folder with a deck.config.ts. */

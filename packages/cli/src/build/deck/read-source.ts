@@ -1,7 +1,7 @@
 import type { Diagnostic } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { ArticleError, decodeArticle } from '#compiler'
-import { isImported } from '../../../../formats/src/converters/accepted-files.ts'
+import { isImported } from '#formats/files'
 
 export interface ArticleSource {
   /** The article as Markdown. */

@@ -1,15 +1,15 @@
 import type { Page } from 'playwright-core'
 import type { DrawnDiagram } from '#compiler'
-import type { DiagramIcons } from '../../../../diagrams/src/mermaid/pack-icons.ts'
-import type { RenderedDiagram } from '../../../../diagrams/src/mermaid/svg-utils.ts'
+import type { DiagramIcons } from '#diagrams/icons'
+import type { RenderedDiagram } from '#diagrams/render'
 import type { RenderResult } from '../diagram-cache.ts'
 import { Buffer } from 'node:buffer'
 import { dirname, join } from 'node:path'
 import { getSvgSize } from '#compiler/utils'
 import { parseSizeError } from '#unfold'
-import { hashContent } from '../../../../base/src/cache.ts'
-import { checkReleasedStates, chooseRenderer } from '../../../../diagrams/src/mermaid/choose-renderer.ts'
-import { getDiagramName } from '../../../../diagrams/src/mermaid/diagram-name.ts'
+import { hashContent } from '#base/cache'
+import { checkReleasedStates, chooseRenderer } from '#diagrams/inspect'
+import { getDiagramName } from '#diagrams/source'
 import { renderWithCache } from '../diagram-cache.ts'
 import { loadIcons } from './load-icons.ts'
 
@@ -94,7 +94,7 @@ export async function renderArticleDiagrams(
 }
 
 async function renderForSlide(page: Page, source: string, icons?: DiagramIcons): Promise<RenderedDiagram[]> {
-  const { renderDiagram } = await import('../../../../diagrams/src/mermaid/render.ts')
+  const { renderDiagram } = await import('#diagrams/render')
   return renderDiagram(page, source, hashContent(source), icons)
 }
 

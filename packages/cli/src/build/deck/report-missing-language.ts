@@ -1,5 +1,5 @@
 import type { Problem } from '../format-problems.ts'
-import { isImported } from '../../../../formats/src/converters/accepted-files.ts'
+import { isImported } from '#formats/files'
 import { parseProblem } from '../format-problems.ts'
 
 /** Common English words that related languages don't share. */

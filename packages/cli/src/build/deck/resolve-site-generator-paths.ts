@@ -1,7 +1,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, extname, join, parse, relative, resolve, sep } from 'node:path'
-import { isWithin } from '../../../../base/src/paths.ts'
+import { isWithin } from '#base/paths'
 import { findOnDisk, listMovedPaths } from './absolute-path.ts'
 import { createSpellingLookup } from './letter-case.ts'
 

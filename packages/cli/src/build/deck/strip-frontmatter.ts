@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { stringify } from 'yaml'
 import { LAYOUT_NAMES } from '#compiler'
 import { listStubs } from '../../slidev/stubs.ts'
-import { SLIDEV_LAYOUTS } from '../../../../client/src/shared/slidev-layouts.ts'
+import { SLIDEV_LAYOUTS } from '#client/slidev'
 
 const toSet = (names: string) => new Set(names.split(/\s+/))
 

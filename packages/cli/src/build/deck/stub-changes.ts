@@ -1,8 +1,8 @@
 import type { OutputFormat } from '../safe-write/overwrite.ts'
 import { readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
-import { UserError } from '../../../../base/src/errors.ts'
-import { projectRoot } from '../../../../base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { projectRoot } from '#base/paths'
 import { listStubs, ROOT_STUB_PATHS } from '../../slidev/stubs.ts'
 import { isFolder, resolveRealPath, statEntry } from '../safe-write/real-path.ts'
 

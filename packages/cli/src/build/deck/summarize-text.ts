@@ -1,7 +1,7 @@
 import type { Deck } from '#compiler'
 import type { DeckSources } from './load-deck-sources.ts'
 import type { ArticleOptions } from './types.ts'
-import { isImported } from '../../../../formats/src/converters/accepted-files.ts'
+import { isImported } from '#formats/files'
 
 /** With less of its text on slides, an article makes a better talk as an outline. */
 const MIN_SHARE_WITHOUT_OUTLINE = 0.8

@@ -1,7 +1,7 @@
 import type { SerializedError } from '../format-error.ts'
 import type { ArticleOptions, CompiledDeck } from './types.ts'
 import { Worker } from 'node:worker_threads'
-import { resolveProjectPath } from '../../../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { deserializeError } from '../format-error.ts'
 
 /** An article, or the project's deck that has this `output`. */

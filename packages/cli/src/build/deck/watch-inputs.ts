@@ -4,8 +4,8 @@ import { readFileSync, statSync, unwatchFile, watchFile } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { watch } from 'chokidar'
-import { rethrowUnlessSystemError } from '../../../../base/src/errors.ts'
-import { COPY_FOLDER } from '../../../../formats/src/images/downloaded-copy.ts'
+import { rethrowUnlessSystemError } from '#base/errors'
+import { COPY_FOLDER } from '#formats/downloads'
 import { keepsEnding } from './partial-save-guard.ts'
 
 export interface InputWatcher {

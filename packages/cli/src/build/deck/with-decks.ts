@@ -1,7 +1,7 @@
 import type { ArticleSource, Project } from './project-config.ts'
 import type { CompiledDeck } from './types.ts'
 import { basename, dirname, extname, join } from 'node:path'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { createDeckTmpdir } from '../deck-tmpdir.ts'
 import { formatCount, logProgress, logWarning } from '../log.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'

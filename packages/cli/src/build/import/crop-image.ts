@@ -1,4 +1,4 @@
-import type { ImportOptions } from '../../../../formats/src/converters/types.ts'
+import type { ImportOptions } from '#formats/files'
 import { Buffer } from 'node:buffer'
 import { imageSize } from 'image-size'
 

@@ -1,14 +1,11 @@
-import type { ImportedFile, ImportResult, ImportWarningType, WarningSink } from '../../../../formats/src/converters/types.ts'
+import type { ImportedFile, ImportResult, ImportWarningType, WarningSink } from '#formats/files'
 import { execFile } from 'node:child_process'
 import { extname } from 'node:path'
 import { strFromU8, strToU8 } from 'fflate'
 import { ArticleError, decodeText } from '#compiler/utils'
-import { adaptPandocMarkdown } from '../../../../formats/src/converters/adapt-pandoc-markdown.ts'
+import { adaptPandocMarkdown, prepareLatex, prepareOpenDocument, prepareRichText } from '#formats/pandoc'
 /** Imports reStructuredText, LaTeX, RTF and OpenDocument files with the user's pandoc. */
-import { prepareLatex } from '../../../../formats/src/converters/prepare-latex.ts'
-import { prepareOpenDocument } from '../../../../formats/src/converters/prepare-open-document.ts'
-import { prepareRichText } from '../../../../formats/src/converters/prepare-rich-text.ts'
-import { MAX_UNPACKED_BYTES, unpack } from '../../../../formats/src/converters/unpack.ts'
+import { MAX_UNPACKED_BYTES, unpack } from '#formats/documents'
 import { cropImage } from './crop-image.ts'
 import { embedPandocImages } from './embed-pandoc-images.ts'
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { SLIDEV_SELECTORS } from '../../../../client/src/shared/slidev-internals.ts'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 
 export interface SlideNotes {
   /** One-based. */

@@ -1,5 +1,5 @@
 import type { Font } from 'fontkit'
-import { hashContent, readCache, writeCache } from '../../../../base/src/cache.ts'
+import { hashContent, readCache, writeCache } from '#base/cache'
 
 /** An axis of a variable font, such as `wght`. */
 export type FontAxis = NonNullable<Font['fvar']>['axis'][number]

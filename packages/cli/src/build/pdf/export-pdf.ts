@@ -1,14 +1,13 @@
 import type { JSHandle, Page } from 'playwright-core'
-import type * as Readers from '../../../../client/src/renderer/print/readers.ts'
+import type { Readers } from '#client/slidev'
 import type { PrintSource, PrintSourceOptions } from './print-source.ts'
 import type { PrintedSlide } from './read-printed-slides.ts'
 import { writeFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { parseRangeString } from '@slidev/parser/utils'
-import { UserError } from '../../../../base/src/errors.ts'
-import { PROGRESS_MESSAGE } from '../../../../client/src/renderer/print/protocol.ts'
-import { findMissingFont, formatMissingFontWarning } from '../../../../client/src/slidev/missing-font.ts'
+import { UserError } from '#base/errors'
+import { findMissingFont, formatMissingFontWarning, PROGRESS_MESSAGE } from '#client/slidev'
 import { formatSlideErrors } from '../../slidev/slide-errors.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { withIdleTimeout } from '../idle-timeout.ts'
@@ -52,7 +51,7 @@ export interface PrintViewOptions extends PrintSourceOptions {
   onPrinted?: () => Promise<void>
 }
 
-export type ReadersHandle = JSHandle<typeof Readers>
+export type ReadersHandle = JSHandle<Readers>
 
 /** A deck's print view, fully rendered and reduced to the selected slides. */
 export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer'> {
@@ -166,7 +165,7 @@ export async function withPrintView<T>(
         if (failures.length > 0) throw new UserError(`${basename(out)}: ${[...new Set(failures)].join('; ')}`)
       }
       const { facts, renderer, readersUrl } = source
-      const loadReaders = () => page.evaluateHandle<typeof Readers>(`import(${JSON.stringify(readersUrl)})`)
+      const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(readersUrl)})`)
       await resolveLessonLinks(page, address)
       return work({ page, pages, facts, renderer, loadReaders, assertNoFailures })
     })

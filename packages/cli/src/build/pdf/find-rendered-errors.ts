@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { SLIDEV_SELECTORS } from '../../../../client/src/shared/slidev-internals.ts'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 
 const RE_LAST_LINE = /-\d+$/
 const RE_WHITESPACE = /\s+/g

@@ -1,9 +1,6 @@
 import type { JSHandle, Page } from 'playwright-core'
 import { Buffer } from 'node:buffer'
-import { isGif } from '../../../../formats/src/images/strip-gif.ts'
-import { isHeif } from '../../../../formats/src/images/strip-heif.ts'
-import { isPng } from '../../../../formats/src/images/strip-png.ts'
-import { isWebp } from '../../../../formats/src/images/strip-webp.ts'
+import { isGif, isHeif, isPng, isWebp } from '#formats/images'
 import { drawStillFrame } from './draw-still-frame.ts'
 import { encodePhoto } from './encode-photo.ts'
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { SLIDEV_SELECTORS } from '../../../../client/src/shared/slidev-internals.ts'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 
 /**
  * Waits until Slidev's print page is complete: all slides loaded, their clicks counted (each adds a page), and images

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { SLIDEV_SELECTORS } from '../../../../client/src/shared/slidev-internals.ts'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 
 /** One printed page: a slide, or one click of it. */
 export interface PrintedSlide {

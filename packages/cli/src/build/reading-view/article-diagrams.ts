@@ -10,7 +10,7 @@ async function renderPortraitVariants(
   article: string,
 ): Promise<(string | undefined)[]> {
   async function render(page: Page, source: string): Promise<string | undefined> {
-    const { renderPortraitDiagram } = await import('../../../../diagrams/src/mermaid/portrait/render.ts')
+    const { renderPortraitDiagram } = await import('#diagrams/render')
     return (await renderPortraitDiagram(page, source, '', false, icons.get(source)))?.svg
   }
 

@@ -1,8 +1,7 @@
 import type { ReadingOptions, ReadingView } from '#compiler'
 import type { PagePicture, PageStep, SvgFrame } from './page-picture.ts'
-import { listDrawingSteps, renderDrawingState } from '../../../../client/src/diagram/drawing-states.ts'
-import { parseDrawing } from '../../../../client/src/drawing-registry.ts'
-import { listPrintedSteps } from '../../../../client/src/picture-steps.ts'
+import { listDrawingSteps, renderDrawingState } from '#client/prerender'
+import { listPrintedSteps, parseDrawing } from '#client/pictures'
 import { escapeHtml } from '../meta-tags.ts'
 import { renderDiagramSteps } from './render-diagram-steps.ts'
 

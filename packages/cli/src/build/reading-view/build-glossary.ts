@@ -1,9 +1,9 @@
 import type { ReadingView } from '#compiler'
-import type { AliasGroup } from '../../../../client/src/site/table-of-contents.ts'
+import type { AliasGroup } from '#client/site'
 import { readFile } from 'node:fs/promises'
 import content from '#extension/content'
-import { parseYamlMapping } from '../../../../base/src/parse-yaml.ts'
-import { resolveProjectPath } from '../../../../base/src/paths.ts'
+import { parseYamlMapping } from '#base/yaml'
+import { resolveProjectPath } from '#base/paths'
 
 export type GlossaryEntry = readonly [term: string, meaning: string, aliasGroup?: AliasGroup]
 

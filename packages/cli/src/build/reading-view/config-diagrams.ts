@@ -1,7 +1,7 @@
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { PagePicture, SvgFrame } from './page-picture.ts'
 import { readFile } from 'node:fs/promises'
-import { parseDrawing } from '../../../../client/src/drawing-registry.ts'
+import { parseDrawing } from '#client/pictures'
 import { findNamedDiagram } from '../../named-diagrams.ts'
 import { findTalkCaptions } from '../../slidev/borrow-captions.ts'
 import { escapeHtml } from '../meta-tags.ts'

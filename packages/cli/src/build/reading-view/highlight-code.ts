@@ -2,8 +2,7 @@ import type { ShikiTransformer } from 'shiki'
 import type { CodeDecorations } from '#compiler'
 import { bundledLanguages, createOnigurumaEngine } from 'shiki'
 import { DIFF_FLAG } from '#compiler/typography'
-import { createHighlighter } from '../../../../client/src/renderer/create-highlighter.ts'
-import { findContinuedLines } from '../../../../client/src/shared/continued-commands.ts'
+import { createHighlighter, findContinuedLines } from '#client/highlight'
 
 /** Shell sessions are rendered separately, to distinguish commands from output. */
 const SESSION_LANGUAGES = ['console', 'shell-session', 'shellsession', 'terminal']

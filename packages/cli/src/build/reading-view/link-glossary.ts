@@ -1,4 +1,4 @@
-import type { AliasGroup } from '../../../../client/src/site/table-of-contents.ts'
+import type { AliasGroup } from '#client/site'
 import type { PagePassage } from './passages.ts'
 import { countWords } from '#compiler'
 import { escapeHtml } from '../meta-tags.ts'

@@ -1,5 +1,4 @@
-import type { FeedbackByChoice } from '../../../../client/src/picture-choices.ts'
-import type { PictureStep } from '../../../../client/src/picture-steps.ts'
+import type { FeedbackByChoice, PictureStep } from '#client/pictures'
 import type { ReadableScene } from './scene-svg.ts'
 
 /** SVG in landscape, and optionally in portrait for phones. Each has a `width` and a `height`. */

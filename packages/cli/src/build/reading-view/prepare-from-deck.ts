@@ -1,5 +1,5 @@
 import type { SlideInfo } from '@slidev/types'
-import type { BrandingConfig } from '../../../../client/src/shared/branding-css.ts'
+import type { BrandingConfig } from '#client/themes'
 import type { CompiledSource, OutlineContent } from '../deck/types.ts'
 import type { SiteLesson } from '../site/site.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'

@@ -1,9 +1,7 @@
-import type { DiagramStep, DiagramStepOptions } from '../../../../client/src/diagram/diagram-steps.ts'
+import type { DiagramStep, DiagramStepOptions } from '#client/prerender'
 import type { PageStep, SvgFrame } from './page-picture.ts'
-import { listDiagramSteps } from '../../../../client/src/diagram/diagram-steps.ts'
-import { highlightMarkup } from '../../../../client/src/diagram/highlight-nodes.ts'
-import { selectLabels } from '../../../../client/src/diagram/quiz-labels.ts'
-import { parseDrawing } from '../../../../client/src/drawing-registry.ts'
+import { highlightMarkup, listDiagramSteps, selectLabels } from '#client/prerender'
+import { parseDrawing } from '#client/pictures'
 
 const RE_STEP_DATA = / data-(?:steps|tellings|film)="[^"]*"/g
 

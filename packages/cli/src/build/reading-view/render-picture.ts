@@ -1,7 +1,7 @@
 import type { PagePicture, PageStep } from './page-picture.ts'
 import type { PageContext } from './page.ts'
-import { hashContent } from '../../../../base/src/cache.ts'
-import { findStillStep, getStepId } from '../../../../client/src/picture-steps.ts'
+import { hashContent } from '#base/cache'
+import { findStillStep, getStepId } from '#client/pictures'
 import { escapeHtml } from '../meta-tags.ts'
 import { getPosingStep, listShownSteps } from './page-picture.ts'
 

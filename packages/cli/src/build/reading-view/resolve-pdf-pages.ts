@@ -1,4 +1,4 @@
-import type { LessonContents } from '../../../../client/src/site/table-of-contents.ts'
+import type { LessonContents } from '#client/site'
 import { readFile } from 'node:fs/promises'
 import { PDFArray, PDFDict, PDFHexString, PDFName, PDFNumber } from 'pdf-lib'
 import { loadPdf } from '../pdf/creator-metadata.ts'

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { resolveProjectPath } from '../../../../base/src/paths.ts'
+import { resolveProjectPath } from '#base/paths'
 import { LICENSES_FILE } from '../../slidev/strip-unused-client.ts'
 import { createSubsetFontsPlugin, listPageCodePoints } from '../../slidev/subset-fonts.ts'
 import { copyCachedBuild } from '../cached-build.ts'

@@ -1,8 +1,8 @@
 import { constants, realpathSync } from 'node:fs'
 import { copyFile, link, mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { getErrorCode, rethrowUnlessSystemError, UserError } from '../../../../base/src/errors.ts'
-import { COPY_FOLDER, getCopyStem, listCopyPaths } from '../../../../formats/src/images/downloaded-copy.ts'
+import { getErrorCode, rethrowUnlessSystemError, UserError } from '#base/errors'
+import { COPY_FOLDER, getCopyStem, listCopyPaths } from '#formats/downloads'
 import { statEntry } from '../safe-write/real-path.ts'
 import { withTemporaryFolder } from '../temporary-folder.ts'
 

@@ -6,7 +6,7 @@ import process from 'node:process'
 import { brotliDecompressSync, unzipSync } from 'node:zlib'
 import { useAgent } from 'request-filtering-agent'
 import { isRemoteUrl, normalizeRemoteUrl } from '#compiler/utils'
-import { getErrorCode, UserError } from '../../../../base/src/errors.ts'
+import { getErrorCode, UserError } from '#base/errors'
 import { MAX_IMAGE_BYTES } from '../deck/image-lookup.ts'
 import { RateLimitError } from './retry-queue.ts'
 

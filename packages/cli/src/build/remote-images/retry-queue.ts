@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 
 const MAX_RETRIES = 3
 /** The longest that all requests together wait without a success. */

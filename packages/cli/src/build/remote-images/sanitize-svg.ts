@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer'
 import { DOMParser } from '@xmldom/xmldom'
 import { decodeText, decodeUrl } from '#compiler/utils'
-import { isElement, isText } from '../../../../diagrams/src/drawings/parse-svg.ts'
+import { isElement, isText } from '#diagrams/drawings'
 
 const SVG = 'http://www.w3.org/2000/svg'
 const XHTML = 'http://www.w3.org/1999/xhtml'

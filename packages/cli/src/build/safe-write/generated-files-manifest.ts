@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { rethrowUnlessSystemError } from '../../../../base/src/errors.ts'
+import { rethrowUnlessSystemError } from '#base/errors'
 import { computeChecksum } from './backup.ts'
 import { statEntry } from './real-path.ts'
 

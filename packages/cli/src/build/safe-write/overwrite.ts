@@ -1,6 +1,6 @@
 import type { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { resolveRealPath, statEntry } from './real-path.ts'
 
 /** A kind of file that Podium generates. */

@@ -1,7 +1,7 @@
 import type { Stats } from 'node:fs'
 import { lstatSync, readlinkSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { getErrorCode, rethrowUnlessSystemError, UserError } from '../../../../base/src/errors.ts'
+import { getErrorCode, rethrowUnlessSystemError, UserError } from '#base/errors'
 
 /** Like `lstat`, but also returns undefined when a parent is a file. */
 export function statEntry(path: string): Stats | undefined {

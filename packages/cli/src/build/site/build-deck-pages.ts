@@ -1,4 +1,4 @@
-import type { LessonContents } from '../../../../client/src/site/table-of-contents.ts'
+import type { LessonContents } from '#client/site'
 import type { Site, SiteDeck } from './site.ts'
 import { cp } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'

@@ -1,6 +1,6 @@
-import type { LessonContents, TableOfContents, Unit } from '../../../../client/src/site/table-of-contents.ts'
+import type { LessonContents, TableOfContents, Unit } from '#client/site'
 import type { Site, SiteDeck } from './site.ts'
-import { resolveLanguage } from '../../../../client/src/locales/messages.ts'
+import { resolveLanguage } from '#client/messages'
 import { getLocalizedPageName, PLAYGROUND_FOLDER } from './site-paths.ts'
 import { getDeckFolder } from './site.ts'
 

@@ -1,6 +1,6 @@
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import process from 'node:process'
-import { isWithin } from '../../../../base/src/paths.ts'
+import { isWithin } from '#base/paths'
 import { getSiblingPath } from '../deck/with-decks.ts'
 import { isFolder } from '../safe-write/real-path.ts'
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join, relative, sep } from 'node:path'
-import { COMPLETE_MARKER, isVideoFile } from '../../../../client/src/site/offline-copies.ts'
+import { COMPLETE_MARKER, isVideoFile } from '#client/prerender'
 import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
 
 /**

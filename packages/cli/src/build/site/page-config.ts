@@ -1,7 +1,7 @@
 import type { InlineConfig, PluginOption } from 'vite'
 import { join } from 'node:path'
 import vue from '@vitejs/plugin-vue'
-import { projectRoot } from '../../../../base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { createMessageCatalogsPlugin } from '../../slidev/message-catalogs-plugin.ts'
 
 /** The Vite config of a page without slides. It shares no chunks with the decks, so they don't grow. */

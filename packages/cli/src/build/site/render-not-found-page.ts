@@ -1,5 +1,5 @@
-import { getMessages, resolveLanguage } from '../../../../client/src/locales/messages.ts'
-import { renderIcon } from '../../../../client/src/site/icons.ts'
+import { getMessages, resolveLanguage } from '#client/messages'
+import { renderIcon } from '#client/prerender'
 import { escapeHtml } from '../meta-tags.ts'
 import { COLOUR_SCHEME_SCRIPT, hashScript } from './render-site-header.ts'
 import { SITE_SCRIPT } from './site-paths.ts'

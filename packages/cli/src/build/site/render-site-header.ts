@@ -1,9 +1,8 @@
-import type { View } from '../../../../client/src/site/page-state.ts'
+import type { View } from '#client/site'
 import { createHash } from 'node:crypto'
-import { getMessages } from '../../../../client/src/locales/messages.ts'
-import { renderIcon } from '../../../../client/src/site/icons.ts'
-import { HEADER_ID } from '../../../../client/src/site/page-state.ts'
-import { COLOUR_SCHEME_KEY } from '../../../../client/src/site/preferences.ts'
+import { getMessages } from '#client/messages'
+import { renderIcon } from '#client/prerender'
+import { COLOUR_SCHEME_KEY, HEADER_ID } from '#client/site'
 import { escapeHtml } from '../meta-tags.ts'
 import { SITE_SCRIPT } from './site-paths.ts'
 

@@ -1,8 +1,8 @@
 /** Saves an article atomically, so that a power cut leaves either the old or the new version. */
 import type { Buffer } from 'node:buffer'
-import type { SaveFailure } from '../../../../editor/src/server-protocol.ts'
+import type { SaveFailure } from '#editor'
 import { access, chmod, chown, constants, open, realpath, stat } from 'node:fs/promises'
-import { rethrowUnlessSystemError, UserError } from '../../../../base/src/errors.ts'
+import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { writeAtomically } from '../atomic-write.ts'
 
 const FAILURE_REASONS: Record<string, SaveFailure> = {

@@ -1,5 +1,5 @@
 /** File and folder names of a site that several of its pages link to. */
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 
 export const PLAYGROUND_FOLDER = 'play'
 export const EDITOR_FOLDER = 'desk'

@@ -1,17 +1,15 @@
 import type { Page } from 'playwright-core'
-import type { ImageRegion } from '../../../../formats/src/pptx/dom/read-slide.ts'
-import type { PptxSlide, Shape } from '../../../../formats/src/pptx/types.ts'
+import type { ImageRegion, PptxSlide, Shape } from '#formats/read-slides'
 import type { PrintView, PrintViewOptions, ReadersHandle } from '../pdf/export-pdf.ts'
 import { Buffer } from 'node:buffer'
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { isUneditedExport } from '../../../../formats/src/pptx/checksum.ts'
-import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from '../../../../formats/src/pptx/hide-css.ts'
-import { loadOriginalImage, loadVideo } from '../../../../formats/src/pptx/original-media.ts'
-import { ANSWER_SUFFIX, splitNotes } from '../../../../formats/src/pptx/split-notes.ts'
+import { isUneditedExport } from '#formats/documents'
+import { ANSWER_SUFFIX, HIDE_CONTENT_CSS, HIDE_TEXT_CSS, splitNotes } from '#formats/read-slides'
+import { loadOriginalImage, loadVideo } from '#formats/images'
 import { renderArticlePassages } from '../../slidev/import-article-text.ts'
 import { loadSlides } from '../../slidev/restore-deck.ts'
-import { SLIDEV_SELECTORS } from '../../../../client/src/shared/slidev-internals.ts'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 import { writeAtomically } from '../atomic-write.ts'
 import { withPrintView } from '../pdf/export-pdf.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
@@ -111,7 +109,7 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
   const theme = await reader.evaluate(({ readTheme }) => readTheme())
   assertNoFailures()
   // Loaded on demand, so that the other formats don't load PptxGenJS.
-  const { createPptx } = await import('../../../../formats/src/pptx/create-pptx.ts')
+  const { createPptx } = await import('#formats/pptx')
   await writeFile(path, await createPptx({ ...facts, title, language, theme, slides }))
   return slides.length
 }

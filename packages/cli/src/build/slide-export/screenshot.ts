@@ -1,7 +1,7 @@
 import type { Buffer } from 'node:buffer'
 import type { Page } from 'playwright-core'
-import type { Box } from '../../../../formats/src/pptx/types.ts'
-import { SLIDEV_SELECTORS } from '../../../../client/src/shared/slidev-internals.ts'
+import type { Box } from '#formats/read-slides'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 
 /** A slide is 1960 × 1104 pixels. */
 export const SCREENSHOT_SCALE = 2

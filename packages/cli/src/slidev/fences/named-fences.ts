@@ -1,7 +1,7 @@
 /** Converts between the `<Diagram>` of a named diagram and the fence that stands for it in a committed deck. */
 import type { NamedSource } from '../../named-diagrams.ts'
 import type { DiagramProps } from './directives.ts'
-import { parseSteps } from '../../../../diagrams/src/mermaid/parse-highlight-steps.ts'
+import { parseSteps } from '#diagrams/source'
 import { formatDiagramTag, keepDirectives, readProps } from './directives.ts'
 import { replaceFences } from './find-fences.ts'
 

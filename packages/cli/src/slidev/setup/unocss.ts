@@ -1,5 +1,5 @@
 import { defineUnoSetup } from '@slidev/types'
-import { RE_COMPILED_SLIDE_MODULE, RE_NON_SLIDEV_PACKAGE, RE_UNOCSS_MODULE } from '../../../../client/src/shared/slidev-internals.ts'
+import { RE_COMPILED_SLIDE_MODULE, RE_NON_SLIDEV_PACKAGE, RE_UNOCSS_MODULE } from '#client/slidev'
 
 /**
  * UnoCSS's typography opt-out, which no slide uses. It makes the browser restyle every element whenever any class

@@ -1,10 +1,9 @@
 import type { ExerciseBlock } from '#compiler'
 import type { Exercise } from '#compiler/exercises'
-import type { CompiledSource } from '../../../../cli/src/build/deck/types.ts'
+import type { CompiledSource } from '#cli/sources'
 import { resolve } from 'node:path'
 import { findExercises, findPublicExercises, readArticle } from '#compiler'
-import { createTextLookup } from '../../../../cli/src/build/deck/include-lookup.ts'
-import { readSource } from '../../../../cli/src/build/deck/read-source.ts'
+import { createTextLookup, readSource } from '#cli/sources'
 
 /**
  * Reads all exercises of an article.

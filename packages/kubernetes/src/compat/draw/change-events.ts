@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { LocalizedFrame, Piece } from '../../view/draw/drawing-pieces.ts'
 import type { Localized } from '../../view/draw/localize.ts'

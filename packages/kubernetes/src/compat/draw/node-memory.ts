@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { Node } from '../../scenes/frame-parts.ts'
 import type { Piece } from '../../view/draw/drawing-pieces.ts'
 import type { Localized } from '../../view/draw/localize.ts'

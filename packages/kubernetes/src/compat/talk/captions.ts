@@ -4,18 +4,17 @@
  */
 import type { ReadingPassage } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { parseDrawing } from '../../../../client/src/drawing-registry.ts'
-import { UserError } from '../../../../base/src/errors.ts'
-import { resolveLanguage } from '../../../../client/src/locales/messages.ts'
-import { parseMessage } from '../../../../client/src/locales/parse-message.ts'
-import { readTranslatedMessages } from '../../../../client/src/locales/read.ts'
-import { findMessage } from '../../../../client/src/locales/translate.ts'
-import { findNamedDiagram } from '../../../../cli/src/named-diagrams.ts'
-import { resolveProjectPath } from '../../../../base/src/paths.ts'
-import { escapeHtml } from '../../../../client/src/site/escape-html.ts'
+import { parseDrawing } from '#client/pictures'
+import { UserError } from '#base/errors'
+import { resolveLanguage } from '#client/messages'
+import { findMessage, parseMessage } from '#client/translate'
+import { readTranslatedMessages } from '#client/catalogs'
+import { findNamedDiagram } from '#cli/project'
+import { resolveProjectPath } from '#base/paths'
+import { escapeHtml } from '#client/text'
 
 /** Its former key under `illustrations`, and its wording in the articles of 9d3ebe8a, by language. */
 type MovedCaption = { key?: string; en: string } & Record<Language, string>

@@ -1,6 +1,6 @@
 import type { Document } from 'yaml'
 import type { TextLookup } from '#compiler'
-import type { InputPath } from '../../../../formats/src/input-paths.ts'
+import type { InputPath } from '#formats/files'
 import type { InputFile } from './types.ts'
 import { isScalar, LineCounter, parseAllDocuments, visit } from 'yaml'
 import { SceneInputError } from '../../scenes/scene.ts'

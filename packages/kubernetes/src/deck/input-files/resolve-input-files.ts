@@ -1,7 +1,7 @@
 import type { TextLookup } from '#compiler'
 import type { Json, SlideConfig } from '#compiler/config'
 import type { ResolvedInput } from './types.ts'
-import { isInputPath } from '../../../../formats/src/input-paths.ts'
+import { isInputPath } from '#formats/files'
 import { isObject } from '../../scenes/field-filters.ts'
 import { isSceneTag, SCENE_TAGS, withTagScene } from '../../scenes/scene-tags.ts'
 import { resolveSchedulerFiles } from '../../scheduler/input/resolve-scheduler-files.ts'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { PageExercise } from './page-exercise.ts'
 import type { SiteExercises } from './useSiteExercises.ts'

@@ -2,7 +2,7 @@
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { PageExercise } from './page-exercise.ts'
 import type { Link } from './useExerciseLinks.ts'
-import { openResults } from '../../../../client/src/site/page-state.ts'
+import { openResults } from '#client/site'
 import TextWithCode from './TextWithCode.vue'
 import TextWithCommands from './TextWithCommands.vue'
 

@@ -2,7 +2,7 @@
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { SiteExercises } from './useSiteExercises.ts'
 import { computed } from 'vue'
-import { resetProgress } from '../../../../client/src/site/progress.ts'
+import { resetProgress } from '#client/site'
 import SolvedIcon from './SolvedIcon.vue'
 import TextWithCode from './TextWithCode.vue'
 

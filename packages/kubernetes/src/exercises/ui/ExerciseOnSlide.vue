@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { PlaybackState, ShellState } from '../../live/ui/protocol.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { PageExercise } from './page-exercise.ts'
 import { ref, watchEffect } from 'vue'
-import { setPlace } from '../../../../client/src/site/progress.ts'
+import { setPlace } from '#client/site'
 import ExerciseCluster from './ExerciseCluster.vue'
 import ExerciseList from './ExerciseList.vue'
 import ExerciseSheet from './ExerciseSheet.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { FormatExerciseMessage } from './i18n.ts'
 import type { PageExercise } from './page-exercise.ts'
-import QrCode from '../../../../client/src/slide/QrCode.vue'
+import { QrCode } from '#client/widgets'
 import TextWithCode from './TextWithCode.vue'
 
 /** A printable list of the exercises with QR codes. They use the page's own URL, so they work on any host. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { splitInlineCode } from '../../../../client/src/inline-code.ts'
+import { splitInlineCode } from '#client/text'
 
 /** Renders text in backticks as code. */
 const props = defineProps<{ text: string }>()

@@ -1,5 +1,5 @@
-import type { ExerciseProgress } from '../../../../client/src/site/progress.ts'
-import { formatDate, updateProgress } from '../../../../client/src/site/progress.ts'
+import type { ExerciseProgress } from '#client/site'
+import { formatDate, updateProgress } from '#client/site'
 
 /** The results describe the way to the first solution, so later attempts don't change them. */
 function updateUnsolved(id: string, change: (entry: ExerciseProgress) => void): void {

@@ -1,6 +1,6 @@
-import type { Section, Unit } from '../../../../client/src/site/table-of-contents.ts'
+import type { Section, Unit } from '#client/site'
 import type { PageExercise } from './page-exercise.ts'
-import { formatUnitTitle } from '../../../../client/src/site/links.ts'
+import { formatUnitTitle } from '#client/site'
 
 export interface ListedExercise extends PageExercise {
   /** The section of its unit that teaches it. */

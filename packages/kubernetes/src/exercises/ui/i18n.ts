@@ -1,6 +1,6 @@
-import type { MessageParams } from '../../../../client/src/locales/messages.ts'
-import type { Language } from '../../../../client/src/locales/translate.ts'
-import { getMessages } from '../../../../client/src/locales/messages.ts'
+import type { MessageParams } from '#client/messages'
+import type { Language } from '#client/translate'
+import { getMessages } from '#client/messages'
 
 export type FormatExerciseMessage = (key: string, params?: MessageParams) => string
 

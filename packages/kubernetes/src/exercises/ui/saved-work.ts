@@ -1,7 +1,7 @@
 /** Saves the work on unsolved exercises in this browser, so that it survives a reload. */
 import type { HistoryPosition } from '../../live/action-history.ts'
 import type { PageExercise } from './page-exercise.ts'
-import { getWorkKey } from '../../../../client/src/site/progress.ts'
+import { getWorkKey } from '#client/site'
 
 /** Restoring replays the history, so idle time after the last action is capped. In simulated ms. */
 const MAX_IDLE_MS = 600_000

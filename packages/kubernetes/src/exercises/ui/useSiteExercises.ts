@@ -1,8 +1,7 @@
-import type { Section, Unit } from '../../../../client/src/site/table-of-contents.ts'
+import type { Section, Unit } from '#client/site'
 import type { PageExercise } from './page-exercise.ts'
 import { computed, onUnmounted, shallowRef } from 'vue'
-import { getPageState, resolveSiteUrl, subscribe } from '../../../../client/src/site/page-state.ts'
-import { readProgress } from '../../../../client/src/site/progress.ts'
+import { getPageState, readProgress, resolveSiteUrl, subscribe } from '#client/site'
 import { groupExercises } from './group-exercises.ts'
 
 /** Places the exercises in the site's table of contents, which may arrive after the page has been shown. */

@@ -1,5 +1,5 @@
 import type { Ref } from 'vue'
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { PlaybackState } from '../../live/ui/protocol.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { tasks } from 'virtual:podium/tasks'

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import process from 'node:process'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 
 const RUNNER_PATH = fileURLToPath(new URL('run-kubectl.js', import.meta.url))
 

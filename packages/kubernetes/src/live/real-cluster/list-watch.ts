@@ -3,7 +3,7 @@ import type { Unstructured } from '#cluster/apiserver'
 import type { ResourceEvent } from '../attribution/writer-tracker.ts'
 import type { ClusterTarget, KubectlProxy } from './kubectl-proxy.ts'
 import { setTimeout as pause } from 'node:timers/promises'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { compareResourceVersions } from '../attribution/writer-tracker.ts'
 import { openProxy } from './kubectl-proxy.ts'
 

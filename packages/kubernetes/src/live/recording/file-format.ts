@@ -5,7 +5,7 @@
  */
 import type { Unstructured } from '#cluster/apiserver'
 import { applyMergePatch, isObject } from '#cluster/json'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { excludeFromHead, excludeObjects } from './exclude-objects.ts'
 import { pickRecordedFields } from './field-allowlist.ts'
 import { createMergePatch } from './merge-patch.ts'

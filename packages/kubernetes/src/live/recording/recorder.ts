@@ -2,7 +2,7 @@
 import type { Unstructured } from '#cluster/apiserver'
 import type { AttributedChange } from '../attribution/writer-tracker.ts'
 import { appendFileSync, writeFileSync } from 'node:fs'
-import { UserError } from '../../../../base/src/errors.ts'
+import { UserError } from '#base/errors'
 import { collectDisclosedNames, formatDisclosedNames } from './disclosed-names.ts'
 import { createLineWriter, formatRecording } from './file-format.ts'
 

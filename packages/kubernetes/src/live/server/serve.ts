@@ -19,7 +19,7 @@ import {
 } from '#cluster/apiserver'
 import { loadDescriptions } from '#cluster/openapi'
 import { connect, followLog } from '#cluster/simulation'
-import { startLocalServer } from '../../../../cli/src/build/local-server.ts'
+import { startLocalServer } from '#cli/server'
 import { followWallClock } from '../run-in-real-time.ts'
 import { isAttachRequest, serveAttach } from './attach.ts'
 import { checkAccess } from './authenticate.ts'

@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { FrameContent, SceneFrame } from '../../scenes/frame.ts'
 import type { LocalizedFrame, RenderedPart, StepDrawing } from '../../view/draw/drawing-pieces.ts'
 import type { SceneLayout } from '../../view/draw/layout.ts'

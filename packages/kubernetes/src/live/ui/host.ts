@@ -1,4 +1,4 @@
-import type { Language, Messages } from '../../../../client/src/locales/translate.ts'
+import type { Language, Messages } from '#client/translate'
 /**
  * Runs a cluster, renders it and handles the page's requests. It runs in a web worker, or in the dev server, where a
  * real kubectl can reach it too.
@@ -9,7 +9,7 @@ import type { ClusterDriver, DriverState } from '../playback-driver.ts'
 import type { ClusterRenderer, RenderedCluster } from './cluster-renderer.ts'
 import type { HostMessage, HostRequest, HostRequests, LiveView } from './protocol.ts'
 import { deserializeSimulation } from '#cluster/checkpoint'
-import { createTranslator } from '../../../../client/src/locales/translate.ts'
+import { createTranslator } from '#client/translate'
 import { performAction } from '../cluster-run.ts'
 import { completeLine } from '../complete-line.ts'
 import { createEditRequest, getEditableFields, isValidFieldValue } from '../editable-fields.ts'

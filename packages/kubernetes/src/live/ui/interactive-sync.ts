@@ -1,7 +1,6 @@
 import type { SessionMessage } from './session-state.ts'
 import { useNav } from '@slidev/client'
-import { readAfterReload, saveForReload } from '../../../../client/src/slidev/window-sync/reload-storage.ts'
-import { createTransport } from '../../../../client/src/slidev/window-sync/transport.ts'
+import { createTransport, readAfterReload, saveForReload } from '#client/window-sync'
 import { getSessionMessages, leaveSlide, receiveMessage, setPresentation } from './session-store.ts'
 
 const WINDOW_ID_KEY = 'podium:window-id'

@@ -1,4 +1,4 @@
-import type { Language } from '../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { ExerciseStatus } from '../../exercises/types.ts'
 import type { PageExercise } from '../../exercises/ui/page-exercise.ts'
 import type { SceneFrame } from '../../scenes/frame.ts'

@@ -2,7 +2,7 @@
 import type { RemoteConnection } from '#cluster/simulation'
 import type { HostMessage, HostRequest } from './protocol.ts'
 import { createStatusError, getRequestInfo } from '#cluster/apiserver'
-import { readMessages } from '../../../../client/src/locales/read.ts'
+import { readMessages } from '#client/catalogs'
 import { DEFAULT_CHECKPOINT } from '../../scenes/default-checkpoint.ts'
 import { running } from '../../scenes/example-cluster.ts'
 import { createDriver } from '../playback-driver.ts'

@@ -1,5 +1,5 @@
 import { onMounted, onUnmounted } from 'vue'
-import { useNav } from '../../../../client/src/slide/client.ts'
+import { useNav } from '#client/slide'
 import { getPresentation } from './session-store.ts'
 
 /** No command starts with `b` or `.`, so they count as text only after other text or in another field. */

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { isPackage } from '../../../../../bin/load.js'
-import { projectRoot, resolveProjectPath } from '../../../../base/src/paths.ts'
-import { writeAndRename } from '../../../../base/src/write-and-rename.ts'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+import { writeAndRename } from '#base/cache'
 import { RELEASED_IMPORTS, RENAMED_EXPORTS } from './released-imports.ts'
 
 const RE_RELATIVE_IMPORT = /(?<=\b(?:from|import|import\()\s*['"])\.{1,2}\/[^'"\n]+/g

@@ -1,4 +1,4 @@
-import type { FeedbackByChoice } from '../../../../client/src/picture-choices.ts'
+import type { FeedbackByChoice } from '#client/pictures'
 import type { NodeQuestion } from '../script/explain-node-choices.ts'
 
 /** Loads the simulator, which a slide needs only once someone chooses a node. */

@@ -1,9 +1,9 @@
 /** Replies to the choice of a node with what the simulated scheduler decided about each node. */
-import type { ChoiceFeedback, FeedbackByChoice } from '../../../../client/src/picture-choices.ts'
+import type { ChoiceFeedback, FeedbackByChoice } from '#client/pictures'
 import type { CandidateNode } from '../../scenes/chart-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import { findDecidingAdvantage } from './scheduler-plugins.ts'
-import { getMessages } from '../../../../client/src/locales/messages.ts'
+import { getMessages } from '#client/messages'
 import { describeDecision } from './describe-decision.ts'
 import { formatAdvantage } from './format-advantage.ts'
 import { readSchedulingInput } from '../input/scheduling-input.ts'

@@ -1,5 +1,5 @@
 import type { Advantage } from './scheduler-plugins.ts'
-import { getMessages } from '../../../../client/src/locales/messages.ts'
+import { getMessages } from '#client/messages'
 
 /** Says why a node beat its rival, in the words of the scheduler's captions. */
 export function formatAdvantage({ plugin, rival }: Advantage, language: string): string {

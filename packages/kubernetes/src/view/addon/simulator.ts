@@ -1,8 +1,8 @@
 /** The addon's lazy chunk. Its build replaces `readMessages` with the scenes' messages. */
 import type { SceneData } from '../played-scene.ts'
 import type { SimulationRequest } from '../useSimulatedScene.ts'
-import { readMessages } from '../../../../client/src/locales/read.ts'
-import { createTranslator } from '../../../../client/src/locales/translate.ts'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
 import { drawStory } from '../draw-story.ts'
 import { simulateInBrowser } from '../simulate-in-browser.ts'
 

@@ -1,6 +1,6 @@
 import type { Ref, WatchSource } from 'vue'
 import { ref, watch } from 'vue'
-import { SLIDE_SELECTOR } from '../../../../client/src/shared/slidev-internals.ts'
+import { SLIDE_SELECTOR } from '#client/slidev'
 
 /** Below this height in px, a scene would be unreadable, so it overflows instead. */
 const MIN_HEIGHT = 200

@@ -1,6 +1,6 @@
 /** Renders a scene's controls without a framework. The styles are in control-panel.css. */
 import type { ControlButton, ControlGroup, ControlState, SceneControls } from './types.ts'
-import { escapeHtml } from '../../../../client/src/site/escape-html.ts'
+import { escapeHtml } from '#client/text'
 
 type FormatMessage = (key: string, params?: Record<string, string>) => string
 

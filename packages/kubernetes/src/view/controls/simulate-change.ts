@@ -1,9 +1,9 @@
 /** This module contains the simulator, so import it lazily. */
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { ChangedScene } from './play-change.ts'
 import type { ControlState, SceneControls } from './types.ts'
 import sceneMessages from 'virtual:scene-messages'
-import { createTranslator } from '../../../../client/src/locales/translate.ts'
+import { createTranslator } from '#client/translate'
 import { playChange } from './play-change.ts'
 
 /** Plays a scene with a viewer's changes, and loads its messages. `language` must have a catalogue. */

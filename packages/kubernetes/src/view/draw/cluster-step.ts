@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { SceneLayout } from './layout.ts'
 import type { TimedMessage } from './message-order.ts'
 

@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { Phrase } from '../../scenes/text-types.ts'
 
 /** `T` with every phrase replaced by its translation. */

@@ -1,5 +1,5 @@
 /** Turns a step's messages into lines between the elements that are already placed. */
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { RenderedLine } from './drawing-pieces.ts'
 import type { Endpoint, Route, RouteRequest } from './edge-routing.ts'
 import type { TimedMessage } from './message-order.ts'

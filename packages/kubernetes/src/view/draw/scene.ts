@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { SceneFrame } from '../../scenes/frame.ts'
 import type { LocalizedFrame, StepDrawing } from './drawing-pieces.ts'
 import type { SceneLayout } from './layout.ts'

@@ -1,5 +1,5 @@
 import type { PathShape, RectShape, Shape, SymbolShape, TextShape } from './shapes.ts'
-import { symbols } from '../../../../diagrams/src/symbols.ts'
+import { symbols } from '#diagrams/symbols'
 
 /** An attribute that is `undefined` or `false` is left out. */
 type Attributes = Record<string, string | number | undefined | false>

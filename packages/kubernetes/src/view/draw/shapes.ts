@@ -1,4 +1,4 @@
-import type { SymbolName } from '../../../../diagrams/src/symbols.ts'
+import type { SymbolName } from '#diagrams/symbols'
 import type { ActorId } from '../../scenes/actors.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import { writers } from '../../scenes/program-by-writer.ts'

@@ -3,7 +3,7 @@ import type { TagAttribute } from './parse-tags.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
-import { projectRoot } from '../../../../../base/src/paths.ts'
+import { projectRoot } from '#base/paths'
 import { getComponentName, listComponentFiles } from '../../../slidev/component-names.ts'
 import {
   BUILT_IN_COMPONENTS_FOLDER,

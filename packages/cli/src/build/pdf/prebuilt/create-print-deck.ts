@@ -1,14 +1,14 @@
 import type { SourceSlideInfo } from '@slidev/types'
-import type { highlightCode } from '../../../../../client/src/renderer/highlight-code.ts'
-import type { PrintDeck } from '../../../../../client/src/renderer/print/protocol.ts'
-import type { HtmlSlide } from '../../../../../client/src/renderer/render-slide.ts'
-import type { BrandingConfig } from '../../../../../client/src/shared/branding-css.ts'
+import type { highlightCode } from '#client/highlight'
+import type { PrintDeck } from '#client/slidev'
+import type { HtmlSlide } from '#client/renderer'
+import type { BrandingConfig } from '#client/themes'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import extension from '#extension'
 import { findComponentFile } from '../../../component-files.ts'
-import { resolveProjectPath } from '../../../../../base/src/paths.ts'
-import { renderSlots } from '../../../../../client/src/renderer/render-markdown.ts'
+import { resolveProjectPath } from '#base/paths'
+import { renderSlots } from '#client/markdown'
 import { borrowCaptions } from '../../../slidev/borrow-captions.ts'
 import { buildBrandingCss } from '../../../slidev/branding-plugin.ts'
 import { findDrawingFiles } from '../../../slidev/drawing-imports.ts'
@@ -22,7 +22,7 @@ const RE_VUE_SYNTAX =
 
 /** Most articles have no code, and Shiki is slow to load. */
 const highlightLazily: typeof highlightCode = async (...args) =>
-  (await import('../../../../../client/src/renderer/highlight-code.ts')).highlightCode(...args)
+  (await import('#client/highlight')).highlightCode(...args)
 
 async function readDrawings(markup: string, folder: string, language?: string): Promise<PrintDeck['drawings']> {
   const files = findDrawingFiles(markup, folder, language)

@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { promisify } from 'node:util'
 import { isPackage } from '../../../../../../bin/load.js'
-import { UserError } from '../../../../../base/src/errors.ts'
-import { resolveProjectPath } from '../../../../../base/src/paths.ts'
+import { UserError } from '#base/errors'
+import { resolveProjectPath } from '#base/paths'
 import { getCachedBuild } from '../../cached-build.ts'
 
 const pendingFolders = new Map<RendererVariant, Promise<string>>()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Language } from '../../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import type { ClusterClient } from '../cluster-client.ts'
 import { refAutoReset, useElementBounding, useFocusWithin, useMediaQuery } from '@vueuse/core'
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue'

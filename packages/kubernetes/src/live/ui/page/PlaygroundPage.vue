@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import type { Language } from '../../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import { onMounted, ref } from 'vue'
-import { setPlace } from '../../../../../client/src/site/progress.ts'
+import { setPlace } from '#client/site'
 import { getInteractiveMessages } from '../i18n.ts'
 import { openCluster, takeCluster } from '../prepared-cluster.ts'
 import ClusterWorkspace from './ClusterWorkspace.vue'

@@ -1,5 +1,5 @@
-import { languages, resolveLanguage } from '../../../../../client/src/locales/messages.ts'
-import { chooseLanguage } from '../../../../../client/src/site/preferences.ts'
+import { languages, resolveLanguage } from '#client/messages'
+import { chooseLanguage } from '#client/site'
 
 /** `fr.html` forces French regardless of the reader's preference. Many hosts serve it as `fr`. */
 const pageName = location.pathname.replace(/^.*\/|\.html$/g, '')

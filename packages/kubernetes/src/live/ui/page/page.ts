@@ -1,7 +1,7 @@
 /** Entry point of the standalone cluster page, which students open on a laptop or phone. */
 import type { PageRoute } from './route.ts'
 import { createApp, h, shallowRef } from 'vue'
-import { enableOfflineCache } from '../../../../../client/src/slide-viewer/offline-cache.ts'
+import { enableOfflineCache } from '#client/site'
 import LivePage from './LivePage.vue'
 import { language } from './page-language.ts'
 import { resolveRoute } from './route.ts'

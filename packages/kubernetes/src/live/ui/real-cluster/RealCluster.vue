@@ -2,7 +2,7 @@
 import type { StepDrawing } from '../../../view/draw/drawing-pieces.ts'
 import type { PlaybackState } from '../protocol.ts'
 import { onMounted, onUnmounted, watch } from 'vue'
-import { resolveLanguage } from '../../../../../client/src/locales/messages.ts'
+import { resolveLanguage } from '#client/messages'
 import { getInteractiveMessages } from '../i18n.ts'
 import LiveStage from '../LiveStage.vue'
 import PlaybackBar from '../PlaybackBar.vue'

@@ -1,8 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useIsSlideActive, useNav, useSlideContext } from '../../../../../client/src/slide/client.ts'
-import { getDeckLanguage } from '../../../../../client/src/slide/deck-language.ts'
-import { usePortrait } from '../../../../../client/src/slide/usePortrait.ts'
+import { getDeckLanguage, useIsSlideActive, useNav, usePortrait, useSlideContext } from '#client/slide'
 import { LiveCluster, PortraitCluster } from '../lazy-components.ts'
 import { useInteractiveMode } from '../useInteractiveMode.ts'
 

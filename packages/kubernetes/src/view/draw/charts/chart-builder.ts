@@ -1,5 +1,5 @@
 /** Collects a chart's parts and lines, and draws the elements that all charts share. */
-import type { Translate } from '../../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { Writer } from '../../../scenes/program-by-writer.ts'
 import type { LocalizedFrame, Motion, RenderedLine, RenderedPart } from '../drawing-pieces.ts'
 import type { Point } from '../edge-routing.ts'

@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { LocalizedFrame, StepDrawing } from '../drawing-pieces.ts'
 import type { ChartCanvas } from './chart-builder.ts'
 import { drawPanels } from '../../../compat/index.ts'

@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { LocalizedFrame, RenderedLine, RenderedPart } from '../drawing-pieces.ts'
 import type { TimedMessage } from '../message-order.ts'
 import type { PieceCanvas } from './piece-canvas.ts'

@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../../client/src/locales/translate.ts'
+import type { Translate } from '#client/translate'
 import type { EtcdLogView } from '../../../scenes/detail-views.ts'
 import type { LocalizedFrame, Piece } from '../drawing-pieces.ts'
 import type { Localized } from '../localize.ts'

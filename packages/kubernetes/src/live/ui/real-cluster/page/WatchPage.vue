@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Language } from '../../../../../../client/src/locales/translate.ts'
+import type { Language } from '#client/translate'
 import { getInteractiveMessages } from '../../i18n.ts'
 import { useViewportFit } from '../../useViewportFit.ts'
 import PortraitRealCluster from '../PortraitRealCluster.vue'

@@ -1,6 +1,6 @@
 /** Entry point of the `podium watch` page. It is not part of a site, so it follows the browser's preferences. */
 import { createApp } from 'vue'
-import { resolveLanguage } from '../../../../../../client/src/locales/messages.ts'
+import { resolveLanguage } from '#client/messages'
 import WatchPage from './WatchPage.vue'
 import '../../page/page-styles.ts'
 import './watch.css'

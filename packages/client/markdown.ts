@@ -1,0 +1,2 @@
+/** Renders a slide's Markdown to HTML. */
+export { renderSlots } from './src/renderer/render-markdown.ts'

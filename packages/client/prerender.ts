@@ -1,0 +1,11 @@
+/** What Node needs to write a page's markup before its script runs. */
+export type { DiagramStep, DiagramStepOptions } from './src/diagram/diagram-steps.ts'
+export { listDiagramSteps } from './src/diagram/diagram-steps.ts'
+export { listDrawingSteps, renderDrawingState } from './src/diagram/drawing-states.ts'
+export { highlightMarkup } from './src/diagram/highlight-nodes.ts'
+export { selectLabels } from './src/diagram/quiz-labels.ts'
+export { RE_CODE_WORD, RE_SHORT_HYPHENATED } from './src/locales/prevent-hyphen-breaks.ts'
+export { renderIcon } from './src/site/icons.ts'
+export { COMPLETE_MARKER, isVideoFile } from './src/site/offline-copies.ts'
+export { cleanText } from './src/site/search-terms.ts'
+export { findRenderedSlide } from './src/slidev/wait-for-first-slide.ts'

@@ -1,0 +1,13 @@
+/** Renders Mermaid diagrams to SVG. Import it on demand, because it is large. */
+export { checkSize } from './src/mermaid/check-size.ts'
+export { drawFlowchart } from './src/mermaid/draw-flowchart.ts'
+export { explainIgnoredDirection, findIgnoredDirection } from './src/mermaid/find-ignored-direction.ts'
+export { layOutFlowchart } from './src/mermaid/layout.ts'
+export { renderPortraitDiagram } from './src/mermaid/portrait/render.ts'
+export { renderDiagram } from './src/mermaid/render.ts'
+export { parseRows } from './src/mermaid/rows/parse.ts'
+export { drawSequence } from './src/mermaid/sequence/draw.ts'
+export { isSequence, parseSequence } from './src/mermaid/sequence/parse.ts'
+export { applyStyles } from './src/mermaid/styles/apply-styles.ts'
+export type { RenderedDiagram } from './src/mermaid/svg-utils.ts'
+export { MIN_FONT_SIZE } from './src/mermaid/svg-utils.ts'

@@ -1,0 +1,13 @@
+/** Prepares images and media for every output, without their metadata. */
+export { encodeLatin1, readLatin1 } from './src/images/bytes.ts'
+export { checkQuickTime, getPublishedExtension } from './src/images/check-quicktime.ts'
+export { findContentBounds } from './src/images/content-bounds.ts'
+export { cropImage } from './src/images/crop-image.ts'
+export { hasLightInk } from './src/images/light-ink.ts'
+export { parsePng } from './src/images/png-pixels.ts'
+export { isGif } from './src/images/strip-gif.ts'
+export { isHeif } from './src/images/strip-heif.ts'
+export { stripDataUrl, stripImageMetadata, stripMediaMetadata } from './src/images/strip-metadata.ts'
+export { isPng } from './src/images/strip-png.ts'
+export { isWebp } from './src/images/strip-webp.ts'
+export { loadOriginalImage, loadVideo } from './src/pptx/original-media.ts'

@@ -128,7 +128,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'components',
-          include: ['tests/components/**/*.test.ts'],
+          include: ['tests/dom/**/*.test.ts'],
           setupFiles: ['tests/seed.ts'],
           environment: 'happy-dom',
           // Each file is isolated, and a thread starts faster than a process.

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { CompiledDeck } from '../../packages/cli/src/build/deck/types.ts'
-import type { Responder } from './image-server.ts'
+import type { Responder } from '../../packages/cli/test/build/image-server.ts'
 import { Buffer } from 'node:buffer'
 import { once } from 'node:events'
 import { readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -18,8 +18,8 @@ import { saveCopy } from '../../packages/cli/src/build/remote-images/copies.ts'
 import { fetchImage } from '../../packages/cli/src/build/remote-images/fetch-image.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 import { getCopyStem } from '../../packages/formats/src/images/downloaded-copy.ts'
-import { createProject, readProject } from '../cli/run-podium.ts'
-import { createSvg, serveImages } from './image-server.ts'
+import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
+import { createSvg, serveImages } from '../../packages/cli/test/build/image-server.ts'
 
 const PNG = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',

@@ -7,7 +7,7 @@ import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/pr
 import { buildEditorDeck } from '../../packages/editor/src/worker/build-deck.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 import { resolveProjectPath } from '#base/paths'
-import { createProject, readProject } from '../cli/run-podium.ts'
+import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 
 const STATES = readFileSync(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), 'utf8')
 const UNKNOWN_CLASS = '<svg viewBox="0 0 868 330">\n<text class="blue shiny" x="99" y="99">Secret</text></svg>'

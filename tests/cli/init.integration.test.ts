@@ -9,7 +9,7 @@ import { parse } from 'yaml'
 import { findRemoteSpecifier } from '../../packages/cli/src/init/podium-dependency.ts'
 import { resolveProjectPath } from '#base/paths'
 import { checkLockfile } from '../package/check-lockfile.ts'
-import { createProject, readProject, runPodium, SOURCE_CLI } from './run-podium.ts'
+import { createProject, readProject, runPodium, SOURCE_CLI } from '../../packages/cli/test/run-podium.ts'
 
 /** A clone packs itself into the project. `tests/package/` runs `init` from the package. */
 const runInit = (options: string, cwd: string) => runPodium(`init ${options}`, cwd, SOURCE_CLI)

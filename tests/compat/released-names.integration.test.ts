@@ -7,7 +7,7 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { resolveProjectPath } from '#base/paths'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
-import { createProject, readProject, runPodium } from '../cli/run-podium.ts'
+import { createProject, readProject, runPodium } from '../../packages/cli/test/run-podium.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
 import { prepareDeckReading } from '../../packages/cli/src/build/reading-view/prepare-from-deck.ts'
-import { readProject } from '../cli/run-podium.ts'
+import { readProject } from '../../packages/cli/test/run-podium.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const COURSE = join(FIXTURES, '1b90522f/course')

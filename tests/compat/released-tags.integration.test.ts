@@ -12,7 +12,7 @@ import { simulateChapter, simulateStory } from '../../packages/kubernetes/src/vi
 import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */

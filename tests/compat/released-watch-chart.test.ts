@@ -2,7 +2,7 @@ import type { FrameContent } from '../../packages/kubernetes/src/scenes/frame.ts
 import { expect, it } from 'vitest'
 import { defineScene } from '../../packages/kubernetes/src/scenes/define-scene.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { drawInEnglish } from '../kubernetes/scenes/chart-timing.ts'
+import { drawInEnglish } from '../../packages/kubernetes/test/scenes/chart-timing.ts'
 
 it('draws the watch chart of a scene that was copied from 0.8.0', () => {
   const event = { type: 'MODIFIED', name: 'a', label: 'pod/a', revision: 81 }

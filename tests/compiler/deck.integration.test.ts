@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { reportMissingLanguage } from '../../packages/cli/src/build/deck/report-missing-language.ts'
-import { PODIUM_CLI } from '../cli/run-podium.ts'
+import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 
 const run = promisify(execFile)
 const red = new URL('../fixtures/articles/red.png', import.meta.url).pathname

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compile, splitFrontMatter } from '#compiler'
 import { getSlideActions } from '../../packages/editor/src/edits/actions.ts'
-import { compileEditorDeck, getEditOutcome } from '../editor/helpers.ts'
+import { compileEditorDeck, getEditOutcome } from '../../packages/editor/test/helpers.ts'
 
 const lesson = `What to bring
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { compileOutline, createOutlinePrompt, readCitedArticle, readOutline } from '#compiler/outline'
 import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
 import { resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 const ARTICLE = `# Keys
 

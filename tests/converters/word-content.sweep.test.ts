@@ -9,8 +9,8 @@ import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 import { formatImportWarning } from '../../packages/formats/src/converters/warnings.ts'
 import { getMessages } from '../../packages/client/src/locales/messages.ts'
 import { resolveProjectPath } from '#base/paths'
-import { createWordDocument } from '../e2e/word-document.ts'
-import { compileSlides, importFile, importWord } from './helpers.ts'
+import { createWordDocument } from '../../packages/formats/test/converters/word-document.ts'
+import { compileSlides, importFile, importWord } from '../../packages/formats/test/converters/helpers.ts'
 import {
   BOLD,
   cell,
@@ -26,7 +26,7 @@ import {
   table,
   textBox,
   UNDERLINE,
-} from './word-xml.ts'
+} from '../../packages/formats/test/converters/word-xml.ts'
 
 const numbering = [
   level(0, 'decimal', '%1.') + level(1, 'upperLetter', '%2)'),

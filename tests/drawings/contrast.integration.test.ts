@@ -4,7 +4,7 @@ import { getContrastRatio } from '#unfold/colors'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { HUES } from '../../packages/diagrams/src/drawings/read-style.ts'
 import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
-import { draw } from './draw.ts'
+import { draw } from '../../packages/diagrams/test/drawings/draw.ts'
 
 const ALL_HUES = ['', ...HUES]
 /** Inside a `line`, text is on the page. */

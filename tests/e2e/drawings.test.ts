@@ -5,7 +5,7 @@ import process from 'node:process'
 import { expect, it } from 'vitest'
 import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { resolveProjectPath } from '#base/paths'
-import { createProject, PODIUM_CLI, readProject, SOURCE_CLI } from '../cli/run-podium.ts'
+import { createProject, PODIUM_CLI, readProject, SOURCE_CLI } from '../../packages/cli/test/run-podium.ts'
 
 const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|diagrams\/src\/mermaid\/(?:render|prepare-page)\.ts/
 const RE_LABEL = /Stale|Fresh|Reload|\{\{6\*7\}\}\{id\}|Done/g

@@ -14,15 +14,15 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { editorFileName } from '../../packages/editor/src/start-single-file-editor.ts'
 import { resolveProjectPath } from '#base/paths'
 import { buildBrandingCss } from '../../packages/cli/src/slidev/branding-plugin.ts'
-import { PODIUM_CLI } from '../cli/run-podium.ts'
-import { findFreePort } from '../free-port.ts'
+import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { launchBrowser } from './browser.ts'
 import { getSmallSite } from './built-site.ts'
 import { listFixtureArticles } from './inspect-articles.ts'
 import { serveFolder } from './serve.ts'
 import { startTalk } from './talk-server.ts'
 import { collectPageErrors } from './walk-deck.ts'
-import { createWordLesson } from './word-document.ts'
+import { createWordLesson } from '../../packages/formats/test/converters/word-document.ts'
 
 const lesson = `# The school garden
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { exportPdf } from '../../packages/cli/src/build/pdf/export-pdf.ts'
 import { preloadBrowser, preloadPage, releaseBrowser, shareBrowser, withPage } from '../../packages/cli/src/build/shared-browser.ts'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 it('counts the slides of a long PDF export, and finishes it without the browser', async () => {
   const sections = Array.from({ length: 40 }, (_, i) => `## Topic ${i + 1}\n\n- First of ${i}\n- Second of ${i}\n`)

@@ -5,9 +5,9 @@ import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
 import { resolveProjectPath } from '#base/paths'
-import { PODIUM_CLI } from '../cli/run-podium.ts'
-import { expectPondSlides, POND_ARTICLE } from '../pptx/pond-article.ts'
-import { findAll, readParagraphs, readPptx } from '../pptx/read-pptx.ts'
+import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
+import { findAll, readParagraphs, readPptx } from '../../packages/formats/test/pptx/read-pptx.ts'
 import { runCommand } from './command.ts'
 
 it('exports an article as editable PowerPoint slides, with only its speaker notes under --notes', async () => {

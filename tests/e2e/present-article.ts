@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
-import { findFreePort } from '../free-port.ts'
+import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { openPage } from './window-scenario.ts'
 
 const PASSWORD = 'sesame'

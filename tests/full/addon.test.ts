@@ -15,7 +15,7 @@ import { startPrintServer } from '../../packages/cli/src/slidev/print-server.ts'
 import { SLIDEV_SELECTORS } from '../../packages/client/src/shared/slidev-internals.ts'
 import { runCommand } from '../e2e/command.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from '../e2e/talk-server.ts'
-import { findFreePort } from '../free-port.ts'
+import { findFreePort } from '../../packages/cli/test/free-port.ts'
 
 const schemes = ['light', 'dark'] as const
 

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { startTalk } from '../e2e/talk-server.ts'
 import { getPosition, openPage, runWindowScenario } from '../e2e/window-scenario.ts'
-import { findFreePort } from '../free-port.ts'
+import { findFreePort } from '../../packages/cli/test/free-port.ts'
 
 function createPlainDeck(slides: readonly number[]) {
   return slides

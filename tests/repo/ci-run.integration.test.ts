@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 /** Runs `.ci/run` as an ordinary user who can install nothing, with an `npm` that only prints what it runs. */
 function runCi(scripts: string[], failingScript = '') {

@@ -4,7 +4,7 @@ import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { listPages, readCodeBlocks } from './read-docs.ts'
 
 /** Not articles of their own: a custom slide, a course's index, a link to a lesson, an outline, a part of the talk. */

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { defineSubcommand } from '../../packages/cli/src/define-subcommand.ts'
 import { resolveProjectPath } from '#base/paths'
-import { createProject, runPodium } from '../cli/run-podium.ts'
+import { createProject, runPodium } from '../../packages/cli/test/run-podium.ts'
 import {
   getPodiumArguments,
   GETTING_STARTED,

@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { findProgram } from '../e2e/engines/engine.ts'
 import { readCodeBlocks } from './read-docs.ts'
 

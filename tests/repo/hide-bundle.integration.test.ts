@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 const hasHistory = spawnSync('git', ['cat-file', '-e', '1d1ddcb0'], { cwd: projectRoot }).status === 0
 

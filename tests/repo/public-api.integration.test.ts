@@ -8,7 +8,7 @@ import { expect, expectTypeOf, it } from 'vitest'
 import { ArticleError, compile, SELECTABLE_LAYOUTS } from '#compiler'
 import * as sceneApi from '#scene'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { createProject } from '../cli/run-podium.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 it('exports compile and defineDecks to plain Node', () => {
   const program = `

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { createProject, readProject } from '../cli/run-podium.ts'
+import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 
 function runVitest(folder: string): string {
   const vitest = resolveProjectPath('node_modules/vitest/vitest.mjs')

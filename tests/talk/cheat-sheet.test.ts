@@ -5,7 +5,7 @@ import { connect, list } from '#cluster/simulation'
 import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { getMessages } from '../../packages/client/src/locales/messages.ts'
 import { FIRST_COMMANDS } from '../../talk/components/cheat-sheet.ts'
-import { createOnDemandApi } from '../kubernetes/live/kubectl-session.ts'
+import { createOnDemandApi } from '../../packages/kubernetes/test/live/kubectl-session.ts'
 
 it.each(['en', 'fr'])('the cheat sheet describes every component and has the article’s commands (%s)', language => {
   const article = readFileSync(

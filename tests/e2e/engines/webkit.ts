@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer'
 import { spawn } from 'node:child_process'
 import process from 'node:process'
 import { vi } from 'vitest'
-import { findFreePort } from '../../free-port.ts'
+import { findFreePort } from '../../../packages/cli/test/free-port.ts'
 import { findProgram, stopProcess, waitForOutput } from './engine.ts'
 
 const driverProgram = findProgram('WebKitWebDriver')

@@ -14,9 +14,9 @@ import { runKubectl } from '#cluster/kubectl'
 import { connect, createFromManifest, list, pass, startCluster } from '#cluster/simulation'
 import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
 import { LAB_SESSIONS } from '../../../talk/components/lab/sessions.ts'
-import { createOnDemandApi, onDemandClock } from './kubectl-session.ts'
-import { normalizeKubectlVersion } from './kubectl-versions.ts'
-import { createKubectlRunner, hasKubectl } from './real-kubectl.ts'
+import { createOnDemandApi, onDemandClock } from '../../../packages/kubernetes/test/live/kubectl-session.ts'
+import { normalizeKubectlVersion } from '../../../packages/kubernetes/test/live/kubectl-versions.ts'
+import { createKubectlRunner, hasKubectl } from '../../../packages/kubernetes/test/live/real-kubectl.ts'
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 

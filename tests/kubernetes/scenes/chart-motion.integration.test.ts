@@ -8,7 +8,7 @@ import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
 import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { sceneVariants } from './all-scenes.ts'
-import { drawInEnglish, getArrivalTime } from './chart-timing.ts'
+import { drawInEnglish, getArrivalTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 
 const scenes = [
   ...[etcdWatch, schedulerDecision, nodeSilent, nodeLost].map(scene => [scene.name, scene as Scene] as const),

@@ -14,7 +14,7 @@ import { embedFiles } from '../../../packages/kubernetes/src/deck/tag-hooks.ts'
 import { playInput } from '../../../packages/kubernetes/src/scenes/play-input.ts'
 import { loadScene } from '../../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { stripSceneInput } from '../../../packages/kubernetes/src/scenes/strip-scene-input.ts'
-import { createProject } from '../../cli/run-podium.ts'
+import { createProject } from '../../../packages/cli/test/run-podium.ts'
 
 const POD = `apiVersion: v1
 kind: Pod

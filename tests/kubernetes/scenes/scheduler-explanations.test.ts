@@ -9,9 +9,9 @@ import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts
 import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
-import { listTextBounds } from '../view/measure-marks.ts'
+import { listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
 import { createAffinity, createTerm } from './all-scenes.ts'
-import { drawInEnglish, getArrivalTime } from './chart-timing.ts'
+import { drawInEnglish, getArrivalTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 import {
   createAntiAffinity,
   createDeployment,
@@ -19,8 +19,8 @@ import {
   createPod,
   createSpec,
   HOSTNAME,
-} from './scheduler-inputs.ts'
-import { GPU } from './scheduler-manifests.ts'
+} from '../../../packages/kubernetes/test/scheduler/scheduler-inputs.ts'
+import { GPU } from '../../../packages/kubernetes/test/scheduler/scheduler-manifests.ts'
 
 const getKey = ({ caption }: SceneFrame) => caption.key.split('.').at(-1)
 const normalizeSpaces = (text: string) => text.replaceAll(/\s/g, ' ')

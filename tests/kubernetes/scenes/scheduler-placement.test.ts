@@ -5,7 +5,7 @@ import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-sc
 import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { createAffinity, createTerm, LABELLED_NODES } from './all-scenes.ts'
-import { drawInEnglish } from './chart-timing.ts'
+import { drawInEnglish } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 
 const play = (pod: object) => playScene(scene, { nodes: LABELLED_NODES, pod })
 const requireTerms = (...terms: object[]) => ({ affinity: createAffinity(terms) })

@@ -13,8 +13,8 @@ import { createTranslator } from '../../../packages/client/src/locales/translate
 import { projectRoot } from '#base/paths'
 import etcdWatch from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
-import { OWN_WATCHES } from '../scenes/own-watches.ts'
-import { listSegments, listTextBounds } from './measure-marks.ts'
+import { OWN_WATCHES } from '../../../packages/kubernetes/test/watch/own-watches.ts'
+import { listSegments, listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
 
 /** What a 390 × 664 screen leaves beside the header, a caption and the buttons, in px. */
 const BUDGET = { width: 374, height: 430, fontSize: 11 }

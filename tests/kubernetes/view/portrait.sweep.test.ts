@@ -6,7 +6,7 @@ import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/po
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
-import { listSegments, listTextBounds } from './measure-marks.ts'
+import { listSegments, listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
 
 const scenes = allScenes.map((scene): [string, Scene] => [scene.name, scene])
 

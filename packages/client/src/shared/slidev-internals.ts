@@ -1,5 +1,5 @@
 /**
- * Undocumented Slidev details that other folders need. tests/slidev/slidev-internals.test.ts checks each against the installed
+ * Undocumented Slidev details that other folders need. packages/cli/test/slidev/slidev-internals.test.ts checks each against the installed
  * version.
  */
 

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest'
+import { compile } from '#compiler'
+import { summarizeText } from '../../src/build/deck/summarize-text.ts'
+
+function createParagraph(paragraph: number): string {
+  const createSentence = (_: unknown, index: number) =>
+    `Frog ${paragraph}x${index} lives in the pond through the long winter.`
+  return Array.from({ length: 12 }, createSentence).join(' ')
+}
+
+const PROSE = `## Frogs\n\n${[1, 2, 3, 4].map(createParagraph).join('\n\n')}\n`
+
+function summarize(source: string, article = 'a.md', minutes?: number): string[] {
+  return summarizeText(compile(source, { file: 'a.md' }), { article }, { minutes })
+}
+
+it('says how much text is on slides, and names the setting that shows all of it', () => {
+  expect(summarize(PROSE)).toEqual([
+    expect.stringMatching(/^[1-6]?\d% of the text is on slides. To show all of it, add "density: reading" to the/),
+    expect.stringContaining('"podium outline"'),
+  ])
+  expect(summarize(`---\ndensity: reading\n---\n\n${PROSE}`)).toEqual(['100% of the text is on slides'])
+})
+
+it('counts only public text', () => {
+  const hidden = `<!-- slide: hide start -->\n\n${PROSE}\n<!-- slide: hide end -->`
+  expect(summarize(`## A\n\n- one\n- two\n\n<!-- note: ${createParagraph(5)} -->\n\n${hidden}`)).toEqual([])
+  expect(summarize(`## A\n\nText.\n\n## B\n\n${createParagraph(5)}\n\n<!-- slide: this, hide -->`)).toEqual([])
+})
+
+it('asks for hide ranges before the setting moves slide breaks', () => {
+  const [line] = summarize(`${PROSE}\n## B\n\nText.\n\n<!-- slide: this, hide only -->`)
+  expect(line).toMatch(/first replace .* "slide: hide start" .* Then add "density: reading"/)
+})
+
+it("doesn't name the setting where it wouldn't help", () => {
+  expect([...summarize(PROSE, 'a.docx'), ...summarize(PROSE, 'a.md', 5)].join()).not.toContain('density')
+})

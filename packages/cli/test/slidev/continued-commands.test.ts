@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
+import { findContinuedLines } from '#client/highlight'
+
+it.each([
+  ['$ a \\\n b \\\n c\nout', [1, 2]],
+  ['(env) jo@box:~$ a \\\n b', [1]],
+  ['[root@box ~]# a \\\n b', [1]],
+  ['$ echo \\\\\nout', []],
+  ['$ cat script\na \\\n b', []],
+  ['$ cat script\n# a \\\n b', []],
+  ['$ a \\\n> b \\\n> c', [1, 2]],
+  ['> dir C:\\Users\\\nout', []],
+])('finds the continued lines of %j', (code, expected) => {
+  expect([...findContinuedLines(code.split('\n'))]).toEqual(expected)
+})
+
+it('shows a continued line as part of its command in the reading view', async () => {
+  const highlight = await createCodeHighlighter([])
+
+  expect(highlight('$ a \\\n b\nout', 'console')).toContain('<b class="continued"> b</b>\n<span>out</span>')
+})

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest'
+import { buildReadingView, compile, listCodeLanguages } from '#compiler'
+import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
+import { highlightCode } from '#client/highlight'
+import { renderSlots } from '#client/markdown'
+
+const SOURCE = '## A\n\n```{.yaml startFrom=9 hl_lines=1 include=a.yaml}\n```\n'
+const options = { file: 'a.md', findText: () => 'spec:\n  size: 2 # [!code --]\n  size: 5 # [!code ++]\n' }
+
+function expectDiff(html: string): void {
+  const code = /<code>.*<\/code>/s.exec(html)![0]
+
+  expect(code.replaceAll(/<[^>]+>/g, '')).toBe('  spec:\n-   size: 2\n+   size: 5')
+  expect(code.match(/line (?:added|removed)/g)).toEqual(['line removed', 'line added'])
+  // A sign isn't highlighted as YAML's list marker.
+  expect(code).toContain('<span class="sign">- </span>')
+  expect(code).toMatch(/--number\)">5</)
+}
+
+it('shows a diff in its own language on a slide', async () => {
+  const [fence] = /```.*```/s.exec(compile(SOURCE, options).text)!
+  expectDiff((await renderSlots(fence, highlightCode)).default!)
+})
+
+it('shows a diff, its numbers and its highlights on a page', async () => {
+  const highlight = await createCodeHighlighter(listCodeLanguages(SOURCE, options))
+  const { bodyHtml } = buildReadingView(SOURCE, { ...options, highlight }).passages.at(-1)!
+
+  expectDiff(bodyHtml)
+  expect(bodyHtml).toContain('<span class="line highlighted" data-number="9">')
+})
+
+it('leaves a block alone that is only named after a diff', async () => {
+  expect(await highlightCode('abc', 'text', '[diff]')).toContain('abc')
+})

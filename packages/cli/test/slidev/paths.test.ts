@@ -1,0 +1,58 @@
+import { readdirSync } from 'node:fs'
+import { posix, win32 } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { resolveDeckTmpdir } from '../../src/build/deck-tmpdir.ts'
+import { resolveRequestPath } from '../../src/build/site/serve-folder.ts'
+import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '#base/paths'
+
+describe('cross-platform paths', () => {
+  it('converts a file path to a Vite URL', () => {
+    expect(toViteFsUrl('/srv/a b/x.ts')).toBe('/@fs/srv/a b/x.ts')
+    expect(toViteFsUrl('C:\\talks\\x.ts')).toBe('/@fs/C:/talks/x.ts')
+  })
+
+  it('treats a folder as containing itself and its descendants, but nothing on another drive', () => {
+    expect(isWithin('/a', '/a/..b', posix)).toBe(true)
+    expect(isWithin('/a', '/ab', posix)).toBe(false)
+    expect(isWithin('C:\\a', 'C:\\a', win32)).toBe(true)
+    expect(isWithin('C:\\a', 'C:\\b', win32)).toBe(false)
+    expect(isWithin('C:\\a', 'D:\\a\\b', win32)).toBe(false)
+  })
+
+  it('writes an addon path that Slidev does not mistake for a package name', () => {
+    expect(getAddonPath('/tmp/x/deck', '/srv/podium', posix)).toBe('../../srv/podium')
+    expect(getAddonPath('/srv/decks', '/srv/podium', posix)).toBe('./podium')
+    expect(getAddonPath('/srv/podium/decks', '/srv/podium', posix)).toBe('./')
+    expect(getAddonPath('C:\\talks\\decks', 'C:\\podium', win32)).toBe('../podium')
+    expect(getAddonPath('C:\\talks\\decks', 'D:\\podium', win32)).toBe('D:/podium')
+  })
+
+  it.each([
+    ['c:\\podium', 'C:\\Temp'],
+    ['E:\\podium', 'E:\\podium\\.podium\\tmp'],
+    ['E:\\talk\\node_modules\\.pnpm\\p\\node_modules\\podium-slides', 'E:\\talk\\.podium\\tmp'],
+    ['E:\\node_modules\\podium-slides', 'E:\\.podium\\tmp'],
+  ])('puts temporary decks on the drive of %s, outside node_modules', (podium, folder) => {
+    expect(resolveDeckTmpdir('C:\\Temp', podium, win32)).toBe(folder)
+  })
+
+  it('resolves a URL to a file and never leaves the site folder', () => {
+    expect(resolveRequestPath('/site', '/talks/', '/talks/en/', posix)).toBe('/site/en/index.html')
+    expect(resolveRequestPath('C:\\site', '/', '/assets/a%20b.js', win32)).toBe('C:\\site\\assets\\a b.js')
+    expect(resolveRequestPath('C:\\site', '/', '/', win32)).toBe('C:\\site\\index.html')
+    for (const url of ['/talk', '/%', '/talks/../x', '/talks/..%5C..%5Cx'])
+      expect(resolveRequestPath('C:\\site', '/talks/', url, win32)).toBeUndefined()
+  })
+})
+
+it('has no duplicate names in components/, which Slidev would warn about at every start', () => {
+  const tags = readdirSync(resolveProjectPath('components'), { recursive: true, encoding: 'utf8' })
+    .filter(file => /\.(?:ts|vue)$/.test(file) && !file.endsWith('.d.ts'))
+    .map(file =>
+      file
+        .replace(/^.*[\\/]|\.\w+$/g, '')
+        .replaceAll('-', '')
+        .toLowerCase(),
+    )
+  expect(tags.filter((tag, index) => tags.indexOf(tag) !== index)).toEqual([])
+})

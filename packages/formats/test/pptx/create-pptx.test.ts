@@ -1,0 +1,233 @@
+import type { PptxSlide, Shape, TextParagraph, TextRun, TextShape } from '../../src/pptx/types.ts'
+import { Buffer } from 'node:buffer'
+import { readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
+import { expect, it } from 'vitest'
+import { stripMediaMetadata } from '../../src/images/strip-metadata.ts'
+import { isUneditedExport } from '../../src/pptx/checksum.ts'
+import { createPptx } from '../../src/pptx/create-pptx.ts'
+import { parseListLabel } from '../../src/pptx/list-labels.ts'
+import { splitNotes } from '../../src/pptx/split-notes.ts'
+import { findAll, readAttributes, readParagraphs, readPptx } from './read-pptx.ts'
+
+const BOX = { x: 56, y: 112, width: 868, height: 100 }
+const THEME = {
+  font: 'Georgia',
+  background: 'FBFAF7',
+  text: '1A1C20',
+  mutedText: '53565D',
+  surface: 'F2F0EA',
+  accents: ['A4123F'],
+}
+const PNG = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
+  'base64',
+)
+
+const createRun = (text: string, options?: Partial<TextRun>): TextRun => ({
+  text,
+  size: 22,
+  color: THEME.text,
+  ...options,
+})
+const createParagraph = (text: string, options?: Partial<TextParagraph>) => ({ runs: [createRun(text)], ...options })
+const createText = (role: TextShape['role'], ...paragraphs: TextParagraph[]): Shape => ({
+  type: 'text',
+  role,
+  box: BOX,
+  paragraphs,
+})
+const createSlide = (...shapes: Shape[]): PptxSlide => ({ layout: 'bullets', background: THEME.background, shapes })
+const createFile = (...slides: PptxSlide[]) =>
+  createPptx({ title: 'Ponds & lakes', language: 'fr', theme: THEME, slides })
+const roundTrip = async (...slides: PptxSlide[]) => readPptx(await createFile(...slides))
+
+it('puts the title and the body into placeholders of a shared layout', async () => {
+  const create = (title: string) =>
+    createSlide(createText('title', createParagraph(title)), createText('body', createParagraph('Text')))
+  const { slides, parts } = await roundTrip(create('Frogs'), create('Newts'))
+  expect(slides.map(({ title, body }) => [title, body])).toEqual([
+    ['Frogs', ['Text']],
+    ['Newts', ['Text']],
+  ])
+  for (const { root, layout } of slides) {
+    expect(readAttributes(layout, 'p:ph', 'type')).toEqual(['title', '', 'sldNum'])
+    expect(readAttributes(layout, 'p:ph', 'idx').slice(0, 2)).toEqual(readAttributes(root, 'p:ph', 'idx'))
+  }
+  expect(Object.keys(parts).filter(path => /slideLayout\d+\.xml$/.test(path))).toHaveLength(6)
+})
+
+it('has the standard layouts, whose placeholders are as wide as the slide allows', async () => {
+  const narrow = (role: TextShape['role']) => ({
+    ...createText(role, createParagraph('A')),
+    box: { ...BOX, width: 40 },
+  })
+  const { slides } = await roundTrip(
+    { ...createSlide(narrow('title'), narrow('body')), layout: 'cover' },
+    { ...createSlide(narrow('title')), layout: 'section' },
+    createSlide(narrow('title'), narrow('body')),
+    createSlide(narrow('title'), narrow('body'), narrow('body')),
+    createSlide(narrow('title')),
+    createSlide(),
+  )
+  const types = slides.map(({ layout }) => layout.getAttribute('type'))
+  expect(types).toEqual(['title', 'secHead', 'obj', 'twoObj', 'titleOnly', 'blank'])
+  for (const { root, layout } of slides.slice(0, -1)) {
+    const listPlaceholders = (part: Element) => findAll(part, 'p:ph').map(String)
+    expect(listPlaceholders(layout)).toEqual(expect.arrayContaining(listPlaceholders(root)))
+    expect(Number(readAttributes(findAll(layout, 'p:sp')[0]!, 'a:ext', 'cx')[0])).toBeGreaterThan(10_000_000)
+  }
+})
+
+it('embeds a video without its metadata', async () => {
+  const bytes = readFileSync(new URL('../../../../tests/fixtures/media-metadata/clip.webm', import.meta.url))
+  const image = { format: 'png', bytes: PNG } as const
+  const { slides, parts } = await roundTrip(
+    createSlide({ type: 'image', box: BOX, alt: 'A clip', image, video: { format: 'webm', bytes } }),
+  )
+  const embedded = Buffer.from(parts[slides[0]!.targets.find(path => path.endsWith('.webm'))!]!)
+  expect(embedded.equals(stripMediaMetadata(bytes))).toBe(true)
+  expect(embedded.equals(bytes)).toBe(false)
+  expect(findAll(slides[0]!.root, 'a:videoFile')).toHaveLength(1)
+  expect(strFromU8(parts['[Content_Types].xml']!)).toContain('Extension="webm" ContentType="video/webm"')
+})
+
+it("uses the author's font for every script", async () => {
+  const theme = { ...THEME, font: 'Meiryo', isOwnFont: true }
+  const file = readPptx(await createPptx({ title: '', language: 'ja', theme, slides: [createSlide()] }))
+  for (const tag of ['a:latin', 'a:ea', 'a:cs'])
+    expect(readAttributes(file.theme, tag, 'typeface')).toEqual(['Meiryo', 'Meiryo'])
+  // A font for one script would take precedence.
+  expect(findAll(file.theme, 'a:font')).toEqual([])
+})
+
+it.each([
+  [[0], ['Start ▸ one ▸ three']],
+  [
+    [0, 1, 2, 3],
+    ['Start', 'one', '', 'three'],
+  ],
+  [
+    [0, 2],
+    ['Start ▸ one', 'three'],
+  ],
+])('divides the notes among pages that show the clicks %j', (clicks, expected) => {
+  expect(splitNotes('Start [click] one [click:2] three', clicks)).toEqual(expected)
+})
+
+it('writes nested bullets and numbering as real lists', async () => {
+  const body = createText(
+    'body',
+    createParagraph('Dig', { marker: { type: 'number', scheme: 'arabicPeriod', start: 3 } }),
+    createParagraph('Deep', { level: 1, marker: { type: 'bullet', character: '•' } }),
+  )
+  const { root } = (await roundTrip(createSlide(body))).slides[0]!
+  expect(readParagraphs(root)).toEqual(['Dig', 'Deep'])
+  expect(readAttributes(root, 'a:pPr', 'lvl')).toEqual(['0', '1'])
+  expect(readAttributes(root, 'a:buAutoNum', 'startAt')).toEqual(['3'])
+  expect(readAttributes(root, 'a:buChar', 'char')).toEqual(['•'])
+})
+
+it('writes a table with a header row', async () => {
+  const texts = [
+    ['Species', 'Count'],
+    ['Frog', ''],
+  ]
+  const rows = texts.map(row => ({ height: 50, cells: row.map(text => ({ paragraphs: [createParagraph(text)] })) }))
+  const { slides } = await roundTrip(
+    createSlide({ type: 'table', box: BOX, hasHeader: true, columnWidths: [400, 468], rows }),
+  )
+  expect(findAll(slides[0]!.root, 'a:tr').map(readParagraphs)).toEqual(texts)
+  expect(readAttributes(slides[0]!.root, 'a:tblPr', 'firstRow')).toEqual(['1'])
+})
+
+it('writes the columns of a right-to-left table as they appear', async () => {
+  const cells = ['first', 'second'].map(text => ({ paragraphs: [createParagraph(text, { isRtl: true })] }))
+  const { slides } = await roundTrip(
+    createSlide({ type: 'table', box: BOX, hasHeader: true, columnWidths: [98, 490], rows: [{ height: 50, cells }] }),
+  )
+  expect(readParagraphs(slides[0]!.root)).toEqual(['second', 'first'])
+  expect(readAttributes(slides[0]!.root, 'a:gridCol', 'w')).toEqual(['6096000', '1219200'])
+})
+
+it.each([
+  ['i)', ['h)', 'i)'], { scheme: 'alphaLcParenR', start: 9 }],
+  ['(i)', ['(i)', '(ii)'], { scheme: 'romanLcParenBoth', start: 1 }],
+  ['IV.', ['IV.'], { scheme: 'romanUcPeriod', start: 4 }],
+  ['aa)', ['aa)'], undefined],
+  ['2.1', ['2.1'], undefined],
+])('numbers the label %s among %j', (label, siblings, expected) => {
+  expect(parseListLabel(label, siblings)).toEqual(expected && { type: 'number', ...expected })
+})
+
+it('lists the notes master before the slides, with a theme of its own', async () => {
+  const { parts } = await roundTrip(createSlide())
+  const read = (path: string) => strFromU8(parts[path]!)
+  expect(read('ppt/presentation.xml')).toMatch(/<\/p:sldMasterIdLst><p:notesMasterIdLst>.*<\/p:sldIdLst><p:sldSz /)
+  expect(read('ppt/notesMasters/_rels/notesMaster1.xml.rels')).toContain('theme2.xml')
+  expect(read('[Content_Types].xml')).toContain('/ppt/theme/theme2.xml')
+})
+
+it('encodes the characters of a link that are invalid in a URI', async () => {
+  const body = createText('body', { runs: [createRun('web', { link: 'https://example.org/?a={1|2}&b=5%&c=%20' })] })
+  const { slides } = await roundTrip(createSlide(body))
+  expect(slides[0]!.links).toEqual(['https://example.org/?a=%7B1%7C2%7D&b=5%25&c=%20'])
+})
+
+it('links to web pages and to slides', async () => {
+  const url = 'https://example.org/?a=1&b=$&'
+  const body = createText('body', { runs: [createRun('web', { link: url }), createRun('next', { link: 2 })] })
+  const { slides } = await roundTrip(
+    createSlide(body, { type: 'link', box: BOX, label: 'Top', link: 1 }),
+    createSlide(),
+  )
+  expect(slides[0]!.links).toEqual([url, 'ppt/slides/slide2.xml', 'ppt/slides/slide1.xml'])
+})
+
+it('stores an image once, with alt text and without metadata', async () => {
+  const comment = Buffer.from('\0\0\0\x0AtEXtAuthor\0Ada\0\0\0\0', 'latin1')
+  const bytes = Buffer.concat([PNG.subarray(0, 33), comment, PNG.subarray(33)])
+  const image: Shape = { type: 'image', box: BOX, alt: 'A "round" pond', image: { format: 'png', bytes } }
+  const { slides, parts } = await roundTrip(createSlide(image), createSlide(image))
+  expect(slides[1]!.images).toEqual([{ alt: 'A "round" pond', bytes: new Uint8Array(PNG) }])
+  expect(Object.keys(parts).filter(path => path.startsWith('ppt/media/'))).toHaveLength(1)
+})
+
+it('puts the branding into the theme and the master', async () => {
+  const withLogo = { ...createSlide(createText('title', createParagraph('Frogs'))), backdrop: PNG }
+  const { slides, theme, parts } = await roundTrip(withLogo, { ...createSlide(), background: '111417' })
+  expect(readAttributes(findAll(theme, 'a:accent1')[0]!, 'a:srgbClr', 'val')).toEqual(['A4123F'])
+  expect(readAttributes(theme, 'a:latin', 'typeface')).toEqual(['Georgia', 'Georgia'])
+  expect(strFromU8(parts['ppt/slideMasters/slideMaster1.xml']!)).toContain('<a:blip ')
+  expect(slides.map(({ root }) => findAll(root, 'p:bg').length)).toEqual([0, 1])
+})
+
+it('writes the notes of the slides that have some', async () => {
+  const { slides } = await roundTrip({ ...createSlide(), notes: 'Ask <who>\nThen wait\u0007' }, createSlide())
+  expect(slides.map(({ notes }) => notes)).toEqual(['Ask <who>\nThen wait', ''])
+})
+
+it('keeps any text as it is', async () => {
+  const text = fc.string({
+    unit: fc.oneof(
+      fc.constantFrom('<', '&', '"', '$&', "$'", ']]>', '</p:spTree>'),
+      fc.string({ unit: 'grapheme', maxLength: 2 }),
+    ),
+  })
+  await fc.assert(
+    fc.asyncProperty(fc.array(text, { minLength: 1 }), async texts => {
+      const { slides } = await roundTrip(createSlide(createText('body', ...texts.map(one => createParagraph(one)))))
+      expect(slides[0]!.body).toEqual(texts)
+    }),
+    { numRuns: 10 },
+  )
+})
+
+it('recognizes its own file only until it is edited', async () => {
+  const bytes = await createFile(createSlide(createText('title', createParagraph('Frogs'))))
+  const parts = unzipSync(bytes)
+  const path = 'ppt/slides/slide1.xml'
+  const edited = zipSync({ ...parts, [path]: strToU8(strFromU8(parts[path]!).replace('Frogs', 'Toads')) })
+  expect([bytes, edited, zipSync({}), PNG].map(isUneditedExport)).toEqual([true, false, false, false])
+})

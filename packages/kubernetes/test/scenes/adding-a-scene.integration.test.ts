@@ -1,0 +1,80 @@
+import { execFileSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createProject, runPodium } from '../../../cli/test/run-podium.ts'
+
+const root = join(import.meta.dirname, '../../..')
+const page = readFileSync(join(root, 'docs/contributing/writing-a-scene.md'), 'utf8')
+const script = /^```ts\n([\s\S]*?)^```/m.exec(page)![1]!
+const LEGACY = 'tests/fixtures/released/ce69fc2'
+/** The same script with the import paths of earlier releases. */
+const legacyScript = readFileSync(join(root, LEGACY, 'scenes/pod-deleted.ts'), 'utf8')
+let copy: string
+
+beforeAll(() => {
+  copy = mkdtempSync(join(tmpdir(), 'adding-a-scene-'))
+  for (const path of ['bin', 'packages', 'scripts', 'talk/scenes', 'talk/locales', 'package.json'])
+    cpSync(join(root, path), join(copy, path), { recursive: true })
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'))
+  cpSync(join(root, LEGACY, 'locales'), join(copy, 'locales'), { recursive: true })
+})
+
+afterAll(() => rmSync(copy, { recursive: true, force: true }))
+
+it.each([
+  ["the guide's script in a clone", 'talk/scenes', script.replace('podium-slides/scene', '#scene')],
+  ['the same for an earlier release', 'scenes', legacyScript],
+  ['that, after git has moved the file', 'talk/scenes', legacyScript],
+])('plays %s, with captions in both languages', (_, folder, text) => {
+  const file = join(copy, folder, 'pod-deleted.ts')
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, text)
+  const program = `
+    const { listSceneNames } = await import('./packages/kubernetes/src/scenes/find-scene-files.ts')
+    const { getSceneCaptions } = await import('./packages/kubernetes/src/scenes/presenter-cues.ts')
+    const captions = await Promise.all(['en', 'fr'].map(language => getSceneCaptions('pod-deleted', undefined, language)))
+    console.log(JSON.stringify([listSceneNames().includes('pod-deleted'), ...captions]))`
+  const [isKnown, english, french] = JSON.parse(
+    execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: copy, encoding: 'utf8' }),
+  )
+  rmSync(file)
+  expect(isKnown).toBe(true)
+  expect(english).toHaveLength(3)
+  expect(english.at(-1)).toMatch(/^The new pod has no node yet\. The scheduler /)
+  expect(french.at(-1)).toMatch(/^Le nouveau pod n’a pas encore de nœud\. Le scheduler /)
+})
+
+describe("the guide's script in a user's project", () => {
+  const article = '# Pods\n\n## Deleting one\n\n<!-- slide: scene pod-deleted -->\n'
+  const files = { 'a.md': article, 'scenes/pod-deleted.ts': script }
+
+  it('is drawn with its captions, and leaves other code in that folder alone', () => {
+    const project = createProject({ ...files, 'scenes/game.ts': 'throw new Error("ran")\nexport default 1' })
+    const program = `
+      const { loadScene } = await import('${pathToFileURL(join(root, 'packages/kubernetes/src/vite/load-scene.ts'))}')
+      console.log(JSON.stringify((await loadScene({ name: 'pod-deleted', language: 'fr' })).value))
+      process.exit()`
+    const drawn = execFileSync(process.execPath, ['--input-type=module', '-e', program], {
+      cwd: project,
+      encoding: 'utf8',
+    })
+    expect(JSON.parse(drawn).data.steps[0].caption).toMatch(/^On supprime B\./)
+    expect(runPodium('check a.md --lang en --strict', project)).toMatchObject({ status: 0 })
+    const { stdout } = runPodium('scenes', project)
+    expect(stdout).toContain('pod-deleted\n  You delete B.')
+    expect(stdout).not.toMatch(/^game$/m)
+  })
+
+  it('gets a warning for a missing caption', () => {
+    const project = createProject({
+      ...files,
+      'scenes/pod-deleted.ts': script.replace("show('placed'", "show('bound'"),
+    })
+    const { status, stderr } = runPodium('check a.md --lang en --strict', project)
+    expect(stderr).toMatch(/a\.md:\d+: warning: .*show\(\) uses the caption "bound"\. Add it to captions/)
+    expect(status).toBe(1)
+  })
+})

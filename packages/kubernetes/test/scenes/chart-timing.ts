@@ -1,0 +1,19 @@
+import type { SceneFrame } from '../../src/scenes/frame.ts'
+import type { RenderedPart, StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
+import { drawScene } from '../../src/view/draw/scene.ts'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+
+export function drawInEnglish(frames: readonly SceneFrame[]): StepDrawing[] {
+  return drawScene(frames, createTranslator('en', readMessages('en')))
+}
+
+/** When a part starts to appear, in ms from the click. */
+export function getStartTime({ parts }: StepDrawing, id: string): number {
+  return parts.find(part => part.id === id)!.motion?.tweens?.[0]?.[3] ?? 0
+}
+
+/** When a message or part comes to rest, in ms from the click. */
+export function getArrivalTime({ motion }: RenderedPart): number {
+  return Math.max(...motion!.tweens!.map(tween => tween[4]))
+}

@@ -1,0 +1,145 @@
+import type { SchedulingDecision } from '#cluster/scheduler'
+import type { SchedulingChart } from '../../src/scenes/chart-types.ts'
+import type { Phrase } from '../../src/scenes/text-types.ts'
+import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
+import type { Box } from '../../src/view/draw/shapes.ts'
+import type { DrawnStep } from './check-scheduling-chart.ts'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { sampleRuns } from '../../../compiler/test/sweep.ts'
+import { playScene } from '../../src/scenes/play.ts'
+import { getMaxSteps } from '../../src/scenes/reactive-scenes.ts'
+import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
+import { drawScene } from '../../src/view/draw/scene.ts'
+import { VIEW_SIZE } from '../../src/view/draw/view-size.ts'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import scene from '../../src/scheduler/scheduler-decision.ts'
+import { recordScheduling } from '../../src/scheduler/script/record-scheduling.ts'
+import { schedulerInputs } from './scheduler-inputs.ts'
+import { checkJars, checkPodRules, checkTable, listDrawnNodes, readPart } from './check-scheduling-chart.ts'
+import { listTextBounds } from '../view/measure-marks.ts'
+
+/** From a baseline to the top of a capital letter at the smallest size. */
+const TEXT_HEIGHT = 14
+
+const translators = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
+const inputs = fc.sample(schedulerInputs, { seed: 96, numRuns: sampleRuns(120) })
+
+/** Pairs each step with the trace of the replica that it shows. */
+function listSteps(input: unknown): DrawnStep[] {
+  const frames = playScene(scene, input)
+  const records = recordScheduling(scene.read(input), () => {})
+  const drawings = drawScene(frames, translators[0]!)
+  const charts = frames.map(frame => frame.chart as SchedulingChart)
+
+  return frames.map((frame, index) => {
+    const replica = charts.slice(0, index + 1).filter(({ stage }) => stage === 'next').length
+    return { frame, chart: charts[index]!, drawing: drawings[index]!, record: records[replica]! }
+  })
+}
+
+/** The plugin that a caption credits gave the winner more points than each rival that it names. */
+function checkReason({ frame, chart }: DrawnStep, decision: SchedulingDecision): void {
+  const reason = frame.caption.params!.reason as Phrase | ''
+  expect(reason === '').toBe(decision.best.length > 1)
+  if (reason === '') return
+
+  const { plugin, rival } = reason.params!
+  const getPoints = (name: string) => decision.nodes.find(node => node.name === name)!.weighted![plugin as string]!
+  if ((rival as Phrase).key === 'scene.chart.hidden-node')
+    return expect(
+      chart.nodes.some(
+        ({ name, score, isHidden }) => isHidden && score && getPoints(name) < getPoints(decision.chosen!),
+      ),
+    ).toBe(true)
+
+  const rivals = chart.nodes.filter(({ name, label, score }) =>
+    typeof rival === 'string' ? label === rival : score && name !== decision.chosen,
+  )
+
+  expect(rivals.length).toBeGreaterThan(0)
+  for (const { name } of rivals) expect(getPoints(decision.chosen!)).toBeGreaterThan(getPoints(name))
+}
+
+function overlaps(a: Box, b: Box): boolean {
+  return a.x < b.x + b.w - 1 && b.x < a.x + a.w - 1 && a.y < b.y + b.h - 1 && b.y < a.y + a.h - 1
+}
+
+function listLayoutFaults({ parts, index }: StepDrawing, width: number, height: number): string[] {
+  const texts = parts.flatMap(({ id, marks }) =>
+    listTextBounds(marks).map(({ text, left, right, base }) => ({
+      id: `${id} "${text}"`,
+      x: left,
+      y: base - TEXT_HEIGHT,
+      w: right - left,
+      h: TEXT_HEIGHT,
+    })),
+  )
+  const outside = [...parts, ...texts].filter(
+    ({ x, y, w, h }) => x < -1 || y < 0 || x + w > width + 1 || y + h > height,
+  )
+  const textPairs = texts.flatMap((text, at) =>
+    texts
+      .slice(0, at)
+      .filter(other => overlaps(text, other))
+      .map(other => [text, other]),
+  )
+
+  return [
+    ...outside.map(({ id }) => `step ${index}: ${id} leaves the canvas`),
+    ...textPairs.map(([a, b]) => `step ${index}: ${a!.id} overlaps ${b!.id}`),
+  ]
+}
+
+describe.each(inputs.map((input, index) => ({ input, index })))('random input $index', ({ input }) => {
+  let listedSteps: DrawnStep[] | undefined
+  const getSteps = () => (listedSteps ??= listSteps(input))
+
+  it('draws the verdicts, scores and winner of the trace', () => {
+    const steps = getSteps()
+    expect(steps.length).toBeLessThanOrEqual(getMaxSteps('scheduler-decision'))
+
+    for (const step of steps) {
+      const { stage, nodes } = step.chart
+      const { decision } = step.record
+
+      expect(new Set(nodes.map(({ label }) => label)).size).toBe(nodes.length)
+      checkTable(step)
+      checkJars(step)
+      checkPodRules(step)
+      if (stage === 'total' || (stage === 'next' && !decision.scoringSkipped)) checkReason(step, decision)
+    }
+  })
+
+  it('keeps at most five nodes in their columns, among them every winner', () => {
+    const steps = getSteps()
+    const listColumns = ({ drawing }: DrawnStep) =>
+      drawing.parts.filter(({ id }) => id.endsWith('/name')).map(({ id, x }) => [id, x])
+    const [first] = steps as [DrawnStep]
+    const drawn = listDrawnNodes(first.drawing)
+
+    expect(drawn).toHaveLength(Math.min(first.chart.nodes.length, 5))
+    expect(drawn).toEqual(expect.arrayContaining(steps.flatMap(({ record }) => record.nodeName ?? [])))
+    for (const step of steps) expect(listColumns(step)).toEqual(listColumns(first))
+
+    const hiddenCount = first.chart.nodes.length - drawn.length
+    expect(Number(readPart(first.drawing, 'summary')?.match(/\d+/)?.[0] ?? 0)).toBe(hiddenCount)
+
+    const hidden = first.chart.nodes.filter(({ name }) => !drawn.includes(name))
+    const words = steps.flatMap(({ drawing }) => drawing.caption.replaceAll('\u2060', '').split(/[.,:]?(?:\s|$)/))
+    expect(hidden.filter(({ label }) => words.includes(label))).toEqual([])
+  })
+
+  it('keeps everything apart and inside the canvas, also on a phone', () => {
+    const frames = playScene(scene, input)
+
+    for (const translate of translators) {
+      const { drawings, size } = drawPortraitScene(frames, translate)
+      expect(
+        drawScene(frames, translate).flatMap(drawing => listLayoutFaults(drawing, VIEW_SIZE.width, VIEW_SIZE.height)),
+      ).toEqual([])
+      expect(drawings.flatMap(drawing => listLayoutFaults(drawing, size[0], size[1]))).toEqual([])
+    }
+  })
+})

@@ -1,0 +1,335 @@
+/** For any commands and watchers, the watch chart agrees with the simulator's trace. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { TracedMessage } from '#cluster/simulation'
+import type { CommandWatchChart, EventCount } from '../../src/watch/picture/command-watch-types.ts'
+import type { SceneFrame } from '../../src/scenes/frame.ts'
+import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { getApiServer } from '#cluster/apiserver'
+import { createExampleCluster } from '../../src/scenes/example-cluster.ts'
+import { playScene } from '../../src/scenes/play.ts'
+import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
+import { drawScene } from '../../src/view/draw/scene.ts'
+import { measureText } from '../../src/view/draw/text-metrics.ts'
+import { VIEW_SIZE } from '../../src/view/draw/view-size.ts'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import scene from '../../src/watch/etcd-watch.ts'
+import { shortenResource } from '../../src/watch/script/label-objects.ts'
+import { recordWrites } from '../../src/watch/script/record-writes.ts'
+import { readWatchInput } from '../../src/watch/input/watch-input.ts'
+import { drawInEnglish, getArrivalTime } from '../scenes/chart-timing.ts'
+import { findTextProblems, listTexts } from './watch-texts.ts'
+
+type Selection = [fields: Record<string, string>, selects: (object: Unstructured) => boolean]
+
+interface Change {
+  revision: number
+  resource: string
+  type: string
+  object: Unstructured
+  previous?: Unstructured
+}
+
+interface Example {
+  writes: string[]
+  watchers: { selection: Selection; offline: readonly number[] }[]
+}
+
+const SETUP = [
+  'kubectl create deployment web --image=nginx --replicas=2',
+  'kubectl expose deployment web --port=80',
+  'kubectl run checkout-service-canary --image=nginx -l app=solo',
+  'kubectl create namespace dev',
+]
+/** Each changes a pod in any order. None waits, so that only the watchers get events. */
+const WRITES = [
+  'kubectl scale deployment web --replicas=4',
+  'kubectl set image deployment/web nginx=nginx:1.28',
+  'kubectl delete pod -l app=web --wait=false',
+  'kubectl label pods -l app=web track=canary',
+  'kubectl delete pod checkout-service-canary --force',
+  'kubectl run crash --image=busybox -- false',
+  'kubectl run a --image=nginx -n dev',
+  'kubectl create job once --image=busybox -- date',
+]
+/** Neither makes a revision. */
+const IDLE_WRITES = ['! kubectl delete pod nobody', 'kubectl label namespace dev kubernetes.io/metadata.name=dev']
+/** A watcher's fields, and which objects they select. */
+const SELECTIONS: Selection[] = [
+  [{}, () => true],
+  [{ namespace: '*' }, () => true],
+  [{ namespace: 'dev' }, () => true],
+  [{ labelSelector: 'track=canary' }, ({ metadata }) => metadata.labels?.track === 'canary'],
+  [{ fieldSelector: 'spec.nodeName=' }, ({ spec }) => !spec.nodeName],
+  [{ fieldSelector: 'spec.nodeName=node-2' }, ({ spec }) => spec.nodeName === 'node-2'],
+  [{ fieldSelector: 'status.phase=Running' }, ({ status }) => status.phase === 'Running'],
+  [{ resource: 'deployments' }, () => true],
+  [{ resource: 'replicasets' }, () => true],
+  [{ resource: 'endpointslices' }, () => true],
+]
+const NAMES = ['audit', 'replicaset-controller', 'kubelet node-2', 'kubectl get pods -l track=canary --watch']
+/** What a viewer may type into the talk's controls, in any order. */
+const CONTINUED_WRITES = [
+  'kubectl label pod B tier=front',
+  'kubectl label pod/B app-',
+  'kubectl delete pod B',
+  'kubectl scale deployment web --replicas=3',
+  'kubectl set image deployment/web nginx=nginx:1.28',
+  'kubectl run a --image=nginx',
+  'kubectl create configmap alertmanager-routing-rules --from-literal=receiver=team-platform-on-call',
+  'kubectl cordon node-2',
+  'kubectl rnu a',
+]
+const COMPONENT_CLIENTS = ['kube-controller-manager', 'kube-scheduler', 'kubelet/node-1', 'kubelet/node-2']
+
+const writeLists = fc
+  .tuple(fc.shuffledSubarray(WRITES, { minLength: 1, maxLength: 3 }), fc.subarray(IDLE_WRITES, { maxLength: 1 }))
+  .map(([[first, ...others], idle]) => [first!, ...idle, ...others])
+
+const examples: fc.Arbitrary<Example> = writeLists.chain(writes => {
+  const offline = fc.oneof(fc.constant([]), fc.subarray(writes.map((_, index) => index + 1)))
+  const toWatcher = (selections: typeof SELECTIONS) => fc.record({ selection: fc.constantFrom(...selections), offline })
+  const others = fc.array(toWatcher(SELECTIONS), { maxLength: 3 })
+
+  return fc
+    .tuple(toWatcher(SELECTIONS.slice(0, 7)), others)
+    .map(([first, rest]) => ({ writes, watchers: [first, ...rest] }))
+})
+
+function countBy(values: readonly string[]): Record<string, number> {
+  return Object.fromEntries([...new Set(values)].map(value => [value, values.filter(other => other === value).length]))
+}
+
+const toRecord = (counts: readonly EventCount[] = []) =>
+  Object.fromEntries(counts.map(({ type, count }) => [type, count]))
+
+/** The event that Kubernetes sends to a watcher for a change in the cache, if any. */
+function predictEvent([{ resource = 'pods', namespace = 'default' }, selects]: Selection, change: Change): string[] {
+  const { type, object, previous } = change
+  if (change.resource !== resource || ![object.metadata.namespace, '*'].includes(namespace)) return []
+
+  const didMatch = type !== 'ADDED' && selects(previous!)
+  const doesMatch = type !== 'DELETED' && selects(object)
+  if (didMatch) return [doesMatch ? 'MODIFIED' : 'DELETED']
+  return doesMatch ? ['ADDED'] : []
+}
+
+/** The response to a revision's writer has its resourceVersion, or else is the next success for that object. */
+function findWriter(trace: readonly TracedMessage[], { revision, resource, object }: Change): string {
+  const stored = trace.findIndex(({ kind, summary }) => kind === 'TxnResponse' && summary.revision === revision)
+  const responses = trace
+    .slice(stored)
+    .filter(({ kind, summary }) => kind === 'Response' && Number(summary.status) < 300 && summary.verb !== 'get')
+    .filter(
+      ({ summary }) => String(summary.resource).split('/')[0] === resource && summary.name === object.metadata.name,
+    )
+
+  const response = responses.find(({ summary }) => summary.resourceVersion === String(revision)) ?? responses[0]!
+  return response.to.split('/')[0]!
+}
+
+/** The types of the events that the API server sent to a client for these changes. */
+function listSentTypes(trace: readonly TracedMessage[], client: string, changes: readonly Change[]): string[] {
+  const revisions = changes
+    .filter(({ resource }) => client === 'kubectl' || resource === 'pods')
+    .map(({ revision }) => String(revision))
+  return trace
+    .filter(({ kind, to, summary }) => kind === 'WatchEvent' && to === client && summary.name !== undefined)
+    .filter(({ summary }) => revisions.includes(String(summary.resourceVersion)))
+    .map(({ summary }) => String(summary.type))
+}
+
+const continuations = fc
+  .array(fc.constantFrom(...CONTINUED_WRITES), { maxLength: 8 })
+  .map(writes => ({ continues: true, writes }))
+
+function toInput({ writes, watchers }: Example): unknown {
+  return {
+    setup: SETUP,
+    writes,
+    watchers: watchers.map(({ selection, offline }, index) => ({ name: NAMES[index], ...selection[0], offline })),
+  }
+}
+
+async function play(rawInput: unknown) {
+  const input = readWatchInput(rawInput)!
+  const cluster = createExampleCluster({ serviceType: 'none' })
+  const recording = await recordWrites(input, cluster)
+  const frames = playScene({ ...scene, read: () => ({ ...input, recording }) })
+
+  const { trace } = cluster
+  const recorded = recording.flatMap(({ earlierRevisions = [], revisions }) => [...earlierRevisions, ...revisions])
+  const changes = Object.values(getApiServer(cluster).server.caches)
+    .flatMap(({ resource, events }) => events.map(event => ({ ...event, resource })))
+    .filter(({ revision }) => revision >= recorded[0]!.number)
+    .filter(({ revision }) => revision <= recorded.at(-1)!.number)
+    .filter(
+      change =>
+        input.watchers.some(({ resource }) => resource === change.resource) || findWriter(trace, change) === 'kubectl',
+    )
+    .sort((a, b) => a.revision - b.revision)
+  return { frames, trace, changes }
+}
+
+/** The charts that show each revision once: a `stored` step is followed by its delivery. */
+function listCharts(frames: readonly SceneFrame[]): CommandWatchChart[] {
+  return frames.filter(({ caption }) => !caption.key.endsWith('stored')).map(({ chart }) => chart as CommandWatchChart)
+}
+
+/** Checks a step's revisions, its writer, its key and its watches on etcd. */
+function expectStored(chart: CommandWatchChart, shown: readonly Change[], trace: readonly TracedMessage[]): void {
+  const group = chart.history.find(({ isNew }) => isNew)!
+  expect(group.firstRevision).toBe(shown[0]!.revision)
+  expect(toRecord(group.counts)).toEqual(countBy(shown.map(({ type }) => type)))
+
+  const main = shown.find(({ revision }) => revision === (group.main ?? group).lastRevision)!
+  const put = trace.find(
+    ({ kind, summary }) => kind === 'WatchResponse' && summary.revision === main.revision && summary.key,
+  )
+  expect(chart.etcdKey).toBe(put!.summary.key)
+  expect(chart.request.senders.map(({ program }) => program)).toEqual([findWriter(trace, main)])
+
+  const active = chart.etcdWatches!.filter(({ isActive }) => isActive).map(({ resource }) => resource)
+  expect(new Set(active)).toEqual(new Set(shown.map(({ resource }) => shortenResource(resource))))
+}
+
+/** Counts the events on a token, which has `TYPE` or `TYPE ×3` for each type, and beside it, as in `+2`. */
+function countDrawnEvents(
+  { parts, lines }: StepDrawing,
+  chart: CommandWatchChart,
+  row: number,
+): Record<string, number> {
+  const { name, events } = chart.watchers[row]!
+  const token = lines.find(({ id }) => id === `event-${events?.lastRevision}-${row}`)
+  const stream = parts.find(({ id }) => id === `stream/${name}`)!
+
+  const types = [...(token ? listTexts(token) : []), ...listTexts(stream)].flatMap(({ text }) => {
+    const [, type, count = '1'] = /^(ADDED|MODIFIED|DELETED|\+)(?: ×)?(\d+)?$/.exec(text) ?? []
+    return type ? Array.from<string>({ length: Number(count) }).fill(type === '+' ? 'MODIFIED' : type) : []
+  })
+  return countBy(types)
+}
+
+/** The cards, the key and the tokens say what the frames say, and only numbers that are revisions. */
+function expectDrawn(frames: readonly SceneFrame[], changes: readonly Change[]): void {
+  for (const [index, drawing] of drawInEnglish(frames).entries()) {
+    const chart = frames[index]!.chart as CommandWatchChart
+    const readPart = (id: string) => listTexts(drawing.parts.find(part => part.id === id) ?? { marks: '' })
+    expect(
+      readPart('etcd/key')
+        .map(({ text }) => text)
+        .join(''),
+    ).toBe(chart.etcdKey ?? '')
+
+    for (const { id } of drawing.parts.filter(part => /^etcd\/\d/.test(part.id))) {
+      const [number, ...others] = readPart(id).map(({ text }) => text)
+      const stored = number!.split('–').map(text => changes.find(({ revision }) => revision === Number(text)))
+      expect(stored).not.toContain(undefined)
+      if (stored.length === 1 && others.length > 0)
+        expect(others.includes('DELETE')).toBe(stored[0]!.type === 'DELETED')
+    }
+
+    for (const { id } of drawing.parts.filter(part => /^cache\/\d/.test(part.id))) {
+      const text = readPart(id)
+        .map(item => item.text)
+        .join(' ')
+      const [, type, number] = /^(\w+) .*rv (\d+)/.exec(text) ?? []
+      if (type) expect(changes.find(({ revision }) => revision === Number(number))!.type).toBe(type)
+    }
+
+    for (const [row, { events }] of chart.watchers.entries())
+      expect(countDrawnEvents(drawing, chart, row)).toEqual(toRecord(events?.counts))
+  }
+}
+
+it('draws every revision once and in order, with its writer, its key and the events of each watcher', async () => {
+  const property = fc.asyncProperty(examples, async example => {
+    const { frames, trace, changes } = await play(toInput(example))
+    const remaining = [...changes]
+    const missed = example.watchers.map((): string[] => [])
+    const drawnTypes: string[] = []
+
+    for (const chart of listCharts(frames)) {
+      const group = chart.history.find(({ isNew }) => isNew)
+      const count = remaining.filter(({ revision }) => revision <= (group?.lastRevision ?? 0)).length
+      const shown = remaining.splice(0, count)
+      if (group) expectStored(chart, shown, trace)
+
+      const write = chart.writeIndex! + 1
+      const isResume = !group && !chart.noRevision
+      expect(chart.noRevision !== undefined).toBe(!isResume && IDLE_WRITES.includes(example.writes[write - 1]!))
+
+      for (const [index, { selection, offline }] of example.watchers.entries()) {
+        const isAway = offline.includes(write) && (!isResume || offline.includes(write + 1))
+        missed[index]!.push(...shown.flatMap(change => predictEvent(selection, change)))
+
+        const expected = isAway ? [] : missed[index]!.splice(0)
+        expect(toRecord(chart.watchers[index]!.events?.counts)).toEqual(countBy(expected))
+        drawnTypes.push(...expected)
+      }
+    }
+
+    expect(countBy(drawnTypes)).toEqual(countBy(listSentTypes(trace, 'kubectl', changes)))
+    expect([remaining, missed.flat()]).toEqual([[], []])
+    expectDrawn(frames, changes)
+
+    const stepCounts = countBy(frames.map(({ chart }) => (chart as CommandWatchChart).command))
+    expect(Math.max(...Object.values(stepCounts))).toBeLessThanOrEqual(6)
+  })
+
+  await fc.assert(property, { numRuns: 25 })
+}, 180_000)
+
+it('continues the talk’s cluster with the events that its own components get', async () => {
+  const property = fc.asyncProperty(continuations, async input => {
+    const { frames, trace, changes } = await play(input)
+    const remaining = changes.slice(2)
+
+    for (const chart of listCharts(frames).filter(({ noRevision }) => !noRevision)) {
+      const count = remaining.filter(({ revision }) => revision <= chart.history.at(-1)!.lastRevision).length
+      const shown = remaining.splice(0, count)
+      expectStored(chart, shown, trace)
+
+      const sent = COMPONENT_CLIENTS.map(client => countBy(listSentTypes(trace, client, shown)))
+      expect(chart.watchers.map(({ events }) => toRecord(events?.counts))).toEqual(sent)
+    }
+
+    expect(remaining).toEqual([])
+    expect([...new Set(listCharts(frames).map(({ writeIndex }) => writeIndex))]).toEqual([
+      undefined,
+      ...input.writes.keys(),
+    ])
+    expectDrawn(frames, changes)
+  })
+
+  await fc.assert(property, { numRuns: 12 })
+}, 180_000)
+
+it('keeps every text readable and every caption on two lines, on a slide and on a phone', async () => {
+  const translators = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
+  const property = fc.asyncProperty(fc.oneof(examples.map(toInput), continuations), async input => {
+    const { frames } = await play(input)
+
+    for (const translate of translators) {
+      const wide = { drawings: drawScene(frames, translate), size: [VIEW_SIZE.width, VIEW_SIZE.height] }
+      for (const { drawings, size } of [wide, drawPortraitScene(frames, translate)]) {
+        for (const drawing of drawings) {
+          const { parts, lines, caption } = drawing
+          expect([...parts, ...lines].filter(({ x, y, w, h }) => x + w > size[0]! || y + h > size[1]!)).toEqual([])
+          expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)
+          expect(findTextProblems(drawing, size)).toEqual([])
+          expect(measureText(caption, 24, 500), caption).toBeLessThan(1.9 * VIEW_SIZE.width)
+          expect(caption).toMatch(/^[^×]*\.$/)
+
+          const isEarly = (line: (typeof lines)[number]) =>
+            lines.some(other => other.turn < line.turn && getArrivalTime(other) > line.motion!.tweens![0]![3])
+          expect(lines.filter(isEarly)).toEqual([])
+        }
+      }
+    }
+  })
+
+  await fc.assert(property, { numRuns: 25 })
+}, 180_000)

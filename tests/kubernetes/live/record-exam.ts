@@ -1,7 +1,0 @@
-/** Records the exam session with bash and a real kubectl. Set KUBECTL if it isn't on the PATH. */
-import { writeFileSync } from 'node:fs'
-import { runExamInBash } from './exam-session.ts'
-
-void runExamInBash().then(results =>
-  writeFileSync(new URL('../../fixtures/kubectl/exam.json', import.meta.url), `${JSON.stringify(results, null, 2)}\n`),
-)

@@ -1,10 +1,10 @@
 import antfu from '@antfu/eslint-config'
-import { COMPILER_STAGES, layerImportsRule, LAYERS } from './scripts/import-layers.ts'
+import { COMPILER_STAGES, importsRule, PACKAGES } from './scripts/import-rules.ts'
 
 const CLUSTER = 'packages/cluster/src'
 const API_CLIENTS = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
 
-/** Import restrictions in addition to `LAYERS`: the layers inside the simulator, and lower layers that a folder avoids. */
+/** Import restrictions in addition to `PACKAGES`: the layers inside the simulator, and lower packages that a folder avoids. */
 const RESTRICTED_IMPORTS: { files: string[]; forbidden: string[]; ignores?: string[] }[] = [
   {
     files: [`${CLUSTER}/*.ts`],
@@ -16,7 +16,12 @@ const RESTRICTED_IMPORTS: { files: string[]; forbidden: string[]; ignores?: stri
   { files: [`${CLUSTER}/informer/**`], forbidden: ['etcd', 'kubectl', ...API_CLIENTS] },
   { files: API_CLIENTS.map(folder => `${CLUSTER}/${folder}/**`), forbidden: ['etcd', 'kubectl'] },
   {
-    files: ['packages/client/src/**', 'packages/kubernetes/src/{view,*/ui}/**', 'components/**', 'packages/client/src/slidev/layouts/**'],
+    files: [
+      'packages/client/src/{diagram,reading-view,slide,slide-viewer}/**',
+      'packages/kubernetes/src/{view,*/ui,*/picture}/**',
+      'components/**',
+      'packages/client/src/slidev/layouts/**',
+    ],
     forbidden: ['#compiler'],
   },
   { files: ['packages/client/src/slidev/layouts/**'], forbidden: ['#compiler', 'slidev'] },
@@ -85,14 +90,17 @@ export default antfu(
   },
   {
     files: ['**/*.{ts,js,vue}'],
-    plugins: { podium: { rules: { layers: layerImportsRule } } },
-    // ESLint's cache depends on the settings, so a change of the layers invalidates it.
-    settings: { layers: LAYERS, stages: COMPILER_STAGES },
-    rules: { 'podium/layers': 'error' },
+    plugins: { podium: { rules: { imports: importsRule } } },
+    // ESLint's cache depends on the settings, so a change of the order invalidates it.
+    settings: { packages: PACKAGES, stages: COMPILER_STAGES },
+    rules: { 'podium/imports': 'error' },
   },
-  { files: ['packages/cli/src/build/**', 'packages/kubernetes/src/commands/**'], rules: { 'antfu/no-top-level-await': 'off' } },
   {
-    files: ['{components,packages,scripts,setup,src,talk}/**/*.{ts,vue}'],
+    files: ['packages/cli/src/build/**', 'packages/kubernetes/src/commands/**'],
+    rules: { 'antfu/no-top-level-await': 'off' },
+  },
+  {
+    files: ['{components,packages,scripts,setup,talk}/**/*.{ts,vue}'],
     ignores: ['packages/*/test/**'],
     languageOptions: {
       parserOptions: { projectService: true, extraFileExtensions: ['.vue'], tsconfigRootDir: import.meta.dirname },

@@ -65,7 +65,7 @@ class SlowFirstSequencer extends BaseSequencer {
 
 /** Sources that need no Vite transform. `atomic-write.ts` is excluded because its test mocks the file system. */
 const RE_NATIVE_SOURCE =
-  /^(?:packages\/(?:cluster|compiler)(?!\/test)|scripts|talk|src\/(?:build|cli|images|locales|kubernetes\/(?:commands|deck|scenes|(?:exercises|live)(?!\/ui))))\/.*(?<!\/atomic-write)\.ts$/
+  /^(?:scripts|talk|packages\/(?:(?:cluster|compiler)(?!\/test)|cli\/src(?!\/slidev)|formats\/src\/images|client\/src\/locales|kubernetes\/src\/(?:commands|deck|scenes|scheduler|watch|(?:exercises|live)(?!\/ui))))\/.*(?<!\/atomic-write)\.ts$/
 
 /** Node loads them twice as fast as Vitest. Not in watch mode, which would miss their changes. */
 function getExternalizedSources(): RegExp[] {
@@ -86,6 +86,9 @@ const nodeConditionsPlugin: Plugin = {
 
 /** Test files that start other programs or old releases, or are slow. */
 const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
+
+/** Test files that need a DOM. */
+const DOM_FILES = '{tests,packages/*/test}/dom/**/*.test.ts'
 
 /** Sweeps are unit tests when `npm test` samples them, and otherwise integration tests, so no run has them twice. */
 const FULL_SWEEP_FILES = process.env.SWEEPS === 'sample' ? [] : ['{tests,packages/*/test}/**/*.sweep.test.ts']
@@ -121,14 +124,14 @@ export default defineConfig({
       defineNodeProject(
         'unit',
         ['{tests,packages/*/test}/**/*.test.ts'],
-        [INTEGRATION_FILES, ...FULL_SWEEP_FILES, 'tests/{components,e2e,package,full}/**'],
+        [INTEGRATION_FILES, ...FULL_SWEEP_FILES, DOM_FILES, 'tests/{e2e,package,full}/**'],
       ),
       defineNodeProject('integration', [INTEGRATION_FILES, ...FULL_SWEEP_FILES]),
       {
         extends: true,
         test: {
           name: 'components',
-          include: ['tests/dom/**/*.test.ts'],
+          include: [DOM_FILES],
           setupFiles: ['tests/seed.ts'],
           environment: 'happy-dom',
           // Each file is isolated, and a thread starts faster than a process.

@@ -5,8 +5,8 @@ import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { resolve } from 'node:path'
 import process from 'node:process'
-import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 import { resolveProjectPath } from '#base/paths'
+import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
 
 export const podiumBin = resolveProjectPath('bin/podium.js')

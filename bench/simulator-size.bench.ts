@@ -3,8 +3,8 @@ import type { Rolldown } from 'vite'
 import { globSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { build } from 'vite'
-import { createYamlDataPlugin } from '../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
+import { createYamlDataPlugin } from '../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 import { report } from './report.ts'
 
 const MAX_KILOBYTES = 282

@@ -1,8 +1,10 @@
 <script setup lang="ts">
-// The web editor renders this tag too, so its code and props are in the client.
 import DiagramTag from '../packages/client/src/diagram/Diagram.vue'
+
+// The web editor renders this tag too, so its code is in the client. Its other props fall through.
+defineProps<{ name: string }>()
 </script>
 
 <template>
-  <DiagramTag />
+  <DiagramTag :name />
 </template>

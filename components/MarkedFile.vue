@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import type { SymbolName } from '../packages/diagrams/src/symbols.ts'
 import { computed } from 'vue'
+import ActorSymbol from '../packages/client/src/slide/ActorSymbol.vue'
 import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
 import { useSinglePagePrint } from '../packages/client/src/slide/useSinglePagePrint.ts'
 import { useSteps } from '../packages/client/src/slide/useSteps.ts'
-import ActorSymbol from '../packages/client/src/slide/ActorSymbol.vue'
 import { selectMarkedText } from '../packages/kubernetes/src/compat/talk/nodes.ts'
+import SteppedIllustration from '../packages/kubernetes/src/illustration/SteppedIllustration.vue'
 import SceneProblem from '../packages/kubernetes/src/view/SceneProblem.vue'
 import { describeSnippetProblem } from '../packages/kubernetes/src/view/snippet-problem.ts'
-import SteppedIllustration from '../packages/kubernetes/src/illustration/SteppedIllustration.vue'
 import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 
 /** Text by language, with English as the fallback. */

@@ -2,6 +2,8 @@
 import type { StepDrawing } from '../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import type { ControlledScene, PlayedScene, SceneId } from '../packages/kubernetes/src/view/scene-registry.ts'
 import { computed, shallowRef, useTemplateRef, watchEffect } from 'vue'
+import { getMessages, resolveLanguage } from '../packages/client/src/locales/messages.ts'
+import { LOADING_CLASS } from '../packages/client/src/shared/slidev-internals.ts'
 import { correctAnswers } from '../packages/client/src/slide-viewer/answer-store.ts'
 import ReaderAnswer from '../packages/client/src/slide-viewer/ReaderAnswer.vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../packages/client/src/slide/client.ts'
@@ -19,8 +21,6 @@ import { useFitScale } from '../packages/kubernetes/src/view/useFitScale.ts'
 import { useSceneSteps } from '../packages/kubernetes/src/view/useSceneSteps.ts'
 import { useSceneWarnings } from '../packages/kubernetes/src/view/useSceneWarnings.ts'
 import { useSimulatedScene } from '../packages/kubernetes/src/view/useSimulatedScene.ts'
-import { getMessages, resolveLanguage } from '../packages/client/src/locales/messages.ts'
-import { LOADING_CLASS } from '../packages/client/src/shared/slidev-internals.ts'
 
 /**
  * Shows a scene on a slide: `<Scene name="scheduler-decision" />`. Literal props are simulated at build time. Other

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
-import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/build/run-command.ts'
 import { UserError } from '#base/errors'
+import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/build/run-command.ts'
 
 const usage = `Usage: npm run bench [-- NAME[:ROW]...]
 Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded.

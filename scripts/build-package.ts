@@ -1,17 +1,17 @@
 /** Builds the bundle and the renderer that the package ships, unless they are up to date. */
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { hashFiles, listFilesRecursively, readCache, renameUnlessExists, writeCache } from '#base/cache'
+import { UserError } from '#base/errors'
+import { resolveProjectPath } from '#base/paths'
 import { buildRenderer } from '../packages/cli/src/build/pdf/prebuilt/build-renderer.ts'
 import { buildForProduction } from '../packages/cli/src/build/production-build.ts'
 import { runAndReport } from '../packages/cli/src/build/run-command.ts'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
-import { hashFiles, listFilesRecursively, readCache, renameUnlessExists, writeCache } from '#base/cache'
 import { LOCKED_PACKAGES_FILE, selectRuntimePackages } from '../packages/cli/src/init/locked-packages.ts'
-import { UserError } from '#base/errors'
 import { getInstallationHash } from '../packages/cli/src/installation-hash.ts'
-import { resolveProjectPath } from '#base/paths'
-import { READERS_FILE } from '../packages/client/src/renderer/print/protocol.ts'
 import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
+import { READERS_FILE } from '../packages/client/src/renderer/print/protocol.ts'
 import { createBundleConfig } from './bundle-config.ts'
 
 /** Replaces a folder in dist/ only if it has the `entry` file of an earlier build. */

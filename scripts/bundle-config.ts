@@ -2,13 +2,13 @@ import type { InlineConfig, Plugin } from 'vite'
 import { existsSync } from 'node:fs'
 import { basename, relative, resolve } from 'node:path'
 import { normalizePath } from 'vite'
-import { getEntryName } from '../bin/load.js'
 import { listFilesRecursively } from '#base/cache'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+import { getEntryName } from '../bin/load.js'
+import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
 import { listSceneNames } from '../packages/kubernetes/src/scenes/find-scene-files.ts'
 import { rewriteReleasedImports } from '../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
 import { ILLUSTRATIONS_FILE, SCENE_FOLDERS, SNIPPET_READER_FILE } from '../packages/kubernetes/src/talk-paths.ts'
-import { projectRoot, resolveProjectPath } from '#base/paths'
-import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
 
 /** Every module that is imported by path, with `load` or `evaluateModule`. */
 const ENTRIES = [

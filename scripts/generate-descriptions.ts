@@ -7,8 +7,8 @@
 import type { Unstructured } from '#cluster/apiserver'
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { getOpenApiResponse } from '#cluster/apiserver'
 import { projectRoot } from '#base/paths'
+import { getOpenApiResponse } from '#cluster/apiserver'
 
 const modules = join(projectRoot, 'node_modules')
 const SHARED_FOLDERS = [

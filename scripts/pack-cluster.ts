@@ -4,9 +4,9 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import { build } from 'vite'
+import { projectRoot } from '#base/paths'
 import { runAndReport } from '../packages/cli/src/build/run-command.ts'
 import { writeOutputFolder } from '../packages/cli/src/build/safe-write/folder.ts'
-import { projectRoot } from '#base/paths'
 
 const source = join(projectRoot, 'packages/cluster')
 

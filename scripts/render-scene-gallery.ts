@@ -3,8 +3,11 @@ import type { SceneScript } from '#compiler'
 import type { SceneFrame } from '../packages/kubernetes/src/scenes/frame.ts'
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { resolveProjectPath } from '#base/paths'
 import { collectAssetRequests, SCENE_BLOCK } from '#compiler'
 import { getStandaloneColourCss } from '../packages/cli/src/build/reading-view/scene-svg.ts'
+import { readMessages } from '../packages/client/src/locales/read.ts'
+import { createTranslator } from '../packages/client/src/locales/translate.ts'
 import { loadBlockFrames } from '../packages/kubernetes/src/scene-block/load-scene-block.ts'
 import { describeScene } from '../packages/kubernetes/src/scenes/describe-scene.ts'
 import { listSceneNames } from '../packages/kubernetes/src/scenes/find-scene-files.ts'
@@ -16,9 +19,6 @@ import { renderShape } from '../packages/kubernetes/src/view/draw/shapes-to-svg.
 import { createText } from '../packages/kubernetes/src/view/draw/shapes.ts'
 import { SCENE_SIZE, VIEW_SIZE } from '../packages/kubernetes/src/view/draw/view-size.ts'
 import { findSceneRequests } from '../packages/kubernetes/src/vite/scene-imports.ts'
-import { readMessages } from '../packages/client/src/locales/read.ts'
-import { createTranslator } from '../packages/client/src/locales/translate.ts'
-import { resolveProjectPath } from '#base/paths'
 
 const PAGE = resolveProjectPath('docs/guide/scene-gallery.md')
 const OUTPUT = resolveProjectPath('docs/images/scenes')

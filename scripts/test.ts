@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
-import { ensureChromium } from '../packages/cli/src/build/chromium.ts'
-import { runAndReport } from '../packages/cli/src/build/run-command.ts'
 import { UserError } from '#base/errors'
 import { cacheFolder, projectRoot } from '#base/paths'
+import { ensureChromium } from '../packages/cli/src/build/chromium.ts'
+import { runAndReport } from '../packages/cli/src/build/run-command.ts'
 
 interface Suite {
   /** Projects of vitest.config.ts. */

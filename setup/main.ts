@@ -1,5 +1,7 @@
 import type { ComponentPublicInstance } from 'vue'
 import { defineAppSetup } from '@slidev/types'
+import { markSlideError } from '../packages/client/src/shared/mark-slide-error.ts'
+import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
 import { enableOfflineCache } from '../packages/client/src/slide-viewer/offline-cache.ts'
 import { useMessages } from '../packages/client/src/slide/useMessages.ts'
 import { SLIDEV_ELEMENTS_KEY } from '../packages/client/src/slide/useSlidevElements.ts'
@@ -7,8 +9,6 @@ import { findMissingFont, formatMissingFontWarning } from '../packages/client/sr
 import { setDefaultNotesSize } from '../packages/client/src/slidev/notes-panel-size.ts'
 import { blockCrossOriginMessages, stripPasswordFromUrl } from '../packages/client/src/slidev/page-guard.ts'
 import { createPresenterNotifier } from '../packages/client/src/slidev/presenter-message.ts'
-import { markSlideError } from '../packages/client/src/shared/mark-slide-error.ts'
-import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
 
 export default defineAppSetup(({ app, router }) => {
   app.provide(SLIDEV_ELEMENTS_KEY, SLIDEV_SELECTORS)

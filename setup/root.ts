@@ -21,7 +21,10 @@ import { syncSourceLines } from '../packages/client/src/slidev/source-lines.ts'
 import { showFooterBanner } from '../packages/client/src/slidev/status-banner.ts'
 import { replacePrerenderedSlide } from '../packages/client/src/slidev/wait-for-first-slide.ts'
 import { createAudienceScreen } from '../packages/client/src/slidev/window-sync/audience-screen.ts'
-import { createBrowserChannel, createServerChannel } from '../packages/client/src/slidev/window-sync/position-channel.ts'
+import {
+  createBrowserChannel,
+  createServerChannel,
+} from '../packages/client/src/slidev/window-sync/position-channel.ts'
 import { syncPosition } from '../packages/client/src/slidev/window-sync/position-sync.ts'
 import { canFollow, canLead } from '../packages/client/src/slidev/window-sync/sync-settings.ts'
 import { syncVideos } from '../packages/client/src/slidev/window-sync/video-sync.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { useMessages } from '../../packages/client/src/slide/useMessages.ts'
 import ActorSymbol from '../../packages/client/src/slide/ActorSymbol.vue'
+import { useMessages } from '../../packages/client/src/slide/useMessages.ts'
 import { FIRST_COMMANDS } from '../../talk/components/cheat-sheet.ts'
 
 /** A troubleshooting table: each component's job, the symptom that points to it, and the first command to run. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawCloudControllers } from '../../talk/components/illustrations/cloud-controllers.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawCloudControllers } from '../../talk/components/illustrations/cloud-controllers.ts'
 
 /** The three jobs of the cloud-controller-manager. */
 </script>

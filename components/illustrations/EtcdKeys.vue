@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawEtcdKeys } from '../../talk/components/illustrations/etcd-keys.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawEtcdKeys } from '../../talk/components/illustrations/etcd-keys.ts'
 
 /** How etcd stores an object, and why it needs a backup. */
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawEtcdQuorum } from '../../talk/components/illustrations/etcd-quorum.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawEtcdQuorum } from '../../talk/components/illustrations/etcd-quorum.ts'
 
 /** Three etcd members that fail one after the other. */
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'
 
 /** The five Kubernetes certifications, and what the CKA covers. */
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawFirstCard } from '../../talk/components/illustrations/first-card.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawFirstCard } from '../../talk/components/illustrations/first-card.ts'
 
 /** An object in the API server, with its spec and status. */
 </script>

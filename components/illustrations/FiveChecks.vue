@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawFiveChecks } from '../../talk/components/illustrations/five-checks.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawFiveChecks } from '../../talk/components/illustrations/five-checks.ts'
 
 /** The API server's five request stages: validation rejects one object, and admission adds a toleration to another. */
 </script>

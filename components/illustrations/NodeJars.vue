@@ -1,16 +1,16 @@
 <script setup lang="ts">
+import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
+import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { loadNodeFeedback } from '../../packages/kubernetes/src/scheduler/controls/load-node-feedback.ts'
+import { getPodInput } from '../../packages/kubernetes/src/scheduler/input/pod-input.ts'
 import nodes from '../../snippets/nodes.yaml?data'
 import web from '../../snippets/web.yaml?data'
-import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { loadNodeFeedback } from '../../packages/kubernetes/src/scheduler/controls/load-node-feedback.ts'
 import {
   drawNodeChoice,
   drawNodeQuestion,
   drawNoRoom,
   drawRoomAtNight,
 } from '../../talk/components/illustrations/node-jars.ts'
-import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
-import { getPodInput } from '../../packages/kubernetes/src/scheduler/input/pod-input.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
 const { tells, asks } = defineProps<{

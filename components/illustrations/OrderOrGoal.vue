@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawOrderOrGoal } from '../../talk/components/illustrations/order-or-goal.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawOrderOrGoal } from '../../talk/components/illustrations/order-or-goal.ts'
 
 /** Imperative versus declarative: a command runs once, while desired state persists. */
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import { drawSixPictures } from '../../talk/components/illustrations/six-pictures.ts'
 import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import { drawSixPictures } from '../../talk/components/illustrations/six-pictures.ts'
 
 /** Six thumbnails that review the talk. A click adds their captions. */
 </script>

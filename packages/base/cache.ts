@@ -1,3 +1,11 @@
 /** The disk cache, and atomic writes. */
-export { hashContent, hashFiles, listFilesRecursively, pruneCache, readCache, touchCache, writeCache } from './src/cache.ts'
+export {
+  hashContent,
+  hashFiles,
+  listFilesRecursively,
+  pruneCache,
+  readCache,
+  touchCache,
+  writeCache,
+} from './src/cache.ts'
 export { renameUnlessExists, renameWithRetry, writeAndRename } from './src/write-and-rename.ts'

@@ -1,3 +1,18 @@
 /** The hooks that `#extension` implements. */
-export type { CaptionExtension, ClientExtension, ClusterOptions, DeckPlayground, DecorationsExtension, Extension, ExtensionContent, IllustrationContext, PrintExtension, ReadingExtension, ReadingViewHooks, RelayedState, ResolvedIllustrations, TagProblem } from './src/extension.ts'
+export type {
+  CaptionExtension,
+  ClientExtension,
+  ClusterOptions,
+  DeckPlayground,
+  DecorationsExtension,
+  Extension,
+  ExtensionContent,
+  IllustrationContext,
+  PrintExtension,
+  ReadingExtension,
+  ReadingViewHooks,
+  RelayedState,
+  ResolvedIllustrations,
+  TagProblem,
+} from './src/extension.ts'
 export type { SlideScriptGenerator } from './src/slidev/slide-script-generator.ts'

@@ -1,3 +1,11 @@
 /** Reads the message catalogues, in Node. */
 export { getCatalog } from './src/locales/catalogs.ts'
-export { listCatalogFiles, listLanguages, LOCALE_FOLDERS, readMessages, readNamespace, readPresenter, readTranslatedMessages } from './src/locales/read.ts'
+export {
+  listCatalogFiles,
+  listLanguages,
+  LOCALE_FOLDERS,
+  readMessages,
+  readNamespace,
+  readPresenter,
+  readTranslatedMessages,
+} from './src/locales/read.ts'

@@ -6,5 +6,16 @@ export { chooseLanguage, COLOUR_SCHEME_KEY } from './src/site/preferences.ts'
 export type { ExerciseProgress } from './src/site/progress.ts'
 export { formatDate, getWorkKey, readProgress, resetProgress, setPlace, updateProgress } from './src/site/progress.ts'
 export type { SearchIndex } from './src/site/search.ts'
-export type { AliasGroup, Chapter, ExerciseEntry, LessonContents, SearchPassage, SearchStep, Section, SiteData, TableOfContents, Unit } from './src/site/table-of-contents.ts'
+export type {
+  AliasGroup,
+  Chapter,
+  ExerciseEntry,
+  LessonContents,
+  SearchPassage,
+  SearchStep,
+  Section,
+  SiteData,
+  TableOfContents,
+  Unit,
+} from './src/site/table-of-contents.ts'
 export { enableOfflineCache } from './src/slide-viewer/offline-cache.ts'

@@ -1,6 +1,6 @@
+export { registerPlayer } from './src/slide/active-player.ts'
 /** What a component on a slide can ask about its slide and deck. */
 export { CaptionText } from './src/slide/CaptionText.ts'
-export { registerPlayer } from './src/slide/active-player.ts'
 export { getGlobalTop, provideSlidevClient, useIsSlideActive, useNav, useSlideContext } from './src/slide/client.ts'
 export { getDeckLanguage } from './src/slide/deck-language.ts'
 export { printClicksBySlide } from './src/slide/print-clicks.ts'

@@ -3,7 +3,14 @@ export type { PrintDeck } from './src/renderer/print/protocol.ts'
 export { PROGRESS_MESSAGE, READERS_FILE, STATE_ATTRIBUTE } from './src/renderer/print/protocol.ts'
 export type { DeckMessage } from './src/shared/deck-message.ts'
 export { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from './src/shared/load-with-retry.ts'
-export { LOADING_CLASS, RE_COMPILED_SLIDE_MODULE, RE_NON_SLIDEV_PACKAGE, RE_UNOCSS_MODULE, SLIDE_SELECTOR, SLIDEV_SELECTORS } from './src/shared/slidev-internals.ts'
+export {
+  LOADING_CLASS,
+  RE_COMPILED_SLIDE_MODULE,
+  RE_NON_SLIDEV_PACKAGE,
+  RE_UNOCSS_MODULE,
+  SLIDE_SELECTOR,
+  SLIDEV_SELECTORS,
+} from './src/shared/slidev-internals.ts'
 export { SLIDEV_LAYOUTS } from './src/shared/slidev-layouts.ts'
 export type { PositionUpdate, ScreenState, SlidePosition } from './src/shared/talk-position.ts'
 export { mapPositionAfterEdit } from './src/shared/talk-position.ts'

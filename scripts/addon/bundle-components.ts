@@ -1,13 +1,13 @@
 import type { Plugin } from 'vite'
 import vue from '@vitejs/plugin-vue'
 import { normalizePath } from 'vite'
-import { buildForProduction } from '../../packages/cli/src/build/production-build.ts'
-import { SCENE_TAGS } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
-import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
-import { listLanguages, readMessages } from '../../packages/client/src/locales/read.ts'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import { buildForProduction } from '../../packages/cli/src/build/production-build.ts'
 import { createMessageCatalogsPlugin } from '../../packages/cli/src/slidev/message-catalogs-plugin.ts'
 import { LICENSES_FILE } from '../../packages/cli/src/slidev/strip-unused-client.ts'
+import { listLanguages, readMessages } from '../../packages/client/src/locales/read.ts'
+import { SCENE_TAGS } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
+import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 
 const MESSAGE_READER = normalizePath(resolveProjectPath('packages/client/src/locales/read.ts'))
 const RE_COMPILER = /[\\/]packages[\\/]compiler[\\/]/
@@ -46,7 +46,10 @@ export async function bundleComponents(outDir: string): Promise<void> {
       minify: false,
       target: 'es2022',
       license: { fileName: LICENSES_FILE },
-      lib: { entry: { podiumScene: 'packages/kubernetes/src/view/addon/scene-component.ts', ...tags }, formats: ['es'] },
+      lib: {
+        entry: { podiumScene: 'packages/kubernetes/src/view/addon/scene-component.ts', ...tags },
+        formats: ['es'],
+      },
       rolldownOptions: {
         external: ['vue', '@slidev/client'],
         makeAbsoluteExternalsRelative: false,

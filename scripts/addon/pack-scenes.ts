@@ -1,11 +1,11 @@
+import type { Language } from '../../packages/client/src/locales/translate.ts'
 import type { Chapter } from '../../packages/kubernetes/src/scenes/play-chapter.ts'
 import type { PackedScene, StepRange } from '../../packages/kubernetes/src/view/addon/load-addon-scene.ts'
-import type { Language } from '../../packages/client/src/locales/translate.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { languages } from '../../packages/client/src/locales/messages.ts'
 import { toReadableScene } from '../../packages/kubernetes/src/reading-view/create-scene-animation.ts'
 import { simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
-import { languages } from '../../packages/client/src/locales/messages.ts'
 
 /** A scene, rendered in each language. */
 export interface AddonScene {

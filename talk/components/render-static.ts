@@ -1,5 +1,12 @@
 /** Renders the illustrations to static SVG for the reading view. */
-import type { IllustrationFrame, Language, NodeQuestion, PageStep, SlideConfig, StaticIllustrations } from '#kubernetes/drawing'
+import type {
+  IllustrationFrame,
+  Language,
+  NodeQuestion,
+  PageStep,
+  SlideConfig,
+  StaticIllustrations,
+} from '#kubernetes/drawing'
 import type { LoopPods } from './illustrations/control-loop.ts'
 import type { StreetView } from './street/steps.ts'
 import { h } from 'vue'

@@ -1,6 +1,13 @@
 import type { Message, ObjectDetail, RequestDetails, RequestStagesView, Text, Unstructured } from '#kubernetes/scenes'
 import type { TrackedRequest } from './helpers/track-request.ts'
-import { addApiClient, createExampleCluster, defineScene, DEPLOYMENT_MANIFEST, noInput, readManifests } from '#kubernetes/scenes'
+import {
+  addApiClient,
+  createExampleCluster,
+  defineScene,
+  DEPLOYMENT_MANIFEST,
+  noInput,
+  readManifests,
+} from '#kubernetes/scenes'
 import { formatRefusal, trackRequest } from './helpers/track-request.ts'
 
 const gates = ['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission'] as const

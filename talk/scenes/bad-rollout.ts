@@ -1,5 +1,14 @@
 import type { Pod } from '#kubernetes/scenes'
-import { clusterHandlers, createFieldText, defineScene, getPodLetter, listObjects, noInput, runUntil, SHOP_POD_SUFFIXES } from '#kubernetes/scenes'
+import {
+  clusterHandlers,
+  createFieldText,
+  defineScene,
+  getPodLetter,
+  listObjects,
+  noInput,
+  runUntil,
+  SHOP_POD_SUFFIXES,
+} from '#kubernetes/scenes'
 import { createScaleLine, getImageError, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
 import { BAD_HASH, createUpdatedShopCluster, MISSING_IMAGE, NEW_HASH, setImage } from './helpers/shop-cluster.ts'
 

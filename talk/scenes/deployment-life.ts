@@ -1,4 +1,15 @@
-import { createExampleCluster, createFieldText, defineScene, DEPLOYMENT_MANIFEST, noInput, observeCluster, readManifests, sendRequest, setLatency, withVerb } from '#kubernetes/scenes'
+import {
+  createExampleCluster,
+  createFieldText,
+  defineScene,
+  DEPLOYMENT_MANIFEST,
+  noInput,
+  observeCluster,
+  readManifests,
+  sendRequest,
+  setLatency,
+  withVerb,
+} from '#kubernetes/scenes'
 
 const REPLICA_SET = 'ReplicaSet/5cc9cc9585'
 const POD_IDS = ['Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh']

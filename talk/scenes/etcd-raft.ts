@@ -1,5 +1,22 @@
 import type { FrameContent, Id, LogEntry, Message, RaftEntry, RaftView, Text } from '#kubernetes/scenes'
-import { addEtcdClient, addEtcdCluster, createSimulation, defineScene, etcdHandlers, findEtcdLeader, getEtcdClient, getEtcdMember, noInput, operate, runTo, runUntil, sendEtcdCommand, setLatency, tickInterval, waitForEtcdLeader } from '#kubernetes/scenes'
+import {
+  addEtcdClient,
+  addEtcdCluster,
+  createSimulation,
+  defineScene,
+  etcdHandlers,
+  findEtcdLeader,
+  getEtcdClient,
+  getEtcdMember,
+  noInput,
+  operate,
+  runTo,
+  runUntil,
+  sendEtcdCommand,
+  setLatency,
+  tickInterval,
+  waitForEtcdLeader,
+} from '#kubernetes/scenes'
 
 const server = 'kube-apiserver'
 /** The first revision shown. Earlier ones are Leases and similar. */

@@ -1,5 +1,19 @@
 import type { Pod } from '#kubernetes/scenes'
-import { checkpoint, clusterHandlers, defineScene, getPodLetter, joinNode, listObjects, noInput, operate, pass, running, runUntil, switchNode, takeSnapshot } from '#kubernetes/scenes'
+import {
+  checkpoint,
+  clusterHandlers,
+  defineScene,
+  getPodLetter,
+  joinNode,
+  listObjects,
+  noInput,
+  operate,
+  pass,
+  running,
+  runUntil,
+  switchNode,
+  takeSnapshot,
+} from '#kubernetes/scenes'
 
 /**
  * Question: after a node loses power, when does its pod run elsewhere? Runs the cluster until the replacement is ready.

@@ -1,5 +1,19 @@
 import type { Pod } from '#kubernetes/scenes'
-import { checkpoint, clusterHandlers, defineScene, getPodLetter, joinNode, listObjects, noInput, operate, pass, running, runUntil, switchNode, takeSnapshot } from '#kubernetes/scenes'
+import {
+  checkpoint,
+  clusterHandlers,
+  defineScene,
+  getPodLetter,
+  joinNode,
+  listObjects,
+  noInput,
+  operate,
+  pass,
+  running,
+  runUntil,
+  switchNode,
+  takeSnapshot,
+} from '#kubernetes/scenes'
 
 /** Question: what happens to the pod of an unreachable node? Runs the cluster until three pods are ready again. */
 export default defineScene<null>({

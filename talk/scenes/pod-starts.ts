@@ -1,5 +1,18 @@
 import type { NodeDetailView, Pod, ScriptLine, Snapshot } from '#kubernetes/scenes'
-import { createExampleCluster, createFromManifest, defineScene, DEPLOYMENT_MANIFEST, getContainerdState, getNodeView, getPodLetter, killProgram, noInput, observeCluster, operate, withVerb } from '#kubernetes/scenes'
+import {
+  createExampleCluster,
+  createFromManifest,
+  defineScene,
+  DEPLOYMENT_MANIFEST,
+  getContainerdState,
+  getNodeView,
+  getPodLetter,
+  killProgram,
+  noInput,
+  observeCluster,
+  operate,
+  withVerb,
+} from '#kubernetes/scenes'
 
 const [node, pod, card] = ['node-2', 'fvqk5', 'Pod/fvqk5'] as const
 const runtime = `${node}/containerd`

@@ -1,5 +1,19 @@
 import type { Pod } from '#kubernetes/scenes'
-import { clusterHandlers, createFromManifest, defineScene, getPodLetter, getShortName, joinNode, kubectl, listObjects, noInput, pass, readManifests, runUntil, withVerb } from '#kubernetes/scenes'
+import {
+  clusterHandlers,
+  createFromManifest,
+  defineScene,
+  getPodLetter,
+  getShortName,
+  joinNode,
+  kubectl,
+  listObjects,
+  noInput,
+  pass,
+  readManifests,
+  runUntil,
+  withVerb,
+} from '#kubernetes/scenes'
 import { LATE_POD, mergeSnapshots, overfillCluster, scheduler, startCapacityStory } from './helpers/full-cluster.ts'
 
 const urgent = 'Pod/urgent'

@@ -1,5 +1,14 @@
 import type { Card, Id, ScriptLine, Snapshot } from '#kubernetes/scenes'
-import { clusterHandlers, createFieldText, defineScene, getPodLetter, noInput, runUntil, SHOP_POD_SUFFIXES, withVerb } from '#kubernetes/scenes'
+import {
+  clusterHandlers,
+  createFieldText,
+  defineScene,
+  getPodLetter,
+  noInput,
+  runUntil,
+  SHOP_POD_SUFFIXES,
+  withVerb,
+} from '#kubernetes/scenes'
 import { createScaleLine, getReplicaSetId, shop, startRolloutStory } from './helpers/rollout-story.ts'
 import { createShopCluster, NEW_HASH, OLD_HASH, setImage } from './helpers/shop-cluster.ts'
 

@@ -1,5 +1,13 @@
 import type { Pod } from '#kubernetes/scenes'
-import { createFieldText, defineScene, findCardObjects, getKubeScheduler, joinNode, noInput, withVerb } from '#kubernetes/scenes'
+import {
+  createFieldText,
+  defineScene,
+  findCardObjects,
+  getKubeScheduler,
+  joinNode,
+  noInput,
+  withVerb,
+} from '#kubernetes/scenes'
 import { getUnschedulableMessage, overfillCluster, scheduler, UNSCHEDULABLE_PODS } from './helpers/full-cluster.ts'
 
 /** Three pods are unschedulable. A node joins, and they are retried once it is ready. */

@@ -1,5 +1,21 @@
 import type { EtcdChange, FanoutView, Message } from '#kubernetes/scenes'
-import { addApiClient, addApiServer, addEtcdCluster, apiServerHandlers, ask, createSimulation, defineScene, etcdHandlers, getApiServer, isApiServerReady, noInput, runTo, runUntil, sendAndWait, waitForEtcdLeader } from '#kubernetes/scenes'
+import {
+  addApiClient,
+  addApiServer,
+  addEtcdCluster,
+  apiServerHandlers,
+  ask,
+  createSimulation,
+  defineScene,
+  etcdHandlers,
+  getApiServer,
+  isApiServerReady,
+  noInput,
+  runTo,
+  runUntil,
+  sendAndWait,
+  waitForEtcdLeader,
+} from '#kubernetes/scenes'
 
 const handlers = { ...etcdHandlers, ...apiServerHandlers }
 const services = '/api/v1/namespaces/default/services'

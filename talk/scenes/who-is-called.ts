@@ -1,4 +1,14 @@
-import { checkpoint, createExampleCluster, createFromManifest, defineScene, DEPLOYMENT_MANIFEST, noInput, observeCluster, pass, withVerb } from '#kubernetes/scenes'
+import {
+  checkpoint,
+  createExampleCluster,
+  createFromManifest,
+  defineScene,
+  DEPLOYMENT_MANIFEST,
+  noInput,
+  observeCluster,
+  pass,
+  withVerb,
+} from '#kubernetes/scenes'
 
 /**
  * Question: which component does the API server call once the Deployment is stored? Runs the cluster until all pods are

@@ -1,5 +1,19 @@
 import type { DrawnNode as Node, Pod } from '#kubernetes/scenes'
-import { clusterHandlers, createFieldText, defineScene, formatEndpointCount, getPodLetter, getShortName, killProgram, listObjects, noInput, operate, running, runUntil, withVerb } from '#kubernetes/scenes'
+import {
+  clusterHandlers,
+  createFieldText,
+  defineScene,
+  formatEndpointCount,
+  getPodLetter,
+  getShortName,
+  killProgram,
+  listObjects,
+  noInput,
+  operate,
+  running,
+  runUntil,
+  withVerb,
+} from '#kubernetes/scenes'
 import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
 import { listBackendPods, visitUntilFailure, visitUntilForwarded } from './helpers/visitor-requests.ts'
 

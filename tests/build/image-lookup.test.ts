@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { buildReadingView, compile } from '#compiler'
 import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
-import { resolveProjectPath } from '#base/paths'
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-ZQ-'))
 const project = join(folder, 'my talk')

@@ -1,8 +1,8 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { fitTableWords } from '../../packages/client/src/slide/fit-table-words.ts'
-import { resolveProjectPath } from '#base/paths'
 
 let browser: Browser
 beforeAll(async () => {

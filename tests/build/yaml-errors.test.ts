@@ -1,12 +1,12 @@
 import { resolve } from 'node:path'
 import { build, normalizePath } from 'vite'
 import { expect, it, vi } from 'vitest'
-import { formatError } from '../../packages/cli/src/build/format-error.ts'
-import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
-import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { parseYamlMapping } from '#base/yaml'
 import { resolveProjectPath } from '#base/paths'
+import { parseYamlMapping } from '#base/yaml'
+import { formatError } from '../../packages/cli/src/build/format-error.ts'
 import { createYamlMessagesPlugin } from '../../packages/cli/src/slidev/yaml-messages-plugin.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
 
 const GLOSSARY = normalizePath(resolveProjectPath('talk/locales/glossary.yaml'))
 const INVALID = 'en:\n  pod: Note: this\n'

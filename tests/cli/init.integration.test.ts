@@ -6,10 +6,10 @@ import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { findRemoteSpecifier } from '../../packages/cli/src/init/podium-dependency.ts'
 import { resolveProjectPath } from '#base/paths'
-import { checkLockfile } from '../package/check-lockfile.ts'
+import { findRemoteSpecifier } from '../../packages/cli/src/init/podium-dependency.ts'
 import { createProject, readProject, runPodium, SOURCE_CLI } from '../../packages/cli/test/run-podium.ts'
+import { checkLockfile } from '../package/check-lockfile.ts'
 
 /** A clone packs itself into the project. `tests/package/` runs `init` from the package. */
 const runInit = (options: string, cwd: string) => runPodium(`init ${options}`, cwd, SOURCE_CLI)
@@ -122,8 +122,10 @@ it.each([
 const hasActionlint = spawnSync('actionlint', ['-version']).status === 0
 
 it.skipIf(!hasActionlint)('has GitHub workflows that pass actionlint (needs actionlint)', () => {
-  const workflows = ['packages/cli/src/init/template/pages.yml', '.github/workflows/pages.yml', '.github/workflows/ci.yml'].map(
-    resolveProjectPath,
-  )
+  const workflows = [
+    'packages/cli/src/init/template/pages.yml',
+    '.github/workflows/pages.yml',
+    '.github/workflows/ci.yml',
+  ].map(resolveProjectPath)
   expect(spawnSync('actionlint', workflows, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { loadProject, selectDecks } from '../../packages/cli/src/build/deck/project-config.ts'
 import { listFilesRecursively } from '#base/cache'
-import { createProjectCompiler } from '../../packages/cli/src/project-compiler.ts'
 import { resolveProjectPath } from '#base/paths'
+import { loadProject, selectDecks } from '../../packages/cli/src/build/deck/project-config.ts'
+import { createProjectCompiler } from '../../packages/cli/src/project-compiler.ts'
 import { createClone, runNode } from '../compat/upgraded-clone.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { compile } from '#compiler'
 import { projectRoot } from '#base/paths'
+import { compile } from '#compiler'
 import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
@@ -113,7 +113,16 @@ it.each([
   const clone = createClone()
   for (const path of ['deck.config.ts', 'talk/article'])
     fs.cpSync(join(talk, path), join(clone, path), { recursive: true })
-  const { status, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--lang', 'en', '--strict', '--out', 'out')
+  const { status, stderr } = runNode(
+    clone,
+    'packages/cli/src/podium.ts',
+    'deck',
+    '--lang',
+    'en',
+    '--strict',
+    '--out',
+    'out',
+  )
   expect(status, stderr).toBe(0)
   const { open } = readDeck(join(clone, 'out'), 'slides.md')
   const ids: string[] = JSON.parse(readText(FIXTURES, 'slides.json'))[release]

@@ -4,9 +4,9 @@ import process from 'node:process'
 import talk from '../../deck.config.ts'
 import { prepareReading } from '../../packages/cli/src/build/reading-view/build.ts'
 import { listShownCaptions } from '../../packages/cli/src/build/reading-view/shown-captions.ts'
-import { listPrintedSteps } from '../../packages/client/src/picture-steps.ts'
 import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
+import { listPrintedSteps } from '../../packages/client/src/picture-steps.ts'
 
 const deck = talk.decks.find(({ language }) => language === process.argv[2])!
 // eslint-disable-next-line antfu/no-top-level-await -- this file is a script

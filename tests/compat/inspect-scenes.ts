@@ -1,10 +1,10 @@
 // Runs in the root of an upgraded clone. Plays and draws the named scenes, and prints their caption keys or problems.
 import process from 'node:process'
+import { readMessages } from '../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import { playChapter } from '../../packages/kubernetes/src/scenes/play-chapter.ts'
 import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { drawSceneData } from '../../packages/kubernetes/src/vite/draw-scene-data.ts'
-import { readMessages } from '../../packages/client/src/locales/read.ts'
-import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 
 async function inspectScene(name: string): Promise<string> {
   const { chapter } = await playChapter(await loadScene(name))

@@ -3,8 +3,8 @@ import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { Document, parse } from 'yaml'
-import { flattenMessages } from '../../packages/client/src/locales/read.ts'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import { flattenMessages } from '../../packages/client/src/locales/read.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 type Outputs = Record<'slides' | 'notes' | 'reading' | 'handout', string>
@@ -23,7 +23,9 @@ function edit(clone: string, file: string, from: string, to: string): void {
 function createCloneWithReleasedCaptions(version: '9d3ebe8a' | 'latest' = 'latest'): string {
   const clone = createClone()
   const reworded: Record<string, string[]> =
-    version === 'latest' ? JSON.parse(readText(clone, 'packages/kubernetes/src/compat/talk/reworded-captions.json')) : {}
+    version === 'latest'
+      ? JSON.parse(readText(clone, 'packages/kubernetes/src/compat/talk/reworded-captions.json'))
+      : {}
   const released: Record<string, Record<string, string>[]> = JSON.parse(
     readText(clone, 'packages/kubernetes/src/compat/talk/moved-captions.json'),
   )

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileCourse } from '../../packages/cli/src/build/course/compile-course.ts'
-import { resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
+import { resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
 import { FIXTURES } from './upgraded-clone.ts'
 
 interface ReleasedCourse {

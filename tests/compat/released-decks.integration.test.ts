@@ -3,13 +3,13 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
+import { projectRoot } from '#base/paths'
 import { collectAssetRequests, compile } from '#compiler'
 import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import {
   resolveArticleIllustrations,
   resolveConfigIllustrations,
 } from '../../packages/kubernetes/src/deck/resolve-illustrations.ts'
-import { projectRoot } from '#base/paths'
 
 /** The only notices allowed for each release are about features that were replaced. */
 const EXPECTED_NOTICES: Record<string, string[]> = {
@@ -21,7 +21,7 @@ const EXPECTED_NOTICES: Record<string, string[]> = {
   '61ca5fd': [],
 }
 
-/** Each release has an article, a config and a deck as fixtures. Cluster links are tested in tests/kubernetes/live/. */
+/** Each release has an article, a config and a deck as fixtures. Cluster links are tested in packages/kubernetes/test/live/. */
 describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release => {
   const read = (name: string) =>
     readFileSync(join(projectRoot, 'tests/fixtures/released', `${release}.${name}`), 'utf8')

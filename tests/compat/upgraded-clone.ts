@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { onTestFinished } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 
 export const FIXTURES = resolveProjectPath('tests/fixtures/released')
 
@@ -39,7 +40,7 @@ export function createClone(): string {
   const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist')
   for (const path of new Set([...sources, 'package.json', 'scripts', 'tests/compat']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
-  fs.symlinkSync(resolveProjectPath('node_modules'), join(clone, 'node_modules'), 'junction')
+  linkDependencies(clone)
   return clone
 }
 

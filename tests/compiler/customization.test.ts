@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path'
 import { load } from '@slidev/parser/fs'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { createFontLookup } from '../../packages/cli/src/build/deck/font-lookup.ts'
-import { resolveProjectPath } from '#base/paths'
 import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plugin.ts'
 
 function createArticle(front: string, body = '## One\n\nFirst.\n\n## Two\n\nSecond.') {

@@ -2,9 +2,9 @@ import type { OutlineDeck } from '#compiler/outline'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { compileOutline, createOutlinePrompt, readCitedArticle, readOutline } from '#compiler/outline'
 import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
-import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 const ARTICLE = `# Keys

@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { imageSize } from 'image-size'
 import { describe, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { buildReadingView } from '#compiler'
-import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { cropImage } from '../../packages/cli/src/build/import/crop-image.ts'
+import { getMessages } from '../../packages/client/src/locales/messages.ts'
+import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 import { formatImportWarning } from '../../packages/formats/src/converters/warnings.ts'
-import { getMessages } from '../../packages/client/src/locales/messages.ts'
-import { resolveProjectPath } from '#base/paths'
+import { compileSlides, importWord } from '../../packages/formats/test/converters/helpers.ts'
 import { createWordDocument } from '../../packages/formats/test/converters/word-document.ts'
-import { compileSlides, importFile, importWord } from '../../packages/formats/test/converters/helpers.ts'
 import {
   BOLD,
   cell,
@@ -264,7 +264,8 @@ it('writes a long merged cell only once', async () => {
 })
 
 it('crops an image in Node', async () => {
-  const { images } = await importFile('a.docx', readFileSync(resolveProjectPath('tests/fixtures/word/private.docx')))
+  const bytes = readFileSync(resolveProjectPath('tests/fixtures/word/private.docx'))
+  const [, ...images] = (await unpack({ path: 'a.docx', bytes }, { cropImage })).files
   expect(imageSize(images[1]!.bytes)).toMatchObject({ width: 640, height: 200 })
 })
 

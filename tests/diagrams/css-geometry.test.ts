@@ -3,10 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { RE_ATTRIBUTION } from '#compiler'
 import { body, bodyGap, caption, closingLine, code, gaps, margin, padding, table, title } from '#compiler/measure'
 import * as measure from '#compiler/measure'
-import * as quotation from '../../packages/client/src/slide/format-quote.ts'
 import * as layouts from '../../packages/client/src/locales/prevent-hyphen-breaks.ts'
+import * as quotation from '../../packages/client/src/slide/format-quote.ts'
 
-const readCss = (name: string) => readFileSync(new URL(`../../packages/client/src/styles/${name}.css`, import.meta.url), 'utf8')
+const readCss = (name: string) =>
+  readFileSync(new URL(`../../packages/client/src/styles/${name}.css`, import.meta.url), 'utf8')
 
 /** The value of a custom property or property in the first rule whose selector ends as given. */
 function getCssValue(sheet: string, selector: string, property: string): string | undefined {

@@ -3,10 +3,10 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { buildReadingView } from '#compiler'
 import { markKeySteps } from '../../packages/cli/src/build/reading-view/mark-key-steps.ts'
 import { renderReadingPage } from '../../packages/cli/src/build/reading-view/page.ts'
-import { setupQuestions } from '../../packages/client/src/reading-view/reveal-answers.ts'
-import { setupStepPlayers } from '../../packages/client/src/reading-view/step-player.ts'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { setupQuestions } from '../../packages/client/src/reading-view/reveal-answers.ts'
+import { setupStepPlayers } from '../../packages/client/src/reading-view/step-player.ts'
 
 const ANSWER = '<!-- answer: Nobody. -->\n\n'
 const QUESTION = `<!-- slide: question Who? -->\n\n${ANSWER}`

@@ -1,15 +1,15 @@
 import { enableAutoUnmount, mount } from '@vue/test-utils'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import messages from '../../packages/client/src/locales/en.yaml'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import { activePlayer } from '../../packages/client/src/slide/active-player.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
+import scene from '../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { drawScene } from '../../packages/kubernetes/src/view/draw/scene.ts'
 import { getPlayerLabels } from '../../packages/kubernetes/src/view/player-labels.ts'
 import ScenePlayer from '../../packages/kubernetes/src/view/ScenePlayer.vue'
-import messages from '../../packages/client/src/locales/en.yaml'
-import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import captions from '../../talk/locales/en.yaml'
 import deploymentLife from '../../talk/scenes/deployment-life.ts'
-import scene from '../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 
 const english = createTranslator('en', { ...messages, ...captions })
 const drawings = drawScene(playScene(scene), english)

@@ -2,8 +2,8 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { getContrastRatio } from '#unfold/colors'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
-import { HUES } from '../../packages/diagrams/src/drawings/read-style.ts'
 import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
+import { HUES } from '../../packages/diagrams/src/drawings/read-style.ts'
 import { draw } from '../../packages/diagrams/test/drawings/draw.ts'
 
 const ALL_HUES = ['', ...HUES]

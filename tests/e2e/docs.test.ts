@@ -9,7 +9,9 @@ import { launchBrowser } from './browser.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
 
 it('presents, exports, builds and previews the sample article with the commands of the quick starts', async () => {
-  const folder = createProject({ 'talk.md': readFileSync(resolveProjectPath('packages/cli/src/init/template/talk.md'), 'utf8') })
+  const folder = createProject({
+    'talk.md': readFileSync(resolveProjectPath('packages/cli/src/init/template/talk.md'), 'utf8'),
+  })
   const lines = QUICK_STARTS.flatMap(page => readShellLines(page))
   const commands = new Set(lines.flatMap(line => getPodiumArguments(line) ?? []))
   const browser = await launchBrowser()

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { resolveProjectPath } from '#base/paths'
+import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { createProject, PODIUM_CLI, readProject, SOURCE_CLI } from '../../packages/cli/test/run-podium.ts'
 
 const RE_DIAGRAM_RENDERER = /node_modules\/(?:mermaid|elkjs)\/|diagrams\/src\/mermaid\/(?:render|prepare-page)\.ts/

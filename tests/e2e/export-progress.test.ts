@@ -2,7 +2,13 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { exportPdf } from '../../packages/cli/src/build/pdf/export-pdf.ts'
-import { preloadBrowser, preloadPage, releaseBrowser, shareBrowser, withPage } from '../../packages/cli/src/build/shared-browser.ts'
+import {
+  preloadBrowser,
+  preloadPage,
+  releaseBrowser,
+  shareBrowser,
+  withPage,
+} from '../../packages/cli/src/build/shared-browser.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 it('counts the slides of a long PDF export, and finishes it without the browser', async () => {

@@ -3,10 +3,10 @@ import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { withPrintView } from '../../packages/cli/src/build/pdf/export-pdf.ts'
-import { resolveProjectPath } from '#base/paths'
 
 const WORDS = {
   de: 'Jeder Client wartet nach einem Fehler zufällig lange, weil sonst alle Anfragen gleichzeitig wiederkommen'.split(

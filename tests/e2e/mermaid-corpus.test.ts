@@ -10,10 +10,10 @@ import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { build } from 'rolldown'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { projectRoot } from '#base/paths'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
 import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
-import { projectRoot } from '#base/paths'
 
 const folder = process.env.MERMAID_CORPUS ?? join(projectRoot, 'tests/fixtures/mermaid')
 const examples: { id: string; code: string }[] = JSON.parse(readFileSync(join(folder, 'examples.json'), 'utf8'))

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { expect, it } from 'vitest'
-import { findMissingFont } from '../../packages/client/src/slidev/missing-font.ts'
 import { buildBrandingCss } from '../../packages/cli/src/slidev/branding-plugin.ts'
+import { findMissingFont } from '../../packages/client/src/slidev/missing-font.ts'
 import { launchBrowser } from './browser.ts'
 
 /** A web font, so the page has it whatever is installed. */

@@ -7,13 +7,6 @@ import { tmpdir } from 'node:os'
 import { basename, extname, join, resolve, sep } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import {
-  BLOCK_MARKERS,
-  BLOCKS,
-  createArticle,
-  fill,
-  INLINE_MARKERS,
-} from '../../packages/compiler/test/private-content.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../../packages/cli/src/build/exporters.ts'
 import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
@@ -23,6 +16,13 @@ import { EDITOR_FOLDER } from '../../packages/cli/src/build/site/site-paths.ts'
 import { loadAllCommands } from '../../packages/cli/src/command-list.ts'
 import exportCommand from '../../packages/cli/src/commands/export.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import {
+  BLOCK_MARKERS,
+  BLOCKS,
+  createArticle,
+  fill,
+  INLINE_MARKERS,
+} from '../../packages/compiler/test/private-content.ts'
 import { createNotebook } from '../../packages/formats/test/converters/helpers.ts'
 import { readPptxText } from '../../packages/formats/test/pptx/read-pptx.ts'
 import { launchBrowser } from './browser.ts'

@@ -3,8 +3,8 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { resolveProjectPath } from '#base/paths'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { captureBothRenderers, capturePrintView } from './capture-print-view.ts'
 
 let folder: string

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createCanvas, loadImage } from '@napi-rs/canvas'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { replaceImagesWithStills } from '../../packages/cli/src/build/pdf/image-stills.ts'
 import { replaceVideosWithStills } from '../../packages/cli/src/build/pdf/video-stills.ts'
 import { serveFolder } from '../../packages/cli/src/build/site/serve-folder.ts'
 import { cropImage } from '../../packages/formats/src/images/crop-image.ts'
-import { resolveProjectPath } from '#base/paths'
 import { launchBrowser } from './browser.ts'
 
 let browser: Browser

@@ -7,15 +7,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { projectRoot } from '#base/paths'
 import { ensureChromium, launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { waitForSlides } from '../../packages/cli/src/build/pdf/prepare-for-print.ts'
 import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
-import { projectRoot } from '#base/paths'
 import { startPrintServer } from '../../packages/cli/src/slidev/print-server.ts'
+import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { SLIDEV_SELECTORS } from '../../packages/client/src/shared/slidev-internals.ts'
 import { runCommand } from '../e2e/command.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from '../e2e/talk-server.ts'
-import { findFreePort } from '../../packages/cli/test/free-port.ts'
 
 const schemes = ['light', 'dark'] as const
 

@@ -2,8 +2,8 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { listFixtureArticles } from '../e2e/inspect-articles.ts'
 import { tryAllEdits } from '../../packages/editor/test/helpers.ts'
+import { listFixtureArticles } from '../e2e/inspect-articles.ts'
 
 /** SOURCES.md lists where the articles come from. */
 const isArticle = (path: string) => /\.mdx?$/.test(path) && path !== 'SOURCES.md'

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { startTalk } from '../e2e/talk-server.ts'
 import { getPosition, openPage, runWindowScenario } from '../e2e/window-scenario.ts'
-import { findFreePort } from '../../packages/cli/test/free-port.ts'
 
 function createPlainDeck(slides: readonly number[]) {
   return slides

@@ -4,10 +4,10 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { createImageLookup } from '../../packages/cli/src/build/deck/image-lookup.ts'
+import { createLogoBackground, paintLogo } from '../../packages/client/src/shared/branding-css.ts'
 import { findContentBounds } from '../../packages/formats/src/images/content-bounds.ts'
 import { hasLightInk } from '../../packages/formats/src/images/light-ink.ts'
 import { parsePng, readPixelRows } from '../../packages/formats/src/images/png-pixels.ts'
-import { createLogoBackground, paintLogo } from '../../packages/client/src/shared/branding-css.ts'
 
 interface PngFormat {
   depth?: number

@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { imageSize } from 'image-size'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { readOrientation } from '../../packages/formats/src/images/exif-orientation.ts'
 import { stripDataUrl, stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
-import { resolveProjectPath } from '#base/paths'
 
 /** The fixtures have EXIF with GPS, XMP, IPTC, comments and a thumbnail, wherever the format allows. */
 const readPhoto = (extension: string) =>

@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { buildReadingView } from '#compiler'
 import { parseExercise } from '#compiler/exercises'
 import talk from '../../deck.config.ts'
@@ -10,7 +11,6 @@ import { renderForReadingView } from '../../packages/kubernetes/src/reading-view
 import { collectExercises } from '../../packages/kubernetes/src/site/collect-exercises.ts'
 import { describePlayground } from '../../packages/kubernetes/src/site/describe-playground.ts'
 import { readBuiltInExercises } from '../../packages/kubernetes/src/vite/exercises.ts'
-import { resolveProjectPath } from '#base/paths'
 
 function createLesson(file: string, ids: string[], builtInIds: string[] = []): DeckPlayground {
   const [lesson = '', language = 'en'] = file.replace(/\.md$/, '').split('.')

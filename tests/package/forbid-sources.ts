@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listTransitiveImports } from '../../scripts/module-graph.ts'
 import { listFilesRecursively } from '#base/cache'
+import { listTransitiveImports } from '../../scripts/module-graph.ts'
 
 /** Makes an installed package's sources throw in Node, which must run only the bundle. Browsers can still run them. */
 export function forbidSources(root: string): void {

@@ -2,15 +2,15 @@ import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
-import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { resolveProjectPath } from '#base/paths'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { listPages, readCodeBlocks } from './read-docs.ts'
 
 /** Not articles of their own: a custom slide, a course's index, a link to a lesson, an outline, a part of the talk. */
 const RE_INCOMPLETE = /^layout: |^---\n(?:.+\n)+---(?![\s\S])|\]\(\d\d-[\w-]+\.md|^source: |slide: captions/m
 /** One section, which asks to have no slide. */
-const RE_WITHOUT_SLIDE = /^#+ .+\n\n<!-- slide: (?:hide|text) -->(?![\s\S]*^#)/m
+const RE_WITHOUT_SLIDE = /^#+ .+\n\n<!-- slide: (?:hide|text) -->(?![\s\S]*\n#)/m
 const RE_FIGURE = /^```(?:scene|exercise|mermaid)$|slide: (?:scene|exercise|recording) /gm
 const RE_HEADING_OR_ITEM = /^(?:#{1,6}|-|\d\.) (?:\*\*|\[[ x]\] )?([^*{\n]+)/gm
 

@@ -4,9 +4,9 @@ import { join, posix, resolve } from 'node:path'
 import GithubSlugger from 'github-slugger'
 import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { defineSubcommand } from '../../packages/cli/src/define-subcommand.ts'
-import { resolveProjectPath } from '#base/paths'
 import { createProject, runPodium } from '../../packages/cli/test/run-podium.ts'
 import {
   getPodiumArguments,

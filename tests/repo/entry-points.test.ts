@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { listTransitiveImports } from '../../scripts/module-graph.ts'
 import { resolveProjectPath } from '#base/paths'
+import { listTransitiveImports } from '../../scripts/module-graph.ts'
 
 // Browsers load these unbundled in `podium present`, so one heavy re-export would slow down every slide.
 it.each([

@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join, posix } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { servePrintPage } from '../../packages/cli/src/build/pdf/prebuilt/serve-print-page.ts'
 import { projectRoot } from '#base/paths'
+import { servePrintPage } from '../../packages/cli/src/build/pdf/prebuilt/serve-print-page.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 import { listPages } from './read-docs.ts'
 
@@ -53,7 +53,8 @@ describe('the npm package', () => {
 
   it('contains the files that AGENTS.md and the skill point to', () => {
     const read = (file: string) => readFileSync(join(projectRoot, file), 'utf8')
-    const skill = /node_modules\/podium-slides\/(\S+\.md)/.exec(read('packages/cli/src/init/template/agents.md'))?.[1] ?? ''
+    const skill =
+      /node_modules\/podium-slides\/(\S+\.md)/.exec(read('packages/cli/src/init/template/agents.md'))?.[1] ?? ''
     const pages = [...read(skill).matchAll(/`((?:guide|reference)\/\S+\.md)`/g)].map(([, page]) => `docs/${page}`)
     expect(pages).toContain('docs/guide/outlines.md')
     expect([skill, ...pages].filter(file => !files.has(file))).toEqual([])

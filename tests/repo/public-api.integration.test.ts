@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import process from 'node:process'
 import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { ArticleError, compile, SELECTABLE_LAYOUTS } from '#compiler'
 import * as sceneApi from '#scene'
-import { projectRoot, resolveProjectPath } from '#base/paths'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 it('exports compile and defineDecks to plain Node', () => {

@@ -38,6 +38,8 @@ it("no layout or slide component imports Slidev's client, which would reload all
   expect(used.length).toBeGreaterThan(3)
   const seen = new Set<string>()
   expect(
-    [...listVueFiles('packages/client/src/slidev/layouts'), ...used].flatMap(file => findSlidevClientImports(file, [], seen)),
+    [...listVueFiles('packages/client/src/slidev/layouts'), ...used].flatMap(file =>
+      findSlidevClientImports(file, [], seen),
+    ),
   ).toEqual([])
 })

@@ -1,24 +1,16 @@
 import type { Messages } from '../../packages/client/src/locales/translate.ts'
 import { execFileSync } from 'node:child_process'
-import {
-  cpSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { IntlMessageFormat } from 'intl-messageformat'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
+import { resolveProjectPath } from '#base/paths'
+import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 import { resolveLanguage } from '../../packages/client/src/locales/messages.ts'
 import { flattenMessages, listCatalogFiles, readNamespace } from '../../packages/client/src/locales/read.ts'
-import { resolveProjectPath } from '#base/paths'
 
 const PACKAGES = ['cli', 'client', 'diagrams', 'editor', 'formats', 'kubernetes'].map(name => `packages/${name}/src`)
 
@@ -131,10 +123,14 @@ await build({ configFile: false, plugins: [createMessageCatalogsPlugin()], build
 it('supports German with only a de.yaml, in Node and in a bundle without unused messages', () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'podium-german-')))
   onTestFinished(() => rmSync(copy, { recursive: true, force: true }))
-  for (const path of ['src', 'packages/compiler', 'package.json'])
+  for (const path of ['packages', 'package.json'])
     cpSync(resolveProjectPath(path), join(copy, path), { recursive: true })
-  symlinkSync(resolveProjectPath('node_modules'), join(copy, 'node_modules'), 'junction')
-  for (const [path, text] of Object.entries({ 'src/locales/de.yaml': GERMAN, 'page.ts': PAGE, 'build.js': BUILD }))
+  linkDependencies(copy)
+  for (const [path, text] of Object.entries({
+    'packages/client/src/locales/de.yaml': GERMAN,
+    'page.ts': PAGE,
+    'build.js': BUILD,
+  }))
     writeFileSync(join(copy, path), text)
   const run = (file: string) => execFileSync(process.execPath, [file], { cwd: copy, encoding: 'utf8' })
 

@@ -11,14 +11,18 @@ function runPodium(clone: string, ...args: string[]) {
   return { status, stderr: stderr.replace(/^.*Node 2.*\n/, '') }
 }
 
+function removeExtension(folder: string): void {
+  const manifest = JSON.parse(readText(folder, 'package.json'))
+  Object.assign(manifest.imports, { '#extension': './none.ts', '#extension/*': './none.ts' })
+  writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest))
+  writeFileSync(join(folder, 'none.ts'), 'export default {}\n')
+}
+
 it('checks, exports and builds an article without the Kubernetes code and the talk', async () => {
   const clone = createClone()
-  for (const path of ['packages/kubernetes/src', 'talk', 'packages/cluster', 'deck.config.ts'])
+  for (const path of ['packages/kubernetes', 'talk', 'packages/cluster', 'deck.config.ts'])
     rmSync(join(clone, path), { recursive: true })
-  const manifest = JSON.parse(readText(clone, 'package.json'))
-  Object.assign(manifest.imports, { '#extension': './src/none.ts', '#extension/*': './src/none.ts' })
-  writeFileSync(join(clone, 'package.json'), JSON.stringify(manifest))
-  writeFileSync(join(clone, 'src/none.ts'), 'export default {}\n')
+  for (const folder of ['.', 'packages/cli', 'packages/client']) removeExtension(join(clone, folder))
   writeFileSync(join(clone, 'tea.md'), ARTICLE)
 
   for (const command of ['check', 'export', 'build'])

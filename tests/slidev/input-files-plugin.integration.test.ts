@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { createServer, normalizePath } from 'vite'
 import { expect, it, onTestFinished } from 'vitest'
 import { createTextLookup } from '../../packages/cli/src/build/deck/include-lookup.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { embedFiles } from '../../packages/kubernetes/src/deck/tag-hooks.ts'
 import { createInputFilesPlugin } from '../../packages/kubernetes/src/vite/input-files-plugin.ts'
-import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 it('compiles a hand-written slide again when its file is created or saved', async () => {
   const root = createProject()

@@ -8,16 +8,16 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { build } from 'vite'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
 import { THEME_NAMES } from '#compiler/branding'
 import { getContrastRatio } from '#unfold/colors'
-import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 import { createTitleFontAssets } from '../../packages/cli/src/build/reading-view/branding-assets.ts'
-import { resolveProjectPath } from '#base/paths'
 import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plugin.ts'
 import { createLogoBackground } from '../../packages/client/src/shared/branding-css.ts'
 import { toHex, toOklch } from '../../packages/client/src/shared/oklch.ts'
 import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
+import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 
 const SYNTAX = ['keyword', 'function', 'string', 'number', 'type']
 const PAPER_TEXT = ['ink', 'ink-soft', 'part-0', 'contrast', 'good', 'bad']

@@ -7,9 +7,9 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { visit } from 'unist-util-visit'
 import { describe, expect, it } from 'vitest'
+import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 
 const root = join(import.meta.dirname, '../..')
 const parser = unified().use(remarkParse).use(remarkFrontmatter, ['toml']).use(remarkGfm)
@@ -127,13 +127,13 @@ describe('french typography', () => {
   it('applies to text in components and diagrams', () => {
     const words = listFiles([
       'components',
-    'packages/client/src/diagram',
-    'packages/client/src/reading-view',
-    'packages/client/src/slide',
-    'packages/client/src/slide-viewer',
-    'packages/kubernetes/src/illustration',
-    'packages/kubernetes/src/scheduler',
-    'packages/kubernetes/src/watch',
+      'packages/client/src/diagram',
+      'packages/client/src/reading-view',
+      'packages/client/src/slide',
+      'packages/client/src/slide-viewer',
+      'packages/kubernetes/src/illustration',
+      'packages/kubernetes/src/scheduler',
+      'packages/kubernetes/src/watch',
       'packages/kubernetes/src/exercises/ui',
       'packages/kubernetes/src/live/ui',
       'packages/kubernetes/src/view',

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { runKubectl } from '#cluster/kubectl'
 import { connect, list } from '#cluster/simulation'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { getMessages } from '../../packages/client/src/locales/messages.ts'
-import { FIRST_COMMANDS } from '../../talk/components/cheat-sheet.ts'
+import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { createOnDemandApi } from '../../packages/kubernetes/test/live/kubectl-session.ts'
+import { FIRST_COMMANDS } from '../../talk/components/cheat-sheet.ts'
 
 it.each(['en', 'fr'])('the cheat sheet describes every component and has the article’s commands (%s)', language => {
   const article = readFileSync(

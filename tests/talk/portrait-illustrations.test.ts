@@ -1,8 +1,8 @@
 import type { SlideConfig } from '#compiler/config'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { PORTRAIT_VIEW_BOXES } from '../../talk/components/render-portrait.ts'
 import { loadIllustrations } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
+import { PORTRAIT_VIEW_BOXES } from '../../talk/components/render-portrait.ts'
 
 const RE_TEXT = /<text[^>]*>([^<]*)</g
 const RE_FONT_SIZE = /font-size="([\d.]+)"/g

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import config from '../../deck.config.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
+import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 
 const root = join(import.meta.dirname, '../..')
 

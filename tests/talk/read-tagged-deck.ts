@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
+import { resolveProjectPath } from '#base/paths'
 import config from '../../deck.config.ts'
 import { readNamedSources } from '../../packages/cli/src/named-diagrams.ts'
-import { resolveProjectPath } from '#base/paths'
 import { convertFencesToTags } from '../../packages/cli/src/slidev/fences/named-fences.ts'
 
 /** Reads a committed deck as it is written, but with a `<Diagram>` for each Mermaid fence. */

@@ -1,10 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { SCENE_FOLDERS } from '../../packages/kubernetes/src/talk-paths.ts'
 import { parse } from 'yaml'
-import { listDeploymentEdits, listNodeEdits } from '../../packages/kubernetes/src/deck/snippet-edits/list-snippet-edits.ts'
+import {
+  listDeploymentEdits,
+  listNodeEdits,
+} from '../../packages/kubernetes/src/deck/snippet-edits/list-snippet-edits.ts'
 import { FIXED_VALUES } from '../../packages/kubernetes/src/deck/snippet-edits/story-values.ts'
 import { DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
+import { SCENE_FOLDERS } from '../../packages/kubernetes/src/talk-paths.ts'
 
 const NODES = readFileSync('snippets/nodes.yaml', 'utf8')
 

@@ -1,11 +1,13 @@
 import type { Deployment, Pod } from '#cluster/objects'
-import type { WatchChart } from '../../packages/kubernetes/src/scenes/chart-types.ts'
 import type { IllustrationFrame } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
+import type { WatchChart } from '../../packages/kubernetes/src/scenes/chart-types.ts'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { switchNode } from '#cluster/kubelet'
 import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#cluster/simulation'
+import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import { addCaptions } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
 import {
   createExampleCluster,
   DEPLOYMENT_MANIFEST,
@@ -16,14 +18,12 @@ import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
 import { getColour } from '../../packages/kubernetes/src/view/draw/shapes.ts'
 import { measureText } from '../../packages/kubernetes/src/view/draw/text-metrics.ts'
-import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import watch from '../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
-import { addCaptions } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'
 import { facts as doors } from '../../talk/components/illustrations/same-door.ts'
 import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
 import { getCaptionedFrames } from './illustration-frames.ts'
-import watch from '../../packages/kubernetes/src/watch/etcd-watch.ts'
 
 const file = readFileSync(join(import.meta.dirname, '../../snippets/web.yaml'), 'utf8')
 const drawTag =

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { switchNode } from '#cluster/kubelet'
 import { operate, pass } from '#cluster/simulation'
+import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { measureText } from '../../packages/kubernetes/src/view/draw/text-metrics.ts'
-import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
 import { getStreetCaption, STREET_STEPS } from '../../talk/components/street/steps.ts'
 

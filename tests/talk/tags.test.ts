@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { expect, it } from 'vitest'
-import { usesCluster } from '../../packages/kubernetes/src/site/uses-cluster.ts'
-import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { resolveProjectPath } from '#base/paths'
 import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readSlides, restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
+import { usesCluster } from '../../packages/kubernetes/src/site/uses-cluster.ts'
+import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 
 it.each([
   ['<EtcdWatch/>', 'etcd-watch', { part: true }],

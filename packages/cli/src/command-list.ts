@@ -1,8 +1,8 @@
 import type { Command } from './define-subcommand.ts'
 import { extname } from 'node:path'
 import { closestMatch } from 'leven'
-import extension from '#extension'
 import { UserError } from '#base/errors'
+import extension from '#extension'
 
 /** In the order of the help. To add a command, add a file to commands/ and a line here, then run `npm run docs:cli`. */
 const COMMANDS: Record<string, () => Promise<{ default: Command }>> = {

@@ -5,6 +5,8 @@
 import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
+import type { StepPlayer, StepView } from '#client/pictures'
+import type { PrintDeck } from '#client/slidev'
 import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, Slide, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
@@ -14,8 +16,6 @@ import type { PagePicture } from './build/reading-view/page-picture.ts'
 import type { PageContext } from './build/reading-view/page.ts'
 import type { Site, SiteDeck } from './build/site/site.ts'
 import type { Command } from './define-subcommand.ts'
-import type { StepPlayer, StepView } from '#client/pictures'
-import type { PrintDeck } from '#client/slidev'
 import type { SlideScriptGenerator } from './slidev/slide-script-generator.ts'
 
 /** `#extension`, for Node. Its modules load on demand, because every command imports it. */

@@ -1,9 +1,9 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import content from '#extension/content'
-import { isPackage } from '../../../bin/load.js'
 import { hashContent } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
+import content from '#extension/content'
+import { isPackage } from '../../../bin/load.js'
 
 /** What Podium's pages are built from. The package files stand for the dependencies. */
 const SOURCES = new Set([

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import content from '#extension/content'
 import { resolveProjectPath } from '#base/paths'
+import content from '#extension/content'
 
 /** Folders of the diagrams that a deck config can name, relative to Podium's folder. */
 export const DIAGRAM_FOLDERS: readonly string[] = content.diagrams ?? []

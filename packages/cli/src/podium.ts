@@ -1,7 +1,7 @@
 import process from 'node:process'
+import { UserError } from '#base/errors'
 import { formatError } from './build/format-error.ts'
 import { runAndReport } from './build/run-command.ts'
-import { UserError } from '#base/errors'
 import { loadAllCommands, loadCommand } from './command-list.ts'
 import { formatCommandHelp, formatMainHelp } from './help.ts'
 import { readPackageJson } from './package-json.ts'

@@ -9,10 +9,10 @@ import { createCompileReporter } from './build/deck/compile-report.ts'
 import { watchInputs } from './build/deck/watch-inputs.ts'
 import { withProgress } from './build/progress.ts'
 import { createFolder } from './build/temporary-folder.ts'
-import { startSlidev } from './slidev/slidev-process.ts'
-import { assertServableStubs } from './slidev/stubs.ts'
 import { explainListenError, parsePort } from './parse-option-values.ts'
 import { onShutdown } from './shutdown.ts'
+import { startSlidev } from './slidev/slidev-process.ts'
+import { assertServableStubs } from './slidev/stubs.ts'
 
 /**
  * Recompiles the deck. If an article is invalid, throws and leaves the previous deck in place.

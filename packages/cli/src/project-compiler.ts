@@ -2,19 +2,22 @@ import type { ArticleSource, Project } from './build/deck/project-config.ts'
 import type { CompileFunction, PresentOptions } from './present.ts'
 import { statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
+import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
+import { resolveProjectPath } from '#base/paths'
+import { LOCALE_FOLDERS } from '#client/catalogs'
 import content from '#extension/content'
 import { findCommittedDeck } from './build/deck/committed-deck.ts'
 import { createPartialSaveGuard } from './build/deck/partial-save-guard.ts'
 import { getDeckOutputPath, selectDecks } from './build/deck/project-config.ts'
 import { createWarmCompiler } from './build/deck/warm-compiler.ts'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
-import { LOCALE_FOLDERS } from '#client/catalogs'
-import { resolveProjectPath } from '#base/paths'
 
 /** The decks' inputs, other than the articles. */
-const SOURCES = [...(content.sources ?? []), ...LOCALE_FOLDERS, 'packages/compiler/src', 'packages/formats/src/images'].map(
-  resolveProjectPath,
-)
+const SOURCES = [
+  ...(content.sources ?? []),
+  ...LOCALE_FOLDERS,
+  'packages/compiler/src',
+  'packages/formats/src/images',
+].map(resolveProjectPath)
 
 /** Inputs that invalidate the cache but aren't watched, since they don't change during a talk. */
 const TOOLCHAIN_FILES = ['packages/cli/src/build/deck', 'package.json', 'package-lock.json'].map(resolveProjectPath)

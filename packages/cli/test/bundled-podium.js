@@ -4,6 +4,6 @@ import { fileURLToPath } from 'node:url'
 
 process.env.PODIUM_USE_BUNDLE = '1'
 // The sources would keep replacing the bundle's cache entries, which have the same keys.
-process.env.PODIUM_CACHE ??= fileURLToPath(new URL('../../node_modules/.cache/podium/bundle', import.meta.url))
+process.env.PODIUM_CACHE ??= fileURLToPath(new URL('../../../node_modules/.cache/podium/bundle', import.meta.url))
 
 void import('../../../bin/load.js').then(({ load }) => load('packages/cli/src/podium.ts'))

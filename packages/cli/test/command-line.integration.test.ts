@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { loadAllCommands, loadCommand } from '../src/command-list.ts'
 import { defineSubcommand } from '../src/define-subcommand.ts'
+import { formatSetVariable, quoteArgument } from '../src/format-shell-command.ts'
 import { formatCommandHelp } from '../src/help.ts'
 import { readPackageJson } from '../src/package-json.ts'
-import { formatSetVariable, quoteArgument } from '../src/format-shell-command.ts'
 import { createProject, readProject, runPodium } from './run-podium.ts'
 
 /** Parses a command line with a real command's arguments, without running that command. */

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
+import { createNotebook, hasPandoc } from '../../formats/test/converters/helpers.ts'
 import { compileArticle } from '../src/build/deck/compile.ts'
 import { parseProblem } from '../src/build/format-problems.ts'
 import { prepareDeckReading } from '../src/build/reading-view/prepare-from-deck.ts'
-import { resolveProjectPath } from '#base/paths'
-import { createNotebook, hasPandoc } from '../../formats/test/converters/helpers.ts'
 
 let folder: string
 beforeEach(async () => {

@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { createContext, runInContext } from 'node:vm'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { getCacheFolder, TEMPORARY_PREFIX } from '../../../bin/cache-folder.js'
-import { getOldNodeNotice } from '../../../bin/old-node.js'
 import { resolveProjectPath } from '#base/paths'
 import { RE_NON_SLIDEV_PACKAGE } from '#client/slidev'
+import { getCacheFolder, TEMPORARY_PREFIX } from '../../../bin/cache-folder.js'
+import { getOldNodeNotice } from '../../../bin/old-node.js'
 
 let folder: string
 beforeEach(async () => {

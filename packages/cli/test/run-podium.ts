@@ -9,7 +9,9 @@ import { cacheFolder, resolveProjectPath } from '#base/paths'
 export const SOURCE_CLI = resolveProjectPath('packages/cli/src/podium.ts')
 
 /** The bundle starts in half the time, but only the suites of `scripts/test.ts` build it. */
-export const PODIUM_CLI = process.env.TEST_BUNDLE ? resolveProjectPath('packages/cli/test/bundled-podium.js') : SOURCE_CLI
+export const PODIUM_CLI = process.env.TEST_BUNDLE
+  ? resolveProjectPath('packages/cli/test/bundled-podium.js')
+  : SOURCE_CLI
 
 /** Where `PODIUM_CLI` caches its builds. `bundled-podium.js` gives the bundle its own folder. */
 export const CLI_CACHE_FOLDER =

@@ -1,5 +1,5 @@
-import type { UnfoldAnimation } from '#unfold'
 import type { ActorName } from '#diagrams/symbols'
+import type { UnfoldAnimation } from '#unfold'
 
 /** The caption of a diagram step: an actor and what it does. */
 export interface DiagramStepCaption {

@@ -2,7 +2,7 @@
 import type { RenderContext } from '#client/renderer'
 import type { EditorSlide } from './worker/types.ts'
 import { provide, toRef, watch } from 'vue'
-import { Diagram, provideSlideContext, renderSlide, slide-top as SlideTop } from '#client/renderer'
+import { Diagram, provideSlideContext, renderSlide, SlideTop } from '#client/renderer'
 import { SLIDEV_ELEMENTS_KEY } from '#client/slide'
 import { resolveAssetUrl } from './asset-store.ts'
 import ScenePlaceholder from './ScenePlaceholder.vue'

@@ -1,8 +1,8 @@
 /** The style sheet for the author's logo, colour and font. The CLI generates the same one. */
 import type { BrandingConfig } from '#client/themes'
 import { computed, ref, shallowRef, watch } from 'vue'
-import { toDataUrl } from '#client/standalone'
 import { findMissingFont } from '#client/slidev'
+import { toDataUrl } from '#client/standalone'
 import { createLogoBackground, generateBrandingCss } from '#client/themes'
 import { getAsset } from './asset-store.ts'
 import { deck } from './slidev-client.ts'

@@ -1,6 +1,6 @@
 import type { InputFile } from './worker/types.ts'
-import { stripDataUrl, stripMediaMetadata } from '#formats/images'
 import { getMimeType } from '#formats/files'
+import { stripDataUrl, stripMediaMetadata } from '#formats/images'
 import { deck } from './slidev-client.ts'
 
 const files = new Map<string, Uint8Array>()

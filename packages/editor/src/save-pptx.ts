@@ -1,7 +1,14 @@
 import type { ImageRegion, PptxSlide, PptxTheme, Shape } from '#formats/read-slides'
-import { createPptx } from '#formats/pptx'
-import { addAnswerPages, convertNotesToText, HIDE_CONTENT_CSS, HIDE_TEXT_CSS, readSlide, readTheme } from '#formats/read-slides'
 import { loadOriginalImage } from '#formats/images'
+import { createPptx } from '#formats/pptx'
+import {
+  addAnswerPages,
+  convertNotesToText,
+  HIDE_CONTENT_CSS,
+  HIDE_TEXT_CSS,
+  readSlide,
+  readTheme,
+} from '#formats/read-slides'
 import { article, recompile } from './article-state.ts'
 import { translate } from './i18n.ts'
 import { cropSlide, drawSlide, isPlainColor, SLIDE_BOX } from './rasterize.ts'

@@ -2,8 +2,8 @@ import type { Component, ComputedRef } from 'vue'
 import type { EditorDeck } from './worker/types.ts'
 import { computed, inject, ref, shallowRef } from 'vue'
 import { addDrawing } from '#client/pictures'
-import { provideSlidevClient } from '#client/slide'
 import { slideContextKey } from '#client/renderer'
+import { provideSlidevClient } from '#client/slide'
 
 /** A stand-in for Slidev's client, so that Podium's layouts and components run without Slidev. */
 export const deck = shallowRef<EditorDeck>()

@@ -1,5 +1,19 @@
 import type { Box, IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createSymbol, createText, edge, getColour, getMessages, ink, paper, raised, soft, splitInTwoLines } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getMessages,
+  ink,
+  paper,
+  raised,
+  soft,
+  splitInTwoLines,
+} from '#kubernetes/drawing'
 import { drawBox, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
 import { drawCentredLines, drawMachine, drawPod, middle } from './shapes.ts'
 

@@ -1,5 +1,15 @@
 import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { createPart, createRect, createText, getColour, getMessages, HIGHLIGHT, raised, round, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createRect,
+  createText,
+  getColour,
+  getMessages,
+  HIGHLIGHT,
+  raised,
+  round,
+  soft,
+} from '#kubernetes/drawing'
 import { drawComponent, drawRoute } from './component-shapes.ts'
 import { drawLines, middle, MONO_ADVANCE } from './shapes.ts'
 

@@ -1,6 +1,19 @@
 /** Components and the arrows between them, in px of the slide canvas. */
 import type { Box, Hue, Shape, SymbolName } from '#kubernetes/drawing'
-import { createPath, createRect, createSymbol, createText, createTick, edge, getActorId, getColour, measureText, paper, round, soft } from '#kubernetes/drawing'
+import {
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  createTick,
+  edge,
+  getActorId,
+  getColour,
+  measureText,
+  paper,
+  round,
+  soft,
+} from '#kubernetes/drawing'
 import { drawArrow, drawLines, middle } from './shapes.ts'
 
 type Point = readonly [x: number, y: number]

@@ -1,5 +1,16 @@
 import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
-import { apiServerFill, createPart, createPath, createRect, createSymbol, createText as write, getColour, getMessages, moveParts, soft } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  getColour,
+  getMessages,
+  moveParts,
+  soft,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawArrow, drawCard, drawLines, middle } from './shapes.ts'
 
 /** The ends of the arch and the card widths, in px. The portrait layout is narrower. */

@@ -1,5 +1,25 @@
 import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
-import { createCross, createPart, createPath, createRect, createText, drawServiceBox, drawStripLabel, drawTimeStrip, drawVisitorFigure, drawVisitorLane, edge, getColour, getMessages, HIGHLIGHT, ink, raised, red, round, served } from '#kubernetes/drawing'
+import {
+  createCross,
+  createPart,
+  createPath,
+  createRect,
+  createText,
+  drawServiceBox,
+  drawStripLabel,
+  drawTimeStrip,
+  drawVisitorFigure,
+  drawVisitorLane,
+  edge,
+  getColour,
+  getMessages,
+  HIGHLIGHT,
+  ink,
+  raised,
+  red,
+  round,
+  served,
+} from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawDisc, drawName, drawRoute } from './component-shapes.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 

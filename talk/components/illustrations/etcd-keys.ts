@@ -1,5 +1,18 @@
 import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createText, getColour, getMessages, HIGHLIGHT, moveParts, paper, raised, round, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  createText,
+  getColour,
+  getMessages,
+  HIGHLIGHT,
+  moveParts,
+  paper,
+  raised,
+  round,
+  soft,
+} from '#kubernetes/drawing'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute } from './component-shapes.ts'
 import { facts } from './five-checks.ts'
 import { drawPod, middle, MONO_ADVANCE } from './shapes.ts'

@@ -1,5 +1,22 @@
 import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
-import { createCross, createPart, createPath, createRect, createSymbol, createText, edge, faint, getColour, getMessages, HIGHLIGHT, ink, moveParts, paper, red, soft } from '#kubernetes/drawing'
+import {
+  createCross,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  faint,
+  getColour,
+  getMessages,
+  HIGHLIGHT,
+  ink,
+  moveParts,
+  paper,
+  red,
+  soft,
+} from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawName, drawRoute, drawTickBadge } from './component-shapes.ts'
 import { drawLines, middle } from './shapes.ts'
 

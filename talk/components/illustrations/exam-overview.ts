@@ -1,5 +1,17 @@
 import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createText, edge, getMessages, ink, paper, raised, soft, splitInTwoLines } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  createText,
+  edge,
+  getMessages,
+  ink,
+  paper,
+  raised,
+  soft,
+  splitInTwoLines,
+} from '#kubernetes/drawing'
 import { drawArrow, drawLines, middle } from './shapes.ts'
 
 const CARD = { w: 156, h: 120 }

@@ -1,5 +1,18 @@
 import type { Hue, IllustrationFrame, Language } from '#kubernetes/drawing'
-import { apiServerFill, createPart, createPath, createRect, createSymbol, createText, edge, getColour, getMessages, ink, paper, soft } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getMessages,
+  ink,
+  paper,
+  soft,
+} from '#kubernetes/drawing'
 import { drawArrow, drawCard, drawLines } from './shapes.ts'
 
 const BAND = { top: 90, h: 236 }

@@ -1,5 +1,22 @@
 import type { IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
-import { apiServerFill, createCross, createPart, createPath, createRect, createSymbol, createText as write, createTick, edge, getColour, getMessages, ink, paper, red, soft, splitInTwoLines } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createCross,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  createTick,
+  edge,
+  getColour,
+  getMessages,
+  ink,
+  paper,
+  red,
+  soft,
+  splitInTwoLines,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPod, middle } from './shapes.ts'
 
 const CHECKS = ['authentication', 'authorization', 'mutating-admission', 'validation', 'validating-admission']

@@ -1,5 +1,17 @@
 import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { apiServerFill, createPart, createPath, createRect, createText as write, edge, getColour, getHexagonPathData, getMessages, moveParts, soft } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createPart,
+  createPath,
+  createRect,
+  edge,
+  getColour,
+  getHexagonPathData,
+  getMessages,
+  moveParts,
+  soft,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const run = getColour('container-runtime')

@@ -1,5 +1,17 @@
 import type { IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createText as write, faint, getColour, getMessages, ink, raised, red, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  faint,
+  getColour,
+  getMessages,
+  ink,
+  raised,
+  red,
+  soft,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawMachine, drawPerson, drawPhone, drawPod, drawSleeper, middle } from './shapes.ts'
 
 const half = 407

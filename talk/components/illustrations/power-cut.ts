@@ -1,5 +1,15 @@
 import type { Box, IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createText, getColour, getMessages, HIGHLIGHT, ink, red } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  createText,
+  getColour,
+  getMessages,
+  HIGHLIGHT,
+  ink,
+  red,
+} from '#kubernetes/drawing'
 import { facts } from './five-checks.ts'
 import { chosen, shop } from './node-jars/story.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'

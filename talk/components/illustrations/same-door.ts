@@ -1,5 +1,16 @@
 import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createText as write, getColour, getMessages, ink, moveParts, paper, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  getColour,
+  getMessages,
+  ink,
+  moveParts,
+  paper,
+  soft,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPerson, drawPod, middle } from './shapes.ts'
 
 /** The pods' IP addresses, and the Service's ClusterIP and NodePort. */

@@ -1,5 +1,19 @@
 import type { Hue, Shape } from '#kubernetes/drawing'
-import { createCross, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, ink, paper, red, round, soft } from '#kubernetes/drawing'
+import {
+  createCross,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getHexagonPathData,
+  ink,
+  paper,
+  red,
+  round,
+  soft,
+} from '#kubernetes/drawing'
 
 /** Shapes that the illustrations share, in px of the slide canvas. */
 

@@ -1,5 +1,19 @@
 import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
-import { apiServerFill, createPart, createPath, createRect, createSymbol, createText as write, edge, getColour, getHexagonPathData, getMessages, ink, paper, raised } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  edge,
+  getColour,
+  getHexagonPathData,
+  getMessages,
+  ink,
+  paper,
+  raised,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawMachine, drawPerson, drawPod, middle } from './shapes.ts'
 
 const api = getColour('kube-apiserver')

@@ -1,5 +1,19 @@
 import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, getMessages, HIGHLIGHT, ink, raised, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getHexagonPathData,
+  getMessages,
+  HIGHLIGHT,
+  ink,
+  raised,
+  soft,
+} from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawDisc, drawRoute, drawWatch } from './component-shapes.ts'
 import { drawLines, drawMachine, middle } from './shapes.ts'
 

@@ -1,5 +1,17 @@
 import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
-import { createCross, createPart, createPath, createRect, createText, faint, getColour, getMessages, ink, moveParts, round } from '#kubernetes/drawing'
+import {
+  createCross,
+  createPart,
+  createPath,
+  createRect,
+  createText,
+  faint,
+  getColour,
+  getMessages,
+  ink,
+  moveParts,
+  round,
+} from '#kubernetes/drawing'
 import { DASH, drawTickBadge } from './component-shapes.ts'
 import { drawMachine, drawPod, middle } from './shapes.ts'
 

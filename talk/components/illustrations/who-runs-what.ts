@@ -1,5 +1,17 @@
 import type { Box, IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createRect, createSymbol, createText, faint, getColour, getMessages, HIGHLIGHT, ink, soft, splitInTwoLines } from '#kubernetes/drawing'
+import {
+  createPart,
+  createRect,
+  createSymbol,
+  createText,
+  faint,
+  getColour,
+  getMessages,
+  HIGHLIGHT,
+  ink,
+  soft,
+  splitInTwoLines,
+} from '#kubernetes/drawing'
 import { DASH, drawBox, drawName } from './component-shapes.ts'
 import { drawCentredLines, drawLines, middle } from './shapes.ts'
 

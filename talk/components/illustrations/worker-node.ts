@@ -1,5 +1,18 @@
 import type { IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createPath, createText, edge, getColour, getHexagonPathData, getMessages, HIGHLIGHT, ink, paper, served, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createText,
+  edge,
+  getColour,
+  getHexagonPathData,
+  getMessages,
+  HIGHLIGHT,
+  ink,
+  paper,
+  served,
+  soft,
+} from '#kubernetes/drawing'
 import { drawBox, drawComponent, drawName, drawPill, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
 import { facts } from './same-door.ts'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'

@@ -1,5 +1,20 @@
 import type { Hue, IllustrationFrame, IllustrationPart, Language, SymbolName } from '#kubernetes/drawing'
-import { apiServerFill, createPart, createPath, createRect, createSymbol, createText as write, edge, getColour, getMessages, ink, measureText, paper, red, splitInTwoLines } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  edge,
+  getColour,
+  getMessages,
+  ink,
+  measureText,
+  paper,
+  red,
+  splitInTwoLines,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawArrow, middle } from './shapes.ts'
 
 const programs: readonly [hue: Hue, sign: SymbolName][] = [

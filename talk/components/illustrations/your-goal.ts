@@ -1,5 +1,16 @@
 import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createPath, createRect, createText as write, edge, faint, getColour, getHexagonPathData, getMessages, raised } from '#kubernetes/drawing'
+import {
+  createPart,
+  createPath,
+  createRect,
+  edge,
+  faint,
+  getColour,
+  getHexagonPathData,
+  getMessages,
+  raised,
+  createText as write,
+} from '#kubernetes/drawing'
 import { drawCard, drawMachine, drawPod, middle } from './shapes.ts'
 
 const scheduler = getColour('kube-scheduler')

@@ -1,6 +1,23 @@
 import type { Shape } from '#kubernetes/drawing'
 import type { StrandLabels } from './labels.ts'
-import { apiServerFill, createCross, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, ink, layOutServerName, measureText, paper, red, round, soft } from '#kubernetes/drawing'
+import {
+  apiServerFill,
+  createCross,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getHexagonPathData,
+  ink,
+  layOutServerName,
+  measureText,
+  paper,
+  red,
+  round,
+  soft,
+} from '#kubernetes/drawing'
 
 /**
  * The cluster overview: one strand from the prompt to the visitor. Each arch is a component that reads from the API

@@ -2,7 +2,22 @@ import type { FunctionalComponent, VNode } from 'vue'
 import type { Language, Shape } from '#kubernetes/drawing'
 import type { StreetStep, StreetView } from './steps.ts'
 import { h } from 'vue'
-import { createCross, createPath, createRect, createSymbol, createText, edge, getColour, getHexagonPathData, ink, paper, raised, red, renderShape, soft } from '#kubernetes/drawing'
+import {
+  createCross,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getHexagonPathData,
+  ink,
+  paper,
+  raised,
+  red,
+  renderShape,
+  soft,
+} from '#kubernetes/drawing'
 import { drawLines } from '../illustrations/shapes.ts'
 import { getStreetLabels } from './labels.ts'
 import { neighbours, STREET_NODES, STREET_STEPS } from './steps.ts'

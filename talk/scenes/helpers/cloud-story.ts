@@ -1,5 +1,15 @@
 /** Shared by the cloud scenes: a LoadBalancer Service, the nodes, and the cloud provider's API. */
-import type { FrameContent, Id, Message, ScriptLine, Service, Simulation, Snapshot, Story, Writer } from '#kubernetes/scenes'
+import type {
+  FrameContent,
+  Id,
+  Message,
+  ScriptLine,
+  Service,
+  Simulation,
+  Snapshot,
+  Story,
+  Writer,
+} from '#kubernetes/scenes'
 import { getCloud, observeCluster, running, sendRequest } from '#kubernetes/scenes'
 
 export const CLOUD_MANAGER = 'cloud-controller-manager'

@@ -1,6 +1,37 @@
 /** Shared by the scenes in which a Deployment outgrows its cluster. */
-import type { Card, Deployment, DrawnNode as Node, FrameContent, Id, KubernetesObject, Node as KubeNode, Pod, Process, Simulation, Snapshot, Story, Text, Writer } from '#kubernetes/scenes'
-import { createExampleCluster, createFieldText, createFromManifest, DEPLOYMENT_MANIFEST, getNodeView, getPodLetter, getShortName, listObjects, observeCluster, parseQuantity, pass, sendRequest, setLatency, toMilliValue, WEB_POD_SUFFIXES } from '#kubernetes/scenes'
+import type {
+  Card,
+  Deployment,
+  FrameContent,
+  Id,
+  Node as KubeNode,
+  KubernetesObject,
+  DrawnNode as Node,
+  Pod,
+  Process,
+  Simulation,
+  Snapshot,
+  Story,
+  Text,
+  Writer,
+} from '#kubernetes/scenes'
+import {
+  createExampleCluster,
+  createFieldText,
+  createFromManifest,
+  DEPLOYMENT_MANIFEST,
+  getNodeView,
+  getPodLetter,
+  getShortName,
+  listObjects,
+  observeCluster,
+  parseQuantity,
+  pass,
+  sendRequest,
+  setLatency,
+  toMilliValue,
+  WEB_POD_SUFFIXES,
+} from '#kubernetes/scenes'
 
 export const scheduler = 'kube-scheduler'
 

@@ -1,6 +1,34 @@
 /** A node loses power. The scenes `node-silent` and `node-lost` each show a part of this script. */
-import type { KubernetesObject, Message, Node, NodeFailureChart, Phrase, Pod, Show, Simulation, Snapshot, Story, Writer } from '#kubernetes/scenes'
-import { checkpoint, clusterHandlers, createFieldText, getPodLetter, getShortName, joinNode, listObjects, observeCluster, operate, pass, REPLACEMENT_POD_SUFFIX, running, runUntil, switchNode, WEB_POD_SUFFIXES } from '#kubernetes/scenes'
+import type {
+  KubernetesObject,
+  Message,
+  Node,
+  NodeFailureChart,
+  Phrase,
+  Pod,
+  Show,
+  Simulation,
+  Snapshot,
+  Story,
+  Writer,
+} from '#kubernetes/scenes'
+import {
+  checkpoint,
+  clusterHandlers,
+  createFieldText,
+  getPodLetter,
+  getShortName,
+  joinNode,
+  listObjects,
+  observeCluster,
+  operate,
+  pass,
+  REPLACEMENT_POD_SUFFIX,
+  running,
+  runUntil,
+  switchNode,
+  WEB_POD_SUFFIXES,
+} from '#kubernetes/scenes'
 import { findSpareCapacity } from './spare-capacity.ts'
 import { listBackendPods } from './visitor-requests.ts'
 

@@ -1,6 +1,27 @@
 /** Shared by the rollout scenes: the Deployment `shop` with its ReplicaSets, their images and their pods. */
-import type { Card, Deployment, Figure, Id, KubernetesObject, Pod, Process, ReplicaSet, ScriptLine, Simulation, Snapshot, Story } from '#kubernetes/scenes'
-import { createFieldText, getCardId, getNodeView, getPodLetter, getShortName, listObjects, observeCluster } from '#kubernetes/scenes'
+import type {
+  Card,
+  Deployment,
+  Figure,
+  Id,
+  KubernetesObject,
+  Pod,
+  Process,
+  ReplicaSet,
+  ScriptLine,
+  Simulation,
+  Snapshot,
+  Story,
+} from '#kubernetes/scenes'
+import {
+  createFieldText,
+  getCardId,
+  getNodeView,
+  getPodLetter,
+  getShortName,
+  listObjects,
+  observeCluster,
+} from '#kubernetes/scenes'
 
 export const shop: Id = 'Deployment/shop'
 export const getReplicaSetId = (hash: string): Id => `ReplicaSet/${hash}`

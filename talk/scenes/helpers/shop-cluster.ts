@@ -1,6 +1,14 @@
 /** The rollout scenes update a separate Deployment, `shop`, so that the three `web` pods stay the same throughout. */
 import type { Simulation } from '#kubernetes/scenes'
-import { createExampleCluster, createFromManifest, createServiceManifest, DEPLOYMENT_MANIFEST, pass, sendRequest, SHOP_POD_SUFFIXES } from '#kubernetes/scenes'
+import {
+  createExampleCluster,
+  createFromManifest,
+  createServiceManifest,
+  DEPLOYMENT_MANIFEST,
+  pass,
+  sendRequest,
+  SHOP_POD_SUFFIXES,
+} from '#kubernetes/scenes'
 
 export const MISSING_IMAGE = 'nginx:missing'
 

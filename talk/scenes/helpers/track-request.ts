@@ -1,5 +1,14 @@
 /** Tracks a single API request through its stages, for scenes that show its progress. */
-import type { ApiRequest, FrameContent, Message, RequestDetails, RequestStage, Simulation, TracedMessage, Unstructured } from '#kubernetes/scenes'
+import type {
+  ApiRequest,
+  FrameContent,
+  Message,
+  RequestDetails,
+  RequestStage,
+  Simulation,
+  TracedMessage,
+  Unstructured,
+} from '#kubernetes/scenes'
 import { ask, clusterHandlers, getApiClient, getApiServer, getRequestDetails, runUntil } from '#kubernetes/scenes'
 
 const REQUEST_TIMEOUT_MS = 10_000

@@ -1,6 +1,17 @@
 /** Sends external requests. The kernel picks the backend at random, so these helpers report which pod answered. */
 import type { Pod, Simulation, TracedMessage } from '#kubernetes/scenes'
-import { addVisitor, clusterHandlers, connectAsVisitor, getKernel, getShortName, getVisitor, listObjects, operate, pass, runUntil } from '#kubernetes/scenes'
+import {
+  addVisitor,
+  clusterHandlers,
+  connectAsVisitor,
+  getKernel,
+  getShortName,
+  getVisitor,
+  listObjects,
+  operate,
+  pass,
+  runUntil,
+} from '#kubernetes/scenes'
 
 /** `pod` is a short name such as `8xgrh`. `via` is the node whose kernel picked it. */
 export interface VisitResult {

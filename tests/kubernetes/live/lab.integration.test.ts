@@ -13,10 +13,10 @@ import { isPodReady as isReadyPod } from '#cluster/controllers'
 import { runKubectl } from '#cluster/kubectl'
 import { connect, createFromManifest, list, pass, startCluster } from '#cluster/simulation'
 import { serveCluster } from '../../../packages/kubernetes/src/live/server/serve.ts'
-import { LAB_SESSIONS } from '../../../talk/components/lab/sessions.ts'
 import { createOnDemandApi, onDemandClock } from '../../../packages/kubernetes/test/live/kubectl-session.ts'
 import { normalizeKubectlVersion } from '../../../packages/kubernetes/test/live/kubectl-versions.ts'
 import { createKubectlRunner, hasKubectl } from '../../../packages/kubernetes/test/live/real-kubectl.ts'
+import { LAB_SESSIONS } from '../../../talk/components/lab/sessions.ts'
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 

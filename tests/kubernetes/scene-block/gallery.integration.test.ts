@@ -3,8 +3,10 @@ import type { SceneScript } from '#compiler'
 import type { StepDrawing } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { collectAssetRequests } from '#compiler'
-import { playComponentExamples } from '../../../scripts/render-scene-gallery.ts'
+import { readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { loadBlockFrames } from '../../../packages/kubernetes/src/scene-block/load-scene-block.ts'
 import { describeScene } from '../../../packages/kubernetes/src/scenes/describe-scene.ts'
 import { listSceneNames } from '../../../packages/kubernetes/src/scenes/find-scene-files.ts'
@@ -12,9 +14,7 @@ import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/po
 import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
 import { VIEW_SIZE } from '../../../packages/kubernetes/src/view/draw/view-size.ts'
 import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
-import { readMessages } from '../../../packages/client/src/locales/read.ts'
-import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { resolveProjectPath } from '#base/paths'
+import { playComponentExamples } from '../../../scripts/render-scene-gallery.ts'
 
 const page = readFileSync(resolveProjectPath('docs/guide/scene-gallery.md'), 'utf8')
 const scripts = new Map(

@@ -2,9 +2,12 @@ import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
 import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 
-const modules = import.meta.glob<{ default?: Scene }>(['../../../talk/scenes/*.ts', '../../../packages/kubernetes/src/{scheduler,watch}/*.ts'], {
-  eager: true,
-})
+const modules = import.meta.glob<{ default?: Scene }>(
+  ['../../../talk/scenes/*.ts', '../../../packages/kubernetes/src/{scheduler,watch}/*.ts'],
+  {
+    eager: true,
+  },
+)
 
 /** The default exports of the scene files. */
 export const allScenes = Object.values(modules).flatMap(module => module.default ?? [])

@@ -2,13 +2,13 @@ import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import type { RenderedPart } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
 import etcdWatch from '../../../packages/kubernetes/src/watch/etcd-watch.ts'
+import { drawInEnglish, getArrivalTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
-import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
 import { sceneVariants } from './all-scenes.ts'
-import { drawInEnglish, getArrivalTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 
 const scenes = [
   ...[etcdWatch, schedulerDecision, nodeSilent, nodeLost].map(scene => [scene.name, scene as Scene] as const),

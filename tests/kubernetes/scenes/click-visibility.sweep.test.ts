@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest'
 import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
-import { allScenes, sceneVariants } from './all-scenes.ts'
 import { drawInEnglish } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
+import { allScenes, sceneVariants } from './all-scenes.ts'
 
 const FRAME_MS = 20
 

@@ -1,9 +1,9 @@
 import type { NodeFailureChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
 import { expect, it } from 'vitest'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { drawInEnglish, getArrivalTime, getStartTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 import lost from '../../../talk/scenes/node-lost.ts'
 import silent from '../../../talk/scenes/node-silent.ts'
-import { drawInEnglish, getArrivalTime, getStartTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 
 const frames = [...playScene(silent), ...playScene(lost)]
 const charts = frames.map(({ chart }) => chart as NodeFailureChart)

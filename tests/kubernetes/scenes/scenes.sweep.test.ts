@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { languages } from '../../../packages/client/src/locales/messages.ts'
+import { readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { assignTurns, toIdList } from '../../../packages/kubernetes/src/view/draw/message-order.ts'
 import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
-import { languages } from '../../../packages/client/src/locales/messages.ts'
-import { readMessages } from '../../../packages/client/src/locales/read.ts'
-import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { allScenes, collectPhrases, sceneVariants } from './all-scenes.ts'
 
 /** Allows a tolerance of 4 px. */

@@ -2,15 +2,13 @@ import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.t
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { upgradeFrames } from '../../../packages/kubernetes/src/compat/index.ts'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-scenes.ts'
-import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
-import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
-import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
-import { listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
-import { createAffinity, createTerm } from './all-scenes.ts'
+import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
 import { drawInEnglish, getArrivalTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
 import {
   createAntiAffinity,
@@ -21,6 +19,8 @@ import {
   HOSTNAME,
 } from '../../../packages/kubernetes/test/scheduler/scheduler-inputs.ts'
 import { GPU } from '../../../packages/kubernetes/test/scheduler/scheduler-manifests.ts'
+import { listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
+import { createAffinity, createTerm } from './all-scenes.ts'
 
 const getKey = ({ caption }: SceneFrame) => caption.key.split('.').at(-1)
 const normalizeSpaces = (text: string) => text.replaceAll(/\s/g, ' ')

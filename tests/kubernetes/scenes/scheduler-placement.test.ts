@@ -4,8 +4,8 @@ import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-scenes.ts'
 import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
 import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
-import { createAffinity, createTerm, LABELLED_NODES } from './all-scenes.ts'
 import { drawInEnglish } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
+import { createAffinity, createTerm, LABELLED_NODES } from './all-scenes.ts'
 
 const play = (pod: object) => playScene(scene, { nodes: LABELLED_NODES, pod })
 const requireTerms = (...terms: object[]) => ({ affinity: createAffinity(terms) })

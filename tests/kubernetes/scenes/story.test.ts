@@ -3,7 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { ask } from '#cluster/apiserver'
 import { readManifests } from '#cluster/objects'
 import { createFromManifest } from '#cluster/simulation'
-import { createExampleCluster, DEPLOYMENT_MANIFEST, running } from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
+import {
+  createExampleCluster,
+  DEPLOYMENT_MANIFEST,
+  running,
+} from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { tell } from '../../../packages/kubernetes/src/scenes/story.ts'
 import deploymentLife from '../../../talk/scenes/deployment-life.ts'

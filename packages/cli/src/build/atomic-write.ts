@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { UserError } from '#base/errors'
 import { renameWithRetry } from '#base/cache'
+import { UserError } from '#base/errors'
 import { resolveRealPath } from './safe-write/real-path.ts'
 import { withTemporaryFolder } from './temporary-folder.ts'
 

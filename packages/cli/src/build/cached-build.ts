@@ -3,8 +3,8 @@ import { cp, mkdir, readdir, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { hashContent, renameUnlessExists, renameWithRetry } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
-import { getInstallationHash } from '../installation-hash.ts'
 import { cacheFolder } from '#base/paths'
+import { getInstallationHash } from '../installation-hash.ts'
 import { withTemporaryFolder } from './temporary-folder.ts'
 
 /** A running command may still be using an earlier build, so it is kept for a while after its last use. */

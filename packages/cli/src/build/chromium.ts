@@ -7,12 +7,7 @@ import process from 'node:process'
 import { stripVTControlCharacters } from 'node:util'
 import { chromium } from 'playwright-core'
 import { UserError } from '#base/errors'
-import {
-  describeBrokenBrowser,
-  findChromium,
-  forgetChromium,
-  formatLaunchFailure,
-} from '../slidev/find-chromium.ts'
+import { describeBrokenBrowser, findChromium, forgetChromium, formatLaunchFailure } from '../slidev/find-chromium.ts'
 import { logProgress } from './log.ts'
 
 const INSTALL_HINT = 'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one'

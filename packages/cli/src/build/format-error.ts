@@ -1,8 +1,8 @@
 import type { Problem } from './format-problems.ts'
 import process from 'node:process'
 import { inspect, stripVTControlCharacters } from 'node:util'
-import { ArticleError, formatDiagnostic } from '#compiler/utils'
 import { getErrorCode, isExpectedSystemError, UserError } from '#base/errors'
+import { ArticleError, formatDiagnostic } from '#compiler/utils'
 import { describeFileError } from './describe-file-error.ts'
 import { formatProblem, parseProblem } from './format-problems.ts'
 

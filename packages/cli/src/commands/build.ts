@@ -10,8 +10,8 @@ import { shareBrowser } from '../build/shared-browser.ts'
 import { assertCanWriteSite, buildSite } from '../build/site/build-site.ts'
 import { getDefaultSitePath, isCourse } from '../build/site/default-site-path.ts'
 import { getDeckFolder } from '../build/site/site.ts'
-import { withSlidevPreload } from '../slidev/slidev-process.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
+import { withSlidevPreload } from '../slidev/slidev-process.ts'
 
 export default defineSubcommand({
   name: 'build',

@@ -1,6 +1,7 @@
 import type { CompiledDeck } from '../build/deck/types.ts'
 import type { Exporter, ExportFormat, FormatFlag } from '../build/exporters.ts'
 import { basename, extname, join } from 'node:path'
+import { UserError } from '#base/errors'
 import { getSiblingPath, withDecks } from '../build/deck/with-decks.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../build/exporters.ts'
 import { logSummary, logWarning } from '../build/log.ts'
@@ -8,7 +9,6 @@ import { withOutputWarnings } from '../build/output-warnings.ts'
 import { withRendererPreload } from '../build/pdf/prebuilt/renderer-folder.ts'
 import { withProgress } from '../build/progress.ts'
 import { preloadBrowser, releaseBrowser, shareBrowser } from '../build/shared-browser.ts'
-import { UserError } from '#base/errors'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 const formatArgs = Object.fromEntries(

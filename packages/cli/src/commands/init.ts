@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
-import { logSummary, logWarning } from '../build/log.ts'
 import { rethrowUnlessSystemError } from '#base/errors'
-import { quoteArgument } from '../format-shell-command.ts'
+import { logSummary, logWarning } from '../build/log.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
+import { quoteArgument } from '../format-shell-command.ts'
 import { createProject, STARTERS } from '../init/create-project.ts'
 
 const SKILL_PATH = 'node_modules/podium-slides/skills/podium/SKILL.md'

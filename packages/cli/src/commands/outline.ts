@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { basename, dirname, relative, resolve, sep } from 'node:path'
 import process from 'node:process'
+import { getErrorCode, UserError } from '#base/errors'
 import { createOutlinePrompt, createStarterOutline, hasOutlineName, OUTLINE_SUFFIX } from '#compiler/outline'
 import { loadCitedArticle } from '../build/deck/cited-article.ts'
 import { findIncludedFile } from '../build/deck/include-lookup.ts'
@@ -10,9 +11,8 @@ import { resolveArticle } from '../build/deck/project-config.ts'
 import { getSiblingPath } from '../build/deck/with-decks.ts'
 import { logProgress, logSummary, logWarning } from '../build/log.ts'
 import { resolveRealPath } from '../build/safe-write/real-path.ts'
-import { getErrorCode, UserError } from '#base/errors'
-import { quoteArgument } from '../format-shell-command.ts'
 import { defineSubcommand } from '../define-subcommand.ts'
+import { quoteArgument } from '../format-shell-command.ts'
 
 /** Returns the outline's `source:`. */
 function getSourcePath(article: string, output: string): string {

@@ -7,9 +7,9 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
-import { withTemporaryFolder } from '../build/temporary-folder.ts'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
+import { withTemporaryFolder } from '../build/temporary-folder.ts'
 import { readPackageJson } from '../package-json.ts'
 
 /** The fields of a lockfile entry that identify one copy of Podium. */

@@ -1,8 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { fileURLToPath } from 'node:url'
-import { getMessages } from '#client/messages'
 import { readNamespace } from '#client/catalogs'
+import { getMessages } from '#client/messages'
 
 /** Replaces Slidev's labels, which the English catalogue quotes exactly, with their translations. */
 function translateLabels(code: string, language: string): string {
@@ -15,7 +15,9 @@ function translateLabels(code: string, language: string): string {
   )
 }
 
-const SLIDE_NUMBER_MODULE = fileURLToPath(new URL('../../../client/src/slidev/slide-number.ts', import.meta.url)).replaceAll('\\', '/')
+const SLIDE_NUMBER_MODULE = fileURLToPath(
+  new URL('../../../client/src/slidev/slide-number.ts', import.meta.url),
+).replaceAll('\\', '/')
 const SCRIPT_START = '<script setup lang="ts">'
 const IMPORT_SLIDE_NUMBER = `${SCRIPT_START}\nimport { getSlideNumber } from ${JSON.stringify(SLIDE_NUMBER_MODULE)}`
 

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { parseDocument } from 'yaml'
+import { resolveProjectPath } from '#base/paths'
+import { SLIDEV_LAYOUTS } from '#client/slidev'
 import legacy from '#extension/captions'
 import content from '#extension/content'
 import { findComponentFile } from '../component-files.ts'
 import { readNamedSources } from '../named-diagrams.ts'
-import { resolveProjectPath } from '#base/paths'
-import { SLIDEV_LAYOUTS } from '#client/slidev'
 import { convertFencesToTags } from './fences/named-fences.ts'
 
 interface CaptionedTag {

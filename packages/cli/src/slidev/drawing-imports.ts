@@ -2,8 +2,8 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { SlideScriptGenerator } from './slide-script-generator.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { findNamedDiagram } from '../named-diagrams.ts'
 import { resolveProjectPath, toViteFsUrl } from '#base/paths'
+import { findNamedDiagram } from '../named-diagrams.ts'
 
 const RE_DIAGRAM_TAG = /<Diagram\s[^>]*?\bname="([a-z0-9]+(?:-[a-z0-9]+)*)"/g
 

@@ -2,12 +2,12 @@ import type { RunnableDevEnvironment } from 'vite'
 import { existsSync } from 'node:fs'
 import { normalize } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+import { listCatalogFiles } from '#client/catalogs'
 import content from '#extension/content'
 import { findBundledEntry, isPackage } from '../../../../bin/load.js'
-import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
 import { getInstallationHash } from '../installation-hash.ts'
-import { listCatalogFiles } from '#client/catalogs'
-import { projectRoot, resolveProjectPath } from '#base/paths'
 
 /** A scene may read these while it loads. */
 const SCENE_INPUTS = (content.sceneInputs ?? []).map(resolveProjectPath)

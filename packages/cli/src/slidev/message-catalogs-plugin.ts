@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
-import { getCatalog, listCatalogFiles, listLanguages, readMessages } from '#client/catalogs'
 import { resolveProjectPath } from '#base/paths'
+import { getCatalog, listCatalogFiles, listLanguages, readMessages } from '#client/catalogs'
 
 const PREFIX = '/@podium/messages/'
 const NODE_MODULE = normalizePath(resolveProjectPath('packages/client/src/locales/catalogs.ts'))

@@ -30,7 +30,9 @@ export function createReconnectPlugin({ utils }: Pick<ResolvedSlidevOptions, 'ut
       },
     },
     configureServer({ middlewares }) {
-      const worker = readFileSync(fileURLToPath(new URL('../../../client/src/slidev/reconnect/retry-worker.js', import.meta.url)))
+      const worker = readFileSync(
+        fileURLToPath(new URL('../../../client/src/slidev/reconnect/retry-worker.js', import.meta.url)),
+      )
       middlewares.use((request, response, next) => {
         response.setHeader('Podium-Talk', '1')
         if (request.url === WORKER_URL) response.setHeader('Content-Type', 'text/javascript').end(worker)

@@ -1,11 +1,11 @@
 import type { Plugin } from 'vite'
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
-import content from '#extension/content'
 import { readCache, writeCache } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
-import { getInstallationHash } from '../installation-hash.ts'
 import { resolveProjectPath, toRelativeCssUrl } from '#base/paths'
+import content from '#extension/content'
+import { getInstallationHash } from '../installation-hash.ts'
 import { getFontSubset } from './font-subset-cache.ts'
 
 const CODE_POINTS_KEY = 'code-points.json'
@@ -13,7 +13,11 @@ const CODE_POINTS_KEY = 'code-points.json'
 const CLIENT_FOLDERS = ['diagram', 'reading-view', 'slide', 'slide-viewer', 'slidev/layouts']
 
 /** Folders with text that slides can show in addition to the article's. */
-const TEXT_FOLDERS = ['components', ...CLIENT_FOLDERS.map(name => `packages/client/src/${name}`), ...(content.texts ?? [])]
+const TEXT_FOLDERS = [
+  'components',
+  ...CLIENT_FOLDERS.map(name => `packages/client/src/${name}`),
+  ...(content.texts ?? []),
+]
 const TEXT_EXTENSIONS = ['.json', '.svg', '.ts', '.txt', '.vue', '.yaml']
 
 /** OpenType features to keep: kerning, marks and tabular figures, plus contextual alternates outside code. */

@@ -1,5 +1,5 @@
 // Loads Slidev while the parent compiles the deck. Slidev's CLI runs once the parent sends its first message.
-/* eslint-disable antfu/no-top-level-await -- this is what delays the CLI */
+
 import { once } from 'node:events'
 import process from 'node:process'
 

@@ -1,7 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, WebSocketServer } from 'vite'
-import type { RelayedState } from '../extension.ts'
 import type { PositionUpdate, ScreenState, SlidePosition } from '#client/slidev'
+import type { RelayedState } from '../extension.ts'
 import { z } from 'zod'
 import { mapPositionAfterEdit } from '#client/slidev'
 

@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
-import content from '#extension/content'
-import { parseYamlMapping } from '#base/yaml'
 import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
+import { parseYamlMapping } from '#base/yaml'
+import content from '#extension/content'
 
 const EMPTY_GLOSSARY_ID = '\0empty-glossary'
 const RE_CATALOG = /\/locales\/[\w-]+\.yaml$/

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
 import { resolveProjectPath } from '#base/paths'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 import { readSlides } from '../../src/slidev/restore-deck.ts'
 import { createProject } from '../run-podium.ts'
 

@@ -2,8 +2,8 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { copyCachedBuild } from '../../src/build/cached-build.ts'
 import { cacheFolder } from '#base/paths'
+import { copyCachedBuild } from '../../src/build/cached-build.ts'
 
 let folder: string
 let name: string

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
 import { resolveProjectPath } from '#base/paths'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 
 let folder: string
 beforeEach(() => {

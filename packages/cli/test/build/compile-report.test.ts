@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { createCompileReporter } from '../../src/build/deck/compile-report.ts'
 import { UserError } from '#base/errors'
+import { createCompileReporter } from '../../src/build/deck/compile-report.ts'
 
 /** Compiles once per outcome, and returns the terminal and slide messages of each run. */
 async function runSession(outcomes: (string[] | Error)[]): Promise<{ terminal: string[]; slides: string[] }[]> {

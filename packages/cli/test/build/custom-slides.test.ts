@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { createSlideLookup } from '../../src/build/deck/custom-slide-lookup.ts'
-import { resolveProjectPath } from '#base/paths'
 
 let folder: string
 beforeEach(() => {

@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, uti
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
-import { ensureChromium } from '../../src/build/chromium.ts'
 import { pruneCache } from '#base/cache'
 import { cacheFolder } from '#base/paths'
+import { ensureChromium } from '../../src/build/chromium.ts'
 import { createProject, PODIUM_CLI, readProject } from '../run-podium.ts'
 
 const ARTICLE = `---

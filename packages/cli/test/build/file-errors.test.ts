@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { writeAndRename } from '#base/cache'
 import { writeAtomically } from '../../src/build/atomic-write.ts'
 import { formatError } from '../../src/build/format-error.ts'
 import { writeOutputFolder } from '../../src/build/safe-write/folder.ts'
 import { createProject, STARTERS } from '../../src/init/create-project.ts'
-import { writeAndRename } from '#base/cache'
 
 vi.mock('../../src/init/podium-dependency.ts', async importOriginal => ({
   ...(await importOriginal<object>()),

@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
+import { rethrowUnlessSystemError, UserError } from '#base/errors'
+import { resolveProjectPath } from '#base/paths'
 import { ArticleError } from '#compiler'
 import { createWarmCompiler } from '../../src/build/deck/warm-compiler.ts'
 import { formatError } from '../../src/build/format-error.ts'
-import { rethrowUnlessSystemError, UserError } from '#base/errors'
-import { resolveProjectPath } from '#base/paths'
 
 async function captureError(action: () => unknown): Promise<unknown> {
   try {

@@ -3,13 +3,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
 import { buildReadingView } from '#compiler'
 import { createBrandingAssets } from '../../src/build/reading-view/branding-assets.ts'
 import { renderHandout } from '../../src/build/reading-view/handout.ts'
 import { createCodeHighlighter } from '../../src/build/reading-view/highlight-code.ts'
 import { renderReadingPage } from '../../src/build/reading-view/page.ts'
-import { readMessages } from '#client/catalogs'
-import { createTranslator } from '#client/translate'
 
 const around: PageContext = {
   translate: createTranslator('en', readMessages('en')),

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { buildReadingView } from '#compiler'
-import { renderHandout } from '../../src/build/reading-view/handout.ts'
-import { resolveDrawing } from '#diagrams/drawings'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
+import { buildReadingView } from '#compiler'
+import { resolveDrawing } from '#diagrams/drawings'
+import { renderHandout } from '../../src/build/reading-view/handout.ts'
 
 const QUESTION = '<!-- slide: question QUESTION? -->\n\n'
 const ANSWER = '<!-- answer: KEY -->\n\n'

@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
+import { projectRoot } from '#base/paths'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { renderHandout } from '../../src/build/reading-view/handout.ts'
 import { renderReadingPage } from '../../src/build/reading-view/page.ts'
 import { prepareDeckReading } from '../../src/build/reading-view/prepare-from-deck.ts'
-import { projectRoot } from '#base/paths'
 import { createProject, readProject } from '../run-podium.ts'
 
 const createPod = (name: string) => `apiVersion: v1

@@ -5,10 +5,10 @@ import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { writeOutputFolder } from '../../src/build/safe-write/folder.ts'
 import { formatManifest, MANIFEST_FILE } from '../../src/build/safe-write/generated-files-manifest.ts'
 import { listReleasedSiteFiles } from '../../src/build/site/list-legacy-site-files.ts'
-import { resolveProjectPath } from '#base/paths'
 
 type Files = Record<string, string>
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { UserError } from '#base/errors'
 import { parseSlideRange } from '../../src/build/pdf/export-pdf.ts'
 import { findMissingContent } from '../../src/build/pdf/find-missing-content.ts'
-import { UserError } from '#base/errors'
 
 const slides = [
   { slide: 1, title: 'Two layers', isChapter: false, text: 'Two layers The control plane decides; nodes carry out.' },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { parseDrawing } from '#client/pictures'
 import { collectAssetRequests } from '#compiler'
 import { renderArticleDiagrams } from '../../src/build/deck/render-diagrams.ts'
-import { parseDrawing } from '#client/pictures'
 
 const broken = `flowchart LR
   %% who reads it

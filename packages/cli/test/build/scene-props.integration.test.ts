@@ -4,9 +4,9 @@ import { join, relative } from 'node:path'
 import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { projectRoot } from '#base/paths'
 import { compileArticle } from '../../src/build/deck/compile.ts'
 import { buildSite } from '../../src/build/site/build-site.ts'
-import { projectRoot } from '#base/paths'
 import { createProject } from '../run-podium.ts'
 
 const KEY = `ghp_${'a1B2'.repeat(9)}`

@@ -1,5 +1,5 @@
-import type { Site, SiteDeck } from '../../src/build/site/site.ts'
 import type { Chapter, LessonContents, SiteData } from '#client/site'
+import type { Site, SiteDeck } from '../../src/build/site/site.ts'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'

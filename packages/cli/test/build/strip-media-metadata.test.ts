@@ -4,9 +4,9 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { compileArticle } from '../../src/build/deck/compile.ts'
-import { stripMediaMetadata } from '#formats/images'
 import { resolveProjectPath } from '#base/paths'
+import { stripMediaMetadata } from '#formats/images'
+import { compileArticle } from '../../src/build/deck/compile.ts'
 
 /** FFmpeg wrote the fixtures, with a location, a creation time and tags that start with ZQ. */
 const readClip = (name: string) => readFileSync(resolveProjectPath(`tests/fixtures/media-metadata/${name}`))

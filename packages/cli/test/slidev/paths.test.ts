@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '#base/paths'
 import { resolveDeckTmpdir } from '../../src/build/deck-tmpdir.ts'
 import { resolveRequestPath } from '../../src/build/site/serve-folder.ts'
-import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '#base/paths'
 
 describe('cross-platform paths', () => {
   it('converts a file path to a Vite URL', () => {

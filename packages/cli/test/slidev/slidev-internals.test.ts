@@ -111,7 +111,8 @@ it.each(INTERNALS)('the installed Slidev has what %s relies on', (_, source, tex
 const RE_INTERNAL_NAME =
   /#(?:slide-content|slide-container|page-root|twoslash)|print-slide-container|(?<!--)slidev-(?:page(?!s)|slide|note|presenter|color|code|katex)|__slidev_|@slidev\/(?:client\/\w+|slides|theme-default\/\w+)|#slidev\/[\w-]+|data-slidev-no|slidevNo|maxMap/g
 /** Tests and the Slidev integration may use any of them, except for the layouts, which the renderer shares. */
-const RE_UNRESTRICTED = /\/(?:test|node_modules)\/|^packages\/(?:cli\/src\/slidev|client\/src\/(?:shared|slidev))\/(?!layouts\/)/
+const RE_UNRESTRICTED =
+  /\/(?:test|node_modules)\/|^packages\/(?:cli\/src\/slidev|client\/src\/(?:shared|slidev))\/(?!layouts\/)/
 
 /** Reads the README's table of exceptions, with one entry for each name. */
 function readExceptions() {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { DiagramStepCaption } from '../drawing-registry.ts'
-import { CaptionText } from '../slide/CaptionText.ts'
-import ActorSymbol from '../slide/ActorSymbol.vue'
 import { getSymbolColour } from '#diagrams/symbols'
+import ActorSymbol from '../slide/ActorSymbol.vue'
+import { CaptionText } from '../slide/CaptionText.ts'
 
 /** A step's caption: the actor, in its colour, and what it does. */
 defineProps<{ caption: DiagramStepCaption }>()

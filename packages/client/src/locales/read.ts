@@ -1,10 +1,10 @@
 import type { Language, Messages } from './translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import content from '#extension/content'
 import { hashContent, readCache, writeCache } from '#base/cache'
-import { parseYamlMapping } from '#base/yaml'
 import { resolveProjectPath } from '#base/paths'
+import { parseYamlMapping } from '#base/yaml'
+import content from '#extension/content'
 
 /** Later folders override earlier ones. Earlier releases told users to add their files to `locales` or `src/locales`. */
 export const LOCALE_FOLDERS: readonly string[] = [

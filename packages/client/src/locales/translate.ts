@@ -1,5 +1,5 @@
-import { insertNonBreakingSpaces } from '#compiler/typography'
 import { UserError } from '#base/errors'
+import { insertNonBreakingSpaces } from '#compiler/typography'
 import { parseMessage } from './parse-message.ts'
 
 /** The name of a catalogue file without its extension, such as `fr`. */

@@ -1,10 +1,6 @@
 import type { ShikiTransformer, ThemeRegistrationRaw } from 'shiki'
 import { defineShikiSetup } from '@slidev/types'
-import {
-  breakPathsTransformer,
-  hangingIndentTransformer,
-  nowrapOptionsTransformer,
-} from './code-wrapping.ts'
+import { breakPathsTransformer, hangingIndentTransformer, nowrapOptionsTransformer } from './code-wrapping.ts'
 import { continuedCommandsTransformer } from './continued-commands.ts'
 import { diffSignsTransformer } from './diff-signs.ts'
 

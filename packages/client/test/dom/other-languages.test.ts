@@ -1,9 +1,9 @@
 import type { SiteData, TableOfContents } from '../../src/site/table-of-contents.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { effectScope } from 'vue'
-import { useOtherLanguages } from '../../src/slide-viewer/useOtherLanguages.ts'
 import { listTranslations } from '../../src/site/header.ts'
 import { updatePageState } from '../../src/site/page-state.ts'
+import { useOtherLanguages } from '../../src/slide-viewer/useOtherLanguages.ts'
 
 vi.mock('@slidev/client', () => ({}))
 

@@ -2,8 +2,8 @@ import type { EditorDiagnostic, RenderedDiagram, WorkerRequest, WorkerResponse }
 /** Runs the compiler in a worker, so that a long article never blocks typing. */
 import { loadBibtexParser } from '#compiler'
 import { ArticleError } from '#compiler/utils'
-import { htmlToMarkdown } from '#formats/html'
 import { SizeLimitError, unpack } from '#formats/documents'
+import { htmlToMarkdown } from '#formats/html'
 import { buildEditorDeck } from './build-deck.ts'
 import { cropImage } from './crop-image.ts'
 import { InputFiles } from './input-files.ts'

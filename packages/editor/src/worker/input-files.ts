@@ -11,8 +11,8 @@ import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
-import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
 import { listCopyPaths } from '#formats/downloads'
+import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 

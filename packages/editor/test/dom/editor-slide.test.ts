@@ -1,8 +1,8 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import SlideView from '../../src/SlideView.vue'
 import { highlightCode } from '#client/highlight'
 import { renderSlots } from '#client/markdown'
+import SlideView from '../../src/SlideView.vue'
 import '../../src/slidev-client.ts'
 
 async function mountSlide(content: string, frontmatter = {}) {

@@ -2,10 +2,10 @@ import type { ImportOptions } from '../../src/converters/types.ts'
 import { readFileSync } from 'node:fs'
 import { strFromU8, strToU8 } from 'fflate'
 import { describe, expect, it, vi } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { htmlToMarkdown } from '../../src/converters/html-to-markdown.ts'
 import { unpack } from '../../src/converters/unpack.ts'
 import { readJpegOrientation } from '../../src/images/strip-jpeg.ts'
-import { resolveProjectPath } from '#base/paths'
 import { createWordDocument } from './word-document.ts'
 
 async function convert(bytes: Uint8Array, cropImage: ImportOptions['cropImage'] = async () => strToU8('cropped')) {

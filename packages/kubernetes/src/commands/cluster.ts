@@ -1,7 +1,14 @@
 import { resolve } from 'node:path'
-import { startCluster } from '#cluster/simulation'
+import {
+  defineSubcommand,
+  explainListenError,
+  loopbackPortArg,
+  onShutdown,
+  parseIntegerOption,
+  parsePort,
+} from '#cli/commands'
 import { formatCount, logProgress, logSummary } from '#cli/log'
-import { defineSubcommand, explainListenError, loopbackPortArg, onShutdown, parseIntegerOption, parsePort } from '#cli/commands'
+import { startCluster } from '#cluster/simulation'
 import { prepareKubectlInstructions, readKubeconfig } from '../live/server/kubeconfig.ts'
 import { serveLoadBalancers } from '../live/server/load-balancers.ts'
 import { serveCluster } from '../live/server/serve.ts'

@@ -1,6 +1,14 @@
-import { logSummary } from '#cli/log'
-import { defineSubcommand, explainListenError, loopbackPortArg, onShutdown, parsePort, realClusterArgs, statEntry } from '#cli/commands'
 import { UserError } from '#base/errors'
+import {
+  defineSubcommand,
+  explainListenError,
+  loopbackPortArg,
+  onShutdown,
+  parsePort,
+  realClusterArgs,
+  statEntry,
+} from '#cli/commands'
+import { logSummary } from '#cli/log'
 import { resolveTarget } from '../live/real-cluster/kubectl-proxy.ts'
 import { assertReadable } from '../live/real-cluster/list-watch.ts'
 import { startStepServer } from '../live/ui/real-cluster/step-server.ts'

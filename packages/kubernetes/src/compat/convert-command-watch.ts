@@ -1,6 +1,6 @@
+import type { SceneFrame } from '../scenes/frame.ts'
 /** Converts the chart that a copy of 0.8.0's `show-writes.ts` shows. */
 import type { CommandWatchChart, CommandWatcher, EventGroup } from '../watch/picture/command-watch-types.ts'
-import type { SceneFrame } from '../scenes/frame.ts'
 
 interface ReleasedEvent {
   type: string

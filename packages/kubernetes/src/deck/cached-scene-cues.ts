@@ -1,9 +1,9 @@
 import type { Language } from '#client/translate'
 import type { SceneSummary } from '../scenes/presenter-cues.ts'
-import content from '#extension/content'
 import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
-import { LOCALE_FOLDERS } from '#client/catalogs'
 import { resolveProjectPath } from '#base/paths'
+import { LOCALE_FOLDERS } from '#client/catalogs'
+import content from '#extension/content'
 import { hashProjectScene } from '../scenes/find-scene-files.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 

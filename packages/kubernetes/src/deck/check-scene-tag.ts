@@ -1,5 +1,5 @@
-import type { TextLookup } from '#compiler'
 import type { TagProblem } from '#cli/extension'
+import type { TextLookup } from '#compiler'
 import type { FoundSceneTag } from '../vite/find-scene-tags.ts'
 import type { SceneRequest } from '../vite/load-scene.ts'
 import type { FieldLine } from './field-lines.ts'

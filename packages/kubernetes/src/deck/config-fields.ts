@@ -2,8 +2,8 @@ import type { DeckEntry } from '#compiler/config'
 import type { ValueNode } from '../vite/parse-literal.ts'
 import type { FieldLine } from './field-lines.ts'
 import { readFileSync } from 'node:fs'
-import { findProjectConfig } from '#cli/project'
 import { resolveProjectPath } from '#base/paths'
+import { findProjectConfig } from '#cli/project'
 import { listExpressionFields } from './field-lines.ts'
 
 function hasOutput(node: ValueNode, output: string): boolean {

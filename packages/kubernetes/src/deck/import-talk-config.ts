@@ -1,8 +1,8 @@
 import type { DeckConfig } from '#compiler/config'
 import { existsSync } from 'node:fs'
-import { load } from '../../../../bin/load.js'
 import { hashFiles } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
+import { load } from '../../../../bin/load.js'
 import { rewriteReleasedImports } from '../scenes/upgrade/rewrite-imports.ts'
 import { TALK_FOLDER } from '../talk-paths.ts'
 

@@ -1,6 +1,6 @@
-import type { TextLookup } from '#compiler'
-import type { Tag } from '#cli/tags'
 import type { TagProblem } from '#cli/extension'
+import type { Tag } from '#cli/tags'
+import type { TextLookup } from '#compiler'
 import { resolveLanguage } from '#client/messages'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { findSceneTags } from '../vite/find-scene-tags.ts'

@@ -13,11 +13,7 @@ const content: ExtensionContent = {
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',
   pageData: ['talk/locales/glossary.yaml', 'talk/tasks.yaml'],
-  texts: [
-    ...[...SCENE_CODE, 'exercises/ui', 'illustration', 'live/ui', 'view'].map(toSourcePath),
-    'talk',
-    'snippets',
-  ],
+  texts: [...[...SCENE_CODE, 'exercises/ui', 'illustration', 'live/ui', 'view'].map(toSourcePath), 'talk', 'snippets'],
   sources: [
     'deck.config.ts',
     'snippets',

@@ -2,9 +2,20 @@
 import type { FeedbackByChoice } from '#client/pictures'
 import type { IllustrationFrame } from './frame-parts.ts'
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
-import { listPrintedSteps } from '#client/pictures'
-import { CaptionText, printClicksBySlide, useActor, useCaptions, useIsSlideActive, useNav, usePortrait, useSinglePagePrint, useSlideContext, useSteps } from '#client/slide'
 import { SlideFooter, SlideFrame, useExtraPrintPages } from '#client/frame'
+import { listPrintedSteps } from '#client/pictures'
+import {
+  CaptionText,
+  printClicksBySlide,
+  useActor,
+  useCaptions,
+  useIsSlideActive,
+  useNav,
+  usePortrait,
+  useSinglePagePrint,
+  useSlideContext,
+  useSteps,
+} from '#client/slide'
 import { ChapterLocator } from './ChapterLocator.ts'
 import { addCaptions } from './frame-parts.ts'
 import { IllustrationSvg } from './IllustrationSvg.ts'

@@ -1,7 +1,7 @@
 import type { StepView } from '#client/pictures'
+import type { ControlsOptions } from '../view/controls/types.ts'
 import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
 import type { MountedDrawing } from '../view/mounted-drawing.ts'
-import type { ControlsOptions } from '../view/controls/types.ts'
 import type { PackedAnimation } from './scene-animation.ts'
 import { adoptDrawing, mountDrawing, renderDrawingMarkup, showDrawing } from '../view/mounted-drawing.ts'
 import { createTransitionPlayer } from '../view/play-transitions.ts'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { buildForProduction, copyCachedBuild, createMessageCatalogsPlugin, LICENSES_FILE } from '#cli/vite'
 import { resolveProjectPath } from '#base/paths'
+import { buildForProduction, copyCachedBuild, createMessageCatalogsPlugin, LICENSES_FILE } from '#cli/vite'
 import { createYamlDataPlugin } from '../vite/yaml-data-plugin.ts'
 
 const SOURCE_FOLDER = resolveProjectPath('packages/kubernetes/src/reading-view')

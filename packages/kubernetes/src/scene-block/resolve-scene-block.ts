@@ -1,5 +1,5 @@
-import type { Illustration, IllustrationRequest, SceneScript } from '#compiler'
 import type { IllustrationContext } from '#cli/extension'
+import type { Illustration, IllustrationRequest, SceneScript } from '#compiler'
 import { ArticleError, SceneBlockError } from '#compiler'
 import { getBlockName } from './block-name.ts'
 import { formatCommand } from './create-frames.ts'

@@ -57,7 +57,9 @@ export function getShadowedSceneWarning(name: string, root = projectRoot): strin
 }
 
 /** The scene that plays recordings is next to the code that reads them. */
-const BUILTIN_SCENES: Record<string, string> = { 'cluster-story': 'packages/kubernetes/src/live/recording/cluster-story.ts' }
+const BUILTIN_SCENES: Record<string, string> = {
+  'cluster-story': 'packages/kubernetes/src/live/recording/cluster-story.ts',
+}
 
 /** Returns an importable path for a scene, or undefined if there is none. The project's own scene comes first. */
 export function resolveSceneFile(name: string): string | undefined {

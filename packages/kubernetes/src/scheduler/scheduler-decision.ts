@@ -1,11 +1,11 @@
-import type { Step } from './script/explain-decision.ts'
 import type { SchedulingInput } from './input/scheduling-input.ts'
+import type { Step } from './script/explain-decision.ts'
 import type { RecordedPod, RunningPod } from './script/record-scheduling.ts'
 import { defineScene } from '#scene'
 import { shortenNames } from '../scenes/shorten-names.ts'
+import { readSchedulingInput } from './input/scheduling-input.ts'
 import { MAX_NAME_LENGTH } from './script/describe-decision.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
-import { readSchedulingInput } from './input/scheduling-input.ts'
 import { recordScheduling } from './script/record-scheduling.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']

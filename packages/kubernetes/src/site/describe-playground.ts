@@ -1,5 +1,5 @@
-import type { SiteDeck } from '#cli/site'
 import type { DeckPlayground } from '#cli/extension'
+import type { SiteDeck } from '#cli/site'
 import { readFile } from 'node:fs/promises'
 import { parseSync } from '@slidev/parser'
 import { readPublicExercises } from '../commands/exercises/read.ts'

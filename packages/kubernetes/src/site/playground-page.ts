@@ -5,11 +5,18 @@ import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { escapeHtml, renderMetaTags } from '#cli/markup'
+import {
+  createPageConfig,
+  getLocalizedPageName,
+  PLAYGROUND_FOLDER,
+  renderSiteHeader,
+  writePreviewImage,
+  writeServiceWorker,
+} from '#cli/site'
 import { buildForProduction, createYamlMessagesPlugin, LICENSES_FILE } from '#cli/vite'
-import { createPageConfig, getLocalizedPageName, PLAYGROUND_FOLDER, renderSiteHeader, writePreviewImage, writeServiceWorker } from '#cli/site'
-import { renderInlineCode } from '#client/text'
-import { languages } from '#client/messages'
 import { readMessages } from '#client/catalogs'
+import { languages } from '#client/messages'
+import { renderInlineCode } from '#client/text'
 import { createTranslator } from '#client/translate'
 import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
 import { createExercisesPlugin } from '../vite/exercises.ts'

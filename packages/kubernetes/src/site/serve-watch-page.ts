@@ -4,9 +4,9 @@ import type { LocalServer } from '#cli/server'
 import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
 import { startLocalServer, toRequestListener } from '#cli/server'
-import { buildForProduction } from '#cli/vite'
 /** Serves the page of `podium watch` on localhost, at an unguessable path. */
 import { createPageConfig } from '#cli/site'
+import { buildForProduction } from '#cli/vite'
 import { getMimeType } from '#formats/files'
 import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
 

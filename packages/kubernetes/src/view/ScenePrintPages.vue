@@ -2,8 +2,8 @@
 import type { StepDrawing } from './draw/drawing-pieces.ts'
 import type { PlayerLabels } from './player-labels.ts'
 import { computed, useTemplateRef } from 'vue'
-import { getGlobalTop, useSlideContext } from '#client/slide'
 import { SlideFooter, SlideFrame, useExtraPrintPages } from '#client/frame'
+import { getGlobalTop, useSlideContext } from '#client/slide'
 import ScenePlayer from './ScenePlayer.vue'
 
 /** In print, a slide shows a scene's first key step. This adds a page for each of the others. */

@@ -1,8 +1,8 @@
 import type { MaybeRefOrGetter } from 'vue'
 import type { ResizableClicks } from './resizable-clicks.ts'
 import { computed, onUnmounted, shallowRef, toValue, useId, watch } from 'vue'
-import { onClicksReady } from '#unfold/clicks'
 import { useNav, useSlideContext } from '#client/slide'
+import { onClicksReady } from '#unfold/clicks'
 import { registerResizableClicks } from './resizable-clicks.ts'
 
 interface SceneStepsOptions {

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { build, normalizePath } from 'vite'
 import { hashFiles, renameUnlessExists } from '#base/cache'
-import { listCatalogFiles } from '#client/catalogs'
 import { cacheFolder, resolveProjectPath } from '#base/paths'
 import { createMessageCatalogsPlugin } from '#cli/vite'
+import { listCatalogFiles } from '#client/catalogs'
 
 /** The module that runs a cluster in the browser, and the worker that imports it. */
 const HOST_ENTRY = resolveProjectPath('packages/kubernetes/src/live/ui/host.ts')

@@ -1,8 +1,8 @@
 import type { Chapter } from '../scenes/play-chapter.ts'
 import type { SceneData } from '../view/played-scene.ts'
 import type { SceneRequest } from './load-scene.ts'
-import { languages } from '#client/messages'
 import { readMessages } from '#client/catalogs'
+import { languages } from '#client/messages'
 import { createTranslator } from '#client/translate'
 import { drawStory } from '../view/draw-story.ts'
 

@@ -1,5 +1,5 @@
-import type { SceneScript } from '#compiler'
 import type { Evaluated } from '#cli/evaluate'
+import type { SceneScript } from '#compiler'
 import type { Chapter, RunningChapter } from '../scenes/play-chapter.ts'
 import { resolveProjectPath } from '#base/paths'
 import { evaluateModule } from '#cli/evaluate'

@@ -1,10 +1,10 @@
-import type { RecordedWrite } from './script/record-writes.ts'
 import type { WatchInput } from './input/watch-input.ts'
+import type { RecordedWrite } from './script/record-writes.ts'
 import { defineScene } from '#scene'
+import { readWatchInput } from './input/watch-input.ts'
 import { recordWrites } from './script/record-writes.ts'
 import { showWatchExample } from './script/show-watch-example.ts'
 import { showWrites } from './script/show-writes.ts'
-import { readWatchInput } from './input/watch-input.ts'
 
 export type { WatchedResource, WatcherInput } from './input/watch-input.ts'
 

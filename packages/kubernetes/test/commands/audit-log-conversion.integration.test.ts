@@ -13,7 +13,7 @@ import { convertAuditLog } from '../../src/live/recording/from-audit-log.ts'
 import { createRecordSplitter } from '../../src/live/recording/split-json-records.ts'
 import { createEvent } from './audit-event.ts'
 
-const root = join(import.meta.dirname, '../../..')
+const root = join(import.meta.dirname, '../../../..')
 const folder = mkdtempSync(join(tmpdir(), 'podium-audit-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 

@@ -1,9 +1,6 @@
 import type { Unstructured } from '#cluster/apiserver'
 import { expect, it } from 'vitest'
-import {
-  compareResourceVersions,
-  createWriterTracker,
-} from '../../src/live/attribution/writer-tracker.ts'
+import { compareResourceVersions, createWriterTracker } from '../../src/live/attribution/writer-tracker.ts'
 
 function createManagedFieldsEntry(manager: string, subresource?: string, time = '2026-01-01T00:00:09Z'): Unstructured {
   return {

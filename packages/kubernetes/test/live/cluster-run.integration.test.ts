@@ -2,14 +2,7 @@ import type { ClusterRun } from '../../src/live/cluster-run.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { deserializeSimulation, serializeSimulation } from '#cluster/checkpoint'
 import { connect, list } from '#cluster/simulation'
-import {
-  advanceRun,
-  createRun,
-  performAction,
-  seekRun,
-  sendRunRequest,
-  syncRun,
-} from '../../src/live/cluster-run.ts'
+import { advanceRun, createRun, performAction, seekRun, sendRunRequest, syncRun } from '../../src/live/cluster-run.ts'
 import { getSwitches } from '../../src/live/switches.ts'
 import { running } from '../../src/scenes/example-cluster.ts'
 

@@ -3,13 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { list } from '#cluster/simulation'
-import {
-  advanceRun,
-  createRun,
-  performAction,
-  seekRun,
-  sendRunRequest,
-} from '../../src/live/cluster-run.ts'
+import { advanceRun, createRun, performAction, seekRun, sendRunRequest } from '../../src/live/cluster-run.ts'
 import { createLink, MAX_LINK_LENGTH } from '../../src/live/create-link.ts'
 import { applyJsonDiff, createJsonDiff } from '../../src/live/json-diff.ts'
 import { getBaseline, listBaselines } from '../../src/live/link-baselines.ts'

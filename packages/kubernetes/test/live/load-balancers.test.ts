@@ -2,9 +2,9 @@ import type { AddressInfo } from 'node:net'
 import { createServer, request } from 'node:http'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { startCluster } from '#cluster/simulation'
+import { findFreePort } from '../../../cli/test/free-port.ts'
 import { serveLoadBalancers } from '../../src/live/server/load-balancers.ts'
 import { serveCluster } from '../../src/live/server/serve.ts'
-import { findFreePort } from '../../../cli/test/free-port.ts'
 import { onDemandClock, settleCluster } from './kubectl-session.ts'
 
 const cluster = startCluster({ balancers: '127.0.0.1' })

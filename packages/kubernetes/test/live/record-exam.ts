@@ -3,5 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { runExamInBash } from './exam-session.ts'
 
 void runExamInBash().then(results =>
-  writeFileSync(new URL('../../../../tests/fixtures/kubectl/exam.json', import.meta.url), `${JSON.stringify(results, null, 2)}\n`),
+  writeFileSync(
+    new URL('../../../../tests/fixtures/kubectl/exam.json', import.meta.url),
+    `${JSON.stringify(results, null, 2)}\n`,
+  ),
 )

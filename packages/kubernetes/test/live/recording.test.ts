@@ -5,12 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { buildRecordingSteps, getStepsBetween } from '../../src/live/recording/build-steps.ts'
 import { compressRecording, decompressRecording } from '../../src/live/recording/compress.ts'
-import {
-  createLineWriter,
-  parseRecording,
-  sliceByLines,
-  sliceByTime,
-} from '../../src/live/recording/file-format.ts'
+import { createLineWriter, parseRecording, sliceByLines, sliceByTime } from '../../src/live/recording/file-format.ts'
 import { convertAuditLog } from '../../src/live/recording/from-audit-log.ts'
 import { parseAuditRecord } from '../../src/live/recording/parse-audit-log.ts'
 import { playScene } from '../../src/scenes/play.ts'

@@ -4,10 +4,7 @@ import { expect } from 'vitest'
 import { nextRandom } from '#cluster/simulation'
 import { readClusterRecording } from '../../../cluster/test/recordings/cluster/recording.ts'
 import { describeRecordings } from '../../../cluster/test/recordings/load-recordings.ts'
-import {
-  compareResourceVersions,
-  createWriterTracker,
-} from '../../src/live/attribution/writer-tracker.ts'
+import { compareResourceVersions, createWriterTracker } from '../../src/live/attribution/writer-tracker.ts'
 import { writers } from '../../src/scenes/program-by-writer.ts'
 
 /** The recording names processes, while attribution names the controllers inside them. */

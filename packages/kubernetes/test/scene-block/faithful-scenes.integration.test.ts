@@ -2,14 +2,14 @@
 import type { WorkloadChart } from '../../src/scenes/workload-chart-types.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
 import { parseSceneBlock } from '#compiler'
 import { fitsCaption, formatCaption } from '../../src/scene-block/format-caption.ts'
 import { formatOutput } from '../../src/scene-block/format-output.ts'
 import { loadBlockFrames } from '../../src/scene-block/load-scene-block.ts'
 import { createStatement } from '../../src/scene-block/statement.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
-import { readMessages } from '#client/catalogs'
-import { createTranslator } from '#client/translate'
 
 const translate = createTranslator('en', readMessages('en'))
 

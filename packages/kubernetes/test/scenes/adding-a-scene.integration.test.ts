@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { linkDependencies } from '../../../cli/test/link-dependencies.ts'
 import { createProject, runPodium } from '../../../cli/test/run-podium.ts'
 
-const root = join(import.meta.dirname, '../../..')
+const root = join(import.meta.dirname, '../../../..')
 const page = readFileSync(join(root, 'docs/contributing/writing-a-scene.md'), 'utf8')
 const script = /^```ts\n([\s\S]*?)^```/m.exec(page)![1]!
 const LEGACY = 'tests/fixtures/released/ce69fc2'
@@ -18,7 +19,7 @@ beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'adding-a-scene-'))
   for (const path of ['bin', 'packages', 'scripts', 'talk/scenes', 'talk/locales', 'package.json'])
     cpSync(join(root, path), join(copy, path), { recursive: true })
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'))
+  linkDependencies(copy)
   cpSync(join(root, LEGACY, 'locales'), join(copy, 'locales'), { recursive: true })
 })
 

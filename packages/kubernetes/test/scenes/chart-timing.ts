@@ -1,8 +1,8 @@
 import type { SceneFrame } from '../../src/scenes/frame.ts'
 import type { RenderedPart, StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
-import { drawScene } from '../../src/view/draw/scene.ts'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
+import { drawScene } from '../../src/view/draw/scene.ts'
 
 export function drawInEnglish(frames: readonly SceneFrame[]): StepDrawing[] {
   return drawScene(frames, createTranslator('en', readMessages('en')))

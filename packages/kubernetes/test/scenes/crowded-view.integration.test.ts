@@ -1,5 +1,8 @@
 import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import { describe, expect, it } from 'vitest'
+import { readMessages } from '#client/catalogs'
+import { languages } from '#client/messages'
+import { createTranslator } from '#client/translate'
 import { createFromManifest, joinNode, kubectl, pass, startCluster } from '#cluster/simulation'
 import { createClusterRenderer } from '../../src/live/ui/cluster-renderer.ts'
 import { createViewState, resetViewState, updateViewState } from '../../src/live/view-state.ts'
@@ -7,9 +10,6 @@ import { DEPLOYMENT_MANIFEST, running } from '../../src/scenes/example-cluster.t
 import { takeSnapshot } from '../../src/scenes/story.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
 import { VIEW_SIZE } from '../../src/view/draw/view-size.ts'
-import { languages } from '#client/messages'
-import { readMessages } from '#client/catalogs'
-import { createTranslator } from '#client/translate'
 
 const cardKinds = /^(?:Deployment|ReplicaSet|EndpointSlice|Pod|Node)\//
 

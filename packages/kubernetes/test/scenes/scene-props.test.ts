@@ -3,12 +3,12 @@ import vue from '@vitejs/plugin-vue'
 import fc from 'fast-check'
 import { build, normalizePath } from 'vite'
 import { expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { usesCluster } from '../../src/site/uses-cluster.ts'
 import { addScene, findScene } from '../../src/view/scene-registry.ts'
 import { parseLiteral } from '../../src/vite/parse-literal.ts'
 import { findSceneRequests, needsSimulator } from '../../src/vite/scene-imports.ts'
 import { createSceneWrappersPlugin } from '../../src/vite/scene-wrappers-plugin.ts'
-import { resolveProjectPath } from '#base/paths'
 
 it('reads any JSON value that is written as JavaScript', () => {
   const roundTrip = fc.property(fc.json(), json => {

@@ -2,8 +2,8 @@
 import type { NodeVerdict } from '#cluster/scheduler'
 import type { SchedulingChart } from '../../src/scenes/chart-types.ts'
 import type { SceneFrame } from '../../src/scenes/frame.ts'
-import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import type { RecordedPod } from '../../src/scheduler/script/record-scheduling.ts'
+import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import { expect } from 'vitest'
 import { listTextBounds } from '../view/measure-marks.ts'
 

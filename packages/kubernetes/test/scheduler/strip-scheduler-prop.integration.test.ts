@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { playScene } from '../../src/scenes/play.ts'
+import { readSchedulingInput } from '../../src/scheduler/input/scheduling-input.ts'
 import { stripSchedulerProp } from '../../src/scheduler/input/strip-scheduler-prop.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
-import { readSchedulingInput } from '../../src/scheduler/input/scheduling-input.ts'
 import {
   avoidPods,
   createContainer,

@@ -1,8 +1,8 @@
 import type { CommandWatchChart, EventCount } from '../../src/watch/picture/command-watch-types.ts'
-import { prepareAndPlay } from '../../src/scenes/play.ts'
-import { localize } from '../../src/view/draw/localize.ts'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
+import { prepareAndPlay } from '../../src/scenes/play.ts'
+import { localize } from '../../src/view/draw/localize.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 
 const english = createTranslator('en', readMessages('en'))

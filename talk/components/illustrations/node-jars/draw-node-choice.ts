@@ -1,6 +1,19 @@
 import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
 import type { Jar } from './story.ts'
-import { createCross, createPart, createPath, createRect, createSymbol, createText, edge, getColour, getMessages, paper, red, soft } from '#kubernetes/drawing'
+import {
+  createCross,
+  createPart,
+  createPath,
+  createRect,
+  createSymbol,
+  createText,
+  edge,
+  getColour,
+  getMessages,
+  paper,
+  red,
+  soft,
+} from '#kubernetes/drawing'
 import { middle } from '../shapes.ts'
 import { createJarLayout } from './jar-layout.ts'
 import { asks, chosen, jars } from './story.ts'

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { isArticle, isImported } from '#formats/files'
 import { rethrowUnlessSystemError } from '#base/errors'
+import { isArticle, isImported } from '#formats/files'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 
 export const hasDocumentExtension = (path: string): boolean => isArticle(path) || isImported(path)

@@ -1,16 +1,29 @@
 import type { Page } from 'playwright-core'
-import type { DiagramSource } from './find-stale-diagrams.ts'
 import type { RenderedDiagram } from '#diagrams/render'
+import type { DiagramSource } from './find-stale-diagrams.ts'
 import { writeFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
-import { applyStyles, checkSize, drawFlowchart, drawSequence, explainIgnoredDirection, findIgnoredDirection, isSequence, layOutFlowchart, MIN_FONT_SIZE, parseRows, parseSequence, renderPortraitDiagram } from '#diagrams/render'
-import { hashDiagramSource } from './find-stale-diagrams.ts'
-import { parseSteps } from '#diagrams/source'
-import { preparePage } from '#diagrams/browser'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
+import { preparePage } from '#diagrams/browser'
+import {
+  applyStyles,
+  checkSize,
+  drawFlowchart,
+  drawSequence,
+  explainIgnoredDirection,
+  findIgnoredDirection,
+  isSequence,
+  layOutFlowchart,
+  MIN_FONT_SIZE,
+  parseRows,
+  parseSequence,
+  renderPortraitDiagram,
+} from '#diagrams/render'
+import { parseSteps } from '#diagrams/source'
 import { writeAtomically } from '../atomic-write.ts'
 import { launchChromium } from '../chromium.ts'
+import { hashDiagramSource } from './find-stale-diagrams.ts'
 import { describeMermaidError } from './render-diagrams.ts'
 
 async function renderSource(page: Page, source: DiagramSource): Promise<RenderedDiagram> {

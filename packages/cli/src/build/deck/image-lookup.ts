@@ -4,6 +4,8 @@ import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, sep } from 'node:path'
 import { imageSize } from 'image-size'
+import { hashContent } from '#base/cache'
+import { rethrowUnlessSystemError } from '#base/errors'
 import { attachDrawingLeaks } from '#compiler'
 import {
   decodeIncludedText,
@@ -14,10 +16,8 @@ import {
   isMediaFile,
   isRemoteUrl,
 } from '#compiler/utils'
-import { hashContent } from '#base/cache'
-import { findIcon } from '#diagrams/icons'
 import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
-import { rethrowUnlessSystemError } from '#base/errors'
+import { findIcon } from '#diagrams/icons'
 import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'

@@ -1,8 +1,8 @@
 import type { TextLookup } from '#compiler'
 import { readFileSync } from 'node:fs'
+import { rethrowUnlessSystemError } from '#base/errors'
 import { isSecretFile, MAX_ARTICLE_BYTES } from '#compiler'
 import { decodeIncludedText } from '#compiler/utils'
-import { rethrowUnlessSystemError } from '#base/errors'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** Returns the real path of a file that an article or outline may read, or undefined. */

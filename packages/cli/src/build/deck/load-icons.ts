@@ -4,11 +4,11 @@ import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
 import { getIconData } from '@iconify/utils/lib/icon-set/get-icon'
 import { iconToSVG } from '@iconify/utils/lib/svg/build'
-import { splitDiagramContext } from '#compiler/utils'
-import { getDiagramType } from '#unfold/mermaid'
-import { hasDirectives } from '#diagrams/inspect'
-import { getPackageName, listPackIcons } from '#diagrams/icons'
 import { resolveProjectPath, workingDirectory } from '#base/paths'
+import { splitDiagramContext } from '#compiler/utils'
+import { getPackageName, listPackIcons } from '#diagrams/icons'
+import { hasDirectives } from '#diagrams/inspect'
+import { getDiagramType } from '#unfold/mermaid'
 
 type IconSet = Parameters<typeof getIconData>[0]
 

@@ -1,5 +1,5 @@
-import { parseLanguageTag } from '#compiler/utils'
 import { UserError } from '#base/errors'
+import { parseLanguageTag } from '#compiler/utils'
 
 /**
  * Parses `--minutes`.

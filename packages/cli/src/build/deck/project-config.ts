@@ -2,9 +2,9 @@ import type { DeckEntry } from '#compiler/config'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import process from 'node:process'
-import extension from '#extension'
 import { UserError } from '#base/errors'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import extension from '#extension'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 
 /** A folder with a deck.config.ts. */

@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
+import { rethrowUnlessSystemError } from '#base/errors'
 import { ArticleError, hasPrivateText, MAX_ARTICLE_BYTES, splitFrontMatter } from '#compiler'
 import { decodeIncludedText } from '#compiler/utils'
 import { isArticle, isImported } from '#formats/files'
-import { isPrivateCell, parseNotebook } from '#formats/notebook'
-import { rethrowUnlessSystemError } from '#base/errors'
 import { stripMediaMetadata } from '#formats/images'
+import { isPrivateCell, parseNotebook } from '#formats/notebook'
 import { findDraftMarker } from '../course/draft-marker.ts'
 
 const MAX_BYTES = 20_000_000

@@ -3,9 +3,9 @@ import type { SourceSlideInfo } from '@slidev/types'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
+import { SLIDEV_LAYOUTS } from '#client/slidev'
 import { LAYOUT_NAMES } from '#compiler'
 import { listStubs } from '../../slidev/stubs.ts'
-import { SLIDEV_LAYOUTS } from '#client/slidev'
 
 const toSet = (names: string) => new Set(names.split(/\s+/))
 

@@ -1,9 +1,9 @@
 import type { ArticleSource } from '../deck/read-source.ts'
 import { basename } from 'node:path'
-import { ArticleError, decodeArticle } from '#compiler'
-import { isPandocDocument } from '#formats/files'
-import { formatImportWarning, SizeLimitError, unpack } from '#formats/documents'
 import { getMessages } from '#client/messages'
+import { ArticleError, decodeArticle } from '#compiler'
+import { formatImportWarning, SizeLimitError, unpack } from '#formats/documents'
+import { isPandocDocument } from '#formats/files'
 import { cropImage } from './crop-image.ts'
 import { convertWithPandoc } from './pandoc.ts'
 

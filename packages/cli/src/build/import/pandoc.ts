@@ -3,9 +3,9 @@ import { execFile } from 'node:child_process'
 import { extname } from 'node:path'
 import { strFromU8, strToU8 } from 'fflate'
 import { ArticleError, decodeText } from '#compiler/utils'
-import { adaptPandocMarkdown, prepareLatex, prepareOpenDocument, prepareRichText } from '#formats/pandoc'
 /** Imports reStructuredText, LaTeX, RTF and OpenDocument files with the user's pandoc. */
 import { MAX_UNPACKED_BYTES, unpack } from '#formats/documents'
+import { adaptPandocMarkdown, prepareLatex, prepareOpenDocument, prepareRichText } from '#formats/pandoc'
 import { cropImage } from './crop-image.ts'
 import { embedPandocImages } from './embed-pandoc-images.ts'
 

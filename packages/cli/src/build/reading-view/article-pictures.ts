@@ -1,7 +1,7 @@
 import type { ReadingOptions, ReadingView } from '#compiler'
 import type { PagePicture, PageStep, SvgFrame } from './page-picture.ts'
-import { listDrawingSteps, renderDrawingState } from '#client/prerender'
 import { listPrintedSteps, parseDrawing } from '#client/pictures'
+import { listDrawingSteps, renderDrawingState } from '#client/prerender'
 import { escapeHtml } from '../meta-tags.ts'
 import { renderDiagramSteps } from './render-diagram-steps.ts'
 

@@ -2,9 +2,16 @@ import type { BrandingConfig } from '#client/themes'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, join } from 'node:path'
+import {
+  createFontFaces,
+  generateThemeCss,
+  generateTokenCss,
+  paintLogo,
+  resolveTheme,
+  usesNewsreader,
+} from '#client/themes'
 import { readTrimmedLogo } from '../../slidev/branding-plugin.ts'
 import { listPageCodePoints, subsetFontFaces } from '../../slidev/subset-fonts.ts'
-import { createFontFaces, generateThemeCss, generateTokenCss, paintLogo, resolveTheme, usesNewsreader } from '#client/themes'
 
 /** The deck's theme, logo, colour and font for the reading view and handout: CSS that overrides Podium's, and its files. */
 export interface BrandingAssets {

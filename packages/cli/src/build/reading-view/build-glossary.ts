@@ -1,9 +1,9 @@
-import type { ReadingView } from '#compiler'
 import type { AliasGroup } from '#client/site'
+import type { ReadingView } from '#compiler'
 import { readFile } from 'node:fs/promises'
-import content from '#extension/content'
-import { parseYamlMapping } from '#base/yaml'
 import { resolveProjectPath } from '#base/paths'
+import { parseYamlMapping } from '#base/yaml'
+import content from '#extension/content'
 
 export type GlossaryEntry = readonly [term: string, meaning: string, aliasGroup?: AliasGroup]
 

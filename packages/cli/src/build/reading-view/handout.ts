@@ -1,5 +1,5 @@
-import type { ReadingPassage, ReadingView } from '#compiler'
 import type { Translate } from '#client/translate'
+import type { ReadingPassage, ReadingView } from '#compiler'
 import type { PagePicture, PageStep } from './page-picture.ts'
 import type { PageContext } from './page.ts'
 import type { PagePassage } from './passages.ts'

@@ -1,8 +1,8 @@
 import type { ShikiTransformer } from 'shiki'
 import type { CodeDecorations } from '#compiler'
 import { bundledLanguages, createOnigurumaEngine } from 'shiki'
-import { DIFF_FLAG } from '#compiler/typography'
 import { createHighlighter, findContinuedLines } from '#client/highlight'
+import { DIFF_FLAG } from '#compiler/typography'
 
 /** Shell sessions are rendered separately, to distinguish commands from output. */
 const SESSION_LANGUAGES = ['console', 'shell-session', 'shellsession', 'terminal']

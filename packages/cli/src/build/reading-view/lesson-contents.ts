@@ -1,5 +1,5 @@
-import type { ReadingPassage } from '#compiler'
 import type { Chapter, ExerciseEntry, LessonContents } from '#client/site'
+import type { ReadingPassage } from '#compiler'
 import type { SlideIndex, SlidePosition } from './index-slides.ts'
 import type { PageContext } from './page.ts'
 import type { DeckReading } from './prepare-from-deck.ts'

@@ -1,6 +1,6 @@
-import type { ReadingPassage, ReadingView } from '#compiler'
-import type { Translate } from '#client/translate'
 import type { Chapter } from '#client/site'
+import type { Translate } from '#client/translate'
+import type { ReadingPassage, ReadingView } from '#compiler'
 import type { SiteHeader } from '../site/render-site-header.ts'
 import type { GlossaryEntry } from './build-glossary.ts'
 import type { PagePicture } from './page-picture.ts'

@@ -1,5 +1,5 @@
-import { splitLongWords } from '#compiler/typography'
 import { RE_CODE_WORD, RE_SHORT_HYPHENATED } from '#client/prerender'
+import { splitLongWords } from '#compiler/typography'
 import { replaceHtmlText } from './html-text.ts'
 
 const VERBATIM_ELEMENTS = ['pre', 'svg', 'math', 'style', 'script', 'noscript']

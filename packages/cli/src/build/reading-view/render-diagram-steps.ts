@@ -1,7 +1,7 @@
 import type { DiagramStep, DiagramStepOptions } from '#client/prerender'
 import type { PageStep, SvgFrame } from './page-picture.ts'
-import { highlightMarkup, listDiagramSteps, selectLabels } from '#client/prerender'
 import { parseDrawing } from '#client/pictures'
+import { highlightMarkup, listDiagramSteps, selectLabels } from '#client/prerender'
 
 const RE_STEP_DATA = / data-(?:steps|tellings|film)="[^"]*"/g
 

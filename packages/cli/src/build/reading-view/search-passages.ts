@@ -1,7 +1,7 @@
 /** Builds a lesson's part of the search index, only from what its reading view and its slides show. */
 import type { SlideInfo } from '@slidev/types'
-import type { ReadingPassage } from '#compiler'
 import type { SearchPassage, SearchStep } from '#client/site'
+import type { ReadingPassage } from '#compiler'
 import type { PagePicture } from './page-picture.ts'
 import type { DeckReading } from './prepare-from-deck.ts'
 import { getStepId } from '#client/pictures'

@@ -1,7 +1,7 @@
 import type { Deck, Diagnostic, RemoteImage } from '#compiler'
 import { dirname, join, relative } from 'node:path'
-import { truncateUrl } from '#compiler'
 import { UserError } from '#base/errors'
+import { truncateUrl } from '#compiler'
 import { COPY_FOLDER, getCopyStem } from '#formats/downloads'
 import { formatCount, logProgress } from '../log.ts'
 import { withProgress } from '../progress.ts'

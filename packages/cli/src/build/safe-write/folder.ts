@@ -1,8 +1,8 @@
 import * as fs from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
+import { renameWithRetry } from '#base/cache'
 import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { isWithin } from '#base/paths'
-import { renameWithRetry } from '#base/cache'
 import { withTemporaryFolder } from '../temporary-folder.ts'
 import { backUpFile, computeChecksum } from './backup.ts'
 import {

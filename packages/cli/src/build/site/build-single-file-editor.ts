@@ -58,7 +58,10 @@ async function bundleEntry(entry: string, format: 'es' | 'iife'): Promise<{ code
         assetsInlineLimit: () => true,
         cssCodeSplit: false,
         modulePreload: false,
-        rolldownOptions: { input: join(projectRoot, 'packages/editor/src', entry), output: { codeSplitting: false, format } },
+        rolldownOptions: {
+          input: join(projectRoot, 'packages/editor/src', entry),
+          output: { codeSplitting: false, format },
+        },
       },
     } as InlineConfig),
   )) as Rolldown.RolldownOutput

@@ -10,11 +10,11 @@ import { basename, dirname, join } from 'node:path'
 import { hashContent } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { getReadingLink } from '#client/site'
+import { generateThemeCss, paintLogo, resolveTheme } from '#client/themes'
 import { readTrimmedLogo } from '../../slidev/branding-plugin.ts'
 import { createMessageCatalogsPlugin } from '../../slidev/message-catalogs-plugin.ts'
 import { readSlides } from '../../slidev/restore-deck.ts'
 import { listPageCodePoints, subsetFontFaces } from '../../slidev/subset-fonts.ts'
-import { generateThemeCss, paintLogo, resolveTheme } from '#client/themes'
 import { getCachedBuild } from '../cached-build.ts'
 import { buildForProduction } from '../production-build.ts'
 import { SHARE_IMAGE } from '../reading-view/page.ts'
@@ -87,7 +87,9 @@ async function describeLanguage(site: Site, lessons: readonly Lesson[], index: C
 /** Returns a page's style sheet with the tokens and the theme, to inline. */
 async function readPageStyles(name: string, branding: BrandingConfig, fontFaces = ''): Promise<string> {
   const sheets = await Promise.all(
-    ['packages/client/src/styles/tokens.css', `packages/client/src/site/${name}`].map(path => readFile(resolveProjectPath(path), 'utf8')),
+    ['packages/client/src/styles/tokens.css', `packages/client/src/site/${name}`].map(path =>
+      readFile(resolveProjectPath(path), 'utf8'),
+    ),
   )
   return [fontFaces, ...sheets, generateThemeCss(branding)]
     .join('\n')

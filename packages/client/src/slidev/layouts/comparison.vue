@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode } from 'vue'
 import { computed } from 'vue'
+import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 import { useSlideContext } from '../../slide/client.ts'
 import SlideFrame from '../../slide/SlideFrame.vue'
-import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 
 defineOptions({ inheritAttrs: false })
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode, VNodeArrayChildren } from 'vue'
 import { computed, h, isVNode, Teleport } from 'vue'
+import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 import { correctAnswers, getChoiceLetter, readerAnswers } from '../../slide-viewer/answer-store.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../slide/client.ts'
 import SlideFrame from '../../slide/SlideFrame.vue'
@@ -10,7 +11,6 @@ import { usePortrait } from '../../slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../slide/useSinglePagePrint.ts'
 import { useSteps } from '../../slide/useSteps.ts'
 import { getChildren, getText } from '../../slide/vnodes.ts'
-import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 
 /**
  * A question for the audience, shown before the slide that answers it. The title is the question and the list holds the

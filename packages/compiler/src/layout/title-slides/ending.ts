@@ -7,6 +7,7 @@ import type { TransformContext } from '../transform-context.ts'
 import { findLinks, getBlockKind, isLinkList, isNotesOnly, isText } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { isIllustrated, isParagraph } from '../../model/slide.ts'
+import { listDirectiveNames } from '../../parse/directives/definitions.ts'
 import { columns, table } from '../../text/measure/geometry.ts'
 import { getFontSize, measureBlocks, measureColumns, measureInlineHeight } from '../../text/measure/heights.ts'
 import { countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
@@ -56,8 +57,8 @@ const MAX_URL_LENGTH = 200
 const RE_WEB_URL = /^https?:\/\//
 const RE_DATA_LAYOUT = /^(?:timeline|figures|bars)$/
 
-/** Options that don't choose a slide's content or layout. */
-const NEUTRAL_OPTIONS = new Set(['minutes', 'ask', 'notes', 'short', 'incremental', 'night'])
+/** Options that don't choose a slide's content or layout, like every directive that can follow `this`. */
+const NEUTRAL_OPTIONS = new Set(['ask', 'notes', ...listDirectiveNames(({ scope }) => scope === 'slide')])
 
 /** Moves a short last paragraph with one web link next to a QR code. */
 function extractLink(slide: Slide): Slide {

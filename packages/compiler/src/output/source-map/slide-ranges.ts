@@ -5,6 +5,7 @@ import { getRole } from '../../layout/layouts/registry.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { overlaps } from '../../model/slide.ts'
 import { isParent } from '../../model/tree.ts'
+import { listDirectiveNames } from '../../parse/directives/definitions.ts'
 
 /** 1-based lines of the file, both included. */
 interface Lines {
@@ -38,11 +39,12 @@ interface SourceOutline {
 const RE_BREAK = /^(?:-{3,}\s*$|<!--\s*slide:\s*(?:break|end)\b)/
 const RE_PLAIN_BREAK = /^(?:-{3,}|<!--\s*slide:\s*break\s*-->)\s*$/
 const RE_PROPERTY = /^[\w-]+:/
-/** A blank line, or a directive that applies to the text below it. */
-const RE_LEADING = /^\s*(?:<!--\s*slide:\s*(?:this|key|pause|file|captions|hide start)\b[^>]*-->\s*)?$/
-/** A blank line, or a directive that the other slides of the section need too. */
-const RE_SECTION_OPTION =
-  /^\s*(?:<!--\s*slide:\s*(?:title|layout|picture|night|incremental|short|after)\b[^>]*-->\s*)?$/
+const RE_LEADING = matchBlankOrDirective([...listDirectiveNames(({ staysWith }) => staysWith === 'text'), 'hide start'])
+const RE_SECTION_OPTION = matchBlankOrDirective(listDirectiveNames(({ staysWith }) => staysWith === 'section'))
+
+function matchBlankOrDirective(names: string[]): RegExp {
+  return new RegExp(String.raw`^\s*(?:<!--\s*slide:\s*(?:${names.join('|')})\b[^>]*-->\s*)?$`)
+}
 
 /** Finds the source range of each slide. The cover and the closing slide have none. */
 export function findSlideRanges(

@@ -19,19 +19,24 @@ interface DirectiveOptions<T> {
   value: ValueParser<T>
   /** `slide`: can follow `this` to target one slide. `section`: always applies up to the next heading or break. */
   scope: 'slide' | 'section'
+  /**
+   * What it stays with when the editor moves or hides a slide: the text below it, or its section, whose other slides
+   * need it too. By default it is part of the slide that it is in.
+   */
+  staysWith?: 'text' | 'section'
   /** Returns the fields that the directive sets. Those under `config` are the slide options of deck.config.ts. */
   set: (value: T) => Partial<Directive>
 }
 
-interface DirectiveDefinition {
-  scope: 'slide' | 'section'
+interface DirectiveDefinition extends Pick<DirectiveOptions<unknown>, 'scope' | 'staysWith'> {
   /** Parses the text after the directive's name. Returns either `problem` or `apply`. */
   parse: (text: string) => { length: number; problem?: string; apply?: (target: Directive) => void }
 }
 
-function defineDirective<T>({ value: parseValue, scope, set }: DirectiveOptions<T>): DirectiveDefinition {
+function defineDirective<T>({ value: parseValue, scope, staysWith, set }: DirectiveOptions<T>): DirectiveDefinition {
   return {
     scope,
+    staysWith,
     parse(text) {
       const parsed = parseValue(text)
       if ('problem' in parsed) return parsed
@@ -56,7 +61,7 @@ export const DIRECTIVE_ALIASES: ReadonlyMap<string, string> = new Map([
 /** Everything that can follow `slide:` in a comment. Warnings list the names in this order. */
 export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
   Object.entries({
-    this: defineDirective({ value: parseCount, scope: 'slide', set: nthSlide => ({ nthSlide }) }),
+    this: defineDirective({ value: parseCount, scope: 'slide', staysWith: 'text', set: nthSlide => ({ nthSlide }) }),
     break: defineDirective({
       value: parseOptionalText,
       scope: 'section',
@@ -67,9 +72,14 @@ export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
       scope: 'section',
       set: title => ({ end: true, ...(title !== undefined && { title }) }),
     }),
-    pause: defineDirective({ value: parseFlag, scope: 'section', set: pause => ({ pause }) }),
-    key: defineDirective({ value: parseFlag, scope: 'section', set: key => ({ key }) }),
-    captions: defineDirective({ value: parseFlag, scope: 'section', set: captions => ({ captions }) }),
+    pause: defineDirective({ value: parseFlag, scope: 'section', staysWith: 'text', set: pause => ({ pause }) }),
+    key: defineDirective({ value: parseFlag, scope: 'section', staysWith: 'text', set: key => ({ key }) }),
+    captions: defineDirective({
+      value: parseFlag,
+      scope: 'section',
+      staysWith: 'text',
+      set: captions => ({ captions }),
+    }),
     hide: defineDirective({
       value: parseOnly,
       scope: 'slide',
@@ -78,26 +88,39 @@ export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
     skip: defineDirective({ value: parseFlag, scope: 'section', set: skip => ({ skip }) }),
     text: defineDirective({ value: parseFlag, scope: 'slide', set: text => ({ text }) }),
     together: defineDirective({ value: parseFlag, scope: 'slide', set: together => ({ together }) }),
-    title: defineDirective({ value: parseText, scope: 'slide', set: title => ({ title }) }),
+    title: defineDirective({ value: parseText, scope: 'slide', staysWith: 'section', set: title => ({ title }) }),
     question: defineDirective({ value: parseText, scope: 'slide', set: question => ({ question }) }),
-    file: defineDirective({ value: parseText, scope: 'section', set: file => ({ file }) }),
-    after: defineDirective({ value: parseId, scope: 'section', set: after => ({ after }) }),
+    file: defineDirective({ value: parseText, scope: 'section', staysWith: 'text', set: file => ({ file }) }),
+    after: defineDirective({ value: parseId, scope: 'section', staysWith: 'section', set: after => ({ after }) }),
     minutes: defineDirective({ value: parseMinutes, scope: 'slide', set: minutes => ({ config: { minutes } }) }),
-    short: defineDirective({ value: parseFlag, scope: 'slide', set: short => ({ config: { short } }) }),
-    night: defineDirective({ value: parseFlag, scope: 'slide', set: night => ({ config: { night } }) }),
+    short: defineDirective({
+      value: parseFlag,
+      scope: 'slide',
+      staysWith: 'section',
+      set: short => ({ config: { short } }),
+    }),
+    night: defineDirective({
+      value: parseFlag,
+      scope: 'slide',
+      staysWith: 'section',
+      set: night => ({ config: { night } }),
+    }),
     incremental: defineDirective({
       value: parseFlag,
       scope: 'slide',
+      staysWith: 'section',
       set: incremental => ({ config: { incremental } }),
     }),
     layout: defineDirective({
       value: parseLayout,
       scope: 'section',
+      staysWith: 'section',
       set: layout => ({ config: { layout } }),
     }),
     picture: defineDirective({
       value: parseImagePlacement,
       scope: 'section',
+      staysWith: 'section',
       set: picture => ({ config: { picture } }),
     }),
     scene: defineDirective({ value: parseName, scope: 'section', set: scene => ({ config: { scene } }) }),
@@ -110,3 +133,7 @@ export const DIRECTIVES: ReadonlyMap<string, DirectiveDefinition> = new Map(
     exercise: defineDirective({ value: parseName, scope: 'section', set: task => ({ config: { task } }) }),
   }),
 )
+
+export function listDirectiveNames(test: (definition: DirectiveDefinition) => boolean): string[] {
+  return [...DIRECTIVES].filter(([, definition]) => test(definition)).map(([name]) => name)
+}

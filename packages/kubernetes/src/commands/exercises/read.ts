@@ -1,9 +1,9 @@
+import type { CompiledSource } from '#cli/sources'
 import type { ExerciseBlock } from '#compiler'
 import type { Exercise } from '#compiler/exercises'
-import type { CompiledSource } from '#cli/sources'
 import { resolve } from 'node:path'
-import { findExercises, findPublicExercises, readArticle } from '#compiler'
 import { createTextLookup, readSource } from '#cli/sources'
+import { findExercises, findPublicExercises, readArticle } from '#compiler'
 
 /**
  * Reads all exercises of an article.

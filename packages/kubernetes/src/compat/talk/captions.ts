@@ -1,20 +1,20 @@
+import type { Language } from '#client/translate'
 /**
  * Up to 8beba6ae, users edited and translated captions in the catalogues and in a diagram's source. Those replace
  * Podium's wording, but never a caption that the user wrote in an article or on a slide.
  */
 import type { ReadingPassage } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
-import type { Language } from '#client/translate'
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { parseDrawing } from '#client/pictures'
 import { UserError } from '#base/errors'
-import { resolveLanguage } from '#client/messages'
-import { findMessage, parseMessage } from '#client/translate'
-import { readTranslatedMessages } from '#client/catalogs'
-import { findNamedDiagram } from '#cli/project'
 import { resolveProjectPath } from '#base/paths'
+import { findNamedDiagram } from '#cli/project'
+import { readTranslatedMessages } from '#client/catalogs'
+import { resolveLanguage } from '#client/messages'
+import { parseDrawing } from '#client/pictures'
 import { escapeHtml } from '#client/text'
+import { findMessage, parseMessage } from '#client/translate'
 
 /** Its former key under `illustrations`, and its wording in the articles of 9d3ebe8a, by language. */
 type MovedCaption = { key?: string; en: string } & Record<Language, string>

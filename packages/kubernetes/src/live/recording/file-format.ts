@@ -4,8 +4,8 @@
  * hand. See docs/guide/recordings.md.
  */
 import type { Unstructured } from '#cluster/apiserver'
-import { applyMergePatch, isObject } from '#cluster/json'
 import { UserError } from '#base/errors'
+import { applyMergePatch, isObject } from '#cluster/json'
 import { excludeFromHead, excludeObjects } from './exclude-objects.ts'
 import { pickRecordedFields } from './field-allowlist.ts'
 import { createMergePatch } from './merge-patch.ts'

@@ -5,9 +5,9 @@ import { Buffer } from 'node:buffer'
 import { existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { isMap, isSeq, parseDocument } from 'yaml'
+import { writeAndRename } from '#base/cache'
 import { UserError } from '#base/errors'
 import { formatSetVariable } from '#cli/log'
-import { writeAndRename } from '#base/cache'
 
 /** Name of the cluster, user and context entries. */
 const CONTEXT_NAME = 'podium'

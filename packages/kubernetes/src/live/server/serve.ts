@@ -8,6 +8,7 @@ import { Buffer } from 'node:buffer'
 import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:https'
 import { setTimeout as pause } from 'node:timers/promises'
+import { startLocalServer } from '#cli/server'
 import {
   createSimulatorFault,
   createStatusError,
@@ -19,7 +20,6 @@ import {
 } from '#cluster/apiserver'
 import { loadDescriptions } from '#cluster/openapi'
 import { connect, followLog } from '#cluster/simulation'
-import { startLocalServer } from '#cli/server'
 import { followWallClock } from '../run-in-real-time.ts'
 import { isAttachRequest, serveAttach } from './attach.ts'
 import { checkAccess } from './authenticate.ts'

@@ -1,8 +1,8 @@
 /** Runs the cluster that all windows of a deck share in the dev server, and serves it to a real kubectl. */
 import type { RemoteConnection } from '#cluster/simulation'
 import type { HostMessage, HostRequest } from './protocol.ts'
-import { createStatusError, getRequestInfo } from '#cluster/apiserver'
 import { readMessages } from '#client/catalogs'
+import { createStatusError, getRequestInfo } from '#cluster/apiserver'
 import { DEFAULT_CHECKPOINT } from '../../scenes/default-checkpoint.ts'
 import { running } from '../../scenes/example-cluster.ts'
 import { createDriver } from '../playback-driver.ts'

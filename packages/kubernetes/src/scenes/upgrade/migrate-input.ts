@@ -3,11 +3,11 @@
  * An input that the current scene accepts is passed on unchanged.
  */
 import type { Scene } from '../scene.ts'
-import { isObject } from '../field-filters.ts'
+import { MAX_NODES } from '../../scheduler/input/scheduling-fields.ts'
 import { findPrebuiltWatch } from '../../watch/input/prebuilt-watch.ts'
+import { isObject } from '../field-filters.ts'
 import { isSinglePartInput } from '../scene-sequences.ts'
 import { SceneInputError } from '../scene.ts'
-import { MAX_NODES } from '../../scheduler/input/scheduling-fields.ts'
 
 type Fields = Record<string, unknown>
 

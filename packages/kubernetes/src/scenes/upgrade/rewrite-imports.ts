@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isPackage } from '../../../../../bin/load.js'
-import { projectRoot, resolveProjectPath } from '#base/paths'
 import { writeAndRename } from '#base/cache'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+import { isPackage } from '../../../../../bin/load.js'
 import { RELEASED_IMPORTS, RENAMED_EXPORTS } from './released-imports.ts'
 
 const RE_RELATIVE_IMPORT = /(?<=\b(?:from|import|import\()\s*['"])\.{1,2}\/[^'"\n]+/g

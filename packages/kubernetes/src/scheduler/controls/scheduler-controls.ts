@@ -1,5 +1,5 @@
-import type { SchedulerSettings } from './scheduler-settings.ts'
 import type { ControlButton, ControlGroup, SceneControls, SchedulerOptions } from '../../view/controls/types.ts'
+import type { SchedulerSettings } from './scheduler-settings.ts'
 import { shortenNames } from '../../scenes/shorten-names.ts'
 import { CORDON_TAINT, formatTaintKey, getSettings } from './scheduler-settings.ts'
 

@@ -7,7 +7,6 @@ import type { Placement } from './placement-input.ts'
 import { isValidLabelValue } from '#cluster/apiserver'
 import { isObject } from '../../scenes/field-filters.ts'
 import { createInputError, readFields, readList, readString } from '../../scenes/input.ts'
-import { isOtherResource } from './scheduling-fields.ts'
 import {
   getField,
   isModelledResource,
@@ -21,6 +20,7 @@ import {
 import { createNode, createResources } from './manifest-input.ts'
 import { PLACEMENT_FIELDS, readPlacement } from './placement-input.ts'
 import { readPriority, readShortPriority } from './priority-input.ts'
+import { isOtherResource } from './scheduling-fields.ts'
 
 /** A Kubernetes quantity: `2`, `'500m'` or `'1Gi'`. */
 type Quantity = number | string

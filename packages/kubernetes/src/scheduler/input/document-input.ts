@@ -3,9 +3,9 @@ import type { InputValue } from '../../scenes/input.ts'
 import type { Warn } from '../../scenes/scene.ts'
 import { isObject } from '../../scenes/field-filters.ts'
 import { createInputError, readString } from '../../scenes/input.ts'
-import { stripSchedulerProp } from './strip-scheduler-prop.ts'
 import { getField, readOptional } from './field-input.ts'
 import { rejectMisplacedFields } from './manifest-input.ts'
+import { stripSchedulerProp } from './strip-scheduler-prop.ts'
 
 export interface InputDocument extends InputValue {
   /** Undefined for a short form. */

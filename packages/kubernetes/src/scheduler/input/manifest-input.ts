@@ -6,14 +6,7 @@ import type { Resources } from './field-input.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { parseQuantity } from '#cluster/quantity'
 import { isObject } from '../../scenes/field-filters.ts'
-import {
-  createInputError,
-  readBoolean,
-  readChoice,
-  readInteger,
-  readList,
-  readString,
-} from '../../scenes/input.ts'
+import { createInputError, readBoolean, readChoice, readInteger, readList, readString } from '../../scenes/input.ts'
 import {
   getField,
   isExtendedResource,

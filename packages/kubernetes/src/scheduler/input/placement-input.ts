@@ -9,14 +9,7 @@ import type {
 } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
 import type { Warn } from '../../scenes/scene.ts'
-import {
-  createInputError,
-  readChoice,
-  readFields,
-  readList,
-  readString,
-} from '../../scenes/input.ts'
-import { PREFERRED, REQUIRED } from './scheduling-fields.ts'
+import { createInputError, readChoice, readFields, readList, readString } from '../../scenes/input.ts'
 import {
   getField,
   MAX_ITEMS,
@@ -27,6 +20,7 @@ import {
   readOptionalList,
   TAINT_EFFECTS,
 } from './field-input.ts'
+import { PREFERRED, REQUIRED } from './scheduling-fields.ts'
 import { readExpression, readPodAffinity, readSpreadConstraints, readWeight } from './topology-input.ts'
 
 export const PLACEMENT_FIELDS = ['tolerations', 'nodeSelector', 'affinity', 'topologySpreadConstraints'] as const

@@ -1,9 +1,9 @@
 import type { NodeInput, PodInput } from './cluster-input.ts'
 import { readFileSync } from 'node:fs'
 import { UserError } from '#base/errors'
+import { resolveProjectPath } from '#base/paths'
 import { readQuantity } from '../../scenes/input.ts'
 import { parseSnippet } from '../../scenes/parse-snippet.ts'
-import { resolveProjectPath } from '#base/paths'
 import { readNodes } from './cluster-input.ts'
 import { getPodInput } from './pod-input.ts'
 

@@ -2,10 +2,10 @@ import type { TextLookup } from '#compiler'
 import type { InputPath } from '#formats/files'
 import type { InputFile, ResolvedInput } from '../../deck/input-files/types.ts'
 import { isInputPath } from '#formats/files'
-import { SceneInputError } from '../../scenes/scene.ts'
-import { stripSchedulerProp } from './strip-scheduler-prop.ts'
 import { findFieldLine, listYamlFields } from '../../deck/field-lines.ts'
 import { RE_MANIFEST_FILE, readInputFile } from '../../deck/input-files/read-input-file.ts'
+import { SceneInputError } from '../../scenes/scene.ts'
+import { stripSchedulerProp } from './strip-scheduler-prop.ts'
 
 function readManifestFile(source: InputPath, findText: TextLookup | undefined): InputFile {
   if (RE_MANIFEST_FILE.test(source.path)) return readInputFile(source, findText)

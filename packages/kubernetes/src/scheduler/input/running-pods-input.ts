@@ -5,10 +5,10 @@ import type { Warn } from '../../scenes/scene.ts'
 import type { InputDocument } from './document-input.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { createInputError, readString } from '../../scenes/input.ts'
-import { isFinishedPod } from './scheduling-fields.ts'
 import { readShortRunningPod } from './cluster-input.ts'
 import { getField, readOptional } from './field-input.ts'
 import { readIdentity, readPodTemplate } from './manifest-input.ts'
+import { isFinishedPod } from './scheduling-fields.ts'
 
 /** An object with the path of the input that describes it. */
 export interface Located<T> {

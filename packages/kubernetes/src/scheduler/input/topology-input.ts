@@ -10,8 +10,8 @@ import type {
 import type { InputValue } from '../../scenes/input.ts'
 import type { Warn } from '../../scenes/scene.ts'
 import { createInputError, readChoice, readFields, readInteger } from '../../scenes/input.ts'
-import { PREFERRED, REQUIRED } from './scheduling-fields.ts'
 import { readLabelKey, readLabels, readLabelValue, readOptional, readOptionalList } from './field-input.ts'
+import { PREFERRED, REQUIRED } from './scheduling-fields.ts'
 
 const LABEL_OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist']
 const NAMESPACE_LABEL = 'kubernetes.io/metadata.name'

@@ -1,9 +1,9 @@
+import type { ChartCanvas, LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 /** The FailedScheduling event that the scheduler writes when no node fits. */
 import type { Box } from '../../view/draw/shapes.ts'
-import type { ChartCanvas, LabelStyle } from '../../view/draw/charts/chart-builder.ts'
-import { paper, red } from '../../view/draw/shapes.ts'
 import { createBox, createLabel, fillBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { slideIn } from '../../view/draw/charts/motion-presets.ts'
+import { paper, red } from '../../view/draw/shapes.ts'
 import { clampLines, wrapAnywhere } from './text.ts'
 import { LINE_HEIGHT } from './theme.ts'
 import { WRITTEN_AT } from './timing.ts'

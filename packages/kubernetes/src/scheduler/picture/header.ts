@@ -1,11 +1,17 @@
 /** The scheduling chart's header: the API server around the pod's card, and below it the scheduler with its phases. */
 import type { SchedulingChart } from '../../scenes/chart-types.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
-import type { Box, Shape } from '../../view/draw/shapes.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
-import { createPath, createSymbol, getActorId, getColour } from '../../view/draw/shapes.ts'
-import { centreLabel, createBox, createLabel, drawArrow, drawComponentBox } from '../../view/draw/charts/chart-builder.ts'
+import type { Box, Shape } from '../../view/draw/shapes.ts'
+import {
+  centreLabel,
+  createBox,
+  createLabel,
+  drawArrow,
+  drawComponentBox,
+} from '../../view/draw/charts/chart-builder.ts'
 import { LEAD, wipe } from '../../view/draw/charts/motion-presets.ts'
+import { createPath, createSymbol, getActorId, getColour } from '../../view/draw/shapes.ts'
 import { drawPluginNames } from './plugin-names.ts'
 import { ACCENT, ACCENT_TINT, ON_ACCENT } from './theme.ts'
 import { WRITE_SENT_AT } from './timing.ts'

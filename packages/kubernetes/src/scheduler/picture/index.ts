@@ -3,14 +3,14 @@
  * In all its files, lengths are in px, and times (`…_AT`) in ms from the click.
  */
 import type { SchedulingChart } from '../../scenes/chart-types.ts'
-import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { Lane, Layout } from './layout.ts'
 import type { Table } from './rows.ts'
-import { findGroupingRule, stripPrefix } from '../script/scheduler-filters.ts'
-import { raised, soft } from '../../view/draw/shapes.ts'
 import { centreLabel, createBox, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
+import { raised, soft } from '../../view/draw/shapes.ts'
+import { findGroupingRule, stripPrefix } from '../script/scheduler-filters.ts'
 import { drawHeader } from './header.ts'
 import { drawJar } from './jars.ts'
 import { planScene } from './plan-scene.ts'

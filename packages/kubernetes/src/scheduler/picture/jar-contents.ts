@@ -1,6 +1,7 @@
 /** Lists what is in and on a node's jar. Positions are distances from the jar's floor. */
 import type { CandidateNode, NodePod, SchedulingChart } from '../../scenes/chart-types.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { getRejection, NODE_UNSCHEDULABLE, stripPrefix } from '../script/scheduler-filters.ts'
 import {
   BALANCED_ALLOCATION,
@@ -9,7 +10,6 @@ import {
   RESOURCES_FIT,
   TAINT_TOLERATION,
 } from '../script/scheduler-plugins.ts'
-import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { listTaintTexts } from './filter-rows.ts'
 import { isScored } from './rows.ts'
 import { listNameTexts } from './text.ts'

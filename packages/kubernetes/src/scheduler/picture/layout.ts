@@ -1,12 +1,12 @@
 /** Places the scheduling chart's areas once for a whole scene. A node is a column, or on a phone a row. */
 import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts'
-import type { Box } from '../../view/draw/shapes.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { Box } from '../../view/draw/shapes.ts'
 import type { Table } from './rows.ts'
-import { findGroupingRule, getDomain } from '../script/scheduler-filters.ts'
+import { createBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { getBoundingBox } from '../../view/draw/shapes.ts'
 import { VIEW_SIZE } from '../../view/draw/view-size.ts'
-import { createBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { findGroupingRule, getDomain } from '../script/scheduler-filters.ts'
 import { wrapAnywhere } from './text.ts'
 import { CANVAS_MARGIN, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
 

@@ -1,7 +1,7 @@
 /** Works out what stays the same in all steps of a scene, so that nothing moves without a reason. */
 import type { SchedulingChart } from '../../scenes/chart-types.ts'
-import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { JarScale } from './jar-contents.ts'
 import type { Layout } from './layout.ts'
 import type { CardContent } from './pod-card.ts'

@@ -1,12 +1,12 @@
 /** The rows are in plain words, so the plugins behind them are named below the phases, as far as there is room. */
 import type { SchedulingChart } from '../../scenes/chart-types.ts'
-import type { Box } from '../../view/draw/shapes.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
-import { FILTER_ORDER } from '../script/scheduler-filters.ts'
-import { findDecidingAdvantage, NODE_AFFINITY, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
-import { soft } from '../../view/draw/shapes.ts'
+import type { Box } from '../../view/draw/shapes.ts'
 import { createLabel, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
+import { soft } from '../../view/draw/shapes.ts'
+import { FILTER_ORDER } from '../script/scheduler-filters.ts'
+import { findDecidingAdvantage, NODE_AFFINITY, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
 import { isScored } from './rows.ts'
 import { LINE_HEIGHT } from './theme.ts'
 

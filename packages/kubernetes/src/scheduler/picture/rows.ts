@@ -3,12 +3,7 @@ import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { FailureMessage } from './failure.ts'
 import type { Cell, FilterRow, Row } from './row-types.ts'
-import {
-  findRejectionCause,
-  getRejection,
-  NODE_UNSCHEDULABLE,
-  stripPrefix,
-} from '../script/scheduler-filters.ts'
+import { findRejectionCause, getRejection, NODE_UNSCHEDULABLE, stripPrefix } from '../script/scheduler-filters.ts'
 import { getVictimPriority, hasLowestVictims, isBoundTo, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
 import { wrapFailure } from './failure.ts'
 import { fitFilterRows, listFilterRows } from './filter-rows.ts'

@@ -1,13 +1,24 @@
 /** Draws the rows below the nodes. */
 import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts'
-import type { Box, Shape } from '../../view/draw/shapes.ts'
 import type { ChartCanvas, LabelStyle } from '../../view/draw/charts/chart-builder.ts'
+import type { Box, Shape } from '../../view/draw/shapes.ts'
 import type { Lane, Layout } from './layout.ts'
 import type { Cell, Row } from './row-types.ts'
 import type { Table } from './rows.ts'
-import { createCross, createPath, createTick, faint, ink, paper, raised, red, round, soft } from '../../view/draw/shapes.ts'
 import { centreLabel, createBox, createLabel, fillBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
+import {
+  createCross,
+  createPath,
+  createTick,
+  faint,
+  ink,
+  paper,
+  raised,
+  red,
+  round,
+  soft,
+} from '../../view/draw/shapes.ts'
 import { drawFailure } from './failure.ts'
 import { clampLines, pickLargeText, wrapAnywhere } from './text.ts'
 import { ACCENT, CANVAS_MARGIN, DIVIDER_STYLE, FAILURE_TINT, LINE_HEIGHT, ON_ACCENT } from './theme.ts'

@@ -1,7 +1,7 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
 import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
-import { LABEL_SIZES } from '../../view/draw/text-metrics.ts'
 import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { LABEL_SIZES } from '../../view/draw/text-metrics.ts'
 
 const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
 

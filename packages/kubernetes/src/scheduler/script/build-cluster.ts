@@ -20,9 +20,9 @@ import {
 import { createExampleCluster } from '../../scenes/example-cluster.ts'
 import { WEB_POD_SUFFIXES } from '../../scenes/pod-letters.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
-import { addDeprecatedLabels, replaceDeprecatedSelector, restoreDeprecatedSelector } from './deprecated-labels.ts'
 import { SYSTEM_PRIORITY_CLASSES } from '../input/priority-input.ts'
 import { getOrdinal } from '../input/stateful-set-input.ts'
+import { addDeprecatedLabels, replaceDeprecatedSelector, restoreDeprecatedSelector } from './deprecated-labels.ts'
 import { isCordoned, listConditions } from './node-conditions.ts'
 
 /** Whatever the input calls it, since only display names are shown. */

@@ -4,15 +4,6 @@ import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
 import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../scenes/chart-types.ts'
 import type { RecordedPod, RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
-import { stripPrefix } from './scheduler-filters.ts'
-import {
-  BALANCED_ALLOCATION,
-  getMaxPoints,
-  NODE_AFFINITY,
-  RESOURCES_FIT,
-  TAINT_TOLERATION,
-  TOPOLOGY_SPREAD,
-} from './scheduler-plugins.ts'
 import { shortenNames } from '../../scenes/shorten-names.ts'
 import { listLabelRules } from './compare-labels.ts'
 import { comparePods } from './compare-pods.ts'
@@ -23,6 +14,15 @@ import {
   getFreePercentage,
   listResources,
 } from './describe-resources.ts'
+import { stripPrefix } from './scheduler-filters.ts'
+import {
+  BALANCED_ALLOCATION,
+  getMaxPoints,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  TAINT_TOLERATION,
+  TOPOLOGY_SPREAD,
+} from './scheduler-plugins.ts'
 
 /** What all stages of a decision's chart have in common. */
 export type DecisionChart = Omit<SchedulingChart, 'stage'>

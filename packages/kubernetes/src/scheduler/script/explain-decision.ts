@@ -1,15 +1,14 @@
 /** Chooses the steps and captions that explain a recorded scheduling decision. */
-import type {
-  CandidateNode,
-  LabelComparison,
-  SchedulingChart,
-  Victims,
-} from '../../scenes/chart-types.ts'
-import type { Advantage } from './scheduler-plugins.ts'
+import type { CandidateNode, LabelComparison, SchedulingChart, Victims } from '../../scenes/chart-types.ts'
 import type { Snapshot } from '../../scenes/story.ts'
 import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RecordedPod } from './record-scheduling.ts'
+import type { Advantage } from './scheduler-plugins.ts'
+import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
+import { applyPreemption, describeRecord } from './describe-decision.ts'
+import { describeMainRequest } from './describe-resources.ts'
+import { explainRejections } from './explain-rejections.ts'
 import {
   findDecidingAdvantage,
   getMaxPoints,
@@ -21,10 +20,6 @@ import {
   RESOURCES_FIT,
   TOPOLOGY_SPREAD,
 } from './scheduler-plugins.ts'
-import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
-import { applyPreemption, describeRecord } from './describe-decision.ts'
-import { describeMainRequest } from './describe-resources.ts'
-import { explainRejections } from './explain-rejections.ts'
 
 /** What one click shows. */
 export interface Step {

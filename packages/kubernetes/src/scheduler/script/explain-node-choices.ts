@@ -2,12 +2,12 @@
 import type { ChoiceFeedback, FeedbackByChoice } from '#client/pictures'
 import type { CandidateNode } from '../../scenes/chart-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
-import { findDecidingAdvantage } from './scheduler-plugins.ts'
 import { getMessages } from '#client/messages'
+import { readSchedulingInput } from '../input/scheduling-input.ts'
 import { describeDecision } from './describe-decision.ts'
 import { formatAdvantage } from './format-advantage.ts'
-import { readSchedulingInput } from '../input/scheduling-input.ts'
 import { recordScheduling } from './record-scheduling.ts'
+import { findDecidingAdvantage } from './scheduler-plugins.ts'
 
 /** `winner` asks "Where would you put it?", and `filter` asks "Which nodes have no chance?" */
 export type NodeQuestion = 'winner' | 'filter'

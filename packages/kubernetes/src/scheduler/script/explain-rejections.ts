@@ -1,8 +1,8 @@
 /** Says in a caption why the filters ruled nodes out. */
 import type { CandidateNode } from '../../scenes/chart-types.ts'
-import type { RejectionCause } from './scheduler-filters.ts'
 import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
+import type { RejectionCause } from './scheduler-filters.ts'
 import { findRejectionCause, stripPrefix } from './scheduler-filters.ts'
 
 interface RejectedGroup {

@@ -5,8 +5,8 @@ import { toleratesTaint } from '#cluster/scheduler'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { isObject } from '../../scenes/field-filters.ts'
 import { isSinglePartInput } from '../../scenes/scene-sequences.ts'
-import { MAX_NODES, MAX_REPLICAS } from '../../scheduler/input/scheduling-fields.ts'
 import { CORDON_TAINT } from '../../scheduler/controls/scheduler-settings.ts'
+import { MAX_NODES, MAX_REPLICAS } from '../../scheduler/input/scheduling-fields.ts'
 
 /** The largest fit on none of the talk's nodes. */
 const REQUESTS = { cpu: ['500m', '1', '2', '3', '6', '8'], memory: ['512Mi', '1Gi', '4Gi', '8Gi', '12Gi', '16Gi'] }

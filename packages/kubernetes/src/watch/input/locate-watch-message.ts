@@ -1,7 +1,7 @@
 import type { InputFile } from '../../deck/input-files/types.ts'
 import { posix } from 'node:path'
-import { isObject } from '../../scenes/field-filters.ts'
 import { listYamlFields } from '../../deck/field-lines.ts'
+import { isObject } from '../../scenes/field-filters.ts'
 
 /** The start of a field's path in a file: its document, and its item in a List. */
 const RE_OBJECT_PATH = /^\[(\d+)\](?:\.items\[(\d+)\])?\.?/

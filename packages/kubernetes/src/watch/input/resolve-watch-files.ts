@@ -1,13 +1,13 @@
 import type { TextLookup } from '#compiler'
-import type { PrebuiltWatch } from './prebuilt-watch.ts'
 import type { InputFile, ResolvedInput } from '../../deck/input-files/types.ts'
+import type { PrebuiltWatch } from './prebuilt-watch.ts'
 import { posix } from 'node:path'
+import { maskFileText } from '../../deck/input-files/mask-file-text.ts'
+import { readInputFile } from '../../deck/input-files/read-input-file.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
 import { DYNAMIC } from '../../vite/parse-literal.ts'
 import { simulateChapter } from '../../vite/simulate-scene.ts'
 import { locateWatchMessage } from './locate-watch-message.ts'
-import { maskFileText } from '../../deck/input-files/mask-file-text.ts'
-import { readInputFile } from '../../deck/input-files/read-input-file.ts'
 
 const RE_COMMAND_FIELD = /^(?:setup|writes)\[\d+\]/
 

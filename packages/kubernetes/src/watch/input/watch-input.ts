@@ -1,13 +1,7 @@
 /** Reads the input of `etcd-watch`: the watchers and kubectl commands of a custom watch. */
 import type { InputValue } from '../../scenes/input.ts'
 import { isObject } from '#cluster/json'
-import {
-  createInputError,
-  readFields,
-  readInteger,
-  readList,
-  readString,
-} from '../../scenes/input.ts'
+import { createInputError, readFields, readInteger, readList, readString } from '../../scenes/input.ts'
 import { removeIndent } from '../../scenes/remove-indent.ts'
 import { EXAMPLE_WATCHERS } from '../script/watch-example-cluster.ts'
 

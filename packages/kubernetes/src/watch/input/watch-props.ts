@@ -20,6 +20,6 @@ export const WATCH_PROPS = {
    * published. An object with YAML by file name works too, and is published.
    */
   files: [Array, Object] as PropType<string[] | Record<string, string>>,
-  /** @internal The build replaces the props of a watch that reads files with its frames. */
+  /** @internal */
   prebuilt: Object as PropType<PrebuiltWatch>,
 }

@@ -1,9 +1,15 @@
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 /** The box of a watcher or a writer. */
 import type { Box, Shape } from '../../view/draw/shapes.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { Client } from './read-chart.ts'
+import {
+  createBox,
+  drawComponentBox,
+  drawPodHexagon,
+  drawStackedName,
+  measureLabel,
+} from '../../view/draw/charts/chart-builder.ts'
 import { createSymbol, getActorId, getColour, round, splitInTwoLines } from '../../view/draw/shapes.ts'
-import { createBox, drawComponentBox, drawPodHexagon, drawStackedName, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { insetBox } from './layout.ts'
 import { drawFittedText, MIN_SIZE } from './text.ts'
 

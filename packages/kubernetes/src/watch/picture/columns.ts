@@ -1,9 +1,15 @@
 /** The columns of etcd and the API server. */
 import type { Writer } from '../../scenes/program-by-writer.ts'
-import type { Box, Shape } from '../../view/draw/shapes.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { Box, Shape } from '../../view/draw/shapes.ts'
+import {
+  createBox,
+  createLabel,
+  drawComponentBox,
+  drawStackedName,
+  measureLabel,
+} from '../../view/draw/charts/chart-builder.ts'
 import { createPath, createSymbol, getActorId, getColour, round } from '../../view/draw/shapes.ts'
-import { createBox, createLabel, drawComponentBox, drawStackedName, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 
 /** Room for the outer half of a box's border. */
 export const MARGIN = 1

@@ -1,10 +1,10 @@
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 /** The bar with the step's command. Like a terminal, it shows below the command why there is no revision. */
 import type { Box } from '../../view/draw/shapes.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { WatchStep } from './read-chart.ts'
-import { ink, red } from '../../view/draw/shapes.ts'
 import { drawComponentBox } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn } from '../../view/draw/charts/motion-presets.ts'
+import { ink, red } from '../../view/draw/shapes.ts'
 import { COMMAND_PADDING, insetBox } from './layout.ts'
 import { countLines, drawFittedText, LINE_HEIGHT } from './text.ts'
 

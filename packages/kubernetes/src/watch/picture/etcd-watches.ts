@@ -1,9 +1,9 @@
 /** The API server's watches on etcd: one stream for each resource. */
 import type { Box } from '../../view/draw/shapes.ts'
 import type { WatchContext } from './context.ts'
-import { edge, getColour, soft } from '../../view/draw/shapes.ts'
 import { centreLabel, createBox, createLabel, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { slideIn, wipe } from '../../view/draw/charts/motion-presets.ts'
+import { edge, getColour, soft } from '../../view/draw/shapes.ts'
 import { ETCD_LABEL_HEIGHT } from './layout.ts'
 import { getOperation } from './read-chart.ts'
 import { HEADING_STYLE } from './storage.ts'

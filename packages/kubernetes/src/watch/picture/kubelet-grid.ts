@@ -1,11 +1,11 @@
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 /** The last step of the talk's watch chart: watches fan out to a grid of kubelets, and only one gets the event. */
 import type { Box } from '../../view/draw/shapes.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { WatchContext } from './context.ts'
 import type { Watcher } from './read-chart.ts'
-import { createPath, createSymbol, getColour, paper, round } from '../../view/draw/shapes.ts'
 import { createBox, createLabel, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { CHANGE, count, fadeIn, LEAD, popIn, slideIn, TRIP, wipe } from '../../view/draw/charts/motion-presets.ts'
+import { createPath, createSymbol, getColour, paper, round } from '../../view/draw/shapes.ts'
 import { drawClient } from './clients.ts'
 import { drawEventToken, drawHorizontalArrow, TOKEN } from './tokens.ts'
 

@@ -1,12 +1,12 @@
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 /**
  * Lays out the watch chart, in px: the command, etcd with its key, the API server, and a row for each watcher. On a
  * phone, the rows are below the API server.
  */
 import type { Box } from '../../view/draw/shapes.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { WatchStep } from './read-chart.ts'
-import { VIEW_SIZE } from '../../view/draw/view-size.ts'
 import { createBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { VIEW_SIZE } from '../../view/draw/view-size.ts'
 import { CONNECTOR_WIDTH, MARGIN } from './columns.ts'
 import { countLines, LINE_HEIGHT } from './text.ts'
 import { TOKEN } from './tokens.ts'

@@ -1,8 +1,8 @@
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 /** Plans a step of the watch chart, and moves an event from the watch cache into a stream. Times are in ms from the click. */
 import type { RenderedPart, Tween } from '../../view/draw/drawing-pieces.ts'
 import type { TimedMessage } from '../../view/draw/message-order.ts'
 import type { Box, Shape } from '../../view/draw/shapes.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { WatchStep } from './read-chart.ts'
 import { CHANGE, createOverlay, LEAD, TRIP } from '../../view/draw/charts/motion-presets.ts'
 

@@ -1,10 +1,10 @@
 /** What the watch chart draws in one step. The talk's frames and a command's frames name the same things differently. */
 import type { PodEvent, WatchChart } from '../../scenes/chart-types.ts'
-import type { CommandWatchChart, EventCount, StepEvents } from './command-watch-types.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { Localized } from '../../view/draw/localize.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
+import type { CommandWatchChart, EventCount, StepEvents } from './command-watch-types.ts'
 
 type CommandChart = Localized<CommandWatchChart>
 type Translate = ChartCanvas['t']

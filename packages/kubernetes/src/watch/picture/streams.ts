@@ -1,6 +1,6 @@
+import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 /** The watch chart: writes go left as arrows, and events go right as tokens, each in its own stream. */
 import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import { drawPortraitConnector } from './columns.ts'
 import { drawCommandBar } from './command-bar.ts'
 import { drawEtcdWatches } from './etcd-watches.ts'

@@ -1,6 +1,6 @@
+import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 /** Fits an author's names, selectors and commands into the watch chart. */
 import type { Box, Shape } from '../../view/draw/shapes.ts'
-import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 import { createLabel, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 
 interface Paragraph {

@@ -1,11 +1,11 @@
+import type { Writer } from '../../scenes/program-by-writer.ts'
+import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
+import type { Box, Shape } from '../../view/draw/shapes.ts'
 /** The shapes of watch events, which travel as pointed boxes called tokens, and of the streams that carry them. */
 import type { EventCount } from './command-watch-types.ts'
-import type { Writer } from '../../scenes/program-by-writer.ts'
-import type { Box, Shape } from '../../view/draw/shapes.ts'
-import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 import type { Events } from './read-chart.ts'
-import { createPath, edge, getColour, ink, paper, raised } from '../../view/draw/shapes.ts'
 import { createBox, createLabel, drawArrow, fillBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
+import { createPath, edge, getColour, ink, paper, raised } from '../../view/draw/shapes.ts'
 import { findFitting, MIN_SIZE } from './text.ts'
 
 type TokenText = [title: string, detail: string]

@@ -1,7 +1,7 @@
-/** Describes the revisions of one step: who wrote them, and what they changed. */
-import type { Sender } from '../picture/command-watch-types.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { Text } from '../../scenes/text-types.ts'
+/** Describes the revisions of one step: who wrote them, and what they changed. */
+import type { Sender } from '../picture/command-watch-types.ts'
 import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import { CONTROLLER_EVENT_NAMES } from '../../scenes/match-trace.ts'

@@ -1,21 +1,16 @@
 /** Describes the watchers in one step of a custom watch: what each selects and receives. */
 import type { KubernetesObject } from '#cluster/objects'
-import type {
-  CommandWatchChart,
-  CommandWatcher,
-  EventGroup,
-  StepEvents,
-} from '../picture/command-watch-types.ts'
 import type { Text } from '../../scenes/text-types.ts'
+import type { Watcher, WatchInput } from '../input/watch-input.ts'
+import type { CommandWatchChart, CommandWatcher, EventGroup, StepEvents } from '../picture/command-watch-types.ts'
 import type { Fold } from './fold-revisions.ts'
 import type { ObjectLabeller } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
-import type { Watcher, WatchInput } from '../input/watch-input.ts'
 import { getShortName } from '#scene'
 import { getPodLetter } from '../../scenes/pod-letters.ts'
-import { groupBy } from './group-by.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
+import { groupBy } from './group-by.ts'
 
 /** What the steps of all commands share. */
 export interface WatchStory {

@@ -1,10 +1,10 @@
 /** Runs kubectl commands on the example cluster, and records what etcd stores and what each watcher receives. */
 import type { Simulation } from '#cluster/simulation'
+import type { WatchInput } from '../input/watch-input.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { Revision } from './list-revisions.ts'
 import type { WatchClient } from './watch-client.ts'
 import type { CommandRunner, CommandWarning } from './watch-commands.ts'
-import type { WatchInput } from '../input/watch-input.ts'
 import { getApiServer } from '#cluster/apiserver'
 import { pass } from '#cluster/simulation'
 import { createExampleCluster } from '../../scenes/example-cluster.ts'

@@ -1,15 +1,15 @@
-/** The steps of a custom watch: each revision or fold, with its writer and the events of the watchers. */
-import type { CommandWatchChart, CommandWatcher } from '../picture/command-watch-types.ts'
 import type { Message } from '../../scenes/frame.ts'
 import type { Show, Warn } from '../../scenes/scene.ts'
 import type { Phrase } from '../../scenes/text-types.ts'
+import type { WatchInput } from '../input/watch-input.ts'
+/** The steps of a custom watch: each revision or fold, with its writer and the events of the watchers. */
+import type { CommandWatchChart, CommandWatcher } from '../picture/command-watch-types.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { NamedClient } from './describe-revisions.ts'
 import type { WatchStory } from './describe-watchers.ts'
 import type { Fold } from './fold-revisions.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import type { WatchInput } from '../input/watch-input.ts'
 import { describeChange, describeSender, describeState, summarizeStep } from './describe-revisions.ts'
 import { deliverRevisions, getEvents, groupStepEvents, isLastMain, listIdleWatchers } from './describe-watchers.ts'
 import { foldRevisions } from './fold-revisions.ts'

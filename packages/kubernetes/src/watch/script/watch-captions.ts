@@ -1,10 +1,6 @@
-/** Explains a step of a custom watch: what was written, and why each watcher got its events. */
-import type {
-  CommandWatchChart,
-  CommandWatcher,
-  EventGroup,
-} from '../picture/command-watch-types.ts'
 import type { Phrase, Text } from '../../scenes/text-types.ts'
+/** Explains a step of a custom watch: what was written, and why each watcher got its events. */
+import type { CommandWatchChart, CommandWatcher, EventGroup } from '../picture/command-watch-types.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { StepSummary } from './describe-revisions.ts'
 import type { Fold } from './fold-revisions.ts'

@@ -2,9 +2,9 @@ import type { RendererVariant } from './build-renderer.ts'
 import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { promisify } from 'node:util'
-import { isPackage } from '../../../../../../bin/load.js'
 import { UserError } from '#base/errors'
 import { resolveProjectPath } from '#base/paths'
+import { isPackage } from '../../../../../../bin/load.js'
 import { getCachedBuild } from '../../cached-build.ts'
 
 const pendingFolders = new Map<RendererVariant, Promise<string>>()

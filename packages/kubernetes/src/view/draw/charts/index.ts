@@ -2,11 +2,11 @@ import type { Translate } from '#client/translate'
 import type { LocalizedFrame, StepDrawing } from '../drawing-pieces.ts'
 import type { ChartCanvas } from './chart-builder.ts'
 import { drawPanels } from '../../../compat/index.ts'
+import { drawScheduling } from '../../../scheduler/picture/index.ts'
+import { drawWatchStreams } from '../../../watch/picture/streams.ts'
 import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
 import { drawNodeTimeline } from './node-failure-chart.ts'
-import { drawScheduling } from '../../../scheduler/picture/index.ts'
-import { drawWatchStreams } from '../../../watch/picture/streams.ts'
 import { drawWorkloads } from './workloads.ts'
 
 /** Draws a frame's chart for a slide, or for a portrait phone if `portraitWidth` is given in px. */

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { ESLint } from 'eslint'
 import { describe, expect, it } from 'vitest'
-import { canLint } from '../../scripts/can-lint.ts'
-import { COMPILER_STAGES, LAYERS } from '../../scripts/import-layers.ts'
 import { resolveProjectPath } from '#base/paths'
+import { canLint } from '../../scripts/can-lint.ts'
+import { COMPILER_STAGES, PACKAGES } from '../../scripts/import-rules.ts'
 
 // These files don't exist, so they have no types.
 const eslint = new ESLint({
@@ -18,30 +18,33 @@ async function getViolatedRules(file: string, code: string): Promise<string[]> {
   return (result?.messages ?? []).map(message => message.ruleId ?? message.message)
 }
 
-describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
+describe.runIf(canLint)('import rules (needs Node 22.18)', () => {
   it.each([
     ['packages/cluster/src/etcd/x.ts', '../apiserver/x.ts'],
     ['packages/cluster/src/apiserver/x.ts', '../scheduler/x.ts'],
     ['packages/cluster/src/scheduler/x.ts', '../etcd/x.ts'],
     ['packages/cluster/src/message-trace.ts', './etcd/x.ts'],
-    ['src/components/x.ts', '#compiler'],
+    ['packages/client/src/slide/x.ts', '#compiler'],
   ])('%s may not import %s', async (file, target) => {
     expect(await getViolatedRules(file, `export { x } from '${target}'\n`)).toContain('no-restricted-imports')
   })
 
   it.each([
-    ['src/kubernetes/scenes/x.ts', '../../../talk/scenes/x.ts'],
-    ['src/cli/x.ts', '../../talk/scenes/x.ts'],
-    ['src/cli/x.ts', '../kubernetes/index.ts'],
-    ['src/cli/x.ts', '#scene'],
-    ['src/kubernetes/view/x.ts', '../compat/draw/panels.ts'],
-    ['talk/scenes/x.ts', '../../packages/kubernetes/src/compat/traffic.ts'],
-    ['src/x.ts', './kubernetes/index.ts'],
-    ['setup/x.ts', '../src/kubernetes/index.ts'],
-    ['src/kubernetes/live/ui/x.ts', '../../../../components/Scene.vue'],
-    ['src/components/x.ts', '../diagrams/x.ts'],
-    ['src/slidev/x.ts', '../editor/x.ts'],
-    ['packages/unfold/src/x.ts', '../../../src/locales/x.ts'],
+    ['packages/kubernetes/src/scenes/x.ts', '../../../../talk/scenes/x.ts'],
+    ['packages/kubernetes/src/view/x.ts', '../compat/draw/panels.ts'],
+    ['packages/kubernetes/src/live/x.ts', '../../../../components/Scene.vue'],
+    ['packages/kubernetes/src/x.ts', '../../cli/src/present.ts'],
+    ['packages/kubernetes/src/x.ts', '#cli/src/present'],
+    ['packages/cli/src/x.ts', '#kubernetes/scenes'],
+    ['packages/cli/src/x.ts', '#scene'],
+    ['packages/cli/src/x.ts', '../../formats/test/pptx/read-pptx.ts'],
+    ['packages/client/src/x.ts', '#editor'],
+    ['packages/diagrams/src/x.ts', '#client/messages'],
+    ['packages/formats/test/x.ts', '../../cli/test/run-podium.ts'],
+    ['talk/scenes/x.ts', '#cluster/simulation'],
+    ['talk/scenes/x.ts', '../../packages/kubernetes/src/scenes/input.ts'],
+    ['setup/x.ts', '../packages/kubernetes/src/index.ts'],
+    ['packages/unfold/src/x.ts', '#base/paths'],
     ['packages/compiler/src/x.ts', '#cluster/simulation'],
     ['packages/compiler/src/model/x.ts', '../text/x.ts'],
     ['packages/compiler/src/parse/privacy/x.ts', '../../layout/fit/x.ts'],
@@ -49,11 +52,11 @@ describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
     ['packages/compiler/src/output/x.ts', '../compile.ts'],
     ['packages/compiler/src/text/x.ts', '#compiler/measure'],
     ['packages/compiler/test/x.ts', '../../../tests/seed.ts'],
-    ['src/cli/x.ts', '../../packages/compiler/src/compile.ts'],
+    ['packages/cli/src/x.ts', '../../compiler/src/compile.ts'],
     ['tests/x.ts', '../packages/cluster/src/message-trace.ts'],
   ])('%s may not import %s in any form', async (file, target) => {
     for (const code of [`export * from '${target}'`, `import '${target}'`, `void import('${target}')`])
-      expect(await getViolatedRules(file, `${code}\n`)).toContain('podium/layers')
+      expect(await getViolatedRules(file, `${code}\n`)).toContain('podium/imports')
   })
 
   it.each([
@@ -62,8 +65,9 @@ describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
     ['packages/cluster/src/cluster.ts', './etcd/x.ts'],
     ['packages/compiler/src/layout/fit/x.ts', '../../text/x.ts'],
     ['packages/compiler/src/outline/x.ts', '../output/x.ts'],
-    ['talk/scenes/x.ts', '#cluster/simulation'],
-    ['src/kubernetes/x.ts', '../components/x.ts'],
+    ['talk/scenes/x.ts', '#kubernetes/scenes'],
+    ['packages/kubernetes/src/x.ts', '#client/slide'],
+    ['packages/client/src/x.ts', '#extension/client'],
   ])('%s may import %s', async (file, target) => {
     expect(await getViolatedRules(file, `export { x } from '${target}'\n`)).toEqual([])
   })
@@ -81,13 +85,18 @@ describe.runIf(canLint)('import layers (needs Node 22.18)', () => {
   )
 })
 
-it('docs/architecture.md lists every layer, in the order that the linter enforces', () => {
-  const named = [
-    ...readFileSync(resolveProjectPath('docs/architecture.md'), 'utf8').matchAll(/^\| (`[^|]+`) \|/gm),
-  ].flatMap(([, cell]) => cell!.split(', ').map(name => name.slice(1, -2)))
-  expect(named).toEqual(LAYERS)
-  const folders = readdirSync(resolveProjectPath('src'), { withFileTypes: true }).filter(entry => entry.isDirectory())
-  expect(LAYERS).toEqual(expect.arrayContaining(folders.map(({ name }) => `src/${name}`)))
+it('docs/architecture.md lists every package, in the order that the linter enforces', () => {
+  const map = readFileSync(resolveProjectPath('docs/architecture.md'), 'utf8')
+  expect([...map.matchAll(/^\| \[`([a-z]+)`\]/gm)].map(([, name]) => name)).toEqual(PACKAGES)
+  expect(readdirSync(resolveProjectPath('packages')).filter(name => !name.startsWith('.'))).toEqual(PACKAGES.toSorted())
+})
+
+it.each(PACKAGES.slice(0, -2))('the README of packages/%s names each of its entry points', name => {
+  const readme = readFileSync(resolveProjectPath(`packages/${name}/README.md`), 'utf8')
+  const aliases = readdirSync(resolveProjectPath(`packages/${name}`))
+    .filter(file => file.endsWith('.ts'))
+    .map(file => `\`#${name}/${file.slice(0, -3)}\``.replace('/index', ''))
+  expect(aliases.filter(alias => !readme.includes(alias))).toEqual([])
 })
 
 it("the compiler's README has a row for each folder, with the stages in the order that the linter enforces", () => {

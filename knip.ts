@@ -1,0 +1,73 @@
+import type { KnipConfig } from 'knip'
+import { globSync, readFileSync } from 'node:fs'
+
+/** The root lists these too, because it ships the workspaces as plain files. */
+const WORKSPACE_DEPENDENCIES = globSync('packages/*/package.json', { cwd: import.meta.dirname }).flatMap(file => {
+  const manifest = JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'))
+  return Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies, ...manifest.devDependencies })
+})
+
+/** @param loadedByPath what Slidev, workers, HTML pages, generated code and users' scenes load */
+function defineWorkspace(...loadedByPath: string[]): { entry: string[] } {
+  return { entry: ['*.ts', 'test/**/*.test.ts', ...loadedByPath] }
+}
+
+export default {
+  ignoreExportsUsedInFile: true,
+  workspaces: {
+    '.': {
+      entry: [
+        'bin/*.{js,cjs,d.ts}',
+        'deck.config.ts',
+        'components/**/*.vue',
+        'setup/*.ts',
+        'scripts/generate-*.ts',
+        'scripts/{build-hide-bundle.ts,build-package.ts,summary-reporter.ts,typescript-hooks.js}',
+        'bench/*.bench.ts',
+        'talk/{scenes/*,scenes/compat/*,components/render-static}.ts',
+        'tests/{compat/inspect-captions,compat/inspect-scenes,compat/inspect-slides,e2e/build-site}.ts',
+      ],
+      ignoreDependencies: WORKSPACE_DEPENDENCIES,
+    },
+    'packages/kubernetes': defineWorkspace(
+      'src/{index,entries/*,scheduler/*,watch/*}.ts',
+      'src/compat/{control-plane,scheduling-cluster,traffic}.ts',
+      'src/live/{recording/cluster-story,web-manifest*}.ts',
+      'src/live/ui/{page/page,real-cluster/page/watch}.ts',
+      'src/reading-view/animate-change.ts',
+      'src/scenes/{input,scene-api}.ts',
+      'src/scheduler/input/read-snippets*.ts',
+      'src/view/{scene-registry,addon/scene-component,played-scene,register-simulator}.ts',
+      'src/view/controls/{lazy-controls,resolve-controls-options}.ts',
+      'src/view/ScenePrintPages.vue',
+      'test/live/{record-exam,record-kubectl}.ts',
+    ),
+    'packages/cli': defineWorkspace(
+      'src/{index,podium}.ts',
+      'src/build/{deck/compiler-worker,pdf/prebuilt/build-renderer}.ts',
+      'src/slidev/setup/*.ts',
+      'src/slidev/{exit-with-parent,hide-banner,wait-for-deck}.js',
+      'test/bundled-podium.js',
+    ),
+    'packages/editor': defineWorkspace('src/{main,diagram-frame,slidev-client}.ts'),
+    'packages/client': defineWorkspace(
+      'src/reading-view/{read,paper}.ts',
+      'src/renderer/print/{main,readers}.ts',
+      'src/site/main.ts',
+      'src/slide-viewer/article-texts.ts',
+      'src/slidev/{*,layouts/*}.vue',
+    ),
+    // The bundle is built from index.ts, and from the commit that release.d.ts describes.
+    'packages/compiler': defineWorkspace('src/compat/v0.9/{index.ts,*.d.ts}'),
+    'packages/unfold': defineWorkspace('components/*.vue', 'setup/*.ts'),
+    'packages/*': defineWorkspace(),
+  },
+  ignore: ['**/fixtures/**'],
+  // In the tarball, the root's aliases are also those of the workspaces.
+  ignoreIssues: { 'package.json': ['subpaths'] },
+  ignoreUnresolved: ['#slidev/global-layers', '#slidev/setups/mermaid'],
+  ignoreBinaries: ['actionlint', 'apt-get', 'kubectl', 'pandoc'],
+  // Slidev loads the theme and provides the router. The CSS reset is imported from CSS, markdown-it pins a peer
+  // dependency for pnpm, and @vue/language-core pins one of Slidev's.
+  ignoreDependencies: ['@slidev/theme-default', '@unocss/reset', '@vue/language-core', 'markdown-it', 'vue-router'],
+} satisfies KnipConfig

@@ -1,0 +1,128 @@
+import type { Rule } from 'eslint'
+import { dirname, relative, resolve, sep } from 'node:path'
+import { projectRoot } from '#base/paths'
+
+/** From top to bottom, as listed in docs/architecture.md. Each imports only those after it. */
+export const PACKAGES: readonly string[] = [
+  'kubernetes',
+  'cli',
+  'editor',
+  'client',
+  'diagrams',
+  'formats',
+  'base',
+  'compiler',
+  'unfold',
+  'cluster',
+]
+
+/** They also run without the rest of Podium, so they import none of it, and nothing imports their internals. */
+const STANDALONE_PACKAGES = ['compiler', 'unfold', 'cluster']
+
+/** The compiler's stages, in order. Each imports only from those before it. The rest of its `src/` runs them. */
+export const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'transform', 'layout', 'output']
+
+/** Aliases that aren't named after their package. */
+const KUBERNETES_ALIASES = ['#browser-scripts', '#scene', '#snippets', '#web-manifest']
+
+/** `#scene` is for the scenes that users add. */
+const TALK_ENTRY_POINTS = ['#kubernetes/scenes', '#kubernetes/drawing', '#scene']
+
+/** Code for earlier releases. Its entry points are the index, for scenes, and the files in talk/. */
+const COMPAT = 'packages/kubernetes/src/compat/'
+
+/** The loader, and the customer's snippets. */
+const RE_TOP_LEVEL_FILE = /^(?:bin|snippets)\//
+/** Slidev loads these for any article, which must work without the extension. */
+const RE_TOOLKIT_FILE = /^(?:setup\/|components\/Diagram\.vue)/
+const RE_TEST_FILE = /^packages\/[^/]+\/test\//
+
+const MESSAGES = {
+  upwards: '{{path}} is higher up than this file. See docs/architecture.md.',
+  laterStage: '{{path}} runs after this stage. See packages/compiler/README.md.',
+  internals: '{{path}} is internal to its package. Import it through an entry point, such as #cluster/etcd.',
+  compat: '{{path}} is only for the scenes of earlier releases. Use the hook in compat/index.ts.',
+  leavesPackage: 'This package must not import {{path}} or anything else outside its folder.',
+  talk: 'Export {{path}} from #kubernetes/scenes or #kubernetes/drawing, and import it from there.',
+}
+
+type Violation = keyof typeof MESSAGES | undefined
+
+interface ResolvedImport {
+  specifier: string
+  /** Relative to the project. */
+  path: string
+  isEntryPoint: boolean
+}
+
+function toProjectPath(path: string): string {
+  return relative(projectRoot, path).replaceAll(sep, '/')
+}
+
+function getPackage(path: string): string | undefined {
+  return /^packages\/([^/]+)/.exec(path)?.[1]
+}
+
+/** Returns the index of a file's stage. Any other file of a package comes after all stages. */
+function getStageIndex(file: string): number {
+  const index = COMPILER_STAGES.findIndex(stage => file.startsWith(`packages/compiler/src/${stage}/`))
+  return index < 0 ? COMPILER_STAGES.length : index
+}
+
+/** Returns undefined for an npm package, and for `#extension`, which any package may import. */
+function resolveImport(specifier: string, importer: string): ResolvedImport | undefined {
+  if (specifier.startsWith('.'))
+    return { specifier, path: toProjectPath(resolve(dirname(importer), specifier)), isEntryPoint: false }
+  if (KUBERNETES_ALIASES.includes(specifier)) return { specifier, path: 'packages/kubernetes/', isEntryPoint: true }
+
+  const [name, ...rest] = specifier.split('/')
+  if (!PACKAGES.some(known => name === `#${known}`)) return undefined
+  return { specifier, path: `packages/${specifier.slice(1)}`, isEntryPoint: rest.length < 2 }
+}
+
+function checkPackageImport(file: string, own: string, { path, isEntryPoint }: ResolvedImport): Violation {
+  const other = getPackage(path)
+  if (other === own) return getStageIndex(path) > getStageIndex(file) ? 'laterStage' : undefined
+  if (STANDALONE_PACKAGES.includes(own)) return 'leavesPackage'
+  if (!other) return RE_TOP_LEVEL_FILE.test(path) ? undefined : 'leavesPackage'
+  if (PACKAGES.indexOf(other) < PACKAGES.indexOf(own)) return 'upwards'
+
+  // Where a style sheet is imported decides the cascade, so it is imported by path.
+  const isShared = path.endsWith('.css') || [file, path].every(name => RE_TEST_FILE.test(name))
+  return isEntryPoint || isShared ? undefined : 'internals'
+}
+
+/** The top-level folders connect the packages to Slidev, or test and build them, so they may import single files. */
+function checkTopLevelImport(file: string, { specifier, path, isEntryPoint }: ResolvedImport): Violation {
+  const other = getPackage(path)
+  if (file.startsWith('talk/'))
+    return TALK_ENTRY_POINTS.includes(specifier) || /^(?:talk|snippets)\//.test(path) ? undefined : 'talk'
+  if (RE_TOOLKIT_FILE.test(file) && (other === 'kubernetes' || path.startsWith('talk/'))) return 'upwards'
+
+  const isInternal = !isEntryPoint && !RE_TEST_FILE.test(path)
+  return isInternal && STANDALONE_PACKAGES.includes(other ?? '') ? 'internals' : undefined
+}
+
+function findViolation(file: string, imported: ResolvedImport): Violation {
+  const { path } = imported
+  const mayImportCompat = file.startsWith(COMPAT) || file.startsWith('tests/compat/')
+  const isCompatEntry = path === `${COMPAT}index.ts` || path.startsWith(`${COMPAT}talk/`)
+  if (path.startsWith(COMPAT) && !isCompatEntry && !mayImportCompat) return 'compat'
+
+  const own = getPackage(file)
+  return own ? checkPackageImport(file, own, imported) : checkTopLevelImport(file, imported)
+}
+
+/** ESLint rule: a package imports only the entry points of those below it, and the talk only its own two. */
+export const importsRule: Rule.RuleModule = {
+  meta: { messages: MESSAGES },
+  create(context) {
+    function check(node: Rule.Node): void {
+      const specifier = 'source' in node && node.source?.type === 'Literal' ? String(node.source.value) : ''
+      const imported = resolveImport(specifier, context.filename)
+      const messageId = imported && findViolation(toProjectPath(context.filename), imported)
+      if (messageId) context.report({ node, messageId, data: { path: imported.path } })
+    }
+    return { 'ImportDeclaration, ImportExpression, ExportAllDeclaration, ExportNamedDeclaration': check }
+  },
+}

@@ -1,5 +1,5 @@
 /**
- * What the toolkit knows about the layer above it. `imports` in package.json registers the implementation, whose entry
+ * What the toolkit knows about the package above it. `imports` in package.json registers the implementation, whose entry
  * points have these types as their default exports. Every field is optional. This is not a plugin API.
  */
 import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@slidev/types'

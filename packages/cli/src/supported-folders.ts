@@ -1,4 +1,4 @@
-/** The characters in a folder's path that no plugin can make work (see `slidev/node/escape-paths.ts` for the others). */
+/** The characters in a folder's path that no plugin can make work (see `slidev/escape-paths.ts` for the others). */
 import { sep } from 'node:path'
 import { UserError } from '#base/errors'
 

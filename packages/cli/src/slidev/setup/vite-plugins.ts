@@ -11,6 +11,7 @@ import { createClientDepsPlugin } from '../client-deps.ts'
 import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
 import { createDownloadsPlugin } from '../downloads-plugin.ts'
 import { readDeckDrawings } from '../drawing-imports.ts'
+import { createEntryPointsPlugin } from '../entry-points-plugin.ts'
 import { createEscapePathsPlugins } from '../escape-paths.ts'
 import { createShowDrawnFencesPlugin } from '../fences/show-drawn-fences.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
@@ -73,6 +74,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createLinkComponentPlugin(),
     createClientDepsPlugin(options),
     createOptimizeDepsPlugin(options),
+    createEntryPointsPlugin(),
     createStripSourceMapsPlugin(),
     createStripUnusedClientPlugin(options),
     createStripPrismStylesPlugin(),

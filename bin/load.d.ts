@@ -9,7 +9,7 @@ export const cacheFolder: string
 /** Caches V8's bytecode from Node 22.8 on. It affects the whole thread, so library entry points don't call it. */
 export function enableCompileCache(): void
 
-/** The name of a source file's entry point in the bundle, such as `src.cli.podium`. */
+/** The name of a source file's entry point in the bundle, such as `packages.cli.src.podium`. */
 export function getEntryName(source: string): string
 
 /** Returns the path of a source file's entry point in the bundle. A clone has none. */

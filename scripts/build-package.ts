@@ -52,7 +52,7 @@ function writeLockedPackages(outDir: string): void {
 }
 
 await runAndReport(async () => {
-  await updateFolder('node', 'src.cli.podium.js', async outDir => {
+  await updateFolder('node', 'deck.config.js', async outDir => {
     await buildForProduction(createBundleConfig(outDir))
     writeLockedPackages(outDir)
   })

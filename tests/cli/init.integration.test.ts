@@ -42,7 +42,7 @@ it('creates a project that contains and locks its dependency, and whose article 
   expect(name).toBe('cafe-talk')
   expect(Object.keys(files)).toEqual(expect.arrayContaining(['.gitignore', '.github/workflows/pages.yml']))
   const tarball = gunzipSync(readFileSync(join(folder, devDependencies['podium-slides'].replace('file:', ''))))
-  for (const file of ['packages/cli/src/init/template/gitignore', 'dist/node/src.cli.podium.js'])
+  for (const file of ['packages/cli/src/init/template/gitignore', 'dist/node/packages.cli.src.podium.js'])
     expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
   // npm would warn about it.
   expect(tarball.includes('"prepare": "node')).toBe(false)

@@ -287,7 +287,7 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
   it('creates a project that contains the bundle and locks our versions', async () => {
     await runPodium('init', 'new')
     const { stdout } = await run('tar', ['-tf', 'new/vendor/podium-slides-0.9.0.tgz'], { cwd: directory })
-    expect(stdout).toContain('package/dist/node/src.cli.podium.js')
+    expect(stdout).toContain('package/dist/node/packages.cli.src.podium.js')
     expect(stdout).toContain('package/dist/renderer/index.html')
     checkLockfile(join(directory, 'new'))
   })

@@ -46,7 +46,9 @@ function forbidImports(names: string[]): ['error', object] {
   const regex = `(^|/)(${names.join('|')})(/|\\.ts$|$)`
   return [
     'error',
-    { patterns: [{ regex, message: 'This import crosses a layer boundary. See docs/architecture.md.' }] },
+    {
+      patterns: [{ regex, message: 'This folder must not depend on it. See RESTRICTED_IMPORTS in eslint.config.ts.' }],
+    },
   ]
 }
 

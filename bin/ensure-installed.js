@@ -6,7 +6,6 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { linkWorkspaces } from './link-workspaces.js'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -51,5 +50,4 @@ export function ensureInstalled({ dev = false } = {}) {
   const isNeeded = ([name]) => dev || (name === 'amaro' && !process.features.typescript)
   const needed = [...Object.entries(dependencies), ...Object.entries(devDependencies).filter(isNeeded)]
   if (!needed.every(isInstalled)) install()
-  linkWorkspaces(root)
 }

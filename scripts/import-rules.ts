@@ -19,6 +19,8 @@ export const PACKAGES: readonly string[] = [
 /** They also run without the rest of Podium, so they import none of it, and nothing imports their internals. */
 const STANDALONE_PACKAGES = ['compiler', 'unfold', 'cluster']
 
+const EXTENSION_USERS = ['kubernetes', 'cli', 'client']
+
 /** The compiler's stages, in order. Each imports only from those before it. The rest of its `src/` runs them. */
 export const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'transform', 'layout', 'output']
 
@@ -69,13 +71,18 @@ function getStageIndex(file: string): number {
   return index < 0 ? COMPILER_STAGES.length : index
 }
 
-/** Returns undefined for an npm package, and for `#extension`, which any package may import. */
+/** Returns undefined for an npm package. */
 function resolveImport(specifier: string, importer: string): ResolvedImport | undefined {
   if (specifier.startsWith('.'))
     return { specifier, path: toProjectPath(resolve(dirname(importer), specifier)), isEntryPoint: false }
   if (KUBERNETES_ALIASES.includes(specifier)) return { specifier, path: 'packages/kubernetes/', isEntryPoint: true }
 
   const [name, ...rest] = specifier.split('/')
+  if (name === '#extension') return { specifier, path: name, isEntryPoint: true }
+  // A workspace's name resolves only in a clone.
+  const workspace = PACKAGES.find(known => name === `podium-${known}` || name === `slidev-addon-${known}`)
+  if (workspace) return { specifier, path: ['packages', workspace, ...rest].join('/'), isEntryPoint: false }
+
   if (!PACKAGES.some(known => name === `#${known}`)) return undefined
   return { specifier, path: `packages/${specifier.slice(1)}`, isEntryPoint: rest.length < 2 }
 }
@@ -84,6 +91,7 @@ function checkPackageImport(file: string, own: string, { path, isEntryPoint }: R
   const other = getPackage(path)
   if (other === own) return getStageIndex(path) > getStageIndex(file) ? 'laterStage' : undefined
   if (STANDALONE_PACKAGES.includes(own)) return 'leavesPackage'
+  if (path === '#extension') return EXTENSION_USERS.includes(own) ? undefined : 'upwards'
   if (!other) return RE_TOP_LEVEL_FILE.test(path) ? undefined : 'leavesPackage'
   if (PACKAGES.indexOf(other) < PACKAGES.indexOf(own)) return 'upwards'
 

@@ -9,7 +9,7 @@ import { listLanguages, readMessages } from '../../packages/client/src/locales/r
 import { SCENE_TAGS } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
 import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 
-const MESSAGE_READER = normalizePath(resolveProjectPath('packages/client/src/locales/read.ts'))
+const MESSAGE_READER = normalizePath(resolveProjectPath('packages/client/catalogs.ts'))
 const RE_COMPILER = /[\\/]packages[\\/]compiler[\\/]/
 
 function generateMessageReader(): string {

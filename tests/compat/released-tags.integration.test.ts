@@ -2,14 +2,15 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { compileScript, parse } from 'vue/compiler-sfc'
 import { Document, parse as parseYaml } from 'yaml'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { readProps } from '../../packages/cli/src/build/deck/tags/read-props.ts'
 import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { listTagProps } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
 import { drawScene } from '../../packages/kubernetes/src/view/draw/scene.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { simulateChapter, simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
@@ -55,9 +56,10 @@ function listTags(component: string): Record<string, any>[] {
 }
 
 it.each(releasedProps)('<%s> still takes %j', (component, props) => {
-  const { descriptor } = parse(readText(findComponentFile(component)!))
-  const script = descriptor.scriptSetup ? compileScript(descriptor, { id: component }).content : ''
-  expect(props.filter(name => !script.includes(` ${name}: { type: `))).toEqual([])
+  // Other props would be reported as unknown.
+  expect(listTagProps(component) ?? readProps(findComponentFile(component)!) ?? []).toEqual(
+    expect.arrayContaining(props),
+  )
 })
 
 it.each(listTags('Diagram'))('finds the diagram $name and its nodes', ({ name, steps = [], highlight = [] }) => {

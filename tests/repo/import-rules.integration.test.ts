@@ -39,6 +39,9 @@ describe.runIf(canLint)('import rules (needs Node 22.18)', () => {
     ['packages/cli/src/x.ts', '#scene'],
     ['packages/cli/src/x.ts', '../../formats/test/pptx/read-pptx.ts'],
     ['packages/client/src/x.ts', '#editor'],
+    ['packages/cli/src/x.ts', 'podium-client/themes.ts'],
+    ['packages/compiler/src/x.ts', '#extension'],
+    ['talk/scenes/x.ts', '#extension/content'],
     ['packages/diagrams/src/x.ts', '#client/messages'],
     ['packages/formats/test/x.ts', '../../cli/test/run-podium.ts'],
     ['talk/scenes/x.ts', '#cluster/simulation'],
@@ -88,7 +91,9 @@ describe.runIf(canLint)('import rules (needs Node 22.18)', () => {
 it('docs/architecture.md lists every package, in the order that the linter enforces', () => {
   const map = readFileSync(resolveProjectPath('docs/architecture.md'), 'utf8')
   expect([...map.matchAll(/^\| \[`([a-z]+)`\]/gm)].map(([, name]) => name)).toEqual(PACKAGES)
-  expect(readdirSync(resolveProjectPath('packages')).filter(name => !name.startsWith('.'))).toEqual(PACKAGES.toSorted())
+  expect(readdirSync(resolveProjectPath('packages')).filter(name => !/^(?:\.|node_modules$)/.test(name))).toEqual(
+    PACKAGES.toSorted(),
+  )
 })
 
 it.each(PACKAGES.slice(0, -2))('the README of packages/%s names each of its entry points', name => {

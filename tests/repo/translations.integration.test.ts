@@ -123,7 +123,7 @@ await build({ configFile: false, plugins: [createMessageCatalogsPlugin()], build
 it('supports German with only a de.yaml, in Node and in a bundle without unused messages', () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'podium-german-')))
   onTestFinished(() => rmSync(copy, { recursive: true, force: true }))
-  for (const path of ['packages', 'package.json'])
+  for (const path of ['bin', 'packages', 'scripts', 'package.json'])
     cpSync(resolveProjectPath(path), join(copy, path), { recursive: true })
   linkDependencies(copy)
   for (const [path, text] of Object.entries({

@@ -15,7 +15,7 @@ function readManifest(folder: string): Manifest {
   return JSON.parse(readFileSync(resolveProjectPath(`${folder}/package.json`), 'utf8'))
 }
 
-const workspaces = readdirSync(resolveProjectPath('packages')).filter(name => !name.startsWith('.'))
+const workspaces = readdirSync(resolveProjectPath('packages')).filter(name => !/^(?:\.|node_modules$)/.test(name))
 
 const workspaceNames = workspaces.map(name => readManifest(`packages/${name}`).name)
 

@@ -39,9 +39,9 @@ export function isSceneTag(name: string): name is SceneTagName {
   return Object.hasOwn(SCENE_TAGS, name)
 }
 
-/** Lists all props of a component that wraps `<Scene>`. Returns undefined for any other tag. */
+/** Lists the props of a component that wraps `<Scene>`, to which `maxSteps` falls through. Undefined for other tags. */
 export function listTagProps(name: string): string[] | undefined {
-  return isSceneTag(name) ? [...SCENE_TAGS[name].props, ...Object.keys(PLAYBACK_PROPS)] : undefined
+  return isSceneTag(name) ? [...SCENE_TAGS[name].props, ...Object.keys(PLAYBACK_PROPS), 'maxSteps'] : undefined
 }
 
 /** The build and the browser must get the same JSON, because it identifies the simulated scene. */

@@ -2,7 +2,6 @@ import type { Plugin, PluginOption } from 'vite'
 import type { PrintDeck } from '#client/slidev'
 import { createExercisesPlugin } from './exercises.ts'
 import { loadScene } from './load-scene.ts'
-import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { findSceneRequests } from './scene-imports.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
@@ -20,7 +19,7 @@ const skipInteractiveModePlugin: Plugin = {
 }
 
 export function createVitePlugins(): PluginOption[] {
-  return [skipInteractiveModePlugin, createExercisesPlugin(), createMovedComponentsPlugin(), createYamlDataPlugin()]
+  return [skipInteractiveModePlugin, createExercisesPlugin(), createYamlDataPlugin()]
 }
 
 export async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {

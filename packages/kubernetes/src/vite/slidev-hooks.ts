@@ -8,7 +8,6 @@ import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
 import { createInputFilesPlugin } from './input-files-plugin.ts'
 import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plugin.ts'
-import { createMovedComponentsPlugin } from './moved-components-plugin.ts'
 import { createRealClusterPlugin } from './real-cluster-plugin.ts'
 import { findBlockRequests, findLiveSceneNames, findSceneRequests, importScenes } from './scene-imports.ts'
 import { createSceneWrappersPlugin } from './scene-wrappers-plugin.ts'
@@ -40,7 +39,6 @@ export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[
     ),
     createExercisesPlugin(),
     createYamlDataPlugin(),
-    createMovedComponentsPlugin(),
     createServedClusterPlugin(options),
     createRealClusterPlugin(),
     createBundleClusterHostPlugin(),

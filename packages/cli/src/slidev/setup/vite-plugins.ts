@@ -5,6 +5,7 @@ import { defineVitePluginsSetup } from '@slidev/types'
 import { normalizePath } from 'vite'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import extension from '#extension'
+import { createReleasedImportsPlugin } from '../../upgrade/released-imports-plugin.ts'
 import { createAccessibleControlsPlugin } from '../accessible-controls.ts'
 import { createBrandingPlugin } from '../branding-plugin.ts'
 import { createClientDepsPlugin } from '../client-deps.ts'
@@ -66,6 +67,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createYamlMessagesPlugin(),
     createMessageCatalogsPlugin(),
     hooks?.createVitePlugins(options),
+    createReleasedImportsPlugin(),
     createDeckMessagePlugin(),
     createSourceLinesPlugin(options),
     createInvalidateSlidesPlugin(options),

@@ -3,39 +3,17 @@ import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { writeAndRename } from '#base/cache'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import { RENAMED_EXPORTS, resolveReleasedImport } from '#cli/project'
 import { isPackage } from '../../../../../bin/load.js'
-import { RELEASED_IMPORTS, RENAMED_EXPORTS } from './released-imports.ts'
 
 const RE_RELATIVE_IMPORT = /(?<=\b(?:from|import|import\()\s*['"])\.{1,2}\/[^'"\n]+/g
 const RE_NAMED_IMPORT = /\{([^{}]*)\}\s*from\s*['"](\.[^'"\n]+)/g
 const RE_SCRIPT = /\.m?[jt]s$/
-/** Podium's own sources always use current paths, and files outside the project never used released ones. */
-const RE_NOT_USER_CODE = /^(?:\.\.|\.podium|node_modules|packages)\//
+/** Files outside the project never used released paths. */
+const RE_NOT_USER_CODE = /^(?:\.\.|\.podium|node_modules)\//
 
 function getRelativePath(from: string, to: string): string {
   return relative(from, to).replaceAll('\\', '/')
-}
-
-/** A folder's files can move to a subfolder, whose paths would otherwise be mapped again without end. */
-function isInMovedFolder(path: string, key: string): boolean {
-  const targets = [RELEASED_IMPORTS[key]!].flat()
-  return key.endsWith('/') && path.startsWith(key) && !targets.some(target => path.startsWith(target))
-}
-
-/**
- * Finds the current file for a module path of any release.
- * @param path relative to the project root
- * @returns an absolute path, or undefined if there is no such module
- */
-export function resolveReleasedModule(path: string, visited: readonly string[] = []): string | undefined {
-  const isMapped = Object.hasOwn(RELEASED_IMPORTS, path)
-  if (!isMapped && existsSync(resolveProjectPath(path))) return resolveProjectPath(path)
-  return Object.entries(RELEASED_IMPORTS)
-    .filter(([key]) => (isMapped ? key === path : isInMovedFolder(path, key)))
-    .flatMap(([key, targets]) => [targets].flat().map(target => target + path.slice(key.length)))
-    .filter(target => !visited.includes(target))
-    .map(target => resolveReleasedModule(target, [...visited, path]))
-    .find(file => file !== undefined)
 }
 
 interface UserModule {
@@ -44,15 +22,25 @@ interface UserModule {
   imports: Map<string, string>
 }
 
+/** A merge can move a user's script into a package. Unlike Podium's own, it then has an import that leads nowhere. */
+function isPodiumModule(file: string, source: string): boolean {
+  const specifiers = source.match(RE_RELATIVE_IMPORT) ?? []
+  const isCurrent = (specifier: string) =>
+    existsSync(resolve(dirname(file), specifier)) || !resolveReleasedImport(specifier, file)
+  return getRelativePath(projectRoot, file).startsWith('packages/') && specifiers.every(isCurrent)
+}
+
 /** Reads a script and the user's own scripts that it imports, directly or not. */
 function collectUserModules(file: string, modules = new Map<string, UserModule>()): Map<string, UserModule> {
   const isUserScript = RE_SCRIPT.test(file) && !RE_NOT_USER_CODE.test(getRelativePath(projectRoot, file))
   if (modules.has(file) || !isUserScript || !existsSync(file)) return modules
+
   const source = readFileSync(file, 'utf8')
+  if (isPodiumModule(file, source)) return modules
+
   const imports = new Map(
     source.match(RE_RELATIVE_IMPORT)?.map(specifier => {
-      const written = resolve(dirname(file), specifier)
-      const current = resolveReleasedModule(getRelativePath(projectRoot, written)) ?? written
+      const current = resolveReleasedImport(specifier, file) ?? resolve(dirname(file), specifier)
       return [specifier, usesReleasedNames(source, specifier, current) ? writeAliasModule(current) : current]
     }),
   )

@@ -14,6 +14,7 @@ import { readNodeManifest } from './manifest-input.ts'
 import { readPriorityClass } from './priority-input.ts'
 import { listReplicaNames } from './replica-names.ts'
 import { readRunningPods } from './running-pods-input.ts'
+import { SCHEDULER_PROPS } from './scheduler-props.ts'
 import { MAX_NODES, MAX_REPLICAS } from './scheduling-fields.ts'
 import { getOrdinal, listMembers } from './stateful-set-input.ts'
 import { readWorkload } from './workload-input.ts'
@@ -35,13 +36,15 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   warnings: Parameters<Warn>[]
 }
 
+const FIELD_NAMES = Object.keys(SCHEDULER_PROPS) as (keyof typeof SCHEDULER_PROPS)[]
+
 /** The defaults are in snippets/. @throws SceneInputError */
 export function readSchedulingInput(input: unknown): SchedulingInput {
   if (isObject(input) && 'shownReplicas' in input) return readReplicatedInput(input)
 
   rejectReplicas({ value: input, path: '' })
 
-  const fields = readFields({ value: input ?? {}, path: '' }, ['pod', 'nodes', 'pods', 'points'])
+  const fields = readFields({ value: input ?? {}, path: '' }, FIELD_NAMES)
   const warnings: SchedulingInput['warnings'] = []
   const warn: Warn = (...warning) => warnings.push(warning)
 

@@ -4,6 +4,7 @@ import { isObject } from '#cluster/json'
 import { createInputError, readFields, readInteger, readList, readString } from '../../scenes/input.ts'
 import { removeIndent } from '../../scenes/remove-indent.ts'
 import { EXAMPLE_WATCHERS } from '../script/watch-example-cluster.ts'
+import { WATCH_PROPS } from './watch-props.ts'
 
 /** A resource's plural name, such as `pods` or `endpointslices`. */
 export type WatchedResource = string
@@ -104,11 +105,13 @@ function readContinuation(value: unknown): WatchInput {
   }
 }
 
+const FIELD_NAMES = (Object.keys(WATCH_PROPS) as (keyof typeof WATCH_PROPS)[]).filter(name => name !== 'prebuilt')
+
 /** Returns null if the input is empty, which stands for the talk's example. @throws SceneInputError */
 export function readWatchInput(value: unknown): WatchInput | null {
   if (isObject(value) && value.continues === true) return readContinuation(value)
 
-  const fields = readFields({ value: value ?? {}, path: '' }, ['resource', 'watchers', 'files', 'setup', 'writes'])
+  const fields = readFields({ value: value ?? {}, path: '' }, FIELD_NAMES)
   if (Object.values(fields).every(field => field.value === undefined)) return null
 
   const missing = [fields.watchers, fields.writes].find(field => field.value === undefined)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
 import { camelize } from 'vue'
 import { babelParse, parse, walk } from 'vue/compiler-sfc'
+import { resolveReleasedImport } from '../../../upgrade/resolve-released-import.ts'
 import { parseTags } from './parse-tags.ts'
 
 /** The parts of Babel's node for `defineProps<{ … }>()`. */
@@ -25,7 +25,10 @@ export function readProps(file: string): string[] | undefined {
   const rootPath = [...script.matchAll(RE_COMPONENT_IMPORT)].find(([, name]) => name === root?.name)?.[2]
   if (!root || !rootPath) return props
 
-  const rootProps = listDeclaredProps(readBlocks(resolve(dirname(file), rootPath)).script) ?? []
+  const rootFile = resolveReleasedImport(rootPath, file)
+  if (!rootFile) return undefined
+
+  const rootProps = listDeclaredProps(readBlocks(rootFile).script) ?? []
   const taken = [...props, ...root.attributes.map(({ name }) => camelize(name))]
   return [...props, ...rootProps.filter(name => !taken.includes(name))]
 }

@@ -1,28 +1,29 @@
 import type { Plugin } from 'vite'
-import { basename, dirname, relative, resolve } from 'node:path'
+import { basename } from 'node:path'
 import { normalizePath } from 'vite'
-import { projectRoot } from '#base/paths'
-import { findComponentFile } from '#cli/project'
-import { resolveReleasedModule } from '../scenes/upgrade/rewrite-imports.ts'
+import { findComponentFile } from '../component-files.ts'
+import { resolveReleasedImport } from './resolve-released-import.ts'
 
 /** Earlier releases had every component directly in components/. */
 const RE_COMPONENT = /(?:^\.|\/components)\/[A-Z]\w+\.vue$/
 const RE_RELATIVE = /^\.\.?\//
 
 function findMovedFile(id: string, importer: string): string | undefined {
-  const path = normalizePath(relative(projectRoot, resolve(dirname(importer), id)))
-  const module = RE_RELATIVE.test(id) ? resolveReleasedModule(path) : undefined
+  const module = RE_RELATIVE.test(id) ? resolveReleasedImport(id, importer) : undefined
   return module ?? (RE_COMPONENT.test(id) ? findComponentFile(basename(id, '.vue')) : undefined)
 }
 
-/** Resolves what a user's slide, component or illustration imports from where an earlier release had it. */
-export function createMovedComponentsPlugin(): Plugin {
+/** Resolves what a user's slide, layout or component imports from where an earlier release had it. */
+export function createReleasedImportsPlugin(): Plugin {
   return {
-    name: 'podium:moved-components',
+    name: 'podium:released-imports',
     // After Vite's own resolver, so it sees only the imports that have no file.
     resolveId: {
       filter: { id: [RE_COMPONENT, RE_RELATIVE] },
-      handler(id, importer = '') {
+      handler(id, importer) {
+        // Generated modules have no folder.
+        if (!importer || importer.startsWith('\0')) return undefined
+
         const file = findMovedFile(id, importer)
         return file && normalizePath(file)
       },

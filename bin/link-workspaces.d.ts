@@ -1,1 +1,0 @@
-export function linkWorkspaces(root: string, nodeModules?: string): void

@@ -1,0 +1,53 @@
+import { existsSync } from 'node:fs'
+import { dirname, posix, relative, resolve } from 'node:path'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+import { RELEASED_IMPORTS } from './released-imports.ts'
+
+/** A folder's files can move to a subfolder, whose paths would otherwise be mapped again without end. */
+function isInMovedFolder(path: string, key: string): boolean {
+  const targets = [RELEASED_IMPORTS[key]!].flat()
+  return key.endsWith('/') && path.startsWith(key) && !targets.some(target => path.startsWith(target))
+}
+
+/** Finds the current file for a path of any release, which is relative to the project root. */
+function resolveReleasedPath(path: string, visited: readonly string[] = []): string | undefined {
+  const isMapped = Object.hasOwn(RELEASED_IMPORTS, path)
+  if (!isMapped && existsSync(resolveProjectPath(path))) return resolveProjectPath(path)
+
+  return Object.entries(RELEASED_IMPORTS)
+    .filter(([key]) => (isMapped ? key === path : isInMovedFolder(path, key)))
+    .flatMap(([key, targets]) => [targets].flat().map(target => target + path.slice(key.length)))
+    .filter(target => !visited.includes(target))
+    .map(target => resolveReleasedPath(target, [...visited, path]))
+    .find(file => file !== undefined)
+}
+
+/** A merge moves a user's file along with its folder, and leaves its relative imports as they were. */
+function listFormerPaths(path: string): string[] {
+  if (!path.startsWith('packages/')) return []
+
+  return Object.entries(RELEASED_IMPORTS).flatMap(([key, targets]) =>
+    [targets]
+      .flat()
+      .filter(target => key.endsWith('/') && path.startsWith(target))
+      .map(target => key + path.slice(target.length)),
+  )
+}
+
+/**
+ * Finds the current file for a relative import that was written for any release.
+ * @param specifier as it is written
+ * @param importer an absolute path
+ * @returns an absolute path, or undefined if there is no such module
+ */
+export function resolveReleasedImport(specifier: string, importer: string): string | undefined {
+  const toProjectPath = (file: string) => relative(projectRoot, file).replaceAll('\\', '/')
+  const written = toProjectPath(resolve(dirname(importer), specifier))
+  const former = listFormerPaths(toProjectPath(importer)).map(path => posix.join(posix.dirname(path), specifier))
+
+  for (const path of [written, ...former]) {
+    const file = resolveReleasedPath(path)
+    if (file) return file
+  }
+  return undefined
+}

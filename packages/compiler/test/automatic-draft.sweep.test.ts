@@ -107,8 +107,8 @@ describe('a text slide', () => {
     expect(getTexts(`## Locks\n\n${paragraphs.join('\n\n')}`)).toEqual([paragraphs.join(' ')])
   })
 
-  it('is made for every 130 words, under the heading and without a counter', () => {
-    const paragraphs = Array.from({ length: 6 }, (_, i) => createParagraph(i * 10, 4))
+  it('is made for every 180 words, under the heading and without a counter', () => {
+    const paragraphs = Array.from({ length: 9 }, (_, i) => createParagraph(i * 10, 4))
     const slides = compileArticle(`## Beds\n\n${paragraphs.join('\n\n')}`).slides.slice(1, -1)
     expect(slides.map(({ title, alias }) => [toPlainText(title), alias])).toEqual([
       ['Beds', 'beds'],
@@ -287,10 +287,9 @@ describe('slide: this, hide', () => {
 
   it('hides one slide with only', () => {
     const text = [0, 10, 20, 30].map(id => createParagraph(id, 4)).join('\n\n')
-    const all = getTexts(`## A\n\n${text}`)
     const deck = compileArticle(`## A\n\n<!-- slide: this, hide only -->\n\n${text}`)
-    expect(all.length).toBeGreaterThan(1)
-    expect(deck.slides.slice(1, -1).map(getText)).toEqual(all.slice(1))
+
+    expect(deck.slides.slice(1, -1).map(getText)).toEqual([createParagraph(10, 4)])
     expect(deck.notices).toMatchObject([{ code: 'ambiguous-hide' }])
   })
 
@@ -348,14 +347,14 @@ describe('a shortened talk', () => {
   ].join('\n\n---\n\n')
 
   it('keeps the most important slides and lists the others', () => {
-    const { slides, notices, warnings } = compileArticle(source, { minutes: 2 })
+    const { slides, notices, warnings } = compileArticle(source, { minutes: 1 })
     expect(slides.slice(1, -1).map(getText)).toEqual(['The rack lost power, and we lost all three.'])
     expect(notices.map(({ line }) => line)).toEqual([5, 9, 13, 21])
     expect(warnings).toEqual([])
   })
 
   it('keeps key sentences', () => {
-    expect(getTexts(source.replace('Each one', `${KEY}Each one`), { minutes: 2 })).toEqual([
+    expect(getTexts(source.replace('Each one', `${KEY}Each one`), { minutes: 1 })).toEqual([
       'Each one has its own disk.',
     ])
   })

@@ -61,6 +61,7 @@ const transformations: Record<string, string[]> = {
     'GFM 365',
   ],
   "a name between double brackets is a note of Obsidian's": ['CommonMark 590', 'GFM 599'],
+  'the heading of a chapter of one slide is in its footer': ['CommonMark 62', 'GFM 32', 'GFM 633'],
   'cells beyond the header of a table are kept': ['GFM 204'],
 }
 const transformed = new Set(Object.values(transformations).flat())

@@ -49,23 +49,12 @@ describe('a short talk', () => {
     createSection('Licence'),
   ].join('\n')
 
-  it('keeps the main sections and leaves no empty part', () => {
-    expect(getTitles(compile(article, { file: 'a.md', minutes: 6 }).slides)).toEqual([
-      'Ponds',
-      'Depth',
-      'Width',
-      'Fish',
-      'Rarely',
-      'Ice',
-      'Questions?',
-    ])
-    expect(getTitles(compile(article, { file: 'a.md', minutes: 4 }).slides)).toEqual([
-      'Ponds',
-      'Depth',
-      'Width',
-      'Fish',
-      'Questions?',
-    ])
+  const getShortTitles = (minutes: number) => getTitles(compile(article, { file: 'a.md', minutes }).slides)
+
+  it('drops references first, then dividers, and keeps the main sections', () => {
+    expect(getShortTitles(2.5)).toEqual(['Ponds', 'Depth', 'Width', 'Fish', 'Rarely', 'Ice', 'Questions?'])
+    expect(getShortTitles(2)).toEqual(['Ponds', 'Depth', 'Width', 'Fish', 'Ice', 'Questions?'])
+    expect(getShortTitles(1.5)).toEqual(['Ponds', 'Depth', 'Width', 'Questions?'])
   })
 })
 

@@ -136,7 +136,7 @@ describe('a comment that begins with slide:', () => {
 
   it('applies minutes to the slide after a break', () => {
     expect(getRawNotes('## A\n\none\n\n<!-- slide: break, minutes 3 -->\n\ntwo')[2]).toMatch(
-      /^3 min, until 4:00 of 4:30/,
+      /^3 min, until 3:00 of 3:30/,
     )
   })
 
@@ -387,8 +387,8 @@ describe('a target duration', () => {
   ).join('\n\n')
 
   it('is met by moving subsections into the notes of the previous slide', () => {
-    const { slides, minutes } = compile(article, { file: 'a.md', minutes: 7 })
-    expect(minutes).toBe(7)
+    const { slides, minutes } = compile(article, { file: 'a.md', minutes: 4 })
+    expect(minutes).toBe(4)
     expect(slides.some(({ title }) => toPlainText(title).startsWith('More'))).toBe(false)
     const allText = toPlainText(slides.flatMap(({ body, notes }) => [...body, ...notes]))
     for (let i = 0; i < 12; i++) expect(allText).toContain(`Detail ${i}.`)
@@ -396,7 +396,7 @@ describe('a target duration', () => {
 
   it('keeps slides that have directives', () => {
     const marked = article.replace('Detail 7.', 'Detail 7. <!-- slide: minutes 2 -->')
-    expect(compile(marked, { file: 'a.md', minutes: 5 }).slides.map(({ title }) => toPlainText(title))).toContain(
+    expect(compile(marked, { file: 'a.md', minutes: 4 }).slides.map(({ title }) => toPlainText(title))).toContain(
       'More 7',
     )
   })

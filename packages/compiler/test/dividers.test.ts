@@ -11,9 +11,9 @@ function listDividers(body: string): string[] {
 }
 
 const createPart = (title: string, introduction = '') =>
-  `## ${title}\n\n${introduction}\n\n### In ${title}\n\nText.\n\n`
+  `## ${title}\n\n${introduction}\n\n### In ${title}\n\nText.\n\n### Beyond ${title}\n\nText.\n\n`
 const PARTS = createPart('Frogs') + createPart('Toads')
-const NEWTS = '## Newts\n\nNewts keep their tails.\n\n'
+const NEWTS = '## Newts\n\nNewts keep their tails.\n\n---\n\nThey can grow new ones.\n\n'
 
 describe('dividers', () => {
   it('are for all chapters, including those that begin with content or have no subsections', () => {
@@ -42,13 +42,35 @@ describe('dividers', () => {
   })
 
   it("leave the heading's URL and directives to the chapter's first slide", () => {
-    const { slides } = compileDeck(`${PARTS}## Newts\n\n<!-- slide: question Why? -->\n\nNewts keep their tails.`)
+    const { slides } = compileDeck(PARTS + NEWTS.replace('\n\n', '\n\n<!-- slide: question Why? -->\n\n'))
 
     expect(slides.filter(({ id }) => id === 'newts').map(({ alias, config }) => [alias, config.ask])).toEqual([
       ['newts-section', undefined],
       ['newts', { en: 'Why?' }],
+      ['newts-2', undefined],
     ])
   })
+
+  it.each([
+    ['text', '## Newts\n\nNewts keep their tails.'],
+    ['one subsection', '## Newts\n\n### Tails\n\nNewts keep their tails.'],
+    ['an introduction and one subsection', '## Newts\n\nNewts keep their tails.\n\n### Skin\n\nIt is wet.'],
+  ])("aren't for a chapter of one slide, with %s", (_, chapter) => {
+    const { slides, text, warnings } = compileDeck(PARTS + chapter)
+
+    expect(listDividers(PARTS + chapter)).toEqual(['Frogs', 'Toads'])
+    expect(toPlainText(slides.flatMap(({ body }) => body))).toContain('Newts keep their tails.')
+    expect(text).toMatch(/routeAlias: newts\n|\bnewts: tails/)
+    expect(warnings).toEqual([])
+  })
+
+  it.each(['slide: layout section', 'slide: this, title Newts', 'note: Show the jar.'])(
+    'stay before a chapter of one slide with "%s"',
+    directive => {
+      const chapter = `## Newts\n\n<!-- ${directive} -->\n\n### Tails\n\nNewts keep their tails.`
+      expect(listDividers(PARTS + chapter)).toEqual(['Frogs', 'Toads', 'Newts'])
+    },
+  )
 
   it("don't announce a hidden chapter", () => {
     expect(compileDeck(`${PARTS}## ZQ\n\n<!-- slide: this, hide -->\n\nText.`).text).not.toContain('ZQ')

@@ -66,10 +66,11 @@ describe('what goes with a hidden slide', () => {
   })
 
   it('leaves a heading that has subsections, without a divider', () => {
-    const chapter = (name: string, directive = '') => `## ${name}\n\n${directive}\n\n### ${name}1\n\nText.`
+    const chapter = (name: string, directive = '') =>
+      `## ${name}\n\n${directive}\n\n### ${name}1\n\nText.\n\n### ${name}2\n\nText.`
     const { slides } = publish(`${chapter('A', HIDE_ONLY)}\n\n${chapter('B')}`)
 
-    expect(slides.map(({ alias }) => alias)).toEqual(['cover', 'a1', 'b', 'b1', 'end'])
+    expect(slides.map(({ alias }) => alias)).toEqual(['cover', 'a1', 'a2', 'b', 'b1', 'b2', 'end'])
     expect(slides[1]!.section).toEqual(['A'])
   })
 })

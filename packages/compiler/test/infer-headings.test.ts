@@ -48,7 +48,8 @@ it("doesn't treat a formula as a heading", () => {
 it('infers a section directly followed by a subsection', () => {
   const homework = 'Homework\n\nQuestions\n\n1. What is a river?\n2. What is a lake?\n'
   const text = `Water\n\nIt covers most of the Earth.\n\n${homework}`
-  expect(getTitles(text)).toEqual(['Water', 'Water', 'Homework', 'Questions'])
+  expect(getTitles(text)).toEqual(['Water', 'Water', 'Questions'])
+  expect(compile(text, { file: 'lesson.txt' }).slides[2]!.section).toEqual(['Homework'])
 })
 
 it('treats only the first line of a poem as a heading', () => {

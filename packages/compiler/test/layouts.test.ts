@@ -8,7 +8,7 @@ import { createReporter } from '../src/model/diagnostics.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { parseMarkdown } from '../src/parse/markdown/parse.ts'
 
-const SIZES: Record<string, [number, number]> = { square: [900, 900], small: [600, 340], chart: [900, 580] }
+const SIZES: Record<string, [number, number]> = { square: [900, 900], small: [600, 340], chart: [900, 460] }
 
 function findImage(url: string) {
   const [width, height] = SIZES[url.split('.')[0]!] ?? [1600, 900]

@@ -56,14 +56,15 @@ describe('layouts', () => {
     expect(getLayouts('## A\n\ntext')).toEqual(['statement'])
     expect(getLayouts('## A\n\n- one\n- two')).toEqual(['short-list'])
     expect(getLayouts('## A\n\n```js\nx\n```')).toEqual(['code'])
-    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['statement', 'statement', 'code'])
+    expect(getLayouts(`## A\n\n${long}\n\n\`\`\`js\nx\n\`\`\``)).toEqual(['long-list', 'long-list', 'code'])
     expect(getLayouts('## A\n\n| a | b |\n| - | - |\n| 1 | 2 |')).toEqual(['table'])
     expect(getLayouts('## A\n\n> said')).toEqual(['quote'])
     expect(getLayouts('## A\n\n- **Wrong** – this\n- **Right** – that')).toEqual(['comparison'])
     expect(getLayouts('## A\n\n- <https://a.io>\n- [b](https://b.io)\n- [c](https://c.io)')).toEqual(['links'])
     expect(getLayouts('## A\n\n### B\n\ntext\n\n## C\n\ntext')).toEqual(['statement', 'statement'])
-    const createPart = (name: string) => `## ${name}\n\nshort intro\n\n### ${name}1\n\ntext\n\n`
-    expect(getLayouts(createPart('A') + createPart('B'))).toEqual(['section', 'statement', 'section', 'statement'])
+    const createPart = (name: string) => `## ${name}\n\nshort intro\n\n### ${name}1\n\ntext\n\n### ${name}2\n\ntext\n\n`
+    const part = ['section', 'statement', 'statement']
+    expect(getLayouts(createPart('A') + createPart('B'))).toEqual([...part, ...part])
   })
 
   it('use no section slide if there is only one part', () => {

@@ -7,7 +7,8 @@ function compileDeck(frontmatter: string, body: string, options: Partial<Compile
   return compile(`---\nlang: en\n${frontmatter}\n---\n\n${body}\n`, { file: 'a.md', ...options })
 }
 
-const createParts = (titles: string[]) => titles.map(title => `## ${title}\n\n### In ${title}\n\nText.`).join('\n\n')
+const createParts = (titles: string[]) =>
+  titles.map(title => `## ${title}\n\n### In ${title}\n\nText.\n\n### Beyond ${title}\n\nText.`).join('\n\n')
 const THREE_PARTS = createParts(['Storms', 'Backoff', 'Budgets'])
 
 describe('the cover', () => {
@@ -64,8 +65,8 @@ describe('the cover', () => {
     )
     const sections = { items: ['A', 'Jitter', 'B', 'C'].map((title, index) => ({ title, number: index + 1 })) }
     const lists = slides.flatMap(({ props }) => props.sections ?? [])
-    // The cover and each divider. A heading whose own text is all left out has no slide.
-    const count = name.includes('badge') ? 4 : 5
+    // The cover and each divider. A heading whose own text is all left out has none, nor has a chapter of one slide.
+    const count = /badge|no subsections|hidden/.test(name) ? 4 : 5
     expect(lists).toMatchObject(Array.from({ length: count }).fill(sections))
   })
 

@@ -90,6 +90,7 @@ export default defineSubcommand({
           return exporter.write(deck, path, { ...options, onWarning, onProgress, onStatus: setStatus, onPrinted })
         })
         logSummary(`${path}  ${summary}`)
+        logSummary(`The talk takes about ${deck.minutes} min`)
         if (Object.keys(deck.downloads ?? {}).length > 0)
           logSummary('An export has no downloads, so their links are text. To offer the files, run "podium build"')
         deck.textSummary.forEach(logSummary)

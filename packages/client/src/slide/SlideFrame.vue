@@ -62,6 +62,7 @@ const LENGTHS = {
   codeSize: '--type-code',
   closingSize: '--closing',
   pictureWidth: '--picture-width',
+  sideWidth: '--side',
   footnoteHeight: '--footnotes',
 }
 const sizes = computed(() => ({
@@ -106,6 +107,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
       surface && `on-${surface}`,
       {
         'split': side,
+        'narrow-side': $frontmatter.sideWidth,
         'has-map': mapActor,
         'opens-chapter': $frontmatter.opensChapter,
         'dense-code': $frontmatter.denseCode,

@@ -39,7 +39,7 @@ export function resolveMovedSlide(
   while (!isSlide(target.slide)) {
     const next = Object.hasOwn(moved, target.slide) && !visited.has(target.slide) ? moved[target.slide]! : undefined
     if (!next) {
-      const heading = target.slide.replace(/-\d+$/, '')
+      const heading = target.slide.replace(/-(?:\d+|section)$/, '')
       const hasMoved = !isSlide(heading) && Object.hasOwn(moved, heading) && !visited.has(heading)
       if (!hasMoved) return findEarlierSlideOfHeading(target.slide, isSlide)
       target = { slide: heading, clicks: '0' }

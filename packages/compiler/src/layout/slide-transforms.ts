@@ -7,9 +7,11 @@ import { resolveLinks } from './links/resolve-links.ts'
 import { assignRouteAliases } from './links/route-aliases.ts'
 import { showLinkAddresses } from './links/show-link-addresses.ts'
 import { selectShortVersion } from './selection/select-short-version.ts'
+import { trimToDuration } from './selection/trim-to-duration.ts'
 import { addDividers } from './slides/add-dividers.ts'
 import { addDrawingCues } from './slides/captions.ts'
 import { insertCustomSlides } from './slides/custom-slides.ts'
+import { estimateMinutes } from './slides/estimate-minutes.ts'
 import { finalizeSlides } from './slides/finalize-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { addBlockClicks } from './slides/pauses.ts'
@@ -17,6 +19,7 @@ import { attachSlideDirectives, mergeWithNextSlide } from './slides/single-slide
 import { inheritClocks } from './slides/timing.ts'
 import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
 import { endWithTakeaways } from './title-slides/ending.ts'
+import { numberAliases } from './titles/number-parts.ts'
 import { repeatLabelTitles } from './titles/repeat-label-titles.ts'
 
 export type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
@@ -28,6 +31,9 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   splitToFit,
   attachSlideDirectives,
   reserveFootnoteSpace,
+  numberAliases,
+  estimateMinutes,
+  trimToDuration,
   finalizeSlides,
   repeatLabelTitles,
   showLinkAddresses,

@@ -41,7 +41,7 @@ export function getBlockKind(block: RootContent): BlockKind {
     case 'math':
       return 'formula'
     case 'paragraph':
-      return isImageBlock(block) ? 'picture' : 'prose'
+      return isText(block) ? 'prose' : 'picture'
     default:
       return 'prose'
   }
@@ -192,6 +192,12 @@ export function stripNameMarkup(name: PhrasingContent[]): PhrasingContent[] {
 /** A list that is a speaker note stays one. */
 export function isCaptionList(block: RootContent): block is List {
   return block.type === 'list' && block.data?.isCaptions === true && !block.data.skipped
+}
+
+/** Whether a list goes on from an earlier one, as the steps of a tutorial do after a figure. */
+export function resumesList(block: RootContent | undefined): boolean {
+  if (block?.type !== 'list') return false
+  return block.ordered ? (block.start ?? 1) > 1 : block.data?.isResumed === true
 }
 
 /** Whether a block is running text, as opposed to an image or its placeholder. */

@@ -68,6 +68,8 @@ export interface CompileOptions {
   short?: boolean
   /** Target duration. Slides that don't fit are moved to the notes. */
   minutes?: number
+  /** Counts a minute for each slide, as an outline does, instead of estimating its content. */
+  hasFixedTimes?: boolean
 }
 
 export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'

@@ -125,7 +125,7 @@ declare module 'mdast' {
     isFigureLabel?: boolean
     /** The figure that this text refers to. */
     figureId?: string
-    /** Set on the placeholder for a missing image, which is shown only if the slide has no other text. */
+    /** Set on the placeholder for an image that is missing or on another site. */
     missing?: boolean
     /** The URLs of the images that this link or local match stands for until they are downloaded. */
     remoteImages?: string[]
@@ -238,6 +238,8 @@ declare module 'mdast' {
   interface ListData {
     /** Whether each of a quiz's choices is correct. */
     answerKey?: boolean[]
+    /** A later part of a list that a figure interrupted. */
+    isResumed?: boolean
     /** Follows `slide: captions`. */
     isCaptions?: boolean
   }
@@ -255,6 +257,10 @@ declare module 'mdast' {
     selection?: Sentence | false
     /** Leads to a figure, so it is shortened from its start. */
     leadsToFigure?: boolean
+    /** Ends the sentence or the step of the figure above it, so it can't introduce the next. */
+    closesFigure?: boolean
+    /** Part of a passage whose other text is on another slide. */
+    isFragment?: boolean
     /** Markup that is rendered instead of the paragraph. */
     marker?: string
   }

@@ -22,10 +22,12 @@ export interface Slide {
   id: string
   /** Ids of the sections merged into it. */
   mergedIds?: string[]
-  /** The chapters that it is in and that `addDividers` gives a divider, outermost first. */
+  /** The chapters that it is in and whose dividers are automatic, outermost first. */
   chapterIds?: string[]
   /** Its route alias, unique in the deck. */
   alias: string
+  /** The aliases of slides that `--minutes` dropped, whose URLs lead here. */
+  droppedAliases?: string[]
   /** Lines of the article that it comes from. `file` is set if that is the base article. */
   source: { first: number; last: number; file?: string }
   /** The number of file lines before the Markdown body. */
@@ -38,6 +40,8 @@ export interface Slide {
   /** Extra frontmatter. */
   props: { [key: string]: Json }
   config: SlideConfig
+  /** The time that its content takes, unless `config.minutes` says otherwise. */
+  estimatedMinutes?: number
   /** An illustration's speaker cues, one per click. */
   cues: string[]
   /** The path of a hand-written slide, relative to the deck. */

@@ -16,7 +16,7 @@ const PODIUM_KEYS =
   toSet(`actor affiliations articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
   cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date
   denseCode description footnoteHeight formulaScale framed gallery grid itemClicks kicker kind missing nameSize night
-  opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections size source subtitle textSize
+  opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections sideWidth size source subtitle textSize
   titleSize updated`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/

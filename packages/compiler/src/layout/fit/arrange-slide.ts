@@ -3,6 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { Arrangement, SlideSpace } from '../layouts/definition.ts'
 import { isProse } from '../../model/blocks.ts'
 import { parseContent } from '../layouts/content.ts'
+import { isShrunkByText } from '../layouts/images.ts'
 import { getPlacedBlocks, getRole, LAYOUT_NAMES, LAYOUTS, resolveLayout } from '../layouts/registry.ts'
 import { getAvailableHeight, getMeasuredTitle } from './fit-title.ts'
 
@@ -24,6 +25,12 @@ export function getSlideSpace(slide: Slide, language: string): SlideSpace {
     isRequested: false,
     isVerbatim: slide.isVerbatim,
   }
+}
+
+/** Whether a slide's text leaves its image too little room. */
+export function shrinksImage(slide: Slide, language: string): boolean {
+  const isAutomatic = !hasFixedLayout(slide) && !slide.config.layout && !slide.config.picture
+  return isAutomatic && isShrunkByText(parseContent(getPlacedBlocks(slide)), getSlideSpace(slide, language))
 }
 
 /** Lists the layouts to try. A fallback layout that the author requested has no rivals. */
@@ -55,7 +62,7 @@ function arrangeInLayout(slide: Slide, layout: LayoutName, space: SlideSpace): S
 }
 
 function applyArrangement(slide: Slide, { sizes, body = slide.body, props }: Arrangement): Slide {
-  const { size, columns, formulaScale, ...kept } = slide.props
+  const { size, columns, formulaScale, sideWidth, ...kept } = slide.props
   const lengths = Object.entries(sizes).map(([name, px]): [string, Json] => [`${name}Size`, px])
   return { ...slide, body, props: { ...kept, ...Object.fromEntries(lengths), ...props } }
 }

@@ -3,7 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from './context.ts'
 import { isProse } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { getSlideBlocks, splitSlide } from '../../model/slide.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { getRole, placeBlocks } from '../layouts/registry.ts'
@@ -105,8 +105,10 @@ function halve(block: Paragraph, language: string): Paragraph[][] {
       ? [middle + space, middle + space + 1]
       : [sentences[at - 1]?.end, sentences[at]?.start]
   if (end === undefined || start === undefined) return []
+
+  const fragment = withData(block, { isFragment: true })
   return [
-    [{ ...block, children: sliceInline(block.children, 0, end) }],
-    [{ ...block, children: sliceInline(block.children, start, flat.length) }],
+    [{ ...fragment, children: sliceInline(block.children, 0, end) }],
+    [{ ...fragment, children: sliceInline(block.children, start, flat.length) }],
   ]
 }

@@ -35,7 +35,7 @@ export function splitToFit(slides: Slide[], { article, language, report }: Trans
   const keyed = shortened.map(slide => ({ ...slide, originalKey: getPartKey(slide) }))
   const fitted: Slide[] = []
 
-  for (const slide of disambiguateTitles(keyed, hasShortTitle)) {
+  for (const slide of disambiguateTitles(keyed, hasShortTitle, false)) {
     const parts = reuseFit('fit', fitAsParts, slide, context)
     const previous = fitted.at(-1)
     // No directive fits inside a paragraph, so `slide: this 2` must be able to target its second slide.

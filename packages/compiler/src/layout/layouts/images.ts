@@ -3,10 +3,11 @@ import type { ImageBlock } from '../../model/blocks.ts'
 import type { Json } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
-import { isImageBlock } from '../../model/blocks.ts'
+import { isImageBlock, isText } from '../../model/blocks.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText } from '../../model/nodes.ts'
+import { findNodes } from '../../model/tree.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import {
@@ -43,40 +44,109 @@ export function hasTextBesideImage({ lead, figures, closing }: SlideContent): bo
   return !isPanorama(block) && measureCaption([...lead, ...closing]) > (isWide ? getCaptionHeight(2) : 0)
 }
 
-const BESIDE = { width: 350, gap: 22, image: { width: 436, height: 428 } }
+/** The room for the title and the text, and for the image beside them. */
+interface SideColumn {
+  width: number
+  titleSizes: number[]
+  image: { width: number; height: number }
+  props?: { sideWidth: number }
+}
+
+const COLUMN: SideColumn = { width: 350, titleSizes: [38, 32], image: { width: 436, height: 428 } }
+/** Leaves a landscape image more room than a title above it would. */
+const NARROW_COLUMN: SideColumn = {
+  width: 250,
+  titleSizes: [38, 32, 28],
+  image: { width: 576, height: 428 },
+  props: { sideWidth: 330 },
+}
+const TEXT_SIZES = [
+  ['medium', 25],
+  ['normal', 22],
+  ['small', 20],
+] as const
+/** Between the title and the text. */
+const COLUMN_GAP = 22
 /** The white plate's padding and border. */
 const PLATE = 26
+/** Largest scale at which a raster image still looks sharp. */
+const MAX_IMAGE_SCALE = 1.6
+/** An image that keeps this share of its width doesn't look smaller. */
+const SAME_SIZE = 0.89
+
+function getMaxWidth({ url, data }: Image): number {
+  const isRaster = !data?.drawing && !data?.wholeUrl && !/\.svg$/i.test(url)
+  return isRaster && data?.width ? Math.floor(data.width * MAX_IMAGE_SCALE) : Infinity
+}
+
+function getWidthIn(image: Image, { width, height }: SideColumn['image']): number {
+  return Math.min(width, height * getAspectRatio(image), getMaxWidth(image))
+}
+
+function getWidthBelow(image: Image, content: SlideContent, space: SlideSpace): number {
+  return getWidthIn(image, { width: columns.full - PLATE, height: getFigureHeight(content, space) - PLATE })
+}
+
+/** A diagram is drawn for its room, and a video's size isn't known. */
+function findScalableImage({ figures }: SlideContent): Image | undefined {
+  const [block, ...others] = figures.filter(isImageBlock)
+  const isAlone = others.length === 0 && figures.every(({ type }) => type === 'list' || type === 'paragraph')
+  const image = isAlone ? block?.children[0] : undefined
+  return image?.data?.width !== undefined && !image.data.drawing && !isMediaFile(image.url) ? image : undefined
+}
+
+function arrangeInColumn(content: SlideContent, space: SlideSpace, column: SideColumn): Arrangement | undefined {
+  const { width, titleSizes } = column
+  const blocks = [...content.lead, ...content.figures.filter(block => !isImageBlock(block)), ...content.closing]
+
+  for (const [size, text] of TEXT_SIZES) {
+    const height = getFullHeight(space) - COLUMN_GAP - measureBlocks(blocks, width - 8, body, size)
+    const title = titleSizes.find(px => measureDisplay(space.title, px, width) <= height)
+    if (title) return { sizes: { title, text }, props: { size, caption: blocks.length, closing: 0, ...column.props } }
+  }
+  return undefined
+}
+
+/** Applies only if no word has to break, and the image is clearly larger than in any other arrangement. */
+function arrangeInNarrowColumn(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const image = findScalableImage(content)
+  if (!image || space.isVerbatim) return undefined
+
+  const below = content.figure ? getWidthBelow(image, content, space) : 0
+  const elsewhere = Math.max(below, getWidthIn(image, COLUMN.image))
+  if (elsewhere >= SAME_SIZE * getWidthIn(image, NARROW_COLUMN.image)) return undefined
+
+  const arrangement = arrangeInColumn(content, space, NARROW_COLUMN)
+  const paragraphs = findNodes([...content.lead, ...content.figures, ...content.closing], 'paragraph').filter(isText)
+  const size = arrangement?.sizes.text ?? 0
+  const breaksWord = paragraphs.some(({ children }) => measureText(children, size, NARROW_COLUMN.width, 1) === Infinity)
+  return breaksWord ? undefined : arrangement
+}
 
 /** Whether a long title and a caption would leave an image smaller than it is beside them. */
-function isLargerBeside(image: Image, content: SlideContent, space: SlideSpace): boolean {
-  const ratio = getAspectRatio(image)
-  const beside = Math.min(BESIDE.image.width, BESIDE.image.height * ratio)
-  const hasSize = image.data?.width !== undefined && !image.data.drawing && !isMediaFile(image.url)
-  return (
-    hasSize &&
-    content.lead.length > 0 &&
-    content.closing.length === 0 &&
-    beside > (getFigureHeight(content, space) - PLATE) * ratio
-  )
+function isLargerBeside(content: SlideContent, space: SlideSpace): boolean {
+  const image = findScalableImage(content)
+  if (!image || content.lead.length === 0 || content.closing.length > 0) return false
+
+  return getWidthIn(image, COLUMN.image) > getWidthBelow(image, content, space)
 }
 
 /** The title and text in a column beside the image. Otherwise the title stays at the top. */
 export function arrangeImageBesideText(content: SlideContent, space: SlideSpace): Arrangement | undefined {
-  const { lead, figure, figures, closing } = content
-  const isImage = figure !== undefined && isImageBlock(figure)
-  const isChosen = isImage && (space.isRequested || isLargerBeside(figure.children[0], content, space))
-  if (!isChosen && !hasTextBesideImage(content)) return undefined
-  const blocks = [...lead, ...figures.filter(block => !isImageBlock(block)), ...closing]
-  for (const [size, text] of [
-    ['medium', 25],
-    ['normal', 22],
-    ['small', 20],
-  ] as const) {
-    const height = getFullHeight(space) - BESIDE.gap - measureBlocks(blocks, BESIDE.width - 8, body, size)
-    const title = [38, 32].find(px => measureDisplay(space.title, px, BESIDE.width) <= height)
-    if (title) return { sizes: { title, text }, props: { size, caption: blocks.length, closing: 0 } }
-  }
-  return undefined
+  const isImage = content.figure !== undefined && isImageBlock(content.figure)
+  const isChosen = (isImage && (space.isRequested || isLargerBeside(content, space))) || hasTextBesideImage(content)
+
+  return arrangeInNarrowColumn(content, space) ?? (isChosen ? arrangeInColumn(content, space, COLUMN) : undefined)
+}
+
+/** Whether an image is smaller with its text than with a caption of one line, wherever the text goes. */
+export function isShrunkByText(content: SlideContent, space: SlideSpace): boolean {
+  const image = findScalableImage(content)
+  if (!image || arrangeInNarrowColumn(content, space)) return false
+
+  const alone = getWidthIn(image, { width: columns.full - PLATE, height: space.height - getCaptionHeight(1) - PLATE })
+  const isBeside = hasTextBesideImage(content) || isLargerBeside(content, space)
+  return (isBeside ? getWidthIn(image, COLUMN.image) : getWidthBelow(image, content, space)) < SAME_SIZE * alone
 }
 
 /** An image cropped to run from edge to edge above its title. Only on request: nothing tells a photograph from a chart. */
@@ -86,14 +156,10 @@ export function arrangePhoto({ lead, figure, closing }: SlideContent, space: Sli
   return measureCaption([...lead, ...closing]) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
 }
 
-/** Largest scale at which a raster image still looks sharp. */
-const MAX_IMAGE_SCALE = 1.6
-
 /** Limits how far a low-resolution image is enlarged. */
 export function getImageProps([block, ...others]: RootContent[]): { [key: string]: Json } {
-  const image = block && isImageBlock(block) && others.length === 0 ? block.children[0] : undefined
-  const isRaster = image && !image.data?.drawing && !image.data?.wholeUrl && !/\.svg$/i.test(image.url)
-  return isRaster && image.data?.width ? { pictureWidth: Math.floor(image.data.width * MAX_IMAGE_SCALE) } : {}
+  const pictureWidth = block && isImageBlock(block) && others.length === 0 ? getMaxWidth(block.children[0]) : Infinity
+  return pictureWidth < Infinity ? { pictureWidth } : {}
 }
 
 /** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */

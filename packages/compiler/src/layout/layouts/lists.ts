@@ -7,7 +7,7 @@ import { measureContentWidths, toTextRuns } from '../../text/measure/text-metric
 import { splitIntoSentences } from './content.ts'
 import { findFlatList } from './items.ts'
 import { findSideTitleSize, getFigureHeight, getSideFigureHeight, measureText, SIDE, sum } from './measure.ts'
-import { isShortStatement } from './statement.ts'
+import { deservesPoster, isPoster } from './statement.ts'
 
 /** Whether the rows are the sentences of a passage, and not the author's list. */
 function isPassage({ list, rows }: FlatList): boolean {
@@ -97,9 +97,10 @@ function arrangeProse({ lead }: SlideContent, space: SlideSpace): Arrangement | 
   if (!only) return undefined
   const isOneParagraph = others.length === 0
   const isVerse = only.children.some(({ type }) => type === 'break')
-  if (isOneParagraph && !space.isRequested && (isVerse || isShortStatement(only, space))) return undefined
+  if (isOneParagraph && !space.isRequested && (isVerse || isPoster(only, space))) return undefined
   const body = isOneParagraph ? splitIntoSentences(only, space.language) : lead
-  if (body.length < (space.minRows ?? 2) || body.length > MAX_ROWS) return undefined
+  const minRows = space.minRows ?? (deservesPoster(only, space) ? 2 : 1)
+  if (body.length < minRows || body.length > MAX_ROWS) return undefined
   const arrangement = arrangeRows({ lead: [], figures: [], closing: [] }, space, {
     rows: body.map(row => row.children),
   })

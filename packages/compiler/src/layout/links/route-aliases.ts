@@ -57,7 +57,8 @@ export function findMovedSections(
   const covers = coverIds
     .map(toRouteAlias)
     .flatMap(name => (name && slides[0] && !taken.has(name) ? [[name, slides[0].alias] as const] : []))
-  return Object.fromEntries([...covers, ...entries, ...labels])
+  const dropped = slides.flatMap(({ alias, droppedAliases = [] }) => droppedAliases.map(name => [name, alias] as const))
+  return Object.fromEntries([...covers, ...entries, ...labels, ...dropped])
 }
 
 /** Returns a function that maps an anchor (a heading id, an alternative slug or an item key) to a route alias. */

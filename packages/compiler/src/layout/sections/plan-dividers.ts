@@ -13,6 +13,11 @@ interface Chapter {
 /** With fewer chapters that have subsections, most dividers would announce a slide or two. */
 const MIN_SHARE_WITH_SUBSECTIONS = 1 / 3
 
+/** In a deck, the author has already decided on each slide. */
+export function hasAuthorsDividers({ meta }: SlideContext['article'], config: SlideContext['deckConfig']): boolean {
+  return meta.density === 'slides' || config?.bareHeadings === 'kicker'
+}
+
 /**
  * Sets `hasDivider` on the first section of each chapter.
  * @param sections all sections of the article
@@ -24,9 +29,7 @@ export function planDividers(
   context: SlideContext,
   isDivider: (section: Section) => boolean,
 ): Section[] {
-  // In a deck, the author has already decided on each slide.
-  const { article, deckConfig } = context
-  if (article.meta.density === 'slides' || deckConfig?.bareHeadings === 'kicker') {
+  if (hasAuthorsDividers(context.article, context.deckConfig)) {
     return sections.map(section =>
       section.blocks.length > 0 && isDivider(section) ? { ...section, hasDivider: true } : section,
     )

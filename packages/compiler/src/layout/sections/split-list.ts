@@ -1,9 +1,12 @@
-import type { List, ListItem, Nodes, RootContent } from 'mdast'
-import { getBlockKind, isNotesOnly } from '../../model/blocks.ts'
+import type { List, ListItem, Nodes, Paragraph, RootContent } from 'mdast'
+import type { FlowBlock } from '../../model/slide.ts'
+import { getBlockKind, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
+import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
+import { containsImage } from '../layouts/gallery.ts'
 import { createImageBlock } from './split-images.ts'
 
 /** Ends a list at an item that contains a figure, and resumes it afterwards. */
@@ -16,7 +19,7 @@ export function splitList(list: List, normalizeFigure: (block: RootContent) => R
     if (items.length === 0) return
 
     const position = getItemsPosition(items, list)
-    const data = { ...list.data, leads, of: list }
+    const data = { ...list.data, leads, of: list, isResumed: out.length > 0 }
     out.push({ ...list, start: list.ordered ? start : undefined, children: items, position, data })
     start += items.length
     items = []
@@ -29,11 +32,17 @@ export function splitList(list: List, normalizeFigure: (block: RootContent) => R
 
     const parent = { ...list, start: list.ordered ? start : undefined, children: [text] }
     endList(true)
-    for (const block of figures.flatMap(normalizeFigure)) appendFigure(out, block, parent)
+    for (const block of markFinalText(figures.flatMap(normalizeFigure))) appendFigure(out, block, parent)
   }
 
   endList(false)
   return out
+}
+
+/** The text after an item's last figure belongs to that figure, whatever follows the item. */
+function markFinalText(blocks: RootContent[]): RootContent[] {
+  const lastFigure = blocks.findLastIndex(block => !isProse(block))
+  return blocks.map((block, index) => (index > lastFigure ? withData(block, { closesFigure: true }) : block))
 }
 
 /** Treats a figure below a list as part of the last item, if that ends with a colon. */
@@ -80,15 +89,41 @@ function getItemsPosition(items: ListItem[], list: List): List['position'] {
 
 /** Splits an item into its leading text and its figures: everything from the first non-text block on. */
 function splitItem(item: ListItem): { text: ListItem; figures: RootContent[] } {
-  const firstFigure = item.children.findIndex(child => !isTextOnly(child))
-  const content = firstFigure < 0 ? item.children : item.children.slice(0, firstFigure)
+  const blocks = item.children.flatMap(detachFinalImages)
+  const firstFigure = blocks.findIndex(
+    (block, index) => (index > 0 || block.type !== 'paragraph') && !isTextOnly(block),
+  )
+  const content = firstFigure < 0 ? blocks : blocks.slice(0, firstFigure)
   const images = findNodes(content, 'image').map(image => createImageBlock(image, item))
 
-  const blocks: ListItem['children'] = content.length > 0 ? content : [{ type: 'paragraph', children: [] }]
-  const children = blocks.map(block => replaceImagesWithAlt(block))
+  const shown: FlowBlock[] = content.length > 0 ? content : [{ type: 'paragraph', children: [] }]
+  const children = shown.map(block => replaceImagesWithAlt(block))
   const text = rewriteTree({ ...item, children }, { exit: replaceCheckbox })
 
-  return { text, figures: [...images, ...item.children.slice(content.length)] }
+  return { text, figures: [...images, ...blocks.slice(content.length)] }
+}
+
+function isImageOrSpace(node: Nodes): boolean {
+  if (node.type === 'link') return node.children.length > 0 && node.children.every(isImageOrSpace)
+  return node.type === 'image' || node.type === 'break' || (node.type === 'text' && node.value.trim() === '')
+}
+
+/** Returns the index of the images that end a paragraph, or -1. An image inside a sentence stands for a word. */
+function findFinalImages({ children }: Paragraph): number {
+  const start = children.findLastIndex(child => !isImageOrSpace(child)) + 1
+  return children.slice(start).some(containsImage) ? start : -1
+}
+
+function detachFinalImages(block: FlowBlock): FlowBlock[] {
+  const start = block.type === 'paragraph' ? findFinalImages(block) : -1
+  if (block.type !== 'paragraph' || start <= 0) return [block]
+
+  const text = block.children.slice(0, start)
+  const images = block.children.slice(start).filter(containsImage)
+  return [
+    { ...block, children: sliceInline(text, 0, flattenInline(text).trimEnd().length) },
+    { type: 'paragraph', children: images, position: images[0]?.position ?? block.position },
+  ]
 }
 
 /** A checkbox isn't interactive on a slide, so it becomes a character. */
@@ -101,8 +136,8 @@ function replaceCheckbox(node: Nodes): ListItem | undefined {
   return { ...node, checked: null, children: [{ ...head, children }, ...rest] }
 }
 
-/** Paragraphs and lists of paragraphs. */
+/** Paragraphs that don't end with an image, and lists of them. */
 function isTextOnly(node: Nodes): boolean {
   if (node.type === 'list') return node.children.every(item => item.children.every(isTextOnly))
-  return node.type === 'paragraph' || node.type === 'heading'
+  return node.type === 'paragraph' ? findFinalImages(node) < 0 : node.type === 'heading'
 }

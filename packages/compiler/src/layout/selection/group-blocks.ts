@@ -8,6 +8,7 @@ import { toPlainText, withData } from '../../model/nodes.ts'
 import { weighTerms } from '../../text/prose/terms.ts'
 import { getRole } from '../layouts/registry.ts'
 import { hasKeySentences } from './excerpts.ts'
+import { markClosingText } from './find-closing-text.ts'
 import { selectPassages } from './select-passages.ts'
 import { selectSentences } from './select-sentences.ts'
 import { isMarked } from './select-text.ts'
@@ -35,7 +36,7 @@ export function groupBlocks(
   const isArranged = [config.layout, config.picture, config.lead, section.sharesSlide].some(set => set !== undefined)
   const select = isArranged ? selectSentences : selectPassages
 
-  return splitAtLabels(blocks).flatMap(part => {
+  return splitAtLabels(isArranged ? blocks : markClosingText(blocks, context)).flatMap(part => {
     const visible = part.filter(block => !isNotesOnly(block))
     const slides = select(visible, weights, context, showsAll)
     return mergeImageRows(distributeBlocks(part, slides, context))

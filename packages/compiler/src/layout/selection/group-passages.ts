@@ -1,6 +1,14 @@
 /** Groups a section's blocks into passages. Slides show a passage whole or not at all, so its meaning can't change. */
 import type { Paragraph, RootContent } from 'mdast'
-import { getBlockKind, isCaption, isImageBlock, isLabel, isProse, isUnfinishedSentence } from '../../model/blocks.ts'
+import {
+  getBlockKind,
+  isCaption,
+  isImageBlock,
+  isLabel,
+  isProse,
+  isUnfinishedSentence,
+  resumesList,
+} from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { continuesSentence } from '../../text/prose/list-sentences.ts'
@@ -9,6 +17,7 @@ import { splitSentences } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { resultWords } from '../../text/word-lists/passages.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
+import { getRunInHeading } from '../titles/continuation-titles.ts'
 import { hasKeySentences } from './excerpts.ts'
 import { MAX_CAPTION_DISTANCE, MAX_PASSAGE_SLIDE_WORDS } from './select-text.ts'
 
@@ -63,6 +72,7 @@ function refersBack(block: Paragraph, language: string): boolean {
 
 /** Whether a paragraph can't be parted from the paragraph above it. */
 function continuesText(above: Paragraph, block: Paragraph, language: string): boolean {
+  if (getRunInHeading(block)) return isLabel(above) || isUnfinishedSentence(above)
   if (isLabel(above) || pointsAhead(toPlainText(above))) return true
   if (isImageCaption(block)) return limitsPrevious(getOpening(above, language))
   if (isLabel(block)) return false
@@ -73,18 +83,28 @@ function continuesText(above: Paragraph, block: Paragraph, language: string): bo
 
 /** A long paragraph that is complete in itself can be left out above an image, a list or a quotation. */
 function introduces(block: Paragraph, figure: RootContent): boolean {
+  if (resumesList(figure)) return isUnfinishedSentence(block)
+
   const isSelfExplanatory = ['picture', 'list', 'quote'].includes(getBlockKind(figure))
   return !isSelfExplanatory || !isLong(block) || isUnfinishedSentence(block) || isImageCaption(block)
+}
+
+function closesFigure(block: RootContent): boolean {
+  return isProse(block) && block.data?.closesFigure === true
+}
+
+/** Whether a paragraph opens what comes next. */
+function isLeadingText(block: Paragraph, next: RootContent | undefined): boolean {
+  if (next === undefined) return false
+  return !isProse(next) || isImageCaption(next) || isLabel(block) || pointsAhead(toPlainText(block))
 }
 
 /** Whether a paragraph is about the figure above it, and not the one below. */
 function continuesFigure(passage: Passage, block: Paragraph, next: RootContent | undefined, language: string): boolean {
   const figure = passage.at(-1)!
-  const isLeadIn =
-    next !== undefined && (!isProse(next) || isImageCaption(next) || isLabel(block) || pointsAhead(toPlainText(block)))
-  if (isLeadIn) return false
+  if (isLeadingText(block, next)) return false
 
-  const needsCaption = passage.length === 1 && isImageBlock(figure) && !figure.data?.hasCaption
+  const needsCaption = passage.length === 1 && getBlockKind(figure) === 'picture' && !figure.data?.hasCaption
   if (needsCaption || continuesSentence(block) || limitsPrevious(getOpening(block, language))) return true
 
   // The figure is always shown, so a long explanation of it can compete with the other text.
@@ -98,6 +118,9 @@ function continuesPassage(
   language: string,
 ): boolean {
   const above = passage.at(-1)!
+  if (closesFigure(block)) return true
+  if (closesFigure(above) && (!isProse(block) || isLeadingText(block, next))) return false
+
   if (isProse(above)) return isProse(block) ? continuesText(above, block, language) : introduces(above, block)
   if (above.data?.leads) return !isProse(block)
   if (above.type === 'code' && startsResult(block, next)) return true

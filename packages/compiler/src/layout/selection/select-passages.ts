@@ -4,18 +4,18 @@ import type { TermWeights } from '../../text/prose/terms.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import type { Passage } from './group-passages.ts'
 import type { SlideText } from './select-text.ts'
-import { findLinks, isProse, isUnfinishedSentence } from '../../model/blocks.ts'
+import { findLinks, isProse, isUnfinishedSentence, resumesList } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { hasNode } from '../../model/tree.ts'
 import { listSentences } from '../../text/prose/list-sentences.ts'
 import { limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
 import { getTerms, scoreTerms } from '../../text/prose/terms.ts'
+import { sum } from '../layouts/measure.ts'
 import { getRunInHeading } from '../titles/continuation-titles.ts'
 import { groupPassages } from './group-passages.ts'
-import { countBlockWords, isMarked, MAX_PASSAGE_SLIDE_WORDS, MAX_SLIDE_WORDS, WHOLE } from './select-text.ts'
+import { countBlockWords, isMarked, MAX_PASSAGE_SLIDE_WORDS, standsOut, WHOLE } from './select-text.ts'
 
 /** A section gets one text slide for this many words that lead to no figure. */
-const WORDS_PER_SLIDE = 130
+const WORDS_PER_SLIDE = 180
 /** Text shares a slide with the next figure up to this many words. */
 const SHORT_CAPTION_WORDS = 40
 /** Fewer words say too little for a slide. */
@@ -52,7 +52,7 @@ function joinShortPassages(passages: Passage[]): Passage[] {
     const last = joined.at(-1)
     // Text right below a figure may be about it, so it doesn't go above the next one.
     const isBetweenFigures = !isText(passage) && !isText(joined.at(-2) ?? [])
-    const canJoin = last && isText(last) && !isBetweenFigures && !hasRunInHeading(passage)
+    const canJoin = last && isText(last) && !isBetweenFigures && !hasRunInHeading(passage) && !resumesList(passage[0])
 
     const limit = isText(passage) ? MAX_PASSAGE_SLIDE_WORDS : SHORT_CAPTION_WORDS
     if (canJoin && countBlockWords([...last, ...passage.filter(isProse)]) <= limit)
@@ -67,21 +67,19 @@ function countSlides(passage: Passage): number {
   return Math.max(1, Math.ceil(Math.min(countBlockWords(passage), MAX_TEXT_WORDS) / MAX_PASSAGE_SLIDE_WORDS))
 }
 
-/** Prefers emphasis, whole sentences and few links. */
+/** Prefers whole sentences and few links. */
 function rateForm(passage: Passage): number {
   if (countBlockWords(passage) < MIN_WORDS || isUnfinishedSentence(passage.at(-1)!)) return 0.1
 
-  const linkShare = toPlainText(passage.flatMap(findLinks)).length / toPlainText(passage).length
-  return (hasNode(passage, ({ type }) => type === 'strong') ? 1.3 : 1) * (1 - linkShare)
+  return 1 - toPlainText(passage.flatMap(findLinks)).length / toPlainText(passage).length
 }
 
 /** Picks passages for `slides` slides. Each halves the weights of its terms, so that the next says something else. */
-function pickBest(passages: Passage[], weights: TermWeights, slides: number, opening: Passage): Passage[] {
+function pickBest(passages: Passage[], weights: TermWeights, slides: number): Passage[] {
   const candidates = new Set<Candidate>(
     passages.map(passage => ({
       passage,
-      // The rest of a section builds on its opening.
-      form: (rateForm(passage) * (passage === opening ? 3 : 1)) / countSlides(passage) ** 0.5,
+      form: rateForm(passage) / countSlides(passage) ** 0.5,
       terms: new Set(getTerms(toPlainText(passage))),
       words: countBlockWords(passage),
     })),
@@ -105,7 +103,7 @@ function isRequested(passage: Passage, context: SlideContext): boolean {
   return passage.some(block => block.data?.precedesPause || isMarked(block, context))
 }
 
-/** Every figure, what the author marked, and the best of the other text. */
+/** Every figure, what the author marked or emphasized, and the best of the other text. */
 function pickPassages(passages: Passage[], weights: TermWeights, context: SlideContext): Set<Passage> {
   const picked = new Set(passages.filter(passage => !isText(passage)))
 
@@ -115,7 +113,11 @@ function pickPassages(passages: Passage[], weights: TermWeights, context: SlideC
       Math.round(countBlockWords(texts.flat()) / WORDS_PER_SLIDE),
       texts[0] === passages[0] ? 1 : 0,
     )
-    for (const passage of pickBest(texts, weights, slides, passages[0]!)) picked.add(passage)
+
+    const emphasized = texts.filter(standsOut)
+    const others = texts.filter(passage => !emphasized.includes(passage))
+    const best = pickBest(others, weights, slides - sum(emphasized.map(countSlides)))
+    for (const passage of [...emphasized, ...best]) picked.add(passage)
   }
 
   // Marks come last, so that marking one paragraph never changes what is shown of another.
@@ -146,12 +148,16 @@ function assignToFigures(passage: Passage): SlideText[] {
   return slides
 }
 
-/** Ends at a paragraph if possible, and never before a contrast or after a question. Nothing depends on what it omits. */
+/**
+ * Ends at a paragraph if possible, and never before a contrast or bold text, or after a question. Nothing depends on what
+ * it omits.
+ */
 function selectOpening(passage: Paragraph[], language: string): SlideText {
   const sentences = passage.flatMap(block => listSentences(block, language))
   const lastContrasts = new Map(
     sentences.filter(({ text }) => limitsPrevious(text)).map(last => [last.block, last.end]),
   )
+  const lastEmphasized = sentences.findLastIndex(({ nodes }) => standsOut(nodes))
   const ranges: SlideText['ranges'] = new Map()
   let words = 0
   let paragraphWords = 0
@@ -163,7 +169,7 @@ function selectOpening(passage: Paragraph[], language: string): SlideText {
 
     const isLimited = end < (lastContrasts.get(block) ?? 0) || limitsPrevious(sentences[index + 1]?.text ?? '')
     const isEnough = closesParagraph ? words >= MAX_PASSAGE_SLIDE_WORDS : paragraphWords >= MAX_OPENING_WORDS
-    if (isEnough && !isLimited && !pointsAhead(text)) break
+    if (isEnough && !isLimited && !pointsAhead(text) && index >= lastEmphasized) break
   }
 
   return { passage: getPassageId(passage), ranges }
@@ -177,7 +183,7 @@ export function selectPassages(
   showsAll: boolean,
 ): SlideText[] {
   const passages = joinShortPassages(groupPassages(blocks, context.language))
-  const fitsWhole = isText(blocks) && countBlockWords(blocks) <= MAX_SLIDE_WORDS
+  const fitsWhole = isText(blocks) && countBlockWords(blocks) <= MAX_TEXT_WORDS
   if (showsAll || fitsWhole) return passages.flatMap(assignToFigures)
 
   const picked = pickPassages(passages, weights, context)

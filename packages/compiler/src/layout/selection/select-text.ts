@@ -1,11 +1,12 @@
 /** How much of a section's text is on its slides. */
-import type { Paragraph, RootContent } from 'mdast'
+import type { Nodes, Paragraph, RootContent } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import type { ContentSplit } from './excerpts.ts'
 import { isNotesOnly, isProse } from '../../model/blocks.ts'
 import { getLineRange, toPlainText, withData } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
+import { hasNode } from '../../model/tree.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { excerptParagraphs, hasKeySentences, isReading } from './excerpts.ts'
 
@@ -41,6 +42,11 @@ export function isMarked(block: RootContent, { article }: Pick<SlideContext, 'ar
     block.data?.follows === 'pause' ||
     article.slideDirectives.some(({ line }) => line >= first && line <= last)
   )
+}
+
+/** Whether text is in bold, or stands for an image that is on another site. */
+export function standsOut(nodes: Nodes[]): boolean {
+  return hasNode(nodes, ({ type, data }) => type === 'strong' || data?.remoteImages !== undefined)
 }
 
 /** Whether one slide could show all the prose, and the author hasn't chosen from it. */

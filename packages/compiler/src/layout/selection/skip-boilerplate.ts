@@ -2,7 +2,7 @@
 import type { Paragraph, RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
-import { isImageBlock, isItalic, isLeadIn, isNavigation, isNotesOnly, isProse } from '../../model/blocks.ts'
+import { findLinks, isImageBlock, isItalic, isLeadIn, isNavigation, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { countWords } from '../../text/prose/terms.ts'
@@ -25,10 +25,10 @@ export function skipBlock(block: RootContent): RootContent {
   return withData(block, { skipped: true })
 }
 
-/** Moves bare anchors, navigation and missing-image placeholders to the notes, unless there is nothing else. */
+/** Moves bare anchors, navigation and the placeholders of missing files to the notes, unless there is nothing else. */
 export function skipEmptyBlocks(blocks: RootContent[]): RootContent[] {
   const isEmpty = (block: RootContent) =>
-    block.data?.missing ||
+    (block.data?.missing && findLinks(block).length === 0) ||
     isNavigation(block) ||
     (block.type === 'code' && block.value.trim() === '') ||
     (isParagraph(block) && toPlainText(block) === '' && !isImageBlock(block))

@@ -1,129 +1,103 @@
-import type { RootContent } from 'mdast'
-import type { Reporter } from '../../model/diagnostics.ts'
 import type { Slide } from '../../model/slide.ts'
-import { isProse } from '../../model/blocks.ts'
+import type { TransformContext } from '../transform-context.ts'
+import type { Drop } from './order-drops.ts'
+import { createReporter } from '../../model/diagnostics.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph, getSlideBlocks, listPassageIds, sortByOrder } from '../../model/slide.ts'
+import { findPartitionPoint } from '../../text/partition-point.ts'
 import { getRole } from '../layouts/registry.ts'
-import { toNoteBlock } from '../sections/normalize-blocks.ts'
-import { isInAppendix } from '../slides/timing.ts'
-import { excludeExcerpts, hasKeySentences } from './excerpts.ts'
-import { rateSlides } from './rate-slides.ts'
+import { assignRouteAliases } from '../links/route-aliases.ts'
+import { addDividers, toTextSlide } from '../slides/add-dividers.ts'
+import { insertCustomSlides } from '../slides/custom-slides.ts'
+import { moveTextSlidesToNotes, resolveSlideConfig } from '../slides/single-slide-directives.ts'
+import { moveToNotes } from '../slides/slide-to-notes.ts'
+import { getTotalMinutes } from '../slides/timing.ts'
+import { isPinned, orderDrops } from './order-drops.ts'
 
-/**
- * Drops the least important slides until the talk fits a duration, and reports each. The cover, the end and slides
- * with directives stay. A section slide stays while any of its content does. Dropped content moves to the previous
- * slide's notes.
- * @param slides all slides of the deck
- * @param minutes maximum duration
- * @param estimateMinutes returns the duration of a list of slides
- * @param report receives a notice for each dropped slide
- */
-export function trimToDuration(
-  slides: Slide[],
-  minutes: number,
-  estimateMinutes: (slides: Slide[]) => number,
-  report: Reporter,
-): Slide[] {
-  const ratings = rateSlides(slides)
-  const getWorth = (at: number) => (isInAppendix(slides, at) ? Infinity : getPriority(slides[at]!, ratings[at] ?? 0))
-  const order = groupByPassage(slides)
-    .map(indexes => ({ indexes, worth: Math.max(...indexes.map(getWorth)) }))
-    .filter(({ worth }) => worth < Infinity)
-    .toSorted((a, b) => a.worth - b.worth || b.indexes[0]! - a.indexes[0]!)
-    .map(({ indexes }) => indexes)
-  const isEmptied = (at: number, dropped: Set<number>) => {
-    const depth = slides[at]!.section.length
-    const next = slides.findIndex(
-      (slide, i) => i > at && (getRole(slide) === 'ending' || slide.section.length <= depth),
-    )
-    const sectionSlides = slides.slice(at + 1, next < 0 ? undefined : next)
-    return sectionSlides.length > 0 && sectionSlides.every((_, i) => dropped.has(at + 1 + i))
-  }
-  const dropSlides = (count: number) => {
-    const dropped = new Set(order.slice(0, count).flat())
-    // Iterate backwards, because sections can be nested.
-    for (let at = slides.length - 1; at >= 0; at--) {
-      if (count > 0 && isEmptySectionSlide(slides[at]!) && !isPinned(slides[at]!) && isEmptied(at, dropped))
-        dropped.add(at)
-    }
-    return slides.filter((_, at) => !dropped.has(at))
-  }
-  let [low, high] = [0, order.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (estimateMinutes(dropSlides(middle)) <= minutes) high = middle
-    else low = middle + 1
-  }
-  const kept = new Set(dropSlides(low))
-  const out: Slide[] = []
-  for (const slide of slides) {
-    const before = out.at(-1)
-    if (kept.has(slide) || !before) {
-      out.push(slide)
+/** The duration of the deck that the later transforms make of these slides. */
+function measureDeck(slides: Slide[], context: TransformContext): number {
+  const silent = { ...context, report: createReporter('') }
+  const shown = moveTextSlidesToNotes(slides).map(slide => ({ ...slide, config: resolveSlideConfig(slide) }))
+
+  return getTotalMinutes(insertCustomSlides(addDividers(shown, silent), silent))
+}
+
+function stripDivider(slide: Slide, language: string): Slide {
+  const hasIntroduction = getRole(slide) === 'divider' && slide.body.length > 0 && !isPinned(slide)
+  return { ...(hasIntroduction ? toTextSlide(slide, language) : slide), chapterIds: undefined }
+}
+
+/** Returns undefined in place of each dropped slide. */
+function applyDrops(slides: Slide[], drops: Drop[], language: string): (Slide | undefined)[] {
+  const dropped = new Set(drops.flatMap(({ indexes }) => indexes))
+  const hasDividers = drops.every(({ kind }) => kind !== 'divider')
+
+  return slides.map((slide, index) => {
+    if (dropped.has(index)) return undefined
+    return hasDividers ? slide : stripDivider(slide, language)
+  })
+}
+
+/** A dropped slide's URL leads to the previous slide of its section, or else to the next slide. */
+function closeGaps(slides: Slide[], remaining: (Slide | undefined)[]): Slide[] {
+  const kept: Slide[] = []
+  let waiting: string[] = []
+
+  for (const [index, slide] of slides.entries()) {
+    const own = remaining[index]
+    const previous = kept.at(-1)
+    if (own || !previous) {
+      kept.push({ ...(own ?? slide), droppedAliases: waiting })
+      waiting = []
       continue
     }
-    out[out.length - 1] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
-    const message = `to fit ${minutes} min, a slide of "${toPlainText(slide.title)}" was removed`
-    report.notify(slide.source.first, message, 'slide-dropped')
+
+    const aliases = previous.id === slide.id ? previous.droppedAliases : waiting
+    aliases?.push(slide.alias)
+    kept[kept.length - 1] = moveToNotes(slide, previous)
   }
-  const remaining = estimateMinutes([...kept])
+
+  kept.at(-1)?.droppedAliases?.push(...waiting)
+  return kept
+}
+
+function reportDrops(slides: Slide[], drops: Drop[], context: TransformContext): void {
+  const { report, options } = context
+  const notify = (line: number, what: string) =>
+    report.notify(line, `to fit ${options.minutes} min, ${what} removed`, 'slide-dropped')
+
+  const dividers = drops.find(({ kind }) => kind === 'divider')
+  const hadDividers = addDividers(slides, context).some(slide => getRole(slide) === 'divider' && !isPinned(slide))
+  if (dividers && hadDividers) notify(1, 'the dividers were')
+
+  const dropped = new Set(drops.flatMap(drop => (drop === dividers ? [] : drop.indexes)))
+  for (const { source, title } of slides.filter((_, index) => dropped.has(index)))
+    notify(source.first, `a slide of "${toPlainText(title)}" was`)
+}
+
+/** Drops slides until the talk fits `--minutes`, and reports them. Their content moves to the previous slide's notes. */
+export function trimToDuration(fitted: Slide[], context: TransformContext): Slide[] {
+  const { minutes } = context.options
+  if (minutes === undefined) return fitted
+
+  // Every slide keeps the URL that it has in the full deck.
+  const slides = assignRouteAliases(fitted)
+  const order = orderDrops(slides)
+  const measureAfter = (count: number) =>
+    measureDeck(
+      applyDrops(slides, order.slice(0, count), context.language).filter(slide => slide !== undefined),
+      context,
+    )
+
+  const count = findPartitionPoint([...order.keys()], index => measureAfter(index) > minutes)
+  const drops = order.slice(0, count)
+  reportDrops(slides, drops, context)
+
+  const remaining = measureAfter(count)
   if (remaining > minutes) {
     const fix = slides.some(({ config }) => config.short) ? 'Use --short instead' : 'Raise --minutes'
     const message = `the slides that can't be removed take ${remaining} min, not ${minutes}. ${fix}`
-    report.notify(1, message, 'over-minutes')
-  }
-  return out
-}
-
-/** Groups the indexes of the slides that share a passage. The rest of a long list or code block can go on its own. */
-function groupByPassage(slides: Slide[]): number[][] {
-  const groups: number[][] = []
-  const byPassage = new Map<string, number[]>()
-
-  for (const [at, slide] of slides.entries()) {
-    const isLaterPart = (slide.split?.nth ?? 1) > 1
-    const isRest = isLaterPart && !slide.body.some(isProse)
-    const keys = isRest || slide.listKey ? [] : listPassageIds(slide).map(id => `${slide.id} ${id}`)
-
-    // The IDs of passages start again after a break.
-    const { order, passage } = sortByOrder(getSlideBlocks(slide))[0]?.data ?? {}
-    const isStart = !isLaterPart && order === passage
-    const group = (isStart ? undefined : keys.map(key => byPassage.get(key)).find(Boolean)) ?? []
-
-    if (group.length === 0) groups.push(group)
-    group.push(at)
-    for (const key of keys) byPassage.set(key, group)
+    context.report.notify(1, message, 'over-minutes')
   }
 
-  return groups
-}
-
-/** Whether the author configured the slide or it has a custom illustration. */
-function isPinned({ config, body, slots, directives = [] }: Slide): boolean {
-  return (
-    Boolean(config.short || config.ask || config.minutes) ||
-    directives.length > 0 ||
-    body.filter(isProse).some(hasKeySentences) ||
-    slots.some(({ markup }) => markup)
-  )
-}
-
-function isEmptySectionSlide({ layout, body, notes }: Slide): boolean {
-  return getRole({ layout }) === 'divider' && body.length === 0 && notes.length === 0
-}
-
-/** Slides with a lower priority are dropped first. */
-function getPriority(slide: Slide, rating: number): number {
-  if (getRole(slide) === 'cover' || getRole(slide) === 'ending' || isPinned(slide)) return Infinity
-  // A section slide is dropped together with the last slide of its section.
-  return isEmptySectionSlide(slide) && rating > 0 ? Infinity : rating
-}
-
-/** Converts all of a slide's content to notes for another slide. */
-export function convertSlideToNotes({ title, body, slots, notes }: Slide): RootContent[] {
-  return [
-    createParagraph([{ type: 'strong', children: title }]),
-    ...[...excludeExcerpts([...body, ...slots.flatMap(({ nodes }) => nodes)]), ...notes].map(toNoteBlock),
-  ]
+  return closeGaps(slides, applyDrops(slides, drops, context.language))
 }

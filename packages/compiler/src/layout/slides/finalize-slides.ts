@@ -7,23 +7,15 @@ import { isParent, rewriteTree } from '../../model/tree.ts'
 import { countTitleLines } from '../fit/fit-title.ts'
 import { fitWithPinnedText } from '../fit/keep-pinned-text.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
-import { trimToDuration } from '../selection/trim-to-duration.ts'
 import { numberParts } from '../titles/number-parts.ts'
-import { addDividers } from './add-dividers.ts'
-import { applySlideDirectives, moveTextSlidesToNotes } from './single-slide-directives.ts'
-import { getTotalMinutes } from './timing.ts'
+import { applySlideDirectives } from './single-slide-directives.ts'
 
-/** Removes the slides that directives or `--minutes` exclude, and numbers the parts of one that is split. */
-export function finalizeSlides(fitted: Slide[], transformContext: TransformContext): Slide[] {
-  const { article, language, report, options } = transformContext
+/** Removes the slides that directives exclude, and numbers the parts of one that is split. */
+export function finalizeSlides(fitted: Slide[], { article, language, report }: TransformContext): Slide[] {
   const { slideDirectives } = article
   const context: FitContext = { language, report, slideDirectives }
-  const estimateMinutes = (slides: Slide[]) =>
-    getTotalMinutes(addDividers(moveTextSlidesToNotes(slides), transformContext))
 
-  const numbered = numberParts(
-    options.minutes === undefined ? fitted : trimToDuration(fitted, options.minutes, estimateMinutes, report),
-  )
+  const numbered = numberParts(fitted)
   if (slideDirectives.length === 0) return numbered.map(finalizeSlide)
   // A longer title leaves less room, so the slide is fitted again.
   return applySlideDirectives(numbered, language)

@@ -2,16 +2,21 @@
 import type { Paragraph, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { TextBreak } from '../selection/find-text-break.ts'
-import { isProse, isUnfinishedSentence } from '../../model/blocks.ts'
+import { isImageBlock, isProse, isUnfinishedSentence } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
+import { withData } from '../../model/nodes.ts'
 import { getSlideBlocks, isIllustrated, sortByOrder, splitSlide } from '../../model/slide.ts'
+import { continuesSentence, listSentences } from '../../text/prose/list-sentences.ts'
+import { limitsPrevious } from '../../text/prose/sentence-links.ts'
+import { shrinksImage } from '../fit/arrange-slide.ts'
 import { fitSlide } from '../fit/fit-slide.ts'
 import { showsWhole } from '../fit/keep-pinned-text.ts'
 import { parseContent } from '../layouts/content.ts'
 import { placeBlocks } from '../layouts/registry.ts'
+import { excludeExcerpts } from '../selection/excerpts.ts'
 import { findTextBreak } from '../selection/find-text-break.ts'
 import { isImageCaption, startsResult } from '../selection/group-passages.ts'
-import { countBlockWords, MAX_PASSAGE_SLIDE_WORDS } from '../selection/select-text.ts'
+import { countBlockWords, MAX_PASSAGE_SLIDE_WORDS, standsOut } from '../selection/select-text.ts'
 import { keepOnOneSlide } from './keep-section-whole.ts'
 import { isMergeable, joinSlides } from './merge-slides.ts'
 
@@ -25,14 +30,32 @@ const MAX_SHORT_CODE_LINES = 8
 
 /** The slides of a list's named item keep their layout. */
 function splitInTwo(slide: Slide, first: RootContent[], second: RootContent[]): Slide[] {
-  const parts = splitSlide({ ...slide, props: {} }, [first, second])
-  return slide.listKey ? parts : parts.map(part => placeBlocks(part, part.body))
+  const bodies = [first, second].map(blocks => blocks.map(markFragment))
+  const parts = splitSlide({ ...slide, props: {} }, bodies)
+  return slide.listKey ? parts : parts.map(part => placePart(part, slide))
+}
+
+function markFragment(block: RootContent): RootContent {
+  return isProse(block) ? withData(block, { isFragment: true }) : block
+}
+
+/** A gallery's first image stands for all of it, with its captions. */
+function listPassageBlocks(slide: Slide): RootContent[] {
+  const gallery = slide.props.gallery ? slide.slots[0]?.nodes : undefined
+  if (!gallery) return sortByOrder(getSlideBlocks(slide))
+
+  return slide.hasTextAfterFigure ? [gallery[0]!, ...slide.body] : [...slide.body, gallery[0]!]
+}
+
+function placePart(part: Slide, whole: Slide): Slide {
+  const hasGallery = whole.props.gallery !== undefined && part.body.some(isImageBlock)
+  return hasGallery ? { ...part, body: part.body.filter(isProse), props: whole.props } : placeBlocks(part, part.body)
 }
 
 /** Counts the slides that the fitter needs for a figure and its text. Infinite if there is too much text. */
 function countParts(slide: Slide, language: string): number {
   const text = slide.body.filter(isProse)
-  if (countBlockWords(text) > MAX_CAPTION_WORDS) return Infinity
+  if (countBlockWords(text) > MAX_CAPTION_WORDS || shrinksImage(slide, language)) return Infinity
 
   const parts = fitSlide(slide, { language, report: createReporter('') })
   return showsWhole(parts, text) ? parts.length : Infinity
@@ -59,6 +82,21 @@ function isLongCode(block: RootContent): boolean {
   return block.type === 'code' && block.value.split('\n').length > MAX_SHORT_CODE_LINES
 }
 
+/** The rest of a long caption means little without its image. It gets a slide only if it limits or stresses something. */
+function cutCaption(slide: Slide, blocks: RootContent[], { before, after }: TextBreak, language: string): Slide[] {
+  const { lead, figures, closing } = parseContent(blocks)
+  const caption = lead.at(-1)!
+  const sentences = after.flatMap(block => listSentences(block, language))
+
+  const isNeeded = caption.data?.isPinned || standsOut(after) || sentences.some(({ text }) => limitsPrevious(text))
+  if (isNeeded) return splitInTwo(slide, [...lead.slice(0, -1), ...before, ...figures], [...after, ...closing])
+
+  const start = before.map(block => withData(block, { excerpt: true }))
+  const body = [...lead.slice(0, -1), ...start, ...figures, ...closing]
+  const notes = sortByOrder([...slide.notes, ...excludeExcerpts([caption])])
+  return [placePart({ ...slide, body, notes, props: {} }, slide)]
+}
+
 /** Moves text off a figure's slide if there is too much of it, or if it would split the figure. */
 function splitOffText(slide: Slide, blocks: RootContent[], language: string): Slide[] | undefined {
   const { lead, figures, closing } = parseContent(blocks)
@@ -69,21 +107,18 @@ function splitOffText(slide: Slide, blocks: RootContent[], language: string): Sl
   const parts = countParts(slide, language)
   if (parts === 1) return undefined
 
-  // A long caption starts beside its image, and continues after it.
   const caption = lead.slice(-1).filter(block => isImageCaption(block) && countBlockWords([block]) > MAX_DENSE_WORDS)
   const inCaption = findTextBreak(caption, countWordsAfterCaption, language)
-  if (inCaption) {
-    const withFigure = [...lead.slice(0, -1), ...inCaption.before, ...figures]
-    return splitInTwo(slide, withFigure, [...inCaption.after, ...closing])
-  }
+  if (inCaption) return cutCaption(slide, blocks, inCaption, language)
 
   const withShorterLead = listLeadBreaks(lead, language)
     .map(({ before, after }) => splitInTwo(slide, before, [...after, ...figures, ...closing]))
     .find(([, rest]) => countParts(rest!, language) < parts)
   if (withShorterLead || closing.length === 0) return withShorterLead
 
-  // A figure with no text above it keeps the start of the text below.
-  const found = lead.length === 0 ? findTextBreak(closing, countWordsAfterCaption, language) : undefined
+  // A figure keeps the start of the text below it if it has no other, or if that ends its sentence.
+  const needsClosing = lead.length === 0 || continuesSentence(closing[0]!)
+  const found = needsClosing ? findTextBreak(closing, countWordsAfterCaption, language) : undefined
   return splitInTwo(slide, [...lead, ...figures, ...(found?.before ?? [])], found?.after ?? closing)
 }
 
@@ -100,7 +135,7 @@ function listLeadBreaks(lead: Paragraph[], language: string): TextBreak[] {
 }
 
 function continuePassage(slide: Slide, language: string): Slide[] {
-  const blocks = sortByOrder(getSlideBlocks(slide))
+  const blocks = listPassageBlocks(slide)
   const paragraphs = blocks.filter(isProse)
   const isSelected = paragraphs.length > 0 && paragraphs.every(({ data }) => data?.passage !== undefined && !data.keys)
   const isPlaced = slide.slots.some(({ name }) => name !== 'picture')

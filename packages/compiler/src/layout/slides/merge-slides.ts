@@ -1,30 +1,33 @@
 import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
-import { isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
+import { isImageBlock, isLabel, isProse, resumesList } from '../../model/blocks.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { getSlideBlocks, isIllustrated, listPassageIds } from '../../model/slide.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
-import { getSlideSpace } from '../fit/arrange-slide.ts'
+import { getSlideSpace, shrinksImage } from '../fit/arrange-slide.ts'
+import { fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
-import { parseContent } from '../layouts/content.ts'
+import { parseContent, restoreListItem, toCaptionedFigure } from '../layouts/content.ts'
 import { isPanorama } from '../layouts/images.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
 import { hasKeySentences } from '../selection/excerpts.ts'
 import { countBlockWords, MAX_PASSAGE_SLIDE_WORDS } from '../selection/select-text.ts'
+import { getRunInHeading } from '../titles/continuation-titles.ts'
 
 /** Maximum characters, excluding code, on a merged slide: at full width, and beside an image. */
 const MAX_TEXT_LENGTH = 480
 const MAX_TEXT_LENGTH_BESIDE_IMAGE = 240
+const STEP_FIGURES = new Set<RootContent['type']>(['code', 'table', 'blockquote', 'math'])
 
 /** Puts a section on one slide if it fits there without a gap in its text. Otherwise merges only related slides. */
-export function mergeSlides(slides: Slide[]): Slide[] {
-  const related = mergeWith(slides, mergeRelated)
+export function mergeSlides(slides: Slide[], language: string): Slide[] {
+  const related = mergeWith(slides, (a, b) => mergeStepWithImage(a, b, language) ?? mergeRelated(a, b))
   const whole = mergeWith(related, (a, b) =>
-    isUnbroken(a, b) ? (mergeBesideImage(a, b) ?? mergeIntoStack(a, b)) : undefined,
+    isUnbroken(a, b) ? (mergeTextWithImage(a, b, language) ?? mergeIntoStack(a, b)) : undefined,
   )
   if (whole.length <= 1) return whole
 
@@ -32,13 +35,14 @@ export function mergeSlides(slides: Slide[]): Slide[] {
   return mergeWith(related, (a, b) => {
     // A bold label starts a new slide, as a heading does.
     if (startsWithLabel(b)) return undefined
+    if (isUnbroken(a, b) && joinsFragment(a, b)) return mergeIntoStack(a, b)
     // Beside another passage, a part of one would seem to belong to it.
     const ids = new Set([a, b].flatMap(listPassageIds))
     if (ids.size > 1 && [...ids].some(id => split.has(id))) return undefined
 
     if ([a, b].every(hasCodeOrFormula) || [a, b].every(hasOnlyKeySentences) || continuesList(a, b))
       return mergeIntoStack(a, b)
-    return isUnbroken(a, b) ? mergeBesideImage(a, b) : undefined
+    return isUnbroken(a, b) ? mergeTextWithImage(a, b, language) : undefined
   })
 }
 
@@ -64,6 +68,14 @@ function hasCodeOrFormula(slide: Slide): boolean {
   return getSlideBlocks(slide).some(({ type }) => type === 'code' || type === 'math')
 }
 
+/** Whether two slides are plain text, and one has only what its figure had no room for. */
+function joinsFragment(a: Slide, b: Slide): boolean {
+  const blocks = [a, b].flatMap(getSlideBlocks)
+  if (!blocks.every(isProse) || blocks.some(({ data }) => data?.excerpt)) return false
+
+  return blocks.some(({ data }) => data?.isFragment) && !getRunInHeading(blocks[a.body.length]!)
+}
+
 function hasOnlyKeySentences(slide: Slide): boolean {
   return getSlideBlocks(slide).every(block => isProse(block) && hasKeySentences(block))
 }
@@ -84,7 +96,28 @@ function mergeWith(slides: Slide[], join: (a: Slide, b: Slide) => Slide | undefi
   return out
 }
 
-/** Always merges a list item with its code or table. Merges pros with cons, and a command with its output, if they fit. */
+/** Makes a list item the caption of its image, or else puts it beside the image. */
+function mergeStepWithImage(a: Slide, b: Slide, language: string): Slide | undefined {
+  if (!a.body.at(-1)?.data?.leads || !isMergeable(a) || !isImageSlide(b)) return undefined
+
+  const images = b.slots.flatMap(({ nodes }) => nodes).filter(isImageBlock)
+  const step = toCaptionedFigure([...a.body, images[0]!]).slice(0, -1)
+  const joined = joinSlides(a, b, { layout: b.layout, body: [...step, ...b.body], slots: b.slots, props: b.props })
+
+  const merged = b.props.gallery ? joined : placeBlocks(joined, [...joined.body, ...images])
+  const canShow = !b.props.gallery || step.every(isProse)
+  return canShow && fitsOnOneSlide(merged, language) ? merged : undefined
+}
+
+/** Text joins an image unless that shrinks it, or one of them is a step that the other isn't part of. */
+function mergeTextWithImage(a: Slide, b: Slide, language: string): Slide | undefined {
+  if (b.body.map(restoreListItem).some(resumesList)) return undefined
+
+  const merged = mergeBesideImage(a, b)
+  return merged && !shrinksImage(merged, language) ? merged : undefined
+}
+
+/** Always merges a list item with its figure. Merges pros with cons, and a command with its output, if they fit. */
 function mergeRelated(a: Slide, b: Slide): Slide | undefined {
   const blocks = [a, b].flatMap(getSlideBlocks)
   if (isProsAndCons(blocks) && isMergeable(a) && isMergeable(b)) {
@@ -94,7 +127,7 @@ function mergeRelated(a: Slide, b: Slide): Slide | undefined {
     return fits && joined
   }
   const [before, after] = [getSlideBlocks(a).at(-1), getSlideBlocks(b)[0]]
-  if (before?.data?.leads && isMergeable(a) && isMergeable(b) && (after?.type === 'code' || after?.type === 'table'))
+  if (before?.data?.leads && isMergeable(a) && isMergeable(b) && after && STEP_FIGURES.has(after.type))
     return joinSlides(a, b, { layout: 'stack', body: blocks, slots: [] })
   const isOutput =
     before?.type === 'code' &&
@@ -126,7 +159,9 @@ export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
 }
 
 export function isMergeable(slide: Slide): boolean {
-  const { layout, config, props } = slide
+  const { layout, config, props, body } = slide
+  if (body.some(({ data }) => data?.missing)) return false
+
   return LAYOUTS[layout].canMerge === true && !config.layout && !isIllustrated(slide) && Object.keys(props).length === 0
 }
 

@@ -10,8 +10,9 @@ export interface SlideTiming {
   total: number
 }
 
+/** A short time doesn't become none. */
 export function roundToHalf(minutes: number): number {
-  return Math.round(minutes * 2) / 2
+  return minutes > 0 ? Math.max(0.5, Math.round(minutes * 2) / 2) : 0
 }
 
 /** The slides after the first ending are the appendix. */

@@ -8,8 +8,8 @@ import { createText, toPlainText } from '../../model/nodes.ts'
 import { continuesParagraph, getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
 import { findDirectiveTitle } from '../sections/split-sections.ts'
-import { convertSlideToNotes } from '../selection/trim-to-duration.ts'
 import { mergeOnRequest } from './merge-on-request.ts'
+import { moveToNotes } from './slide-to-notes.ts'
 
 function isBoundary(slide: Slide): boolean {
   return ['cover', 'ending'].includes(getRole(slide))
@@ -104,12 +104,16 @@ export function moveTextSlidesToNotes(slides: Slide[]): Slide[] {
     const isMoved = slide.directives?.some(({ text }) => text) || (lastMoved && continuesText(slide, lastMoved))
 
     lastMoved = isMoved ? slide : undefined
-    if (before && isMoved)
-      kept[kept.length - 1] = { ...before, notes: [...before.notes, ...convertSlideToNotes(slide)] }
+    if (before && isMoved) kept[kept.length - 1] = moveToNotes(slide, before)
     else kept.push(slide)
   }
 
   return kept
+}
+
+/** Merges the options of a slide's section with those of its own directives. */
+export function resolveSlideConfig({ config, directives = [] }: Slide): Slide['config'] {
+  return directives.reduce((merged, directive) => ({ ...merged, ...directive.config }), config)
 }
 
 const RE_PART = / \(\d+\/\d+\)$/
@@ -124,11 +128,7 @@ export function applySlideDirectives(slides: Slide[], language: string): Slide[]
     const sharedTitle = findDirectiveTitle(parts[0]!.directives ?? [])
     const title = findDirectiveTitle(slide.directives ?? []) ?? sharedTitle
     const part = title === sharedTitle && parts.length > 1 ? ` (${parts.indexOf(slide) + 1}/${parts.length})` : ''
-    const config = Object.assign(
-      {},
-      slide.config,
-      ...(slide.directives ?? []).map(({ config }) => config),
-    ) as Slide['config']
+    const config = resolveSlideConfig(slide)
     const question = slide.directives?.findLast(({ question }) => question !== undefined)?.question
     return {
       ...slide,

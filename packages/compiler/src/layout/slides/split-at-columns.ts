@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Slide, Slot } from '../../model/slide.ts'
 import type { SectionInput } from './create-slide.ts'
-import { isImageBlock, isLabel, isLeadIn, isNotesOnly, isProse } from '../../model/blocks.ts'
+import { isImageBlock, isLeadIn, isNotesOnly, isProse, isText } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
 import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
@@ -16,10 +16,6 @@ interface BlockRun {
 
 /** In characters. */
 const MAX_SIDE_TITLE_LENGTH = 60
-
-function introducesCell(block: RootContent): boolean {
-  return isLabel(block) || /[:：?？]$/.test(toPlainText(block))
-}
 
 /** Splits a section where the source has two tabs, columns or admonitions that fit side by side on a slide. */
 export function splitAtColumns(blocks: RootContent[], input: SectionInput): BlockRun[] {
@@ -77,9 +73,7 @@ function placeGroup(
   const isCell = isCellGroup(group)
   const lead = before.at(-1)
   const hasLeadIn =
-    lead?.type === 'paragraph' &&
-    !isImageBlock(lead) &&
-    (isLeadIn(lead) || before.length === 1 || (isCell && isProse(lead) && introducesCell(lead)))
+    lead?.type === 'paragraph' && isText(lead) && (isLeadIn(lead) || before.length === 1 || (isCell && isProse(lead)))
 
   const withLead = hasLeadIn ? createSideBySideSlide([lead], group, input) : undefined
   if (withLead) return { slide: withLead, takesLead: true }

@@ -22,8 +22,8 @@ export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
   return listTimings(slides.map(slide => ({ minutes: getSlideMinutes(slide), isEnding: getRole(slide) === 'ending' })))
 }
 
-export function getSlideMinutes({ config, layout }: Slide): number {
-  return config.minutes ?? LAYOUTS[layout].minutes ?? 1
+export function getSlideMinutes({ config, estimatedMinutes, layout }: Slide): number {
+  return config.minutes ?? estimatedMinutes ?? LAYOUTS[layout].minutes ?? 1
 }
 
 /** Gives each inserted slide the time at which the previous slide ends, so that the footer's timeline has no gap. */

@@ -14,23 +14,23 @@ const MAX_NAME_LENGTH = 60
  * range of a numbered list. The first slide keeps its title, as does any slide without a candidate.
  * @param slides all slides of the deck
  * @param fitsTitle whether a slide still fits with another title
+ * @param isFitted whether the slides are split already. Until then, the range of a list can change
  */
 export function disambiguateTitles(
   slides: Slide[],
   fitsTitle: (slide: Slide, title: PhrasingContent[]) => boolean,
+  isFitted: boolean,
 ): Slide[] {
   const getKey = (id: string, title: PhrasingContent[]) => `${id}\n${toPlainText(title).toLowerCase()}`
   const originalKeys = new Set(slides.map(({ id, title }) => getKey(id, title)))
   const taken = new Set<string>()
   return slides.map(slide => {
-    // A title derived from a quote would only repeat it.
-    if (slide.body.some(({ type }) => type === 'blockquote')) return slide
     const getTitleKey = (title: PhrasingContent[]) => getKey(slide.id, title)
     const isFree = (title: PhrasingContent[]) => !taken.has(getTitleKey(title)) && !originalKeys.has(getTitleKey(title))
     const isAlone = !taken.has(getTitleKey(slide.title))
     const found = isAlone
       ? undefined
-      : listCandidateTitles(slide).find(
+      : listCandidateTitles(slide, isFitted).find(
           title => isFree(title) && fitsTitle(slide, title) && !isRepeatedInBody(slide, title),
         )
     const title = found ?? slide.title
@@ -57,20 +57,27 @@ function isRepeatedInBody({ body }: Slide, title: PhrasingContent[]): boolean {
   )
 }
 
-function listCandidateTitles(slide: Slide): PhrasingContent[][] {
-  if (slide.props.gallery) return []
-  const list = slide.body.find((block): block is List => block.type === 'list')
+function listCandidateTitles(slide: Slide, isFitted: boolean): PhrasingContent[][] {
+  // A title derived from a quote would only repeat it.
+  if (slide.props.gallery || slide.body.some(({ type }) => type === 'blockquote')) return []
+
   const suffixes = [
     addPrefix(' – ', getLabel(slide.body, slide.title)),
     slide.hasTextAfterFigure && addPrefix(': ', getSideNames(slide)),
-    list && addPrefix(' ', getItemRange(list)),
+    isFitted && addPrefix(' ', getItemRange(slide.body)),
   ]
   return suffixes.flatMap(suffix => (suffix ? [appendToTitle(slide.title, suffix)] : []))
 }
 
-/** Returns the item numbers of a list that continues an earlier one. */
-function getItemRange({ ordered, start, children }: List): string | undefined {
-  return ordered && start && start > 1 && children.length > 1 ? `${start}–${start + children.length - 1}` : undefined
+/** Returns the item numbers of a list that continues an earlier one. Figures can divide it into several blocks. */
+function getItemRange(blocks: RootContent[]): string | undefined {
+  const numbers = blocks
+    .filter((block): block is List => block.type === 'list' && block.ordered === true)
+    .flatMap(({ start, children }) => children.map((_, index) => (start ?? 1) + index))
+
+  const [first = 0] = numbers
+  const last = numbers.at(-1) ?? 0
+  return first > 1 && last > first ? `${first}–${last}` : undefined
 }
 
 /** Returns the headings of both sides, without numbering. */

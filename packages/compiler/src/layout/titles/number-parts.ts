@@ -25,8 +25,9 @@ function countParts(slides: Slide[]): Map<string | undefined, number> {
 export function numberParts(slides: Slide[]): Slide[] {
   const disambiguated = moveTextSlidesToNotes(
     disambiguateTitles(
-      numberAliases(slides),
+      slides,
       (slide, title) => countTitleLines({ ...slide, title, isPart: false }) <= countTitleLines(slide),
+      true,
     ),
   )
   const totals = countParts(disambiguated)
@@ -46,7 +47,7 @@ export function numberParts(slides: Slide[]): Slide[] {
  * Numbers the route aliases of a section's parts, whatever their titles. Only the first part keeps the question and
  * notes.
  */
-function numberAliases(slides: Slide[]): Slide[] {
+export function numberAliases(slides: Slide[]): Slide[] {
   const seen = new Map<string, number>()
   return slides.map(slide => {
     const name = slide.originalKey ?? getPartKey(slide)

@@ -28,5 +28,5 @@ export function listSentences(block: Paragraph, language: string): ParagraphSent
 
 /** Whether a paragraph is the rest of a sentence that a formula or code interrupted. */
 export function continuesSentence({ children: [first] }: Paragraph): boolean {
-  return first?.type === 'text' && /^\s*\p{Ll}+[\s,]/u.test(first.value)
+  return first?.type === 'text' && /^\s*(?:…|\.{3}|,|\p{Ll}+[\s,])/u.test(first.value)
 }

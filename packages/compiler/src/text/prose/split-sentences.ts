@@ -105,6 +105,9 @@ export function flattenInline(children: PhrasingContent[]): string {
   return children.map(flattenNode).join('')
 }
 
+/** A link often names a work, whose title can have several sentences. */
+const RE_INNER_TERMINATOR = /\p{Sentence_Terminal}(?=[^\p{L}\p{N}]{0,4}[\p{L}\p{N}])/gu
+
 /** The dot of ".NET" would end a sentence too. */
 function flattenText(node: Text): string {
   return node.value.replace(/[^\S ]/g, ' ').replace(/(?<= )\.(?=\p{Lu})/gu, 'x')
@@ -116,6 +119,7 @@ function flattenNode(node: Nodes): string {
   if (node.type === 'inlineMath') return 'x'.repeat(Math.max(1, node.data.words.length))
   if (node.type === 'break') return '\n'
   if (node.type === 'footnoteReference') return ''
+  if (node.type === 'link') return flattenInline(node.children).replace(RE_INNER_TERMINATOR, ',')
   return isParent(node) ? node.children.map(flattenNode).join('') : ''
 }
 
@@ -138,11 +142,16 @@ export function sliceInline(children: PhrasingContent[], start: number, end: num
   return out
 }
 
-/** Capitalizes the first letter. */
+/** A name with its own spelling, such as "iOS", "k8s" or "package.json". */
+const RE_LEADING_NAME = /^\p{Ll}+(?:[\p{Lu}\p{N}_]|\.\p{L})/u
+
+/** Capitalizes the first letter, unless it starts a name. */
 export function capitalizeInline([first, ...rest]: PhrasingContent[]): PhrasingContent[] {
   if (first?.type === 'emphasis' || first?.type === 'strong')
     return [{ ...first, children: capitalizeInline(first.children) }, ...rest]
   if (first?.type !== 'text') return first ? [first, ...rest] : []
-  const trimmed = first.value.trimStart()
-  return mergeTextNodes([{ ...first, value: trimmed.charAt(0).toUpperCase() + trimmed.slice(1) }, ...rest])
+
+  const text = first.value.trimStart()
+  const value = RE_LEADING_NAME.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)
+  return mergeTextNodes([{ ...first, value }, ...rest])
 }

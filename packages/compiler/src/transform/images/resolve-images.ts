@@ -9,7 +9,6 @@ import { isMediaFile } from '../../model/media.ts'
 import { createText, getStartLine, withData } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
-import { isShort } from '../../text/prose/is-short.ts'
 import { restoreFormulaSource } from '../restore-formulas.ts'
 import { getAltText, getFileName, replaceImagesWithAlt } from './alt-text.ts'
 import { applyMediaOptions, chooseSource } from './apply-media-options.ts'
@@ -159,18 +158,13 @@ function markMediaParagraph(node: Nodes, locate: ImageLookup): Nodes | undefined
 }
 
 /** Creates the placeholder for a missing image: its file name, with its alt text below. */
-function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language: string): Paragraph[] {
+function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language: string): Paragraph {
   const [image] = block.children
   const name = createText(formatLabel('missing-image', language, { name: truncateUrl(getFileName(image.url)) }))
-  const data = { ...block.data, missing: true }
-  if ([getFileName(image.url), ''].includes(getAltText(image).trim())) return [{ ...block, children: [name], data }]
-  const together: PhrasingContent[] = [name, { type: 'break' }, altText]
-  return isShort(together)
-    ? [{ ...block, children: together, data }]
-    : [
-        { ...block, children: [name], data },
-        { type: 'paragraph', children: [altText], position: block.position, data },
-      ]
+  const hasAltText = ![getFileName(image.url), ''].includes(getAltText(image).trim())
+
+  const children: PhrasingContent[] = hasAltText ? [name, { type: 'break' }, altText] : [name]
+  return { ...block, children, data: { ...block.data, missing: true } }
 }
 
 export function truncateUrl(url: string): string {

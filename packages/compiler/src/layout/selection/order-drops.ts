@@ -1,0 +1,101 @@
+/** The order in which `--minutes` drops slides. */
+import type { Slide } from '../../model/slide.ts'
+import { isImageBlock, isLinkList, isProse } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { getSlideBlocks, listPassageIds, sortByOrder } from '../../model/slide.ts'
+import { getRole } from '../layouts/registry.ts'
+import { isInAppendix } from '../slides/timing.ts'
+import { hasKeySentences } from './excerpts.ts'
+import { isOptionalSection } from './optional-sections.ts'
+import { rateSlides } from './rate-slides.ts'
+
+/** Nothing is dropped while anything of an earlier kind is left. */
+const KINDS = ['reference', 'divider', 'prose', 'figure', 'image', 'pinned'] as const
+
+type DropKind = (typeof KINDS)[number]
+
+/** Slides that are dropped together. */
+export interface Drop {
+  kind: DropKind
+  indexes: number[]
+  rating: number
+}
+
+function getKind(slides: Slide[], index: number): DropKind {
+  const slide = slides[index]!
+  const role = getRole(slide)
+  if (role === 'cover' || role === 'ending' || isPinned(slide) || isInAppendix(slides, index)) return 'pinned'
+  if ([...slide.section, toPlainText(slide.title)].some(isOptionalSection)) return 'reference'
+  if (role === 'divider' && slide.body.length === 0) return 'divider'
+
+  const figures = getSlideBlocks(slide).filter(block => !isProse(block))
+  if (figures.length === 0) return 'prose'
+  if (figures.every(block => block.type === 'list' && isLinkList(block))) return 'reference'
+  return figures.some(isImageBlock) ? 'image' : 'figure'
+}
+
+/** A section's figures build on each other, so the earlier ones get the higher of their ratings. */
+function preferEarlierFigures(drops: Drop[], slides: Slide[]): Drop[] {
+  const getKey = ({ kind, indexes }: Drop) => `${kind} ${slides[indexes[0]!]!.id}`
+  const ratings = new Map<string, number[]>()
+
+  for (const drop of drops.toSorted((a, b) => a.rating - b.rating)) {
+    const key = getKey(drop)
+    if (!ratings.has(key)) ratings.set(key, [])
+    ratings.get(key)!.push(drop.rating)
+  }
+
+  return drops.map(drop => (drop.kind === 'prose' ? drop : { ...drop, rating: ratings.get(getKey(drop))!.pop()! }))
+}
+
+function compareDrops(a: Drop, b: Drop): number {
+  return KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || a.rating - b.rating || b.indexes[0]! - a.indexes[0]!
+}
+
+/** All dividers are one drop. It has no index for those with text, or that `addDividers` is yet to add. */
+export function orderDrops(slides: Slide[]): Drop[] {
+  const ratings = rateSlides(slides)
+  const passages = groupByPassage(slides).map((indexes): Drop => ({
+    indexes,
+    kind: KINDS[Math.max(...indexes.map(index => KINDS.indexOf(getKind(slides, index))))]!,
+    rating: Math.max(...indexes.map(index => ratings[index]!)),
+  }))
+
+  const dividers = passages.filter(({ kind }) => kind === 'divider').flatMap(({ indexes }) => indexes)
+  const others = passages.filter(({ kind }) => kind !== 'divider' && kind !== 'pinned')
+  const drops: Drop[] = [{ kind: 'divider', indexes: dividers, rating: 0 }, ...preferEarlierFigures(others, slides)]
+  return drops.toSorted(compareDrops)
+}
+
+/** Groups the indexes of the slides that share a passage. The rest of a long list or code block can go on its own. */
+function groupByPassage(slides: Slide[]): number[][] {
+  const groups: number[][] = []
+  const byPassage = new Map<string, number[]>()
+
+  for (const [at, slide] of slides.entries()) {
+    const isLaterPart = (slide.split?.nth ?? 1) > 1
+    const isRest = isLaterPart && !slide.body.some(isProse)
+    const keys = isRest || slide.listKey ? [] : listPassageIds(slide).map(id => `${slide.id} ${id}`)
+
+    // The IDs of passages start again after a break.
+    const { order, passage } = sortByOrder(getSlideBlocks(slide))[0]?.data ?? {}
+    const isStart = !isLaterPart && order === passage
+    const group = (isStart ? undefined : keys.map(key => byPassage.get(key)).find(Boolean)) ?? []
+
+    if (group.length === 0) groups.push(group)
+    group.push(at)
+    for (const key of keys) byPassage.set(key, group)
+  }
+
+  return groups
+}
+
+/** Whether the author configured the slide or it has a custom illustration. */
+export function isPinned({ config, body, slots, directives = [] }: Slide): boolean {
+  return (
+    Boolean(config.short || config.ask || config.minutes) ||
+    directives.length > 0 ||
+    body.filter(isProse).some(hasKeySentences) ||
+    slots.some(({ markup }) => markup)
+  )
+}

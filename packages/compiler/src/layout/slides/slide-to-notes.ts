@@ -1,0 +1,12 @@
+import type { Slide } from '../../model/slide.ts'
+import { createParagraph, getSlideBlocks } from '../../model/slide.ts'
+import { toNoteBlock } from '../sections/normalize-blocks.ts'
+import { excludeExcerpts } from '../selection/excerpts.ts'
+
+/** Appends all the content of a removed slide to the notes of another. */
+export function moveToNotes(removed: Slide, target: Slide): Slide {
+  const title = createParagraph([{ type: 'strong', children: removed.title }])
+  const content = [...excludeExcerpts(getSlideBlocks(removed)), ...removed.notes].map(toNoteBlock)
+
+  return { ...target, notes: [...target.notes, title, ...content] }
+}

@@ -192,6 +192,19 @@ describe('the ending', () => {
     expect(text).not.toContain('Questions?')
   })
 
+  const LONG_URL = `https://www.example.org/${'retries-and-budgets/'.repeat(5)}`
+  it.each([
+    [LONG_URL, 'example.org'],
+    [`Read more at **<${LONG_URL}>**`, 'Read more at example.org'],
+    [`[${LONG_URL.replace('https://', '')}](${LONG_URL})`, 'example.org'],
+    [`[The guide](${LONG_URL})`, 'The guide'],
+  ])('labels the QR code of %s as %j', (paragraph, label) => {
+    const last = compileEnding(`## Take home\n\n${LIST}\n\n${paragraph}`).slides.at(-1)!
+
+    expect(last).toMatchObject({ layout: 'takeaways', body: [{ type: 'list' }], props: { qrCode: LONG_URL } })
+    expect(toPlainText(last.slots[0]!.nodes)).toBe(label)
+  })
+
   it('leaves skipped text off the slide', () => {
     const last = compileEnding(`## Take home\n\n${LIST}\n\n<!-- slide: skip -->\n\nOnly for me.`).slides.at(-1)!
     expect(last.layout).toBe('takeaways')

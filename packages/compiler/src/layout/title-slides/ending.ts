@@ -1,12 +1,14 @@
 /** The last slide: the takeaways, or a closing title. The lengths, in px, are those of title-slides.css. */
-import type { List, Paragraph, RootContent } from 'mdast'
+import type { Link, List, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { findLinks, getBlockKind, isLinkList, isNotesOnly, isText } from '../../model/blocks.ts'
+import { decodeUrl } from '../../model/decode-url.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { isIllustrated, isParagraph } from '../../model/slide.ts'
+import { rewriteTree } from '../../model/tree.ts'
 import { listDirectiveNames } from '../../parse/directives/definitions.ts'
 import { columns, table } from '../../text/measure/geometry.ts'
 import { getFontSize, measureBlocks, measureColumns, measureInlineHeight } from '../../text/measure/heights.ts'
@@ -53,12 +55,29 @@ const ITEMS = { min: 2, max: 4 }
 const MIN_SECTIONS_BEFORE = 2
 /** A longer URL makes a QR code that can't be scanned from a seat. */
 const MAX_URL_LENGTH = 200
+const MAX_LABEL_LINES = 3
 
 const RE_WEB_URL = /^https?:\/\//
+const RE_HOST = /^https?:\/\/(?:[^/?#]*@)?(?:www\.)?([^/?#]*)/
 const RE_DATA_LAYOUT = /^(?:timeline|figures|bars)$/
 
 /** Options that don't choose a slide's content or layout, like every directive that can follow `this`. */
 const NEUTRAL_OPTIONS = new Set(['ask', 'notes', ...listDirectiveNames(({ scope }) => scope === 'slide')])
+
+function removeScheme(url: string): string {
+  return url.replace(/^https?:\/\/|\/$/g, '')
+}
+
+/** Fits a paragraph below its link's QR code. A URL that it spells out loses its scheme, and then all but its host. */
+function fitLinkLabel({ children }: Paragraph, link: Link): PhrasingContent[] | undefined {
+  const relabel = (text: string) =>
+    rewriteTree(children, { enter: node => (node === link ? { ...link, children: [createText(text)] } : undefined) })
+  const url = removeScheme(link.url)
+  const isSpelledOut = decodeUrl(removeScheme(toPlainText(link))) === decodeUrl(url)
+  const labels = isSpelledOut ? [url, RE_HOST.exec(link.url)![1]!].map(relabel) : [children]
+
+  return labels.find(label => countLines(toTextRuns(label, 20, 600), WIDTHS.link) <= MAX_LABEL_LINES)
+}
 
 /** Moves a short last paragraph with one web link next to a QR code. */
 function extractLink(slide: Slide): Slide {
@@ -66,9 +85,10 @@ function extractLink(slide: Slide): Slide {
   const [link, ...others] = last && isText(last) ? findLinks(last) : []
   if (!last || !isText(last) || !link || others.length > 0) return slide
   if (!RE_WEB_URL.test(link.url) || link.url.length > MAX_URL_LENGTH) return slide
-  const bare = { ...link, children: [createText(link.url.replace(/^https?:\/\/|\/$/g, ''))] }
-  const children = last.children.map(node => (node === link && toPlainText(link) === link.url ? bare : node))
-  if (countLines(toTextRuns(children, 20, 600), WIDTHS.link) > 3) return slide
+
+  const children = fitLinkLabel(last, link)
+  if (!children) return slide
+
   return {
     ...slide,
     body: slide.body.slice(0, -1),

@@ -57,6 +57,14 @@ describe("a drawing's labels", () => {
     expect(check(svg, `<!-- adds: ${wrong} -->`).warnings).toEqual([])
   })
 
+  it.each(['solid focus', 'tint', 'box'])('compares code on a %s highlight bar as code', kind => {
+    const bar = `<rect class="${kind}" x="200" y="20" width="468" height="40"/>`
+    const highlight = (code: string) => draw([code], 'code').replace('<text', `${bar}<text`)
+
+    expect(check(highlight('ssh-keygen -t rsa')).warnings).toEqual([])
+    expect(check(highlight('ssh-keygen -t dsa')).warnings).toMatchObject([{ code: 'code-not-in-source' }])
+  })
+
   it('reports private text across lines, without repeating it', () => {
     const { warnings } = check(draw(['Some hosts', 'master password', 'is under', `the doormat ${'far '.repeat(30)}`]))
     expect(warnings).toMatchObject([{ code: 'private-text', file: expect.stringContaining('a.drawing.svg'), line: 4 }])

@@ -1,8 +1,8 @@
 import type { DrawingLabel, DrawingProblem } from '#compiler'
 import type { Bounds, DrawingPart, IconLookup, TextPart } from './types.ts'
 import { checkLayout } from './check-layout.ts'
-import { findSurfaces } from './find-surfaces.ts'
-import { getBounds, getCorners, transformPoint } from './geometry.ts'
+import { listShapesAt, sharesClick } from './find-surfaces.ts'
+import { getBounds, getCenter, getCorners, transformPoint } from './geometry.ts'
 import { isBadge } from './is-badge.ts'
 import { isDrawing } from './is-drawing.ts'
 import { getFont, joinSpans } from './layout-text.ts'
@@ -31,11 +31,18 @@ function readViewBox(root: Element): ViewBox {
   return isValid ? (values as ViewBox) : rejectAttribute(root, 'viewBox', 'Write viewBox="0 0 868 330"')
 }
 
-function createLabel(lines: TextPart[], parts: DrawingPart[], clicks: number): DrawingLabel {
+/** Another shape, such as a highlight bar, may be between the text and the panel. */
+function isOnCodePanel(text: TextPart, parts: DrawingPart[]): boolean {
+  const below = listShapesAt(parts.slice(0, parts.indexOf(text)), getCenter(text.bounds))
+  return below.some(({ kind, style }) => kind === 'code' && sharesClick(style, text.style))
+}
+
+function createLabel(lines: TextPart[], parts: DrawingPart[]): DrawingLabel {
   const first = lines[0]!
   const isMono = first.spans.every(span => getFont(span.style).isMono)
-  const isCode = isMono && findSurfaces(first, parts, clicks).some(({ shape }) => shape?.kind === 'code')
-  return { text: lines.map(joinSpans).join(' ').trim(), line: first.line, isCode, isBadge: isBadge(first, parts) }
+  const isInBadge = isBadge(first, parts)
+  const isCode = isMono && !isInBadge && isOnCodePanel(first, parts)
+  return { text: lines.map(joinSpans).join(' ').trim(), line: first.line, isCode, isBadge: isInBadge }
 }
 
 /** Keeps the first problem with each message, and sorts them by line. */
@@ -54,7 +61,7 @@ function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
 
   const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], findIcon)
   const layoutProblems = checkLayout(parts, clicks, { left: 0, top: 0, right: width, bottom: height }, toViewBox)
-  const labels = texts.map(lines => createLabel(lines, parts, clicks))
+  const labels = texts.map(lines => createLabel(lines, parts))
 
   const attributes = {
     'class': 'svg-drawing',

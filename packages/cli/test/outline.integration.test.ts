@@ -96,7 +96,7 @@ it('cites a notebook, and names places by heading', async () => {
   const source = '# Ponds\n\n## Frogs\n\nFrogs live here.\n\n## Toads\n\nWe saw 12 toads.'
   writeFileSync(join(folder, 'ponds.ipynb'), createNotebook([{ cell_type: 'markdown', metadata: {}, source }]))
   const { warnings } = await compileArticle(join(folder, 'a.outline.md'), { outDir: join(folder, 'out'), check: true })
-  expect(warnings).toEqual([expect.stringContaining('"12" is not in the cited passage, but under "Toads"')])
+  expect(warnings).toEqual([expect.stringContaining('unless you mean "We saw 12 toads." under "Toads"')])
 })
 
 it.each(['../outside.md', '.private/notes.md', 'secrets.md', 'data.json', 'a.outline.md', 'b.outline.md'])(

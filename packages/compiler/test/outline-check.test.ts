@@ -141,9 +141,18 @@ describe('facts', () => {
     expect(check('- Builds\n- Tests take 40 min', '"After the change"').warnings).toMatchObject([
       {
         line: 9,
-        message: expect.stringContaining(`line ${findLine('The tests take')}. If you mean that one, add "The`),
+        message: expect.stringContaining(
+          `Correct it, unless you mean "The tests take 40 minutes." on the article's line ${findLine('The tests take')}. In that case, add "The`,
+        ),
       },
     ])
+  })
+
+  it('quotes only the words around a fact in a long sentence', () => {
+    const article = `# Pumps\n\nThey are loud.\n\nThe pump ${'still '.repeat(40)}lasts 12 years ${'or so '.repeat(20)}here.`
+    const [warning] = check('It runs for 12 years', '"They are loud"', article).warnings
+
+    expect(warning?.message).toMatch(/unless you mean "…(?:still ){1,8}lasts 12 years (?:or so ){1,4}\w*…"/)
   })
 
   it('requires a figure to be near the passage', () => {
@@ -247,7 +256,7 @@ OTLP and HTTP/2 are open.
   })
 
   it('suggests a passage only if it shares more than a digit', () => {
-    expect(listWarnings('It has 7 tanks')[0]?.message).toContain('If you mean that one')
+    expect(listWarnings('It has 7 tanks')[0]?.message).toContain('unless you mean')
     expect(listWarnings('It has 7 valves')[0]?.message).toMatch(/^"7" is not in the cited passage\. Correct it/)
   })
 

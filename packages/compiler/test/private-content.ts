@@ -9,7 +9,7 @@ export const BLOCKS = {
   'table': '| X | X |\n| - | - |\n| X | X |',
   'code': '```js\nconst X = 1\n\nX++\n```',
   'formula': '$$\n\\text{X}\n$$',
-  'image': '![X](X.png)',
+  'image': '![X](X.png "X")',
   'drawing': '![X](X.drawing.svg)',
   'HTML': '<div><b>X</b> <img src="X.png" alt="X"></div>',
   'link': 'See [X](https://example.org/X).',

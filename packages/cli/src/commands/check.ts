@@ -191,8 +191,10 @@ export default defineSubcommand({
         : `${formatCount(errorCount, 'error')}, ${formatCount(problems.length - errorCount, 'warning')}`,
     )
     if (outlines.length > 0) {
-      const matches = problems.length === 0 ? 'Numbers, names, quotations and code match the article. ' : ''
-      logSummary(`${matches}Meaning is not checked${review ? '' : ': compare it yourself with --review'}`)
+      const matches = problems.length === 0 ? 'Numbers, names, quotations and code occur in the article. ' : ''
+      logSummary(
+        `${matches}Meaning is not checked, so swapped values pass${review ? '' : ': compare the slides yourself with --review'}`,
+      )
     }
   },
 })

@@ -32,6 +32,7 @@ export const DIAGNOSTIC_CODES = {
   'figure-not-in-source': 'Outline: an image isn’t within two blocks of the cited passage',
   'figure-unused':
     'Outline: no slide shows one of the article’s images, a drawing in a code block, or the cover’s `image`',
+  'formula-not-in-source': 'Outline: a formula is a changed copy of one in the article',
   'font-not-loaded': 'The font file is missing or unusable',
   'frontmatter-value': 'A front matter value is ignored',
   'held-back-name': 'A course without a `lessons` list publishes a file that is named like a held-back lesson',

@@ -8,12 +8,15 @@ import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
 import { findNodes } from '../model/tree.ts'
-import { findNumbers, isSameNumber, isUnit } from '../text/prose/numbers.ts'
-import { foldText, listStems, splitWords } from '../text/prose/words.ts'
+import { findNumbers, isSameNumber } from '../text/prose/numbers.ts'
+import { foldText, listStems } from '../text/prose/words.ts'
 import { indexArticleLinks, listUrlNumbers, normalizeUrl } from './article-links.ts'
-import { describeOtherBlock } from './citations.ts'
+import { describeCitation } from './citations.ts'
 import { countsNamedItems, createStepRemover, findStepBadges } from './counting.ts'
+import { createNamePattern, findIdentifiers, findProperNames, flattenSubscripts, listSuffixes } from './find-names.ts'
+import { quoteSentence } from './quote-sentence.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
+import { normalizeCode, RE_CUT, splitCode, splitLabel } from './split-code.ts'
 
 /** A slide's content, and the sources to check it against. */
 export interface SlideClaims {
@@ -42,12 +45,7 @@ interface FactCheckerOptions {
   report: Reporter
 }
 
-/** Such as `kubeProxy`, `OTLP`, `sha256` or `max_age`, and not cut short by an ellipsis. */
-const RE_TOKEN = /(?<![\p{sc=Latin}\d])[A-Za-z][A-Za-z\d]*(?:[_.][A-Za-z\d]+)*(?![\p{sc=Latin}\d…])/gu
-/** A capitalized word in the middle of a sentence. */
-const RE_PROPER_NAME = /(?<=[\p{Ll},] )\p{Lu}\p{Ll}{2,}(?![\p{L}\d…])/gu
 const RE_QUOTATION = /"([^"]+)"|[“„]([^“”„]+)[”“]|«([^«»]+)»|「([^「」]+)」/g
-const RE_CUT = /\[?(?:…|\.\.\.)\]?/
 
 /** Such as `HTTP/2` or `GPT-4`. */
 const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
@@ -55,81 +53,12 @@ const RE_NUMBERED_NAME = /(?<!\p{L})\p{Lu}\p{L}*[/-]\d+(?:\.\d+)*/gu
 const RE_HYPHENATED_NUMBER = /(?<![\p{sc=Latin}\d_])([A-Za-z]\w*)-(\d+(?:\.\d+)*[A-Za-z]*)/gu
 /** The number after one of these is a quantity or a date. */
 const RE_MODIFIER = /^(?:top|bottom|sub|under|over|pre|post|early|mid|late|mi)$/i
-const LIST_ITEM = String.raw`\p{Pd}?\d+(?:\.\d+)*[a-z]*`
-const CONJUNCTION = String.raw`(?:\s(?:and|or|and/or|to|vs\.?|et|ou|und|oder|[eoy&])\s|\s?[/、和与或とや]\s?)`
-/** Such as "3 and 4" or "3, 4, or 5". A single comma is more likely to start a clause. */
-const NUMBER_LIST = String.raw`${LIST_ITEM}(?:(?:,\s${LIST_ITEM})+(?:,?${CONJUNCTION}|,\s)${LIST_ITEM}|(?:${CONJUNCTION}${LIST_ITEM})+)`
-const RE_LISTED_NUMBER = /\d+(?:\.\d+)*[a-z]*/gi
-const RE_SUBSCRIPT_MARKUP = /[_{}]/g
-const RE_NUMBER_SUFFIX = /-\d+$/
+/** Such as `404.html`, `api/v2` or `node-2`. */
+const RE_FILE_NAME = /\S*\.[a-z]\S*|(?<!\S)[a-z~./][\w.]*[/_-]\S*/gi
+/** Such as "Option 2" or "v2: cached". */
+const RE_NUMBERED_TITLE = /^\p{L}+ ?#?\d(?=$|\s?[:(–—])/u
 /** A name that this many blocks use is known throughout the article. */
 const MIN_NAME_USES = 3
-
-function findIdentifiers(text: string): string[] {
-  return (text.match(RE_TOKEN) ?? []).filter(
-    token => /.[A-Z\d_]/.test(token) && !/^[vx]\d/.test(token) && !isUnit(token),
-  )
-}
-
-/** German capitalizes every noun, and title case every word. */
-function findProperNames(text: string, language: string): string[] {
-  const long = splitWords(text).filter(word => /^\p{L}{4}/u.test(word))
-  const isTitleCase = long.length >= 3 && long.every(word => /^\p{Lu}/u.test(word))
-  return language.startsWith('de') || isTitleCase ? [] : (text.match(RE_PROPER_NAME) ?? [])
-}
-
-function escapePattern(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-}
-
-/** Ignores case, a plural, and hyphens or spaces between the parts of a name. */
-function createNamePattern(name: string): RegExp {
-  const parts = name.replace(/^-+|(?<=\w\w)s$|\(\)$/g, '').split(/[\s-]+|(?<=[a-z])(?=[A-Z])/)
-  const [before, after] = [
-    /^-*\w/.test(name) ? '(?<![a-z\\d])' : '',
-    /\w(?:\(\))?$/.test(name) ? '(?:e?s)?(?![a-z\\d])' : '',
-  ]
-  // GPT-4 isn't GPT-4.5.
-  const version = RE_NUMBER_SUFFIX.test(name) ? '(?!\\.\\d)' : ''
-  return new RegExp(before + parts.map(escapePattern).join('[\\s-]*') + after + version, 'i')
-}
-
-/** Ignores indentation, line continuations and typographic quotes. */
-function normalizeCode(code: string): string {
-  return code
-    .replace(/\\\n|\s/g, ' ')
-    .replace(/ +/g, ' ')
-    .replace(/[‘’]/g, "'")
-    .replace(/[“”]/g, '"')
-    .trim()
-}
-
-/** Returns a pattern for each line, or part of a line around a cut. `port: 80` must not match `port: 8080`. */
-function splitCode(code: string): { text: string; offset: number; pattern: RegExp }[] {
-  return code.split('\n').flatMap((row, offset) =>
-    row
-      .replace(/^\s*\$ |\\$/g, '')
-      .split(RE_CUT)
-      .map(normalizeCode)
-      .flatMap((text, at, { length }) => {
-        const [before, after] = [at === 0 && /^\w/.test(text), at === length - 1 && /\w$/.test(text)]
-        const pattern = new RegExp(`${before ? '\\b' : ''}${escapePattern(text)}${after ? '\\b' : ''}`)
-        return foldText(text) ? [{ text, offset, pattern }] : []
-      }),
-  )
-}
-
-/** Splits off a comment of plain words. In some languages, `//`, `--` and `#` are operators or a prompt. */
-function splitLabel(row: string, language: string): { code: string; label: string } {
-  const markers = [
-    String.raw`/\*|<!--`,
-    ...(language.startsWith('py') ? [] : ['//']),
-    ...(/sql|lua|haskell/.test(language) ? ['--'] : []),
-    ...(/console|session/.test(language) ? [] : ['#']),
-  ]
-  const match = new RegExp(String.raw`(?<!\S)(?:${markers.join('|')}) ([^=;{}$"\\]+)$`).exec(row)
-  return { code: row.slice(0, match?.index), label: match?.[1]?.replace(/\*\/|-->/, '').trim() ?? '' }
-}
 
 /** Whether two texts share a word, other than a number or a short one. */
 function areRelated(text: string, other: string): boolean {
@@ -144,21 +73,6 @@ function findQuotations({ text, isQuoted }: SlideLine): string[] {
 
 function listWebLinks(node: Nodes): string[] {
   return findNodes(node, 'link').flatMap(({ url }) => (/^https?:/i.test(url) ? [url] : []))
-}
-
-/** Lists what may number a word in a text, as in "HTTP/2", "phase two", "GPT-3 and 4" or "nodes 2 and 3". */
-function listSuffixes(word: string, text: string): string[] {
-  const pattern = new RegExp(String.raw`\b${word}(?:[\s/\p{Pd}]([\w.]+)|s (\d.{0,15}\S*))`, 'giu')
-  const lists = text.matchAll(new RegExp(String.raw`\b${word}[\s/]?(${NUMBER_LIST})`, 'giu'))
-  return [
-    ...Array.from(text.matchAll(pattern), ([, single, list]) => single ?? list!),
-    ...[...lists].flatMap(([, list]) => list!.match(RE_LISTED_NUMBER) ?? []),
-  ]
-}
-
-/** A picture's label has `k1` for the article's `k_1` or `k₁`. */
-function flattenSubscripts(text: string): string {
-  return text.normalize('NFKC').replace(RE_SUBSCRIPT_MARKUP, '')
 }
 
 function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
@@ -177,7 +91,7 @@ export function createFactChecker(
 ): (slide: SlideClaims) => UnconfirmedFacts {
   const { title, meta, blocks } = article
   const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
-  const wholeText = [byline, ...blocks.map(({ text }) => text)].join('\n')
+  const wholeText = [byline, ...blocks.map(({ fullText }) => fullText)].join('\n')
   const getNumbers = memoize((text: string) => findNumbers(text, article.language))
   const getKey = memoize(foldText)
   const getCode = memoize(normalizeCode)
@@ -189,7 +103,7 @@ export function createFactChecker(
   )
   const isUsedThroughout = memoize((name: string) => {
     const pattern = createNamePattern(name)
-    return blocks.filter(({ text }) => pattern.test(text)).length >= MIN_NAME_USES
+    return blocks.filter(({ fullText }) => pattern.test(fullText)).length >= MIN_NAME_USES
   })
   const articleLinks = indexArticleLinks(blocks)
   const numberedPrefixes = new Set([...wholeText.matchAll(RE_HYPHENATED_NUMBER)].map(match => match[1]!.toLowerCase()))
@@ -210,7 +124,12 @@ export function createFactChecker(
   return ({ lines, passage, additions, counts, mayRedrawFigure }) => {
     const drawn = passage.flatMap(({ node, first }) => listDrawingLines(node, first)).map(({ text }) => text)
     const texts = [
-      ...new Set([byline, additions, ...drawn, ...passage.flatMap(({ text, headings }) => [text, ...headings])]),
+      ...new Set([
+        byline,
+        additions,
+        ...drawn,
+        ...passage.flatMap(({ fullText, headings }) => [fullText, ...headings]),
+      ]),
     ]
     const unconfirmed: UnconfirmedFacts = { names: [], labels: [] }
     const joinPassage = () => passage.map(({ text }) => text).join('\n')
@@ -233,13 +152,15 @@ export function createFactChecker(
         return
       }
 
-      const others = blocks.filter(({ text }) => isIn(text))
-      const other = others.find(({ text }) => isLikely(text))
+      const others = blocks.filter(({ fullText }) => isIn(fullText))
+      const other = others.find(({ fullText }) => isLikely(fullText))
       const missing = `is not in the ${others.length > 0 ? 'cited passage' : 'article'}`
+      // Citing the other block would also silence a real error, so the author must see what it says.
+      const elsewhere = other && `${quoteSentence(other, isIn, article.language)} ${other.place}`
       const message = other
-        ? `${label} ${missing}, but ${describeOtherBlock(other, blocks)}`
+        ? `${label} ${missing}. Correct it, unless you mean ${elsewhere}. In that case, ${describeCitation(other, blocks)}`
         : `${label} ${missing}. Correct it, or declare it with <!-- adds: … -->`
-      const problem = other ? `${missing}, but ${other.place}` : missing
+      const problem = other ? `${missing}, but in ${elsewhere}` : missing
 
       if (code === 'name-not-in-source') unconfirmed.names.push({ label, problem, message, place })
       else report.warn(place.line, message, code, place.file)
@@ -277,10 +198,8 @@ export function createFactChecker(
       return { prose, names }
     }
 
-    function checkProse(text: string, line: SlideLine): void {
-      const { prose, names } = splitNumberedNames(articleLinks.removeUrls(text).replace(RE_PART_COUNTER, ''))
-      const links = articleLinks.listSlideLinks(line.node)
-      const linkNumbers = links.flatMap(listLinkNumbers)
+    function checkNumbers(prose: string, line: SlideLine): void {
+      const linkNumbers = articleLinks.listSlideLinks(line.node).flatMap(listLinkNumbers)
 
       const withoutNames = prose.replace(RE_NUMBERED_NAME, name =>
         isUsedThroughout(name) || isDeclared(name) ? '' : name,
@@ -301,7 +220,13 @@ export function createFactChecker(
           areRelated(prose.replace(number.text, ''), other)
         requireFact('number-not-in-source', `"${number.text}"`, line, isIn, isLikely)
       }
+    }
 
+    function checkProse(text: string, line: SlideLine): void {
+      const { prose, names } = splitNumberedNames(articleLinks.removeUrls(text).replace(RE_PART_COUNTER, ''))
+      checkNumbers(prose, line)
+
+      const links = articleLinks.listSlideLinks(line.node)
       const inlineCode = findNodes(line.node, 'inlineCode').flatMap(({ value }) => value.split(RE_CUT))
       const identifiers = [...inlineCode, ...names, ...findIdentifiers(prose)]
       for (const name of identifiers.map(name => name.trim()).filter(foldText)) {
@@ -338,6 +263,11 @@ export function createFactChecker(
       const { node } = line
       if (node.type === 'code' && !isDiagram(node)) {
         checkCode(node, line)
+        continue
+      }
+      if (line.isCodeTitle) {
+        // It is free to name a file, a language or a tool.
+        checkNumbers(removeSteps(line).replace(RE_FILE_NAME, '').replace(RE_NUMBERED_TITLE, ''), line)
         continue
       }
       checkProse(removeSteps(line), line)

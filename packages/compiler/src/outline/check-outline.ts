@@ -11,7 +11,8 @@ import { findNodes } from '../model/tree.ts'
 import { getFigureUrl, listLeaves } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { createFactChecker } from './check-facts.ts'
-import { describeOtherBlock, resolveCitations } from './citations.ts'
+import { createFormulaChecker } from './check-formulas.ts'
+import { describeCitation, resolveCitations } from './citations.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
 import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.ts'
 
@@ -65,6 +66,7 @@ export function createSlideChecker(
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
   const { blocks, imagePaths } = cited
   const checkFacts = createFactChecker(cited, { language, allAdditions: joinAdditions(allComments), report })
+  const checkFormulas = createFormulaChecker(blocks, report)
   const findPrivateText = createPrivateTextFinder(cited)
   const figures = blocks.flatMap(({ node }, at) =>
     findNodes(node, 'image').map(image => ({
@@ -99,7 +101,7 @@ export function createSlideChecker(
 
         const fix = name.endsWith('.drawing.svg') ? "Use a drawing's classes instead of colours, or declare" : 'Declare'
         const message = beside
-          ? `${name} is not beside the cited passage, but ${describeOtherBlock(beside, blocks)}`
+          ? `${name} is not beside the cited passage, but ${beside.place}. If you mean that one, ${describeCitation(beside, blocks)}`
           : `${name} is not in the article. ${fix} it with <!-- adds: ${name} -->`
         report.warn(line, message, 'figure-not-in-source')
         return []
@@ -170,6 +172,8 @@ export function createSlideChecker(
         'author-addition',
       )
     if (citations.length > 0 && citations.every(isNone)) return { ...checked, passage: [] }
+
+    checkFormulas(claims, additions)
 
     const { cited: indexes, isComplete } = resolveCitations(
       citations.filter(one => !isNone(one)),

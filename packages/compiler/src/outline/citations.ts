@@ -54,7 +54,13 @@ function listCandidates(key: string, blocks: readonly CitableBlock[]): readonly 
   return [...new Set(found.flat())].sort((a, b) => a.index - b.index)
 }
 
-/** Returns the indexes of the blocks that a phrase cites: a whole heading, or else text, or else part of a heading. */
+function findInTitles(key: string, blocks: readonly CitableBlock[]): number[] {
+  return blocks
+    .filter(({ text, fullText }) => fullText !== text && foldText(fullText).includes(key))
+    .map(({ index }) => index)
+}
+
+/** Returns the indexes of the blocks that a phrase cites: a whole heading, or else text, or else part of a heading or a title. */
 export function findPhrase(phrase: string, blocks: readonly CitableBlock[], from = 0): number[] {
   const key = foldText(phrase)
   const [headings, texts, partial]: [number[], number[], number[]] = [[], [], []]
@@ -65,7 +71,7 @@ export function findPhrase(phrase: string, blocks: readonly CitableBlock[], from
     const isWhole = block.key === key || block.key.replace(/^\d+/, '') === key
     ;(block.depth === undefined ? texts : isWhole ? headings : partial).push(at)
   })
-  return [headings, texts].find(({ length }) => length > 0) ?? partial
+  return [headings, texts, partial].find(({ length }) => length > 0) ?? findInTitles(key, blocks.slice(from))
 }
 
 /** Where in a block a unique phrase is looked for, in words. */
@@ -98,11 +104,10 @@ function suggestCitation(block: CitableBlock, blocks: readonly CitableBlock[]): 
   return undefined
 }
 
-/** Says where a block is, and how to cite it. */
-export function describeOtherBlock(block: CitableBlock, blocks: readonly CitableBlock[]): string {
+/** Says how to cite a block. */
+export function describeCitation(block: CitableBlock, blocks: readonly CitableBlock[]): string {
   const citation = suggestCitation(block, blocks)
-  const fix = citation ? `add ${citation} to from:` : 'declare it with <!-- adds: … -->'
-  return `${block.place}. If you mean that one, ${fix}`
+  return citation ? `add ${citation} to from:` : 'declare it with <!-- adds: … -->'
 }
 
 /** Finds the run of words that has most in common with a phrase, if that is at least half of it. */

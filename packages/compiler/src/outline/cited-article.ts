@@ -33,6 +33,8 @@ export interface CitableBlock {
   index: number
   /** Plain text, with a line for each list item, table row and line of code. */
   text: string
+  /** The text, followed by the titles of its images, links and code, and of an omitted image below it. */
+  fullText: string
   /** The folded text, in which citations are looked up. */
   key: string
   first: number
@@ -85,6 +87,14 @@ export const TITLE_DEPTH = 7
 
 /** The target of an image, a definition, an embed or a `src` attribute. */
 const RE_DRAWING_URL = /(?<=\]\(<?|\]: |\[\[|src=["'])[^\n"<>()[\]]{1,300}?\.drawing\.svg/gi
+
+/** An image's title is often its caption or credit. A remote image has become a link. */
+function listTitles(node: RootContent): string[] {
+  return [
+    ...[...findNodes(node, 'image'), ...findNodes(node, 'link')].flatMap(({ title }) => title || []),
+    ...findNodes(node, 'code').flatMap(({ data }) => data?.title ?? []),
+  ]
+}
 
 /** Searches the source, because private images are removed before they are resolved. */
 function findPrivateDrawings(text: string, blocks: CitableBlock[], findImage?: ImageLookup): FoundDrawing[] {
@@ -153,6 +163,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
         node,
         index: blocks.length,
         text,
+        fullText: [text, ...listTitles(node)].join('\n'),
         key: foldText(text),
         first,
         last,
@@ -164,8 +175,10 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     }
     const { firstLine, level } = section
     addBlock({ type: 'heading', depth: 2, children: section.title }, firstLine, firstLine, level || TITLE_DEPTH)
-    for (const node of content.filter(({ data }) => !data?.missing && (!data?.skipped || data.footnote !== undefined)))
-      addBlock(node, getStartLine(node, article), getEndLine(node, article))
+    for (const node of content.filter(({ data }) => !data?.skipped || data.footnote !== undefined)) {
+      if (node.data?.missing) blocks.at(-1)!.fullText += ['', ...listTitles(node)].join('\n')
+      else addBlock(node, getStartLine(node, article), getEndLine(node, article))
+    }
   }
   reportExposedContent(article, { source, findText: options.findText })
   reportCodeBlocks(article)

@@ -29,13 +29,14 @@ function listRuns(text: string): string[] {
  */
 export function createPrivateTextFinder(article: CitedArticle): (line: SlideLine) => SlideLine | undefined {
   const { title, meta, blocks, unfilteredText, privateDrawings } = article
-  const publicLines = [...blocks, ...blocks.flatMap(({ node, first }) => listDrawingLines(node, first))]
+  const drawingLines = blocks.flatMap(({ node, first }) => listDrawingLines(node, first))
   const publicText = [
     title,
     meta.subtitle,
     meta.description,
     ...meta.authors,
-    ...publicLines.map(({ text }) => text),
+    ...blocks.map(({ fullText }) => fullText),
+    ...drawingLines.map(({ text }) => text),
   ].join('\n')
   const privateRuns = new Set(listRuns(unfilteredText.replace(/https?:\/\/[^\s)>"]+/g, '')))
   const privateLabels = privateDrawings.map(({ labels }) => labels.map(({ text }) => text).join('\n'))

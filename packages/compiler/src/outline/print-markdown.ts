@@ -1,5 +1,5 @@
 /** Prints blocks as plain Markdown for people and models to read and copy. Slides use `serialize/`, which escapes far more. */
-import type { Code, Nodes } from 'mdast'
+import type { Code, Image, Link, Nodes } from 'mdast'
 import { toPlainText } from '../model/nodes.ts'
 import { isParent } from '../model/tree.ts'
 import { formatLineSteps } from '../text/code/line-ranges.ts'
@@ -12,6 +12,8 @@ export interface PrintOptions {
   isEscaped?: boolean
   /** Keeps long and relative links too, for text that isn't put on a slide as it is. */
   keepsAllLinks?: boolean
+  /** Keeps the titles of images, links and code blocks. */
+  keepsTitles?: boolean
 }
 
 /** Brackets get entities, because `\[` and `\(` would start a formula. */
@@ -41,8 +43,12 @@ function isPrinted(url: string, { keepsAllLinks }: PrintOptions): boolean {
   return keepsAllLinks ? !RE_NOT_A_PAGE.test(url) : RE_SHORT_URL.test(url)
 }
 
-function formatUrl(url: string): string {
-  return /[\s()]/.test(url) ? `<${url}>` : url
+function formatTitle(title: string | null | undefined, { keepsTitles }: PrintOptions): string {
+  return title && keepsTitles ? ` ${JSON.stringify(title.replace(/\s*\n\s*/g, ' '))}` : ''
+}
+
+function formatTarget(url: string, { title }: Image | Link, options: PrintOptions): string {
+  return (/[\s()]/.test(url) ? `<${url}>` : url) + formatTitle(title, options)
 }
 
 export function printMarkdown(node: Nodes, options: PrintOptions): string {
@@ -75,14 +81,18 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
     case 'math':
       return `$$\n${node.value}\n$$`
     case 'link':
-      return isPrinted(node.url, options) ? `[${printChildren()}](${formatUrl(node.url)})` : printChildren()
+      return isPrinted(node.url, options)
+        ? `[${printChildren()}](${formatTarget(node.url, node, options)})`
+        : printChildren()
     case 'image': {
       const path = options.imagePaths.get(node.url)
-      return path === undefined ? printText(node.alt ?? '') : `![${printText(node.alt ?? '')}](${formatUrl(path)})`
+      return path === undefined
+        ? printText(node.alt ?? '')
+        : `![${printText(node.alt ?? '')}](${formatTarget(path, node, options)})`
     }
     case 'code': {
       const fence = createFence(node.value, 3)
-      return `${fence}${printFenceInfo(node)}\n${node.value}\n${fence}`
+      return `${fence}${printFenceInfo(node, options)}\n${node.value}\n${fence}`
     }
     case 'blockquote':
       return printChildren('\n\n').replace(/^/gm, '> ').replace(/ $/gm, '')
@@ -107,9 +117,10 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
 }
 
 /** Without its marks, a diff would read as one version of the code. */
-function printFenceInfo({ lang, data }: Code): string {
+function printFenceInfo({ lang, data }: Code, { keepsTitles }: PrintOptions): string {
   const { added = [], removed = [], highlights = [] } = data?.marks ?? {}
   const options = [
+    keepsTitles && data?.title && `[${data.title}]`,
     highlights.length > 0 && formatLineSteps(highlights),
     removed.length > 0 && `del=${formatLineSteps([removed])}`,
     added.length > 0 && `ins=${formatLineSteps([added])}`,

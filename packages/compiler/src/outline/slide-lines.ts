@@ -18,6 +18,8 @@ export interface SlideLine {
   drawing?: FoundDrawing
   /** It is a drawing's label in a small circle or square. */
   isBadge?: boolean
+  /** It is the title of a code block. */
+  isCodeTitle?: boolean
   /** The file that `line` refers to, for a drawing's label. */
   file?: string
 }
@@ -89,6 +91,11 @@ export function listLabelLines({ labels, file, lineOffset = 0 }: FoundDrawing): 
   }))
 }
 
+function listCodeTitleLines(node: Nodes, line: number): SlideLine[] {
+  const text = node.type === 'code' && !isDiagram(node) ? node.data?.title : undefined
+  return text ? [{ node: createText(text), text, line, isQuoted: false, isDiagram: false, isCodeTitle: true }] : []
+}
+
 /**
  * Lists what blocks show, in order.
  * @param blocks a slide's
@@ -106,7 +113,7 @@ export function listSlideLines(
     listLeaves(block).flatMap(node => {
       const text = getShownText(node)
       const line = getStartLine(node.position ? node : block, { bodyLine })
-      const drawings = listDrawingLines(node, line)
+      const labels = [...listDrawingLines(node, line), ...listCodeTitleLines(node, line)]
       const createLine = (part: string, isQuoted: boolean): SlideLine => ({
         node,
         text: part.replace(/[ \n]+/g, ' ').trim(),
@@ -114,17 +121,20 @@ export function listSlideLines(
         isQuoted,
         isDiagram: isDiagram(node),
       })
-      if (block.type !== 'blockquote') return [...drawings, createLine(text, false)]
+      if (block.type !== 'blockquote') return [...labels, createLine(text, false)]
       const [attribution = ''] = RE_ATTRIBUTION.exec(text) ?? []
       const parts = [createLine(text.slice(0, text.length - attribution.length), true), createLine(attribution, false)]
-      return [...drawings, ...parts].filter(part => part.text !== '')
+      return [...labels, ...parts].filter(part => part.text !== '')
     }),
   )
 }
 
 /** Counts the words of prose: not those of code, diagrams, tables and formulas. */
 export function countSlideWords(lines: readonly SlideLine[]): number {
-  const prose = lines.filter(({ node, isDiagram }) => !isDiagram && node.type !== 'tableRow' && node.type !== 'math')
+  const prose = lines.filter(
+    ({ node, isDiagram, isCodeTitle }) =>
+      !isDiagram && !isCodeTitle && node.type !== 'tableRow' && node.type !== 'math',
+  )
   const removeFormulas = ({ node, text }: SlideLine) =>
     findNodes(node, 'inlineMath').reduce((rest, formula) => rest.replace(getLeafText(formula), ' '), text)
   return prose.reduce((sum, line) => sum + countWords(removeFormulas(line)), 0)

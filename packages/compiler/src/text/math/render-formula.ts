@@ -190,14 +190,17 @@ function collectDefinitions(tex: string, macros: Macros): string {
   return [...needed].sort((a, b) => Number(isAlias(b)) - Number(isAlias(a))).join('')
 }
 
-/** Runs KaTeX with Slidev's settings. */
+/** Runs KaTeX with Slidev's settings, and throws its errors. */
+export function renderMathml(tex: string, displayMode: boolean): Nodes {
+  const markup = katex.renderToString(tex, { displayMode, strict: false, output: 'mathml' })
+  return raw({ type: 'root', children: [{ type: 'raw', value: markup }] } as unknown as Nodes)
+}
+
 function typeset(tex: string, displayMode: boolean): RenderedFormula | { unknown?: string } {
   const key = `${displayMode} ${tex}`
   if (!cache.has(key)) {
     try {
-      const markup = katex.renderToString(tex, { displayMode, strict: false, output: 'mathml' })
-      const mathml = raw({ type: 'root', children: [{ type: 'raw', value: markup }] } as unknown as Nodes)
-      const words = convertMathmlToText(mathml).replace(/\s+/g, ' ').trim()
+      const words = convertMathmlToText(renderMathml(tex, displayMode)).replace(/\s+/g, ' ').trim()
       cache.set(key, { tex, words, ...measureFormula(tex, displayMode) })
     } catch (error) {
       cache.set(key, {

@@ -49,7 +49,8 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     }
 
     const text = createText(label)
-    return linked ? text : markLink({ type: 'link', url, children: [text], position: image.position }, [image])
+    const { title, position } = image
+    return linked ? text : markLink({ type: 'link', url, title, children: [text], position }, [image])
   }
   const showFile = (image: Image, found: FoundImage): Image =>
     applyMediaOptions(withFile(image, found), image.url, {

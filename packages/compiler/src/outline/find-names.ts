@@ -1,0 +1,59 @@
+/** Finds the names in a slide's text, and matches them in the article's. */
+import { isUnit } from '../text/prose/numbers.ts'
+import { splitWords } from '../text/prose/words.ts'
+
+/** Such as `kubeProxy`, `OTLP`, `sha256` or `max_age`, and not cut short by an ellipsis. */
+const RE_TOKEN = /(?<![\p{sc=Latin}\d])[A-Za-z][A-Za-z\d]*(?:[_.][A-Za-z\d]+)*(?![\p{sc=Latin}\d…])/gu
+/** A capitalized word in the middle of a sentence. */
+const RE_PROPER_NAME = /(?<=[\p{Ll},] )\p{Lu}\p{Ll}{2,}(?![\p{L}\d…])/gu
+const LIST_ITEM = String.raw`\p{Pd}?\d+(?:\.\d+)*[a-z]*`
+const CONJUNCTION = String.raw`(?:\s(?:and|or|and/or|to|vs\.?|et|ou|und|oder|[eoy&])\s|\s?[/、和与或とや]\s?)`
+/** Such as "3 and 4" or "3, 4, or 5". A single comma is more likely to start a clause. */
+const NUMBER_LIST = String.raw`${LIST_ITEM}(?:(?:,\s${LIST_ITEM})+(?:,?${CONJUNCTION}|,\s)${LIST_ITEM}|(?:${CONJUNCTION}${LIST_ITEM})+)`
+const RE_LISTED_NUMBER = /\d+(?:\.\d+)*[a-z]*/gi
+const RE_SUBSCRIPT_MARKUP = /[_{}]/g
+const RE_NUMBER_SUFFIX = /-\d+$/
+
+export function escapePattern(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+}
+
+export function findIdentifiers(text: string): string[] {
+  return (text.match(RE_TOKEN) ?? []).filter(
+    token => /.[A-Z\d_]/.test(token) && !/^[vx]\d/.test(token) && !isUnit(token),
+  )
+}
+
+/** German capitalizes every noun, and title case every word. */
+export function findProperNames(text: string, language: string): string[] {
+  const long = splitWords(text).filter(word => /^\p{L}{4}/u.test(word))
+  const isTitleCase = long.length >= 3 && long.every(word => /^\p{Lu}/u.test(word))
+  return language.startsWith('de') || isTitleCase ? [] : (text.match(RE_PROPER_NAME) ?? [])
+}
+
+/** Ignores case, a plural, and hyphens or spaces between the parts of a name. */
+export function createNamePattern(name: string): RegExp {
+  const parts = name.replace(/^-+|(?<=\w\w)s$|\(\)$/g, '').split(/[\s-]+|(?<=[a-z])(?=[A-Z])/)
+  const [before, after] = [
+    /^-*\w/.test(name) ? '(?<![a-z\\d])' : '',
+    /\w(?:\(\))?$/.test(name) ? '(?:e?s)?(?![a-z\\d])' : '',
+  ]
+  // GPT-4 isn't GPT-4.5.
+  const version = RE_NUMBER_SUFFIX.test(name) ? '(?!\\.\\d)' : ''
+  return new RegExp(before + parts.map(escapePattern).join('[\\s-]*') + after + version, 'i')
+}
+
+/** Lists what may number a word in a text, as in "HTTP/2", "phase two", "GPT-3 and 4" or "nodes 2 and 3". */
+export function listSuffixes(word: string, text: string): string[] {
+  const pattern = new RegExp(String.raw`\b${word}(?:[\s/\p{Pd}]([\w.]+)|s (\d.{0,15}\S*))`, 'giu')
+  const lists = text.matchAll(new RegExp(String.raw`\b${word}[\s/]?(${NUMBER_LIST})`, 'giu'))
+  return [
+    ...Array.from(text.matchAll(pattern), ([, single, list]) => single ?? list!),
+    ...[...lists].flatMap(([, list]) => list!.match(RE_LISTED_NUMBER) ?? []),
+  ]
+}
+
+/** A picture's label has `k1` for the article's `k_1` or `k₁`. */
+export function flattenSubscripts(text: string): string {
+  return text.normalize('NFKC').replace(RE_SUBSCRIPT_MARKUP, '')
+}

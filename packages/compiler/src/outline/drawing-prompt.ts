@@ -30,9 +30,9 @@ Composition:
 
 1. **Two colours for the whole talk.** \`focus\` is what the talk is about, and \`contrast\` is the one thing that it is
    set against: the old way, the other side or the cost. Keep both meanings on every slide, in code too. Everything else
-   is neutral, which is most of a drawing. Tell things apart by icon: give each main thing one, and keep it. Use \`good\`
-   and \`bad\` only for an outcome, with a word or an icon. Only a thing that the article calls by a colour takes that
-   class: \`red\`, \`green\`, \`blue\`, \`teal\`, \`purple\`, \`pink\`, \`orange\` or \`yellow\`.
+   is neutral, which is most of a drawing. **A subject looks the same in every drawing:** one icon, shape and label.
+   Use \`good\` and \`bad\` only for an outcome, with a word or an icon. Only a thing that the article calls by a colour
+   takes that class: \`red\`, \`green\`, \`blue\`, \`teal\`, \`purple\`, \`pink\`, \`orange\` or \`yellow\`.
 2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one.
 3. **Draw the thing, not its name.** A queue is a row of items, a limit is a line that something crosses, and twice as
    long is twice as wide. Put the article's real values in it. Sentences in boxes are not a drawing.
@@ -89,5 +89,5 @@ own background, so draw no background or frame. Make it a poster of the talk's m
 large \`solid\` shapes or a pattern of many small ones, \`thick\` lines, icons 60–140 wide, and both colours. It has no clicks,
 and at most three words.
 
-Podium checks a drawing's numbers, names and code like any others, and reports text that is too small, leaves its box or
+Podium checks a drawing's facts too, and reports text that is too small, leaves its box or
 overlaps. If you can render the slides, look at each one and fix what is crowded, lopsided or unclear.`

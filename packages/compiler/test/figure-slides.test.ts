@@ -6,7 +6,7 @@ import { getSlideBlocks, sortByOrder } from '../src/model/slide.ts'
 
 /** An image named `1600x900.png` has that size. */
 function findImage(url: string) {
-  const [width, height] = url.match(/\d+/g)?.map(Number) ?? []
+  const [width = 0, height = 0] = url.match(/\d+/g)?.map(Number) ?? []
   return url.startsWith('http') ? { problem: 'is remote' } : { url, width, height }
 }
 

@@ -23,7 +23,7 @@ export type {
   SlideLookup,
   TextLookup,
 } from './src/model/compile-options.ts'
-export type { Deck, LinkTargets } from './src/model/deck.ts'
+export type { Deck, LinkTargets, OmittedPassage } from './src/model/deck.ts'
 export type { DiagnosticCode } from './src/model/diagnostic-codes.ts'
 export { DIAGNOSTIC_CODES } from './src/model/diagnostic-codes.ts'
 export type { Diagnostic } from './src/model/diagnostics.ts'

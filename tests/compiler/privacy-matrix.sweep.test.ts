@@ -91,7 +91,9 @@ function render(source: string, includes: Record<string, string> = {}) {
     ...renderOutline(source, options),
   }
   const exercises = JSON.stringify(findPublicExercises(source, { file: 'ponds.md', findText }))
-  return { deck, texts, exercises, assets: JSON.stringify([images, requests]) }
+  // A time limit leaves out more.
+  const omitted = JSON.stringify([deck.omitted, compile(source, { ...options, minutes: 1 }).omitted])
+  return { deck, texts, exercises, omitted, assets: JSON.stringify([images, requests]) }
 }
 
 function findLeaks(outputs: Record<string, string>): string[] {
@@ -99,8 +101,8 @@ function findLeaks(outputs: Record<string, string>): string[] {
 }
 
 function expectPrivate(source: string, includes?: Record<string, string>): Deck {
-  const { deck, texts, exercises, assets } = render(source, includes)
-  expect.soft(findLeaks({ ...texts, exercises, assets }), source).toEqual([])
+  const { deck, texts, exercises, assets, omitted } = render(source, includes)
+  expect.soft(findLeaks({ ...texts, exercises, assets, omitted }), source).toEqual([])
   for (const text of Object.values(texts)) expect.soft(text, source).toMatch(/Publicbefore[\s\S]*Publicafter/)
   return deck
 }
@@ -220,8 +222,8 @@ it.each(['paragraph', 'list', 'table', 'code', 'quiz', 'exercise', 'footnote', '
   name => {
     const block = fill(BLOCKS[name], 'ZQ')
     const fragment = `<!-- slide: break -->\n\n<!-- slide: this, hide -->\n${block}\n\n<!-- answer: ZQ -->`
-    const { deck, texts, exercises } = render(createArticle(fragment))
-    expect(findLeaks({ ...texts, exercises, deck: deck.text })).toEqual([])
+    const { deck, texts, exercises, omitted } = render(createArticle(fragment))
+    expect(findLeaks({ ...texts, exercises, omitted, deck: deck.text })).toEqual([])
   },
 )
 
@@ -230,8 +232,10 @@ describe.each(['hide', 'hide only'])('slide: this, %s', directive => {
 
   it.each(['', 'ZQ leads in.\n\n'])('hides all of an included file: %j', lead => {
     const long = `# ZQ\n\n${'- ZQ item\n'.repeat(30)}\n## ZQ next\n\nZQ ends.\n`
-    const { deck, texts } = render(createArticle(`## Test\n\n${marker}\n\n${lead}{{#include a.md}}`), { 'a.md': long })
-    expect(findLeaks({ ...texts, deck: deck.text })).toEqual([])
+    const { deck, texts, omitted } = render(createArticle(`## Test\n\n${marker}\n\n${lead}{{#include a.md}}`), {
+      'a.md': long,
+    })
+    expect(findLeaks({ ...texts, omitted, deck: deck.text })).toEqual([])
     expect(deck.text).toMatch(/Publicbefore[\s\S]*Publicafter/)
   })
 

@@ -14,6 +14,7 @@ import content from '#extension/content'
 import { findCommittedDeck } from '../build/deck/committed-deck.ts'
 import { compileArticle, compileProjectDeck } from '../build/deck/compile.ts'
 import { listMessages } from '../build/deck/deck-problems.ts'
+import { formatOmitted } from '../build/deck/list-omitted.ts'
 import { parseMinutes } from '../build/deck/parse-options.ts'
 import { loadProject, selectDecks } from '../build/deck/project-config.ts'
 import { reportNotices } from '../build/deck/with-decks.ts'
@@ -102,8 +103,8 @@ function removeDuplicates(problems: Problem[]): Problem[] {
 }
 
 function summarizeDeck(
-  { article, citedArticle, title, language, slides, minutes, slideList = [] }: CompiledDeck,
-  withReview?: boolean,
+  { article, citedArticle, title, language, slides, minutes, slideList = [], omitted }: CompiledDeck,
+  flags: { review?: boolean; omitted?: boolean },
 ) {
   return {
     article,
@@ -114,17 +115,22 @@ function summarizeDeck(
     minutes,
     slideList: slideList.map(({ lines = [], passage = [], ...slide }) => ({
       ...slide,
-      review: withReview && passage.length > 0 ? reviewLines(lines, passage, language) : undefined,
+      review: flags.review && passage.length > 0 ? reviewLines(lines, passage, language) : undefined,
     })),
+    omitted: flags.omitted ? omitted : undefined,
   }
 }
 
 function formatReview(deck: CompiledDeck): string {
-  const slides = summarizeDeck(deck, true).slideList.flatMap(({ line, review }, at) => {
+  const slides = summarizeDeck(deck, { review: true }).slideList.flatMap(({ line, review }, at) => {
     const pairs = review?.map(({ text, closest = '(no similar sentence)' }) => `  ${text}\n    | ${closest}\n`)
     return pairs ? `Slide ${at + 1}, ${deck.article}:${line}\n${pairs.join('')}` : []
   })
   return slides.join('\n')
+}
+
+function formatOmittedList({ article, omitted = [] }: CompiledDeck): string {
+  return omitted.length > 0 ? omitted.map(formatOmitted).join('\n') : `${article}: no text is left out`
 }
 
 export default defineSubcommand({
@@ -134,14 +140,18 @@ export default defineSubcommand({
     'Exits with code 1 if there is an error or, with `--strict`, a warning. Notices never fail.',
     "For an outline, it compares numbers, names, quotations and code with the article. It doesn't check meaning: " +
       'read the output of `--review` for that.',
+    '`--omitted` lists the public text and code that is on no slide, or for an outline, that no slide cites. It never ' +
+      "lists speaker notes or hidden text, and doesn't affect the exit code.",
     'With `--json`, stdout is one object with `ok`, `problems`, `notices` and `decks`. A problem has `severity` ' +
       '(`error` or `warning`), `code` and `message`, and `file` and `line` where they are known. A notice has the ' +
       'same without `severity`. A deck has `article`, `title`, `language`, `slides`, `minutes` and `slideList`, ' +
       "whose entries have `title`, `line`, `layout` and `words`. An outline's deck adds `source`, and its slides " +
-      '`cites` and, with `--review`, `review`.',
+      '`cites` and, with `--review`, `review`. With `--omitted`, a deck adds `omitted`, whose entries have `file`, ' +
+      '`section`, `excerpt`, `words`, `isPartial` and, except in an imported document, `line`.',
   ],
   examples: [
     ['podium check talk.md', 'List the problems of an article'],
+    ['podium check talk.md --omitted', 'List the passages that are on no slide'],
     ['podium check lessons/', 'Check a course, with the links between its lessons'],
     ['podium check one.md two.md --strict --json', 'Fail on warnings too, and print JSON'],
     ['podium check talk.outline.md --review', "Compare each line of an outline with the article's words"],
@@ -157,9 +167,10 @@ export default defineSubcommand({
     minutes: deckArgs.minutes,
     strict: deckArgs.strict,
     json: { type: 'boolean', description: 'Print the result as JSON' },
+    omitted: { type: 'boolean', description: 'List the passages that are on no slide, with their first words' },
     review: { type: 'boolean', description: 'Print each line of an outline above the closest sentence that it cites' },
   },
-  async run({ _: paths, lang, minutes, strict, json, review }) {
+  async run({ _: paths, lang, minutes, strict, json, omitted, review }) {
     const { decks, errors, courseProblems, summary } = await compileAll(paths, { lang, minutes })
     const outlines = decks.filter(({ citedArticle }) => citedArticle)
     if (review && outlines.length === 0 && errors.length === 0)
@@ -177,9 +188,14 @@ export default defineSubcommand({
     if (json) {
       const notices = found.flatMap(({ severity, ...notice }) => (severity === 'notice' ? notice : []))
       return console.log(
-        JSON.stringify({ ok, problems, notices, decks: decks.map(deck => summarizeDeck(deck, review)) }, undefined, 2),
+        JSON.stringify(
+          { ok, problems, notices, decks: decks.map(deck => summarizeDeck(deck, { review, omitted })) },
+          undefined,
+          2,
+        ),
       )
     }
+    if (omitted) decks.forEach(deck => console.log(formatOmittedList(deck)))
     if (review) outlines.forEach(deck => console.log(formatReview(deck)))
     reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))

@@ -14,12 +14,17 @@ function summarize(source: string, article = 'a.md', minutes?: number): string[]
   return summarizeText(compile(source, { file: 'a.md' }), { article }, { minutes })
 }
 
-it('says how much text is on slides, and names the setting that shows all of it', () => {
+it('says how many passages are left out, and how to list and show them', () => {
   expect(summarize(PROSE)).toEqual([
-    expect.stringMatching(/^[1-6]?\d% of the text is on slides. To show all of it, add "density: reading" to the/),
+    expect.stringMatching(/^[1-4] passages? (?:is|are) left out or shortened. .* "podium check a.md --omitted"$/),
+    expect.stringMatching(/"slide: key". To show all text, add "density: reading" to the/),
     expect.stringContaining('"podium outline"'),
   ])
-  expect(summarize(`---\ndensity: reading\n---\n\n${PROSE}`)).toEqual(['100% of the text is on slides'])
+  expect(summarize(`---\ndensity: reading\n---\n\n${PROSE}`)).toEqual(['All of the text is on slides'])
+})
+
+it('repeats the time limit in the command that lists them', () => {
+  expect(summarize(PROSE, 'a.md', 5)[0]).toContain('"podium check a.md --minutes 5 --omitted"')
 })
 
 it('counts only public text', () => {
@@ -29,7 +34,7 @@ it('counts only public text', () => {
 })
 
 it('asks for hide ranges before the setting moves slide breaks', () => {
-  const [line] = summarize(`${PROSE}\n## B\n\nText.\n\n<!-- slide: this, hide only -->`)
+  const [, line] = summarize(`${PROSE}\n## B\n\nText.\n\n<!-- slide: this, hide only -->`)
   expect(line).toMatch(/first replace .* "slide: hide start" .* Then add "density: reading"/)
 })
 

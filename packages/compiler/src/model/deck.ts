@@ -8,6 +8,19 @@ import type { Slide } from './slide.ts'
 /** Where a link from another article leads, by anchor: the route of a slide, and the ID of a passage. */
 export type LinkTargets = Map<string, { slide: string; passage: string }>
 
+/** A block of the article with public text that is on no slide. */
+export interface OmittedPassage {
+  /** Where the omitted text starts. */
+  file: string
+  line: number
+  /** The heading above it. */
+  section: string
+  /** Its sentences, table rows or lines of code that no slide shows in full. */
+  text: string
+  /** The rest of the block is on a slide. */
+  isPartial: boolean
+}
+
 /** A compiled deck. */
 export interface Deck {
   /** The whole text of slides.md. */
@@ -29,6 +42,7 @@ export interface Deck {
   remoteImages: RemoteImage[]
   /** Set if the article has a `slide: this, hide`. Pass it to the other outputs. */
   hiddenParts?: HiddenParts
+  omitted: OmittedPassage[]
   /** The share of the article's public text that is on slides, from 0 to 1. */
   textShare: number
   density: ArticleMeta['density']

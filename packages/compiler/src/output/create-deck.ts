@@ -12,7 +12,7 @@ import { getSlideTimings } from '../layout/slides/timing.ts'
 import { locateLine } from '../model/article.ts'
 import { getLineRange, getStartLine } from '../model/nodes.ts'
 import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
-import { measureTextShare } from './measure-text-share.ts'
+import { findOmittedText } from './find-omitted-text.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { reportCodeBlocks } from './report-code-blocks.ts'
 import { reportRemoteImages } from './report-remote-images.ts'
@@ -52,7 +52,11 @@ export function createDeck(
   const isSameText = fullText === deck.article
   const filterBlocks = createPublicFilter(deck.article)
   const publicBlocks = listPublicBlocks(fullText)
-  const sectionBlocks = [...structure.sections.flatMap(({ blocks }) => blocks), ...structure.closingBlocks]
+  const closing = { title: slides.at(-1)?.title ?? [], blocks: structure.closingBlocks }
+  const sections = [...structure.sections, closing].map(({ title, blocks }) => ({
+    title,
+    blocks: filterBlocks(blocks),
+  }))
   const passages = mapAnchorsToPassages(
     isSameText ? structure : splitIntoSections(fullText),
     createPublicFilter(fullText),
@@ -85,7 +89,7 @@ export function createDeck(
     linkTargets: mapLinkTargets(passages, createAnchorResolver(slides, structure)),
     links: publicBlocks.flatMap(block => listRelativeLinks(block)),
     remoteImages,
-    textShare: measureTextShare(filterBlocks(sectionBlocks), slides),
+    ...findOmittedText(sections, slides, layout.context),
     density: article.meta.density,
     minutes,
     warnings: [...configWarnings, ...report.warnings],

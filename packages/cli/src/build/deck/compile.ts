@@ -27,6 +27,7 @@ import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
 import { createDownloadLookup } from './download-lookup.ts'
 import { drawEditedFences } from './draw-edited-fences.ts'
+import { listOmitted } from './list-omitted.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
@@ -124,6 +125,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     citedArticle: sources.citedArticle,
     outline: 'passages' in deck ? { passages: deck.passages, diagrams: drawn } : undefined,
     slideList: check ? listSlides(deck) : undefined,
+    omitted: check ? listOmitted(deck, sources) : undefined,
     text: check ? deck.text : undefined,
     problems,
     warnings: listMessages(problems, 'warning'),

@@ -14,16 +14,22 @@ export type CompiledFiles = ReadonlyMap<string, { name: string; text: string }>
 /** Every talk has these notices, so only `podium check` prints them. */
 const REVIEW_CODES: readonly DiagnosticCode[] = ['author-addition', 'figure-unused', 'passage-not-covered']
 
+export function mapCompiledFiles({ article, source, extended, cited }: DeckSources): CompiledFiles {
+  const files = new Map([[basename(article), { name: article, text: source }]])
+  if (cited) files.set(cited.article, { name: cited.article, text: cited.text })
+  if (extended) files.set(extended.base.file, { name: extended.name, text: extended.base.source })
+  return files
+}
+
 /** Lists the problems of a deck's sources, of its assets and of the compiler. */
 export function collectProblems(
-  { article, source, sourceWarnings, outline, extended, cited }: DeckSources,
+  sources: DeckSources,
   deck: Deck,
   assetWarnings: Problem[],
   { check, warnIfNoLanguage }: ArticleOptions,
 ): Problem[] {
-  const names = new Map([[basename(article), { name: article, text: source }]])
-  if (cited) names.set(cited.article, { name: cited.article, text: cited.text })
-  if (extended) names.set(extended.base.file, { name: extended.name, text: extended.base.source })
+  const { article, source, sourceWarnings, outline, extended, cited } = sources
+  const names = mapCompiledFiles(sources)
   const nameHint = `${article}:1: this is read as an article. For an outline, end its name with ${OUTLINE_SUFFIX}`
   const notices = deck.notices.filter(({ code }) => check || !REVIEW_CODES.includes(code))
   return [

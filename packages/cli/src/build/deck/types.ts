@@ -2,6 +2,7 @@ import type { CompileOptions, Deck, DownloadLink, HiddenParts, OutlinePassage } 
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { Problem } from '../format-problems.ts'
+import type { OmittedEntry } from './list-omitted.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
 
@@ -31,7 +32,7 @@ export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'link
   title: string
   slides: number
   minutes: number
-  /** Lines that say how much of the article's text is on slides. */
+  /** Lines that say how many passages are left out. */
   textSummary: string[]
   /** `file:line: message`, in line order. */
   warnings: string[]
@@ -41,6 +42,8 @@ export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'link
   problems: Problem[]
   /** With `check`. */
   slideList?: SlideSummary[]
+  /** With `check`. */
+  omitted?: OmittedEntry[]
   /** With `check`, which writes no file. */
   text?: string
   /** The article that an outline cites. */

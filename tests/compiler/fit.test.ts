@@ -88,7 +88,7 @@ describe('font size', () => {
   it('uses the largest size at which no code line wraps', () => {
     const code = (lines: number, width: number) =>
       getShape(`\`\`\`\n${Array.from({ length: lines }, () => 'x'.repeat(width)).join('\n')}\n\`\`\``)
-    expect([30, 60, 70, 80, 88].map(width => code(4, width).codeSize)).toEqual([32, 22, 20, 18, 16])
+    expect([30, 60, 70, 80, 88].map(width => code(4, width).codeSize)).toEqual([40, 22, 20, 18, 16])
   })
 })
 

@@ -162,3 +162,48 @@ it.each([
   const overflow = await withPrintView({ entry, out: 'capture' }, ({ page }) => page.evaluate(findOverflow))
   expect(overflow).toEqual([])
 })
+
+/** Runs in the page. */
+function measurePanels() {
+  const lines = [...document.querySelectorAll<HTMLElement>('.framed .slidev-code .line')].map(line => ({
+    size: Number.parseFloat(getComputedStyle(line).fontSize),
+    height: line.getBoundingClientRect().height,
+  }))
+  const images = [...document.querySelectorAll<HTMLImageElement>('.framed img')].map(image => {
+    const { width, height, bottom } = image.getBoundingClientRect()
+    const padding = Number.parseFloat(getComputedStyle(image).paddingLeft)
+    const { top } = image.closest('.framed')!.getBoundingClientRect()
+    return { side: Math.min(width - 2 * padding, height), bottom: bottom - top }
+  })
+  return { lines, images }
+}
+
+it('enlarges short code and an SVG, but keeps a small bitmap sharp', async () => {
+  const toCode = (columns: number) => `\`\`\`js\n${'x '.repeat(columns / 2 - 1)}xx\n\`\`\``
+  const sections = [
+    `${toCode(18)}\n\n![](square.svg)`,
+    `${toCode(22)}\n\n![](dot.png)`,
+    '![](square.svg) ![](dot.png)',
+    toCode(36),
+    `First:\n\n${toCode(42)}\n\nThen:\n\n${toCode(10)}`,
+  ]
+  const file = join(folder, 'short.md')
+  const dot = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8DwHwAFBQIAX8jx0gAAAABJRU5ErkJggg=='
+  await writeFile(join(folder, 'dot.png'), dot, 'base64')
+  await writeFile(join(folder, 'square.svg'), '<svg xmlns="http://www.w3.org/2000/svg" width="90" height="90"/>')
+  await writeFile(file, sections.map((body, index) => `## Step ${index}\n\n${body}\n`).join('\n'))
+
+  const { entry } = await compileArticle(file, { outDir: join(folder, 'short'), language: 'en' })
+  const { lines, images, overflow } = await withPrintView({ entry, out: 'capture' }, async ({ page }) => ({
+    ...(await page.evaluate(measurePanels)),
+    overflow: await page.evaluate(findOverflow),
+  }))
+
+  expect(overflow).toEqual([])
+  expect(lines.map(({ size }) => size)).toEqual([32, 28, 40, 32, 32])
+  expect(lines.filter(({ size, height }) => height > 2 * size)).toEqual([])
+  const [besideCode, dotBesideCode, inGallery, dotInGallery] = images.map(({ side }) => side)
+  expect(Math.min(besideCode!, inGallery!)).toBeGreaterThan(300)
+  expect(Math.max(dotBesideCode!, dotInGallery!)).toBeLessThan(3)
+  expect(Math.max(...images.map(({ bottom }) => bottom))).toBeLessThan(491)
+})

@@ -42,7 +42,7 @@ it('puts two narrow code blocks side by side in large type, and stacks wide ones
   const toPair = (line: string) => `\`\`\`js [Before]\n${`${line}\n`.repeat(5)}\`\`\`\n\n`.repeat(2)
   expect(compileSlide(`${toPair('slice(rye)')}Now we **slice**.`)).toMatchObject({
     layout: 'code-pair',
-    props: { codeSize: 28, closing: 1 },
+    props: { codeSize: 36, closing: 1 },
     warnings: [],
   })
   expect(compileSlide(toPair('slice(rye) '.repeat(5))).layout).toBe('stack')

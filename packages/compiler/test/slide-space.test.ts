@@ -61,8 +61,9 @@ describe('a slide with little content', () => {
   })
 
   it('limits how far an image is enlarged', () => {
-    expect(compileSlides('![x](small.png)')[0]!.props.pictureWidth).toBe(480)
-    expect(compileSlides('![x](small.svg)')[0]!.props.pictureWidth).toBeUndefined()
+    const { text } = compile('## A\n\n![x](small.png) ![x](small.svg) ![x](large.png)', { file: 'a.md', findImage })
+    const limits = text.match(/<img .*?>/g)!.map(tag => /--picture-width: ([^"]+)/.exec(tag)?.[1])
+    expect(limits).toEqual(['480px', '100%', undefined])
   })
 })
 

@@ -61,6 +61,7 @@ const LENGTHS = {
   textSize: '--type-body',
   codeSize: '--type-code',
   closingSize: '--closing',
+  // Decks of earlier releases set it here. Now each image has its own.
   pictureWidth: '--picture-width',
   footnoteHeight: '--footnotes',
 }

@@ -6,10 +6,11 @@ import { findCodeLabel } from '../../text/code/code-label.ts'
 import { escapeHtml } from '../../text/escape-html.ts'
 import { readBarValues } from '../layouts/bar-values.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
-import { getDiagramProps, getImageProps } from '../layouts/images.ts'
+import { getDiagramProps } from '../layouts/images.ts'
 import { LAYOUTS, resolveLayout } from '../layouts/registry.ts'
 import { arrangeListItems, arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
+import { growCode } from './grow-code.ts'
 import { reuseFit } from './reuse-fit.ts'
 
 function arrangeOrFit(slide: Slide, context: FitContext): Slide | Slide[] {
@@ -24,6 +25,7 @@ export function applyLayouts(fitted: Slide[], { language, report }: FitContext):
     .flatMap(
       slide => items.get(slide) ?? (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide),
     )
+    .map(growCode)
     .map(addFrameProps)
     .map(addCodeTitles)
     .map(addRightChoices)
@@ -44,10 +46,9 @@ function addFrameProps(slide: Slide): Slide {
       : { caption: props.caption, closing: 0 }
   const { caption: _, closing: __, ...others } = props
   const used = Object.fromEntries(Object.entries(counts).flatMap(([key, count]) => (count ? [[key, count]] : [])))
-  const image = slots.length === 1 ? getImageProps(slots.flatMap(({ nodes }) => nodes)) : {}
   const diagram = getDiagramProps(slide, body.slice(body.length - below))
   const isOutput = figures.length > 0 && figures.every(block => block.type === 'code' && block.meta === 'output')
-  return { ...slide, props: { ...others, ...used, ...image, ...diagram, ...(isOutput && { cellOutput: true }) } }
+  return { ...slide, props: { ...others, ...used, ...diagram, ...(isOutput && { cellOutput: true }) } }
 }
 
 /** Tells the question layout which choices are correct, unless they were split over several slides. */

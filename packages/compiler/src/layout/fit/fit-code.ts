@@ -207,7 +207,7 @@ function buildCodeSlides(
       ),
     ]
   const isNumbered = parts.length > 1 && !isShort
-  return parts.map(([from, to], i): Slide => {
+  const slides = parts.map(([from, to], i): Slide => {
     const shown = lines.slice(from, to)
     const part = replaceCodeLines(code, shown, sourceIndexes.slice(from, to))
     const [first, last] = [sourceIndexes[from]!, to < lines.length ? sourceIndexes[to]! - 1 : all.length - 1]
@@ -232,6 +232,9 @@ function buildCodeSlides(
       isTitled ? below : usual,
     )
   })
+
+  const smallest = Math.min(...slides.map(({ props }) => Number(props.codeSize)))
+  return slides.map(part => setCodeFontSize(part, smallest))
 }
 
 /** Returns the article lines that a part comes from. The first part includes the text above it. */

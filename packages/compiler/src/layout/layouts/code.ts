@@ -14,6 +14,9 @@ export function measureFileBar(code: Code): number {
   return code.data?.title ? FILE_BAR_HEIGHT : 0
 }
 
+/** Font sizes in px for code with no wrapped line. The largest is about that of a title. */
+export const UNWRAPPED_CODE_SIZES = [40, 36, 32, 28, 25, 22, 20, 18, 16]
+
 /** Matches a run of blank lines too long for a slide. */
 export const RE_BLANK_RUN = /(?:^|\n)(?:[ \t]*\n){8,}/g
 
@@ -30,14 +33,15 @@ function findSize(code: Code, sizes: number[], width: number, height: number, le
   return tall.find(size => lines.every(line => (gutter + countCodeColumns(line)) * size * 0.6 <= width))
 }
 
-const TERMINAL = { x: 28, y: 16, leading: 1.5 }
+const TERMINAL = { x: 28, y: 16, leading: 1.5, minSize: 18 }
 
 export function arrangeTerminal(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const code = findWholeCode(content)
   const isSession = code && ['console', 'shellsession'].includes(resolveCodeLanguage(code.lang ?? '') ?? '')
   if (!code || !(space.isRequested || (isSession && !code.data?.title))) return undefined
   const height = getFigureHeight(content, space) - 2 * TERMINAL.y
-  const size = findSize(code, [28, 25, 22, 20, 18], columns.full - 2 * TERMINAL.x, height, TERMINAL.leading)
+  const sizes = UNWRAPPED_CODE_SIZES.filter(size => size >= TERMINAL.minSize)
+  const size = findSize(code, sizes, columns.full - 2 * TERMINAL.x, height, TERMINAL.leading)
   return size ? { sizes: { code: size } } : undefined
 }
 
@@ -77,7 +81,7 @@ export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arran
     return undefined
 
   const height = getFigureHeight(content, space) - 2 * padding.code.y - (titles.length > 0 ? PAIR.titleHeight : 0)
-  const sizes = figures.map(code => findSize(code, [28, 25, 22, 20, 18, 16], width - 2 * padding.code.x, height) ?? 0)
+  const sizes = figures.map(code => findSize(code, UNWRAPPED_CODE_SIZES, width - 2 * padding.code.x, height) ?? 0)
   const size = Math.min(...sizes)
   return size ? { sizes: { code: size } } : undefined
 }

@@ -86,16 +86,6 @@ export function arrangePhoto({ lead, figure, closing }: SlideContent, space: Sli
   return measureCaption([...lead, ...closing]) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
 }
 
-/** Largest scale at which a raster image still looks sharp. */
-const MAX_IMAGE_SCALE = 1.6
-
-/** Limits how far a low-resolution image is enlarged. */
-export function getImageProps([block, ...others]: RootContent[]): { [key: string]: Json } {
-  const image = block && isImageBlock(block) && others.length === 0 ? block.children[0] : undefined
-  const isRaster = image && !image.data?.drawing && !image.data?.wholeUrl && !/\.svg$/i.test(image.url)
-  return isRaster && image.data?.width ? { pictureWidth: Math.floor(image.data.width * MAX_IMAGE_SCALE) } : {}
-}
-
 /** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */
 export function getDiagramProps({ title, slots, layout }: Slide, closing: RootContent[]): { [key: string]: Json } {
   const [block] = slots[0]?.nodes ?? []

@@ -30,6 +30,7 @@ import { formatLineSteps } from '../../text/code/line-ranges.ts'
 import { DIFF_FLAG } from '../../text/code/line-start.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { escapeHtml } from '../../text/escape-html.ts'
+import { columns } from '../../text/measure/geometry.ts'
 import { describeDrawing } from '../describe-drawing.ts'
 import { escapeText } from './escape.ts'
 
@@ -230,7 +231,19 @@ function serializeImage(node: Image): string {
       : ''
   if (isMediaFile(node.url)) return serializeMedia(node, size)
   const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
-  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}>`
+  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}${serializeMaxWidth(node)}>`
+}
+
+/** Largest scale at which a bitmap still looks sharp. */
+const MAX_BITMAP_SCALE = 1.6
+
+/** Tells the layouts how far to enlarge an image: a vector image fills its room, and a small bitmap stays sharp. */
+function serializeMaxWidth({ url, data }: Image): string {
+  if (!data?.width) return ''
+  if (data.wholeUrl || /\.svg$/i.test(url)) return ' style="--picture-width: 100%"'
+
+  const width = Math.floor(data.width * MAX_BITMAP_SCALE)
+  return width < columns.full ? ` style="--picture-width: ${width}px"` : ''
 }
 
 /** Escapes only quotes, braces and HTML syntax, so that file names stay intact. */

@@ -10,6 +10,7 @@ import { createText } from '../../model/nodes.ts'
 import { findNodes } from '../../model/tree.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
+import { getMaxImageWidth } from '../../text/measure/image-width.ts'
 import {
   getCaptionHeight,
   getFigureHeight,
@@ -69,18 +70,11 @@ const TEXT_SIZES = [
 const COLUMN_GAP = 22
 /** The white plate's padding and border. */
 const PLATE = 26
-/** Largest scale at which a raster image still looks sharp. */
-const MAX_IMAGE_SCALE = 1.6
 /** An image that keeps this share of its width doesn't look smaller. */
 const SAME_SIZE = 0.89
 
-function getMaxWidth({ url, data }: Image): number {
-  const isRaster = !data?.drawing && !data?.wholeUrl && !/\.svg$/i.test(url)
-  return isRaster && data?.width ? Math.floor(data.width * MAX_IMAGE_SCALE) : Infinity
-}
-
 function getWidthIn(image: Image, { width, height }: SideColumn['image']): number {
-  return Math.min(width, height * getAspectRatio(image), getMaxWidth(image))
+  return Math.min(width, height * getAspectRatio(image), getMaxImageWidth(image))
 }
 
 function getWidthBelow(image: Image, content: SlideContent, space: SlideSpace): number {
@@ -154,12 +148,6 @@ export function arrangePhoto({ lead, figure, closing }: SlideContent, space: Sli
   if (!space.isRequested || !figure || !isImageBlock(figure) || figure.children[0].data?.drawing) return undefined
   // All the text is below the photograph.
   return measureCaption([...lead, ...closing]) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
-}
-
-/** Limits how far a low-resolution image is enlarged. */
-export function getImageProps([block, ...others]: RootContent[]): { [key: string]: Json } {
-  const pictureWidth = block && isImageBlock(block) && others.length === 0 ? getMaxWidth(block.children[0]) : Infinity
-  return pictureWidth < Infinity ? { pictureWidth } : {}
 }
 
 /** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */

@@ -30,6 +30,8 @@ import { formatLineSteps } from '../../text/code/line-ranges.ts'
 import { DIFF_FLAG } from '../../text/code/line-start.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { escapeHtml } from '../../text/escape-html.ts'
+import { columns } from '../../text/measure/geometry.ts'
+import { getMaxImageWidth } from '../../text/measure/image-width.ts'
 import { describeDrawing } from '../describe-drawing.ts'
 import { escapeText } from './escape.ts'
 
@@ -230,7 +232,16 @@ function serializeImage(node: Image): string {
       : ''
   if (isMediaFile(node.url)) return serializeMedia(node, size)
   const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
-  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}>`
+  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}${serializeMaxWidth(node)}>`
+}
+
+/** Tells the layouts how far to enlarge an image: a vector image fills its room, and a small bitmap stays sharp. */
+function serializeMaxWidth(image: Image): string {
+  if (!image.data?.width) return ''
+
+  const width = getMaxImageWidth(image)
+  if (width === Infinity) return ' style="--picture-width: 100%"'
+  return width < columns.full ? ` style="--picture-width: ${width}px"` : ''
 }
 
 /** Escapes only quotes, braces and HTML syntax, so that file names stay intact. */

@@ -198,9 +198,9 @@ describe('real-world Markdown', () => {
     expect(title).toBe('The garden')
     expect(slides.slice(1, -1).map(({ title, layout }) => [toPlainText(title), layout])).toEqual([
       ['Beds', 'picture-text'],
-      ['Valves', 'picture'],
+      ['Valves', 'picture-text'],
       ['Valves', 'code'],
-      ['A neighbour', 'statement'],
+      ['A neighbour', 'placeholder'],
     ])
     expect(slides[2]!.body.map(block => toPlainText(block))).toEqual(['A valve that drips.'])
     expect(slides[4]!.body).toMatchObject([{ children: [{}, { type: 'link', url: 'https://example.org/book' }, {}] }])

@@ -43,6 +43,15 @@ describe('a step', () => {
     expect(getText(second!)).toBe('Close it.')
   })
 
+  it.each(['\n   ', ' '])('keeps the result below its image after %j', separator => {
+    const step = ['1. Open the oven.', '![Door](1600x900.png)', 'It is hot.'].join(separator)
+    const [first, second] = compileSlides(`${step}\n2. Close it.`)
+
+    expect(first!.body.map(toPlainText)).toEqual(['Open the oven.', 'It is hot.'])
+    expect(first!.slots).toHaveLength(1)
+    expect(getText(second!)).toBe('Close it.')
+  })
+
   it('keeps the alt text of an image inside its sentence', () => {
     expect(getText(compileSlides('1. Press ![Start](64x64.png) twice.\n2. Wait.')[0]!)).toContain('Press Start twice.')
   })
@@ -105,6 +114,14 @@ describe('an image', () => {
     expect(slides[1]!.layout).toBe('picture')
   })
 
+  it.each([
+    ['800x600', ['comparison']],
+    ['1500x500', ['code', 'picture']],
+  ])('that is a plot of %s gets %j with its code', (size, layouts) => {
+    const slides = compileSlides(`Plot it:\n\n${createCode('plot')}\n\n![](${size}.png)`)
+    expect(slides.map(({ layout }) => layout)).toEqual(layouts)
+  })
+
   it('leaves the rest of a long caption to presenter mode, unless that limits it', () => {
     const caption = `Figure 1: ${createWords(20)} ${createWords(60)}`
     const [slide, ...others] = compileSlides(`![](1600x900.png)\n\n${caption}`)
@@ -132,6 +149,19 @@ describe('an image', () => {
     const linked = `See [![Crumb](https://example.org/a.png)](https://example.org) for the loaf that we baked.`
     expect(findSlide(compileSlides(`${createWords(56)}\n\n${createWords(56)}\n\n${linked}`), 'Crumb')).toBeDefined()
   })
+})
+
+it('splits code neither below a decorator nor inside a docstring', () => {
+  const createFunction = (name: string) =>
+    `@cache\ndef ${name}():\n    """Makes bread.\n\n    It takes a day.\n    """\n${'    knead()\n'.repeat(5)}`
+  const code = `import oven\n${['mix', 'rest', 'bake'].map(createFunction).join('')}`
+  const parts = compileSlides(`\`\`\`python\n${code}\`\`\``).map(getText)
+
+  expect(parts.length).toBeGreaterThan(1)
+  for (const part of parts) {
+    expect(part).not.toMatch(/@cache$/)
+    expect(part.split('"""').length % 2).toBe(1)
+  }
 })
 
 describe('text', () => {

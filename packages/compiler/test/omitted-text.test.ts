@@ -17,6 +17,11 @@ it('lists an omitted paragraph, and the omitted part of another at its own line'
   ])
 })
 
+it('counts the lines of a formula inside a paragraph', () => {
+  const source = `## Frogs\n\n${CHOSEN}\n$$\na = b\n$$\nMost wake in March.\n`
+  expect(listOmitted(source)).toMatchObject([{ line: 8, text: 'Most wake in March.' }])
+})
+
 it('lists a sentence that differs from a shown one by a word', () => {
   const text = 'Frogs sleep in pond 2 all winter.'
   expect(listOmitted(`## Frogs\n\n${CHOSEN}\n\n${text}\n`)).toMatchObject([{ text }])

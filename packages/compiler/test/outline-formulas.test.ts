@@ -37,6 +37,7 @@ it.each([
   ['y < 2x + b', 'y > 2x + b'],
   ['ax^2 + bx + c = 0', 'ax^2 - bx + c = 0'],
   ['E = mc^2', 'E = mc'],
+  ['y = x^2 + 1', 'y = 2^x + 1'],
   ['E = mc^2', 'E = mc_2'],
   [r`v = \frac{d}{t}`, r`v = \frac{t}{d}`],
   [r`v = \frac{a+b}{t}`, 'v = a + b/t'],
@@ -56,6 +57,18 @@ it.each([
   ['a new formula', 'A = w h', ''],
 ])('gives only a notice for %s', (_, shown, comment) => {
   expect(check('y = 2x + b', shown, comment)).toMatchObject({ warnings: [], notices: [{ code: 'author-addition' }] })
+})
+
+it.each([
+  [r`P(A|B) = \frac{P(B|A)P(A)}{P(B)}`, r`P(A|B) = \frac{P(A)P(B|A)}{P(B)}`],
+  ['y = e^{kt}', r`y = \exp(kt)`],
+  [r`c = \sqrt{a^2+b^2}`, 'c = (a^2+b^2)^{1/2}'],
+  [r`m = \frac{1}{n}\sum_{i=1}^{n} x_i`, r`m = \frac{\sum_{i=1}^n x_i}{n}`],
+  [r`m = \frac{1}{n}\sum_{i=1}^{n} x_i`, r`m = \frac1n\sum_i x_i`],
+  ['r = x^2 + y^2', 'r = y^2 + x^2'],
+  ['y = x - a - b', 'y = x - b - a'],
+])("doesn't warn about %s written as %s", (original, shown) => {
+  expect(check(original, shown).warnings.map(({ code }) => code)).not.toContain('formula-not-in-source')
 })
 
 it('checks a formula inside a line, but not a wrong choice', () => {

@@ -57,6 +57,16 @@ describe('--minutes', () => {
     expect(text.match(/Our network|TABLE|PROSE|PINNED|REFERENCE/g)).toEqual(kept)
   })
 
+  it.each(['', '\n\n   ![](map.png)'])('keeps a step with a key sentence %j', image => {
+    const { slides } = compileDeck(`## Fares\n\n1. <!-- slide: key -->Pay first.${image}\n2. Ride.`, { minutes: 0.5 })
+    expect(toPlainText(slides[1]!.body)).toContain('Pay first.')
+  })
+
+  it('drops bold text after other prose', () => {
+    const source = createSections([createWords(58), '**Never run.**', createWords(58)])
+    expect(compileDeck(source, { minutes: 1 }).slides.map(({ alias }) => alias)).toEqual(['cover', 's1', 'end'])
+  })
+
   it("drops a section's figures from its end", () => {
     const steps = ['First', 'Second', 'Third bus stops fares lines'].map(text => `${text}:\n\n![](map.png)`)
     const { slides } = compileDeck(`## Fares\n\n${steps.join('\n\n')}`, { minutes: 2 })

@@ -24,6 +24,8 @@ export interface RenderedFormula {
   /** In em of the surrounding text. */
   width: number
   height: number
+  /** In its source. */
+  lineBreaks?: number
 }
 
 /** An inline formula; `value` is its TeX. Node names follow mdast-util-math. */
@@ -257,6 +259,8 @@ declare module 'mdast' {
     selection?: Sentence | false
     /** Leads to a figure, so it is shortened from its start. */
     leadsToFigure?: boolean
+    /** The lines from the start of its `position`, which covers the display formula above it too. */
+    lineOffset?: number
     /** Ends the sentence or the step of the figure above it, so it can't introduce the next. */
     closesFigure?: boolean
     /** Part of a passage whose other text is on another slide. */

@@ -4,6 +4,7 @@ import type { Math as DisplayMath, InlineMath } from '../model/mdast.ts'
 import type { CitableBlock } from './cited-article.ts'
 import { findNodes } from '../model/tree.ts'
 import { listFormulaTokens, SEPARATOR } from '../text/math/list-formula-tokens.ts'
+import { isChangedCopy } from './is-changed-copy.ts'
 
 export type Formula = InlineMath | DisplayMath
 
@@ -27,15 +28,13 @@ const RE_ATTACHED_PUNCTUATION = /(?<=[^_^\s])\\text\{(?:[.,;:!?)]+|-\p{L}{1,3})\
 const RE_RELATION = /^[=<>≤≥≠≈≡∝∼]$/
 /** A row that starts or ends with one of these is part of a longer statement. */
 const RE_CONTINUATION = /^[-+=<>≤≥≠≈≡∝∼]$/
-/** These make the order of their operands matter. */
-const RE_ORDERED = /^[-/|<≤]$/
+/** The order of their sides matters. */
+const RE_ORDERED = /^[<≤]$/
 const MIRRORED: Record<string, string> = { '>': '<', '≥': '≤' }
 /** Shorter ones, such as `x_2`, name things and resemble each other by chance. */
 const MIN_TOKENS = 4
 /** Shorter equations resemble each other by chance if they share only a number, as in `… = 0`. */
 const MIN_TOKENS_BESIDE_NUMBER = 8
-/** A changed copy keeps at least this share of its original's symbols. */
-const MIN_SHARE = 2 / 3
 
 export function listFormulas(node: Nodes): Formula[] {
   return [...findNodes(node, 'math'), ...findNodes(node, 'inlineMath')]
@@ -121,24 +120,28 @@ function subtractTokens(tokens: string[], others: string[]): string[] {
   return others.reduce((rest, other) => (rest.includes(other) ? rest.toSpliced(rest.indexOf(other), 1) : rest), tokens)
 }
 
-/** Returns the share of symbols that a claim keeps, if it is a changed copy of the fact. Otherwise returns 0. */
-function measureCopy(claim: Statement, fact: Statement, exampleValues: readonly string[]): number {
-  const tokens = listTokens(claim)
-  const sharesSide = joinSides(claim)
-    .filter(side => /\p{L}/u.test(side) || tokens.length >= MIN_TOKENS_BESIDE_NUMBER)
-    .some(side => joinSides(fact).includes(side))
-  if (claim.sides.length !== fact.sides.length || (claim.relation && !sharesSide)) return 0
+/** Whether a claim puts a number in place of a variable, has a value that the author declared, or leaves out terms. */
+function isExample(claim: Statement, fact: Statement, exampleValues: readonly string[]): boolean {
+  const added = subtractTokens(listTokens(claim), listTokens(fact))
+  const removed = subtractTokens(listTokens(fact), listTokens(claim))
 
-  const known = listTokens(fact)
-  const added = subtractTokens(tokens, known)
-  const removed = subtractTokens(known, tokens)
-
-  const isCommuted = added.length + removed.length === 0 && !tokens.some(token => RE_ORDERED.test(token))
   const fillsVariable = removed.some(token => /\p{L}/u.test(token)) && added.some(token => /\d/.test(token))
-  const isExample = fillsVariable || added.some(token => exampleValues.includes(token))
-  if (isCommuted || isExample || added.includes('…')) return 0
+  return fillsVariable || added.some(token => token === '…' || exampleValues.includes(token))
+}
 
-  return (tokens.length - added.length) / Math.max(tokens.length, known.length)
+/** A miscopied relation has one side of the original, and a changed copy of the other. */
+function isMiscopied(claim: Statement, fact: Statement): boolean {
+  if (claim.sides.length !== fact.sides.length) return false
+  if (!claim.relation) return isChangedCopy(claim.sides[0]!, fact.sides[0]!, 0)
+
+  const isLong = listTokens(claim).length >= MIN_TOKENS_BESIDE_NUMBER
+  return claim.sides.some((side, index) => {
+    const text = side.join(' ')
+    const match = fact.sides.findIndex(other => other.join(' ') === text)
+    if (match < 0 || !(isLong || /\p{L}/u.test(text))) return false
+
+    return isChangedCopy(claim.sides[1 - index]!, fact.sides[1 - match]!, side.length + 1)
+  })
 }
 
 /** Returns a function that compares a formula with the whole article. Its result is undefined if the article has it. */
@@ -163,12 +166,9 @@ export function createFormulaMatcher(
       .filter(claim => !getFacts().some(({ fact }) => isConfirmedBy(claim, fact)))
     if (unknown.length === 0) return undefined
 
-    const [closest] = unknown
-      .flatMap(claim =>
-        getFacts().map(original => ({ original, share: measureCopy(claim, original.fact, exampleValues) })),
-      )
-      .filter(({ share }) => share >= MIN_SHARE)
-      .sort((a, b) => b.share - a.share)
-    return { original: closest?.original }
+    const original = getFacts().find(({ fact }) =>
+      unknown.some(claim => isMiscopied(claim, fact) && !isExample(claim, fact, exampleValues)),
+    )
+    return { original }
   }
 }

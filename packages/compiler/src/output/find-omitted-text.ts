@@ -6,9 +6,9 @@ import type { Section } from '../model/section.ts'
 import type { Slide } from '../model/slide.ts'
 import { locateLine } from '../model/article.ts'
 import { isImageBlock, isNavigation, isNotesOnly } from '../model/blocks.ts'
+import { countLineBreaks } from '../model/count-line-breaks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
 import { getSlideBlocks } from '../model/slide.ts'
-import { findNodes } from '../model/tree.ts'
 import { flattenInline, sliceInline, splitSentences } from '../text/prose/split-sentences.ts'
 import { getLeafText, listLeaves, splitWords } from '../text/prose/words.ts'
 
@@ -137,15 +137,10 @@ function splitIntoUnits(leaf: Nodes, article: Article, language: string): TextUn
 
   const { children } = leaf
   let previousStart = 0
-  let lineBreaks = 0
+  let lineBreaks = leaf.data?.lineOffset ?? 0
   return splitSentences(flattenInline(children), language).map(({ start, end }) => {
     lineBreaks += countLineBreaks(sliceInline(children, previousStart, start))
     previousStart = start
     return { text: toPlainText(sliceInline(children, start, end)), line: getLine(lineBreaks) }
   })
-}
-
-function countLineBreaks(nodes: Nodes[]): number {
-  const text = findNodes(nodes, 'text').map(({ value }) => value)
-  return text.join('').split('\n').length - 1 + findNodes(nodes, 'break').length
 }

@@ -2,6 +2,7 @@ import type { Nodes, Paragraph, Parents, PhrasingContent, RootContent } from 'md
 import type { Article, Macros, SourceFormula } from '../model/article.ts'
 import type { InlineMath, Math } from '../model/mdast.ts'
 import type { GuessedMacro } from '../text/math/render-formula.ts'
+import { countLineBreaks } from '../model/count-line-breaks.ts'
 import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../model/sentinel-characters.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
@@ -39,7 +40,7 @@ export function restoreFormulas(article: Article): Article {
         {
           type: 'inlineMath',
           value: rendered.tex,
-          data: { ...rendered, isDisplay: formula.isDisplay },
+          data: { ...rendered, isDisplay: formula.isDisplay, lineBreaks: formula.source.split('\n').length - 1 },
           position: node.position,
         } as InlineMath,
       ]
@@ -107,9 +108,12 @@ function restoreSourceText(node: Nodes, formulas: SourceFormula[], macros: Macro
 function splitAtDisplays(block: Paragraph): RootContent[] {
   const out: RootContent[] = []
   let inlineNodes: PhrasingContent[] = []
+  let lineOffset = 0
   const close = () => {
     if (inlineNodes.some(child => child.type !== 'text' || /[\p{L}\p{N}]/u.test(child.value)))
-      out.push({ ...block, children: inlineNodes })
+      out.push({ ...block, children: inlineNodes, data: lineOffset > 0 ? { ...block.data, lineOffset } : block.data })
+
+    lineOffset += countLineBreaks(inlineNodes)
     inlineNodes = []
   }
   for (const child of block.children) {
@@ -118,6 +122,8 @@ function splitAtDisplays(block: Paragraph): RootContent[] {
       continue
     }
     close()
+    lineOffset += countLineBreaks([child])
+
     // Inherit the paragraph's data, so that a formula stays in its footnote, answer or speaker note.
     const { anchors, ...inheritedData } = block.data ?? {}
     const data = { ...inheritedData, ...child.data }

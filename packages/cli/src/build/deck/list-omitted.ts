@@ -23,7 +23,9 @@ export function listOmitted(deck: Deck | OutlineDeck, sources: DeckSources): Omi
   const files = mapCompiledFiles(sources)
   const passages = 'citations' in deck && sources.cited ? listUncited(deck, sources.cited.cited) : deck.omitted
 
-  return passages.map(({ file, line, section, text, isPartial }) => ({
+  // The author of an adapted talk can't edit its base.
+  const own = passages.filter(({ file }) => file !== sources.extended?.base.file)
+  return own.map(({ file, line, section, text, isPartial }) => ({
     file: files.get(file)?.name ?? file,
     line: isImported(file) ? undefined : line,
     section: toPrintable(section),

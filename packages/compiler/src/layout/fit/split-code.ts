@@ -12,14 +12,16 @@ const RE_CONTINUES = /(?:[\\|,=]|&&)\s*$|^---\s*$|^apiVersion:/
 const RE_OPENS = /(?:[{([:]|=>)\s*$/
 /** A key whose value starts on the next line: `ports:`, `script: |`, `base: &base` or `"ports": [`. */
 const RE_KEY = /:(?: [|>][+-]?| [&!][\w!-]+| [[{])?(?: +#|\s*$)/
+const RE_DECORATOR = /^\s*(?:@[\w.]+(?:\(.*\))?\s*(?:#.*)?|#\[.*\]\s*)$/
+const RE_TRIPLE_QUOTE = /"""|'''/g
 const RE_CLOSES = /^\s*(?:[)}\]]|<\/|end\b|EOF\b|else\b|fi\b|done\b)/
 const RE_DEFINITION =
   /^\s*(?:export |public |private |async |pub |static )*(?:function|class|def|func|fn|interface|type|const|let|var|impl|struct|resource|module|package|apiVersion:|kind:|---|- name:)/
 
 /** Cost of one slide, weighed against bad break points and small fonts. The cheapest split wins. */
 export const PART_COST = 12
-/** Another slide, or the smallest font, is better than a key without its value. */
-const STRANDED_KEY_COST = 4 * PART_COST
+/** Another slide, or the smallest font, is better than a key without its value, or half a string. */
+const UNFINISHED_COST = 4 * PART_COST
 /** Parts with fewer lines are penalized. */
 const MIN_PART_LINES = 4
 
@@ -32,7 +34,7 @@ const MIN_PART_LINES = 4
 export function splitCode(lines: string[], getCost: (from: number, to: number) => number): CodeSplit {
   const starts = findNonBlankLines(lines)
   const depths = getIndentDepths(lines.map(indentListItem))
-  const openKeys = findOpenKeys(lines)
+  const unfinished = findUnfinishedLines(lines)
   // Dynamic programming: the cheapest split of the code from each line on.
   const bestSplits: { cost: number; to: number }[] = Array.from({ length: lines.length + 1 }, () => ({
     cost: 0,
@@ -49,10 +51,10 @@ export function splitCode(lines: string[], getCost: (from: number, to: number) =
       const next = starts[to]!
       const partCost =
         PART_COST + (price === Infinity ? PART_COST : price) + (to - from < MIN_PART_LINES ? PART_COST / 3 : 0)
-      const keyCost = openKeys[to - 1] ? STRANDED_KEY_COST : 0
+      const endCost = unfinished[to - 1] ? UNFINISHED_COST : 0
       const cost =
         partCost +
-        (next === lines.length ? 0 : keyCost + getBreakPenalty(lines, to, next, depths[next]!) + bestSplits[next]!.cost)
+        (next === lines.length ? 0 : endCost + getBreakPenalty(lines, to, next, depths[next]!) + bestSplits[next]!.cost)
       if (cost <= best.cost) best = { cost, to }
     }
     bestSplits[from] = best
@@ -69,12 +71,17 @@ export function isCommentLine(line: string): boolean {
   return RE_COMMENT.test(line)
 }
 
-/** For each line, whether it is a key, or a comment or blank line between a key and its value. */
-function findOpenKeys(lines: string[]): boolean[] {
+/** For each line, whether a key's value, a decorator's target or the end of a multi-line string is still to come. */
+function findUnfinishedLines(lines: string[]): boolean[] {
   let isOpen = false
+  let quotes = 0
+
   return lines.map(line => {
-    if (!RE_BLANK.test(line) && !RE_COMMENT.test(line)) isOpen = RE_KEY.test(line)
-    return isOpen
+    quotes += line.match(RE_TRIPLE_QUOTE)?.length ?? 0
+    if (RE_DECORATOR.test(line)) isOpen = true
+    else if (!RE_BLANK.test(line) && !RE_COMMENT.test(line)) isOpen = RE_KEY.test(line)
+
+    return isOpen || quotes % 2 === 1
   })
 }
 

@@ -37,8 +37,10 @@ export function deservesPoster(block: Paragraph, { isRequested, isVerbatim, lang
   if (isRequested || isVerbatim) return true
   if (isFragment || isPinned) return !isFragment
 
-  if (countWords(toPlainText(block)) <= MAX_POSTER_WORDS) return true
-  return hasNode(block, ({ type }) => type === 'strong') && listSentences(block, language).length === 1
+  const words = countWords(toPlainText(block))
+  if (listSentences(block, language).length > 1) return words <= MAX_POSTER_WORDS / 2
+
+  return words <= MAX_POSTER_WORDS || hasNode(block, ({ type }) => type === 'strong')
 }
 
 export function isPoster(block: Paragraph, space: SlideSpace): boolean {

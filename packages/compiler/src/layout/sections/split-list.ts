@@ -1,12 +1,11 @@
-import type { List, ListItem, Nodes, Paragraph, RootContent } from 'mdast'
+import type { List, ListItem, Nodes, RootContent } from 'mdast'
 import type { FlowBlock } from '../../model/slide.ts'
 import { getBlockKind, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
-import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
-import { containsImage } from '../layouts/gallery.ts'
+import { detachImages, hasDetachedImage } from './detach-images.ts'
 import { createImageBlock } from './split-images.ts'
 
 /** Ends a list at an item that contains a figure, and resumes it afterwards. */
@@ -89,7 +88,7 @@ function getItemsPosition(items: ListItem[], list: List): List['position'] {
 
 /** Splits an item into its leading text and its figures: everything from the first non-text block on. */
 function splitItem(item: ListItem): { text: ListItem; figures: RootContent[] } {
-  const blocks = item.children.flatMap(detachFinalImages)
+  const blocks = item.children.flatMap(block => (block.type === 'paragraph' ? detachImages(block) : block))
   const firstFigure = blocks.findIndex(
     (block, index) => (index > 0 || block.type !== 'paragraph') && !isTextOnly(block),
   )
@@ -103,29 +102,6 @@ function splitItem(item: ListItem): { text: ListItem; figures: RootContent[] } {
   return { text, figures: [...images, ...blocks.slice(content.length)] }
 }
 
-function isImageOrSpace(node: Nodes): boolean {
-  if (node.type === 'link') return node.children.length > 0 && node.children.every(isImageOrSpace)
-  return node.type === 'image' || node.type === 'break' || (node.type === 'text' && node.value.trim() === '')
-}
-
-/** Returns the index of the images that end a paragraph, or -1. An image inside a sentence stands for a word. */
-function findFinalImages({ children }: Paragraph): number {
-  const start = children.findLastIndex(child => !isImageOrSpace(child)) + 1
-  return children.slice(start).some(containsImage) ? start : -1
-}
-
-function detachFinalImages(block: FlowBlock): FlowBlock[] {
-  const start = block.type === 'paragraph' ? findFinalImages(block) : -1
-  if (block.type !== 'paragraph' || start <= 0) return [block]
-
-  const text = block.children.slice(0, start)
-  const images = block.children.slice(start).filter(containsImage)
-  return [
-    { ...block, children: sliceInline(text, 0, flattenInline(text).trimEnd().length) },
-    { type: 'paragraph', children: images, position: images[0]?.position ?? block.position },
-  ]
-}
-
 /** A checkbox isn't interactive on a slide, so it becomes a character. */
 function replaceCheckbox(node: Nodes): ListItem | undefined {
   if (node.type !== 'listItem' || typeof node.checked !== 'boolean') return undefined
@@ -136,8 +112,8 @@ function replaceCheckbox(node: Nodes): ListItem | undefined {
   return { ...node, checked: null, children: [{ ...head, children }, ...rest] }
 }
 
-/** Paragraphs that don't end with an image, and lists of them. */
+/** Paragraphs whose images are all inside sentences, and lists of them. */
 function isTextOnly(node: Nodes): boolean {
   if (node.type === 'list') return node.children.every(item => item.children.every(isTextOnly))
-  return node.type === 'paragraph' ? findFinalImages(node) < 0 : node.type === 'heading'
+  return node.type === 'paragraph' ? !hasDetachedImage(node) : node.type === 'heading'
 }

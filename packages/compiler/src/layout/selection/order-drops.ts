@@ -2,15 +2,18 @@
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLinkList, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { getSlideBlocks, listPassageIds, sortByOrder } from '../../model/slide.ts'
+import { getSlideBlocks, isIllustrated, listPassageIds, sortByOrder } from '../../model/slide.ts'
+import { findNodes } from '../../model/tree.ts'
+import { restoreListItem } from '../layouts/content.ts'
 import { getRole } from '../layouts/registry.ts'
 import { isInAppendix } from '../slides/timing.ts'
 import { hasKeySentences } from './excerpts.ts'
 import { isOptionalSection } from './optional-sections.ts'
 import { rateSlides } from './rate-slides.ts'
+import { standsOut } from './select-text.ts'
 
 /** Nothing is dropped while anything of an earlier kind is left. */
-const KINDS = ['reference', 'divider', 'prose', 'figure', 'image', 'pinned'] as const
+const KINDS = ['reference', 'divider', 'prose', 'emphasis', 'figure', 'image', 'pinned'] as const
 
 type DropKind = (typeof KINDS)[number]
 
@@ -29,7 +32,7 @@ function getKind(slides: Slide[], index: number): DropKind {
   if (role === 'divider' && slide.body.length === 0) return 'divider'
 
   const figures = getSlideBlocks(slide).filter(block => !isProse(block))
-  if (figures.length === 0) return 'prose'
+  if (figures.length === 0) return standsOut(slide.body) ? 'emphasis' : 'prose'
   if (figures.every(block => block.type === 'list' && isLinkList(block))) return 'reference'
   return figures.some(isImageBlock) ? 'image' : 'figure'
 }
@@ -45,7 +48,8 @@ function preferEarlierFigures(drops: Drop[], slides: Slide[]): Drop[] {
     ratings.get(key)!.push(drop.rating)
   }
 
-  return drops.map(drop => (drop.kind === 'prose' ? drop : { ...drop, rating: ratings.get(getKey(drop))!.pop()! }))
+  const isText = ({ kind }: Drop) => kind === 'prose' || kind === 'emphasis'
+  return drops.map(drop => (isText(drop) ? drop : { ...drop, rating: ratings.get(getKey(drop))!.pop()! }))
 }
 
 function compareDrops(a: Drop, b: Drop): number {
@@ -91,11 +95,10 @@ function groupByPassage(slides: Slide[]): number[][] {
 }
 
 /** Whether the author configured the slide or it has a custom illustration. */
-export function isPinned({ config, body, slots, directives = [] }: Slide): boolean {
-  return (
-    Boolean(config.short || config.ask || config.minutes) ||
-    directives.length > 0 ||
-    body.filter(isProse).some(hasKeySentences) ||
-    slots.some(({ markup }) => markup)
-  )
+export function isPinned(slide: Slide): boolean {
+  const { config, directives = [] } = slide
+  const paragraphs = findNodes(getSlideBlocks(slide).map(restoreListItem), 'paragraph')
+
+  const isConfigured = Boolean(config.short || config.ask || config.minutes) || directives.length > 0
+  return isConfigured || paragraphs.some(hasKeySentences) || isIllustrated(slide)
 }

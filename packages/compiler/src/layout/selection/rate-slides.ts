@@ -1,12 +1,11 @@
 import type { Slide } from '../../model/slide.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
-import { hasNode } from '../../model/tree.ts'
 import { countWords, getTerms, scoreTerms, weighTerms } from '../../text/prose/terms.ts'
 
 /**
- * Rates each slide's importance from 0 up: by how much of the article's vocabulary it has, more for bold text, and
- * less in a subsection. The nth best slide of a section counts one nth, so that a short talk still covers most sections.
+ * Rates each slide's importance from 0 up: by how much of the article's vocabulary it has, and less in a
+ * subsection. The nth best slide of a section counts one nth, so that a short talk still covers most sections.
  */
 export function rateSlides(slides: Slide[]): number[] {
   const getText = (slide: Slide) =>
@@ -19,11 +18,7 @@ export function rateSlides(slides: Slide[]): number[] {
   const weights = weighTerms(article.join(' '), titles[0] ?? '', titles.join(' '))
   const rated = slides.map((slide, at) => {
     const text = `${titles[at]} ${getText(slide)}`
-    const blocks = getSlideBlocks(slide)
-    const score =
-      (1 + scoreTerms(getTerms(text), countWords(text), weights)) *
-      (hasNode(blocks, ({ type }) => type === 'strong') ? 1.6 : 1) *
-      0.8 ** slide.section.length
+    const score = (1 + scoreTerms(getTerms(text), countWords(text), weights)) * 0.8 ** slide.section.length
     return { slide, score }
   })
 

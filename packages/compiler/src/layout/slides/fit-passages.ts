@@ -12,6 +12,7 @@ import { shrinksImage } from '../fit/arrange-slide.ts'
 import { fitSlide } from '../fit/fit-slide.ts'
 import { showsWhole } from '../fit/keep-pinned-text.ts'
 import { parseContent } from '../layouts/content.ts'
+import { isPanorama } from '../layouts/images.ts'
 import { placeBlocks } from '../layouts/registry.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
 import { findTextBreak } from '../selection/find-text-break.ts'
@@ -151,6 +152,8 @@ function isResultOf(code: Slide, result: Slide): boolean {
   const figure = code.body.at(-1)
   const [first, second] = sortByOrder(getSlideBlocks(result))
   if (figure?.type !== 'code' || !first || !isMergeable(code)) return false
+  // Half the width is too little for a wide plot.
+  if (getSlideBlocks(result).filter(isImageBlock).some(isPanorama)) return false
 
   const passage = figure.data?.passage
   return passage !== undefined && first.data?.passage === passage && startsResult(first, second)

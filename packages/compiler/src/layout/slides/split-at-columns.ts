@@ -5,6 +5,7 @@ import { isImageBlock, isLeadIn, isNotesOnly, isProse, isText } from '../../mode
 import { toPlainText } from '../../model/nodes.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
 import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
+import { isPanorama } from '../layouts/images.ts'
 import { isShortRemainder } from '../selection/select-text.ts'
 import { createSlideFrom } from './create-slide.ts'
 
@@ -127,8 +128,8 @@ function isCodeCell([input = [], outputs = [], ...others]: RootContent[][]): boo
 }
 
 /**
- * Puts a plot beside its code, and other output below it, or beside it if only that fits. Returns undefined if the code is
- * too long for a plot, or if the cell fits only without the text above it.
+ * Puts a plot beside its code, and other output below it, or beside it if only that fits. Returns undefined if the plot is
+ * too wide or the code too long, or if the cell fits only without the text above it.
  */
 function arrangeCodeCell(slide: Slide): Slide | undefined {
   const blocks = slide.slots.flatMap(({ nodes }) => nodes)
@@ -146,5 +147,7 @@ function arrangeCodeCell(slide: Slide): Slide | undefined {
   }
   const [code, plot] = slide.slots
   const isSinglePlot = plot?.nodes.length === 1 && code?.nodes.every(({ type }) => type === 'code')
+  if (blocks.filter(isImageBlock).some(isPanorama)) return undefined
+
   return code && isSinglePlot && fitsBeside({ ...slide, slots: [code] }, true) ? slide : undefined
 }

@@ -96,6 +96,9 @@ function extractComments(node: Html, isBlock: boolean, state: Extraction): Nodes
   })
   if (rest === node.value) return [node]
 
+  // A list item that starts with a comment is an HTML block, together with its text.
+  if (isKey && isBlock && /^\s*[^\s<]/.test(rest)) return [{ ...node, value: KEY_SENTENCE + rest.trimStart() }]
+
   if (isBlock) state.isKeyNext ||= isKey
   const left = rest.trim() === '' ? [] : [{ ...node, value: rest }]
   return isKey && !isBlock ? [createText(KEY_SENTENCE), ...left] : left

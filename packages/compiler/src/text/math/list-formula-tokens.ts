@@ -10,7 +10,7 @@ const RE_REMARK = /^\u00A0+\p{L}/u
 const RE_BRACE = /^[⏞⏟]$/
 const RE_TOKEN = /\d+(?:\.\d+)?|[^\s\p{Cf}]/gu
 const RE_TIMES = /^[⋅·×∗*]$/
-const RE_SUM_OR_LIST = /^[-+±∓,]$/
+const RE_COMPOUND = /^[-+±∓,=<>≤≥]$/
 /** Characters that mean the same, and the one that stands for them. */
 const EQUIVALENTS: [RegExp, string][] = [
   [/[\u00A0\u2000-\u200A\u205F]|(?<=\d),(?=\d{3}(?!\d))/g, ''],
@@ -76,7 +76,7 @@ function hasBrace(node: Nodes | undefined): boolean {
   return node?.type === 'element' && RE_BRACE.test(flattenMathml(node.children.at(-1) ?? { type: 'text', value: '' }))
 }
 
-/** Keeps only the brackets around a sum or a list, so that `\frac{a}{b}` is `a/b` and `\sin(x)` is `\sin x`. */
+/** Keeps only the brackets around a sum, a list or a relation, so that `\frac{a}{b}` is `a/b` and `\sin(x)` is `\sin x`. */
 function removeOptionalBrackets(tokens: string[]): string[] {
   const groups: { tokens: string[]; isNeeded: boolean }[] = [{ tokens: [], isNeeded: false }]
 
@@ -88,7 +88,7 @@ function removeOptionalBrackets(tokens: string[]): string[] {
       groups.pop()
       groups.at(-1)!.tokens.push(...(group.isNeeded ? ['(', ...group.tokens, ')'] : group.tokens))
     } else {
-      group.isNeeded ||= group.tokens.length > 0 && RE_SUM_OR_LIST.test(token)
+      group.isNeeded ||= group.tokens.length > 0 && RE_COMPOUND.test(token)
       group.tokens.push(token === ',' && groups.length === 1 ? SEPARATOR : token)
     }
   }

@@ -62,6 +62,14 @@ describe('--minutes', () => {
     expect(toPlainText(slides[1]!.body)).toContain('Pay first.')
   })
 
+  it('keeps or drops all parts of a code block, unless it is very long', () => {
+    const countParts = (lines: number, minutes: number) =>
+      compileDeck(`## Fares\n\n\`\`\`\n${'ride\n'.repeat(lines)}\`\`\``, { minutes }).slides.length - 2
+
+    expect([countParts(36, 9), countParts(36, 2.5)]).toEqual([3, 0])
+    expect(countParts(200, 5)).toBe(5)
+  })
+
   it('drops bold text after other prose', () => {
     const source = createSections([createWords(58), '**Never run.**', createWords(58)])
     expect(compileDeck(source, { minutes: 1 }).slides.map(({ alias }) => alias)).toEqual(['cover', 's1', 'end'])

@@ -15,6 +15,9 @@ import { standsOut } from './select-text.ts'
 /** Nothing is dropped while anything of an earlier kind is left. */
 const KINDS = ['reference', 'divider', 'prose', 'emphasis', 'figure', 'image', 'pinned'] as const
 
+/** This many slides of a list, table or code block stay together. */
+const MAX_WHOLE_PARTS = 4
+
 type DropKind = (typeof KINDS)[number]
 
 /** Slides that are dropped together. */
@@ -71,14 +74,20 @@ export function orderDrops(slides: Slide[]): Drop[] {
   return drops.toSorted(compareDrops)
 }
 
-/** Groups the indexes of the slides that share a passage. The rest of a long list or code block can go on its own. */
+/** Groups the indexes of the slides that share a passage or a figure. A very long figure can lose its later parts. */
 function groupByPassage(slides: Slide[]): number[][] {
   const groups: number[][] = []
   const byPassage = new Map<string, number[]>()
 
   for (const [at, slide] of slides.entries()) {
-    const isLaterPart = (slide.split?.nth ?? 1) > 1
+    const nth = slide.split?.nth ?? 1
+    const isLaterPart = nth > 1
     const isRest = isLaterPart && !slide.body.some(isProse)
+    if (isRest && nth <= MAX_WHOLE_PARTS) {
+      groups.findLast(group => group.includes(at - 1))?.push(at)
+      continue
+    }
+
     const keys = isRest || slide.listKey ? [] : listPassageIds(slide).map(id => `${slide.id} ${id}`)
 
     // The IDs of passages start again after a break.

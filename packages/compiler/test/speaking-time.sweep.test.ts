@@ -19,7 +19,7 @@ const CODE = '```\nride\n```'
 describe('the estimate', () => {
   /** Of six such slides, without the cover and the closing slide. */
   const getMinutes = (content: string, options?: Partial<CompileOptions>) =>
-    compileDeck(createSections(Array.from({ length: 6 }).fill(content)), options).minutes - 1
+    compileDeck(createSections(Array.from<string>({ length: 6 }).fill(content)), options).minutes - 1
 
   it.each([
     [2, 'a sentence', createWords(20)],

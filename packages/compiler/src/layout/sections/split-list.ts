@@ -88,7 +88,7 @@ function getItemsPosition(items: ListItem[], list: List): List['position'] {
 
 /** Splits an item into its leading text and its figures: everything from the first non-text block on. */
 function splitItem(item: ListItem): { text: ListItem; figures: RootContent[] } {
-  const blocks = item.children.flatMap(block => (block.type === 'paragraph' ? detachImages(block) : block))
+  const blocks = item.children.flatMap<FlowBlock>(block => (block.type === 'paragraph' ? detachImages(block) : block))
   const firstFigure = blocks.findIndex(
     (block, index) => (index > 0 || block.type !== 'paragraph') && !isTextOnly(block),
   )

@@ -46,9 +46,10 @@ describe.each(sampleCases(files).map(file => [basename(file), file]))('%s', (nam
     const { slides } = compile(source, { file: name })
     const named = new Set<string>()
     const deck = listPlacedContent(slides).flatMap((entries, index) => {
-      // A heading without a slide appears in the footer of its first subsection.
-      const { section, title } = slides[index]!
-      const headings = section.filter(heading => !named.has(heading))
+      // A heading without a slide appears in the footer of its first subsection, or as the title of an empty one.
+      const { section, title, body } = slides[index]!
+      const isEmpty = body.length === 1 && !body[0]!.position
+      const headings = [...section, ...(isEmpty ? [toPlainText(title)] : [])].filter(heading => !named.has(heading))
       for (const heading of [...section, toPlainText(title)]) named.add(heading)
 
       return [...headings, ...entries.map(({ text }) => text)].flatMap(text => splitWords(text))

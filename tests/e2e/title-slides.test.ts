@@ -65,7 +65,9 @@ const SAMPLES: Record<string, Sample> = {
 function createArticle({ frontmatter, title, description, sections, takeaway }: Sample): string {
   return [
     `---\n${frontmatter}\ntitle: "${title}"\ndescription: ${description}\ndate: 2027-09-18\n---`,
-    ...sections.map((name, i) => `## ${name}\n\n${i === 1 ? `${description}.` : ''}\n\n### ${i}\n\nText.`),
+    ...sections.map(
+      (name, i) => `## ${name}\n\n${i === 1 ? `${description}.` : ''}\n\n### ${i}\n\nText.\n\n---\n\nMore.`,
+    ),
     `## ${sections[0]} !\n\n${`1. ${takeaway}\n`.repeat(4)}\nhttps://example.org/retries`,
   ].join('\n\n')
 }

@@ -203,7 +203,10 @@ describe('real-world Markdown', () => {
       ['A neighbour', 'placeholder'],
     ])
     expect(slides[2]!.body.map(block => toPlainText(block))).toEqual(['A valve that drips.'])
-    expect(slides[4]!.body).toMatchObject([{ children: [{}, { type: 'link', url: 'https://example.org/book' }, {}] }])
+    expect(slides[4]!.body).toMatchObject([
+      { data: { missing: true } },
+      { children: [{}, { type: 'link', url: 'https://example.org/book' }, {}] },
+    ])
   })
 
   it('takes the title from a descriptive file name', () => {

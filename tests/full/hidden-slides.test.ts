@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import * as compiler from '#compiler'
 import * as outlines from '#compiler/outline'
+import { listMarkers } from '../../packages/compiler/test/hiding-articles.ts'
 import { listOutputMarkers } from '../../packages/compiler/test/list-output-markers.ts'
 import { createMarkedArticle } from '../../packages/compiler/test/marked-articles.ts'
 import { extractCompiler } from '../../scripts/extract-compiler.ts'
@@ -29,12 +30,16 @@ it('publishes nothing that 0.9.0 kept private, and rarely less', async () => {
     const before = listOutputMarkers(releasedCompiler, releasedOutlines, article)
     const after = listOutputMarkers(compiler, outlines, article)
 
+    // 0.9.0 left a question on a section's later slide out of the deck, although its reading view showed it.
+    const questions = listMarkers(article.source.match(/slide: question .*/g)?.join(' ') ?? '')
+    const publicQuestions = questions.filter(marker => before.inReadingView.includes(marker))
+
     const found = [
       ...subtract(after.published, before.published),
       ...subtract(after.inReadingView, before.inReadingView),
       ...subtract(after.cited, before.cited),
       // A heading that only the reading view shows can get a redirect.
-      ...subtract(after.inDeck, before.inDeck, after.inRedirects),
+      ...subtract(after.inDeck, before.inDeck, after.inRedirects, publicQuestions),
       ...subtract(after.warnings, before.warnings),
     ]
     problems.push(...found.map(problem => `${seed}: ${problem}`))

@@ -172,6 +172,11 @@ describe('text', () => {
     expect(texts.at(-1)).toContain('Never add salt first.')
   })
 
+  it('keeps a question on the later slide that it follows', () => {
+    const slides = compileSlides(`${createWords(56)}\n\n${createWords(50)}\n\n<!-- slide: question Why? -->`)
+    expect(slides.map(({ config }) => config.ask?.en)).toEqual([undefined, 'Why?'])
+  })
+
   it('is kept in a section that fills two slides', () => {
     const paragraphs = [createWords(56), `Rent ${createWords(50)}`]
     expect(compileSlides(paragraphs.join('\n\n')).map(getText)).toEqual(paragraphs)

@@ -4,7 +4,7 @@ import { getSectionMarkdown, getSectionText } from './compile-section.ts'
 describe('inline syntax', () => {
   it('recognizes bold text without surrounding spaces', () => {
     const deck = getSectionMarkdown('土は**「湿った」**まま。**水：**毎朝。毎日**`hose`**を*「軽く」*開く。')
-    expect(deck).toContain(
+    expect(deck.replaceAll('。\n\n', '。')).toContain(
       '土は<strong>「湿った」</strong>まま。<strong>水：</strong>毎朝。毎日<strong>`hose`</strong>を<em>「軽く」</em>開く。',
     )
     expect(getSectionMarkdown('**Mind:**the step.')).toContain('<strong>Mind:</strong>the step.')

@@ -44,17 +44,19 @@ export function numberParts(slides: Slide[]): Slide[] {
 }
 
 /**
- * Numbers the route aliases of a section's parts, whatever their titles. Only the first part keeps the question and
- * notes.
+ * Numbers the route aliases of a section's parts, whatever their titles. A question or notes that a split
+ * copied stay on the first part.
  */
 export function numberAliases(slides: Slide[]): Slide[] {
   const seen = new Map<string, number>()
-  return slides.map(slide => {
+  return slides.map((slide, index) => {
     const name = slide.originalKey ?? getPartKey(slide)
     const number = (seen.get(name) ?? 0) + 1
     seen.set(name, number)
     if (number === 1) return slide
+
     const { ask, notes, ...config } = slide.config
-    return { ...slide, config, alias: `${slide.alias}-${number}` }
+    const isOwnQuestion = ask && JSON.stringify(ask) !== JSON.stringify(slides[index - 1]?.config.ask)
+    return { ...slide, config: isOwnQuestion ? { ...config, ask } : config, alias: `${slide.alias}-${number}` }
   })
 }

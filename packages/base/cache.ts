@@ -2,6 +2,7 @@
 export {
   hashContent,
   hashFiles,
+  hashRelativeFiles,
   listFilesRecursively,
   pruneCache,
   readCache,

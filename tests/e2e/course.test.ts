@@ -35,7 +35,7 @@ let browser: Browser
 let summary: string
 
 const getLessonPath = (name: string) => join(folder, 'lessons', name)
-const getCacheEntry = (name: string) => join(CLI_CACHE_FOLDER, 'builds/lessons', hashContent(getLessonPath(name)))
+const getCacheEntry = (name: string) => join(CLI_CACHE_FOLDER, 'builds/decks', hashContent(getLessonPath(name)))
 const build = () =>
   runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'lessons'), '--base', BASE, '--strict'])
 

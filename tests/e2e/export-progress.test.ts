@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
@@ -13,7 +14,8 @@ import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 it('counts the slides of a long PDF export, and finishes it without the browser', async () => {
   const sections = Array.from({ length: 40 }, (_, i) => `## Topic ${i + 1}\n\n- First of ${i}\n- Second of ${i}\n`)
-  const folder = createProject({ 'long.md': `---\nlang: en\n---\n\n# A long talk\n\n${sections.join('\n')}` })
+  // A PDF that an earlier run has cached would have no progress.
+  const folder = createProject({ 'long.md': `---\nlang: en\n---\n\n# Talk ${randomUUID()}\n\n${sections.join('\n')}` })
   const { entry, slides } = await compileArticle(join(folder, 'long.md'), { outDir: join(folder, 'deck') })
   const messages: string[] = []
   const record = (message: string) => void messages.push(message)

@@ -1,7 +1,7 @@
 /** A disk cache whose entries are valid as long as their input files are unchanged. */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { rethrowUnlessSystemError } from './errors.ts'
 import { cacheFolder } from './paths.ts'
 import { writeAndRename } from './write-and-rename.ts'
@@ -25,6 +25,11 @@ function hashFile(file: string): string {
 
 /** Hashes the paths and contents of files. A missing file counts as an empty string. */
 export const hashFiles = (files: string[]): string => hashContent(files.map(hashFile).join())
+
+/** Like {@link hashFiles}, but the same for a copy of the files in another folder. */
+export function hashRelativeFiles(folder: string, files: string[]): string {
+  return hashContent(files.map(file => `${relative(folder, file)} ${hashContent(readFileSync(file))}`).join())
+}
 
 function listFolder(folder: string): string[] {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true })

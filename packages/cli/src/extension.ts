@@ -166,6 +166,8 @@ export interface SiteHooks {
 export interface ExtensionContent {
   /** Entry points that a user's scripts import, and their files. The project may not have Podium installed. */
   aliases?: Readonly<Record<string, string>>
+  /** The folder of the default project's articles. */
+  articles?: string
   /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
   diagrams?: string[]
   /** The default project's deck in a language. Other decks borrow its captions. */

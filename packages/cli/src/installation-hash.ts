@@ -1,7 +1,8 @@
-import { readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { readdirSync, realpathSync, statSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { hashContent } from '#base/cache'
-import { resolveProjectPath } from '#base/paths'
+import { rethrowUnlessSystemError } from '#base/errors'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import content from '#extension/content'
 import { isPackage } from '../../../bin/load.js'
 
@@ -18,19 +19,42 @@ const SOURCES = new Set([
   ...[...(content.texts ?? []), ...(content.sources ?? [])].map(path => path.replace(/\/.*/, '')),
 ])
 
-function listFileStamps(path: string): string[] {
-  const stats = statSync(path, { throwIfNoEntry: false })
-  if (!stats?.isDirectory()) return stats ? [`${path} ${stats.size} ${stats.ctimeMs}`] : []
-  return readdirSync(path)
-    .filter(name => name !== 'node_modules' && !name.startsWith('.'))
-    .sort()
-    .flatMap(name => listFileStamps(join(path, name)))
+/** Hidden files include an editor's backups and swap files. */
+const RE_IGNORED_NAME = /^node_modules$|^\.|~$/
+
+/** Each is an input of its own deck only, so editing one leaves the other builds valid. */
+function isTalkArticle(path: string): boolean {
+  return path.endsWith('.md') && dirname(path) === resolveProjectPath(content.articles ?? '')
+}
+
+function listFileStamps(path: string, visited: Set<string>): string[] {
+  try {
+    const stats = statSync(path)
+    if (!stats.isDirectory()) return isTalkArticle(path) ? [] : [`${path} ${stats.size} ${stats.ctimeMs}`]
+
+    // A symlink can lead back to a parent folder.
+    const realPath = realpathSync.native(path)
+    if (visited.has(realPath)) return []
+    visited.add(realPath)
+
+    return readdirSync(path)
+      .filter(name => !RE_IGNORED_NAME.test(name))
+      .sort()
+      .flatMap(name => listFileStamps(join(path, name), visited))
+  } catch (error) {
+    return rethrowUnlessSystemError(error) ?? []
+  }
+}
+
+/** Changes when a file in these paths, relative to Podium's folder, is saved, added or removed. */
+export function hashSources(paths: string[]): string {
+  const visited = new Set([realpathSync.native(projectRoot)])
+  return hashContent(paths.flatMap(path => listFileStamps(resolveProjectPath(path), visited)).join('\n'))
 }
 
 let hash: string | undefined
 
 /** Changes when Podium is updated, or a source file of a clone is edited. It is computed once per process. */
 export function getInstallationHash(): string {
-  const sources = isPackage ? ['package.json', 'dist/node'] : [...SOURCES]
-  return (hash ??= hashContent(sources.map(resolveProjectPath).flatMap(listFileStamps).join('\n')))
+  return (hash ??= hashSources(isPackage ? ['package.json', 'dist/node'] : [...SOURCES]))
 }

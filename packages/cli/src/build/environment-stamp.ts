@@ -31,3 +31,11 @@ function listFontFolders(): string[] {
 export function getFontStamp(): string {
   return listFontFolders().map(getPathStamp).join()
 }
+
+/** Changes with the browser or the system's fonts. */
+export async function getBrowserStamp(): Promise<string> {
+  // Imported on demand, because it loads Playwright.
+  const { findChromium } = await import('../slidev/find-chromium.ts')
+  const browser = findChromium() ?? ''
+  return [browser, getPathStamp(browser), getFontStamp()].join()
+}

@@ -1,14 +1,14 @@
 import type { CompiledDeck } from '../build/deck/types.ts'
 import type { Exporter, ExportFormat, FormatFlag } from '../build/exporters.ts'
-import { basename, extname, join } from 'node:path'
+import { extname, join } from 'node:path'
 import { UserError } from '#base/errors'
 import { getSiblingPath, withDecks } from '../build/deck/with-decks.ts'
+import { exportDecks } from '../build/export-decks.ts'
 import { EXPORTERS, FORMAT_FLAGS, SLIDE_FORMATS } from '../build/exporters.ts'
-import { logSummary, logWarning } from '../build/log.ts'
+import { logWarning } from '../build/log.ts'
 import { withOutputWarnings } from '../build/output-warnings.ts'
 import { withRendererPreload } from '../build/pdf/prebuilt/renderer-folder.ts'
-import { withProgress } from '../build/progress.ts'
-import { preloadBrowser, releaseBrowser, shareBrowser } from '../build/shared-browser.ts'
+import { preloadBrowser, shareBrowser } from '../build/shared-browser.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 
 const formatArgs = Object.fromEntries(
@@ -81,26 +81,13 @@ export default defineSubcommand({
     const writeDecks = async (decks: CompiledDeck[], onWarning: (warning: string) => void) => {
       // The talk's file names depend on its decks.
       if (articleOutput === undefined) await Promise.all(decks.map(deck => exporter.assertCanWrite(getPath(deck))))
-      for (const deck of decks) {
-        const path = getPath(deck)
-        await exporter.backUpEdits?.(path)
-        const summary = await withProgress(`Exporting ${basename(path)}`, setStatus => {
-          const onProgress = (done: number, total: number) => setStatus(`${done} of ${total} slides`)
-          const onPrinted = deck === decks.at(-1) ? releaseBrowser : undefined
-          return exporter.write(deck, path, { ...options, onWarning, onProgress, onStatus: setStatus, onPrinted })
-        })
-        logSummary(`${path}  ${summary}`)
-        logSummary(`The talk takes about ${deck.minutes} min`)
-        if (Object.keys(deck.downloads ?? {}).length > 0)
-          logSummary('An export has no downloads, so their links are text. To offer the files, run "podium build"')
-        deck.textSummary.forEach(logSummary)
-      }
+      await exportDecks(decks, exporter, getPath, { ...options, onWarning })
     }
 
     const isSlides = !(FORMAT_FLAGS as readonly ExportFormat[]).includes(format)
     // Handouts and notes are for paper, so only the slides can be dark.
     const isDark = dark && isSlides
-    const exportDecks = async () => {
+    const compileAndExport = async () => {
       await preloadBrowser()
       if (articleOutput !== undefined) await exporter.assertCanWrite(articleOutput)
       // The browser starts while the compiler loads, and opens its page while the compiler runs.
@@ -111,6 +98,6 @@ export default defineSubcommand({
       )
     }
     const preloadsRenderer = article !== undefined && isSlides
-    await shareBrowser(preloadsRenderer ? () => withRendererPreload(exportDecks) : exportDecks)
+    await shareBrowser(preloadsRenderer ? () => withRendererPreload(compileAndExport) : compileAndExport)
   },
 })

@@ -41,19 +41,29 @@ const UNCAPTIONED_TAGS = new Set([
   'SixPictures',
 ])
 
-let lastDeck = { text: '', tagged: '' }
+const taggedDecks = new Map<string, { text: string; tagged: string }>()
 
 /** Memoized, because most slides of a deck look for captions. */
 function withDiagramTags(text: string, language: string): string {
-  if (lastDeck.text !== text) lastDeck = { text, tagged: convertFencesToTags(text, readNamedSources(language)) }
-  return lastDeck.tagged
+  if (taggedDecks.get(language)?.text !== text)
+    taggedDecks.set(language, { text, tagged: convertFencesToTags(text, readNamedSources(language)) })
+  return taggedDecks.get(language)!.tagged
+}
+
+function listTalkDecks(language: string): string[] {
+  return [language.slice(0, 2).toLowerCase(), 'en']
+    .flatMap(code => content.getDeckPath?.(code) ?? [])
+    .map(resolveProjectPath)
+}
+
+/** Returns the path of the deck whose captions a deck in this language borrows. */
+export function findTalkDeck(language: string): string | undefined {
+  return listTalkDecks(language).find(existsSync)
 }
 
 /** Every export calls this, so it doesn't parse the whole deck. */
 function listCaptionedTags(language: string): CaptionedTag[] {
-  const paths = [language.slice(0, 2).toLowerCase(), 'en']
-    .flatMap(code => content.getDeckPath?.(code) ?? [])
-    .map(resolveProjectPath)
+  const paths = listTalkDecks(language)
   const path = paths.find(existsSync)
   const deck = path ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : ''
   return [...withDiagramTags(deck, path === paths[0] ? language.toLowerCase() : 'en').matchAll(RE_CAPTIONED_SLIDE)].map(

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { compileCourse } from '../../src/build/course/compile-course.ts'
 import { parseLessonName } from '../../src/build/course/lesson-name.ts'
 import { formatError } from '../../src/build/format-error.ts'
-import { canCacheLesson } from '../../src/build/site/cached-lesson.ts'
+import { hasKnownInputs } from '../../src/build/site/deck-inputs.ts'
 import { createProject } from '../run-podium.ts'
 
 const createLesson = (title: string, body = 'Text.', frontmatter = 'lang: en') =>
@@ -85,7 +85,7 @@ describe('the lessons of a folder', () => {
       'counter.slide.md': "<script setup>\nimport Counter from './Counter.vue'\n</script>\n\n<Counter />\n",
       'Counter.vue': '<template>1</template>\n',
     })
-    expect(decks.map(canCacheLesson)).toEqual([true, false])
+    expect(decks.map(hasKnownInputs)).toEqual([true, false])
   })
 
   it('keep the order of the command line, which may come from a shell pattern', async () => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative, sep, win32 } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
-import { canCacheLesson } from '../../src/build/site/cached-lesson.ts'
+import { hasKnownInputs } from '../../src/build/site/deck-inputs.ts'
 import { formatSpecifier, listStubs, readStubTargets } from '../../src/slidev/stubs.ts'
 
 const ARTICLE = '# Talk\n\n## One\n\nText.\n\n'
@@ -45,7 +45,7 @@ it('loads the files of a root, and keeps its lesson out of the cache', async () 
   const deck = await compile()
   expect(listStubNames()).toEqual(STUBS)
   expect(readStubTargets(getOutDir())).toEqual(['badge', 'layout', 'style', 'top'])
-  expect(canCacheLesson(deck)).toBe(false)
+  expect(hasKnownInputs(deck)).toBe(false)
 })
 
 it.each<[string, Record<string, string>]>([

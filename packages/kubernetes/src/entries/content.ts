@@ -6,6 +6,7 @@ const toSourcePath = (folder: string) => `packages/kubernetes/src/${folder}`
 
 /** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
 const content: ExtensionContent = {
+  articles: 'talk/article',
   diagrams: ['talk/diagrams', 'diagrams'],
   aliases: { 'podium-slides/scene': 'packages/kubernetes/src/scenes/scene-api.ts' },
   getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),

@@ -39,6 +39,11 @@ export const DECK_FORMAT: OutputFormat = {
   },
 }
 
+/** Whether Podium wrote this deck, and nobody has edited it since. */
+export function isUneditedDeck(content: Buffer): boolean {
+  return DECK_FORMAT.isGenerated(content) && !isEditedDeck(content.toString())
+}
+
 /** Images and fonts have a content hash in their name, so an existing file of that name is an earlier output. */
 const RE_HASHED_NAME = /[-/\\][\da-f]{8}(?:-\d+)?\.(?!md$)\w+$/
 

@@ -1,5 +1,6 @@
 import type { JSHandle, Page } from 'playwright-core'
 import type { Readers } from '#client/slidev'
+import type { PrintedPdf } from './pdf-cache.ts'
 import type { PrintSource, PrintSourceOptions } from './print-source.ts'
 import type { PrintedSlide } from './read-printed-slides.ts'
 import { writeFile } from 'node:fs/promises'
@@ -17,9 +18,12 @@ import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
 import { findRenderedErrors } from './find-rendered-errors.ts'
 import { replaceImagesWithStills } from './image-stills.ts'
+import { loadPdfjs } from './load-pdfjs.ts'
+import { printWithCache } from './pdf-cache.ts'
 import { findBrokenSlideNumbers, prepareForPrint, skipOffscreenLayout } from './prepare-for-print.ts'
 import { getPrintPageOptions } from './print-page-options.ts'
-import { startPrintSource } from './print-source.ts'
+import { withPrintSource } from './print-source.ts'
+import { readPdfText } from './read-pdf.ts'
 import { formatCutOffWarnings, readPrintedSlides } from './read-printed-slides.ts'
 import { replaceVariableFonts } from './replace-variable-fonts.ts'
 import { resolveLessonLinks } from './resolve-lesson-links.ts'
@@ -88,7 +92,9 @@ export async function exportPdf(options: PrintViewOptions): Promise<number> {
   let pages = 0
   await writeAtomically(resolve(options.out), draft =>
     withIsolatedTmpdir(async () => {
-      pages = await printSlides(draft, options)
+      const pdf = await withPrintSource(options, source => printWithCache(source, options, printSlides))
+      await writeFile(draft, pdf.bytes)
+      pages = pdf.pages
     }),
   )
   return pages
@@ -123,73 +129,65 @@ async function loadPrintView(page: Page, source: PrintSource, withClicks: boolea
   return failures
 }
 
-/** Opens a deck's print view in Chromium for the duration of `work`. */
-export async function withPrintView<T>(
-  {
-    entry,
-    out,
-    withClicks = false,
-    dark = false,
-    range,
-    scale,
-    keepsVideos,
-    address,
-    onWarning = logWarning,
-    onStatus,
-    onRendering,
-    ...sourceOptions
-  }: PrintViewOptions,
+function openPrintView<T>(
+  source: PrintSource,
+  options: PrintViewOptions,
   work: (view: PrintView) => Promise<T>,
 ): Promise<T> {
-  const source = await startPrintSource({ ...sourceOptions, entry: resolve(entry) })
-  try {
-    const slides = parseSlideRange(range, source.slides)
-    return await withPage(getPrintPageOptions({ dark, scale }), async page => {
-      onStatus?.(`rendering ${formatCount(source.slides, 'slide')}`)
-      page.on('console', message => {
-        const [prefix, done] = message.text().split(' ')
-        if (prefix !== PROGRESS_MESSAGE) return
-        if (done === '0') onRendering?.()
-        else onStatus?.(`${done} of ${source.slides} slides rendered`)
-      })
-      const failures = await loadPrintView(page, source, withClicks)
-      if (!keepsVideos) {
-        await replaceVideosWithStills(page)
-        await replaceImagesWithStills(page)
-      }
-      await prepareForPrint(page, { aliases: source.aliases, slides })
-      const pages = await readPrintedSlides(page)
-      for (const warning of await findRenderedErrors(page, source.sources)) onWarning(warning)
-      for (const warning of formatCutOffWarnings(pages, source.sources)) onWarning(warning)
-      const assertNoFailures = () => {
-        if (failures.length > 0) throw new UserError(`${basename(out)}: ${[...new Set(failures)].join('; ')}`)
-      }
-      const { facts, renderer, readersUrl } = source
-      const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(readersUrl)})`)
-      await resolveLessonLinks(page, address)
-      return work({ page, pages, facts, renderer, loadReaders, assertNoFailures })
+  const { out, withClicks = false, dark = false, range, scale, keepsVideos, address } = options
+  const { onWarning = logWarning, onStatus, onRendering } = options
+  const slides = parseSlideRange(range, source.slides)
+
+  return withPage(getPrintPageOptions({ dark, scale }), async page => {
+    onStatus?.(`rendering ${formatCount(source.slides, 'slide')}`)
+    page.on('console', message => {
+      const [prefix, done] = message.text().split(' ')
+      if (prefix !== PROGRESS_MESSAGE) return
+      if (done === '0') onRendering?.()
+      else onStatus?.(`${done} of ${source.slides} slides rendered`)
     })
-  } finally {
-    await source.close()
-  }
+    const failures = await loadPrintView(page, source, withClicks)
+
+    if (!keepsVideos) {
+      await replaceVideosWithStills(page)
+      await replaceImagesWithStills(page)
+    }
+    await prepareForPrint(page, { aliases: source.aliases, slides })
+
+    const pages = await readPrintedSlides(page)
+    for (const warning of await findRenderedErrors(page, source.sources)) onWarning(warning)
+    for (const warning of formatCutOffWarnings(pages, source.sources)) onWarning(warning)
+
+    const assertNoFailures = () => {
+      if (failures.length > 0) throw new UserError(`${basename(out)}: ${[...new Set(failures)].join('; ')}`)
+    }
+    const { facts, renderer, readersUrl } = source
+    const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(readersUrl)})`)
+    await resolveLessonLinks(page, address)
+    return work({ page, pages, facts, renderer, loadReaders, assertNoFailures })
+  })
+}
+
+/** Opens a deck's print view in Chromium for the duration of `work`. */
+export function withPrintView<T>(options: PrintViewOptions, work: (view: PrintView) => Promise<T>): Promise<T> {
+  return withPrintSource(options, source => openPrintView(source, options, work))
 }
 
 /** Pauses after each import, so that the page's requests for fonts and images are answered. */
 async function importPdfTools() {
-  const pauseAfter = async <T>(module: Promise<T>) => setImmediate(await module)
-  const { finishPdf } = await pauseAfter(import('./finish-pdf.ts'))
-  const { preloadPdfParser, readPdfText } = await pauseAfter(import('./read-pdf.ts'))
-  await preloadPdfParser()
+  const { finishPdf } = await import('./finish-pdf.ts')
+  await setImmediate()
+  await loadPdfjs()
   const { findMissingContent } = await import('./find-missing-content.ts')
-  return { finishPdf, readPdfText, findMissingContent }
+  return { finishPdf, findMissingContent }
 }
 
-function printSlides(path: string, options: PrintViewOptions): Promise<number> {
+function printSlides(source: PrintSource, options: PrintViewOptions): Promise<PrintedPdf> {
   const { out, onWarning = logWarning, onStatus, onPrinted } = options
   let loading: ReturnType<typeof importPdfTools> | undefined
   const loadTools = () => (loading ??= importPdfTools())
   const onRendering = () => void loadTools().catch(() => {})
-  return withPrintView({ ...options, onRendering }, async view => {
+  return openPrintView(source, { ...options, onRendering }, async view => {
     const { page, pages: expected, facts, renderer, assertNoFailures } = view
     // Chromium prints all pages in one call, and doesn't report its progress.
     onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
@@ -201,11 +199,10 @@ function printSlides(path: string, options: PrintViewOptions): Promise<number> {
     const [printed, tools] = await Promise.all([printing, setImmediate().then(loadTools)])
     await onPrinted?.()
     const pdf = await tools.finishPdf(printed, expected, facts)
-    await writeFile(path, pdf)
     assertNoFailures()
-    const texts = await tools.readPdfText(pdf, (done, total) => onStatus?.(`${done} of ${total} pages checked`))
+    const texts = await readPdfText(pdf, (done, total) => onStatus?.(`${done} of ${total} pages checked`))
     for (const problem of tools.findMissingContent(expected, texts))
       onWarning(`${basename(out)} may be incomplete: ${problem}`)
-    return expected.length
+    return { bytes: pdf, pages: expected.length }
   })
 }

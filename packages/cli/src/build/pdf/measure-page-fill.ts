@@ -1,5 +1,5 @@
 import type { TextItem } from 'pdfjs-dist/types/src/display/api.js'
-import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { loadPdfjs } from './load-pdfjs.ts'
 
 /** In points. Text in the margins is ignored. */
 interface Margins {
@@ -9,6 +9,7 @@ interface Margins {
 
 /** How full each page is, from 0 to 1, by the position of its last line. */
 export async function measurePageFill(bytes: Uint8Array, { top, bottom }: Margins): Promise<number[]> {
+  const { getDocument } = await loadPdfjs()
   const pdf = await getDocument({ data: new Uint8Array(bytes), verbosity: 0 }).promise
   try {
     const used: number[] = []

@@ -1,21 +1,23 @@
 import type { Page } from 'playwright-core'
 import type { PrintServer } from '../../slidev/print-server.ts'
+import type { RendererVariant } from './prebuilt/build-renderer.ts'
+import { AsyncResource } from 'node:async_hooks'
 import { readFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import process from 'node:process'
+import pLimit from 'p-limit'
 import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { resolveProjectPath, toViteFsUrl } from '#base/paths'
 import { READERS_FILE, STATE_ATTRIBUTE } from '#client/slidev'
 import { getPrintInfo } from '../../slidev/print-info.ts'
 import { loadPrintInfo, startPrintServer } from '../../slidev/print-server.ts'
 import { readSlides } from '../../slidev/restore-deck.ts'
-import { isEditedDeck } from '../deck/deck-checksum.ts'
-import { DECK_FORMAT } from '../deck/write-decks.ts'
+import { isUneditedDeck } from '../deck/write-decks.ts'
 import { withProgress } from '../progress.ts'
 import { serveFolder } from '../site/serve-folder.ts'
 import { createPrintDeck } from './prebuilt/create-print-deck.ts'
 import { getRendererFolder } from './prebuilt/renderer-folder.ts'
-import { servePrintPage } from './prebuilt/serve-print-page.ts'
+import { hashPrintPage, servePrintPage } from './prebuilt/serve-print-page.ts'
 import { waitForSlides } from './prepare-for-print.ts'
 
 /** A served print view, from the prebuilt renderer or from Slidev. */
@@ -25,6 +27,8 @@ export interface PrintSource extends PrintServer {
   waitUntilRendered: (page: Page) => Promise<unknown>
   /** The URL of packages/client/src/renderer/print/readers.ts. A built site doesn't have it. */
   readersUrl: string
+  /** Hashes everything that the slides are printed from. Slidev may load any file, so its source has none. */
+  hashInputs?: () => string
 }
 
 export interface PrintSourceOptions {
@@ -36,17 +40,22 @@ export interface PrintSourceOptions {
   forceSlidev?: boolean
 }
 
+/** Decks that are exported at once wait for one build, which is reported once. */
+const waitInTurn = pLimit(1)
+
+function findRenderer(variant: RendererVariant): Promise<string | undefined> {
+  const build = () => withProgress('Building the renderer (first export only)', () => getRendererFolder(variant))
+  return waitInTurn(build).catch(ignoreUnwritableCache)
+}
+
 /** Returns undefined if the deck has hand-written Vue, or if the renderer can't be cached. */
 async function startPrebuiltSource(entry: string): Promise<PrintSource | undefined> {
-  const content = await readFile(entry)
-  if (!DECK_FORMAT.isGenerated(content) || isEditedDeck(content.toString())) return undefined
+  if (!isUneditedDeck(await readFile(entry))) return undefined
   const slides = await readSlides(entry)
   const deck = await createPrintDeck(slides, dirname(entry))
   if (!deck) return undefined
   const variant = deck.components.every(name => name === 'Diagram') ? 'core' : 'full'
-  const folder = await withProgress('Building the renderer (first export only)', () =>
-    getRendererFolder(variant),
-  ).catch(ignoreUnwritableCache)
+  const folder = await findRenderer(variant)
   if (!folder) return undefined
   const { url, close } = await servePrintPage(folder, deck, dirname(entry))
   return {
@@ -56,6 +65,7 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
     url: query => `${url}?${query}`,
     waitUntilRendered: page => page.waitForSelector(`html[${STATE_ATTRIBUTE}]`, { state: 'attached' }),
     readersUrl: url + READERS_FILE,
+    hashInputs: () => hashPrintPage(deck, dirname(entry)),
     close,
   }
 }
@@ -78,11 +88,29 @@ async function startSlidevSource(entry: string, site?: string): Promise<PrintSou
   }
 }
 
-/** Serves a deck's print view with the prebuilt renderer if it can, because Slidev compiles its whole app first. */
-export async function startPrintSource({
-  entry,
-  site,
-  forceSlidev = process.env.PODIUM_RENDERER === 'slidev',
-}: PrintSourceOptions): Promise<PrintSource> {
-  return (forceSlidev ? undefined : await startPrebuiltSource(entry)) ?? startSlidevSource(entry, await site)
+/** The translations in one folder share Vite's cache, which two dev servers would overwrite. */
+const runAlone = pLimit(1)
+
+async function useSource<T>(source: PrintSource, work: (source: PrintSource) => Promise<T>): Promise<T> {
+  try {
+    return await work(source)
+  } finally {
+    await source.close()
+  }
+}
+
+/**
+ * Serves a deck's print view for the duration of `work`. It uses the prebuilt renderer if it can, because Slidev
+ * compiles its whole app first.
+ */
+export async function withPrintSource<T>(
+  { entry, site, forceSlidev = process.env.PODIUM_RENDERER === 'slidev' }: PrintSourceOptions,
+  work: (source: PrintSource) => Promise<T>,
+): Promise<T> {
+  const path = resolve(entry)
+  const prebuilt = forceSlidev ? undefined : await startPrebuiltSource(path)
+  if (prebuilt) return useSource(prebuilt, work)
+
+  const useSlidev = async () => useSource(await startSlidevSource(path, await site), work)
+  return site === undefined ? runAlone(AsyncResource.bind(useSlidev)) : useSlidev()
 }

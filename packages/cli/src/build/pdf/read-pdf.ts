@@ -1,6 +1,6 @@
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
 import { setImmediate } from 'node:timers/promises'
-import { getDocument, PDFWorker } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { loadPdfjs } from './load-pdfjs.ts'
 
 /** What a viewer or screen reader finds in a PDF. */
 export interface PdfContent {
@@ -85,18 +85,12 @@ async function readTextItems(page: PDFPageProxy) {
   return items.filter(item => 'str' in item).filter(({ str }) => str.trim() !== '')
 }
 
-/** Loads the half of pdf.js that it would load for the first document. */
-export async function preloadPdfParser(): Promise<void> {
-  const worker = new PDFWorker()
-  await worker.promise
-  worker.destroy()
-}
-
 /** Reads only the text of each page. Throws if the PDF is invalid. */
 export async function readPdfText(
   bytes: Uint8Array,
   onProgress?: (done: number, total: number) => void,
 ): Promise<string[]> {
+  const { getDocument } = await loadPdfjs()
   const task = getDocument({ data: new Uint8Array(bytes), verbosity: 0 })
   try {
     const pdf = await task.promise
@@ -115,6 +109,7 @@ export async function readPdfText(
 
 /** Reads a PDF with pdf.js, which throws if it is invalid. */
 export async function readPdf(bytes: Uint8Array): Promise<PdfContent> {
+  const { getDocument } = await loadPdfjs()
   const task = getDocument({ data: new Uint8Array(bytes), verbosity: 0 })
   try {
     const pdf = await task.promise
@@ -170,6 +165,7 @@ export async function findDestinationPages(
   bytes: Uint8Array,
   names: readonly string[],
 ): Promise<Record<string, number>> {
+  const { getDocument } = await loadPdfjs()
   const pdf = await getDocument({ data: new Uint8Array(bytes), verbosity: 0 }).promise
   try {
     const pages = await Promise.all(names.map(async name => [name, await getPageIndex(pdf, name)] as const))

@@ -14,7 +14,7 @@ import { NOTES_PDF, SLIDES_PDF } from './site-paths.ts'
 import { getDeckAddress, getDeckPage } from './site.ts'
 import { writeFirstPage } from './write-first-page.ts'
 
-/** What the shared pages need to know about a deck. A lesson's is cached as JSON. */
+/** What the shared pages need to know about a deck. It is cached as JSON. */
 export interface BuiltDeck {
   /** A deck without an article has none. */
   contents?: LessonContents

@@ -7,7 +7,8 @@ import { logWarning } from '../log.ts'
 import { withProgress } from '../progress.ts'
 import { getUnisolatedEnv } from '../temporary-folder.ts'
 import { waitForAll } from '../wait-for-all.ts'
-import { canCacheLesson, copyCachedLesson } from './cached-lesson.ts'
+import { copyCachedDeck } from './cached-deck.ts'
+import { hasKnownInputs } from './deck-inputs.ts'
 import { READING_FOLDER, SLIDES_PDF } from './site-paths.ts'
 import { getDeckFolder, getPlaygroundUrl } from './site.ts'
 
@@ -42,16 +43,17 @@ async function buildDeck(deck: SiteDeck, site: Site, { slides, pages }: SiteFold
   return built
 }
 
+function buildOrReuseDeck(deck: SiteDeck, site: Site, out: SiteFolders): Promise<BuiltDeck> {
+  return hasKnownInputs(deck) ? copyCachedDeck(deck, site, out, buildDeck) : buildDeck(deck, site, out)
+}
+
 /** Messages about a deck's output don't say which lesson it is. */
 async function buildLesson(deck: SiteDeck, site: Site, out: SiteFolders): Promise<BuiltDeck> {
   const { article = deck.title } = deck
   const locate = (message: string) => (message.startsWith(article) ? message : `${article}: ${message}`)
   const onWarning = (warning: string) => (site.onWarning ?? logWarning)(locate(warning))
   try {
-    if (!canCacheLesson(deck)) return await buildDeck(deck, { ...site, onWarning }, out)
-    const { built, warnings } = await copyCachedLesson(deck, site, out, (own, draft) => buildDeck(deck, own, draft))
-    warnings.forEach(onWarning)
-    return built
+    return await buildOrReuseDeck(deck, { ...site, onWarning }, out)
   } catch (error) {
     if (error instanceof Error && !(error instanceof ArticleError)) error.message = locate(error.message)
     throw error
@@ -66,7 +68,10 @@ export async function buildDecks(site: Site, { slides, pages }: SiteFolders): Pr
     const out = { slides: resolve(slides, folder), pages: resolve(pages, folder) }
     // A lesson links to the playground only if it uses it, so that it doesn't depend on the other lessons.
     const hasPlayground = site.playgrounds?.[at]?.isNeeded ?? false
-    built.push(await (deck.lesson ? buildLesson(deck, { ...site, hasPlayground }, out) : buildDeck(deck, site, out)))
+    const building = deck.lesson
+      ? buildLesson(deck, { ...site, hasPlayground }, out)
+      : buildOrReuseDeck(deck, site, out)
+    built.push(await building)
   }
   return built
 }

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
+import { hashContent, hashRelativeFiles, listFilesRecursively } from '#base/cache'
 import { getMimeType } from '#formats/files'
 import { startLocalServer } from '../../local-server.ts'
 import { toRequestListener } from '../../request-listener.ts'
@@ -13,6 +14,12 @@ import { listInstalledFontFolders } from './installed-fonts.ts'
 
 /** The folders next to a deck that hold its images and fonts. */
 const ASSET_FOLDERS = ['images', 'own']
+
+/** Hashes all that the page gets besides the renderer. */
+export function hashPrintPage(deck: PrintDeck, deckFolder: string): string {
+  const assets = listFilesRecursively(ASSET_FOLDERS.map(name => join(deckFolder, name)))
+  return hashContent(JSON.stringify(deck) + hashRelativeFiles(deckFolder, assets))
+}
 
 /**
  * Serves the print page with a deck's data and images. The path is random, so that other users of the machine can't

@@ -1,0 +1,81 @@
+/** What a deck's part of a site depends on, besides Podium's own files. */
+import type { Site, SiteDeck } from './site.ts'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import process from 'node:process'
+import { hashFiles, hashRelativeFiles, listFilesRecursively } from '#base/cache'
+import { projectRoot } from '#base/paths'
+import { hashSources } from '../../installation-hash.ts'
+import { findTalkDeck } from '../../slidev/borrow-captions.ts'
+import { isStub, listStubs } from '../../slidev/stubs.ts'
+import { isUneditedDeck } from '../deck/write-decks.ts'
+import { getBrowserStamp } from '../environment-stamp.ts'
+import { MANIFEST_FILE } from '../safe-write/generated-files-manifest.ts'
+import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
+
+/** A compiled custom slide imports a module from outside the deck's folder, other than Vue. */
+const RE_MODULE_IMPORT = /\b(?:from|import)\s*\(?["'](?!\.\/|vue["'])/
+
+/** The files in a deck's folder that Slidev and Vite may load, unlike a log or an export. */
+const RE_SOURCE_FILE = /\.(?:[cm]?[jt]sx?|vue|css|html|json|ya?ml|svg|png|jpe?g|gif|webp|avif)$|^\.env/
+const RE_IGNORED_FOLDER = /^(?:node_modules|dist|images)$|^\./
+
+/** The talk's decks are compiled in place in a clone. Every other deck has a folder of its own. */
+function isInClone(entry: string): boolean {
+  return dirname(entry) === resolve(projectRoot)
+}
+
+function listCompiledFiles(entry: string): string[] {
+  const folder = dirname(entry)
+  if (!isInClone(entry)) return listFilesRecursively([folder])
+  return [...listFilesRecursively([entry, join(folder, 'images'), join(folder, 'own')]), ...listStubs(folder)]
+}
+
+/** Slidev finds layouts, styles and configs beside the deck by name, and they may import any file of the clone. */
+function hashClone(): string {
+  const isSourceFolder = (name: string) =>
+    !RE_IGNORED_FOLDER.test(name) && !existsSync(join(projectRoot, name, MANIFEST_FILE))
+  const sources = readdirSync(projectRoot, { withFileTypes: true })
+    .filter(entry => (entry.isFile() ? RE_SOURCE_FILE.test(entry.name) : isSourceFolder(entry.name)))
+    .map(({ name }) => name)
+  return hashSources(sources)
+}
+
+/** A deck that is edited by hand, or that loads the author's modules, may use any other file. */
+export function hasKnownInputs({ entry, dependencies }: SiteDeck): boolean {
+  if (!dependencies || !isUneditedDeck(readFileSync(entry))) return false
+  return !listCompiledFiles(entry).some(
+    file => isStub(file) || (file.endsWith('.slide.md') && RE_MODULE_IMPORT.test(readFileSync(file, 'utf8'))),
+  )
+}
+
+/** Call it before the build, during which Slidev adds its own files to the deck's folder. */
+export function hashCompiledDeck({ entry }: SiteDeck): string {
+  return hashRelativeFiles(dirname(entry), listCompiledFiles(entry))
+}
+
+function listSources({ entry, path, dependencies = [], language }: SiteDeck): string[] {
+  const talk = findTalkDeck(language)
+  return [path ?? entry, ...dependencies, ...(talk ? [talk] : [])]
+}
+
+/** Unlike their hash, these also change when a file is saved and then restored. */
+export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
+  return listSources(deck).map(path => statEntry(resolveRealPath(path))?.ctimeMs)
+}
+
+/** Returns the other inputs, as JSON. */
+export async function listInputs(deck: SiteDeck, site: Site): Promise<unknown> {
+  const { entry, article, citedArticle, config, hiddenParts, lesson, language, pdf } = deck
+  const { decks, address, notes, hasPlayground } = site
+  return {
+    sources: hashFiles(listSources(deck)),
+    clone: isInClone(entry) ? hashClone() : undefined,
+    deck: { article, config, hiddenParts, citedArticle, lesson, language, pdf },
+    // A lesson doesn't depend on the other lessons.
+    languages: lesson ? undefined : decks.map(({ language }) => language),
+    options: { address, notes, hasPlayground },
+    variables: Object.entries(process.env).filter(([name]) => name.startsWith('VITE_') || name === 'PODIUM_RENDERER'),
+    browser: await getBrowserStamp(),
+  }
+}

@@ -1,0 +1,120 @@
+import type { Site } from '../../src/build/site/site.ts'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { compileArticle } from '../../src/build/deck/compile.ts'
+import { copyCachedDeck } from '../../src/build/site/cached-deck.ts'
+import { hasKnownInputs } from '../../src/build/site/deck-inputs.ts'
+import { createProject } from '../run-podium.ts'
+
+const FILES = {
+  'talk.md': `---
+lang: en
+downloads: [data.csv]
+---
+
+# Ponds
+
+## Frogs
+
+![A frog](frog.svg)
+
+## Code
+
+<<< @/count.ts
+
+## Newts
+
+{{#include _newts.md}}
+
+Get [the data](data.csv).
+
+<!-- slide: file pod.slide.md -->
+
+## Toads
+
+Toads are dry.
+`,
+  'frog.svg':
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 20"><rect width="9" height="9" fill="green"/></svg>',
+  'count.ts': 'const frogs = 3\n',
+  '_newts.md': 'Newts are smooth.\n',
+  'data.csv': 'frogs,3\n',
+  'pod.slide.md': '# Pod\n\n<SchedulerDecision pod="./pod.yaml" />\n\n---\n\n<<< ./own.ts\n',
+  'own.ts': 'const newts = 2\n',
+  'pod.yaml': 'apiVersion: v1\nkind: Pod\nmetadata: { name: pond }\nspec:\n  containers: [{ name: a, image: nginx }]\n',
+  'unused.md': 'Not included.\n',
+}
+
+function createTalk(files = {}) {
+  const folder = createProject({ ...FILES, ...files })
+  const edit = (name: string, from: string, to: string) =>
+    writeFileSync(join(folder, name), readFileSync(join(folder, name), 'utf8').replace(from, to))
+  // Each command compiles into a new temporary folder.
+  const compile = () => compileArticle(join(folder, 'talk.md'), { outDir: join(createProject(), 'deck') })
+
+  async function isBuilt(options: Partial<Site> = {}) {
+    const deck = await compile()
+    expect(hasKnownInputs(deck)).toBe(true)
+    const site = { decks: [deck], address: undefined, notes: false, hasPlayground: false, ...options }
+    const out = createProject()
+    let hasRun = false
+    await copyCachedDeck(deck, site, { slides: out, pages: out }, async (_deck, _site, { slides }) => {
+      hasRun = true
+      mkdirSync(slides)
+      return {}
+    })
+    return hasRun
+  }
+  return { edit, compile, isBuilt }
+}
+
+it.each([
+  ['an image', 'frog.svg', 'green', 'brown'],
+  ['a snippet', 'count.ts', '3', '4'],
+  ["a custom slide's snippet", 'own.ts', '2', '5'],
+  ['a manifest', 'pod.yaml', 'pond', 'lake'],
+  ['an include', '_newts.md', 'smooth', 'rough'],
+  ['a download', 'data.csv', '3', '4'],
+  ['a hide marker', 'talk.md', '## Toads\n', '## Toads\n<!-- slide: hide -->\n'],
+  ['a hide marker in an include', '_newts.md', 'smooth', '<!-- slide: hide start -->smooth<!-- slide: hide end -->'],
+])('builds a deck again after an edit of %s', async (_, name, from, to) => {
+  const { edit, isBuilt } = createTalk()
+  await isBuilt()
+  edit('unused.md', 'Not', 'Never')
+  expect(await isBuilt()).toBe(false)
+
+  edit(name, from, to)
+  expect(await isBuilt()).toBe(true)
+})
+
+it('has a separate build for each option', async () => {
+  const { compile, isBuilt } = createTalk()
+  const deck = await compile()
+  const translated = { decks: [deck, { ...deck, language: 'fr' }] }
+  for (const options of [
+    { notes: true },
+    {},
+    { address: 'https://example.org/' },
+    { hasPlayground: true },
+    translated,
+  ]) {
+    expect(await isBuilt(options), JSON.stringify(Object.keys(options))).toBe(true)
+    expect(await isBuilt(options)).toBe(false)
+  }
+})
+
+it.each([
+  ["import { ref } from 'vue'", true],
+  ["import { count } from './own.ts'", false],
+  ["import { Chart } from 'chart.js'", false],
+])('knows all inputs of a custom slide with "%s": %s', async (line, expected) => {
+  const { compile } = createTalk({ 'pod.slide.md': `<script setup>\n${line}\n</script>\n\n# Pod\n` })
+  expect(hasKnownInputs(await compile())).toBe(expected)
+})
+
+it("doesn't know the inputs of a deck that was edited by hand", async () => {
+  const deck = await createTalk().compile()
+  writeFileSync(deck.entry, `${readFileSync(deck.entry, 'utf8')}\n---\n\n<<< ../count.ts\n`)
+  expect(hasKnownInputs(deck)).toBe(false)
+})

@@ -1,0 +1,106 @@
+/** Builds and exports one article again and again. deck-inputs.integration.test.ts tries each kind of edit on its own. */
+import { randomUUID } from 'node:crypto'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import process from 'node:process'
+import { expect, it } from 'vitest'
+import { hashFiles, listFilesRecursively } from '#base/cache'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { exportPdf } from '../../packages/cli/src/build/pdf/export-pdf.ts'
+import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { shareBrowser } from '../../packages/cli/src/build/shared-browser.ts'
+import { createProject, PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { runCommand } from './command.ts'
+
+const ARTICLE = `---
+lang: en
+---
+
+# Ponds
+
+## Frogs
+
+![A frog](frog.svg)
+
+<!-- note: Oldnote -->
+
+## Code
+
+<<< @/count.ts
+
+## Newts
+
+{{#include _newts.md}}
+
+## Toads
+
+Oldsection is dry.
+`
+
+function createTalk() {
+  const folder = createProject({
+    // A PDF is cached by its content, so an earlier run of this test must not have printed it.
+    'talk.md': `${ARTICLE}\n## Batch\n\n${randomUUID()}\n`,
+    'frog.svg': '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 400 200"><text y="50">Oldimage</text></svg>',
+    'count.ts': 'const Oldsnippet = 3\n',
+    '_newts.md': 'Oldinclude is smooth.\n',
+  })
+  const edit = (name: string, from: string, to: string) =>
+    writeFileSync(join(folder, name), readFileSync(join(folder, name), 'utf8').replace(from, to))
+  return { folder, article: join(folder, 'talk.md'), edit }
+}
+
+/** Lists the marked words in the files, including the text of PDFs. */
+async function findWords(paths: string[]): Promise<string[]> {
+  const words = new Set<string>()
+  for (const file of listFilesRecursively(paths)) {
+    const bytes = readFileSync(file)
+    const text = file.endsWith('.pdf') ? (await readPdfText(bytes)).join(' ') : bytes.toString()
+    for (const [word] of text.matchAll(/(?:Old|New)(?:note|section|image|snippet|include)/g)) words.add(word)
+  }
+  return [...words].sort()
+}
+
+it('reuses a site and the exported PDF, and publishes nothing that was edited or hidden since', async () => {
+  const { folder, article, edit } = createTalk()
+  const site = join(folder, 'talk-site')
+  const podium = (...args: string[]) => runCommand(process.execPath, [PODIUM_CLI, ...args, article])
+
+  // Each PDF has the time at which it was printed.
+  await podium('export')
+  await podium('build', '--notes')
+  expect(readFileSync(join(site, 'slides.pdf')).equals(readFileSync(join(folder, 'talk.pdf')))).toBe(true)
+  const firstBuild = hashFiles(listFilesRecursively([site]))
+  await podium('build', '--notes')
+  expect(hashFiles(listFilesRecursively([site]))).toBe(firstBuild)
+  expect(await findWords([site])).toEqual(['Oldimage', 'Oldinclude', 'Oldnote', 'Oldsection', 'Oldsnippet'])
+
+  for (const name of ['frog.svg', 'count.ts', '_newts.md']) edit(name, 'Old', 'New')
+  edit('talk.md', '## Toads\n', '## Toads\n\n<!-- slide: hide -->\n')
+  await podium('build')
+  await podium('export')
+  expect(await findWords([site, join(folder, 'talk.pdf')])).toEqual(['Newimage', 'Newinclude', 'Newsnippet'])
+})
+
+it('prints the PDF again after any edit, and for any other option', async () => {
+  const { folder, article, edit } = createTalk()
+  async function isPrinted(options = {}) {
+    const { entry } = await compileArticle(article, { outDir: join(createProject(), 'deck') })
+    let hasPrinted = false
+    await exportPdf({ entry, out: join(folder, 'talk.pdf'), onStatus: () => (hasPrinted = true), ...options })
+    return hasPrinted
+  }
+
+  await shareBrowser(async () => {
+    expect(await isPrinted()).toBe(true)
+    expect(await isPrinted()).toBe(false)
+
+    for (const options of [{ dark: true }, { withClicks: true }, { range: '2' }, { address: 'https://example.org/' }])
+      expect(await isPrinted(options), JSON.stringify(options)).toBe(true)
+
+    for (const name of ['frog.svg', 'count.ts', '_newts.md']) {
+      edit(name, 'Old', 'New')
+      expect(await isPrinted(), name).toBe(true)
+    }
+  })
+})

@@ -3,7 +3,7 @@ import type { Pair } from './compare-times.ts'
 import { spawnSync } from 'node:child_process'
 import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
@@ -27,15 +27,21 @@ export interface Command {
   out: string
   cwd: string
   env?: NodeJS.ProcessEnv
+  /** Keeps the cached sites and PDFs. Otherwise the command does its work again, as after an edit. */
+  reusesOutputs?: boolean
 }
+
+const CACHED_OUTPUTS = ['builds/decks', 'pdf']
 
 const getCaches = (out: string) => ({ PODIUM_CACHE: `${out}-cache`, TMPDIR: `${out}-tmp` })
 
 /** Returns the seconds of one run. The command has caches of its own, which are empty on its first run. */
-async function measureRun({ args, out, cwd, env }: Command): Promise<number> {
+export async function measureRun({ args, out, cwd, env, reusesOutputs }: Command): Promise<number> {
   const caches = getCaches(out)
   await Promise.all(Object.values(caches).map(path => mkdir(path, { recursive: true })))
-  await rm(out, { force: true, recursive: true })
+  const cachedOutputs = reusesOutputs ? [] : CACHED_OUTPUTS.map(name => join(caches.PODIUM_CACHE, name))
+  for (const path of [out, ...cachedOutputs]) await rm(path, { force: true, recursive: true })
+
   const variables = { ...process.env, ...caches, NODE_COMPILE_CACHE: undefined, ...env }
   const start = performance.now()
   const { status, stderr } = spawnSync(process.execPath, [...args, out], { cwd, env: variables, encoding: 'utf8' })

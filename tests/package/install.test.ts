@@ -13,6 +13,7 @@ import { parse } from 'yaml'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { readPackageJson } from '../../packages/cli/src/package-json.ts'
 import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { isFullRun } from '../e2e/full-run.ts'
 import { waitForSlide } from '../e2e/geometry.ts'
@@ -286,7 +287,8 @@ describe.each(isFullRun ? installMethods : installMethods.slice(0, 1))('installe
 
   it('creates a project that contains the bundle and locks our versions', async () => {
     await runPodium('init', 'new')
-    const { stdout } = await run('tar', ['-tf', 'new/vendor/podium-slides-0.9.0.tgz'], { cwd: directory })
+    const tarball = `new/vendor/podium-slides-${readPackageJson().version}.tgz`
+    const { stdout } = await run('tar', ['-tf', tarball], { cwd: directory })
     expect(stdout).toContain('package/dist/node/packages.cli.src.podium.js')
     expect(stdout).toContain('package/dist/renderer/index.html')
     checkLockfile(join(directory, 'new'))

@@ -10,7 +10,7 @@ type ViewBox = readonly [x: number, y: number, width: number, height: number]
 
 const RE_FONT_SIZE = /(?<= font-size=")[\d.]+/g
 
-/** The room for a picture on a 360 × 640 phone, and the smallest text there with a margin for rounding, in px. */
+/** The space for an illustration on a 360 × 640 phone, and the smallest text there with a margin for rounding, in px. */
 const PHONE = { width: 352, height: 410, fontSize: 12.02 }
 
 /** The area that contains all steps, by component. */

@@ -8,7 +8,7 @@ const RE_TEXT = /<text[^>]*>([^<]*)</g
 const RE_FONT_SIZE = /font-size="([\d.]+)"/g
 const RE_VIEW_BOX = /viewBox="([^"]*)"/
 
-/** The room for a picture on a 360 × 640 phone, above a three-line caption, in px. */
+/** The space for an illustration on a 360 × 640 phone, above a three-line caption, in px. */
 const PHONE = { width: 352, height: 410 }
 const MIN_FONT_SIZE = 12
 

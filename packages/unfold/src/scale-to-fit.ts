@@ -83,7 +83,7 @@ function measureFreeSpace(host: HTMLElement, page: HTMLElement): { height: numbe
   }
 }
 
-/** The room for a diagram that is not rendered yet, in slide px. */
+/** The space for a diagram that is not rendered yet, in slide px. */
 export function getAvailableSize(
   host: HTMLElement,
   deck: { canvasWidth?: number; aspectRatio?: number },

@@ -16,7 +16,7 @@ interface StreetLabels {
 
 const ACTORS = ['node-controller', 'endpointslice', 'kube-proxy', 'eviction', 'replicaset', 'scheduler', 'kubelet']
 
-/** The room beside the closing caption, in px. */
+/** The space beside the closing caption, in px. */
 const MAX_LINK_WIDTH = 340
 
 /**

@@ -233,7 +233,7 @@ declare module 'mdast' {
     autoplay?: boolean
     loop?: boolean
     muted?: boolean
-    /** The URL of the image that stands for a video until it plays, and on paper. */
+    /** The URL of a video's poster image, shown until it plays and in the PDF. */
     poster?: string
   }
 

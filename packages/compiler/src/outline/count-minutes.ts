@@ -11,7 +11,7 @@ import { isDiagram } from './slide-lines.ts'
 const RE_SYNTAX =
   /^\s*(?:%%|class|style|linkStyle|rect|direction).*|:::\w+|<br\s*\/?>|\b(?:participant|actor|as|space|subgraph|block|end|note|over)\b/gim
 
-/** A drawing is repeated as an edited copy, so its words identify it. */
+/** A drawing is repeated as an edited copy, so its labels identify it. */
 function listImageParts(image: Image): string[] {
   const words = image.data?.svgDrawing?.labels.flatMap(({ text }) => splitWords(text)) ?? []
   return words.length > 0 ? words : [getFigureUrl(image)]

@@ -17,7 +17,7 @@ import { getAvailableHeight } from './fit-title.ts'
 /** Larger code would dwarf the text on its slide. */
 const MAX_SHARED_SIZE = 32
 
-/** Blocks that have code among them, and the room that they share. Lengths are in px. */
+/** Blocks that have code among them, and the space that they share. Lengths are in px. */
 interface CodeColumn {
   blocks: RootContent[]
   width: number
@@ -26,7 +26,7 @@ interface CodeColumn {
 }
 
 /**
- * Enlarges a fitted slide's code into the room that is left, without wrapping a line. It runs after fitting, so it moves
+ * Enlarges a fitted slide's code into the remaining space, without wrapping a line. It runs after fitting, so it moves
  * no slide break.
  */
 export function growCode(slide: Slide): Slide {

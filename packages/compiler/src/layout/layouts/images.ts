@@ -45,7 +45,7 @@ export function hasTextBesideImage({ lead, figures, closing }: SlideContent): bo
   return !isPanorama(block) && measureCaption([...lead, ...closing]) > (isWide ? getCaptionHeight(2) : 0)
 }
 
-/** The room for the title and the text, and for the image beside them. */
+/** The space for the title and the text, and for the image beside them. */
 interface SideColumn {
   width: number
   titleSizes: number[]

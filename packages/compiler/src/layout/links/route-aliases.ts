@@ -37,7 +37,7 @@ export function findMovedSections(
   slides: Slide[],
   bareHeadings: DeckEntry['bareHeadings'],
 ): Record<string, string> {
-  const taken = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
+  const usedNames = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
   const entries = sections.flatMap(({ id, level, blocks, hasChildren, hasNoSlide, firstLine }, at) => {
     // A heading with subsections was a divider in earlier releases.
     const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity || (hasChildren && bareHeadings !== 'kicker')
@@ -45,18 +45,20 @@ export function findMovedSections(
     const isHidden =
       hasNoSlide && !slides.some(({ source, id: own }) => own !== 'end' && isInChapter(source.first, at, sections))
     const target = level === 0 ? slides[0] : (slides.find(({ source }) => source.first >= firstLine) ?? slides.at(-1))
-    return target && hadSlide && !isHidden && !taken.has(id) && !taken.has(name) ? [[name, target.alias] as const] : []
+    return target && hadSlide && !isHidden && !usedNames.has(id) && !usedNames.has(name)
+      ? [[name, target.alias] as const]
+      : []
   })
   const labels = slides.flatMap(slide =>
     [...getSlideBlocks(slide), ...slide.notes.filter(({ data }) => !data?.private)].flatMap(({ data }) =>
-      data?.formerId && !taken.has(toRouteAlias(data.formerId))
+      data?.formerId && !usedNames.has(toRouteAlias(data.formerId))
         ? [[toRouteAlias(data.formerId), slide.alias] as const]
         : [],
     ),
   )
   const covers = coverIds
     .map(toRouteAlias)
-    .flatMap(name => (name && slides[0] && !taken.has(name) ? [[name, slides[0].alias] as const] : []))
+    .flatMap(name => (name && slides[0] && !usedNames.has(name) ? [[name, slides[0].alias] as const] : []))
   const dropped = slides.flatMap(({ alias, droppedAliases = [] }) => droppedAliases.map(name => [name, alias] as const))
   return Object.fromEntries([...covers, ...entries, ...labels, ...dropped])
 }

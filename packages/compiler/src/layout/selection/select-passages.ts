@@ -22,7 +22,7 @@ const SHORT_CAPTION_WORDS = 40
 const MIN_WORDS = 12
 /** Text that would fill more than two slides shows only its opening. */
 const MAX_TEXT_WORDS = 2 * MAX_PASSAGE_SLIDE_WORDS
-/** An opening can end inside a paragraph after this many of its words. */
+/** A paragraph in an opening can be cut at the first sentence end after this many words. */
 const MAX_OPENING_WORDS = 100
 /** Passages compete within this many, which keeps the time linear in a section's length. */
 const WINDOW_PASSAGES = 60

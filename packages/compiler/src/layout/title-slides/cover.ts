@@ -59,7 +59,7 @@ const SUBTITLE = { lineHeight: 1.25, marginTop: 20 }
 
 /** A drawing of this aspect ratio is larger below the title than beside it. */
 const WIDE_RATIO = 1.8
-/** The aspect ratio of the room beside the title. A narrower image is limited by its height. */
+/** The aspect ratio of the space beside the title. A narrower image is limited by its height. */
 const TALL_RATIO = 432 / 472
 
 const RE_PHOTO = /\.jpe?g$/i

@@ -23,18 +23,19 @@ export function disambiguateTitles(
 ): Slide[] {
   const getKey = (id: string, title: PhrasingContent[]) => `${id}\n${toPlainText(title).toLowerCase()}`
   const originalKeys = new Set(slides.map(({ id, title }) => getKey(id, title)))
-  const taken = new Set<string>()
+  const usedKeys = new Set<string>()
   return slides.map(slide => {
     const getTitleKey = (title: PhrasingContent[]) => getKey(slide.id, title)
-    const isFree = (title: PhrasingContent[]) => !taken.has(getTitleKey(title)) && !originalKeys.has(getTitleKey(title))
-    const isAlone = !taken.has(getTitleKey(slide.title))
+    const isFree = (title: PhrasingContent[]) =>
+      !usedKeys.has(getTitleKey(title)) && !originalKeys.has(getTitleKey(title))
+    const isAlone = !usedKeys.has(getTitleKey(slide.title))
     const found = isAlone
       ? undefined
       : listCandidateTitles(slide, isFitted).find(
           title => isFree(title) && fitsTitle(slide, title) && !isRepeatedInBody(slide, title),
         )
     const title = found ?? slide.title
-    taken.add(getTitleKey(title))
+    usedKeys.add(getTitleKey(title))
     return found ? { ...slide, title } : slide
   })
 }

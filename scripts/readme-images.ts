@@ -14,12 +14,15 @@ import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src
 import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
 import { captureLayouts, captureThemes } from './capture-galleries.ts'
 import { captureOutline } from './capture-outline.ts'
+import { recordScene } from './record-scene.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
 import { renderSceneGallery } from './render-scene-gallery.ts'
 
 const OUTPUT = join(projectRoot, 'docs/images')
 const SAMPLE_ARTICLE = join(projectRoot, 'packages/cli/src/init/template/talk.md')
 
+/** The slides that the README plays, with their number of clicks. */
+const COMPONENT_CLICKS = { 'etcd-watch': 5, 'scheduler-decision': 5 }
 const TALK_SLIDE = 'deployment-life?clicks=3'
 /** The headings of the sample article that the README shows, with their slides' route aliases. */
 const SAMPLE_SECTIONS = { 'The path of a request': 'the-path-of-a-request', 'In code': 'in-code' }
@@ -80,12 +83,18 @@ async function captureTalk(browser: Browser): Promise<void> {
   await saveImage('night.svg', await renderNightAnimation())
   await withPresentation([], async waitForUrl => {
     const url = await waitForUrl(RE_SLIDES_URL)
-    const slides = await openPage(browser, CANVAS, 1.5)
-    await saveImage('talk.png', await takeScreenshot(slides, url + TALK_SLIDE))
-    await slides.close()
     const presenter = await openPage(browser, DESKTOP, 1)
     await saveImage('presenter.png', await takeScreenshot(presenter, `${url}presenter/${TALK_SLIDE}`, '.note'))
     await presenter.close()
+  })
+}
+
+async function captureComponents(browser: Browser): Promise<void> {
+  await withPresentation([], async waitForUrl => {
+    const url = await waitForUrl(RE_SLIDES_URL)
+    for (const [slide, clicks] of Object.entries(COMPONENT_CLICKS)) {
+      await saveImage(`${slide}.gif`, await recordScene(browser, url + slide, clicks))
+    }
   })
 }
 
@@ -125,6 +134,7 @@ async function saveImages(images: [path: string, image: Buffer][]): Promise<void
 
 const GROUPS = new Map(
   Object.entries({
+    components: captureComponents,
     talk: captureTalk,
     article: captureSampleArticle,
     outline: async (browser: Browser) => saveImage('outline.png', await captureOutline(browser)),

@@ -271,7 +271,7 @@ describe('the web editor', () => {
       readFile(resolveProjectPath(`node_modules/katex/dist/fonts/KaTeX_Main-${name}.woff2`))
     const files = {
       'garden.md': `---\nlogo: school.png\ncolour: "#a4123f"\nfont: Main-Regular.woff2\n---\n\n${lesson}`,
-      'school.png': await readFile(resolveProjectPath('docs/images/talk.png')),
+      'school.png': await readFile(resolveProjectPath('docs/images/article.png')),
       'Main-Regular.woff2': await readFont('Regular'),
       'Main-Bold.woff2': await readFont('Bold'),
     }

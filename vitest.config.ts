@@ -63,14 +63,21 @@ class SlowFirstSequencer extends BaseSequencer {
   }
 }
 
-/** Sources that need no Vite transform. `atomic-write.ts` is excluded because its test mocks the file system. */
-const RE_NATIVE_SOURCE =
-  /^(?:scripts|talk|packages\/(?:(?:cluster|compiler)(?!\/test)|cli\/src(?!\/slidev)|formats\/src\/images|client\/src\/locales|kubernetes\/src\/(?:commands|deck|scenes|scheduler|watch|(?:exercises|live)(?!\/ui))))\/.*(?<!\/atomic-write)\.ts$/
+/**
+ * Sources that need no Vite transform. `vi.mock` and `vi.resetModules` don't reach them, unless the test imports one
+ * with a query, such as `?mocked`.
+ */
+const NATIVE_SOURCES = [
+  /(?:deck\.config|(?:scripts|talk)\/.+)\.ts$/,
+  /packages\/(?:base|cli|cluster|compiler|diagrams|formats)\/(?!test\/).+\.[jt]s$/,
+  /packages\/client\/src\/locales\/.+\.ts$/,
+  /packages\/kubernetes\/(?!test\/|src\/(?:entries|illustration|reading-view|view(?!\/draw)|\w+\/ui)\/).+\.ts$/,
+]
 
-/** Node loads them twice as fast as Vitest. Not in watch mode, which would miss their changes. */
+/** Node loads them once per worker, and runs them faster than Vitest. Not in watch mode, which would miss their changes. */
 function getExternalizedSources(): RegExp[] {
   const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
-  return process.argv.includes('run') ? [new RegExp(`${root}/${RE_NATIVE_SOURCE.source.slice(1)}`)] : []
+  return process.argv.includes('run') ? NATIVE_SOURCES.map(({ source }) => new RegExp(`${root}/${source}`)) : []
 }
 
 /**
@@ -132,10 +139,10 @@ export default defineConfig({
         test: {
           name: 'components',
           include: [DOM_FILES],
-          setupFiles: ['tests/seed.ts'],
+          setupFiles: ['tests/seed.ts', 'tests/reset-dom.ts'],
           environment: 'happy-dom',
-          // Each file is isolated, and a thread starts faster than a process.
-          pool: 'threads',
+          // Loading happy-dom, Vue and the compiler takes much longer than a file's tests.
+          isolate: false,
         },
       },
       {

@@ -4,10 +4,11 @@ import { ref } from 'vue'
 import ClusterMap from '../../components/illustrations/ClusterMap.vue'
 import { actors, symbols } from '../../packages/diagrams/src/symbols.ts'
 import { actorIds } from '../../packages/kubernetes/src/scenes/actors.ts'
+import { provideSlidevClient } from '../../packages/client/src/slide/client.ts'
 
 const navigate = vi.fn()
-vi.mock('../../packages/client/src/slide/client.ts', () => ({
-  configs: () => ({}),
+provideSlidevClient({
+  configs: {},
   useNav: () => ({
     slides: ref([
       { no: 3, meta: { slide: { frontmatter: { title: 'The kubelet makes a pod real', actor: 'kubelet' } } } },
@@ -15,7 +16,7 @@ vi.mock('../../packages/client/src/slide/client.ts', () => ({
     go: navigate,
     router: { resolve: ({ path }: { path: string }) => ({ href: `#${path}` }) },
   }),
-}))
+} as never)
 
 describe('cluster map', () => {
   it('knows the same nine actors as the scenes, each with a symbol', () => {

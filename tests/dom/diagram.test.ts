@@ -3,11 +3,12 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { nextTick, ref } from 'vue'
 import Diagram from '../../components/Diagram.vue'
 import { addDrawing } from '../../packages/client/src/drawing-registry.ts'
+import { provideSlidevClient } from '../../packages/client/src/slide/client.ts'
 
 const offset = ref(-1)
 const navigate = vi.fn()
 
-vi.mock('../../packages/client/src/slide/client.ts', () => ({
+provideSlidevClient({
   useSlideContext: () => ({
     $frontmatter: {},
     $renderContext: ref('slide'),
@@ -23,7 +24,7 @@ vi.mock('../../packages/client/src/slide/client.ts', () => ({
     go: navigate,
     router: { resolve: ({ path }: { path: string }) => ({ href: `#${path}` }) },
   }),
-}))
+} as never)
 
 const svg = `<svg xmlns="http://www.w3.org/2000/svg" class="diagram" viewBox="0 0 10 10" aria-labelledby="{id}t" data-steps="[[&quot;a&quot;],[&quot;b&quot;]]">
 <title id="{id}t">Two</title>

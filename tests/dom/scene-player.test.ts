@@ -1,4 +1,4 @@
-import { enableAutoUnmount, mount } from '@vue/test-utils'
+import { mount } from '@vue/test-utils'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import messages from '../../packages/client/src/locales/en.yaml'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
@@ -40,7 +40,6 @@ vi.stubGlobal('matchMedia', (query: string) => ({
   removeEventListener() {},
 }))
 
-enableAutoUnmount(afterEach)
 afterEach(() => {
   vi.useRealTimers()
   document.body.replaceChildren()

@@ -1,15 +1,19 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
 import type { Session } from '../../packages/kubernetes/src/live/ui/session-state.ts'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { createRelayedState } from '../../packages/kubernetes/src/vite/slidev-hooks.ts'
 
 type Listener = (payload: unknown, client: { send: (event: string, data: unknown) => void }) => void
 
+let startCount = 0
+
 /** Loads the plugin afresh for a deck with these slides, as Slidev does on every start. */
 async function startServer(slides: string[], entry = '/talk/slides.md') {
-  vi.resetModules()
-  const { createWindowSyncPlugin } = await import('../../packages/cli/src/slidev/window-sync.ts')
+  const path = `../../packages/cli/src/slidev/window-sync.ts?start=${startCount++}`
+  const { createWindowSyncPlugin } = (await import(
+    path
+  )) as typeof import('../../packages/cli/src/slidev/window-sync.ts')
   const data = { slides: slides.map(routeAlias => ({ frontmatter: { routeAlias } })) }
   const plugin: Plugin = createWindowSyncPlugin(
     { data, mode: 'dev', entry } as unknown as ResolvedSlidevOptions,

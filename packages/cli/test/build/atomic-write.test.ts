@@ -1,17 +1,11 @@
+import fs from 'node:fs'
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest'
-
-// Test files share a module cache, so reset it before and after mocking.
-vi.resetModules()
-vi.doMock('node:fs', async original => {
-  const real = await original<typeof import('node:fs')>()
-  return { ...real, renameSync: vi.fn(real.renameSync) }
-})
-const { renameSync } = await import('node:fs')
-const { writeAtomically } = await import('../../src/build/atomic-write.ts')
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { writeAtomically } from '../../src/build/atomic-write.ts'
 
 let folder: string
 beforeEach(async () => {
@@ -19,12 +13,8 @@ beforeEach(async () => {
 })
 afterEach(async () => {
   vi.restoreAllMocks()
-  vi.mocked(renameSync).mockReset()
+  syncBuiltinESMExports()
   await rm(folder, { recursive: true })
-})
-afterAll(() => {
-  vi.doUnmock('node:fs')
-  vi.resetModules()
 })
 
 it('creates the file and its parent folders', async () => {
@@ -62,12 +52,13 @@ it.each([
   const path = join(folder, 'deck.pdf')
   await writeFile(path, 'old')
   let refused = 0
-  const real = vi.mocked(renameSync).getMockImplementation()!
-  vi.mocked(renameSync).mockImplementation((from, to) => {
+  const real = fs.renameSync
+  vi.spyOn(fs, 'renameSync').mockImplementation((from, to) => {
     if (refused++ < refusals)
       throw Object.assign(new Error('EPERM: operation not permitted, rename'), { code: 'EPERM' })
     return real(from, to)
   })
+  syncBuiltinESMExports()
   const written = writeAtomically(path, draft => writeFile(draft, 'new'))
   if (refusals > 2) await expect(written).rejects.toThrow(/^\S+deck\.pdf: another program has it open\. .* try again$/)
   else await written

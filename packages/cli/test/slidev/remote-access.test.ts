@@ -1,5 +1,9 @@
+import dgram from 'node:dgram'
 import { EventEmitter } from 'node:events'
-import { afterAll, expect, it, vi } from 'vitest'
+import { syncBuiltinESMExports } from 'node:module'
+import os from 'node:os'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { formatRemoteInstructions } from '../../src/slidev/guard/remote-access.ts'
 
 /** Like Node's socket on a machine without a default route. */
 class UnroutedSocket extends EventEmitter {
@@ -13,15 +17,15 @@ class UnroutedSocket extends EventEmitter {
 
 const networkInterfaces = vi.fn()
 
-// Test files share a module cache, so reset it before and after mocking.
-vi.resetModules()
-vi.doMock('node:dgram', () => ({ createSocket: () => new UnroutedSocket() }))
-vi.doMock('node:os', () => ({ networkInterfaces }))
-const { formatRemoteInstructions } = await import('../../src/slidev/guard/remote-access.ts')
-afterAll(() => {
-  vi.doUnmock('node:dgram')
-  vi.doUnmock('node:os')
-  vi.resetModules()
+beforeEach(() => {
+  vi.spyOn(dgram, 'createSocket').mockImplementation(() => new UnroutedSocket() as never)
+  vi.spyOn(os, 'networkInterfaces').mockImplementation(networkInterfaces)
+  syncBuiltinESMExports()
+})
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  syncBuiltinESMExports()
 })
 
 const LOOPBACK = { address: '127.0.0.1', family: 'IPv4', internal: true }

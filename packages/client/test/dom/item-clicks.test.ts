@@ -5,12 +5,13 @@ import Bullets from '../../src/slidev/layouts/bullets.vue'
 import PictureText from '../../src/slidev/layouts/picture-text.vue'
 import Question from '../../src/slidev/layouts/question.vue'
 import Stack from '../../src/slidev/layouts/stack.vue'
+import { provideSlidevClient } from '../../src/slide/client.ts'
 
 const clicks = ref(0)
 const frontmatter: Record<string, unknown> = {}
 const isPrintMode = ref(false)
-vi.mock('../../src/slide/client.ts', () => ({
-  configs: () => ({}),
+provideSlidevClient({
+  configs: {},
   useIsSlideActive: () => ({ value: true }),
   useNav: () => ({
     slides: { value: [] },
@@ -34,7 +35,7 @@ vi.mock('../../src/slide/client.ts', () => ({
       unregister: vi.fn(),
     },
   }),
-}))
+} as never)
 
 const slots = { default: () => [h('h1', 'Who?'), h('ul', [h('li', 'Ada'), h('li', 'Bob')])] }
 function getHiddenItems(slide: ReturnType<typeof mount>) {

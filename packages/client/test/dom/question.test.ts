@@ -4,10 +4,11 @@ import { h } from 'vue'
 import { correctAnswers, readerAnswers } from '../../src/slide-viewer/answer-store.ts'
 import ReaderAnswer from '../../src/slide-viewer/ReaderAnswer.vue'
 import Question from '../../src/slidev/layouts/question.vue'
+import { provideSlidevClient } from '../../src/slide/client.ts'
 
-const page = vi.hoisted(() => ({ value: 4 }))
-vi.mock('../../src/slide/client.ts', () => ({
-  configs: () => ({}),
+const page = { value: 4 }
+provideSlidevClient({
+  configs: {},
   useIsSlideActive: () => ({ value: true }),
   useNav: () => ({
     slides: { value: [] },
@@ -16,7 +17,7 @@ vi.mock('../../src/slide/client.ts', () => ({
     router: { resolve: () => ({ href: '' }) },
   }),
   useSlideContext: () => ({ $page: page, $frontmatter: {}, $renderContext: { value: 'slide' } }),
-}))
+} as never)
 
 /** Taps a choice on slide 4 and returns the result shown on slide 5. */
 async function answer(number: number): Promise<string> {

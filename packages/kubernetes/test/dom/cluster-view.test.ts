@@ -1,7 +1,7 @@
 import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import { mount } from '@vue/test-utils'
 import fc from 'fast-check'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { ClusterView } from '../../src/view/ClusterView.ts'
 import { createPiece, renderPiece } from '../../src/view/draw/drawing-pieces.ts'
 import { createText } from '../../src/view/draw/shapes.ts'
@@ -58,8 +58,10 @@ it('plays a step of a changed scene from that scene’s previous step', async ()
   const changed = [createStep(0, 'changed'), createStep(1, 'next')]
   changed[1]!.parts[0]!.motion = { tweens: [['opacity', '0', '1', 0, 100]], replaces: [0, 100] }
   const animate = vi.fn(() => ({ cancel() {} }))
-  Object.assign(HTMLElement.prototype, { animate })
-  Object.assign(SVGElement.prototype, { animate })
+  for (const { prototype } of [HTMLElement, SVGElement]) {
+    Object.assign(prototype, { animate })
+    onTestFinished(() => void Reflect.deleteProperty(prototype, 'animate'))
+  }
 
   const wrapper = mount(ClusterView, {
     props: { drawing: original[0]!, sequence: original, wayTo: () => 'messages' as const },

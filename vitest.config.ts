@@ -121,6 +121,8 @@ export default defineConfig({
   test: {
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: availableParallelism(),
+    // The compiler and the simulator allocate many short-lived objects. A larger young generation collects less often.
+    execArgv: ['--max-semi-space-size=64'],
     sequence: { sequencer: SlowFirstSequencer },
     // Timeouts only catch hangs. A busy machine can stall any test for seconds.
     testTimeout: 120_000,

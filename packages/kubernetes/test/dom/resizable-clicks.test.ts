@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import type { ClicksContext, ClicksInfo, RawAtValue } from '@slidev/types'
 import type { Ref } from 'vue'
 import fc from 'fast-check'

@@ -8,10 +8,18 @@ import { FIXTURES, readText } from './upgraded-clone.ts'
 /** By release, the subsections of each ID that covered more than before. Add those of each new release. */
 const released: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'talk-sections.json'))
 
-async function listSections(frontmatter: string, body = ''): Promise<string[]> {
-  const source = `---\nextends: kubernetes\n${frontmatter}\n---\n${body}`
+async function compileSections(source: string): Promise<string[]> {
   const { base, config } = (await loadBaseArticle(source, { article: 'a.md' }))!
   return buildReadingView(source, { file: 'a.md', base, deckConfig: config }).passages.map(({ id }) => id)
+}
+
+const sectionsBySource = new Map<string, string[]>()
+
+/** Compiles each adaptation of the talk once. */
+async function listSections(frontmatter: string, body = ''): Promise<string[]> {
+  const source = `---\nextends: kubernetes\n${frontmatter}\n---\n${body}`
+  if (!sectionsBySource.has(source)) sectionsBySource.set(source, await compileSections(source))
+  return sectionsBySource.get(source)!
 }
 
 it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', async language => {

@@ -100,11 +100,15 @@ function findLeaks(outputs: Record<string, string>): string[] {
   return Object.keys(outputs).filter(name => /zq/i.test(outputs[name]!))
 }
 
-function expectPrivate(source: string, includes?: Record<string, string>): Deck {
-  const { deck, texts, exercises, assets, omitted } = render(source, includes)
+function expectNoLeaks({ texts, exercises, assets, omitted }: ReturnType<typeof render>, source: string): void {
   expect.soft(findLeaks({ ...texts, exercises, assets, omitted }), source).toEqual([])
   for (const text of Object.values(texts)) expect.soft(text, source).toMatch(/Publicbefore[\s\S]*Publicafter/)
-  return deck
+}
+
+function expectPrivate(source: string, includes?: Record<string, string>): Deck {
+  const outputs = render(source, includes)
+  expectNoLeaks(outputs, source)
+  return outputs.deck
 }
 
 const indent = (text: string, prefix: string) => text.replaceAll(/^/gm, prefix)
@@ -172,8 +176,9 @@ describe.each(INLINE_MARKERS)('%s', marker => {
   it('is removed wherever it appears, and the text around it stays', () => {
     for (const place of sampleCases(INLINE_PLACES, INLINE_MARKERS.indexOf(marker))) {
       const source = createArticle(fill(place, marker))
-      expectPrivate(source)
-      expect.soft(render(source).texts.readingView, source).toMatch(/Left[\s\S]*right/)
+      const outputs = render(source)
+      expectNoLeaks(outputs, source)
+      expect.soft(outputs.texts.readingView, source).toMatch(/Left[\s\S]*right/)
     }
   })
 

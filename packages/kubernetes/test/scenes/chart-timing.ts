@@ -4,8 +4,10 @@ import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { drawScene } from '../../src/view/draw/scene.ts'
 
+const english = createTranslator('en', readMessages('en'))
+
 export function drawInEnglish(frames: readonly SceneFrame[]): StepDrawing[] {
-  return drawScene(frames, createTranslator('en', readMessages('en')))
+  return drawScene(frames, english)
 }
 
 /** When a part starts to appear, in ms from the click. */

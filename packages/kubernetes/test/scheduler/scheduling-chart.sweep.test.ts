@@ -132,7 +132,7 @@ describe.each(inputs.map((input, index) => ({ input, index })))('random input $i
   })
 
   it('keeps everything apart and inside the canvas, also on a phone', () => {
-    const frames = playScene(scene, input)
+    const frames = getSteps().map(({ frame }) => frame)
 
     for (const translate of translators) {
       const { drawings, size } = drawPortraitScene(frames, translate)

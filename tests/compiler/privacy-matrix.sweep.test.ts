@@ -132,7 +132,9 @@ describe.each(Object.entries(BLOCK_MARKERS))('%s', (marker, { template, isNote =
     const { links } = compile(source, { file: 'ponds.md', language: 'en', findDownload })
     expect(new Set([...published, ...links])).toEqual(new Set(['lab.yaml']))
   })
+})
 
+describe.each(sampleCases(Object.entries(BLOCK_MARKERS)))('%s', (_, { template }) => {
   it('works with CRLF line endings and in an included file', () => {
     const fragment = fill(template, 'ZQ is private.')
     const source = createArticle(fragment)
@@ -181,7 +183,9 @@ describe.each(INLINE_MARKERS)('%s', marker => {
       expect.soft(outputs.texts.readingView, source).toMatch(/Left[\s\S]*right/)
     }
   })
+})
 
+describe.each(sampleCases(INLINE_MARKERS))('%s', marker => {
   it('is text inside inline code', () => {
     expect(render(createArticle(`Write \`\` ${marker} \`\` here.`)).texts.readingView).toContain('ZQ')
   })

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { sampleCases, sampleRuns } from './sweep.ts'
 
-const CASES = Array.from({ length: 20 }, (_, index) => index)
+const CASES = Array.from({ length: 40 }, (_, index) => index)
 
 function stubRun(testPath: string, sweeps?: string): void {
   const state = expect.getState()
@@ -15,14 +15,14 @@ function stubRun(testPath: string, sweeps?: string): void {
 
 it('takes a fixed sample that is never empty', () => {
   stubRun('a.sweep.test.ts', 'sample')
-  expect(sampleCases(CASES)).toEqual([0, 8, 16])
+  expect(sampleCases(CASES)).toEqual([0, 16, 32])
   expect(sampleCases(['a', 'b'], 5)).toEqual(['b'])
-  expect([400, 3].map(sampleRuns)).toEqual([50, 1])
+  expect([400, 3].map(sampleRuns)).toEqual([25, 1])
 })
 
-it('covers every column of a matrix in eight rows', () => {
+it('covers every column of a matrix in sixteen rows', () => {
   stubRun('a.sweep.test.ts', 'sample')
-  const rows = Array.from({ length: 8 }, (_, row) => sampleCases(CASES, row))
+  const rows = Array.from({ length: 16 }, (_, row) => sampleCases(CASES, row))
   expect(new Set(rows.flat())).toEqual(new Set(CASES))
 })
 

@@ -2,7 +2,7 @@
 import process from 'node:process'
 import { expect } from 'vitest'
 
-const SAMPLE_STEP = 8
+const SAMPLE_STEP = 16
 
 /** False in a file with another name, whose remaining cases no suite would run. */
 function isSampling(): boolean {
@@ -11,7 +11,7 @@ function isSampling(): boolean {
 }
 
 /**
- * Keeps every eighth case when sampling, and at least one.
+ * Keeps every sixteenth case when sampling, and at least one.
  * @param cases the whole sweep, or one row of a matrix
  * @param row shifts the sample, so that the rows of a matrix together cover every column
  */
@@ -20,7 +20,7 @@ export function sampleCases<T>(cases: readonly T[], row = 0): T[] {
   return cases.filter((_, index) => index % step === row % step)
 }
 
-/** Keeps an eighth of a property's runs when sampling. */
+/** Keeps a sixteenth of a property's runs when sampling. */
 export function sampleRuns(numRuns: number): number {
   return isSampling() ? Math.ceil(numRuns / SAMPLE_STEP) : numRuns
 }

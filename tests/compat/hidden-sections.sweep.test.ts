@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
 import { loadBaseArticle } from '../../packages/cli/src/build/deck/base-article.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
@@ -27,7 +28,7 @@ it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', 
   const toCurrentId = (id: string) => (all.includes(id) ? id : (movedSlides[id]?.split('?')[0] ?? id))
   const published: string[] = []
 
-  for (const [id, subsections] of Object.values(released).flatMap(Object.entries)) {
+  for (const [id, subsections] of sampleCases(Object.values(released).flatMap(Object.entries))) {
     const sections = await listSections(`lang: ${language}\nhide: [${id}]`)
     const covered = [id, ...subsections.split(' ')].map(toCurrentId)
     published.push(...covered.filter(other => sections.includes(other)).map(other => `${id}: ${other}`))

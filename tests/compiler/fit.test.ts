@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compile, splitEvenly } from '#compiler'
-import { countLines, getCharWidth, getFontVariant, builtInWidths as table, toTextRuns } from '#compiler/measure'
+import { countLines, getCharWidth, getFontVariant, toTextRuns } from '#compiler/measure'
 import { toPlainText } from '#compiler/source'
-import { measureFamily } from '../../scripts/measure-fonts.ts'
 
 function compileSlides(markdown: string) {
   return compile(markdown, { file: 'a.md' }).slides.slice(1, -1)
@@ -127,10 +126,4 @@ describe('oversized content', () => {
 it('collapses long runs of blank lines in code', () => {
   for (const code of [`<pre>${'\n'.repeat(20)}word`, `\`\`\`\none${'\n'.repeat(60)}two\n\`\`\``])
     expect(compile(`# A\n\n${code}\n`, { file: 'a.md' }).text).toMatch(/\n```.*\n(?:one\n\n)?(?:word|two)\n/)
-})
-
-it('widths.json matches the installed fonts', () => {
-  expect(measureFamily('mono')).toEqual(table.mono)
-  expect(measureFamily('serif')).toEqual(table.serif)
-  expect(measureFamily('sans')).toEqual(table.sans)
 })

@@ -123,7 +123,8 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     // The compiler and the simulator allocate many short-lived objects. A larger young generation collects less often.
     execArgv: ['--max-semi-space-size=64'],
-    sequence: { sequencer: SlowFirstSequencer },
+    // Vitest doesn't shuffle the files of a custom sequencer.
+    sequence: { sequencer: process.argv.includes('--sequence.shuffle.files') ? undefined : SlowFirstSequencer },
     // Timeouts only catch hangs. A busy machine can stall any test for seconds.
     testTimeout: 120_000,
     hookTimeout: 120_000,

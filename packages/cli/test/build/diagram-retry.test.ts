@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 
 vi.mock('../../src/build/shared-browser.ts', () => ({ withPage: (_: unknown, work: () => unknown) => work() }))
 vi.mock('../../src/build/chromium.ts', () => ({ ensureChromium: () => '' }))
-vi.mock('../../../diagrams/src/mermaid/prepare-page.ts', () => ({ preparePage: () => {} }))
+vi.mock('#diagrams/browser', () => ({ preparePage: () => {} }))
 
 it('renders a diagram again after the browser crashed, but not after a syntax error', async () => {
   // The query makes Vitest load the module, so that the mocks apply.

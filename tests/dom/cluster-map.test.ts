@@ -2,9 +2,9 @@ import { mount } from '@vue/test-utils'
 import { describe, expect, it, vi } from 'vitest'
 import { ref } from 'vue'
 import ClusterMap from '../../components/illustrations/ClusterMap.vue'
+import { provideSlidevClient } from '../../packages/client/src/slide/client.ts'
 import { actors, symbols } from '../../packages/diagrams/src/symbols.ts'
 import { actorIds } from '../../packages/kubernetes/src/scenes/actors.ts'
-import { provideSlidevClient } from '../../packages/client/src/slide/client.ts'
 
 const navigate = vi.fn()
 provideSlidevClient({

@@ -1,11 +1,11 @@
 import { mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { h, nextTick, ref } from 'vue'
+import { provideSlidevClient } from '../../src/slide/client.ts'
 import Bullets from '../../src/slidev/layouts/bullets.vue'
 import PictureText from '../../src/slidev/layouts/picture-text.vue'
 import Question from '../../src/slidev/layouts/question.vue'
 import Stack from '../../src/slidev/layouts/stack.vue'
-import { provideSlidevClient } from '../../src/slide/client.ts'
 
 const clicks = ref(0)
 const frontmatter: Record<string, unknown> = {}

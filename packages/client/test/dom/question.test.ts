@@ -3,8 +3,8 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { h } from 'vue'
 import { correctAnswers, readerAnswers } from '../../src/slide-viewer/answer-store.ts'
 import ReaderAnswer from '../../src/slide-viewer/ReaderAnswer.vue'
-import Question from '../../src/slidev/layouts/question.vue'
 import { provideSlidevClient } from '../../src/slide/client.ts'
+import Question from '../../src/slidev/layouts/question.vue'
 
 const page = { value: 4 }
 provideSlidevClient({

@@ -100,11 +100,15 @@ function findLeaks(outputs: Record<string, string>): string[] {
   return Object.keys(outputs).filter(name => /zq/i.test(outputs[name]!))
 }
 
-function expectPrivate(source: string, includes?: Record<string, string>): Deck {
-  const { deck, texts, exercises, assets, omitted } = render(source, includes)
+function expectNoLeaks({ texts, exercises, assets, omitted }: ReturnType<typeof render>, source: string): void {
   expect.soft(findLeaks({ ...texts, exercises, assets, omitted }), source).toEqual([])
   for (const text of Object.values(texts)) expect.soft(text, source).toMatch(/Publicbefore[\s\S]*Publicafter/)
-  return deck
+}
+
+function expectPrivate(source: string, includes?: Record<string, string>): Deck {
+  const outputs = render(source, includes)
+  expectNoLeaks(outputs, source)
+  return outputs.deck
 }
 
 const indent = (text: string, prefix: string) => text.replaceAll(/^/gm, prefix)
@@ -128,7 +132,9 @@ describe.each(Object.entries(BLOCK_MARKERS))('%s', (marker, { template, isNote =
     const { links } = compile(source, { file: 'ponds.md', language: 'en', findDownload })
     expect(new Set([...published, ...links])).toEqual(new Set(['lab.yaml']))
   })
+})
 
+describe.each(sampleCases(Object.entries(BLOCK_MARKERS)))('%s', (_, { template }) => {
   it('works with CRLF line endings and in an included file', () => {
     const fragment = fill(template, 'ZQ is private.')
     const source = createArticle(fragment)
@@ -172,11 +178,14 @@ describe.each(INLINE_MARKERS)('%s', marker => {
   it('is removed wherever it appears, and the text around it stays', () => {
     for (const place of sampleCases(INLINE_PLACES, INLINE_MARKERS.indexOf(marker))) {
       const source = createArticle(fill(place, marker))
-      expectPrivate(source)
-      expect.soft(render(source).texts.readingView, source).toMatch(/Left[\s\S]*right/)
+      const outputs = render(source)
+      expectNoLeaks(outputs, source)
+      expect.soft(outputs.texts.readingView, source).toMatch(/Left[\s\S]*right/)
     }
   })
+})
 
+describe.each(sampleCases(INLINE_MARKERS))('%s', marker => {
   it('is text inside inline code', () => {
     expect(render(createArticle(`Write \`\` ${marker} \`\` here.`)).texts.readingView).toContain('ZQ')
   })

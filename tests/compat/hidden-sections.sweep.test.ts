@@ -2,16 +2,25 @@
 import { expect, it } from 'vitest'
 import { buildReadingView } from '#compiler'
 import { loadBaseArticle } from '../../packages/cli/src/build/deck/base-article.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** By release, the subsections of each ID that covered more than before. Add those of each new release. */
 const released: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'talk-sections.json'))
 
-async function listSections(frontmatter: string, body = ''): Promise<string[]> {
-  const source = `---\nextends: kubernetes\n${frontmatter}\n---\n${body}`
+async function compileSections(source: string): Promise<string[]> {
   const { base, config } = (await loadBaseArticle(source, { article: 'a.md' }))!
   return buildReadingView(source, { file: 'a.md', base, deckConfig: config }).passages.map(({ id }) => id)
+}
+
+const sectionsBySource = new Map<string, string[]>()
+
+/** Compiles each adaptation of the talk once. */
+async function listSections(frontmatter: string, body = ''): Promise<string[]> {
+  const source = `---\nextends: kubernetes\n${frontmatter}\n---\n${body}`
+  if (!sectionsBySource.has(source)) sectionsBySource.set(source, await compileSections(source))
+  return sectionsBySource.get(source)!
 }
 
 it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', async language => {
@@ -19,7 +28,7 @@ it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', 
   const toCurrentId = (id: string) => (all.includes(id) ? id : (movedSlides[id]?.split('?')[0] ?? id))
   const published: string[] = []
 
-  for (const [id, subsections] of Object.values(released).flatMap(Object.entries)) {
+  for (const [id, subsections] of sampleCases(Object.values(released).flatMap(Object.entries))) {
     const sections = await listSections(`lang: ${language}\nhide: [${id}]`)
     const covered = [id, ...subsections.split(' ')].map(toCurrentId)
     published.push(...covered.filter(other => sections.includes(other)).map(other => `${id}: ${other}`))

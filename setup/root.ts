@@ -15,6 +15,7 @@ import { createPresenterNotifier } from '../packages/client/src/slidev/presenter
 import { preventSliderSwipes } from '../packages/client/src/slidev/prevent-slider-swipes.ts'
 import { queueClicksWhileLoading } from '../packages/client/src/slidev/queue-clicks.ts'
 import { watchDroppedRequests } from '../packages/client/src/slidev/reconnect/dropped-requests.ts'
+import { removeLoadingScreen } from '../packages/client/src/slidev/remove-loading-screen.ts'
 import { findParentSlide, resolveMovedSlide } from '../packages/client/src/slidev/resolve-moved-slide.ts'
 import { routeKeys } from '../packages/client/src/slidev/route-keys.ts'
 import { syncSourceLines } from '../packages/client/src/slidev/source-lines.ts'
@@ -104,6 +105,7 @@ export default defineRootSetup(() => {
   if (__DEV__) {
     watchDroppedRequests()
     keepLastSlide(isLoaded)
+    void removeLoadingScreen()
   } else {
     syncSiteHeader()
   }

@@ -562,6 +562,8 @@ status:
   unknown-slide: Slide “{name}” was not found. Showing the first slide.
   black-screen: The audience’s screen is black. Press b or an arrow key to show the slide
   loading: Loading the slide…
+  starting: Loading the slides…
+  stalled: The slides haven’t loaded yet. If this continues, check the terminal for errors.
 remote:
   on-time: On time
   late: '{time} late'

@@ -561,6 +561,8 @@ status:
   unknown-slide: Diapositive « {name} » introuvable. Voici la première.
   black-screen: L’écran du public est noir. Appuyez sur b ou sur une flèche pour afficher la diapositive
   loading: Chargement de la diapositive…
+  starting: Chargement des diapositives…
+  stalled: Les diapositives ne sont pas encore chargées. Si cela persiste, cherchez une erreur dans le terminal.
 remote:
   on-time: Dans les temps
   late: '{time} de retard'

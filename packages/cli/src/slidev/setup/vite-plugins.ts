@@ -20,6 +20,7 @@ import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
+import { createLoadingScreenPlugin } from '../loading-screen-plugin.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
 import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
 import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
@@ -59,6 +60,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createGuardPlugin(options),
     createDownloadsPlugin(options),
     createReconnectPlugin(options),
+    createLoadingScreenPlugin(options),
     createDebounceUnocssPlugin(),
     createSkipUnocssPlugin(),
     createScanEditedDeckPlugin(options),

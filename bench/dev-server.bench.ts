@@ -1,9 +1,10 @@
 /**
- * Compares `podium present` on an essay and on the talk's article with plain Slidev on the compiled deck. Set ARTICLE to
- * the path of a Markdown file to measure it instead. Only that file is copied, so its images are left out on both sides.
+ * Compares `podium present` with plain Slidev on the compiled deck. The row `start` is the clone's `npm start`, and
+ * `articles` is an essay and the talk's article. Set ARTICLE to the path of a Markdown file to measure it instead. Only
+ * that file is copied, so its images are left out on both sides.
  */
 import type { Pair } from './compare-times.ts'
-import type { DevServer, DevServerOptions } from './dev-server.ts'
+import type { DevServer, DevServerOptions, ServerCommand, Startup } from './dev-server.ts'
 import { copyFile, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -11,10 +12,12 @@ import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../packages/cli/src/build/deck/compile.ts'
 import { measureMedianPair } from './compare-times.ts'
-import { startDevServer } from './dev-server.ts'
-import { reportRatio } from './report.ts'
+import { openDeck, startDevServer } from './dev-server.ts'
+import { getMedian, report, reportRatio } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
+const MAX_BLANK_SECONDS = 1
+const MAX_REQUESTS = 400
 const STARTUP_ROUNDS = 3
 const SAVE_ROUNDS = 9
 const ADDED = 'This sentence is edited by its author.'
@@ -68,8 +71,8 @@ function describeServer(name: keyof typeof PORTS, file: string, env: NodeJS.Proc
   return { ...command, env, file, route: 'first-of-all', sentence: ADDED }
 }
 
-async function measureStartup(options: DevServerOptions): Promise<number> {
-  const { startup, end } = await startDevServer(options)
+async function measureStartup(command: ServerCommand): Promise<Startup> {
+  const { startup, end } = await openDeck(command)
   await end()
   return startup
 }
@@ -85,7 +88,10 @@ async function compareServers(input: Input, folder: string): Promise<void> {
   const files = await prepareFiles(input, folder)
   const name = `${basename(input.article)}, relative to slidev`
   let options: DevServerOptions[] = []
-  const measureBoth = async (): Promise<Pair> => [await measureStartup(options[0]!), await measureStartup(options[1]!)]
+  const measureBoth = async (): Promise<Pair> => [
+    (await measureStartup(options[0]!)).firstSlide,
+    (await measureStartup(options[1]!)).firstSlide,
+  ]
   const cold = await measureMedianPair(STARTUP_ROUNDS, async () => {
     options = [
       describeServer('Podium', files.Podium, await createEmptyCaches(folder)),
@@ -103,7 +109,7 @@ async function compareServers(input: Input, folder: string): Promise<void> {
         servers.push(await startDevServer(each))
         await servers.at(-1)!.openSlide()
       }
-      return [servers[0]!.startup, servers[1]!.startup]
+      return [servers[0]!.startup.firstSlide, servers[1]!.startup.firstSlide]
     })
     reportRatio(`First slide of ${name}, warm`, warm, MAX_STARTUP_RATIO)
     reportRatio(`Saving ${name}`, await compareSaves(servers[0]!, servers[1]!), input.maxSaveRatio)
@@ -112,7 +118,40 @@ async function compareServers(input: Input, folder: string): Promise<void> {
   }
 }
 
-for (const input of INPUTS) {
+/** Compares the command of `npm start` with `slidev`, both on the clone's own deck and with warm caches. */
+async function compareStart(folder: string): Promise<void> {
+  const env = await createEmptyCaches(folder)
+  const podium = { program: process.execPath, args: [podiumBin, 'present', '--no-open', '--port', PORTS.Podium], env }
+  const slidev = { program: 'slidev', args: ['--port', PORTS.Slidev], env }
+  const cold = await measureStartup(podium)
+
+  const startups: Startup[] = []
+  const warm = await measureMedianPair(STARTUP_ROUNDS, async () => {
+    startups.push(await measureStartup(podium))
+    return [startups.at(-1)!.firstSlide, (await measureStartup(slidev)).firstSlide]
+  })
+  const getMedianOf = (read: (startup: Startup) => number) => getMedian(startups.map(read))
+
+  report('First slide of npm start, cold', { value: cold.firstSlide, unit: ' s' })
+  reportRatio('First slide of npm start, relative to slidev, warm', warm, MAX_STARTUP_RATIO)
+  report('First paint of npm start', { value: getMedianOf(({ firstPaint }) => firstPaint), unit: ' s' })
+  report('Blank page of npm start', {
+    value: getMedianOf(({ firstPaint, listening }) => firstPaint - listening),
+    unit: ' s',
+    limit: MAX_BLANK_SECONDS,
+  })
+  report('Requests of npm start', { value: getMedianOf(({ requests }) => requests), unit: '', limit: MAX_REQUESTS })
+}
+
+async function withTemporaryFolder(work: (folder: string) => Promise<void>): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'podium-author-'))
-  await compareServers(input, folder).finally(() => rm(folder, { recursive: true }))
+  await work(folder).finally(() => rm(folder, { recursive: true }))
+}
+
+const rows = process.argv.slice(2)
+const isSelected = (row: string) => rows.length === 0 || rows.includes(row)
+
+if (isSelected('start') && !process.env.ARTICLE) await withTemporaryFolder(compareStart)
+if (isSelected('articles')) {
+  for (const input of INPUTS) await withTemporaryFolder(folder => compareServers(input, folder))
 }

@@ -1,15 +1,18 @@
 import type { Page } from 'playwright-chromium'
 import { readFile, writeFile } from 'node:fs/promises'
-import { performance } from 'node:perf_hooks'
 import { setTimeout as wait } from 'node:timers/promises'
 import { launchChromium } from '../packages/cli/src/build/chromium.ts'
 import { startTalk } from '../tests/e2e/talk-server.ts'
 
-/** A command that serves a deck, and the file to edit. */
-export interface DevServerOptions {
+/** A command that serves a deck. */
+export interface ServerCommand {
   program: string
   args: string[]
   env: NodeJS.ProcessEnv
+}
+
+/** A command, and the file to edit. */
+export interface DevServerOptions extends ServerCommand {
   /** An article or a deck. */
   file: string
   /** The route of the slide to edit, which contains `sentence`. */
@@ -28,10 +31,64 @@ async function waitForText(page: Page, text: string): Promise<void> {
   })
 }
 
+/** What it took to show the first slide. Times are in seconds from starting the command, with the browser already open. */
+export interface Startup {
+  /** When the server printed its URL. */
+  listening: number
+  firstPaint: number
+  firstSlide: number
+  requests: number
+}
+
+interface OpenDeck {
+  page: Page
+  url: string
+  startup: Startup
+  end: () => Promise<void>
+}
+
+/** Runs in the page. Returns the time of the first contentful paint, in ms since the epoch. */
+function readFirstPaint(): number | undefined {
+  const [paint] = performance.getEntriesByName('first-contentful-paint')
+  return paint && performance.timeOrigin + paint.startTime
+}
+
+/** Starts a server, and waits for its first slide. */
+export async function openDeck({ program, args, env }: ServerCommand): Promise<OpenDeck> {
+  const browser = await launchChromium()
+  const page = await browser.newPage()
+  page.setDefaultTimeout(TIMEOUT_MS)
+  // Playwright's request events would slow the page down.
+  await page.addInitScript(() => performance.setResourceTimingBufferSize(10_000))
+
+  const start = Date.now()
+  const toSeconds = (time: number) => (time - start) / 1000
+  const talk = await startTalk(program, args, env)
+  const listening = toSeconds(Date.now())
+  const end = () => browser.close().then(talk.end)
+
+  try {
+    await page.goto(talk.url, { waitUntil: 'commit' })
+    await page.waitForFunction(
+      () =>
+        !document.getElementById('loading-screen') &&
+        [...document.querySelectorAll('#slide-content .slidev-layout')].some(slide => slide.checkVisibility()),
+      undefined,
+      { polling: 10 },
+    )
+    const firstSlide = toSeconds(Date.now())
+    const requests = await page.evaluate(() => performance.getEntriesByType('resource').length)
+    const firstPaint = toSeconds((await (await page.waitForFunction(readFirstPaint)).jsonValue())!)
+    return { page, url: talk.url, startup: { listening, firstPaint, firstSlide, requests }, end }
+  } catch (error) {
+    await end()
+    throw error
+  }
+}
+
 /** A running server with a browser, whose source can be edited repeatedly. */
 export interface DevServer {
-  /** The seconds from starting the command to its first slide, with the browser already open. */
-  startup: number
+  startup: Startup
   /** Opens the slide to edit, and waits until the server is idle. */
   openSlide: () => Promise<void>
   /**
@@ -42,37 +99,14 @@ export interface DevServer {
   end: () => Promise<void>
 }
 
-export async function startDevServer({
-  program,
-  args,
-  env,
-  file,
-  route,
-  sentence,
-}: DevServerOptions): Promise<DevServer> {
-  const browser = await launchChromium()
-  const page = await browser.newPage()
-  page.setDefaultTimeout(TIMEOUT_MS)
-  const start = performance.now()
-  const talk = await startTalk(program, args, env)
-  const end = () => browser.close().then(talk.end)
-  try {
-    await page.goto(talk.url, { waitUntil: 'commit' })
-    await page.waitForFunction(
-      () => [...document.querySelectorAll('#slide-content .slidev-layout')].some(slide => slide.checkVisibility()),
-      undefined,
-      { polling: 10 },
-    )
-  } catch (error) {
-    await end()
-    throw error
-  }
+export async function startDevServer({ file, route, sentence, ...command }: DevServerOptions): Promise<DevServer> {
+  const { page, url, startup, end } = await openDeck(command)
   let written = sentence
   let times = 0
   return {
-    startup: (performance.now() - start) / 1000,
+    startup,
     async openSlide() {
-      await page.goto(talk.url + route)
+      await page.goto(url + route)
       await waitForText(page, sentence)
       // The page loads the other slides in the background.
       await page.waitForLoadState('networkidle')

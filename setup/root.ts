@@ -15,10 +15,10 @@ import { createPresenterNotifier } from '../packages/client/src/slidev/presenter
 import { preventSliderSwipes } from '../packages/client/src/slidev/prevent-slider-swipes.ts'
 import { queueClicksWhileLoading } from '../packages/client/src/slidev/queue-clicks.ts'
 import { watchDroppedRequests } from '../packages/client/src/slidev/reconnect/dropped-requests.ts'
-import { removeLoadingScreen } from '../packages/client/src/slidev/remove-loading-screen.ts'
 import { findParentSlide, resolveMovedSlide } from '../packages/client/src/slidev/resolve-moved-slide.ts'
 import { routeKeys } from '../packages/client/src/slidev/route-keys.ts'
 import { syncSourceLines } from '../packages/client/src/slidev/source-lines.ts'
+import { finishStartup } from '../packages/client/src/slidev/startup.ts'
 import { showFooterBanner } from '../packages/client/src/slidev/status-banner.ts'
 import { replacePrerenderedSlide } from '../packages/client/src/slidev/wait-for-first-slide.ts'
 import { createAudienceScreen } from '../packages/client/src/slidev/window-sync/audience-screen.ts'
@@ -105,7 +105,7 @@ export default defineRootSetup(() => {
   if (__DEV__) {
     watchDroppedRequests()
     keepLastSlide(isLoaded)
-    void removeLoadingScreen()
+    void finishStartup()
   } else {
     syncSiteHeader()
   }

@@ -44,7 +44,8 @@ function checkSlideReady(): false | Promise<unknown> {
   const shown = [...document.querySelectorAll('#slide-content .slidev-page')].filter(slide => slide.checkVisibility())
   // Slidev shows an empty page for 300 ms before its loading indicator.
   const isLoaded = shown.length > 0 && shown.every(slide => slide.querySelector('.slidev-layout'))
-  if (!isLoaded || document.querySelector('#prerendered, #loading-screen, .last-slide, .slidev-slide-loading')) return false
+  if (!isLoaded || document.querySelector('#prerendered, #loading-screen, .last-slide, .slidev-slide-loading'))
+    return false
   const isFinite = (animation: Animation) => Number.isFinite(animation.effect?.getComputedTiming().endTime)
   return document.fonts.ready
     .then(() => document.getAnimations().filter(isFinite))

@@ -82,6 +82,63 @@ it('shows every slide in a browser that drops the first request for each file', 
   await context.close()
 })
 
+/** Opens the first slide, and holds the requests that match until `release` is called. */
+async function openWhileHolding(context: BrowserContext, url: RegExp): Promise<{ page: Page; release: () => void }> {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>()
+  onTestFinished(() => context.close())
+  await context.route(url, route => released.then(() => route.continue()))
+  const page = await context.newPage()
+  await page.goto(talk.address('1'), { waitUntil: 'commit' })
+  return { page, release }
+}
+
+const RE_ENTRY = /@slidev\/client\/main\.ts/
+
+it.each([
+  ['light', 'auto', 'rgb(250, 248, 243)'],
+  ['dark', 'auto', 'rgb(12, 14, 18)'],
+  ['light', 'dark', 'rgb(12, 14, 18)'],
+] as const)(
+  'shows the title before any module, on a %s system with Slidev set to %s',
+  async (system, stored, paper) => {
+    const context = await browser.newContext({ colorScheme: system })
+    await context.addInitScript(scheme => localStorage.setItem('slidev-color-schema', scheme), stored)
+    const { page } = await openWhileHolding(context, RE_ENTRY)
+
+    await page.getByRole('heading', { name: 'First version' }).waitFor()
+    await page.getByRole('progressbar', { name: 'Loading the slides…' }).waitFor()
+    const screen = page.locator('#loading-screen')
+    await expect.poll(() => screen.evaluate(element => getComputedStyle(element).backgroundColor)).toBe(paper)
+    expect(await page.getByRole('alert').count()).toBe(0)
+  },
+)
+
+it('shows no title before the password is entered', async () => {
+  expect(await (await fetch(talk.address('1').split('?')[0]!)).text()).not.toContain('First version')
+})
+
+it('goes from the loading screen straight to the slide, without waiting for the controls or other slides', async () => {
+  const context = await browser.newContext()
+  await context.addInitScript(`sessionStorage.blankFrames = 0
+    addEventListener('DOMContentLoaded', () => (${countBlankFrames})('#loading-screen, #slide-content .slidev-layout'))`)
+  const { page, release } = await openWhileHolding(context, /\/(?:Nav)?Controls\.vue|\/slides\/[2-9]\/md/)
+  await waitForSlide(page)
+  expect(await page.evaluate(() => Number(sessionStorage.blankFrames))).toBe(0)
+
+  await page.keyboard.press('g')
+  release()
+  await page.locator('#slidev-goto-input:focus').waitFor()
+})
+
+it('points to the terminal if the slides fail to load', async () => {
+  const context = await browser.newContext({ serviceWorkers: 'block' })
+  onTestFinished(() => context.close())
+  await context.route(RE_ENTRY, route => route.fulfill({ status: 500 }))
+  const page = await context.newPage()
+  await page.goto(talk.address('1'), { waitUntil: 'commit' })
+  await page.getByRole('alert').getByText('check the terminal').waitFor()
+})
+
 it('pre-bundles dependencies that import only Vue, since nothing else resolves from an installed cache', async () => {
   const folder = join(claimViteCacheDir({ mode: 'dev', userRoot: join(talk.folder, 'deck') }), 'deps')
   const files = (await readdir(folder)).filter(name => name.endsWith('.js'))
@@ -165,15 +222,17 @@ it('shows the presenter’s steps in order in a slow audience window', async () 
 })
 
 /** Runs in the page: counts the frames without a slide in sessionStorage, so that the count survives a reload. */
-function countBlankFrames(): void {
-  const slides = [...document.querySelectorAll<HTMLElement>('.last-slide, #slide-content .slidev-layout')]
+function countBlankFrames(selector: string): void {
+  const slides = [...document.querySelectorAll<HTMLElement>(selector)]
   if (!slides.some(slide => slide.offsetWidth > 0)) sessionStorage.blankFrames = Number(sessionStorage.blankFrames) + 1
-  requestAnimationFrame(countBlankFrames)
+  requestAnimationFrame(() => countBlankFrames(selector))
 }
 
 it('leaves the screen blank for at most one frame when a slide is added', async () => {
   const context = await browser.newContext()
-  await context.addInitScript(`requestAnimationFrame(${countBlankFrames})`)
+  await context.addInitScript(
+    `requestAnimationFrame(() => (${countBlankFrames})('.last-slide, #slide-content .slidev-layout'))`,
+  )
   const audience = await open(context, '3')
   onTestFinished(() => restoreArticle(audience).finally(() => context.close()))
   await audience.evaluate(() => (sessionStorage.blankFrames = 0))
@@ -319,4 +378,12 @@ it('plays a video for the audience when the presenter starts it', async () => {
   await expect
     .poll(() => findVideo(there).evaluate((video: HTMLVideoElement) => video.played.length))
     .toBeGreaterThan(0)
+})
+
+it('shows an edited title as text while loading, in the article’s language', async () => {
+  await save(createSampleArticle('1 <b> 2 & $& </script>').replace('"en"', '"fr"'))
+  await expect.poll(async () => (await fetch(talk.address('1'))).text()).toContain('Chargement')
+  const { page } = await openWhileHolding(await browser.newContext(), RE_ENTRY)
+  const title = await page.getByRole('heading').textContent()
+  expect(title!.replaceAll('\u2060', '')).toBe('1 <b> 2 & $& </script>')
 })

@@ -5,16 +5,17 @@ import { join, relative } from 'node:path'
 import { normalizePath } from 'vite'
 
 /**
- * Dependencies of Slidev's client that ship as many files, 130 in total. Their only import that Slidev leaves unbundled
+ * Dependencies of Slidev's client that ship as many files or large ones. Their only import that Slidev leaves unbundled
  * is Vue. No other would resolve from the cache of an installed Podium.
  */
 const MULTI_FILE_DEPS = [
   '@slidev/rough-notation',
   '@unhead/vue',
   '@unhead/vue/client',
-  '@vueuse/motion > framesync',
-  '@vueuse/motion > popmotion',
-  '@vueuse/motion > style-value-types',
+  '@vueuse/core',
+  '@vueuse/core > @vueuse/shared',
+  '@vueuse/math',
+  '@vueuse/motion',
   'drauu',
   'floating-vue',
   'vue-router',
@@ -37,7 +38,7 @@ export function createOptimizeDepsPlugin({ data, userRoot, clientRoot }: Resolve
       handler({ optimizeDeps = {} }) {
         const { include = [], exclude = [] } = optimizeDeps
         optimizeDeps.include = [...include.filter(isUsed), ...MULTI_FILE_DEPS.map(name => `${client} > ${name}`)]
-        optimizeDeps.exclude = exclude.filter(name => !MULTI_FILE_DEPS.includes(name))
+        optimizeDeps.exclude = exclude.filter(name => !MULTI_FILE_DEPS.some(path => path.split(' > ').includes(name)))
       },
     },
   }

@@ -1,30 +1,27 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
-import type { DevEnvironment, Plugin } from 'vite'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { DevEnvironment, Plugin, ViteDevServer } from 'vite'
 import type { SlidevHooks } from '../extension.ts'
 import process from 'node:process'
 import { toViteFsUrl } from '#base/paths'
 
-interface WarmUpStage {
-  slides: number
-  pages: string[]
-  isLazyModule?: (url: string) => boolean
-}
+type ModuleFilter = (url: string) => boolean
 
-/** Warm-up order: the first slide, then what the presenter view also shows. */
-const STAGES: WarmUpStage[] = [
-  { slides: 1, pages: ['play'] },
-  { slides: 3, pages: ['play', 'presenter'] },
-]
+/** What the presenter view shows at first. */
+const WARM_SLIDES = 3
+const WARM_PAGES = ['play', 'presenter']
+/** How long the browser must have been quiet before the server does other work. */
+const QUIET_MS = 1_000
 
 /** Syntax highlighting for editors loads on demand, if at all. */
 const RE_LAZY_MODULE = /\/@?shiki(?:js)?\//
 
-/** Whether a module is needed in the given stage. */
-function isNeeded(url: string, { slides, pages, isLazyModule }: WarmUpStage): boolean {
+/** Whether the first slides or the presenter view need a module. */
+function isNeeded(url: string): boolean {
   const slide = /\/@slidev\/slides\/(\d+)\/md|__slidev_(\d+)\.md/.exec(url)
-  if (slide) return Number(slide[1] ?? slide[2]) <= slides
+  if (slide) return Number(slide[1] ?? slide[2]) <= WARM_SLIDES
   const page = /\/client\/pages\/([\w/-]+)\.vue/.exec(url)?.[1]
-  return page === undefined ? !RE_LAZY_MODULE.test(url) && !isLazyModule?.(url) : pages.includes(page)
+  return page === undefined ? !RE_LAZY_MODULE.test(url) : WARM_PAGES.includes(page)
 }
 
 /** Errors are reported when the browser requests the module. */
@@ -42,7 +39,7 @@ function isImported(url: string, code: string): boolean {
 async function transformRecursively(
   client: DevEnvironment,
   url: string,
-  stage: WarmUpStage,
+  shouldFollow: ModuleFilter,
   visited = new Set<string>(),
 ): Promise<void> {
   visited.add(url)
@@ -50,25 +47,44 @@ async function transformRecursively(
   const module = await client.moduleGraph.getModuleByUrl(url)
   const next = [...(module?.importedModules ?? [])]
     .map(imported => imported.url)
-    .filter(imported => !visited.has(imported) && isNeeded(imported, stage) && isImported(imported, code))
+    .filter(imported => !visited.has(imported) && shouldFollow(imported) && isImported(imported, code))
   next.forEach(imported => visited.add(imported))
-  await Promise.all(next.map(imported => transformRecursively(client, imported, stage, visited)))
+  await Promise.all(next.map(imported => transformRecursively(client, imported, shouldFollow, visited)))
+}
+
+/** Resolves once the server has sent no response for a while. */
+function waitForQuiet({ httpServer }: ViteDevServer): Promise<void> {
+  return new Promise(resolve => {
+    const timer = setTimeout(finish, QUIET_MS)
+    const postpone = (_: IncomingMessage, response: ServerResponse) => response.once('finish', () => timer.refresh())
+    function finish() {
+      httpServer?.off('request', postpone)
+      resolve()
+    }
+    httpServer?.on('request', postpone)
+  })
 }
 
 /**
- * Once the server is listening, transforms the first pages and then the modules that are slow to generate. Then
- * signals the parent: `podium present` defers its own work until then.
+ * Once the server is listening, transforms the first slide's page. When the browser has what it needs, transforms the
+ * presenter view and the modules that are slow to generate. Then signals the parent: `podium present` defers its own
+ * work until then.
  */
 export function createWarmUpPlugin(
   { mode, clientRoot, data }: ResolvedSlidevOptions,
   { isLazyModule, listSlowModules }: Partial<SlidevHooks> = {},
 ): Plugin {
-  async function warmUp(client: DevEnvironment) {
-    for (const stage of STAGES)
-      await transformRecursively(client, toViteFsUrl(`${clientRoot}/main.ts`), {
-        ...stage,
-        isLazyModule,
-      })
+  async function warmUp(server: ViteDevServer) {
+    const { client } = server.environments
+    const main = toViteFsUrl(`${clientRoot}/main.ts`)
+
+    // Vite follows their static imports.
+    for (const url of [main, toViteFsUrl(`${clientRoot}/pages/play.vue`), '/@slidev/slides/1/md'])
+      await transformQuietly(client, url)
+    await client.waitForRequestsIdle()
+    await waitForQuiet(server)
+
+    await transformRecursively(client, main, url => isNeeded(url) && !isLazyModule?.(url))
     for (const id of listSlowModules?.(data.slides) ?? []) await transformQuietly(client, id)
     process.send?.('ready')
   }
@@ -81,7 +97,7 @@ export function createWarmUpPlugin(
         const listening = await listen(...options)
         // Start after Slidev's startup output.
         setTimeout(() => process.send?.('listening'))
-        setTimeout(() => void warmUp(server.environments.client))
+        setTimeout(() => void warmUp(server))
         return listening
       }
     },

@@ -4,6 +4,8 @@ import { dirname, join, relative, sep } from 'node:path'
 import { expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { CLIENT_PATCHES } from '../../src/slidev/accessible-controls.ts'
+import { DEFERRING_PATCHES } from '../../src/slidev/first-slide-plugins.ts'
+import { APP_ELEMENT } from '../../src/slidev/loading-screen-plugin.ts'
 import { VITE_HMR_CONNECT } from '../../src/slidev/reconnect.ts'
 
 const require = createRequire(import.meta.url)
@@ -45,6 +47,14 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
     read(client, file),
     search,
   ]),
+  ...DEFERRING_PATCHES.map(([file, search]): [string, string, string] => [
+    'first-slide-plugins.ts',
+    file.startsWith('@slidev/') ? read(client, '../..', file) : read(projectRoot, file),
+    search,
+  ]),
+  ['first-slide-plugins.ts', cliSource, /\{no\}\/frontmatter'[\s\S]*\.source\.filepath\}__slidev_/],
+  ['loading-screen-plugin.ts', read(client, 'index.html'), APP_ELEMENT],
+  ['loading-screen.ts', read(client, 'logic/dark.ts'), "useLocalStorage('slidev-color-schema', 'auto')"],
   ['slidev.css', read(client, 'internals/NoteDisplay.vue'), 'slidev-note-click-mark'],
   ['slidev.css', read(client, 'internals/NoteDisplay.vue'), 'slidev-note-fade'],
   ['slidev.css', read(client, 'pages/presenter.vue'), 'Edit Notes'],

@@ -15,6 +15,7 @@ import { readDeckDrawings } from '../drawing-imports.ts'
 import { createEntryPointsPlugin } from '../entry-points-plugin.ts'
 import { createEscapePathsPlugins } from '../escape-paths.ts'
 import { createShowDrawnFencesPlugin } from '../fences/show-drawn-fences.ts'
+import { createFirstSlidePlugins } from '../first-slide-plugins.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
@@ -57,6 +58,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createEscapePathsPlugins(options),
     createWarmUpPlugin(options, hooks),
     createAccessibleControlsPlugin(options),
+    createFirstSlidePlugins(options),
     createGuardPlugin(options),
     createDownloadsPlugin(options),
     createReconnectPlugin(options),

@@ -5,12 +5,13 @@
  */
 import type { Pair } from './compare-times.ts'
 import type { DevServer, DevServerOptions, ServerCommand, Startup } from './dev-server.ts'
-import { copyFile, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, cp, mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../packages/cli/src/build/deck/compile.ts'
+import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
 import { openDeck, startDevServer } from './dev-server.ts'
 import { getMedian, report, reportRatio } from './report.ts'
@@ -143,15 +144,12 @@ async function compareStart(folder: string): Promise<void> {
   report('Requests of npm start', { value: getMedianOf(({ requests }) => requests), unit: '', limit: MAX_REQUESTS })
 }
 
-async function withTemporaryFolder(work: (folder: string) => Promise<void>): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'podium-author-'))
-  await work(folder).finally(() => rm(folder, { recursive: true }))
-}
+const ROWS = ['start', 'articles']
+const rows = process.argv.length > 2 ? process.argv.slice(2) : ROWS
+const unknown = rows.find(row => !ROWS.includes(row))
+if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${ROWS.join(', ')}`)
 
-const rows = process.argv.slice(2)
-const isSelected = (row: string) => rows.length === 0 || rows.includes(row)
-
-if (isSelected('start') && !process.env.ARTICLE) await withTemporaryFolder(compareStart)
-if (isSelected('articles')) {
-  for (const input of INPUTS) await withTemporaryFolder(folder => compareServers(input, folder))
+if (rows.includes('start') && !process.env.ARTICLE) await withTemporaryFolder(tmpdir(), compareStart)
+if (rows.includes('articles')) {
+  for (const input of INPUTS) await withTemporaryFolder(tmpdir(), folder => compareServers(input, folder))
 }

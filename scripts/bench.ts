@@ -8,7 +8,8 @@ import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src
 const usage = `Usage: npm run bench [-- NAME[:ROW]...]
 Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded.
   NAME  Run only the benchmarks whose names contain NAME, such as compiler, export, site
-  ROW   Run only this row of export (prose, math, diagrams, drawings, example, talk) or build (prose, example)`
+  ROW   Run only this row of export (prose, math, diagrams, drawings, example, talk), build (prose, example)
+        or dev-server (start, articles)`
 
 /** Runs bench/*.bench.ts in sequence, optionally filtered by name. */
 await runAndReport(async () => {

@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
-import { copyFile, readdir, readFile } from 'node:fs/promises'
+import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
@@ -378,6 +378,22 @@ it('plays a video for the audience when the presenter starts it', async () => {
   await expect
     .poll(() => findVideo(there).evaluate((video: HTMLVideoElement) => video.played.length))
     .toBeGreaterThan(0)
+})
+
+it('updates the list of slides when a custom slide moves', async () => {
+  await writeFile(join(talk.folder, 'custom.slide.md'), '# Custom\n')
+  const saveWithCustomSlide = (section: string) =>
+    save(createSampleArticle('Moved').replace(`## ${section}\n`, '$&\n<!-- slide: file custom.slide.md -->\n'))
+  const findCustomSlide = () =>
+    projector
+      .evaluate(`__slidev__.nav.slides.find(({ meta }) => meta.slide.title === 'Custom').no`)
+      .catch(() => 'loading')
+
+  await saveWithCustomSlide('Seven')
+  await expect.poll(findCustomSlide).toBe(8)
+  await waitForSlide(projector)
+  await saveWithCustomSlide('Eight')
+  await expect.poll(findCustomSlide).toBe(9)
 })
 
 it('shows an edited title as text while loading, in the article’s language', async () => {

@@ -1,10 +1,9 @@
 /** The dev server compiles each module on request. These plugins keep what the first slide doesn't need out of its way. */
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
-import { normalizePath } from 'vite'
-import { resolveProjectPath } from '#base/paths'
+import { resolveProjectPath, toViteFsUrl } from '#base/paths'
 
-const STARTUP_MODULE = normalizePath(resolveProjectPath('packages/client/src/slidev/startup.ts'))
+const STARTUP_MODULE = toViteFsUrl(resolveProjectPath('packages/client/src/slidev/startup.ts'))
 const SLIDES_MODULE = '/@slidev/slides'
 const RE_FRONTMATTER_FACADE = /'\/@slidev\/slides\/(\d+)\/frontmatter'/g
 const SCRIPT_START = '<script setup lang="ts">'

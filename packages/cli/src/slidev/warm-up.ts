@@ -83,6 +83,8 @@ export function createWarmUpPlugin(
       await transformQuietly(client, url)
     await client.waitForRequestsIdle()
     await waitForQuiet(server)
+    // Slidev replaces the server after some edits.
+    if (!server.httpServer?.listening) return
 
     await transformRecursively(client, main, url => isNeeded(url) && !isLazyModule?.(url))
     for (const id of listSlowModules?.(data.slides) ?? []) await transformQuietly(client, id)

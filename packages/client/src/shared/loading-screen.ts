@@ -13,6 +13,7 @@ export function startLoadingScreen(id: string, colorSchema: string): void {
   /** The total isn't known in advance, so the bar is half full after this many responses, and then slows down. */
   const HALFWAY_RESPONSES = 100
   const screen = document.getElementById(id)!
+  if (new URLSearchParams(location.search).has('print')) return screen.remove()
 
   const scheme = colorSchema === 'auto' ? (localStorage.getItem('slidev-color-schema') ?? 'auto') : colorSchema
   const isDark = scheme === 'auto' ? matchMedia('(prefers-color-scheme: dark)').matches : scheme === 'dark'

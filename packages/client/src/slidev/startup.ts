@@ -7,17 +7,26 @@ import { LOADING_SCREEN_ID } from '../shared/loading-screen.ts'
 /** Whether the page and its first slide have loaded. Only the dev server sets it. */
 export const hasStarted: Ref<boolean> = ref(false)
 
-/** Removes the loading screen once the page and its slide have loaded. A slide that failed counts, so its error shows. */
-export async function finishStartup(): Promise<void> {
-  const { currentSlideRoute, hasPrimarySlide, router } = useNav()
-  await router.isReady()
+/** Resolves once the current slide has loaded or failed. A new window may move to the presenter's slide meanwhile. */
+function waitForCurrentSlide(): Promise<void> {
+  const { currentSlideRoute } = useNav()
+  return new Promise(resolve => {
+    const stop = watch(currentSlideRoute, load)
+    async function load(route: SlideRoute) {
+      await route.load()
+      if (route !== currentSlideRoute.value) return
+      stop()
+      resolve()
+    }
+    void load(currentSlideRoute.value)
+  })
+}
 
-  // A new window may move to the presenter's slide in the meantime.
-  let loaded: SlideRoute | undefined
-  while (hasPrimarySlide.value && loaded !== currentSlideRoute.value) {
-    loaded = currentSlideRoute.value
-    await loaded.load()
-  }
+/** Removes the loading screen once the page and its slide have loaded, and lets the deferred components load. */
+export async function finishStartup(): Promise<void> {
+  const { hasPrimarySlide, router } = useNav()
+  await router.isReady()
+  if (hasPrimarySlide.value) await waitForCurrentSlide()
 
   // Vue mounts the slide first.
   await new Promise(resolve => setTimeout(resolve))

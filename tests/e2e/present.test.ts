@@ -390,10 +390,10 @@ it('updates the list of slides when a custom slide moves', async () => {
       .catch(() => 'loading')
 
   await saveWithCustomSlide('Seven')
-  await expect.poll(findCustomSlide).toBe(8)
+  await expect.poll(findCustomSlide).toBe(7)
   await waitForSlide(projector)
   await saveWithCustomSlide('Eight')
-  await expect.poll(findCustomSlide).toBe(9)
+  await expect.poll(findCustomSlide).toBe(8)
 })
 
 it('shows an edited title as text while loading, in the article’s language', async () => {

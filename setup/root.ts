@@ -18,6 +18,7 @@ import { watchDroppedRequests } from '../packages/client/src/slidev/reconnect/dr
 import { findParentSlide, resolveMovedSlide } from '../packages/client/src/slidev/resolve-moved-slide.ts'
 import { routeKeys } from '../packages/client/src/slidev/route-keys.ts'
 import { syncSourceLines } from '../packages/client/src/slidev/source-lines.ts'
+import { finishStartup } from '../packages/client/src/slidev/startup.ts'
 import { showFooterBanner } from '../packages/client/src/slidev/status-banner.ts'
 import { replacePrerenderedSlide } from '../packages/client/src/slidev/wait-for-first-slide.ts'
 import { createAudienceScreen } from '../packages/client/src/slidev/window-sync/audience-screen.ts'
@@ -104,6 +105,7 @@ export default defineRootSetup(() => {
   if (__DEV__) {
     watchDroppedRequests()
     keepLastSlide(isLoaded)
+    void finishStartup()
   } else {
     syncSiteHeader()
   }

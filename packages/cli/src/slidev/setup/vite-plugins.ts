@@ -15,11 +15,13 @@ import { readDeckDrawings } from '../drawing-imports.ts'
 import { createEntryPointsPlugin } from '../entry-points-plugin.ts'
 import { createEscapePathsPlugins } from '../escape-paths.ts'
 import { createShowDrawnFencesPlugin } from '../fences/show-drawn-fences.ts'
+import { createFirstSlidePlugins } from '../first-slide-plugins.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
+import { createLoadingScreenPlugin } from '../loading-screen-plugin.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
 import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
 import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
@@ -56,9 +58,11 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createEscapePathsPlugins(options),
     createWarmUpPlugin(options, hooks),
     createAccessibleControlsPlugin(options),
+    createFirstSlidePlugins(options),
     createGuardPlugin(options),
     createDownloadsPlugin(options),
     createReconnectPlugin(options),
+    createLoadingScreenPlugin(options),
     createDebounceUnocssPlugin(),
     createSkipUnocssPlugin(),
     createScanEditedDeckPlugin(options),

@@ -26,6 +26,7 @@ export default {
         'bench/*.bench.ts',
         'talk/{scenes/*,scenes/compat/*,components/render-static}.ts',
         'tests/{compat/inspect-captions,compat/inspect-scenes,compat/inspect-slides,e2e/build-site}.ts',
+        'tests/talk/print-build-inputs.ts',
       ],
       ignoreDependencies: WORKSPACE_DEPENDENCIES,
     },
@@ -56,6 +57,7 @@ export default {
       'src/site/main.ts',
       'src/slide-viewer/article-texts.ts',
       'src/slidev/{*,layouts/*}.vue',
+      'src/slidev/startup.ts',
     ),
     // The bundle is built from index.ts, and from the commit that release.d.ts describes.
     'packages/compiler': defineWorkspace('src/compat/v0.9/{index.ts,*.d.ts}'),

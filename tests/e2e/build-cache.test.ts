@@ -9,7 +9,7 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { exportPdf } from '../../packages/cli/src/build/pdf/export-pdf.ts'
 import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { shareBrowser } from '../../packages/cli/src/build/shared-browser.ts'
-import { createProject, PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { createProject, PODIUM_CLI, runPodium } from '../../packages/cli/test/run-podium.ts'
 import { runCommand } from './command.ts'
 
 const ARTICLE = `---
@@ -103,4 +103,21 @@ it('prints the PDF again after any edit, and for any other option', async () => 
       expect(await isPrinted(), name).toBe(true)
     }
   })
+})
+
+it("builds a custom slide again after an edit of a file that the project's scene imports", async () => {
+  const guide = readFileSync('docs/contributing/writing-a-scene.md', 'utf8')
+  const scene = /```ts\n([\s\S]+?)```/.exec(guide)![1]!.replace(/placed: 'The new pod.*/, 'placed,')
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Pods\n\n## Deleting\n\nText.\n\n<!-- slide: file pod.slide.md -->\n',
+    'pod.slide.md': '# Watch\n\n<Scene name="pod-deleted" />\n',
+    'scenes/pod-deleted.ts': `import { placed } from '../captions.ts'\n${scene}`,
+  })
+
+  for (const word of ['Oldinclude', 'Newinclude']) {
+    writeFileSync(join(folder, 'captions.ts'), `export const placed = '${word}'\n`)
+    const { status, stderr } = runPodium('build talk.md', folder)
+    expect(status, stderr).toBe(0)
+  }
+  expect(await findWords([join(folder, 'talk-site')])).toEqual(['Newinclude'])
 })

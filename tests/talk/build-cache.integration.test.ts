@@ -29,6 +29,11 @@ it('in a clone, builds only the languages that an edit can change', () => {
   appendFileSync(join(clone, 'snippets/web.yaml'), '# A comment\n')
   expect(listRebuilt()).toEqual(['en', 'fr'])
 
+  for (const file of ['public/.htaccess', 'data.csv']) {
+    writeFileSync(join(clone, file), 'New')
+    expect(listRebuilt(), file).toEqual(['en', 'fr'])
+  }
+
   // Slidev loads this file by its name.
   mkdirSync(join(clone, 'styles'))
   writeFileSync(join(clone, 'styles/index.css'), 'h1 { color: teal }')

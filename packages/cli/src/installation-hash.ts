@@ -2,7 +2,7 @@ import { readdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { hashContent } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
-import { projectRoot, resolveProjectPath } from '#base/paths'
+import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
 import content from '#extension/content'
 import { isPackage } from '../../../bin/load.js'
 
@@ -19,8 +19,12 @@ const SOURCES = new Set([
   ...[...(content.texts ?? []), ...(content.sources ?? [])].map(path => path.replace(/\/.*/, '')),
 ])
 
-/** Hidden files include an editor's backups and swap files. */
 const RE_IGNORED_NAME = /^node_modules$|^\.|~$/
+
+/** An editor's backups and swap files are no sources, but Vite publishes everything in public/. */
+function isIgnored(folder: string, name: string): boolean {
+  return RE_IGNORED_NAME.test(name) && !isWithin(resolveProjectPath('public'), folder)
+}
 
 /** Each is an input of its own deck only, so editing one leaves the other builds valid. */
 function isTalkArticle(path: string): boolean {
@@ -38,7 +42,7 @@ function listFileStamps(path: string, visited: Set<string>): string[] {
     visited.add(realPath)
 
     return readdirSync(path)
-      .filter(name => !RE_IGNORED_NAME.test(name))
+      .filter(name => !isIgnored(path, name))
       .sort()
       .flatMap(name => listFileStamps(join(path, name), visited))
   } catch (error) {

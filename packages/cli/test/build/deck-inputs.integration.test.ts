@@ -118,3 +118,13 @@ it("doesn't know the inputs of a deck that was edited by hand", async () => {
   writeFileSync(deck.entry, `${readFileSync(deck.entry, 'utf8')}\n---\n\n<<< ../count.ts\n`)
   expect(hasKnownInputs(deck)).toBe(false)
 })
+
+it.each<Record<string, string | string[]>>([{ theme: './my-theme' }, { addons: ['my-addon'] }])(
+  "doesn't know the inputs of a deck with %j",
+  async headmatter => {
+    const deck = await createTalk().compile()
+    expect(
+      hasKnownInputs({ ...deck, config: { article: 'talk.md', language: 'en', output: 'a.md', headmatter } }),
+    ).toBe(false)
+  },
+)

@@ -22,7 +22,7 @@ import { load } from '../../../../bin/load.js'
 import { getReplacedCaptions } from '../compat/talk/captions.ts'
 import { listNodeNotices } from '../compat/talk/nodes.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
-import { getShadowedSceneWarning, hashProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
+import { getShadowedSceneWarning, listSceneNames } from '../scenes/find-scene-files.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { isSceneTag, withCaptionsProp, withTagScene } from '../scenes/scene-tags.ts'
 import { stripSceneInput } from '../scenes/strip-scene-input.ts'
@@ -315,14 +315,12 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     const props = { name: slide.scene, input: slide.input, captions: slide.props?.captions }
     // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
     const { cues } = await summarizeSlide(slide.scene, slide.input, language)
-    // With it, the deck changes when the script does, so a course doesn't reuse the lesson's cached build.
-    const sceneHash = hashProjectScene(slide.scene)
     return {
       markup: renderComponentTag('Scene', props),
       cues: slide.layout === 'question' ? [] : cues,
       wide: true,
       speaks: true,
-      props: { preload: false, ...(sceneHash && { sceneHash }) },
+      props: { preload: false },
     }
   }
   if (slide.diagram !== undefined) {

@@ -8,6 +8,7 @@ import { collectExercises } from './collect-exercises.ts'
 
 export { assertUniqueExercises } from './collect-exercises.ts'
 export { describePlayground } from './describe-playground.ts'
+export { hashProjectScenes } from './hash-project-scenes.ts'
 
 /** Returns the playground's cluster states, which the decks load too. */
 export async function writePlayground(site: Site, out: string): Promise<string[]> {

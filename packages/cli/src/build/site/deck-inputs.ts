@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { hashFiles, hashRelativeFiles, listFilesRecursively } from '#base/cache'
 import { projectRoot } from '#base/paths'
+import extension from '#extension'
 import { hashSources } from '../../installation-hash.ts'
 import { findTalkDeck } from '../../slidev/borrow-captions.ts'
 import { isStub, listStubs } from '../../slidev/stubs.ts'
@@ -16,9 +17,8 @@ import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
 /** A compiled custom slide imports a module from outside the deck's folder, other than Vue. */
 const RE_MODULE_IMPORT = /\b(?:from|import)\s*\(?["'](?!\.\/|vue["'])/
 
-/** The files in a deck's folder that Slidev and Vite may load, unlike a log or an export. */
-const RE_SOURCE_FILE = /\.(?:[cm]?[jt]sx?|vue|css|html|json|ya?ml|svg|png|jpe?g|gif|webp|avif)$|^\.env/
-const RE_IGNORED_FOLDER = /^(?:node_modules|dist|images)$|^\./
+/** What no deck in a clone loads: outputs, logs, and the hidden files of other tools. */
+const RE_IGNORED_NAME = /^(?:node_modules|dist)$|^\.(?!env)|\.(?:log|out|pdf|pptx)$/
 
 /** The talk's decks are compiled in place in a clone. Every other deck has a folder of its own. */
 function isInClone(entry: string): boolean {
@@ -32,21 +32,26 @@ function listCompiledFiles(entry: string): string[] {
 }
 
 /** Slidev finds layouts, styles and configs beside the deck by name, and they may import any file of the clone. */
-function hashClone(): string {
-  const isSourceFolder = (name: string) =>
-    !RE_IGNORED_FOLDER.test(name) && !existsSync(join(projectRoot, name, MANIFEST_FILE))
-  const sources = readdirSync(projectRoot, { withFileTypes: true })
-    .filter(entry => (entry.isFile() ? RE_SOURCE_FILE.test(entry.name) : isSourceFolder(entry.name)))
-    .map(({ name }) => name)
-  return hashSources(sources)
+function hashClone({ decks }: Site): string {
+  const isOutput = (path: string) => decks.some(({ entry }) => entry === path) || existsSync(join(path, MANIFEST_FILE))
+  const names = readdirSync(projectRoot).filter(name => !RE_IGNORED_NAME.test(name))
+  return hashSources(names.filter(name => !isOutput(resolve(projectRoot, name))))
 }
 
-/** A deck that is edited by hand, or that loads the author's modules, may use any other file. */
-export function hasKnownInputs({ entry, dependencies }: SiteDeck): boolean {
-  if (!dependencies || !isUneditedDeck(readFileSync(entry))) return false
+/** A deck that is edited by hand, or that loads the author's modules, theme or addons, may use any other file. */
+export function hasKnownInputs({ entry, dependencies, config }: SiteDeck): boolean {
+  const { theme = 'default', addons } = config?.headmatter ?? {}
+  if (!dependencies || theme !== 'default' || addons || !isUneditedDeck(readFileSync(entry))) return false
+
   return !listCompiledFiles(entry).some(
     file => isStub(file) || (file.endsWith('.slide.md') && RE_MODULE_IMPORT.test(readFileSync(file, 'utf8'))),
   )
+}
+
+/** Reads the deck and its custom slides. */
+function readSlideText(entry: string): string {
+  const files = listFilesRecursively([entry, join(dirname(entry), 'own')]).filter(file => file.endsWith('.md'))
+  return files.map(file => readFileSync(file, 'utf8')).join('\n')
 }
 
 /** Call it before the build, during which Slidev adds its own files to the deck's folder. */
@@ -68,9 +73,11 @@ export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
 export async function listInputs(deck: SiteDeck, site: Site): Promise<unknown> {
   const { entry, article, citedArticle, config, hiddenParts, lesson, language, pdf } = deck
   const { decks, address, notes, hasPlayground } = site
+  const hooks = await extension.loadSite?.()
   return {
     sources: hashFiles(listSources(deck)),
-    clone: isInClone(entry) ? hashClone() : undefined,
+    scenes: await hooks?.hashProjectScenes(readSlideText(entry)),
+    clone: isInClone(entry) ? hashClone(site) : undefined,
     deck: { article, config, hiddenParts, citedArticle, lesson, language, pdf },
     // A lesson doesn't depend on the other lessons.
     languages: lesson ? undefined : decks.map(({ language }) => language),

@@ -58,11 +58,13 @@ it('presents the files of a root as they change, serves no others, and styles a 
   await waitForPadding('late', 6)
   await page.waitForSelector('#top', { state: 'detached', timeout: PAGE_LOAD_TIMEOUT })
 
+  // The page has just reloaded, and Vite doesn't update a slide that is still loading.
+  await page.keyboard.press('ArrowLeft')
+  await page.getByText('First sentence.').waitFor({ timeout: PAGE_LOAD_TIMEOUT })
   const deck = join(talk.folder, 'temporary/deck/article.md')
   await writeFile(
     deck,
     (await readFile(deck, 'utf8')).replace('First sentence.', '<b id="hand" class="pl-37px">Hand</b>'),
   )
-  await page.keyboard.press('ArrowLeft')
   await waitForPadding('hand', 37)
 })

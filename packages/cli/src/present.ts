@@ -198,8 +198,9 @@ export async function present(options: PresentOptions): Promise<number> {
   })
   let updating: Promise<void> | undefined
   update = () => void (updating = runLoop())
-  // The first slides are ready (packages/cli/src/slidev/warm-up.ts), so there is CPU time to warm up the compiler.
-  slidev.on('message', event => event === 'ready' && update())
+  // The first slides are ready (packages/cli/src/slidev/warm-up.ts), so there is CPU time to warm up the compiler,
+  // unless a save has already done that.
+  slidev.on('message', event => event === 'ready' && !updating && update())
   slidev.on('message', event => event === 'listening' && editorUrl && console.log(`\n  Editor: ${editorUrl}\n`))
   const code = await waitForExit(slidev)
   await watcher.close()

@@ -7,7 +7,6 @@ import { projectRoot, resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
 import { measureRun } from './compare-commands.ts'
-import { measureMedianPair } from './compare-times.ts'
 import { reportRatio } from './report.ts'
 
 const MAX_EXPORT_RATIO = 0.8
@@ -35,11 +34,9 @@ await withTemporaryFolder(tmpdir(), async folder => {
   // The first run simulates the scenes, and builds the renderer, the web editor and the playground.
   await run(['build'])
 
-  const exports = await measureMedianPair(3, async () => [
-    await run(['export']),
-    (await run(['export', '--lang', 'en'])) + (await run(['export', '--lang', 'fr'])),
-  ])
-  reportRatio('Export both languages, relative to one after the other', exports, MAX_EXPORT_RATIO)
+  const atOnce = await run(['export'])
+  const inTurn = (await run(['export', '--lang', 'en'])) + (await run(['export', '--lang', 'fr']))
+  reportRatio('Export both languages, relative to one after the other', [atOnce, inTurn], MAX_EXPORT_RATIO)
 
   const full = await run(['build'])
   const unchanged = await run(['build'], true)

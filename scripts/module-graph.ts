@@ -23,13 +23,13 @@ function parseModule(file: string) {
   return program
 }
 
-function listRuntimeSpecifiers(file: string): string[] {
+function listRuntimeSpecifiers(file: string, skipDynamic: boolean): string[] {
   const specifiers: unknown[] = []
   new Visitor({
     ImportDeclaration: node => node.importKind !== 'type' && specifiers.push(node.source.value),
     ExportAllDeclaration: node => node.exportKind !== 'type' && specifiers.push(node.source.value),
     ExportNamedDeclaration: node => node.exportKind !== 'type' && specifiers.push(node.source?.value),
-    ImportExpression: ({ source }) => source.type === 'Literal' && specifiers.push(source.value),
+    ImportExpression: ({ source }) => !skipDynamic && source.type === 'Literal' && specifiers.push(source.value),
   }).visit(parseModule(file))
   return specifiers.filter(specifier => typeof specifier === 'string')
 }
@@ -46,11 +46,11 @@ function resolveLocalImport(specifier: string, importer: string): string | undef
  * Lists the entry modules and every local file that they import at run time, directly or indirectly.
  * Type-only imports are skipped. Files other than scripts are listed but not parsed.
  */
-export function listTransitiveImports(entries: readonly string[]): string[] {
+export function listTransitiveImports(entries: readonly string[], { skipDynamic = false } = {}): string[] {
   const files = new Set(entries.map(entry => resolve(entry)))
   // Iterating over a Set also visits the items that are added meanwhile.
   for (const file of files) {
-    for (const specifier of RE_SCRIPT.test(file) ? listRuntimeSpecifiers(file) : []) {
+    for (const specifier of RE_SCRIPT.test(file) ? listRuntimeSpecifiers(file, skipDynamic) : []) {
       const imported = resolveLocalImport(specifier, file)
       if (imported) files.add(imported)
     }

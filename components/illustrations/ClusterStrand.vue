@@ -6,7 +6,10 @@ import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.t
 import { StrandPicture } from '../../talk/components/strand/StrandPicture.ts'
 
 /** The illustration on the cover, section and closing slides: `<ClusterStrand view="nodes" />`. */
-defineProps<{ view: StrandViewName }>()
+defineProps<{
+  // To resolve an imported type, Vue would load TypeScript while the browser waits for the cover.
+  view: /* @vue-ignore */ StrandViewName
+}>()
 
 /** When the slide becomes active, the view zooms in from the whole cluster. */
 const arrives = ref(false)

@@ -17,6 +17,23 @@ it.each([
   expect(listTransitiveImports([resolveProjectPath(`packages/${entry}.ts`)]).length).toBeLessThanOrEqual(limit)
 })
 
+// The first slide waits for these modules, and the compiler would add 700 more. It runs in a worker.
+it.each([
+  'cli/src/commands/present',
+  'cli/src/project-compiler',
+  'cli/src/slidev/setup/preparser',
+  'cli/src/slidev/setup/vite-plugins',
+  'compiler/inputs',
+  'kubernetes/src/vite/slidev-hooks',
+])('%s loads without the Markdown parser', entry => {
+  const listImports = (name: string) =>
+    listTransitiveImports([resolveProjectPath(`packages/${name}.ts`)], { skipDynamic: true })
+  const parser = resolveProjectPath('packages/compiler/src/parse/markdown/parse.ts')
+
+  expect(listImports(entry)).not.toContain(parser)
+  expect(listImports('compiler/source')).toContain(parser)
+})
+
 it.each(['cluster', 'compiler', 'unfold'])('no two exported types in packages/%s share a name', name => {
   const folder = resolveProjectPath(`packages/${name}/src`)
   // public.d.ts repeats some names on purpose: it is the narrower view that users get.

@@ -1,7 +1,7 @@
 import type { TextLookup } from '#compiler'
 import { readFileSync } from 'node:fs'
 import { rethrowUnlessSystemError } from '#base/errors'
-import { isSecretFile, MAX_ARTICLE_BYTES } from '#compiler'
+import { isSecretFile, MAX_ARTICLE_BYTES } from '#compiler/inputs'
 import { decodeIncludedText } from '#compiler/utils'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 

@@ -69,7 +69,7 @@ async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<Deck
         : `${CONFIG_FILE}: no decks found. Write: export default defineDecks({ decks: [{ article, language, output }] })`,
     )
   }
-  const { checkSlideOptions } = await import('#compiler')
+  const { checkSlideOptions } = await import('#compiler/inputs')
   const invalid = data.decks
     .flatMap(deck => checkSlideOptions(deck).problems)
     .find(({ severity }) => severity === 'error')

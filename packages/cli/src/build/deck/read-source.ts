@@ -1,6 +1,7 @@
 import type { Diagnostic } from '#compiler'
 import { readFile } from 'node:fs/promises'
-import { ArticleError, decodeArticle } from '#compiler'
+import { decodeArticle } from '#compiler/inputs'
+import { ArticleError } from '#compiler/utils'
 import { isImported } from '#formats/files'
 
 export interface ArticleSource {

@@ -105,19 +105,25 @@ it('prints the PDF again after any edit, and for any other option', async () => 
   })
 })
 
-it("builds a custom slide again after an edit of a file that the project's scene imports", async () => {
+it.each([
+  ['a custom slide', 'slide: file pod.slide.md', 'talk.md'],
+  ["an outline's reading view", 'slide: scene pod-deleted', 'talk.outline.md'],
+])("builds %s again after an edit of a file that the project's scene imports", async (_, directive, input) => {
   const guide = readFileSync('docs/contributing/writing-a-scene.md', 'utf8')
   const scene = /```ts\n([\s\S]+?)```/.exec(guide)![1]!.replace(/placed: 'The new pod.*/, 'placed,')
   const folder = createProject({
-    'talk.md': '---\nlang: en\n---\n\n# Pods\n\n## Deleting\n\nText.\n\n<!-- slide: file pod.slide.md -->\n',
+    'talk.md': `---\nlang: en\n---\n\n# Pods\n\n## Deleting\n\nText.\n\n<!-- ${directive} -->\n`,
+    'talk.outline.md': '---\nsource: talk.md\n---\n\n## Pods come back\n\nText.\n',
     'pod.slide.md': '# Watch\n\n<Scene name="pod-deleted" />\n',
     'scenes/pod-deleted.ts': `import { placed } from '../captions.ts'\n${scene}`,
+    'scenes/unfinished.ts': `${scene}\nconst =`,
   })
 
   for (const word of ['Oldinclude', 'Newinclude']) {
     writeFileSync(join(folder, 'captions.ts'), `export const placed = '${word}'\n`)
-    const { status, stderr } = runPodium('build talk.md', folder)
+    const { status, stderr } = runPodium(`build ${input} -o talk-site`, folder)
     expect(status, stderr).toBe(0)
+    expect(stderr).not.toContain('unfinished')
   }
   expect(await findWords([join(folder, 'talk-site')])).toEqual(['Newinclude'])
 })

@@ -14,16 +14,25 @@ export function hashContent(text: string | Uint8Array): string {
 /** Memoized because every scene hashes the same 400 or so files. */
 const fileHashes = new Map<string, { stamp: string; hash: string }>()
 
+/** A larger file, such as a video, is compared by its size and change time. */
+const MAX_HASHED_BYTES = 64e6
+
 function hashFile(file: string): string {
-  const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
-  if (!stats?.isFile()) return ''
-  const stamp = `${stats.ctimeNs} ${stats.size}`
-  if (fileHashes.get(file)?.stamp !== stamp)
-    fileHashes.set(file, { stamp, hash: `${file} ${hashContent(readFileSync(file))}` })
-  return fileHashes.get(file)!.hash
+  try {
+    const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
+    if (!stats?.isFile()) return ''
+    const stamp = `${stats.ctimeNs} ${stats.size}`
+    if (stats.size > MAX_HASHED_BYTES) return `${file} ${stamp}`
+
+    if (fileHashes.get(file)?.stamp !== stamp)
+      fileHashes.set(file, { stamp, hash: `${file} ${hashContent(readFileSync(file))}` })
+    return fileHashes.get(file)!.hash
+  } catch (error) {
+    return rethrowUnlessSystemError(error) ?? ''
+  }
 }
 
-/** Hashes the paths and contents of files. A missing file counts as an empty string. */
+/** Hashes the paths and contents of files. A missing or unreadable file counts as an empty string. */
 export const hashFiles = (files: string[]): string => hashContent(files.map(hashFile).join())
 
 /** Like {@link hashFiles}, but the same for a copy of the files in another folder. */

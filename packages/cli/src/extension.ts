@@ -153,8 +153,8 @@ export interface DeckPlayground {
 
 export interface SiteHooks {
   describePlayground: (deck: SiteDeck) => Promise<DeckPlayground>
-  /** Changes with the user's scripts that a deck shows, which are not among its files. */
-  hashProjectScenes: (deckText: string) => Promise<string>
+  /** Changes with the user's scenes, which are not among a deck's files. */
+  hashProjectScenes: () => Promise<string>
   /** @throws UserError if two lessons use one ID for different exercises */
   assertUniqueExercises: (playgrounds: readonly DeckPlayground[]) => void
   /**

@@ -1,5 +1,5 @@
 import type { Site } from '../../src/build/site/site.ts'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
@@ -66,7 +66,7 @@ function createTalk(files = {}) {
     })
     return hasRun
   }
-  return { edit, compile, isBuilt }
+  return { folder, edit, compile, isBuilt }
 }
 
 it.each([
@@ -86,6 +86,16 @@ it.each([
 
   edit(name, from, to)
   expect(await isBuilt()).toBe(true)
+})
+
+it("builds a deck that refers to files which can't be read", async () => {
+  const { folder, isBuilt } = createTalk({
+    'talk.md': '# Ponds\n\n## Demo\n\n![Demo](demo.mp4)\n\n## Frogs\n\n![A frog](frog.svg/small.svg)\n',
+    'demo.mp4': '',
+  })
+  truncateSync(join(folder, 'demo.mp4'), 2.2e9)
+  expect(await isBuilt()).toBe(true)
+  expect(await isBuilt()).toBe(false)
 })
 
 it('has a separate build for each option', async () => {

@@ -1,14 +1,16 @@
 import { hashFiles } from '#base/cache'
+import { evaluateModule } from '#cli/evaluate'
 import { findProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
 
-/** Hashes the scenes of the user's project that a deck names, with every file that they import. */
-export async function hashProjectScenes(deckText: string): Promise<string> {
-  const files: string[] = []
-  for (const name of listSceneNames().filter(name => findProjectScene(name) && deckText.includes(name))) {
-    const { simulateChapter } = await import('../vite/simulate-scene.ts')
-    // If a slide shows a broken scene, its build reports the error.
-    const scene = await simulateChapter(name).catch(() => undefined)
-    files.push(findProjectScene(name)!, ...(scene?.dependencies ?? []))
-  }
-  return hashFiles(files)
+/** Loads a scene without simulating it. If a deck shows a broken one, its build reports the error. */
+async function listImportedFiles(file: string): Promise<string[]> {
+  const loaded = await evaluateModule(`import ${JSON.stringify(file)}\nexport default null`).catch(() => undefined)
+  return loaded?.dependencies ?? []
+}
+
+/** Hashes all scenes of the user's project with their imports. A reading view can show one that no slide names. */
+export async function hashProjectScenes(): Promise<string> {
+  const scenes = listSceneNames().flatMap(name => findProjectScene(name) ?? [])
+  const imported = await Promise.all(scenes.map(listImportedFiles))
+  return hashFiles([...scenes, ...imported.flat()])
 }

@@ -48,12 +48,6 @@ export function hasKnownInputs({ entry, dependencies, config }: SiteDeck): boole
   )
 }
 
-/** Reads the deck and its custom slides. */
-function readSlideText(entry: string): string {
-  const files = listFilesRecursively([entry, join(dirname(entry), 'own')]).filter(file => file.endsWith('.md'))
-  return files.map(file => readFileSync(file, 'utf8')).join('\n')
-}
-
 /** Call it before the build, during which Slidev adds its own files to the deck's folder. */
 export function hashCompiledDeck({ entry }: SiteDeck): string {
   return hashRelativeFiles(dirname(entry), listCompiledFiles(entry))
@@ -76,7 +70,7 @@ export async function listInputs(deck: SiteDeck, site: Site): Promise<unknown> {
   const hooks = await extension.loadSite?.()
   return {
     sources: hashFiles(listSources(deck)),
-    scenes: await hooks?.hashProjectScenes(readSlideText(entry)),
+    scenes: await hooks?.hashProjectScenes(),
     clone: isInClone(entry) ? hashClone(site) : undefined,
     deck: { article, config, hiddenParts, citedArticle, lesson, language, pdf },
     // A lesson doesn't depend on the other lessons.

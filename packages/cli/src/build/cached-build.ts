@@ -17,6 +17,8 @@ export interface CachedBuild {
   inputs?: unknown
   /** Fills an empty folder. */
   build: (folder: string) => Promise<unknown>
+  /** Checks an earlier build, which is replaced if it has lost files. */
+  isComplete?: (folder: string) => Promise<boolean>
 }
 
 /** Renames it first, because a half-deleted build would count as a hit. */
@@ -32,9 +34,11 @@ async function removeUnusedBuilds(parent: string): Promise<void> {
 }
 
 /** Returns the folder of a build's output. The build runs only if Podium or the inputs have changed. */
-export async function getCachedBuild({ name, inputs, build }: CachedBuild): Promise<string> {
+export async function getCachedBuild({ name, inputs, build, isComplete }: CachedBuild): Promise<string> {
   const parent = join(cacheFolder, 'builds', name)
   const folder = join(parent, hashContent(JSON.stringify([getInstallationHash(), inputs])))
+  if (existsSync(folder) && (await isComplete?.(folder)) === false) await removeCachedBuild(folder)
+
   if (!existsSync(folder)) {
     // Build and rename: two commands may build at once, and either can be killed.
     await withTemporaryFolder(parent, async draft => {

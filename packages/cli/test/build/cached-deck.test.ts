@@ -72,6 +72,16 @@ it.skipIf(process.platform === 'win32')('lets no other user read a cached build 
   expect(readdirSync(entry).map(name => statSync(join(entry, name)).mode & 0o077)).toEqual([0])
 })
 
+it.each(['pages/index.html', 'deck.json'])('repeats a build whose %s was deleted from the cache', async file => {
+  const { path, publish } = createDeck()
+  await publish()
+  const entry = join(cacheFolder, 'builds/decks', hashContent(path))
+  rmSync(join(entry, readdirSync(entry)[0]!, file))
+
+  expect((await publish()).isBuilt).toBe(true)
+  expect((await publish()).isBuilt).toBe(false)
+})
+
 it('repeats a build that printed a warning', async () => {
   vi.spyOn(console, 'warn').mockImplementation(() => {})
   const { publish } = createDeck()

@@ -1,5 +1,5 @@
 import type { Site } from '../../src/build/site/site.ts'
-import { mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../src/build/deck/compile.ts'
@@ -46,12 +46,12 @@ Toads are dry.
   'unused.md': 'Not included.\n',
 }
 
-function createTalk(files = {}) {
+function createTalk(files = {}, input = 'talk.md') {
   const folder = createProject({ ...FILES, ...files })
   const edit = (name: string, from: string, to: string) =>
     writeFileSync(join(folder, name), readFileSync(join(folder, name), 'utf8').replace(from, to))
   // Each command compiles into a new temporary folder.
-  const compile = () => compileArticle(join(folder, 'talk.md'), { outDir: join(createProject(), 'deck') })
+  const compile = () => compileArticle(join(folder, input), { outDir: join(createProject(), 'deck') })
 
   async function isBuilt(options: Partial<Site> = {}) {
     const deck = await compile()
@@ -88,12 +88,34 @@ it.each([
   expect(await isBuilt()).toBe(true)
 })
 
+it.each([
+  ["a scene block's manifest", '```scene\nkubectl apply -f pod.yaml\n```', 'pod.yaml'],
+  ['a recording', '<!-- slide: recording pond.story -->', 'pond.story'],
+])('builds an outline again after an edit of %s that only its article shows', async (_, scene, name) => {
+  const { edit, isBuilt } = createTalk(
+    {
+      'talk.outline.md': '---\nsource: article.md\n---\n\n## Frogs\n\nFrogs are green.\n',
+      'article.md': `# Ponds\n\n## Frogs\n\nFrogs are green.\n\n## Pods\n\n${scene}\n`,
+      'pond.story': 'pond',
+    },
+    'talk.outline.md',
+  )
+  await isBuilt()
+  expect(await isBuilt()).toBe(false)
+
+  edit(name, 'pond', 'lake')
+  expect(await isBuilt()).toBe(true)
+})
+
 it("builds a deck that refers to files which can't be read", async () => {
+  const names = ['demo.mp4', 'frog.svg/small.svg', 'loop.png', `${'long'.repeat(70)}.png`, 'a%00.png']
   const { folder, isBuilt } = createTalk({
-    'talk.md': '# Ponds\n\n## Demo\n\n![Demo](demo.mp4)\n\n## Frogs\n\n![A frog](frog.svg/small.svg)\n',
+    'talk.md': `# Ponds\n\n## Frogs\n\n${names.map(name => `![A frog](${name})`).join('\n\n')}\n`,
     'demo.mp4': '',
   })
   truncateSync(join(folder, 'demo.mp4'), 2.2e9)
+  symlinkSync('loop.png', join(folder, 'loop.png'), 'junction')
+
   expect(await isBuilt()).toBe(true)
   expect(await isBuilt()).toBe(false)
 })

@@ -4,11 +4,12 @@ import { dirname, isAbsolute, join, relative } from 'node:path'
 import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { splitDiagramContext } from '#compiler/utils'
-import { isArticle, isImported, listInputPaths } from '#formats/files'
+import { isArticle, isImported } from '#formats/files'
 import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
 import { createTextLookup, findIncludedFile } from './include-lookup.ts'
+import { listSceneFiles } from './list-scene-files.ts'
 import { listIconManifests } from './load-icons.ts'
 import { resolveArticle } from './project-config.ts'
 import { readSource } from './read-source.ts'
@@ -89,8 +90,7 @@ export async function loadCitedArticle(
   const iconPacks = requests.flatMap(request => listIconManifests(request.source, path))
   // The reading view plays the article's scenes, so their files are dependencies too.
   const slides = [...scenes.map(({ config }) => config), ...Object.values(deckConfig?.slides ?? {})]
-  for (const named of slides.flatMap(({ input, props }) => listInputPaths(input ?? props)))
-    textFiles.findInProject(named.path)
+  for (const name of slides.flatMap(listSceneFiles)) textFiles.findInProject(name)
   const dependencies = [
     path,
     ...textFiles.requestedPaths,

@@ -3,7 +3,7 @@ import type { Site, SiteDeck, SiteFolders } from './site.ts'
 import { chmod, cp, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { hashContent } from '#base/cache'
+import { hashContent, listFilesRecursively } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
 import { getCachedBuild, removeCachedBuild } from '../cached-build.ts'
 import { countLoggedWarnings, logWarning } from '../log.ts'
@@ -13,12 +13,25 @@ interface DeckRecord {
   built: BuiltDeck
   /** Repeated for a cached deck, so that `--strict` gives the same result. */
   warnings: string[]
+  fileCount: number
 }
 
 const RECORD_FILE = 'deck.json'
 const KEEP_MS = 30 * 24 * 3_600_000
 
 const getFolders = (folder: string): SiteFolders => ({ slides: join(folder, 'slides'), pages: join(folder, 'pages') })
+
+const countFiles = (folder: string): number => listFilesRecursively(Object.values(getFolders(folder))).length
+
+async function readRecord(folder: string): Promise<DeckRecord> {
+  return JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8'))
+}
+
+/** The cache can be inside the project, where a cleanup such as deleting all PDFs reaches it. */
+async function isComplete(folder: string): Promise<boolean> {
+  const record = await readRecord(folder).catch(() => undefined)
+  return record?.fileCount === countFiles(folder)
+}
 
 /** Each article has its own entry, which nothing replaces after its file is renamed or deleted. */
 async function removeUnusedDecks(parent: string): Promise<void> {
@@ -51,7 +64,8 @@ export async function copyCachedDeck(
 
     // A file that was saved during the build may have had other text in it. Unrecorded warnings must be repeated too.
     isReusable = isDeepStrictEqual(state, await readState()) && countLoggedWarnings() === logged
-    await writeFile(join(draft, RECORD_FILE), JSON.stringify({ built, warnings } satisfies DeckRecord))
+    const record: DeckRecord = { built, warnings, fileCount: countFiles(draft) }
+    await writeFile(join(draft, RECORD_FILE), JSON.stringify(record))
     await removeUnusedDecks(join(draft, '../../..')).catch(rethrowUnlessSystemError)
   }
 
@@ -59,11 +73,12 @@ export async function copyCachedDeck(
     name: `decks/${hashContent(deck.path ?? deck.entry)}`,
     inputs: [state.inputs, hashCompiledDeck(deck)],
     build: buildInto,
+    isComplete,
   })
   const cached = getFolders(folder)
   await cp(cached.slides, out.slides, { recursive: true })
   await cp(cached.pages, out.pages, { recursive: true })
-  const { built, warnings } = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8')) as DeckRecord
+  const { built, warnings } = await readRecord(folder)
   if (!isReusable) await removeCachedBuild(folder)
 
   for (const warning of warnings) (site.onWarning ?? logWarning)(warning)

@@ -1,6 +1,6 @@
 /** What a deck's part of a site depends on, besides Podium's own files. */
 import type { Site, SiteDeck } from './site.ts'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { hashFiles, hashRelativeFiles, listFilesRecursively } from '#base/cache'
@@ -12,7 +12,6 @@ import { isStub, listStubs } from '../../slidev/stubs.ts'
 import { isUneditedDeck } from '../deck/write-decks.ts'
 import { getBrowserStamp } from '../environment-stamp.ts'
 import { MANIFEST_FILE } from '../safe-write/generated-files-manifest.ts'
-import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
 
 /** A compiled custom slide imports a module from outside the deck's folder, other than Vue. */
 const RE_MODULE_IMPORT = /\b(?:from|import)\s*\(?["'](?!\.\/|vue["'])/
@@ -60,7 +59,9 @@ function listSources({ entry, path, dependencies = [], language }: SiteDeck): st
 
 /** Unlike their hash, these also change when a file is saved and then restored. */
 export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
-  return listSources(deck).map(path => statEntry(resolveRealPath(path))?.ctimeMs)
+  return listSources(deck).map(path =>
+    existsSync(path) ? statSync(path, { throwIfNoEntry: false })?.ctimeMs : undefined,
+  )
 }
 
 /** Returns the other inputs, as JSON. */

@@ -120,11 +120,13 @@ async function compareServers(input: Input, folder: string): Promise<void> {
 }
 
 /** Compares the command of `npm start` with `slidev`, both on the clone's own deck and with warm caches. */
-async function compareStart(folder: string): Promise<void> {
-  const env = await createEmptyCaches(folder)
+async function compareStart(): Promise<void> {
+  // With another cache, Podium would compile the talk to a temporary folder first.
+  const env = { PODIUM_CACHE: undefined }
   const podium = { program: process.execPath, args: [podiumBin, 'present', '--no-open', '--port', PORTS.Podium], env }
   const slidev = { program: 'slidev', args: ['--port', PORTS.Slidev], env }
-  const cold = await measureStartup(podium)
+  // The first run fills the caches.
+  await measureStartup(podium)
 
   const startups: Startup[] = []
   const warm = await measureMedianPair(STARTUP_ROUNDS, async () => {
@@ -133,7 +135,6 @@ async function compareStart(folder: string): Promise<void> {
   })
   const getMedianOf = (read: (startup: Startup) => number) => getMedian(startups.map(read))
 
-  report('First slide of npm start, cold', { value: cold.firstSlide, unit: ' s' })
   reportRatio('First slide of npm start, relative to slidev, warm', warm, MAX_STARTUP_RATIO)
   report('First paint of npm start', { value: getMedianOf(({ firstPaint }) => firstPaint), unit: ' s' })
   report('Blank page of npm start', {
@@ -149,7 +150,7 @@ const rows = process.argv.length > 2 ? process.argv.slice(2) : ROWS
 const unknown = rows.find(row => !ROWS.includes(row))
 if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${ROWS.join(', ')}`)
 
-if (rows.includes('start') && !process.env.ARTICLE) await withTemporaryFolder(tmpdir(), compareStart)
+if (rows.includes('start') && !process.env.ARTICLE) await compareStart()
 if (rows.includes('articles')) {
   for (const input of INPUTS) await withTemporaryFolder(tmpdir(), folder => compareServers(input, folder))
 }

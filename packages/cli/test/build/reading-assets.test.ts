@@ -43,3 +43,16 @@ it("gives the reading view's assets new names when their content changes", async
   expect(references).toContainEqual(expect.stringMatching(/\.woff2$/))
   expect(references.filter(name => !after.has(name))).toEqual([])
 })
+
+it('loads what only pictures, the progress and the offline cache need after the first screen', async () => {
+  const files = [...(await buildFiles('Pods'))]
+  const readAsset = (prefix: string) => files.find(([name]) => name.startsWith(prefix))![1]
+
+  expect(readAsset('index.html')).not.toMatch(/--actor-kubelet:|rel="stylesheet"/)
+  expect(readAsset('assets/picture-styles-')).toContain('--actor-kubelet:')
+  // The header highlights search results with it.
+  expect(readAsset('index.html')).toContain('--actor-kube-scheduler-soft:')
+
+  expect(readAsset('assets/read-')).not.toMatch(/next-step|localStorage|serviceWorker/)
+  expect(readAsset('assets/read-'), 'a static import').not.toMatch(/\bimport\s*[{"*]/)
+})

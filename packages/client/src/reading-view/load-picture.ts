@@ -1,8 +1,6 @@
 import type { StepPlayer, StepView } from '../picture-steps.ts'
 import extension from '#extension/reading'
-
-/** Pictures load this long before they scroll into view. */
-const PRELOAD_MARGIN = '1200px'
+import { PRELOAD_MARGIN } from './wait-for-player.ts'
 
 const narrowScreen = matchMedia('(max-width: 640px)')
 

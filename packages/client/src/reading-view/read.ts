@@ -1,13 +1,13 @@
-import { enableOfflineCache } from '../slide-viewer/offline-cache.ts'
-import { setupAutoplay } from './autoplay-videos.ts'
+import { loadTableOfContents } from '../site/page-state.ts'
 import { setupGlossaryTooltips } from './glossary-tooltips.ts'
 import { setupLightbox } from './lightbox.ts'
 import pictureStylesUrl from './picture-styles.css?url'
 import { setupQuestions } from './reveal-answers.ts'
-import { showExerciseProgress, showSiteContents } from './show-progress.ts'
-import { setupStepPlayers } from './step-player.ts'
 import { setupTableOfContents } from './table-of-contents.ts'
+import { waitForPlayer } from './wait-for-player.ts'
 /** Entry point of the reading view: contents, progress, questions and pictures. */
+// Its styles come first, so that the page's override them.
+import '#extension/reading'
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/jetbrains-mono'
 import '../styles/fonts/code-symbols.css'
@@ -16,12 +16,27 @@ import './shared.css'
 import './read.css'
 
 const words = JSON.parse(document.documentElement.dataset.words!) as Record<string, string>
-setupTableOfContents(words)
-showExerciseProgress(words)
-void showSiteContents(words)
+
+// The progress needs site.js, which the first screen doesn't wait for either.
+const progress = loadTableOfContents().then(async contents => {
+  const { setPlace, showProgress } = await import('./show-progress.ts')
+  showProgress(contents, words)
+  return { setPlace }
+})
+
+setupTableOfContents(words, section => void progress.then(({ setPlace }) => setPlace({ section })))
 setupGlossaryTooltips()
 setupQuestions(words)
-setupStepPlayers(words, pictureStylesUrl)
 setupLightbox(words)
-setupAutoplay()
-void enableOfflineCache()
+
+void waitForPlayer().then(async () => {
+  const { setupStepPlayers } = await import('./step-player.ts')
+  setupStepPlayers(words, pictureStylesUrl)
+})
+
+if (document.querySelector('video[data-autoplay]'))
+  void import('./autoplay-videos.ts').then(({ setupAutoplay }) => setupAutoplay())
+
+addEventListener('load', () => {
+  void import('../slide-viewer/offline-cache.ts').then(({ enableOfflineCache }) => enableOfflineCache())
+})

@@ -1,9 +1,12 @@
 import type { Progress } from '../site/progress.ts'
 import type { TableOfContents, Unit } from '../site/table-of-contents.ts'
 import { renderIcon } from '../site/icons.ts'
-import { getPageInfo, loadTableOfContents, resolveSiteUrl, subscribe } from '../site/page-state.ts'
+import { getPageInfo, resolveSiteUrl, subscribe } from '../site/page-state.ts'
 import { getPercentDone, readProgress } from '../site/progress.ts'
 import { trackSeenSections } from './track-seen-sections.ts'
+
+// Exported from here so that the page loads one chunk.
+export { setPlace } from '../site/progress.ts'
 
 type Messages = Record<string, string>
 
@@ -86,7 +89,7 @@ function addRings(items: readonly (Element | null)[], contents: TableOfContents)
 }
 
 /** Ticks the solved exercises, on their cards and in the sidebar. */
-export function showExerciseProgress(messages: Messages): void {
+function showExerciseProgress(messages: Messages): void {
   const elements = document.querySelectorAll<HTMLElement>('[data-exercise]')
   if (elements.length === 0) return
   watchProgress(({ exercises }) => {
@@ -109,8 +112,7 @@ export function showExerciseProgress(messages: Messages): void {
 }
 
 /** Adds what depends on the rest of the site, so that a lesson's files don't change when its neighbours do. */
-export async function showSiteContents(messages: Messages): Promise<void> {
-  const contents = await loadTableOfContents()
+function showSiteContents(contents: TableOfContents, messages: Messages): void {
   const { units, isCourse, hasProgress } = contents
   const current = units.findIndex(({ lesson }) => lesson === getPageInfo().lesson)
   if (current < 0) return
@@ -121,4 +123,9 @@ export async function showSiteContents(messages: Messages): Promise<void> {
   if (!hasProgress) return
   addRings(items, contents)
   trackSeenSections()
+}
+
+export function showProgress(contents: TableOfContents, messages: Messages): void {
+  showExerciseProgress(messages)
+  showSiteContents(contents, messages)
 }

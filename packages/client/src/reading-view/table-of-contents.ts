@@ -1,5 +1,4 @@
 import { subscribe } from '../site/page-state.ts'
-import { setPlace } from '../site/progress.ts'
 import { createButton } from './create-button.ts'
 
 /** On a phone, the contents are a sheet. A bottom bar opens it, and hides while scrolling down. */
@@ -55,8 +54,8 @@ function findCurrentPassage(passages: readonly HTMLElement[]): HTMLElement | und
     : passages.findLast(passage => passage.getBoundingClientRect().top < limit)
 }
 
-/** Highlights the section being read, and reports it to the site's header. */
-export function setupTableOfContents(words: Record<string, string>): void {
+/** Highlights the section being read, and reports its ID. */
+export function setupTableOfContents(words: Record<string, string>, onSectionChange: (section?: string) => void): void {
   const nav = document.getElementById('contents')!
   const passages = [...document.querySelectorAll<HTMLElement>('main .passage')]
   const links = new Map(
@@ -82,7 +81,7 @@ export function setupTableOfContents(words: Record<string, string>): void {
       chapter.classList.toggle('open', chapter.contains(link ?? null))
     // A heading that only groups sections stands for the first of them.
     const section = passage && passages.slice(index).find(({ dataset }) => dataset.section)?.dataset.section
-    setPlace({ section })
+    onSectionChange(section)
   }
   addEventListener('scroll', update, { passive: true })
   addEventListener('hashchange', update)

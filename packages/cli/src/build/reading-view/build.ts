@@ -17,6 +17,7 @@ import { loadConfigDiagrams } from './config-diagrams.ts'
 import { createCodeHighlighter } from './highlight-code.ts'
 import { markKeySteps } from './mark-key-steps.ts'
 import { renderReadingPage } from './page.ts'
+import { removeUnusedTokens } from './remove-unused-tokens.ts'
 import { removeShownCaptions } from './shown-captions.ts'
 import { findReadingAssets, writeClient } from './write-client.ts'
 import { writePictures } from './write-pictures.ts'
@@ -123,8 +124,11 @@ export async function writeReadingView(
   const frames = [...around.pictures.values()].flatMap(({ steps }) => steps.map(({ frame }) => frame.wide))
   await writeClient(out, 'read', html + frames.join(''))
   const { script, pictureStyles } = await findReadingAssets(out)
-  // The CSS is inlined to save a render-blocking request.
-  const style = (await readFile(join(out, 'read.css'), 'utf8')).trim()
+
+  // The CSS is inlined to save a render-blocking request. Pictures load the remaining tokens with their styles.
+  const css = await readFile(join(out, 'read.css'), 'utf8')
+  const headerCss = await readFile(join(projectRoot, 'packages/client/src/site/header.css'), 'utf8')
+  const style = removeUnusedTokens(css.trim(), html + headerCss, around.brandingCss)
   const link = RE_INLINE_PICTURE.test(html) ? `<link rel="stylesheet" href="${pictureStyles}">` : ''
   await writeFile(
     join(out, 'index.html'),

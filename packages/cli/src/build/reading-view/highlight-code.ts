@@ -57,6 +57,9 @@ function renderSession(code: string): string {
 /** Code with line drawings must not wrap. */
 const RE_ASCII_ART = /[\u2500-\u257F]|[+|]--|--[+|>]/
 
+/** A page reads only `--shiki-light`, whose token follows the colour scheme. */
+const RE_DARK_COLOUR = /(<span style="[^"]*);--shiki-dark:[^;"]*/g
+
 /** Does for a page what Slidev's code block does on a slide. The styles show the numbers, so that they aren't copied. */
 function createLineTransformer({ startLine, highlighted }: CodeDecorations): ShikiTransformer {
   const indexes = new Set(highlighted)
@@ -92,6 +95,7 @@ export async function createCodeHighlighter(requested: Iterable<string>): Promis
     return highlighter
       .highlight(code, language, { meta: hasSigns ? DIFF_FLAG : '', transformer: createLineTransformer(decorations) })
       .replace(/^<pre class="[^"]*" style="[^"]*"/, `<pre class="code${RE_ASCII_ART.test(code) ? ' drawn' : ''}"`)
+      .replace(RE_DARK_COLOUR, '$1')
   }
   return Object.assign(highlight, { dispose: highlighter.dispose })
 }

@@ -6,17 +6,12 @@ import { expect } from 'vitest'
 import { replaySession } from './apiserver-replay.ts'
 import { describeRecordings, readSessionLines } from './load-recordings.ts'
 
-/** Minimum percentage of matching lines, by title. The rest may be unmodelled, but never wrong. */
+/** Minimum percentage of matching lines, by title, if it isn't 100. The rest may be unmodelled, but never wrong. */
 const minMatchPercent: Record<string, number> = {
-  'configmap-crud': 75,
-  'pods': 75,
-  'workloads': 75,
-  'patches': 75,
-  'finalizers-namespaces': 75,
-  'deletes': 100,
-  'rbac-admission': 85,
-  'lists': 90,
-  'watches': 90,
+  'pods': 99,
+  'patches': 93,
+  'admission': 78,
+  'rbac-admission': 86,
 }
 
 /** The compactor's initial phase isn't recorded, so use the one that fits best. */
@@ -50,7 +45,7 @@ function checkRecording(recording: Recording): number {
     )
   }
   expect(wrong).toEqual([])
-  const share = minMatchPercent[recording.title.replace(/^\d+-/, '')] ?? 0
+  const share = minMatchPercent[recording.title.replace(/^\d+-/, '')] ?? 100
   expect(percent, `${recording.name}: the share of equal lines`).toBeGreaterThanOrEqual(share)
   return best!.length
 }

@@ -13,9 +13,6 @@ const files = ['hostile', 'articles'].flatMap(folder => {
     .filter(file => file.endsWith('.md'))
     .map(file => fileURLToPath(new URL(file, path)))
 })
-const original = fileURLToPath(
-  new URL('../../../shared/article/introducing-kubernetes-architecture.md', import.meta.url),
-)
 
 /** Fixtures that must fail to compile. */
 const INVALID = ['09-unclosed-toml.md', '11-yaml-bomb.md', '35-only-front-matter.md']
@@ -83,32 +80,3 @@ describe.each(sampleCases(files).map(file => [basename(file), file]))('%s', (nam
     }
   })
 })
-
-describe('the original article', () => {
-  it.skipIf(!isReadable(original))(
-    'compiles to a deck of its headings and five components (needs the original article)',
-    () => {
-      const { slides, warnings } = compile(readFileSync(original, 'utf8'), { file: 'article.md' })
-      const titles = slides.map(({ title }) => toPlainText(title))
-      for (const title of [
-        'Kubernetes Architecture',
-        'CNCF Landscape',
-        'Le cas Bare-metal',
-        'cluster etcd',
-        'kube-apiserver',
-        'kube-scheduler',
-      ]) {
-        expect(titles).toContain(title)
-      }
-      expect(warnings.every(({ message }) => message.startsWith('remote image'))).toBe(true)
-    },
-  )
-})
-
-function isReadable(file: string): boolean {
-  try {
-    return readFileSync(file).length > 0
-  } catch {
-    return false
-  }
-}

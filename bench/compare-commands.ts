@@ -8,6 +8,7 @@ import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
+import { startRow } from './report.ts'
 
 export const podiumBin = resolveProjectPath('bin/podium.js')
 
@@ -89,5 +90,8 @@ export async function runRows(
   const names = process.argv.length > 2 ? process.argv.slice(2) : [...rows.keys()]
   const unknown = names.find(name => !rows.has(name))
   if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${[...rows.keys()].join(', ')}`)
-  for (const name of names) await withTemporaryFolder(tmpdir(), rows.get(name)!)
+  for (const name of names) {
+    startRow(name)
+    await withTemporaryFolder(tmpdir(), rows.get(name)!)
+  }
 }

@@ -1,5 +1,5 @@
 /**
- * Compares `podium present` with plain Slidev on the compiled deck. The row `start` is the clone's `npm start`, and
+ * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`, and
  * `articles` is an essay and the talk's article. Set ARTICLE to the path of a Markdown file to measure it instead. Only
  * that file is copied, so its images are left out on both sides.
  */
@@ -14,7 +14,7 @@ import { compileArticle } from '../packages/cli/src/build/deck/compile.ts'
 import { withTemporaryFolder } from '../packages/cli/src/build/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
 import { openDeck, startDevServer } from './dev-server.ts'
-import { getMedian, report, reportRatio } from './report.ts'
+import { getMedian, report, reportRatio, startRow } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
 const MAX_BLANK_SECONDS = 1
@@ -119,7 +119,7 @@ async function compareServers(input: Input, folder: string): Promise<void> {
   }
 }
 
-/** Compares the command of `npm start` with `slidev`, both on the clone's own deck and with warm caches. */
+/** Compares `npm start` with `slidev`, with warm caches. On the clone's own deck, both load Podium's plugins. */
 async function compareStart(): Promise<void> {
   // With another cache, Podium would compile the talk to a temporary folder first.
   const env = { PODIUM_CACHE: undefined }
@@ -135,7 +135,7 @@ async function compareStart(): Promise<void> {
   })
   const getMedianOf = (read: (startup: Startup) => number) => getMedian(startups.map(read))
 
-  reportRatio('First slide of npm start, relative to slidev, warm', warm, MAX_STARTUP_RATIO)
+  reportRatio("First slide of npm start, relative to slidev with Podium's plugins, warm", warm, MAX_STARTUP_RATIO)
   report('First paint of npm start', { value: getMedianOf(({ firstPaint }) => firstPaint), unit: ' s' })
   report('Blank page of npm start', {
     value: getMedianOf(({ firstPaint, listening }) => firstPaint - listening),
@@ -150,7 +150,11 @@ const rows = process.argv.length > 2 ? process.argv.slice(2) : ROWS
 const unknown = rows.find(row => !ROWS.includes(row))
 if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${ROWS.join(', ')}`)
 
-if (rows.includes('start') && !process.env.ARTICLE) await compareStart()
+if (rows.includes('start') && !process.env.ARTICLE) {
+  startRow('start')
+  await compareStart()
+}
 if (rows.includes('articles')) {
+  startRow('articles')
   for (const input of INPUTS) await withTemporaryFolder(tmpdir(), folder => compareServers(input, folder))
 }

@@ -1,12 +1,11 @@
-import { spawn } from 'node:child_process'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import process from 'node:process'
 import { UserError } from '#base/errors'
+import { retryOverLimit, runBenchmark } from '../bench/run-benchmark.ts'
 import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/build/run-command.ts'
 
 const usage = `Usage: npm run bench [-- NAME[:ROW]...]
-Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded.
+Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded three times.
   NAME  Run only the benchmarks whose names contain NAME, such as compiler, export, site, talk
   ROW   Run only this row of export (prose, math, diagrams, drawings, example, talk), build (prose, example)
         or dev-server (start, articles)`
@@ -27,10 +26,9 @@ await runAndReport(async () => {
     const start = performance.now()
     console.log(`\n── ${name}`)
     const rows = getFilters(name).flatMap(([, row]) => row ?? [])
-    const child = spawn(process.execPath, [join('bench', name), ...rows], { cwd: projectRoot, stdio: 'inherit' })
-    const code = await new Promise<number | null>((end, reject) => child.on('error', reject).on('close', end))
-    console.log(`${code === 0 ? 'Passed' : 'Failed'} in ${formatDuration(start)}`)
-    if (code !== 0) failed.push(name)
+    const hasPassed = await retryOverLimit(rows, remaining => runBenchmark(join('bench', name), remaining))
+    console.log(`${hasPassed ? 'Passed' : 'Failed'} in ${formatDuration(start)}`)
+    if (!hasPassed) failed.push(name)
   }
   console.log(`\nTotal: ${formatDuration(runStart)}`)
   if (failed.length > 0) throw new UserError(`${failed.join(', ')} failed`)

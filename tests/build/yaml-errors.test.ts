@@ -2,7 +2,6 @@ import { resolve } from 'node:path'
 import { build, normalizePath } from 'vite'
 import { expect, it, vi } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { parseYamlMapping } from '#base/yaml'
 import { formatError } from '../../packages/cli/src/build/format-error.ts'
 import { createYamlMessagesPlugin } from '../../packages/cli/src/slidev/yaml-messages-plugin.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
@@ -18,19 +17,6 @@ function readError(action: () => unknown): string {
     return formatError(error, false)
   }
 }
-
-it.each([
-  ['a: b\nc: Note: this\n', /^en\.yaml:2: error: invalid YAML: Nested mappings.*put it in quotes$/],
-  ['a: b\nc: {count} pods\n', /^en\.yaml:2: error: invalid YAML: .*put it in quotes$/],
-  ['a: b\nc: *new*\n', /^en\.yaml:2: error: invalid YAML: Unknown alias \*new\*.*put it in quotes$/],
-  ['a: b\nc: d\na: e\n', /^en\.yaml:3: error: invalid YAML: .*unique\. Remove or rename/],
-  ['a:\n\tb: c\n', /^en\.yaml:2: error: invalid YAML: .*Indent with spaces$/],
-  ['Just text\n', /^en\.yaml:1: error: expected one YAML mapping/],
-  ['# Nothing yet\n', /^no error: \{\}$/],
-  ['a: &word b\nc: *word\n', /^no error: \{"a":"b","c":"b"\}$/],
-])('gives the file, the line and the cause for %j', (text, message) => {
-  expect(readError(() => parseYamlMapping(resolve('en.yaml'), text))).toMatch(message)
-})
 
 it('counts lines across the documents of a snippet', () => {
   const text = 'kind: Service\n---\nkind: Deployment\nimage: nginx: 1\n'

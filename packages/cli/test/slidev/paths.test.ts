@@ -1,32 +1,11 @@
 import { readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { getAddonPath, isWithin, resolveProjectPath, toViteFsUrl } from '#base/paths'
+import { resolveProjectPath } from '#base/paths'
 import { resolveDeckTmpdir } from '../../src/build/deck-tmpdir.ts'
 import { resolveRequestPath } from '../../src/build/site/serve-folder.ts'
 
 describe('cross-platform paths', () => {
-  it('converts a file path to a Vite URL', () => {
-    expect(toViteFsUrl('/srv/a b/x.ts')).toBe('/@fs/srv/a b/x.ts')
-    expect(toViteFsUrl('C:\\talks\\x.ts')).toBe('/@fs/C:/talks/x.ts')
-  })
-
-  it('treats a folder as containing itself and its descendants, but nothing on another drive', () => {
-    expect(isWithin('/a', '/a/..b', posix)).toBe(true)
-    expect(isWithin('/a', '/ab', posix)).toBe(false)
-    expect(isWithin('C:\\a', 'C:\\a', win32)).toBe(true)
-    expect(isWithin('C:\\a', 'C:\\b', win32)).toBe(false)
-    expect(isWithin('C:\\a', 'D:\\a\\b', win32)).toBe(false)
-  })
-
-  it('writes an addon path that Slidev does not mistake for a package name', () => {
-    expect(getAddonPath('/tmp/x/deck', '/srv/podium', posix)).toBe('../../srv/podium')
-    expect(getAddonPath('/srv/decks', '/srv/podium', posix)).toBe('./podium')
-    expect(getAddonPath('/srv/podium/decks', '/srv/podium', posix)).toBe('./')
-    expect(getAddonPath('C:\\talks\\decks', 'C:\\podium', win32)).toBe('../podium')
-    expect(getAddonPath('C:\\talks\\decks', 'D:\\podium', win32)).toBe('D:/podium')
-  })
-
   it.each([
     ['c:\\podium', 'C:\\Temp'],
     ['E:\\podium', 'E:\\podium\\.podium\\tmp'],

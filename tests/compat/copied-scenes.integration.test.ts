@@ -1,46 +1,68 @@
 import * as fs from 'node:fs'
 import { basename, join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 /** By fixture folder: the caption key of each step of each scene. */
 const releasedSteps: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))
 
-/** Saves each of a release's scripts as `my-NAME.ts`, as a user does who starts from a shipped scene. */
-function copyScripts(talk: string, clone: string, names: string[]): void {
-  for (const name of names) {
+interface SceneCopies {
+  /** The folder of the release's talk. */
+  talk: string
+  /** Keeps the names apart, so that one clone and one process serve every release. */
+  prefix: string
+  scripts: string[]
+  /** The scenes to play, with their steps. */
+  played: [string, string][]
+}
+
+/** Each release's scenes are copied twice: to use the talk's current helpers, and with their own helpers. */
+function listCopies([release, steps]: [string, Record<string, string>], index: number): SceneCopies[] {
+  const talk = getReleasedTalk(release)
+  const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))
+  const variants = [{ prefix: `my-${release}-`, scripts: Object.keys(steps) }]
+  // The helpers of 1d1ddcb0 aren't stored. imports.json lists what they import.
+  if (release !== '1d1ddcb0') variants.push({ prefix: `own-helpers-${release}-`, scripts: allScripts })
+
+  return variants.map((variant, row) => ({
+    ...variant,
+    talk,
+    played: sampleCases(Object.entries(steps), 2 * index + row),
+  }))
+}
+
+/** Saves each script under a new name, as a user does who starts from a shipped scene. */
+function copyScripts(clone: string, { talk, prefix, scripts }: SceneCopies): void {
+  for (const name of scripts) {
     const source = readText(talk, 'talk/scenes', `${name}.ts`)
-      .replace(`  name: '${name}',`, `  name: 'my-${name}',`)
-      .replace(/(?<=from '\.\/)[\w-]+/g, imported => (names.includes(imported) ? `my-${imported}` : imported))
-    fs.writeFileSync(join(clone, 'talk/scenes', `my-${name}.ts`), source)
+      .replace(`  name: '${name}',`, `  name: '${prefix}${name}',`)
+      .replace(/(?<=from '\.\/)[\w-]+/g, imported => (scripts.includes(imported) ? prefix + imported : imported))
+    fs.writeFileSync(join(clone, 'talk/scenes', `${prefix}${name}.ts`), source)
   }
 }
 
-function copyCaptions(talk: string, clone: string, scenes: string[]): void {
-  for (const catalog of fs.readdirSync(join(talk, 'talk/locales'))) {
-    const file = `talk/locales/${catalog}`
-    const [released, current] = [parse(readText(talk, file)), parse(readText(clone, file))]
-    for (const name of scenes) current.scenes[`my-${name}`] = released.scenes[name]
-    fs.writeFileSync(join(clone, file), stringify(current))
+function copyCaptions(clone: string, copies: SceneCopies[], catalog: string): void {
+  const current = parse(readText(clone, catalog))
+  for (const { talk, prefix, played } of copies) {
+    if (!fs.existsSync(join(talk, catalog))) continue
+    const { scenes } = parse(readText(talk, catalog))
+    for (const [name] of played) current.scenes[prefix + name] = scenes[name]
   }
+  fs.writeFileSync(join(clone, catalog), stringify(current))
 }
 
-describe.each(Object.entries(releasedSteps))("a user's copies of the scenes of %s", (release, steps) => {
-  const scenes = Object.keys(steps)
+it("plays and draws a user's copies of each release's scenes", { timeout: 600_000 }, () => {
+  const clone = createClone()
+  const copies = Object.entries(releasedSteps).flatMap(listCopies)
+  for (const copy of copies) copyScripts(clone, copy)
+  for (const language of ['en', 'fr']) copyCaptions(clone, copies, `talk/locales/${language}.yaml`)
 
-  it.each([
-    { helpers: "the talk's current helpers", copiesHelpers: false },
-    // The helpers of 1d1ddcb0 aren't stored. imports.json lists what they import.
-    ...(release === '1d1ddcb0' ? [] : [{ helpers: 'their own copies of the helpers', copiesHelpers: true }]),
-  ])('play and draw with $helpers', ({ copiesHelpers }) => {
-    const talk = getReleasedTalk(release)
-    const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))
-    const clone = createClone()
-    copyScripts(talk, clone, copiesHelpers ? allScripts : scenes)
-    copyCaptions(talk, clone, scenes)
-    const inspected = runNode(clone, 'tests/compat/inspect-scenes.ts', ...scenes.map(name => `my-${name}`))
-    expect(inspected.status, inspected.stderr).toBe(0)
-    expect(JSON.parse(inspected.stdout)).toEqual(Object.fromEntries(scenes.map(name => [`my-${name}`, steps[name]])))
-  })
+  const expected = Object.fromEntries(
+    copies.flatMap(({ prefix, played }) => played.map(([name, steps]) => [prefix + name, steps])),
+  )
+  const { status, stdout, stderr } = runNode(clone, 'tests/compat/inspect-scenes.ts', ...Object.keys(expected))
+  expect(status, stderr).toBe(0)
+  expect(JSON.parse(stdout)).toEqual(expected)
 })

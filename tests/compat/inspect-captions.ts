@@ -1,14 +1,19 @@
-/** Runs in a clone. Prints the text of a compiled deck's captions and notes, and of its reading view. */
+/** Runs in a clone. Compiles a deck, and prints the text of its captions and notes, and of its reading view. */
 import { readFileSync } from 'node:fs'
 import process from 'node:process'
 import talk from '../../deck.config.ts'
 import { prepareReading } from '../../packages/cli/src/build/reading-view/build.ts'
 import { listShownCaptions } from '../../packages/cli/src/build/reading-view/shown-captions.ts'
+import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { listPrintedSteps } from '../../packages/client/src/picture-steps.ts'
 
 const deck = talk.decks.find(({ language }) => language === process.argv[2])!
+process.env.PODIUM_QUIET = '1'
+// eslint-disable-next-line antfu/no-top-level-await -- this file is a script
+await (await loadCommand('deck')).execute(['--out', '.', '--lang', deck.language])
+
 // eslint-disable-next-line antfu/no-top-level-await -- this file is a script
 const slides = await readSlides(deck.output)
 for (const { content, frontmatter } of slides) borrowCaptions(content, frontmatter, deck.language)

@@ -5,12 +5,14 @@ import { expect, it } from 'vitest'
 import { Document, parse } from 'yaml'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { flattenMessages } from '../../packages/client/src/locales/read.ts'
+import { isFullRun, sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
 
 type Outputs = Record<'slides' | 'notes' | 'reading' | 'handout', string>
 
 /** Scenes are slow to simulate, and their captions didn't move. */
 const REMOVE_SCENES = 'for (const id in slides) if (!slides[id].steps && !slides[id].diagram) delete slides[id]'
+const RE_SCENE_DIRECTIVE = /<!-- slide: (?:scene|recording) [\s\S]*?-->/g
 
 const getArticle = (language: string) => `talk/article/introducing-kubernetes-architecture.${language}.md`
 
@@ -60,21 +62,23 @@ function writeMovedMessages(clone: string, file: string): string[] {
 function inspect(clone: string, language: string): Outputs {
   edit(clone, 'deck.config.ts', 'export default', `${REMOVE_SCENES}\nexport default`)
   const article = readText(clone, getArticle(language))
-  writeFileSync(join(clone, getArticle(language)), article.replaceAll('```scene', '```text'))
-
-  const compiled = runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--out', '.', '--lang', language)
-  expect(compiled.status, compiled.stderr).toBe(0)
+  writeFileSync(
+    join(clone, getArticle(language)),
+    article.replaceAll('```scene', '```text').replace(RE_SCENE_DIRECTIVE, ''),
+  )
 
   const { status, stdout, stderr } = runNode(clone, 'tests/compat/inspect-captions.ts', language)
   expect(status, stderr).toBe(0)
   return JSON.parse(stdout)
 }
 
-it.each([
-  ['en', 'latest'],
-  ['fr', 'latest'],
-  ['en', '9d3ebe8a'],
-] as const)('shows every edited caption in every output (%s, %s wording)', (language, version) => {
+it.each(
+  sampleCases([
+    ['en', 'latest'],
+    ['fr', 'latest'],
+    ['en', '9d3ebe8a'],
+  ] as const),
+)('shows every edited caption in every output (%s, %s wording)', (language, version) => {
   const clone = createCloneWithReleasedCaptions(version)
   const keys = writeMovedMessages(clone, `locales/${language}.yaml`)
   const { slides, notes, reading, handout } = inspect(clone, language)
@@ -105,7 +109,7 @@ it('keeps a translated talk in its language', () => {
   expect(handout).toContain('etcd-keys.captions.step-2')
 })
 
-it('prefers a reworded article, and keeps English edits out of the French talk', () => {
+it.runIf(isFullRun)('prefers a reworded article, and keeps English edits out of the French talk', () => {
   const clone = createCloneWithReleasedCaptions()
   writeMovedMessages(clone, 'locales/en.yaml')
   edit(clone, getArticle('en'), 'Like every object, B has its own key.', 'One object, one key.')

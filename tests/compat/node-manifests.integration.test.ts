@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { selectMarkedText } from '../../packages/kubernetes/src/compat/talk/nodes.ts'
 import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
@@ -41,12 +42,17 @@ it('compiles the talk with edited manifests, and says that the scheduler doesnâ€
   expect(status).toBe(0)
 })
 
-it.each([
-  ['', /snippets\/nodes\.yaml: /],
-  ['- { name: a', /^snippets\/nodes\.yaml:1: error: invalid YAML/],
-  ['- { name: a, cpu: many, memory: 1Gi }', /snippets\/nodes\.yaml: /],
-  ['kind: Node\n---\nname: a', /^snippets\/nodes\.yaml:1: error: expected one YAML document/],
-])('reports %j in one line', (text, message) => {
+it.each(
+  sampleCases<[string, RegExp]>(
+    [
+      ['', /snippets\/nodes\.yaml: /],
+      ['- { name: a', /^snippets\/nodes\.yaml:1: error: invalid YAML/],
+      ['- { name: a, cpu: many, memory: 1Gi }', /snippets\/nodes\.yaml: /],
+      ['kind: Node\n---\nname: a', /^snippets\/nodes\.yaml:1: error: expected one YAML document/],
+    ],
+    1,
+  ),
+)('reports %j in one line', (text, message) => {
   const { status, stderr } = compileTalk(text)
   expect(stderr.trim().split('\n')).toEqual([expect.stringMatching(message)])
   expect(stderr).not.toContain('bug')

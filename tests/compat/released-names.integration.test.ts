@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { parseSync } from '@slidev/parser'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { checkSlideOptions, collectAssetRequests, compile } from '#compiler'
@@ -12,8 +13,12 @@ import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
 
-/** The options of each command in 1d1ddcb0. */
-const releasedOptions: Record<string, string> = JSON.parse(readText(FIXTURES, '1d1ddcb0/commands.json'))
+const RELEASES = ['1d1ddcb0', '1caa5bfa']
+
+/** The options of each command. A later release lists only its new ones. */
+const releasedOptions = RELEASES.flatMap(release =>
+  Object.entries<string>(JSON.parse(readText(FIXTURES, release, 'commands.json'))),
+)
 
 const getRequests = (body: string) => collectAssetRequests(`# A\n\n## B\n\n${body}\n`, 'a.md').requests
 
@@ -32,7 +37,7 @@ it('leaves other code that is labelled exercise as code, without a warning', () 
   expect(warnings).toEqual([])
 })
 
-it.each(Object.entries(releasedOptions))('podium %s still takes %s', async (name, options) => {
+it.each(releasedOptions)('podium %s still takes %s', async (name, options) => {
   const command = await loadCommand(name)
   for (const option of options.split(' ').filter(Boolean)) {
     // The first unknown option is reported, before the command runs.
@@ -68,6 +73,20 @@ it('prints the released fields and codes with check --json', () => {
     words: 8,
     cites: [{ first: 11, last: 11 }],
   })
+})
+
+it('prints the released fields with check --json --omitted', () => {
+  const { stdout } = runPodium('check ending.outline.md --json --omitted', join(FIXTURES, '1caa5bfa/project'))
+  expect(JSON.parse(stdout).decks[0].omitted).toMatchObject([
+    {
+      file: 'pond.md',
+      line: 19,
+      section: 'Winter',
+      excerpt: 'Frogs spend the winter in the mud.',
+      words: 7,
+      isPartial: false,
+    },
+  ])
 })
 
 it('runs commands and options under their released names', async () => {
@@ -106,7 +125,10 @@ it('colours a diagram’s contrast class', async () => {
 })
 
 it('finds every section of the talk that an adaptation can name', async () => {
-  const { ids } = await compileWithoutWarning(readText(FIXTURES, '1d1ddcb0/every-section.md'))
+  const hidden = RELEASES.flatMap(
+    release => parseSync(readText(FIXTURES, release, 'every-section.md'), 'a.md').slides[0]!.frontmatter.hide,
+  )
+  const { ids } = await compileWithoutWarning(`---\nextends: kubernetes\nhide: [${hidden.join(', ')}]\n---\n`)
   expect(ids).not.toContain('etcd-watch')
 })
 

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { rewriteReleasedImports } from '../../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
@@ -27,6 +28,13 @@ it.each(Object.entries(releasedImports))('resolves every name that %s imported',
   expect(missing).toEqual([])
 })
 
+/** These releases had no portrait drawings, so each compilation would start a browser to draw them. */
+function stubPortraitDrawings(clone: string, release: string): void {
+  const files = fs.readdirSync(join(FIXTURES, release), { recursive: true, encoding: 'utf8' })
+  for (const file of files.filter(name => /exam-path\.\w+\.svg$/.test(name)))
+    fs.writeFileSync(join(clone, file.replace('exam-path', 'exam-path.upright')), '<svg viewBox="0 0 1 1"></svg>')
+}
+
 /** Copies the current Podium and adds a release's fixture. Captions join an existing file, as in a git merge. */
 function createUpgradedClone(release: string): string {
   const clone = createClone()
@@ -40,6 +48,7 @@ function createUpgradedClone(release: string): string {
       return false
     },
   })
+  stubPortraitDrawings(clone, release)
   return clone
 }
 
@@ -49,9 +58,7 @@ const POD_DELETED = { scene: 'pod-deleted', en: 'The new pod has no node yet.', 
 
 describe.each([
   { release: 'fae557f', scene: 'node-registration', en: 'registers its node', fr: 'Le kubelet de node-1' },
-  { release: '61ca5fd', ...POD_DELETED },
-  { release: 'ce69fc2', ...POD_DELETED },
-  { release: '9b7368f', ...POD_DELETED },
+  ...sampleCases(['9b7368f', 'ce69fc2', '61ca5fd']).map(release => ({ release, ...POD_DELETED })),
 ])('a clone of $release after an upgrade', ({ release, scene, ...captions }) => {
   it("shows the user's scene, captions and diagram", () => {
     const clone = createUpgradedClone(release)
@@ -78,6 +85,7 @@ it('reports a missing caption, and draws a diagram that was never drawn', () => 
   fs.rmSync(join(clone, 'diagrams/drawn'), { recursive: true })
   const { stderr, status } = compileDecks(clone)
   expect(stderr).toMatch(/my-scene: .* scenes\.pod-deleted\.captions\.placed/)
+  expect(stderr).not.toContain('exam-path')
   expect(readText(clone, 'diagrams/drawn/exam-path.en.svg')).toContain('<svg ')
   expect(status).toBe(1)
 })

@@ -33,12 +33,21 @@ export function getReleasedTalk(release: string): string {
 /** A worker reuses one path, because Node's compile cache is keyed by it. A test can therefore have only one clone. */
 const CLONE_PATH = createTempPath()
 
+/** Leaves out the tests, which are half of the packages' size. */
+function listPackageSources(): string[] {
+  const list = (folder: string) => fs.readdirSync(resolveProjectPath(folder)).map(name => `${folder}/${name}`)
+  return list('packages')
+    .filter(folder => fs.existsSync(resolveProjectPath(`${folder}/package.json`)))
+    .flatMap(list)
+    .filter(path => !path.endsWith('/test'))
+}
+
 /** Copies the current Podium and the scripts that inspect it to a folder, which is removed after the test. */
 export function createClone(): string {
   const clone = createTestFolder(CLONE_PATH)
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
-  const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist')
-  for (const path of new Set([...sources, 'package.json', 'scripts', 'tests/compat']))
+  const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist' && path !== 'packages')
+  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'scripts', 'tests/compat']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
   linkDependencies(clone)
   return clone

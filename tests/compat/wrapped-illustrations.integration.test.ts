@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
@@ -15,14 +16,19 @@ const FILES = {
   'snippets/nodes.yaml': readText(FIXTURES, '8beba6ae/nodes.yaml'),
 }
 
-it('exports a clone of 8beba6ae with a wrapped illustration and Node manifests', { timeout: 600_000 }, async () => {
-  const clone = createClone()
-  for (const [file, text] of Object.entries(FILES)) writeFileSync(join(clone, file), text)
+// Starting Slidev is slow, so the sample relies on the export in edited-deck.integration.test.ts, which has both.
+it.runIf(isFullRun)(
+  'exports a clone of 8beba6ae with a wrapped illustration and Node manifests',
+  { timeout: 600_000 },
+  async () => {
+    const clone = createClone()
+    for (const [file, text] of Object.entries(FILES)) writeFileSync(join(clone, file), text)
 
-  const { status, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'export', '--lang', 'en', '-o', 'out')
-  expect(status, stderr).toBe(0)
+    const { status, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'export', '--lang', 'en', '-o', 'out')
+    expect(status, stderr).toBe(0)
 
-  const { pages } = await readPdf(readFileSync(join(clone, 'out/mine.en.pdf')))
-  expect(pages.join(' ')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
-  expect(pages.join(' ')).toContain('gpu-1')
-})
+    const { pages } = await readPdf(readFileSync(join(clone, 'out/mine.en.pdf')))
+    expect(pages.join(' ')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
+    expect(pages.join(' ')).toContain('gpu-1')
+  },
+)

@@ -2,12 +2,11 @@
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { projectRoot } from '#base/paths'
 import { compile } from '#compiler'
-import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
-import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { readDeck } from './read-deck.ts'
+import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const RELEASE = join(FIXTURES, '79d6fb1c')
 const ARTICLE = join(RELEASE, 'lesson/directives.md')
@@ -56,32 +55,17 @@ const ARTICLE_TEXT = ['The males arrive first', 'Their gills disappear', 'The de
 const SPEAKER_NOTES = ['Ask who has seen frogspawn', 'own tank']
 const HIDDEN = ['Exam answers', 'Marking scheme', 'lungs', 'cat took the most']
 
-/** Parses a deck, and opens its slides by URL as the site does. */
-function readDeck(folder: string, name: string) {
-  const text = readText(folder, name)
-  const { slides } = parseSync(text, name)
-  const find = (id: string | undefined) => slides.find(({ frontmatter }) => frontmatter.routeAlias === id)
-  const isSlide = (id: string) => find(id) !== undefined
-  const open = (id: string) => {
-    const target = resolveMovedSlide(id, slides[0]!.frontmatter.moved ?? {}, isSlide) ?? findParentSlide(id, isSlide)
-    const slide = target && find(target.slide)
-    return slide?.frontmatter.src ? { ...slide, content: readText(folder, slide.frontmatter.src.split('#')[0]) } : slide
-  }
-  return { text, slides, open }
-}
-
 describe('an article that uses every directive of 79d6fb1c', () => {
   let folder: string
   let deck: ReturnType<typeof readDeck>
   const findIn = (text: string, phrases: string[]) => phrases.filter(phrase => text.includes(phrase))
 
-  beforeAll(() => {
+  beforeAll(async () => {
     folder = fs.mkdtempSync(join(tmpdir(), 'every-directive-'))
-    const cli = ['--import', './scripts/typescript.js', 'packages/cli/src/podium.ts']
-    const { status, stderr } = runNode(projectRoot, ...cli, 'deck', ARTICLE, '--out', folder, '--strict')
-    if (status !== 0) throw new Error(stderr)
+    const { warnings } = await compileArticle(ARTICLE, { outDir: folder })
+    if (warnings.length > 0) throw new Error(warnings.join('\n'))
     deck = readDeck(folder, 'directives.md')
-  }, 120_000)
+  })
   afterAll(() => fs.rmSync(folder, { recursive: true, force: true }))
 
   it.each(Object.entries(SHOWN))('shows the same content at #/%s', (id, phrases) => {
@@ -103,34 +87,4 @@ describe('an article that uses every directive of 79d6fb1c', () => {
     expect(findIn(JSON.stringify(publicBlocks), [...ARTICLE_TEXT, ...SPEAKER_NOTES, ...HIDDEN])).toEqual(ARTICLE_TEXT)
     expect(findIn(deck.text, HIDDEN)).toEqual([])
   })
-})
-
-it.each([
-  ['79d6fb1c', 'control-plane'],
-  ['8beba6ae', 'core-components'],
-])("compiles the talk's config and article of %s", (release, diagram) => {
-  const talk = getReleasedTalk(release)
-  const clone = createClone()
-  for (const path of ['deck.config.ts', 'talk/article'])
-    fs.cpSync(join(talk, path), join(clone, path), { recursive: true })
-  const { status, stderr } = runNode(
-    clone,
-    'packages/cli/src/podium.ts',
-    'deck',
-    '--lang',
-    'en',
-    '--strict',
-    '--out',
-    'out',
-  )
-  expect(status, stderr).toBe(0)
-  const { open } = readDeck(join(clone, 'out'), 'slides.md')
-  const ids: string[] = JSON.parse(readText(FIXTURES, 'slides.json'))[release]
-  expect(ids.filter(id => !open(id))).toEqual([])
-  expect(open('who-gets-up')).toMatchObject({
-    content: expect.stringContaining('<Street'),
-    frontmatter: { night: true, clock: ['3:06', '3:07', '3:13'] },
-  })
-  expect(open('node-lost')?.content).toContain('<Scene name="node-lost"')
-  expect(open('control-plane')?.content).toContain(`<Diagram name="${diagram}"`)
 })

@@ -10,40 +10,49 @@ import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
+import { playInput } from '../../packages/kubernetes/src/scenes/play-input.ts'
+import { prepareAndPlay } from '../../packages/kubernetes/src/scenes/play.ts'
+import { loadScene, loadSceneSequence } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { isSinglePartInput } from '../../packages/kubernetes/src/scenes/scene-sequences.ts'
 import { listTagProps } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
 import { drawScene } from '../../packages/kubernetes/src/view/draw/scene.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
-import { simulateChapter, simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
+import { simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
+import { getIllustrationFrames } from '../../talk/components/render-static.ts'
+import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */
-const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f', '1d1ddcb0'].flatMap(release =>
+const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa'].flatMap(release =>
   Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
 )
 
-const sceneTags = ['9d3ebe8a', '1b90522f', '1d1ddcb0'].flatMap((release): { tag: string; steps: string }[] =>
-  parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
+const sceneTagsByRelease = ['9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa'].map(
+  (release): { tag: string; steps: string }[] => parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
 )
 
-/** The built-in scenes had the same steps up to 1d1ddcb0. */
+const illustrations: { component: string; props?: Record<string, string>; clicks: number }[] = parseYaml(
+  readText(FIXTURES, '1caa5bfa/illustration-clicks.yaml'),
+)
+
+/** The built-in scenes had the same steps up to 1caa5bfa. */
 const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
 
-/** The messages that 1d1ddcb0 added or changed, by key. A user may have reworded or translated them. */
-const releasedMessages: Record<string, string> = Object.assign(
-  {},
-  ...['src', 'talk'].map(folder =>
-    flattenMessages(parseYaml(readText(FIXTURES, '1d1ddcb0', folder, 'locales/en.yaml'))),
-  ),
-)
+/** The messages that each release added or changed, by key. A user may have reworded or translated them. */
+const releasedMessages = ['1d1ddcb0', '1caa5bfa'].map((release): Record<string, string> => {
+  const read = (folder: string) => flattenMessages(parseYaml(readText(FIXTURES, release, folder, 'locales/en.yaml')))
+  return { ...read('src'), ...read('talk') }
+})
 
 /** Creates a translator for a catalogue that has the released messages. */
-function createReleasedTranslator() {
+function createReleasedTranslator(messages: Record<string, string>) {
   const catalog = new Document(readMessages('en'))
-  for (const [key, message] of Object.entries(releasedMessages)) catalog.setIn(key.split('.'), message)
+  for (const [key, message] of Object.entries(messages)) catalog.setIn(key.split('.'), message)
   return createTranslator('en', catalog.toJS())
 }
 
-const translateAsReleased = createReleasedTranslator()
+const releasedTranslators = releasedMessages.map(createReleasedTranslator)
 
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {
@@ -67,6 +76,15 @@ it.each(listTags('Diagram'))('finds the diagram $name and its nodes', ({ name, s
   expect([...steps.flat(), ...highlight].filter(id => !drawing.includes(`data-node="${id}"`))).toEqual([])
 })
 
+// A stored deck has a caption for each step.
+it.each(illustrations)('$component $props still takes $clicks clicks', ({ component, props = {}, clicks }) => {
+  const steps =
+    component === 'Street'
+      ? STREET_STEPS[props.view as keyof typeof STREET_STEPS]
+      : getIllustrationFrames(component, props, 'en')
+  expect(steps).toHaveLength(clicks + 1)
+})
+
 it('finds the snippets', () => {
   const files = [
     ...listTags('TerminalSession').map(({ of }) => `${of}.console`),
@@ -76,8 +94,8 @@ it('finds the snippets', () => {
 })
 
 // A slide's `captions`, `keyStep` and numbered clicks all count steps.
-it.each(Object.entries(sceneSteps))('plays the released steps of the scene %s', async (name, steps) => {
-  const { frames } = (await simulateChapter(name)).value.chapter
+it.each(sampleCases(Object.entries(sceneSteps)))('plays the released steps of the scene %s', async (name, steps) => {
+  const frames = await prepareAndPlay(await loadScene(name), undefined)
   expect(frames.map(({ caption }) => caption.key.split('.').at(-1)).join(' ')).toBe(steps)
 })
 
@@ -87,9 +105,13 @@ it('plays a compiled scene block', async () => {
   expect(value[0]!.frames.length).toBeGreaterThan(3)
 })
 
-it.each(sceneTags)('plays the released steps of $tag', async ({ tag, steps }) => {
+it.each(sceneTagsByRelease.flat())('plays the released steps of $tag', async ({ tag, steps }) => {
   const { name, input } = findSceneRequests(tag)[0]!
-  const { value: chapters } = await simulateStory(name, input && JSON.parse(input))
+  const props = input && JSON.parse(input)
+  const scenes = await loadSceneSequence(name, props)
+  const chapters = await Promise.all(
+    scenes.map(scene => playInput(scene, isSinglePartInput(name, props) ? undefined : props)),
+  )
   expect(chapters.flatMap(({ problem, notice }) => problem ?? notice ?? [])).toEqual([])
 
   const captions = chapters.flatMap(({ frames }) => frames.map(({ caption }) => caption))
@@ -97,13 +119,16 @@ it.each(sceneTags)('plays the released steps of $tag', async ({ tag, steps }) =>
   expect(played.join(' ')).toBe(steps)
 
   // Throws if a released message no longer gets one of its parameters.
-  expect(() => drawScene(chapters[0]!.frames, translateAsReleased)).not.toThrow()
+  for (const translate of releasedTranslators) expect(() => drawScene(chapters[0]!.frames, translate)).not.toThrow()
 })
 
 it('accepts the released tags on a custom slide without a warning', async () => {
   const folder = createProject({
     'talk.md': '---\nlang: en\n---\n\n# Talk\n\n## Scenes\n\n<!-- slide: file scenes.slide.md -->\n',
-    'scenes.slide.md': sceneTags.map(({ tag }) => tag).join('\n\n---\n\n'),
+    'scenes.slide.md': sceneTagsByRelease
+      .flatMap(sampleCases)
+      .map(({ tag }) => tag)
+      .join('\n\n---\n\n'),
   })
   const { problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck'), check: true })
   expect(problems.filter(({ severity }) => severity !== 'notice')).toEqual([])
@@ -112,7 +137,7 @@ it('accepts the released tags on a custom slide without a warning', async () => 
 it('has every released locale key', () => {
   const current = flattenMessages(readMessages('en'))
   expect(
-    Object.keys(releasedMessages).filter(key => !(key in current)),
+    releasedMessages.flatMap(Object.keys).filter(key => !(key in current)),
     'A new key loses the user’s translation. Remove a key from the fixture only if its text is no longer shown',
   ).toEqual([])
 })

@@ -28,7 +28,7 @@ it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', 
   const toCurrentId = (id: string) => (all.includes(id) ? id : (movedSlides[id]?.split('?')[0] ?? id))
   const published: string[] = []
 
-  for (const [id, subsections] of sampleCases(Object.values(released).flatMap(Object.entries))) {
+  for (const [id, subsections] of Object.values(released).flatMap(ids => sampleCases(Object.entries(ids)))) {
     const sections = await listSections(`lang: ${language}\nhide: [${id}]`)
     const covered = [id, ...subsections.split(' ')].map(toCurrentId)
     published.push(...covered.filter(other => sections.includes(other)).map(other => `${id}: ${other}`))
@@ -49,6 +49,12 @@ it.each([
 ])('hiding %s also hides %s, which has text from it', async (hidden, id) => {
   expect(await listSections('lang: en')).toContain(id)
   expect(await listSections(`lang: en\nhide: [${hidden}]`)).not.toContain(id)
+})
+
+it('shows a section that has left a hidden chapter if `show` names it', async () => {
+  const ids = await listSections('hide: [rollouts]\nshow: [rolling-update]')
+  expect(ids).toContain('rolling-update')
+  expect(ids).not.toContain('bad-rollout')
 })
 
 it('keeps the slides that moved to the appendix in a talk that hides the appendix, unless it hides them too', async () => {

@@ -1,0 +1,75 @@
+/** An outline's slides are the author's choice, so unlike a draft's, they keep their URLs, layouts and clicks. */
+import { basename, join } from 'node:path'
+import { expect, it } from 'vitest'
+import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
+import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
+import { readDeck } from './read-deck.ts'
+import { FIXTURES, readText } from './upgraded-clone.ts'
+
+/** By outline: each slide's URL and layout in 1caa5bfa. */
+const LAYOUTS = {
+  '8beba6ae/course/2-builds.outline.md': {
+    'cover': 'cover',
+    'a-shared-cache-made-builds-3-faster': 'figures',
+    'how-it-works': 'section',
+    'every-build-takes-two-steps': 'steps',
+    'try-it-on-1-project-first': 'statement',
+    'what-to-copy': 'takeaways',
+  },
+  '1d1ddcb0/project/lessons/01-soil/index.outline.md': {
+    'cover': 'cover',
+    'water': 'section',
+    'sand-drains-faster': 'statement',
+    'worms-need-compost': 'statement',
+    'end': 'end',
+  },
+  '1caa5bfa/project/ending.outline.md': { 'cover': 'cover', 'a-claim': 'statement', 'end': 'end' },
+  '1caa5bfa/project/pond.outline.md': {
+    'cover': 'cover',
+    'water': 'section',
+    'code-and-a-drawing': 'stack',
+    'a-drawing': 'picture',
+    'code': 'code',
+    'care': 'section',
+    'a-photo': 'photo',
+    'an-image-and-text': 'picture',
+    'a-list': 'short-list',
+    'a-last-claim': 'picture',
+    'end': 'end',
+  },
+}
+
+async function compileWithoutWarning(fixture: string) {
+  const outDir = createProject()
+  const { entry, warnings } = await compileArticle(join(FIXTURES, fixture), { outDir })
+  expect(warnings).toEqual([])
+  return { ...readDeck(outDir, basename(entry)), outDir }
+}
+
+it.each(Object.entries(LAYOUTS))('keeps the URLs and layouts of %s', async (outline, layouts) => {
+  const { slides } = await compileWithoutWarning(outline)
+  expect(slides.map(({ frontmatter }) => [frontmatter.routeAlias, frontmatter.layout])).toEqual(Object.entries(layouts))
+})
+
+it('keeps the clicks of an outline of 1caa5bfa', async () => {
+  const { open, text, outDir } = await compileWithoutWarning('1caa5bfa/project/pond.outline.md')
+  expect(text.match(/^\w*clicks:.*/gim)).toEqual(['itemClicks: 2'])
+
+  // Neither has `at`, which would move its clicks.
+  const { content } = open('code-and-a-drawing')!
+  expect(content).toMatch(/```js \{1\|2\}\n[^<]*<Diagram name="[\w-]+" alt="[^"]*" \/>/)
+
+  const drawing = readText(outDir, 'images', `${/name="([\w-]+)"/.exec(content)![1]}.svg`)
+  expect(drawing.match(/data-(?:from|to)="\d+"/g)).toEqual(['data-from="1"', 'data-from="2"'])
+})
+
+it('reads the scene files, code files and code marks of 1caa5bfa, and publishes no more of them', async () => {
+  const { open, outDir } = await compileWithoutWarning('1caa5bfa/project/files.md')
+
+  expect(open('scheduler')?.content).toMatch(/"roomy".*"web"/)
+  expect(open('files')?.content).toContain('<EtcdWatch')
+  expect(open('region')?.content).toContain('```js\nstartPump()\n```')
+  expect(open('lines')?.content).toContain('```js\nstopPump()\n```')
+  expect(open('marks')?.content).toMatch(/startLine:12.*\n- replicas: 2\n\+ replicas: 5/)
+  expect(Object.values(readProject(outDir)).join('\n')).not.toContain('PRIVATE')
+})

@@ -25,20 +25,29 @@ function hashFile(file: string): string {
     const stats = statSync(file, { bigint: true })
     if (!stats.isFile()) return ''
     const stamp = `${stats.ctimeNs} ${stats.size}`
-    if (stats.size > MAX_HASHED_BYTES) return `${file} ${stamp}`
+    if (stats.size > MAX_HASHED_BYTES) return stamp
 
-    if (fileHashes.get(file)?.stamp !== stamp)
-      fileHashes.set(file, { stamp, hash: `${file} ${hashContent(readFileSync(file))}` })
+    if (fileHashes.get(file)?.stamp !== stamp) fileHashes.set(file, { stamp, hash: hashContent(readFileSync(file)) })
     return fileHashes.get(file)!.hash
   } catch (error) {
     return rethrowUnlessSystemError(error) ?? ''
   }
 }
 
-/** Hashes the paths and contents of files. A missing or unreadable file counts as an empty string. */
-export const hashFiles = (files: string[]): string => hashContent(files.map(hashFile).join())
+/**
+ * Hashes the paths and contents of files. A missing or unreadable file counts as an empty string.
+ * @param files absolute paths
+ * @param root makes the paths relative, so that a copy of this folder has the same hash
+ */
+export function hashFiles(files: string[], root?: string): string {
+  const entries = files.map(file => {
+    const hash = hashFile(file)
+    return hash && `${root ? relative(root, file) : file} ${hash}`
+  })
+  return hashContent(entries.join())
+}
 
-/** Like {@link hashFiles}, but the same for a copy of the files in another folder. */
+/** Like {@link hashFiles} with a root, but reads every file in full, because each build makes new copies of them. */
 export function hashRelativeFiles(folder: string, files: string[]): string {
   return hashContent(files.map(file => `${relative(folder, file)} ${hashContent(readFileSync(file))}`).join())
 }

@@ -1,7 +1,7 @@
 import type { Language } from '#client/translate'
 import type { SceneSummary } from '../scenes/presenter-cues.ts'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
-import { resolveProjectPath } from '#base/paths'
+import { hashFiles, listFilesRecursively, pruneCache, readCache, writeCache } from '#base/cache'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { LOCALE_FOLDERS } from '#client/catalogs'
 import content from '#extension/content'
 import { hashProjectScene } from '../scenes/find-scene-files.ts'
@@ -20,13 +20,16 @@ const SOURCES = [
   'package-lock.json',
 ].map(resolveProjectPath)
 
+/** One entry per version of the sources, because clones that share node_modules also share the cache. */
+const getCacheKey = (state: string) => `cues/${state}.json`
+
 let cueCache: { state: string; cues: Record<string, SceneSummary> } | undefined
 
 /** Returns a scene's captions and presenter cues. The scene runs only if its sources changed since they were cached. */
 export async function getSceneSummary(scene: string, input: unknown, language: Language): Promise<SceneSummary> {
   if (!cueCache) {
-    const state = hashFiles(listFilesRecursively(SOURCES))
-    cueCache = { state, cues: readCache('cues.json', state) ?? {} }
+    const state = hashFiles(listFilesRecursively(SOURCES), projectRoot)
+    cueCache = { state, cues: readCache(getCacheKey(state), state) ?? {} }
   }
   const key = `${language} ${scene} ${JSON.stringify(input) ?? ''} ${hashProjectScene(scene) ?? ''}`
   const cached = cueCache.cues[key]
@@ -34,6 +37,7 @@ export async function getSceneSummary(scene: string, input: unknown, language: L
   // Imported lazily because the simulator is large.
   const { summarizeScene } = await import('../scenes/presenter-cues.ts')
   const cues = (cueCache.cues[key] = await summarizeScene(scene, input, language))
-  writeCache('cues.json', cueCache.state, cueCache.cues)
+  writeCache(getCacheKey(cueCache.state), cueCache.state, cueCache.cues)
+  pruneCache('cues')
   return cues
 }

@@ -54,7 +54,9 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
   const isNewFrom = (kind: string) => isNew() && everyPod(pod => getOwner(pod).kind === kind)
   const isDeleted = () =>
     everyPod((pod, old) => (pod ?? old) && !old?.metadata.deletionTimestamp && (!pod || pod.metadata.deletionTimestamp))
-  const [object, oldObject] = [now, before].map(cluster => p.kind && find(cluster, p.kind, p.name))
+  const findObject = (cluster: Simulation) =>
+    (p.kind === 'Pod' && findPod(cluster, p.name)) || (p.kind && find(cluster, p.kind, p.name))
+  const [object, oldObject] = [now, before].map(findObject)
   const [node, oldNode] = [now, before].map(cluster => find(cluster, 'Node', p.node))
   const getSwitch = (id: string) =>
     getSwitches(now).find(each => each.id.replace('-', '') === id.replace('-', ''))?.state

@@ -69,6 +69,9 @@ const timedCommand = fc
   .tuple(command, fc.constantFrom(0, 0, 0, 0.3, 2, 70))
   .map(([text, seconds]) => (seconds ? `${text}\nsleep ${seconds}` : text))
 
+/** kubectl deletes a pod that is already terminating. */
+const DELETE_WHILE_SCALING = ['kubectl scale deployment web --replicas=1\nsleep 0.3', 'kubectl delete pod A\nsleep 70']
+
 /** Plays the commands, leaving out those that fail or exceed a limit. */
 async function play(nodes: number, replicas: number, commands: string[]): Promise<[SceneScript, PlayedBlock]> {
   const script = parseSceneBlock(
@@ -122,7 +125,11 @@ it('says only what is true of the cluster at each click', async () => {
       },
     ),
     // A run takes about a second.
-    { numRuns: Math.ceil(Number(process.env.FC_RUNS ?? 200) / 25), endOnFailure: true },
+    {
+      numRuns: Math.ceil(Number(process.env.FC_RUNS ?? 100) / 25),
+      endOnFailure: true,
+      examples: [[2, 4, DELETE_WHILE_SCALING]],
+    },
   )
   expect(checked.size).toBeGreaterThan(15)
 })

@@ -91,14 +91,11 @@ const nodeConditionsPlugin: Plugin = {
   },
 }
 
-/** Test files that start other programs or old releases, or are slow. */
+/** Test files that start other programs. */
 const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 
 /** Test files that need a DOM. */
 const DOM_FILES = '{tests,packages/*/test}/dom/**/*.test.ts'
-
-/** Sweeps are unit tests when `npm test` samples them, and otherwise integration tests, so no run has them twice. */
-const FULL_SWEEP_FILES = process.env.SWEEPS === 'sample' ? [] : ['{tests,packages/*/test}/**/*.sweep.test.ts']
 
 function defineNodeProject(name: string, include: string[], exclude: string[] = []): TestProjectInlineConfiguration {
   return {
@@ -112,6 +109,24 @@ function defineNodeProject(name: string, include: string[], exclude: string[] = 
       isolate: false,
       // `npm run test:full` checks each property thousands of times.
       testTimeout: process.env.FC_RUNS === undefined ? 120_000 : 1_800_000,
+    },
+  }
+}
+
+/** Defines the project of a folder in tests/. */
+function defineBrowserProject(name: string, testTimeout: number): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    test: {
+      name,
+      include: [`tests/${name}/**/*.test.ts`],
+      testTimeout,
+      // Building the site with its PDFs takes minutes, and much longer on a busy machine.
+      hookTimeout: 1_200_000,
+      isolate: false,
+      // Each file runs a browser and a server, so a third worker gains nothing on two cores.
+      maxWorkers: 2,
+      sequence: { groupOrder: 1 },
     },
   }
 }
@@ -134,9 +149,9 @@ export default defineConfig({
       defineNodeProject(
         'unit',
         ['{tests,packages/*/test}/**/*.test.ts'],
-        [INTEGRATION_FILES, ...FULL_SWEEP_FILES, DOM_FILES, 'tests/{e2e,package,full}/**'],
+        [INTEGRATION_FILES, DOM_FILES, 'tests/{e2e,package,full}/**'],
       ),
-      defineNodeProject('integration', [INTEGRATION_FILES, ...FULL_SWEEP_FILES]),
+      defineNodeProject('integration', [INTEGRATION_FILES]),
       {
         extends: true,
         test: {
@@ -148,40 +163,9 @@ export default defineConfig({
           isolate: false,
         },
       },
-      {
-        extends: true,
-        test: {
-          name: 'e2e',
-          include: ['tests/e2e/**/*.test.ts'],
-          testTimeout: 600_000,
-          // Building the site with its PDFs takes minutes, and much longer on a busy machine.
-          hookTimeout: 1_200_000,
-          isolate: false,
-          // Each file runs a browser and a server, so a third worker gains nothing on two cores.
-          maxWorkers: 2,
-          sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'package',
-          include: ['tests/package/**/*.test.ts'],
-          testTimeout: 1_200_000,
-          sequence: { groupOrder: 2 },
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'full',
-          include: ['tests/full/**/*.test.ts'],
-          testTimeout: 3_600_000,
-          hookTimeout: 600_000,
-          fileParallelism: false,
-          sequence: { groupOrder: 3 },
-        },
-      },
+      defineBrowserProject('package', 1_200_000),
+      defineBrowserProject('full', 1_800_000),
+      defineBrowserProject('e2e', 600_000),
     ],
   },
 })

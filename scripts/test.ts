@@ -1,4 +1,4 @@
-/** Runs a test suite with Vitest, after installing Chromium if it is missing: `test.ts SUITE [VITEST ARGUMENTS]`. */
+/** Runs a test suite, after installing Chromium if it is missing: `test.ts SUITE [--part NAME] [VITEST ARGUMENTS]`. */
 import { spawnSync } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
@@ -6,6 +6,7 @@ import { UserError } from '#base/errors'
 import { cacheFolder, projectRoot } from '#base/paths'
 import { ensureChromium } from '../packages/cli/src/build/chromium.ts'
 import { runAndReport } from '../packages/cli/src/build/run-command.ts'
+import { listPartFiles } from './test-parts.ts'
 
 interface Suite {
   /** Projects of vitest.config.ts. */
@@ -20,14 +21,13 @@ interface Suite {
 const FAST_PROJECTS = ['unit', 'components']
 
 const SUITES: Record<string, Suite> = {
-  default: { projects: FAST_PROJECTS, env: { SWEEPS: 'sample' }, isBrowserOptional: true },
+  default: { projects: FAST_PROJECTS, isBrowserOptional: true },
   integration: { projects: ['integration'], usesBundle: true },
   e2e: { projects: ['e2e'], usesBundle: true },
   package: { projects: ['package'] },
-  // FC_RUNS also tells the browser tests to cover their repetitive cases.
   full: {
     projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'],
-    env: { FC_RUNS: '2000' },
+    env: { SWEEPS: 'full', FC_RUNS: '2000' },
     usesBundle: true,
   },
 }
@@ -46,15 +46,26 @@ function runNode(args: string[], env: NodeJS.ProcessEnv): boolean {
   return spawnSync(process.execPath, args, { cwd: projectRoot, env, stdio: 'inherit' }).status === 0
 }
 
+/** Replaces each `--part NAME` or `--part=NAME` with that part's files. */
+function expandParts(args: string[]): string[] {
+  return args.flatMap((arg, index) => {
+    if (arg === '--part') return listPartFiles(args[index + 1] ?? '')
+    if (arg.startsWith('--part=')) return listPartFiles(arg.slice('--part='.length))
+    return args[index - 1] === '--part' ? [] : [arg]
+  })
+}
+
 await runAndReport(async () => {
   const [name = 'default', ...args] = process.argv.slice(2)
   const suite = SUITES[name]
   if (!suite) throw new UserError(`unknown test suite "${name}". Valid suites: ${Object.keys(SUITES).join(', ')}`)
+  const vitestArgs = expandParts(args)
 
   const env = {
     // Tests start the same programs many times.
     NODE_COMPILE_CACHE: join(cacheFolder, 'node'),
     TEST_BUNDLE: suite.usesBundle ? '1' : undefined,
+    SWEEPS: 'sample',
     ...suite.env,
     ...process.env,
     PATH: [join(projectRoot, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
@@ -63,6 +74,6 @@ await runAndReport(async () => {
   if (suite.usesBundle && !runNode(['scripts/build-package.ts'], env)) throw new UserError("the bundle can't be built")
 
   const projects = suite.projects.flatMap(project => ['--project', project])
-  const options = [...projects, '--reporter=./scripts/summary-reporter.ts', ...args]
+  const options = [...projects, '--reporter=./scripts/summary-reporter.ts', ...vitestArgs]
   if (!runNode(['node_modules/vitest/vitest.mjs', 'run', ...options], env)) throw new UserError('some tests failed')
 })

@@ -24,6 +24,9 @@ jobs:
           - { name: Package tests, script: 'test:package' }
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The tests of earlier releases read them from the history.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version-file: .node-version
@@ -34,9 +37,6 @@ jobs:
           version: v1.34.3
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
       - run: .ci/run ${{ matrix.script }}
-        env:
-          # The integration job runs the sweeps in full, so `npm test` needn't sample them.
-          SWEEPS: full
 
   platforms:
     name: ${{ matrix.name }}

@@ -126,6 +126,7 @@ it.skipIf(!hasActionlint)('has GitHub workflows that pass actionlint (needs acti
     'packages/cli/src/init/template/pages.yml',
     '.github/workflows/pages.yml',
     '.github/workflows/ci.yml',
+    '.github/workflows/full.yml',
   ].map(resolveProjectPath)
   expect(spawnSync('actionlint', workflows, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })

@@ -113,11 +113,15 @@ it('exports a deck of 1caa5bfa with an edited Mermaid block', { timeout: 600_000
   expect(restored + pdf.pages.join(' ')).not.toContain('PRIVATE')
 })
 
-it.runIf(isFullRun)('exports every slide of a deck of 9d3ebe8a', { timeout: 600_000 }, async () => {
-  const { pdf, slides } = await exportEditedDeck(createClone(), edited)
+it.runIf(isFullRun)(
+  'exports every slide of a deck of 9d3ebe8a (needs npm run test:full)',
+  { timeout: 600_000 },
+  async () => {
+    const { pdf, slides } = await exportEditedDeck(createClone(), edited)
 
-  const [scheduler, watch] = slides.slice(-2).map(({ index }) => getSlidePages(pdf, index).join(' '))
-  expect.soft(scheduler).toContain('large')
-  expect.soft(scheduler).toMatch(/3\sCPUs/)
-  expect.soft(watch).toContain('révision')
-})
+    const [scheduler, watch] = slides.slice(-2).map(({ index }) => getSlidePages(pdf, index).join(' '))
+    expect.soft(scheduler).toContain('large')
+    expect.soft(scheduler).toMatch(/3\sCPUs/)
+    expect.soft(watch).toContain('révision')
+  },
+)

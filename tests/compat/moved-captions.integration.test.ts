@@ -109,16 +109,19 @@ it('keeps a translated talk in its language', () => {
   expect(handout).toContain('etcd-keys.captions.step-2')
 })
 
-it.runIf(isFullRun)('prefers a reworded article, and keeps English edits out of the French talk', () => {
-  const clone = createCloneWithReleasedCaptions()
-  writeMovedMessages(clone, 'locales/en.yaml')
-  edit(clone, getArticle('en'), 'Like every object, B has its own key.', 'One object, one key.')
+it.runIf(isFullRun)(
+  'prefers a reworded article, and keeps English edits out of the French talk (needs npm run test:full)',
+  () => {
+    const clone = createCloneWithReleasedCaptions()
+    writeMovedMessages(clone, 'locales/en.yaml')
+    edit(clone, getArticle('en'), 'Like every object, B has its own key.', 'One object, one key.')
 
-  const { slides, reading } = inspect(clone, 'en')
-  expect(slides).toContain('"One object, one key.","illustrations.etcd-keys.captions.step-2')
-  expect(reading).toContain('One object, one key.')
-  expect(JSON.stringify(inspect(clone, 'fr'))).not.toContain('.captions.')
-})
+    const { slides, reading } = inspect(clone, 'en')
+    expect(slides).toContain('"One object, one key.","illustrations.etcd-keys.captions.step-2')
+    expect(reading).toContain('One object, one key.')
+    expect(JSON.stringify(inspect(clone, 'fr'))).not.toContain('.captions.')
+  },
+)
 
 it('keeps the order and the number of a slide’s captions', () => {
   const clone = createClone()

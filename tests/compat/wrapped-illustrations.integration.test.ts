@@ -18,7 +18,7 @@ const FILES = {
 
 // Starting Slidev is slow, so the sample relies on the export in edited-deck.integration.test.ts, which has both.
 it.runIf(isFullRun)(
-  'exports a clone of 8beba6ae with a wrapped illustration and Node manifests',
+  'exports a clone of 8beba6ae with a wrapped illustration and Node manifests (needs npm run test:full)',
   { timeout: 600_000 },
   async () => {
     const clone = createClone()

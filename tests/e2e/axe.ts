@@ -10,7 +10,10 @@ export async function findAxeViolations(page: Page, isWholePage = false): Promis
       const shown = isWholePage
         ? document
         : [...document.querySelectorAll(`${slide} .slidev-page`)].find(element => element.checkVisibility())!
-      const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(shown)
+      // Otherwise axe also computes a selector for every element that passes.
+      const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(shown, {
+        resultTypes: ['violations'],
+      })
       return violations.flatMap(({ id, nodes }) =>
         nodes.map(
           ({ target, failureSummary }) => `${id}: ${target.join(' ')} ${failureSummary?.split('\n').at(-1)?.trim()}`,

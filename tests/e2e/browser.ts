@@ -1,7 +1,7 @@
 import type { Browser, LaunchOptions } from 'playwright-chromium'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { findProgram } from './engines/engine.ts'
-import { isFullRun } from './full-run.ts'
 import { PAGE_LOAD_TIMEOUT } from './talk-server.ts'
 
 /** Timeout in ms for actions and locators. It only catches hangs, like the one for `expect.poll`. */

@@ -12,9 +12,9 @@ import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { buildSite } from '../../packages/cli/src/build/site/build-site.ts'
 import { isProcessAlive, withTemporaryFolder } from '../../packages/cli/src/build/temporary-folder.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
-import { isFullRun } from './full-run.ts'
 import { serveFolder } from './serve.ts'
 
 const SOURCES = [

@@ -1,6 +1,7 @@
 import type { InspectionReport } from './inspect-articles.ts'
 import { basename } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { inspectArticles, listFixtureArticles } from './inspect-articles.ts'
 
 /** Left to the full run. One article of each kind is enough here. */
@@ -23,12 +24,12 @@ describe('hostile articles in a real browser', () => {
       ...(await listFixtureArticles('hostile')),
       ...(await listFixtureArticles('articles')),
       ...(await listFixtureArticles('ordinary')),
-    ].filter(article => !LONG_ARTICLES.includes(basename(article)))
+    ].filter(article => isFullRun || !LONG_ARTICLES.includes(basename(article)))
     report = await inspectArticles(articles)
   })
 
   it('run no scripts, create no forbidden elements and make no requests', () => {
-    expect(report.slides).toBeGreaterThan(80)
+    expect(report.slides).toBeGreaterThan(isFullRun ? 300 : 80)
     const { dialogs, console, failed, foreign, traces, elements } = report
     expect({ dialogs, console, failed, foreign, traces, elements }).toEqual({
       dialogs: [],

@@ -141,7 +141,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
   it('opens a link to a step with the picture on screen', async () => {
     await open(`${language}/read/#etcd-raft~step-6`, phone, async page => {
       const stage = page.locator('.passage:has(#etcd-raft) .stage')
-      expect(await stage.locator('.position').textContent()).toMatch(/^6\s/)
+      await expect.poll(() => stage.locator('.position').textContent()).toMatch(/^6\s/)
       await expect.poll(async () => Math.floor((await stage.boundingBox())!.y / 200)).toBe(0)
     })
   })
@@ -149,6 +149,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
   it('opens the cluster at the current step', async () => {
     await open(`${language}/read/#deployment-life`, phone, async page => {
       const scene = page.locator('.passage:has(#deployment-life) .scene')
+      await scene.locator('.view-picture').waitFor()
       await scene.locator('.restart').tap()
       await page.keyboard.press('ArrowRight')
       await expect

@@ -5,11 +5,11 @@ import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { replaceCaptions } from '../../packages/client/src/diagram/replace-captions.ts'
 import { parseDrawing } from '../../packages/client/src/drawing-registry.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { getCaptionedFrames } from '../talk/illustration-frames.ts'
-import { isFullRun } from './full-run.ts'
 
 /** A slide as written in the deck's Markdown. */
 export interface SourceSlide {

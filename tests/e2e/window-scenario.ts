@@ -1,5 +1,5 @@
 import type { Browser, BrowserContext, Page } from 'playwright-chromium'
-import { isFullRun } from './full-run.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { waitForSlide } from './geometry.ts'
 import { PAGE_LOAD_TIMEOUT } from './talk-server.ts'
 

@@ -31,19 +31,23 @@ afterAll(async () => {
 
 const small: BrowserContextOptions = { reducedMotion: 'reduce', viewport: { width: 980, height: 600 } }
 
-const displays: [string, BrowserContextOptions][] = [
-  ['in the dark scheme', { ...small, colorScheme: 'dark' }],
-  ['with motion, on a large screen', { reducedMotion: 'no-preference', viewport: { width: 1920, height: 1080 } }],
-  [
-    'on a phone held sideways',
-    { reducedMotion: 'reduce', viewport: { width: 844, height: 390 }, deviceScaleFactor: 3 },
-  ],
+const displays: { name: string; options: BrowserContextOptions; inspect?: typeof findAxeViolations }[] = [
+  { name: 'in the light scheme, with axe', options: { ...small, colorScheme: 'light' }, inspect: findAxeViolations },
+  { name: 'in the dark scheme, with axe', options: { ...small, colorScheme: 'dark' }, inspect: findAxeViolations },
+  {
+    name: 'with motion, on a large screen',
+    options: { reducedMotion: 'no-preference', viewport: { width: 1920, height: 1080 } },
+  },
+  {
+    name: 'on a phone held sideways',
+    options: { reducedMotion: 'reduce', viewport: { width: 844, height: 390 }, deviceScaleFactor: 3 },
+  },
 ]
 
 const walks = new Map<string, DeckStep[]>()
 
 describe.each(decks)('the deck in $language', ({ language, entry }) => {
-  it.each(displays)('%s: every step is unclipped, legible and free of errors', async (_, options) => {
+  it.each(displays)('$name: every step is unclipped, legible and free of errors', async ({ options, inspect }) => {
     const context = await browser.newContext(options)
     const page = await context.newPage()
     const url = `${server.url}${language}/`
@@ -52,6 +56,7 @@ describe.each(decks)('the deck in $language', ({ language, entry }) => {
     const steps = await walkDeck(
       page,
       (await readSourceSlides(entry)).map(({ alias }) => alias),
+      { inspect },
     )
     await context.close()
     walks.set(language, steps)
@@ -61,20 +66,8 @@ describe.each(decks)('the deck in $language', ({ language, entry }) => {
       ),
     )
     expect([...problems]).toEqual([])
-    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
-  })
-
-  it.each(['light', 'dark'] as const)('has no axe violations at any step in the %s scheme', async colorScheme => {
-    const context = await browser.newContext({ ...small, colorScheme })
-    const page = await context.newPage()
-    await page.goto(`${server.url}${language}/`)
-    const steps = await walkDeck(
-      page,
-      (await readSourceSlides(entry)).map(({ alias }) => alias),
-      { inspect: findAxeViolations },
-    )
-    await context.close()
     expect([...new Set(steps.flatMap(({ slide, found }) => found.map(what => `slide ${slide}, ${what}`)))]).toEqual([])
+    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
   })
 })
 

@@ -12,7 +12,7 @@ function runCi(scripts: string[], failingScript = '') {
     id: '#!/bin/sh\necho 1000\n',
     micromamba: '#!/bin/sh\nexit 1\n',
     node: '#!/bin/sh\nexit 0\n',
-    npm: `#!/bin/sh\n[ "$1" = ci ] && exit\necho "ran $2, sweeps: $SWEEPS"\n[ "$2" != "${failingScript}" ]\n`,
+    npm: `#!/bin/sh\n[ "$1" = ci ] && exit\necho "ran $2, as: $*"\n[ "$2" != "${failingScript}" ]\n`,
   })
   for (const name of readdirSync(programs)) chmodSync(join(programs, name), 0o755)
 
@@ -42,8 +42,10 @@ describe.runIf(process.platform !== 'win32')('.ci/run (needs Bash)', () => {
     expect(runCi(['--help'])).toMatchObject({ status: 1, ran: undefined })
   })
 
-  it('leaves the sweeps to the integration suite only if that runs', () => {
-    expect(runCi([]).stdout).toContain('ran test, sweeps: full\n')
-    expect(runCi(['test']).stdout).toContain('ran test, sweeps: \n')
+  it('runs one part of the full suite', () => {
+    const { status, stdout } = runCi(['test:full:privacy'])
+    expect(stdout).toContain('as: run test:full -- --part privacy\n')
+    expect(status).toBe(0)
+    expect(runCi(['test:full:privacy'], 'test:full').status).toBe(1)
   })
 })

@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process'
 /** The edits in docs/contributing/editing-the-talk.md, made in a copy of the repository. */
+import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -11,6 +11,7 @@ import { createClone, readText } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
 const CAPTION = findTalkCaptions('EtcdKeys', {}, 'en')![0]!
+const RE_SCENE_TAG = /^<Scene .*\/>$/gm
 
 function openClone() {
   const clone = createClone()
@@ -29,11 +30,19 @@ function openClone() {
     const { pages } = await readPdf(readFileSync(join(clone, 'dist', file!)))
     return { stderr, text: pages.join(' ').replace(/\s+/g, ' ') }
   }
-  return { clone, edit, podium, exportSlides }
+  /** Simulating the talk's other scenes would take most of a test's time. */
+  const removeOtherScenes = () => {
+    edit('deck.config.ts', 'export default', 'for (const id in slides) if (slides[id].scene) delete slides[id]\n$&')
+    writeFileSync(join(clone, ARTICLE), readText(clone, ARTICLE).replaceAll('```scene', '```text'))
+  }
+  return { clone, edit, podium, exportSlides, removeOtherScenes }
 }
 
 it('shows each of the six edits on its slide', { timeout: 600_000 }, async () => {
-  const { clone, edit, exportSlides } = openClone()
+  const { clone, edit, podium, exportSlides, removeOtherScenes } = openClone()
+  removeOtherScenes()
+  expect(podium('deck', '--lang', 'en').status).toBe(0)
+
   /** A slide's duration, its end and the talk's end, in whole minutes. */
   const readTiming = async () => {
     const slides = await readSlides(join(clone, 'slides.md'))
@@ -102,7 +111,8 @@ it.each([
   [['talk/locales/en.yaml', 'talk/locales/glossary.yaml', 'talk/tasks.yaml']],
   [['talk/locales/presenter.yaml']],
 ])('names the line of an unquoted colon in %s', files => {
-  const { clone, podium } = openClone()
+  const { clone, podium, removeOtherScenes } = openClone()
+  removeOtherScenes()
   for (const file of files) writeFileSync(join(clone, file), `# Edited\nhint: Note: this\n${readText(clone, file)}`)
 
   const { status, stderr } = podium('check', '--lang', 'en')
@@ -110,12 +120,18 @@ it.each([
   expect(status).toBe(1)
 })
 
-it('uses slides.md as its owner wrote it, until "npm run deck" backs it up', { timeout: 600_000 }, async () => {
-  const { clone, edit, podium, exportSlides } = openClone()
-  const generated = readText(clone, 'slides.md')
-  edit('slides.md', '# Four words you’ll need', '# Vocabulary')
-  const nodes = "[{ name: 'small', cpu: 4, memory: '8Gi' }, { name: 'large', cpu: 32, memory: '64Gi' }]"
-  const edited = `${readText(clone, 'slides.md')}
+it(
+  'uses the edited text, tags and Mermaid blocks of slides.md, until "npm run deck" backs it up',
+  { timeout: 600_000 },
+  async () => {
+    const { clone, edit, podium, exportSlides } = openClone()
+    const generated = readText(clone, 'slides.md')
+    edit('slides.md', '# Four words you’ll need', '# Vocabulary')
+    edit('slides.md', 'balancer[load balancer]', 'balancer[HAProxy]')
+    edit('slides.md', '  %% captions\n  %% step api-1', '  %% Ask Canary about this\n$&')
+    edit('slides.md', '  rules --> pods\n', '$&  dns(CoreDNS) --> kube-apiserver\n  %% step dnss\n')
+    const nodes = "[{ name: 'small', cpu: 4, memory: '8Gi' }, { name: 'large', cpu: 32, memory: '64Gi' }]"
+    const edited = `${readText(clone, 'slides.md').replace(RE_SCENE_TAG, '')}
 ---
 layout: picture
 routeAlias: own-nodes-slide
@@ -137,42 +153,47 @@ routeAlias: borrowed
 ::picture::
 
 <EtcdKeys att="1" />
-`
-  writeFileSync(join(clone, 'slides.md'), edited)
 
-  const { text, stderr } = await exportSlides(['four-words', 'own-nodes-slide', 'borrowed'])
-  expect(text).toContain('Vocabulary')
-  expect(text).toContain('large wins')
-  expect(text).toContain(CAPTION)
-  expect(stderr).toContain('slides.md: edited by hand')
-  expect(stderr).toMatch(/slides\.md:\d+: warning: <EtcdKeys> has no prop "att"/)
-  expect(readText(clone, 'slides.md')).toBe(edited)
-  expect(existsSync(join(clone, 'slides.backup.md'))).toBe(false)
+---
+routeAlias: scaled
+---
 
-  expect(podium('deck', '--lang', 'en').stderr).toContain('a copy is kept as slides.backup.md')
-  expect(readText(clone, 'slides.backup.md')).toBe(edited)
-  expect(readText(clone, 'slides.md')).toBe(generated)
-})
+\`\`\`mermaid {scale: 0.8}
+graph LR
+  %% Canary
+  Seed --> Tree
+\`\`\`
+`.replaceAll('\n', '\r\n')
+    writeFileSync(join(clone, 'slides.md'), edited)
 
-it('exports the Mermaid fences that were edited in slides.md', { timeout: 600_000 }, async () => {
-  const { clone, edit, exportSlides } = openClone()
-  edit('slides.md', 'balancer[load balancer]', 'balancer[HAProxy]')
-  edit('slides.md', '  %% captions\n  %% step api-1', '  %% Ask Canary about this\n$&')
-  edit('slides.md', '  rules --> pods\n', '$&  dns(CoreDNS) --> kube-apiserver\n  %% step dnss\n')
-  const added =
-    '\n---\nrouteAlias: scaled\n---\n\n```mermaid {scale: 0.8}\ngraph LR\n  %% Canary\n  Seed --> Tree\n```\n'
-  const edited = (readText(clone, 'slides.md') + added).replaceAll('\n', '\r\n')
-  writeFileSync(join(clone, 'slides.md'), edited)
+    const { text, stderr } = await exportSlides([
+      'four-words',
+      'two-doors',
+      'three-machines',
+      'own-nodes-slide',
+      'borrowed',
+      'scaled',
+    ])
+    expect(text).toContain('Vocabulary')
+    expect(text).toContain('large wins')
+    expect(text).toContain(CAPTION)
 
-  const { text, stderr } = await exportSlides(['two-doors', 'three-machines', 'scaled'])
-  // One page before the first click, and one for each step.
-  expect(text.match(/CoreDNS/g)).toHaveLength(3)
-  expect(text.match(/HAProxy/g)).toHaveLength(5)
-  expect(text).toContain(findTalkCaptions('Diagram', { name: 'own-nodes' }, 'en')!.at(-1))
-  expect(text).toContain('Seed')
+    // One page before the first click, and one for each step.
+    expect(text.match(/CoreDNS/g)).toHaveLength(3)
+    expect(text.match(/HAProxy/g)).toHaveLength(5)
+    expect(text).toContain(findTalkCaptions('Diagram', { name: 'own-nodes' }, 'en')!.at(-1))
+    expect(text).toContain('Seed')
 
-  const line = edited.split('\r\n').indexOf('  %% step dnss') + 1
-  expect(stderr).toContain(`slides.md:${line}: note: this line is read as a comment`)
-  expect(stderr).toMatch(/slides\.md:\d+: note: %% rows omits dns/)
-  expect(readText(clone, 'slides.md')).toBe(edited)
-})
+    const line = edited.split('\r\n').indexOf('  %% step dnss') + 1
+    expect(stderr).toContain(`slides.md:${line}: note: this line is read as a comment`)
+    expect(stderr).toMatch(/slides\.md:\d+: note: %% rows omits dns/)
+    expect(stderr).toContain('slides.md: edited by hand')
+    expect(stderr).toMatch(/slides\.md:\d+: warning: <EtcdKeys> has no prop "att"/)
+    expect(readText(clone, 'slides.md')).toBe(edited)
+    expect(existsSync(join(clone, 'slides.backup.md'))).toBe(false)
+
+    expect(podium('deck', '--lang', 'en').stderr).toContain('a copy is kept as slides.backup.md')
+    expect(readText(clone, 'slides.backup.md')).toBe(edited)
+    expect(readText(clone, 'slides.md')).toBe(generated)
+  },
+)

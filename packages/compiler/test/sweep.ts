@@ -1,14 +1,10 @@
-/** A `*.sweep.test.ts` file runs a fixed sample of its cases in `npm test`, and all of them anywhere else. */
+/** A sweep checks one rule on many inputs. `npm run test:full` runs all of them, and the other suites a fixed sample. */
 import process from 'node:process'
-import { expect } from 'vitest'
 
 const SAMPLE_STEP = 16
 
-/** False in a file with another name, whose remaining cases no suite would run. */
-function isSampling(): boolean {
-  const { testPath = '' } = expect.getState()
-  return process.env.SWEEPS === 'sample' && testPath.endsWith('.sweep.test.ts')
-}
+/** Also true when Vitest is run directly. */
+export const isFullRun: boolean = process.env.SWEEPS !== 'sample'
 
 /**
  * Keeps every sixteenth case when sampling, and at least one.
@@ -16,11 +12,11 @@ function isSampling(): boolean {
  * @param row shifts the sample, so that the rows of a matrix together cover every column
  */
 export function sampleCases<T>(cases: readonly T[], row = 0): T[] {
-  const step = isSampling() ? Math.min(SAMPLE_STEP, cases.length) : 1
+  const step = isFullRun ? 1 : Math.min(SAMPLE_STEP, cases.length)
   return cases.filter((_, index) => index % step === row % step)
 }
 
 /** Keeps a sixteenth of a property's runs when sampling. */
 export function sampleRuns(numRuns: number): number {
-  return isSampling() ? Math.ceil(numRuns / SAMPLE_STEP) : numRuns
+  return isFullRun ? numRuns : Math.ceil(numRuns / SAMPLE_STEP)
 }

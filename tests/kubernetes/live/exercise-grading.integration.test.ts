@@ -1,13 +1,12 @@
 import type { Simulation } from '#cluster/simulation'
 import type { Exercise } from '#compiler/exercises'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { deserializeSimulation } from '#cluster/checkpoint'
 import { parseExercise } from '#compiler/exercises'
+import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { createGrader } from '../../../packages/kubernetes/src/exercises/grader.ts'
 import { runCommand, setUpExercise } from '../../../packages/kubernetes/src/exercises/headless.ts'
 import { summarizeObjects } from '../../../packages/kubernetes/src/exercises/object-summaries.ts'
 import { advanceRun } from '../../../packages/kubernetes/src/live/cluster-run.ts'
-import { playWithCheckpoints } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { readBuiltInExercises } from '../../../packages/kubernetes/src/vite/exercises.ts'
 import theBoard from '../../../talk/scenes/the-board.ts'
 
@@ -16,7 +15,12 @@ const getExercise = (id: string) => exercises.find(exercise => exercise.id === i
 
 let initialCluster: Simulation
 beforeAll(() => {
-  initialCluster = deserializeSimulation(playWithCheckpoints(theBoard).clusters.at(-1)!)
+  // A deserialized cluster has no frozen objects to share, so each request would copy all of it.
+  theBoard.script(
+    null,
+    (_caption, _params, { cluster }) => void (initialCluster = cluster!),
+    () => {},
+  )
 })
 
 /** Runs the commands and grades as the page does: an exercise that was solved once stays solved. */
@@ -183,17 +187,20 @@ const ATTEMPTS: Record<string, { right: string[][]; wrong: [number, ...string[]]
 
 describe.each(exercises.map(exercise => [exercise.id, exercise] as const))('grading %s', (id, exercise) => {
   const { right, wrong } = ATTEMPTS[id]!
-  it.each(right.map(commands => [commands]))('accepts %j', async commands => {
+  it.each(sampleCases(right).map(commands => [commands]))('accepts %j', async commands => {
     expect(await attempt(exercise, commands, 120)).toEqual({
       checks: exercise.solved.map(() => true),
       isSolved: true,
     })
   })
 
-  it.each(wrong.map(([item, ...commands]) => [commands, item] as const))('rejects %j', async (commands, item) => {
-    const { isSolved, checks } = await attempt(exercise, commands)
-    expect({ isSolved, isTicked: checks[item] }).toEqual({ isSolved: false, isTicked: false })
-  })
+  it.each(sampleCases(wrong).map(([item, ...commands]) => [commands, item] as const))(
+    'rejects %j',
+    async (commands, item) => {
+      const { isSolved, checks } = await attempt(exercise, commands)
+      expect({ isSolved, isTicked: checks[item] }).toEqual({ isSolved: false, isTicked: false })
+    },
+  )
 })
 
 describe('stableSeconds', () => {

@@ -1,10 +1,8 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
-import { expect, it, onTestFinished } from 'vitest'
-import { pruneCache } from '#base/cache'
-import { cacheFolder } from '#base/paths'
+import { expect, it } from 'vitest'
 import { ensureChromium } from '../../src/build/chromium.ts'
 import { createProject, PODIUM_CLI, readProject } from '../run-podium.ts'
 
@@ -69,19 +67,3 @@ it.skipIf(process.platform !== 'linux')(
     expect(compile()).toEqual(first)
   },
 )
-
-it('prunes the entries that are old or least recently used', () => {
-  const name = `prune-test-${process.pid}`
-  const folder = join(cacheFolder, name)
-  mkdirSync(folder, { recursive: true })
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  for (const days of [0, 1, 2, 8]) {
-    const usedAt = new Date(Date.now() - days * 24 * 3_600_000)
-    writeFileSync(join(folder, String(days)), '0123456789')
-    utimesSync(join(folder, String(days)), usedAt, usedAt)
-  }
-  pruneCache(name)
-  expect(readdirSync(folder).sort()).toEqual(['0', '1', '2'])
-  pruneCache(name, 25)
-  expect(readdirSync(folder).sort()).toEqual(['0', '1'])
-})

@@ -10,6 +10,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { parse } from 'yaml'
+import { sampleRuns } from '../../../compiler/test/sweep.ts'
 import { writeKubeconfig } from '../../src/live/server/kubeconfig.ts'
 import { serveCluster } from '../../src/live/server/serve.ts'
 import { running } from '../../src/scenes/example-cluster.ts'
@@ -261,7 +262,7 @@ describe('a served cluster that follows the wall clock', () => {
           expect(JSON.parse(body)).toMatchObject({ kind: 'Status', code: status })
         expect(consoleError.mock.calls).toEqual([])
       }),
-      { seed: Number(process.env.FC_SEED ?? 25), numRuns: Number(process.env.FC_RUNS ?? 300) },
+      { seed: Number(process.env.FC_SEED ?? 25), numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 300)) },
     )
     expect((await send({ path: '/api/v1/nodes' })).status).toBe(200)
     consoleError.mockRestore()

@@ -11,6 +11,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { clusterHandlers, list, runTo, startCluster } from '#cluster/simulation'
+import { sampleCases } from '../../../compiler/test/sweep.ts'
 import { serveCluster } from '../../src/live/server/serve.ts'
 import { slowOnDemandClock } from '../live/kubectl-session.ts'
 import { normalizeKubectlVersion } from '../live/kubectl-versions.ts'
@@ -129,7 +130,10 @@ const names = readdirSync(folder)
   .filter(file => file.endsWith('.t'))
   .map(file => file.slice(0, -2))
 
-it.runIf(hasKubectl).each(names)('%s prints the same as on a real cluster (needs kubectl 1.34)', async name => {
-  const different = await replaySession(name)
-  expect(different).toEqual([])
-})
+it.runIf(hasKubectl).each(sampleCases(names, 3))(
+  '%s prints the same as on a real cluster (needs kubectl 1.34)',
+  async name => {
+    const different = await replaySession(name)
+    expect(different).toEqual([])
+  },
+)

@@ -9,6 +9,7 @@ import { expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { getApiServer } from '#cluster/apiserver'
+import { sampleRuns } from '../../../compiler/test/sweep.ts'
 import { createExampleCluster } from '../../src/scenes/example-cluster.ts'
 import { playScene } from '../../src/scenes/play.ts'
 import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
@@ -279,7 +280,7 @@ it('draws every revision once and in order, with its writer, its key and the eve
     expect(Math.max(...Object.values(stepCounts))).toBeLessThanOrEqual(6)
   })
 
-  await fc.assert(property, { numRuns: 25 })
+  await fc.assert(property, { numRuns: sampleRuns(25) })
 }, 180_000)
 
 it('continues the talk’s cluster with the events that its own components get', async () => {
@@ -304,7 +305,7 @@ it('continues the talk’s cluster with the events that its own components get',
     expectDrawn(frames, changes)
   })
 
-  await fc.assert(property, { numRuns: 12 })
+  await fc.assert(property, { numRuns: sampleRuns(12) })
 }, 180_000)
 
 it('keeps every text readable and every caption on two lines, on a slide and on a phone', async () => {
@@ -331,5 +332,5 @@ it('keeps every text readable and every caption on two lines, on a slide and on 
     }
   })
 
-  await fc.assert(property, { numRuns: 25 })
+  await fc.assert(property, { numRuns: sampleRuns(25) })
 }, 180_000)

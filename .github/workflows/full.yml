@@ -1,0 +1,34 @@
+name: full
+
+on:
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: ${{ matrix.part }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [privacy, compiler, simulator, scenes, commands, browser, site, slides, package, installers]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # The tests of earlier releases read them from the history.
+          fetch-depth: 0
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .node-version
+          cache: npm
+      # The recorded output is that of kubectl 1.34.
+      - uses: azure/setup-kubectl@v4
+        with:
+          version: v1.34.3
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
+      - run: .ci/run test:full:${{ matrix.part }}

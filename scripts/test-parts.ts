@@ -1,0 +1,95 @@
+/** The parts of `npm run test:full`. Each takes less than 30 minutes on two cores. */
+import { readdirSync } from 'node:fs'
+import { relative } from 'node:path'
+import { listFilesRecursively } from '#base/cache'
+import { UserError } from '#base/errors'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+
+/** Each part's test files, as prefixes of their paths. The longest prefix wins, so a file can leave its folder's part. */
+export const TEST_PARTS: Record<string, string[]> = {
+  privacy: [
+    'packages/cli/test/build/course-privacy.',
+    'packages/compiler/test/hidden-',
+    'packages/compiler/test/hide-',
+    'packages/compiler/test/priva',
+    'packages/editor/test/hide-',
+    'packages/formats/test/converters/hidden-',
+    'tests/compat/hidden-',
+    'tests/compiler/privacy-',
+    'tests/e2e/editor-safety.',
+    'tests/e2e/guard.',
+    'tests/e2e/hostile-articles.',
+    'tests/e2e/privacy.',
+    'tests/full/hidden-slides.',
+    'tests/repo/hide-',
+  ],
+  compiler: [
+    'packages/compiler/',
+    'packages/diagrams/',
+    'packages/editor/',
+    'packages/formats/',
+    'tests/compiler/',
+    'tests/converters/',
+    'tests/diagrams/',
+    'tests/drawings/',
+    'tests/full/editor-actions.',
+    'tests/images/',
+  ],
+  simulator: ['packages/cluster/'],
+  scenes: ['packages/kubernetes/', 'tests/dom/', 'tests/full/links.', 'tests/kubernetes/'],
+  commands: [
+    'packages/base/',
+    'packages/cli/',
+    'packages/client/',
+    'tests/build/',
+    'tests/cli/',
+    'tests/compat/',
+    'tests/full/killed-commands.',
+    'tests/repo/',
+    'tests/slidev/',
+    'tests/smoke/',
+    'tests/talk/',
+  ],
+  browser: ['tests/e2e/', 'tests/full/plain-slidev-windows.'],
+  site: [
+    'tests/e2e/cluster-view.',
+    'tests/e2e/decks.',
+    'tests/e2e/engines.',
+    'tests/e2e/exercises.',
+    'tests/e2e/first-slide.',
+    'tests/e2e/handout.',
+    'tests/e2e/pdf.',
+    'tests/e2e/phone.',
+    'tests/e2e/reading-view.',
+    'tests/e2e/site-links.',
+    'tests/e2e/site.',
+    'tests/full/exercises.',
+  ],
+  slides: ['tests/full/decks.', 'tests/full/renderers.', 'tests/full/scene-rendering.'],
+  package: ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
+  installers: ['tests/full/install-'],
+}
+
+function findTestPart(file: string): string | undefined {
+  const matches = Object.entries(TEST_PARTS).flatMap(([part, prefixes]) =>
+    prefixes.filter(prefix => file.startsWith(prefix)).map(({ length }) => ({ part, length })),
+  )
+  return matches.sort((a, b) => b.length - a.length)[0]?.part
+}
+
+/** Lists the test files, relative to the repository and with forward slashes. */
+export function listTestFiles(): string[] {
+  const packages = readdirSync(resolveProjectPath('packages'))
+  const folders = ['tests', ...packages.map(name => `packages/${name}/test`)]
+
+  return listFilesRecursively(folders.map(resolveProjectPath))
+    .map(file => relative(projectRoot, file).replaceAll('\\', '/'))
+    .filter(file => file.endsWith('.test.ts') && !file.includes('/node_modules/'))
+}
+
+export function listPartFiles(part: string): string[] {
+  if (!Object.hasOwn(TEST_PARTS, part))
+    throw new UserError(`unknown part "${part}". Valid parts: ${Object.keys(TEST_PARTS).join(', ')}`)
+
+  return listTestFiles().filter(file => findTestPart(file) === part)
+}

@@ -198,3 +198,8 @@ it.each([
 ])('stacks only the outer lines of %j', (tex, expected) => {
   expect(collectFormulas(`## A\n\n$$\n${tex}\n$$`).display).toEqual([expected])
 })
+
+it.each(['. . .', '| b \\rangle'])('keeps the line "%s" of a formula, which is also Pandoc syntax', line => {
+  const { display } = collectFormulas(`## Sum\n\n$$\na +\n${line}\n+ z\n$$\n`)
+  expect(display.map(tex => tex.replace(/\s+/g, ' '))).toEqual([`a + ${line} + z`])
+})

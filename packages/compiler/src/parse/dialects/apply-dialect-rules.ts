@@ -9,6 +9,7 @@ import { createCodeLineTest, createCodeLookup, createNonTextLookup } from '../sc
 import { findTitlesById } from './quarto.ts'
 import { dialects } from './registry.ts'
 import { formatTitleLine } from './shared/format-markdown.ts'
+import { createFormulaLineTest } from '../markdown/extract-formulas.ts'
 
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
@@ -43,13 +44,14 @@ const lineRules = dialects.flatMap(({ line }) => line ?? [])
 /** Applies every dialect's line rule, unwrapping admonitions and tabs. */
 export function rewriteLines(text: string, { collected, configuredIds }: BodyContext): string {
   const isCode = createCodeLineTest(text)
+  const isFormula = createFormulaLineTest(text)
   const lines = text.split('\n')
   const out = [...lines]
   const containerLines = findContainerLines(lines, isCode)
   const outdented = new Set<number>()
   const applyRules = (at: number): string => {
     for (const rule of lineRules) {
-      const rewrittenLine = rule({ line: out[at]!, at, lines: out, outdented, collected })
+      const rewrittenLine = rule({ line: out[at]!, at, lines: out, outdented, isFormula, collected })
       if (rewrittenLine !== undefined) return rewrittenLine
     }
     return out[at]!

@@ -42,6 +42,8 @@ export interface LineContext {
   lines: string[]
   /** Collects outdented lines, which no longer count as indented code. */
   outdented: Set<number>
+  /** Whether a line continues a formula, where TeX can look like other syntax. */
+  isFormula: (line: number) => boolean
   collected: CollectedContent
 }
 

@@ -93,6 +93,16 @@ export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0
   return { text: out + text.slice(from), formulas }
 }
 
+/** Tests whether a zero-based line continues a formula. Scans the text on first use. */
+export function createFormulaLineTest(text: string): (line: number) => boolean {
+  let lines: string[] | undefined
+
+  return line => {
+    lines ??= extractFormulas(text, createCodeLookup(text, 'parsed')).text.split('\n')
+    return lines[line]!.startsWith(FORMULA_LINE)
+  }
+}
+
 function findNextStart(text: string, from: number): number {
   const found = /[$\\]/g
   found.lastIndex = from

@@ -44,7 +44,9 @@ export const pandoc: Dialect = {
     { detect: RE_SIMPLE_TABLE, rewrite: convertSimpleTables },
     { detect: RE_DEFINITIONS, rewrite: convertDefinitionLists },
   ],
-  line({ line, lines, at }) {
+  line({ line, lines, at, isFormula }) {
+    if ((RE_LINE.test(line) || RE_PAUSE.test(line)) && isFormula(at)) return undefined
+
     const next = lines[at + 1] ?? ''
     const [number, indent = ''] = RE_NUMBER.exec(line) ?? []
     if (number !== undefined) return `${indent}1. ${line.slice(number.length)}`

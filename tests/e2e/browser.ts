@@ -1,6 +1,5 @@
 import type { Browser, LaunchOptions } from 'playwright-chromium'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { findProgram } from './engines/engine.ts'
 import { PAGE_LOAD_TIMEOUT } from './talk-server.ts'
 
@@ -11,11 +10,11 @@ const ACTION_TIMEOUT = 60_000
 const HEADLESS_SHELLS = ['chromium-headless-shell', 'chrome-headless-shell']
 
 /**
- * Launches the test browser: the headless shell if it is installed, or full Chromium in `npm run test:full`. Podium's
- * own exports and diagrams always use full Chromium.
+ * Launches the test browser: the headless shell if it is installed. Podium's own exports and diagrams, and the
+ * tests of the talk's slides in tests/full/, always use full Chromium.
  */
 export async function launchBrowser(options: LaunchOptions = {}): Promise<Browser> {
-  const shell = isFullRun ? undefined : findProgram(...HEADLESS_SHELLS)
+  const shell = findProgram(...HEADLESS_SHELLS)
   const browser = await launchChromium({ ...options, ...(shell && { executablePath: shell }) })
   return browser.on('context', context => {
     context.setDefaultTimeout(ACTION_TIMEOUT)

@@ -11,6 +11,7 @@ import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { shareBrowser } from '../../packages/cli/src/build/shared-browser.ts'
 import { createProject, PODIUM_CLI, runPodium } from '../../packages/cli/test/run-podium.ts'
 import { runCommand } from './command.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const ARTICLE = `---
 lang: en
@@ -105,10 +106,15 @@ it('prints the PDF again after any edit, and for any other option', async () => 
   })
 })
 
-it.each([
-  ['a custom slide', 'slide: file pod.slide.md', 'talk.md'],
-  ["an outline's reading view", 'slide: scene pod-deleted', 'talk.outline.md'],
-])("builds %s again after an edit of a file that the project's scene imports", async (_, directive, input) => {
+it.each(
+  sampleCases(
+    [
+      ['a custom slide', 'slide: file pod.slide.md', 'talk.md'],
+      ["an outline's reading view", 'slide: scene pod-deleted', 'talk.outline.md'],
+    ],
+    1,
+  ),
+)("builds %s again after an edit of a file that the project's scene imports", async (_, directive, input) => {
   const guide = readFileSync('docs/contributing/writing-a-scene.md', 'utf8')
   const scene = /```ts\n([\s\S]+?)```/.exec(guide)![1]!.replace(/placed: 'The new pod.*/, 'placed,')
   const folder = createProject({

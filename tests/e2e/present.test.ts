@@ -2,7 +2,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
 import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { claimViteCacheDir } from '../../packages/cli/src/slidev/vite-cache-dir.ts'
 import { launchBrowser } from './browser.ts'
@@ -10,6 +10,7 @@ import { waitForSlide } from './geometry.ts'
 import { createSampleArticle, presentArticle, SLIDE_TITLES } from './present-article.ts'
 import { matchVisits, recordSteps } from './step-recorder.ts'
 import { getPosition, runWindowScenario, waitForSlideCount } from './window-scenario.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 /** Includes the cover and the closing slide. */
 const SLIDE_COUNT = SLIDE_TITLES.length + 2
@@ -149,10 +150,12 @@ it('pre-bundles dependencies that import only Vue, since nothing else resolves f
 /** The service worker doubles load times, so it is only installed after a dropped request. */
 const hasWorker = (page: Page) => page.evaluate(() => navigator.serviceWorker.controller !== null).catch(() => false)
 
-it.each([
-  ['slide', /\/@slidev\/slides\/7\/md/],
-  ['font', /\.woff2/],
-])('reloads the page when a %s request is dropped', async (_, file) => {
+it.each(
+  sampleCases<[string, RegExp]>([
+    ['slide', /\/@slidev\/slides\/7\/md/],
+    ['font', /\.woff2/],
+  ]),
+)('reloads the page when a %s request is dropped', async (_, file) => {
   const context = await browser.newContext()
   let requested = 0
   await context.route(file, route => (++requested === 1 ? route.abort('failed') : route.continue()))
@@ -165,60 +168,68 @@ it.each([
   await context.close()
 })
 
-it('shows the audience the pointer, zoom and a black screen but no toolbar, and the next step restores the slide', async () => {
-  const presenterPage = await open(await browser.newContext(), 'presenter/1')
-  const audience = await open(await browser.newContext(), '')
-  await audience.setViewportSize({ width: 1024, height: 768 })
-  await expect
-    .poll(() => audience.locator('nav').evaluate(({ parentElement }) => getComputedStyle(parentElement!).opacity))
-    .toBe('0')
-  await presenterPage.bringToFront()
-  await presenterPage.mouse.move(300, 250)
-  await audience.locator('.pointer-dot').waitFor()
-  // Animations pause in background windows.
-  const expectZoom = async (scale: string) => {
-    await audience.bringToFront()
+describe('a presenter and an audience', () => {
+  let presenterPage: Page
+  let audience: Page
+
+  beforeAll(async () => {
+    presenterPage = await open(await browser.newContext(), 'presenter/1')
+    audience = await open(await browser.newContext(), '')
+  })
+  afterAll(() => Promise.all([presenterPage, audience].map(page => page.context().close())))
+
+  it('shows the audience the pointer, zoom and a black screen but no toolbar, and the next step restores the slide', async () => {
+    await audience.setViewportSize({ width: 1024, height: 768 })
     await expect
-      .poll(() => audience.locator('#slideshow').evaluate(slides => getComputedStyle(slides).scale))
-      .toBe(scale)
+      .poll(() => audience.locator('nav').evaluate(({ parentElement }) => getComputedStyle(parentElement!).opacity))
+      .toBe('0')
     await presenterPage.bringToFront()
-  }
-  await presenterPage.keyboard.press('z')
-  await expectZoom('2')
-  await presenterPage.keyboard.press('z')
-  await expectZoom('none')
-  await presenterPage.mouse.move(0, 0)
-  await audience.locator('.pointer-dot').waitFor({ state: 'detached' })
-  const readPixel = async () =>
-    (await audience.screenshot({ clip: { x: 600, y: 300, width: 1, height: 1 } })).toString('base64')
-  const light = await readPixel()
-  await presenterPage.keyboard.press('b')
-  await presenterPage.getByText('The audience’s screen is black').waitFor()
-  await expect.poll(readPixel).not.toBe(light)
-  const black = await readPixel()
-  await presenterPage.keyboard.press('ArrowDown')
-  await presenterPage.getByText('The audience’s screen is black').waitFor({ state: 'detached' })
-  await expect.poll(readPixel).not.toBe(black)
-  await Promise.all([presenterPage, audience].map(page => page.context().close()))
-})
+    await presenterPage.mouse.move(300, 250)
+    await audience.locator('.pointer-dot').waitFor()
+    // Animations pause in background windows.
+    const expectZoom = async (scale: string) => {
+      await audience.bringToFront()
+      await expect
+        .poll(() => audience.locator('#slideshow').evaluate(slides => getComputedStyle(slides).scale))
+        .toBe(scale)
+      await presenterPage.bringToFront()
+    }
+    await presenterPage.keyboard.press('z')
+    await expectZoom('2')
+    await presenterPage.keyboard.press('z')
+    await expectZoom('none')
+    await presenterPage.mouse.move(0, 0)
+    await audience.locator('.pointer-dot').waitFor({ state: 'detached' })
+    const readPixel = async () =>
+      (await audience.screenshot({ clip: { x: 600, y: 300, width: 1, height: 1 } })).toString('base64')
+    const light = await readPixel()
+    await presenterPage.keyboard.press('b')
+    await presenterPage.getByText('The audience’s screen is black').waitFor()
+    await expect.poll(readPixel).not.toBe(light)
+    const black = await readPixel()
+    await presenterPage.keyboard.press('ArrowDown')
+    await presenterPage.getByText('The audience’s screen is black').waitFor({ state: 'detached' })
+    await expect.poll(readPixel).not.toBe(black)
 
-it('shows the presenter’s steps in order in a slow audience window', async () => {
-  const presenterPage = await open(await browser.newContext(), 'presenter/1')
-  const audience = await open(await browser.newContext(), '')
-  const windows = [presenterPage, audience]
-  onTestFinished(async () => void (await Promise.all(windows.map(page => page.context().close()))))
-  await Promise.all(windows.map(page => page.waitForLoadState('networkidle')))
-  const devtools = await audience.context().newCDPSession(audience)
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
+    await presenterPage.keyboard.press('ArrowUp')
+    await expect.poll(() => getPosition(audience)).toBe('1.0')
+  })
 
-  const { led, followed } = await recordSteps(presenterPage, audience)
+  it('shows the presenter’s steps in order in a slow audience window', async () => {
+    const windows = [presenterPage, audience]
+    await Promise.all(windows.map(page => page.waitForLoadState('networkidle')))
+    const devtools = await audience.context().newCDPSession(audience)
+    await devtools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
 
-  expect(
-    matchVisits(led, followed).filter(({ cause }) => !cause),
-    'visits out of order',
-  ).toEqual([])
-  expect(followed.length).toBeGreaterThan(1)
-  expect(followed.at(-1)?.position).toBe(led.at(-1)?.position)
+    const { led, followed } = await recordSteps(presenterPage, audience)
+
+    expect(
+      matchVisits(led, followed).filter(({ cause }) => !cause),
+      'visits out of order',
+    ).toEqual([])
+    expect(followed.length).toBeGreaterThan(1)
+    expect(followed.at(-1)?.position).toBe(led.at(-1)?.position)
+  })
 })
 
 /** Runs in the page: counts the frames without a slide in sessionStorage, so that the count survives a reload. */

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { captureBothRenderers, capturePrintView } from './capture-print-view.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 let folder: string
 let entry: string
@@ -24,10 +25,15 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
 describe('the prebuilt renderer', () => {
-  it.each([
-    ['one page per slide', {}],
-    ['one dark page per click', { withClicks: true, dark: true }],
-  ])('shows the same text, structure and pixels as Slidev, with %s', async (_, options) => {
+  it.each(
+    sampleCases<[string, object]>(
+      [
+        ['one page per slide', {}],
+        ['one dark page per click', { withClicks: true, dark: true }],
+      ],
+      1,
+    ),
+  )('shows the same text, structure and pixels as Slidev, with %s', async (_, options) => {
     const { renderers, actual, expected } = await captureBothRenderers({ entry, ...options })
     expect(renderers).toEqual(['slidev', 'prebuilt'])
     expect(expected.pages.length).toBeGreaterThan(18)

@@ -80,7 +80,7 @@ export async function* runWindowScenario(
   const phone = await open(phoneContext, '2')
   windows.push(late, phone)
   yield { description: 'somebody opens a slide in another browser', expected: '5.2', windows }
-  for (const [name, page] of Object.entries({ presenter, projector, ...(isFullRun && { late }), phone })) {
+  for (const [name, page] of Object.entries({ presenter, projector, ...(isFullRun && { late, phone }) })) {
     await page.reload()
     await waitForSlide(page)
     yield { description: `reload: ${name}`, expected: '5.2', windows }

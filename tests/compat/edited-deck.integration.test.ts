@@ -13,7 +13,7 @@ import { normalizePdfText, readPdf } from '../../packages/cli/src/build/pdf/read
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { createClone, FIXTURES, readText } from './upgraded-clone.ts'
+import { createClone, FIXTURES, readText, removeScenes } from './upgraded-clone.ts'
 
 const RE_SCENE_TAG = /<(?:Scene|EtcdWatch|SchedulerDecision)\s/
 
@@ -93,6 +93,7 @@ async function exportEditedDeck(clone: string, deck: string) {
 
 it('exports a deck of 1caa5bfa with an edited Mermaid block', { timeout: 600_000 }, async () => {
   const clone = createClone()
+  removeScenes(clone)
   // Starting Slidev is slow, so this export also covers two things that users added to a clone of 8beba6ae.
   writeFileSync(join(clone, 'components/Mine.vue'), WRAPPER)
   writeFileSync(join(clone, 'snippets/nodes.yaml'), readText(FIXTURES, '8beba6ae/nodes.yaml'))

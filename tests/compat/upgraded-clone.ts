@@ -53,6 +53,16 @@ export function createClone(): string {
   return clone
 }
 
+/** Keeps only the watch and the scheduler in a clone's English talk. Simulating the rest takes most of a command's time. */
+export function removeScenes(clone: string): void {
+  const removal = 'for (const id in slides) if (slides[id].scene) delete slides[id]'
+  const config = join(clone, 'deck.config.ts')
+  fs.writeFileSync(config, readText(config).replace('export default', `${removal}\n$&`))
+
+  const article = join(clone, 'talk/article/introducing-kubernetes-architecture.en.md')
+  fs.writeFileSync(article, readText(article).replaceAll('```scene', '```text'))
+}
+
 export function runNode(clone: string, ...args: string[]) {
   const env = clone === projectRoot ? process.env : { ...process.env, PODIUM_CACHE: join(clone, '.cache') }
   return spawnSync(process.execPath, args, { cwd: clone, env, encoding: 'utf8' })

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
 import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
+import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
 
 let browser: Browser
 let page: Page
@@ -59,7 +60,7 @@ it.each([
     expect(drawn.map((lines, index) => unwrap(lines, labels[index]!))).toEqual(labels)
   })
 
-  await fc.assert(property, { seed: 1, numRuns: 20 })
+  await fc.assert(property, { seed: 1, numRuns: sampleRuns(20) })
 })
 
 it.each([

@@ -1,4 +1,4 @@
-import type { Browser } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { getContrastRatio } from '#unfold/colors'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
@@ -25,8 +25,10 @@ const DRAWINGS = STACKS.map(stack => {
 })
 
 let browser: Browser
+let page: Page
 beforeAll(async () => {
   browser = await launchChromium()
+  page = await browser.newPage()
 })
 afterAll(() => browser.close())
 
@@ -60,14 +62,12 @@ describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
   ] as const)('has a contrast of 4.5:1 for every hue on every surface: %s, on %s', async (scheme, background) => {
     const tokens = resolveTheme(theme)[scheme]
     const style = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
-    const page = await browser.newPage()
     const body = `<body class="on-${background}">${DRAWINGS.join('')}</body>`
     await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${body}</html>`)
     await page.addStyleTag({ path: 'packages/client/src/styles/tokens.css' })
     await page.addStyleTag({ path: 'packages/client/src/styles/drawing.css' })
 
     const colours = await page.evaluate(readColours, tokens[background]!)
-    await page.close()
     expect(colours).toHaveLength(STACKS.length * ALL_HUES.length)
     expect(colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5).map(({ name }) => name)).toEqual(
       [],

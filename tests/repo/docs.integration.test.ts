@@ -18,6 +18,7 @@ import {
   readCodeBlocks,
   readShellLines,
 } from './read-docs.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const RE_REPOSITORY_PATH =
   /^(?:\.ci|\.github|bench|bin|components|diagrams|docs|packages|scenes|scripts|setup|snippets|src|talk|tests)\/[\w./-]*$/
@@ -94,7 +95,7 @@ it('prints the path of a documentation page in the help', () => {
   expect(runPodium('--help').stdout).toContain(`Documentation: ${resolveProjectPath(GETTING_STARTED)}`)
 })
 
-it.each(QUICK_STARTS)(
+it.each(sampleCases(QUICK_STARTS, QUICK_STARTS.indexOf(GETTING_STARTED)))(
   'runs the podium commands of %s that start no server and print no PDF',
   page => {
     let folder = join(createProject(), 'podium')

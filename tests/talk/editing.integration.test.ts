@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
-import { createClone, readText } from '../compat/upgraded-clone.ts'
+import { createClone, readText, removeScenes } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
 const CAPTION = findTalkCaptions('EtcdKeys', {}, 'en')![0]!
@@ -30,17 +30,12 @@ function openClone() {
     const { pages } = await readPdf(readFileSync(join(clone, 'dist', file!)))
     return { stderr, text: pages.join(' ').replace(/\s+/g, ' ') }
   }
-  /** Simulating the talk's other scenes would take most of a test's time. */
-  const removeOtherScenes = () => {
-    edit('deck.config.ts', 'export default', 'for (const id in slides) if (slides[id].scene) delete slides[id]\n$&')
-    writeFileSync(join(clone, ARTICLE), readText(clone, ARTICLE).replaceAll('```scene', '```text'))
-  }
-  return { clone, edit, podium, exportSlides, removeOtherScenes }
+  return { clone, edit, podium, exportSlides }
 }
 
 it('shows each of the six edits on its slide', { timeout: 600_000 }, async () => {
-  const { clone, edit, podium, exportSlides, removeOtherScenes } = openClone()
-  removeOtherScenes()
+  const { clone, edit, podium, exportSlides } = openClone()
+  removeScenes(clone)
   expect(podium('deck', '--lang', 'en').status).toBe(0)
 
   /** A slide's duration, its end and the talk's end, in whole minutes. */
@@ -111,8 +106,8 @@ it.each([
   [['talk/locales/en.yaml', 'talk/locales/glossary.yaml', 'talk/tasks.yaml']],
   [['talk/locales/presenter.yaml']],
 ])('names the line of an unquoted colon in %s', files => {
-  const { clone, podium, removeOtherScenes } = openClone()
-  removeOtherScenes()
+  const { clone, podium } = openClone()
+  removeScenes(clone)
   for (const file of files) writeFileSync(join(clone, file), `# Edited\nhint: Note: this\n${readText(clone, file)}`)
 
   const { status, stderr } = podium('check', '--lang', 'en')

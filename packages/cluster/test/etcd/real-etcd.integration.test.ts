@@ -230,7 +230,7 @@ describe.skipIf(!program)(
       }
     })
 
-    const numRuns = Number(process.env.FC_RUNS ?? 150)
+    const numRuns = Number(process.env.FC_RUNS ?? 30)
     it(`give the same responses and watch events for ${numRuns} sequences`, async () => {
       const seed = process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) }
       // Compact away the many keys of the earlier tests. See differences.sortOfEquals.

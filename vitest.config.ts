@@ -16,20 +16,30 @@ import './scripts/typescript.js'
  * other tests share; the files after it don't need that site.
  */
 const SLOW_FILES = [
+  'privacy-matrix',
+  'convergence',
+  'true-captions',
+  'incremental',
+  'nested-lists',
   'smoke/export',
+  ...['kubectl-sessions', 'editing', 'edited-deck', 'copied-scenes', 'upgrade', 'without-extension', 'docs'].map(
+    name => `${name}.integration`,
+  ),
+  'package/install',
+  'full/decks',
+  'full/hidden-slides',
   ...[
     'decks',
     'present',
     'guard',
     'hostile-articles',
     'watch-cluster',
-    'interactive-mode',
     'slidev',
-    'docs',
+    'build-cache',
+    'interactive-mode',
     'renderers',
     'course',
     'window-sync',
-    'cluster-view',
     'privacy',
     'exercises',
     'engines',
@@ -37,19 +47,6 @@ const SLOW_FILES = [
     'editor',
     'offline',
   ].map(name => `e2e/${name}`),
-  ...[
-    'kubectl-sessions',
-    'editing',
-    'copied-scenes',
-    'edited-deck',
-    'upgrade',
-    'moved-captions',
-    'docs',
-    'slidev-export',
-    'exercise-grading',
-    'true-captions',
-  ].map(name => `${name}.integration`),
-  ...['privacy-matrix', 'incremental', 'commonmark-examples'].map(name => `${name}.sweep`),
 ]
 
 class SlowFirstSequencer extends BaseSequencer {
@@ -91,7 +88,7 @@ const nodeConditionsPlugin: Plugin = {
   },
 }
 
-/** Test files that start other programs. */
+/** Test files that start another program, a server or Vite. */
 const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 
 /** Test files that need a DOM. */
@@ -126,6 +123,8 @@ function defineBrowserProject(name: string, testTimeout: number): TestProjectInl
       isolate: false,
       // Each file runs a browser and a server, so a third worker gains nothing on two cores.
       maxWorkers: 2,
+      // More pages with a running cluster starve each other until they time out.
+      maxConcurrency: 3,
       sequence: { groupOrder: 1 },
     },
   }

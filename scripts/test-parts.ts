@@ -9,6 +9,10 @@ import { projectRoot, resolveProjectPath } from '#base/paths'
 export const TEST_PARTS: Record<string, string[]> = {
   privacy: [
     'packages/cli/test/build/course-privacy.',
+    'packages/cli/test/build/outline-reading.',
+    'packages/cli/test/build/scene-props.',
+    'packages/compiler/test/author-font.',
+    'packages/compiler/test/downloaded-images.',
     'packages/compiler/test/hidden-',
     'packages/compiler/test/hide-',
     'packages/compiler/test/priva',

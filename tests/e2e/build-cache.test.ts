@@ -1,4 +1,4 @@
-/** Builds and exports one article again and again. deck-inputs.integration.test.ts tries each kind of edit on its own. */
+/** Builds and exports one article again and again. deck-inputs.test.ts tries each kind of edit on its own. */
 import { randomUUID } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { languages } from '../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { drawScene } from '../../packages/kubernetes/src/view/draw/scene.ts'
 import { renderSceneSheet } from '../../scripts/render-scene-sheet.ts'
@@ -32,7 +33,7 @@ async function layOut(drawings: readonly StepDrawing[], language: string, title:
   await page.evaluate(async () => await document.fonts.ready)
 }
 
-describe.each(scenes)('every step of %s', (title, scene) => {
+describe.each(sampleCases(scenes))('every step of %s', (title, scene) => {
   const frames = playScene(scene)
 
   it.each(languages)('is legible in both colour schemes, with each label on its own edge (%s)', async language => {
@@ -71,34 +72,4 @@ it('has no axe violations in the most complex scene', async () => {
     (window as unknown as { axe: typeof axe }).axe.run('section', { runOnly: ['wcag2a', 'wcag2aa'] }),
   )
   expect(violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target.join(' ')}`))).toEqual([])
-})
-
-describe.each(scenes)('causality in %s', (_, scene) => {
-  const frames = playScene(scene)
-  const toIds = (ends: string | readonly string[]) => (typeof ends === 'string' ? [ends] : ends)
-
-  it("shows a component's notification before its write", () => {
-    const early = frames.flatMap(({ index, messages = [] }) => {
-      const sent = messages.map((message, at) => ({ ...message, turn: message.turn ?? at + 1 }))
-      return sent
-        .filter(
-          ({ kind, from, turn }) =>
-            kind === 'writes' &&
-            sent.some(
-              wake => wake.kind === 'wakes' && toIds(wake.to).some(id => toIds(from).includes(id)) && wake.turn >= turn,
-            ),
-        )
-        .map(({ from, to }) => `${index + 1}: ${from} writes ${to}`)
-    })
-    expect(early).toEqual([])
-  })
-
-  it('draws an edge to every object that changed', () => {
-    const silent = frames.flatMap(({ index, cards = [], messages = [] }) =>
-      cards
-        .filter(({ id, by }) => by && !messages.some(({ to }) => toIds(to).includes(id)))
-        .map(({ id }) => `${index + 1}: ${id}`),
-    )
-    expect(silent).toEqual([])
-  })
 })

@@ -2,6 +2,7 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 import type { ExpectStatic, TestContext } from 'vitest'
 import type { FileServer } from './serve.ts'
 import { afterAll, beforeAll, describe, it } from 'vitest'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from './browser.ts'
 import { getSceneSite } from './built-site.ts'
 import { waitForSlide } from './geometry.ts'
@@ -229,7 +230,7 @@ describe.concurrent('interactive mode', () => {
     await waitForObjectText(page, 'Deployment/web', /3/)
   })
 
-  it('keeps the presenter and audience windows in sync', async test => {
+  it.runIf(isFullRun)('keeps the presenter and audience windows in sync (needs npm run test:full)', async test => {
     const { expect } = test
     const context = await createContext(test)
     const [presenter, projector] = [await openScene(context), await openScene(context)]
@@ -262,7 +263,7 @@ describe.concurrent('interactive mode', () => {
     await projector.locator('.live-cluster').waitFor({ state: 'detached' })
   })
 
-  it('works by touch on a phone', async test => {
+  it.runIf(isFullRun)('works by touch on a phone (needs npm run test:full)', async test => {
     const { expect } = test
     const page = await openScene(await createContext(test, phone))
     await page.getByRole('button', { name: 'Live' }).tap()

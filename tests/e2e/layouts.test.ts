@@ -7,6 +7,7 @@ import { resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
 import { withPrintView } from '../../packages/cli/src/build/pdf/export-pdf.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const WORDS = {
   de: 'Jeder Client wartet nach einem Fehler zufällig lange, weil sonst alle Anfragen gleichzeitig wiederkommen'.split(
@@ -147,13 +148,18 @@ beforeAll(async () => {
 })
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
-it.each([
-  ['de', 'paper'],
-  ['de', 'journal'],
-  ['ja', 'journal'],
-  ['zh', 'paper'],
-  ['ar', 'night'],
-] as const)('the fullest slides fit in %s, with the %s theme', async (language, theme) => {
+it.each(
+  sampleCases(
+    [
+      ['de', 'paper'],
+      ['de', 'journal'],
+      ['ja', 'journal'],
+      ['zh', 'paper'],
+      ['ar', 'night'],
+    ] as const,
+    1,
+  ),
+)('the fullest slides fit in %s, with the %s theme', async (language, theme) => {
   const { article, layouts } = createArticle(language, theme)
   expect(new Set(layouts)).toEqual(new Set(SHAPES.map(([layout]) => layout)))
   const file = join(folder, `${language}-${theme}.md`)

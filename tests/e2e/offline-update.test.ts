@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path'
 import { build } from 'rolldown'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { writeServiceWorker } from '../../packages/cli/src/build/site/generate-service-worker.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from './browser.ts'
 
 /** Answers a request in place of the server. */
@@ -325,7 +326,7 @@ it('keeps the copy if the host answers a missing script with its home page', asy
   expect(await readLessonOffline()).toBe('v2 v2 v2')
 })
 
-it('keeps the copy if its update exceeds the quota', async () => {
+it.runIf(isFullRun)('keeps the copy if its update exceeds the quota (needs npm run test:full)', async () => {
   await publish('v1')
   await downloadLesson()
 

@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { COMPLETE_MARKER } from '../../packages/client/src/site/offline-copies.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from './browser.ts'
 import { getSmallSite } from './built-site.ts'
 import { runCommands, waitForSolved } from './exercise-page.ts'
@@ -115,7 +116,7 @@ it('works offline to the end, with the home page and the exercises, but saves no
   )
 })
 
-it('keeps a language that was saved earlier', async () => {
+it.runIf(isFullRun)('keeps a language that was saved earlier (needs npm run test:full)', async () => {
   await visitThenGoOffline(
     {},
     async (page, url) => {
@@ -201,19 +202,22 @@ it('reopens the interactive cluster offline on a host with clean URLs', async ()
   )
 })
 
-it('runs an exercise offline after a visit to the exercise list only', async () => {
-  await visitThenGoOffline(
-    {},
-    async (page, url) => {
-      await page.goto(`${url}play/en.html#tasks`)
-      await waitForPlaygroundCache(page, url)
-    },
-    async page => {
-      await page.reload()
-      await page.getByRole('link', { name: 'Start a pod' }).click()
-      await page.locator('.live-cluster[data-ready]').waitFor()
-      await runCommands(page, ['kubectl run hello --image=nginx'])
-      await waitForSolved(page, { title: 'Start a pod' })
-    },
-  )
-})
+it.runIf(isFullRun)(
+  'runs an exercise offline after a visit to the exercise list only (needs npm run test:full)',
+  async () => {
+    await visitThenGoOffline(
+      {},
+      async (page, url) => {
+        await page.goto(`${url}play/en.html#tasks`)
+        await waitForPlaygroundCache(page, url)
+      },
+      async page => {
+        await page.reload()
+        await page.getByRole('link', { name: 'Start a pod' }).click()
+        await page.locator('.live-cluster[data-ready]').waitFor()
+        await runCommands(page, ['kubectl run hello --image=nginx'])
+        await waitForSolved(page, { title: 'Start a pod' })
+      },
+    )
+  },
+)

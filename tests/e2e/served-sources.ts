@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
 import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const BROWSER_FOLDERS = [
   'packages/cluster/src',
@@ -72,7 +73,7 @@ export async function findAlteredLiterals(url: string): Promise<string[]> {
     ),
   ).filter(file => /\.(?:ts|vue)$/.test(file) && !/\.d\.ts$|\/page\//.test(file))
   const differences: string[] = []
-  for (const file of files) {
+  for (const file of sampleCases(files)) {
     const code = readFileSync(join(projectRoot, file), 'utf8')
     // Skip modules that only Node loads.
     if (/from '(?:node:|selfsigned)/.test(code) || /(?:render-static|render-portrait|locales.catalogs)\.ts$/.test(file))

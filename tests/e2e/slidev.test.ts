@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { findFreePort } from '../../packages/cli/test/free-port.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
 import { waitForSlide } from './geometry.ts'
@@ -20,8 +20,6 @@ import { getPosition } from './window-scenario.ts'
 
 /** Next to `slides.md`, so that Slidev uses the same project files. Git ignores this name. */
 const shortDeck = `slides.${process.pid}.short.md`
-/** Only the full run also serves the whole talk with plain Slidev. */
-const plainSlidevDeck = isFullRun ? 'slides.md' : shortDeck
 let folder: string
 
 /** Four slides of the talk: the cover, a diagram, a scene and the last one. */
@@ -70,10 +68,12 @@ describe('the standard Slidev commands', () => {
     expect(pages.length).toBeGreaterThanOrEqual(slides.length)
   })
 
-  it.each([
-    ['slidev', [plainSlidevDeck], plainSlidevDeck],
-    ['node', ['packages/cli/src/podium.ts', 'present', '--no-open'], 'slides.md'],
-  ])('%s serves the deck, and presenter mode follows a clicker', async (program, args, entry) => {
+  it.each(
+    sampleCases<[string, string[]]>([
+      ['node', ['packages/cli/src/podium.ts', 'present', '--no-open']],
+      ['slidev', ['slides.md']],
+    ]),
+  )('%s serves the deck, and presenter mode follows a clicker', async (program, args) => {
     const { child, url, end } = await startTalk(program, [...args, '--port', `${await findFreePort()}`])
     const browser = await launchBrowser()
     try {
@@ -84,7 +84,7 @@ describe('the standard Slidev commands', () => {
       const errors = await collectPageErrors(page, url)
       await page.goto(`${url}2`)
       await waitForSlide(page)
-      const [, second] = await readSourceSlides(join(projectRoot, entry))
+      const [, second] = await readSourceSlides(join(projectRoot, 'slides.md'))
       expect(await page.locator('#slide-content h1:visible').textContent()).toBe(second!.title)
       await page.goto(`${url}presenter/2`)
       await page.waitForSelector('#slide-content .slidev-page:visible')

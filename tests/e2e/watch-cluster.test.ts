@@ -11,6 +11,7 @@ import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { projectRoot } from '../../packages/cli/src/build/run-command.ts'
 import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { hasKubectlSince } from '../../packages/kubernetes/test/live/real-kubectl.ts'
 import { launchBrowser } from './browser.ts'
 import { stopProcess } from './engines/engine.ts'
@@ -154,8 +155,8 @@ async function recordCaptions(page: Page): Promise<() => Promise<string[]>> {
   return () => page.evaluate(() => (globalThis as any).seenCaptions)
 }
 
-it.runIf(hasKubectl)(
-  'narrates a rollout in order, and saves a recording that plays on a slide, in the site and in the PDF (needs kubectl)',
+it.runIf(hasKubectl && isFullRun)(
+  'narrates a rollout in order, and saves a recording that plays on a slide, in the site and in the PDF (needs kubectl and npm run test:full)',
   { timeout: 900_000 },
   async () => {
     const { child: cluster } = await startCluster()
@@ -220,8 +221,8 @@ it.runIf(hasKubectl)(
   },
 )
 
-it.runIf(hasKubectl)(
-  'lets kubectl control the scene in interactive mode, and says which slide to open first (needs kubectl)',
+it.runIf(hasKubectl && isFullRun)(
+  'lets kubectl control the scene in interactive mode, and says which slide to open first (needs kubectl and npm run test:full)',
   { timeout: 600_000 },
   async () => {
     // Podium writes its kubeconfig under HOME.

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/src/build/pdf/read-pdf.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = '---\ntitle: Tea\nlang: en\n---\n\n## Brewing\n\nUse water that has just boiled.\n'
@@ -18,20 +19,26 @@ function removeExtension(folder: string): void {
   writeFileSync(join(folder, 'none.ts'), 'export default {}\n')
 }
 
-it('checks, exports and builds an article without the Kubernetes code and the talk', async () => {
-  const clone = createClone()
-  for (const path of ['packages/kubernetes', 'talk', 'packages/cluster', 'deck.config.ts'])
-    rmSync(join(clone, path), { recursive: true })
-  for (const folder of ['.', 'packages/cli', 'packages/client']) removeExtension(join(clone, folder))
-  writeFileSync(join(clone, 'tea.md'), ARTICLE)
+it.runIf(isFullRun)(
+  'checks, exports and builds an article without the Kubernetes code and the talk (needs npm run test:full)',
+  async () => {
+    const clone = createClone()
+    for (const path of ['packages/kubernetes', 'talk', 'packages/cluster', 'deck.config.ts'])
+      rmSync(join(clone, path), { recursive: true })
+    for (const folder of ['.', 'packages/cli', 'packages/client']) removeExtension(join(clone, folder))
+    writeFileSync(join(clone, 'tea.md'), ARTICLE)
 
-  for (const command of ['check', 'export', 'build'])
-    expect(runPodium(clone, command, 'tea.md', '--strict'), command).toEqual({ status: 0, stderr: '' })
-  expect((await readPdf(readFileSync(join(clone, 'tea.pdf')))).pages.join(' ')).toContain('water that has just boiled')
-  expect(readText(clone, 'tea-site/read/index.html')).toContain('water that has just boiled')
-  expect(existsSync(join(clone, 'tea-site/index.html'))).toBe(true)
-  expect(runPodium(clone, 'check').stderr).toContain('no article given')
-}, 600_000)
+    for (const command of ['check', 'export', 'build'])
+      expect(runPodium(clone, command, 'tea.md', '--strict'), command).toEqual({ status: 0, stderr: '' })
+    expect((await readPdf(readFileSync(join(clone, 'tea.pdf')))).pages.join(' ')).toContain(
+      'water that has just boiled',
+    )
+    expect(readText(clone, 'tea-site/read/index.html')).toContain('water that has just boiled')
+    expect(existsSync(join(clone, 'tea-site/index.html'))).toBe(true)
+    expect(runPodium(clone, 'check').stderr).toContain('no article given')
+  },
+  600_000,
+)
 
 it('checks an article although the talk’s config has a typo', () => {
   const clone = createClone()

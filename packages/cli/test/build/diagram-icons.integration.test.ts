@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
+import { sampleCases } from '../../../compiler/test/sweep.ts'
 import { renderArticleDiagrams } from '../../src/build/deck/render-diagrams.ts'
 import { loadArticleDiagrams } from '../../src/build/reading-view/article-diagrams.ts'
 import { createProject } from '../run-podium.ts'
@@ -24,7 +25,7 @@ async function render(project: string, source: string) {
   return { problems: drawn.problems, ...frame! }
 }
 
-it.each([ARCHITECTURE, FLOWCHART])(
+it.each(sampleCases([ARCHITECTURE, FLOWCHART]))(
   'draws the icon of %j once its pack is installed, and after an update',
   async source => {
     const project = createProject({})

@@ -8,6 +8,7 @@ import { parseSceneBlock } from '#compiler'
 import config from '../../../deck.config.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
+import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { loadBlockFrames } from '../../../packages/kubernetes/src/scene-block/load-scene-block.ts'
 import { playScene, prepareAndPlay } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/portrait/scene.ts'
@@ -49,7 +50,7 @@ function expectReadable(frames: readonly SceneFrame[], language: string): void {
 }
 
 describe('on a phone, text is large enough and arrows avoid the nodes’ names', () => {
-  it.each([...allScenes.map((scene): [string, Scene] => [scene.name, scene]), ...sceneVariants])(
+  it.each(sampleCases([...allScenes.map((scene): [string, Scene] => [scene.name, scene]), ...sceneVariants]))(
     'in %s',
     (_, scene) => {
       const frames = playScene(scene)
@@ -63,7 +64,7 @@ describe('on a phone, text is large enough and arrows avoid the nodes’ names',
     for (const language of LANGUAGES) expectReadable(frames, language)
   })
 
-  it.each(LANGUAGES)('in the talk’s scene blocks (%s)', async language => {
+  it.each(sampleCases(LANGUAGES))('in the talk’s scene blocks (%s)', async language => {
     const { article } = config.decks.find(deck => deck.language === language)!
     const blocks = [...readFileSync(join(projectRoot, article), 'utf8').matchAll(RE_SCENE_BLOCK)]
     expect(blocks).not.toEqual([])

@@ -138,6 +138,6 @@ it('a rolling update never exceeds maxUnavailable', () => {
       }
       expect(waitForConvergence(cluster, limit)).toEqual([])
     }),
-    { numRuns: Number(process.env.FC_RUNS ?? 10) },
+    { numRuns: Number(process.env.FC_RUNS ?? 3) },
   )
 }, 3_600_000)

@@ -11,6 +11,7 @@ import { playChange } from '../../src/view/controls/play-change.ts'
 import { resolveControlsOptions } from '../../src/view/controls/resolve-controls-options.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
 import { avoidPods, record } from '../scheduler/scheduler-manifests.ts'
+import { isFullRun, sampleRuns } from '../../../compiler/test/sweep.ts'
 
 const NODE = { name: 'a', cpu: 4, memory: '8Gi' }
 const CORDON = 'node.kubernetes.io/unschedulable:NoSchedule'
@@ -176,9 +177,10 @@ describe('the caption of any change to the scheduler', () => {
         if (reason) expectTrueReason(reason, after)
         seen.add(`${link} ${after.nodeName ? 'bound' : 'pending'}`)
       }),
-      { seed: 1, numRuns: 30 },
+      { seed: 1, numRuns: sampleRuns(30) },
     )
-    expect([...seen].sort()).toEqual(['and bound', 'but bound', 'but pending', 'so bound', 'so pending'])
+    // A sample is too small to have every outcome.
+    if (isFullRun) expect([...seen].sort()).toEqual(['and bound', 'but bound', 'but pending', 'so bound', 'so pending'])
   })
 })
 

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
+import { isFullRun } from '../../../compiler/test/sweep.ts'
 import { readAuditLog } from '../../src/commands/recording/read-audit.ts'
 import { buildRecordingSteps } from '../../src/live/recording/build-steps.ts'
 import { parseRecording } from '../../src/live/recording/file-format.ts'
@@ -311,8 +312,12 @@ it('keeps secrets out of the recording', async () => {
   expect(text).not.toContain(secret)
 })
 
-it('converts and lists more writes than a function call takes arguments', { timeout: 120_000 }, () => {
-  const events = Array.from({ length: 130_000 }, (_, second) => createEvent(second, 'update', 'services/web'))
-  const { steps } = buildRecordingSteps(convertAuditLog(events, 'default'), [], { summariesOnly: true })
-  expect(steps.at(-1)!.line).toBe(130_001)
-})
+it.runIf(isFullRun)(
+  'converts and lists more writes than a function call takes arguments (needs npm run test:full)',
+  { timeout: 120_000 },
+  () => {
+    const events = Array.from({ length: 130_000 }, (_, second) => createEvent(second, 'update', 'services/web'))
+    const { steps } = buildRecordingSteps(convertAuditLog(events, 'default'), [], { summariesOnly: true })
+    expect(steps.at(-1)!.line).toBe(130_001)
+  },
+)

@@ -134,7 +134,7 @@ describe.each(Object.entries(BLOCK_MARKERS))('%s', (marker, { template, isNote =
   })
 })
 
-describe.each(sampleCases(Object.entries(BLOCK_MARKERS)))('%s', (_, { template }) => {
+describe.each(Object.entries(BLOCK_MARKERS))('%s', (_, { template }) => {
   it('works with CRLF line endings and in an included file', () => {
     const fragment = fill(template, 'ZQ is private.')
     const source = createArticle(fragment)
@@ -153,7 +153,7 @@ describe.each(sampleCases(Object.entries(BLOCK_MARKERS)))('%s', (_, { template }
 
 const nestable = Object.entries(BLOCK_MARKERS).filter(([, { template }]) => !/^(?:##|---)/.test(template))
 
-it.each(sampleCases(nestable))('%s works in a list, a quote and an admonition', (_, { template }) => {
+it.each(sampleCases(nestable, 1))('%s works in a list, a quote and an admonition', (_, { template }) => {
   const fragment = fill(template, 'ZQ is private.\n\nZQ is too.')
   expectPrivate(createArticle(`- Item\n\n${indent(fragment, '  ')}`))
   expectPrivate(createArticle(`> Quote\n>\n${indent(fragment, '> ')}`))
@@ -213,6 +213,8 @@ it.each([
   '<!--\n=== "Tab"\n\n    ZQ\n\n{{< tabs >}}\n{{< tab "ZQ" >}}\nZQ\n{{< /tab >}}\n{{< /tabs >}}\n\nZQ\n-->',
   '> **Speaker notes:** ZQ\n> ZQ\n>\n> ZQ',
   '<ul>\n<li hidden>ZQ\n<li>Shown\n</ul>',
+  'Cheap is $$.\n\n## Exam\n\n<!-- slide: hide -->\n\nZQ one.\n\n$$x$$\n\nZQ two.',
+  'Cheap is $$.\n\n<!-- slide: skip -->\n\nZQ is $$x$$, and ZQ.',
   'A stray %% ZQ ` ZQ %% and `code`.',
   `%% ${'ZQ is long. '.repeat(600)}%%`,
   'Shown. <!-- slide: skip --> ZQ is not.',

@@ -24,6 +24,7 @@ interface Delimiter {
 }
 
 const RE_BLANK = /\n[ \t>]*\n/
+const RE_HEADING_OR_DIRECTIVE = /\n {0,3}#{1,6}[ \t]|<!--\s*slide:/
 /** Maximum characters in an inline formula. */
 const MAX_INLINE = 600
 
@@ -138,6 +139,9 @@ function isAlone(text: string, at: number, source: string): boolean {
 function readUntil(rest: string, closing: RegExp, maxLength: number): FormulaEnd | undefined {
   const match = closing.exec(rest)
   const tex = match ? rest.slice(0, match.index) : ''
+  // A stray delimiter would otherwise swallow a section's `slide: hide`, and so publish the rest of it.
+  if (RE_HEADING_OR_DIRECTIVE.test(tex)) return undefined
+
   return match && match.index <= maxLength && tex.trim() !== '' && (maxLength > MAX_INLINE || !RE_BLANK.test(tex))
     ? { tex, length: match.index + match[0].length }
     : undefined

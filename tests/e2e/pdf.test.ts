@@ -11,6 +11,11 @@ import { decksToTest, listPrintedTimes, readSourceSlides } from './source-slides
 /** A CSS pixel in points. */
 const PT_PER_PX = 0.75
 
+/** French writes 18:05 as "18 h 05", and 18:00 as "18 h". */
+function normalizeTimes(text: string): string {
+  return text.replaceAll(/(?<=\d)\s+h\b(?:\s+(\d\d))?/g, (_, minutes = '00') => `:${minutes}`)
+}
+
 describe.each(decksToTest)('the PDF in $language', ({ language, entry }) => {
   let pdf: PdfContent
   beforeAll(async () => {
@@ -68,7 +73,7 @@ describe.each(decksToTest)('the PDF in $language', ({ language, entry }) => {
     for (const slide of await readSourceSlides(entry)) clocks.set(slide.number, await listPrintedTimes(slide))
     const clockChecks = pdf.pages.flatMap((text, at) => {
       const time = clocks.get(Number.parseInt(pdf.labels[at]!))![Number(/(?:step|étape) (\d+) /.exec(text)?.[1]) - 1]
-      return time ? [[pdf.labels[at], text.replaceAll(/\s+h\s+/g, ':').includes(time)]] : []
+      return time ? [[pdf.labels[at], normalizeTimes(text).includes(time)]] : []
     })
     expect(clockChecks.length).toBeGreaterThan(0)
     expect(clockChecks.filter(([, isShown]) => !isShown)).toEqual([])

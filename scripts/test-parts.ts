@@ -1,4 +1,4 @@
-/** The parts of `npm run test:full`. Each takes less than 30 minutes on two cores. */
+/** The parts of `npm run test:full`. Each must take less than 30 minutes on two cores. */
 import { readdirSync } from 'node:fs'
 import { relative } from 'node:path'
 import { listFilesRecursively } from '#base/cache'
@@ -7,18 +7,28 @@ import { projectRoot, resolveProjectPath } from '#base/paths'
 
 /** Each part's test files, as prefixes of their paths. The longest prefix wins, so a file can leave its folder's part. */
 export const TEST_PARTS: Record<string, string[]> = {
-  privacy: [
+  'privacy': [
     'packages/cli/test/build/course-privacy.',
+    'packages/cli/test/build/downloads.',
     'packages/cli/test/build/outline-reading.',
     'packages/cli/test/build/scene-props.',
     'packages/compiler/test/author-font.',
+    'packages/compiler/test/code-files.',
     'packages/compiler/test/downloaded-images.',
     'packages/compiler/test/hidden-',
     'packages/compiler/test/hide-',
+    'packages/compiler/test/outline-check.',
+    'packages/compiler/test/passages.',
     'packages/compiler/test/priva',
+    'packages/compiler/test/speaker-notes.',
     'packages/editor/test/hide-',
     'packages/formats/test/converters/hidden-',
+    'packages/formats/test/converters/word.',
+    'packages/kubernetes/test/scenes/strip-',
+    'packages/kubernetes/test/scheduler/strip-',
+    'tests/build/download-images.',
     'tests/compat/hidden-',
+    'tests/compiler/outline-drawings.',
     'tests/compiler/privacy-',
     'tests/e2e/editor-safety.',
     'tests/e2e/guard.',
@@ -27,7 +37,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/full/hidden-slides.',
     'tests/repo/hide-',
   ],
-  compiler: [
+  'compiler': [
     'packages/compiler/',
     'packages/diagrams/',
     'packages/editor/',
@@ -39,9 +49,9 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/full/editor-actions.',
     'tests/images/',
   ],
-  simulator: ['packages/cluster/'],
-  scenes: ['packages/kubernetes/', 'tests/dom/', 'tests/full/links.', 'tests/kubernetes/'],
-  commands: [
+  'simulator': ['packages/cluster/'],
+  'scenes': ['packages/kubernetes/', 'tests/dom/', 'tests/full/links.', 'tests/kubernetes/'],
+  'commands': [
     'packages/base/',
     'packages/cli/',
     'packages/client/',
@@ -54,8 +64,16 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/smoke/',
     'tests/talk/',
   ],
-  browser: ['tests/e2e/', 'tests/full/plain-slidev-windows.'],
-  site: [
+  'browser': ['tests/e2e/'],
+  'dev-server': [
+    'tests/e2e/present.',
+    'tests/e2e/reactive-props.',
+    'tests/e2e/slidev',
+    'tests/e2e/watch-cluster.',
+    'tests/e2e/window-sync.',
+    'tests/full/plain-slidev-windows.',
+  ],
+  'site': [
     'tests/e2e/cluster-view.',
     'tests/e2e/decks.',
     'tests/e2e/engines.',
@@ -69,9 +87,9 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/site.',
     'tests/full/exercises.',
   ],
-  slides: ['tests/full/decks.', 'tests/full/renderers.', 'tests/full/scene-rendering.'],
-  package: ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
-  installers: ['tests/full/install-'],
+  'slides': ['tests/full/decks.', 'tests/full/renderers.', 'tests/full/scene-rendering.'],
+  'package': ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
+  'installers': ['tests/full/install-'],
 }
 
 function findTestPart(file: string): string | undefined {

@@ -27,7 +27,7 @@ const SUITES: Record<string, Suite> = {
   package: { projects: ['package'] },
   full: {
     projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'],
-    env: { SWEEPS: 'full', FC_RUNS: '2000' },
+    env: { FC_RUNS: '2000' },
     usesBundle: true,
   },
 }
@@ -65,9 +65,9 @@ await runAndReport(async () => {
     // Tests start the same programs many times.
     NODE_COMPILE_CACHE: join(cacheFolder, 'node'),
     TEST_BUNDLE: suite.usesBundle ? '1' : undefined,
-    SWEEPS: 'sample',
     ...suite.env,
     ...process.env,
+    SWEEPS: name === 'full' ? 'full' : (process.env.SWEEPS ?? 'sample'),
     PATH: [join(projectRoot, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
     PODIUM_CHROMIUM: await prepareBrowser(suite),
   }

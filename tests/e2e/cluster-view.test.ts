@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { languages } from '../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { drawScene } from '../../packages/kubernetes/src/view/draw/scene.ts'
 import { renderSceneSheet } from '../../scripts/render-scene-sheet.ts'
@@ -33,7 +32,7 @@ async function layOut(drawings: readonly StepDrawing[], language: string, title:
   await page.evaluate(async () => await document.fonts.ready)
 }
 
-describe.each(sampleCases(scenes))('every step of %s', (title, scene) => {
+describe.each(scenes)('every step of %s', (title, scene) => {
   const frames = playScene(scene)
 
   it.each(languages)('is legible in both colour schemes, with each label on its own edge (%s)', async language => {

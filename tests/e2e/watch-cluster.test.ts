@@ -155,8 +155,8 @@ async function recordCaptions(page: Page): Promise<() => Promise<string[]>> {
   return () => page.evaluate(() => (globalThis as any).seenCaptions)
 }
 
-it.runIf(hasKubectl && isFullRun)(
-  'narrates a rollout in order, and saves a recording that plays on a slide, in the site and in the PDF (needs kubectl and npm run test:full)',
+it.runIf(hasKubectl)(
+  'narrates a rollout in order, and saves a recording that plays on a slide, in the site and in the PDF (needs kubectl)',
   { timeout: 900_000 },
   async () => {
     const { child: cluster } = await startCluster()
@@ -191,6 +191,10 @@ it.runIf(hasKubectl && isFullRun)(
     const run = (...args: string[]) =>
       promisify(execFile)(process.execPath, [PODIUM_CLI, ...args], { cwd: projectRoot, env })
     const { stdout: list } = await run('story', recording)
+    expect(list).toContain('ReplicaSet')
+    // The talk's site plays a recording too.
+    if (!isFullRun) return
+
     const steps = list
       .split('\n')
       .slice(1, 5)
@@ -221,8 +225,8 @@ it.runIf(hasKubectl && isFullRun)(
   },
 )
 
-it.runIf(hasKubectl && isFullRun)(
-  'lets kubectl control the scene in interactive mode, and says which slide to open first (needs kubectl and npm run test:full)',
+it.runIf(hasKubectl)(
+  'lets kubectl control the scene in interactive mode, and says which slide to open first (needs kubectl)',
   { timeout: 600_000 },
   async () => {
     // Podium writes its kubeconfig under HOME.

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { languages } from '../../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
 import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { assignTurns, toIdList } from '../../../packages/kubernetes/src/view/draw/message-order.ts'
 import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
@@ -15,7 +14,7 @@ function isOutsideRange(place: number, start: number, length: number): boolean {
 
 const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants]
 
-describe.each(sampleCases(scenes))('the scene %s', (_, scene) => {
+describe.each(scenes)('the scene %s', (_, scene) => {
   const frames = playScene(scene)
   const drawingsByLanguage = languages.map(language =>
     drawScene(frames, createTranslator(language, readMessages(language))),

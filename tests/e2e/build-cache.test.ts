@@ -10,8 +10,8 @@ import { exportPdf } from '../../packages/cli/src/build/pdf/export-pdf.ts'
 import { readPdfText } from '../../packages/cli/src/build/pdf/read-pdf.ts'
 import { shareBrowser } from '../../packages/cli/src/build/shared-browser.ts'
 import { createProject, PODIUM_CLI, runPodium } from '../../packages/cli/test/run-podium.ts'
-import { runCommand } from './command.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
+import { runCommand } from './command.ts'
 
 const ARTICLE = `---
 lang: en

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../packages/cli/src/build/deck/compile.ts'
-import { captureBothRenderers, capturePrintView } from './capture-print-view.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
+import { captureBothRenderers, capturePrintView } from './capture-print-view.ts'
 
 let folder: string
 let entry: string

@@ -8,6 +8,7 @@ import { resolveProjectPath } from '#base/paths'
 import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { defineSubcommand } from '../../packages/cli/src/define-subcommand.ts'
 import { createProject, runPodium } from '../../packages/cli/test/run-podium.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import {
   getPodiumArguments,
   GETTING_STARTED,
@@ -18,7 +19,6 @@ import {
   readCodeBlocks,
   readShellLines,
 } from './read-docs.ts'
-import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const RE_REPOSITORY_PATH =
   /^(?:\.ci|\.github|bench|bin|components|diagrams|docs|packages|scenes|scripts|setup|snippets|src|talk|tests)\/[\w./-]*$/

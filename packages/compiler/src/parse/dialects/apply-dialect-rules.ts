@@ -5,11 +5,11 @@ import type { InlineMatch, InlineRule, PrivateIds } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { createFormulaLineTest } from '../markdown/extract-formulas.ts'
 import { createCodeLineTest, createCodeLookup, createNonTextLookup } from '../scanner/find-code.ts'
 import { findTitlesById } from './quarto.ts'
 import { dialects } from './registry.ts'
 import { formatTitleLine } from './shared/format-markdown.ts'
-import { createFormulaLineTest } from '../markdown/extract-formulas.ts'
 
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.

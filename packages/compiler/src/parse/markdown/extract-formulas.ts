@@ -24,7 +24,8 @@ interface Delimiter {
 }
 
 const RE_BLANK = /\n[ \t>]*\n/
-const RE_HEADING_OR_DIRECTIVE = /\n {0,3}#{1,6}[ \t]|<!--\s*slide:/
+const RE_HEADING = /\n {0,3}#{1,6}[ \t]/
+const RE_DIRECTIVE = /<!--\s*slide:/
 /** Maximum characters in an inline formula. */
 const MAX_INLINE = 600
 
@@ -140,7 +141,7 @@ function readUntil(rest: string, closing: RegExp, maxLength: number): FormulaEnd
   const match = closing.exec(rest)
   const tex = match ? rest.slice(0, match.index) : ''
   // A stray delimiter would otherwise swallow a section's `slide: hide`, and so publish the rest of it.
-  if (RE_HEADING_OR_DIRECTIVE.test(tex)) return undefined
+  if (RE_HEADING.test(tex) || (RE_BLANK.test(tex) && RE_DIRECTIVE.test(tex))) return undefined
 
   return match && match.index <= maxLength && tex.trim() !== '' && (maxLength > MAX_INLINE || !RE_BLANK.test(tex))
     ? { tex, length: match.index + match[0].length }

@@ -49,11 +49,11 @@ function checkSlideReady(): false | Promise<unknown> {
   const isFinite = (animation: Animation) => Number.isFinite(animation.effect?.getComputedTiming().endTime)
   return document.fonts.ready
     .then(() => document.getAnimations().filter(isFinite))
-    .then(animations => animations.forEach(animation => animation.finish()))
+    .then(animations => Promise.allSettled(animations.map(({ finished }) => finished)))
     .then(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
 }
 
-/** Waits until the slide and its fonts have loaded, even across a reload, and skips to the end of its animations. */
+/** Waits until the slide and its fonts have loaded and all finite animations have finished, even across a reload. */
 export async function waitForSlide(page: Page): Promise<void> {
   await page.waitForFunction(checkSlideReady, undefined, { timeout: PAGE_LOAD_TIMEOUT })
 }

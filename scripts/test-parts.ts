@@ -87,7 +87,8 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/site.',
     'tests/full/exercises.',
   ],
-  'slides': ['tests/full/decks.', 'tests/full/renderers.', 'tests/full/scene-rendering.'],
+  'slides': ['tests/full/decks.', 'tests/full/renderers.'],
+  'motion': ['tests/full/motion.'],
   'package': ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
   'installers': ['tests/full/install-'],
 }

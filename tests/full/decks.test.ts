@@ -1,6 +1,7 @@
 import type { Browser, BrowserContextOptions } from 'playwright-chromium'
 import type { FileServer } from '../e2e/serve.ts'
 import type { DeckStep } from '../e2e/walk-deck.ts'
+import type { Display } from './check-steps.ts'
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +13,7 @@ import { getBuiltSite } from '../e2e/built-site.ts'
 import { runCommand } from '../e2e/command.ts'
 import { serveFolder } from '../e2e/serve.ts'
 import { decks, readSourceSlides } from '../e2e/source-slides.ts'
-import { collectPageErrors, walkDeck } from '../e2e/walk-deck.ts'
+import { checkSteps } from './check-steps.ts'
 
 let browser: Browser
 let server: FileServer
@@ -31,13 +32,9 @@ afterAll(async () => {
 
 const small: BrowserContextOptions = { reducedMotion: 'reduce', viewport: { width: 980, height: 600 } }
 
-const displays: { name: string; options: BrowserContextOptions; inspect?: typeof findAxeViolations }[] = [
+const displays: (Display & { name: string })[] = [
   { name: 'in the light scheme, with axe', options: { ...small, colorScheme: 'light' }, inspect: findAxeViolations },
   { name: 'in the dark scheme, with axe', options: { ...small, colorScheme: 'dark' }, inspect: findAxeViolations },
-  {
-    name: 'with motion, on a large screen',
-    options: { reducedMotion: 'no-preference', viewport: { width: 1920, height: 1080 } },
-  },
   {
     name: 'on a phone held sideways',
     options: { reducedMotion: 'reduce', viewport: { width: 844, height: 390 }, deviceScaleFactor: 3 },
@@ -47,27 +44,8 @@ const displays: { name: string; options: BrowserContextOptions; inspect?: typeof
 const walks = new Map<string, DeckStep[]>()
 
 describe.each(decks)('the deck in $language', ({ language, entry }) => {
-  it.each(displays)('$name: every step is unclipped, legible and free of errors', async ({ options, inspect }) => {
-    const context = await browser.newContext(options)
-    const page = await context.newPage()
-    const url = `${server.url}${language}/`
-    const errors = await collectPageErrors(page, url)
-    await page.goto(url)
-    const steps = await walkDeck(
-      page,
-      (await readSourceSlides(entry)).map(({ alias }) => alias),
-      { inspect },
-    )
-    await context.close()
-    walks.set(language, steps)
-    const problems = new Set(
-      steps.flatMap(({ slide, findings }) =>
-        findings.map(({ kind, text, where, detail }) => `slide ${slide}, ${kind}: "${text}" ${detail} (${where})`),
-      ),
-    )
-    expect([...problems]).toEqual([])
-    expect([...new Set(steps.flatMap(({ slide, found }) => found.map(what => `slide ${slide}, ${what}`)))]).toEqual([])
-    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
+  it.each(displays)('$name: every step is unclipped, legible and free of errors', async display => {
+    walks.set(language, await checkSteps(browser, { url: `${server.url}${language}/`, entry }, display))
   })
 })
 

@@ -1,11 +1,12 @@
 import type { Browser, Page } from 'playwright-chromium'
 import type { FileServer } from '../e2e/serve.ts'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, it } from 'vitest'
 import { launchChromium } from '../../packages/cli/src/build/chromium.ts'
 import { getBuiltSite } from '../e2e/built-site.ts'
 import { waitForSlide } from '../e2e/geometry.ts'
 import { serveFolder } from '../e2e/serve.ts'
 import { decks, readSourceSlides } from '../e2e/source-slides.ts'
+import { checkSteps } from './check-steps.ts'
 
 let browser: Browser
 let server: FileServer
@@ -56,8 +57,19 @@ async function findEarlyMessages(page: Page, step: number): Promise<string[]> {
   })
 }
 
-describe.each(decks)('scenes of the deck in $language', ({ language, entry }) => {
-  it('render a step the same forwards, backwards and after a jump, and animate messages in order', async () => {
+// Animations play in real time, so the languages run concurrently.
+describe('on a large screen', () => {
+  it.concurrent.each(decks)(
+    'every step in $language is unclipped, legible and free of errors',
+    async ({ language, entry }) => {
+      const options = { reducedMotion: 'no-preference', viewport: { width: 1920, height: 1080 } } as const
+      await checkSteps(browser, { url: `${server.url}${language}/`, entry }, { options })
+    },
+  )
+})
+
+describe('scenes render a step the same forwards, backwards and after a jump, and animate messages in order', () => {
+  it.concurrent.for(decks)('in $language', async ({ language, entry }, { expect }) => {
     // A question slide shows one frame and has no steps.
     const slides = (await readSourceSlides(entry)).filter(({ hasScene, layout }) => hasScene && layout !== 'question')
     const url = `${server.url}${language}/`

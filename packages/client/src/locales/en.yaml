@@ -586,6 +586,7 @@ site:
   pdf: PDF
   dark-mode: Dark mode
   percent: '{percent}%'
+  unsaved: Your progress isn’t saved here
   search: Search
   # Search ignores these words, and these endings of other words. Don't translate them: list your language's own.
   search-stop-words: a about an and are at be between by can could did difference do does explain for from has have how i if in is it its me mean means my of on or s should so that the there this to was we what when where which who why will with work works would you your
@@ -624,6 +625,7 @@ site:
     name: Name
     text: Results
     note: Saved only in this browser. Paste it into a message to your teacher.
+    unsaved-note: Copy your results before you leave this page.
     reset: Reset progress
     confirm-reset: Delete your progress and unfinished exercises on this site?
     close: Close
@@ -646,6 +648,7 @@ no-playground:
 first-page:
   no-scripts: Enable JavaScript to see the other slides.
   from-disk: These slides need a web server. Upload their folder to one.
+  print-pdf: 'To print all slides, open the PDF:'
   read-pdf: Open the slides as a PDF
 # Slidev's own labels. These English texts must match its source exactly.
 slidev:

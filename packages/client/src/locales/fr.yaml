@@ -584,6 +584,7 @@ site:
   pdf: PDF
   dark-mode: Mode sombre
   percent: "{percent}\u00A0%"
+  unsaved: Votre progression n’est pas enregistrée ici
   search: Rechercher
   no-results: Aucun résultat
   search-stop-words: à au aux avec c ça ce ces cet cette comment d dans de des différence du elle en entre est et faire fait fonctionne il ils j je l la le les lorsque m ma mes mon n ne on ou par passe peut pour pourquoi qu quand que quel quelle quelles quels qui quoi s sa se sert ses si son sont sur t un une vos votre vous y
@@ -621,6 +622,7 @@ site:
     name: Nom
     text: Résultats
     note: Enregistrés dans ce navigateur seulement. Collez-les dans un message à votre enseignant.
+    unsaved-note: Copiez vos résultats avant de quitter cette page.
     reset: Effacer ma progression
     confirm-reset: "Effacer votre progression et vos exercices en cours sur ce site\u202F?"
     close: Fermer
@@ -643,6 +645,7 @@ no-playground:
 first-page:
   no-scripts: Activez JavaScript pour voir les autres diapositives.
   from-disk: Ces diapositives nécessitent un serveur web. Déposez-y leur dossier.
+  print-pdf: "Pour imprimer toutes les diapositives, ouvrez le PDF\u202F:"
   read-pdf: Ouvrir les diapositives en PDF
 slidev:
   exit-fullscreen: Quitter le plein écran

@@ -138,6 +138,15 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
+  it('shows the key step if the player fails to load', async () => {
+    const page = await browser.newPage({ serviceWorkers: 'block' })
+    await page.route('**/step-player-*.js', route => route.abort())
+    await page.goto(`${server.url}${language}/read/#hub`)
+
+    await expect.poll(() => page.locator('.passage:has(#hub) li:has(p) img:visible').count()).toBe(1)
+    await page.close()
+  })
+
   it('opens a link to a step with the picture on screen', async () => {
     await open(`${language}/read/#etcd-raft~step-6`, phone, async page => {
       const stage = page.locator('.passage:has(#etcd-raft) .stage')

@@ -29,10 +29,13 @@ setupGlossaryTooltips()
 setupQuestions(words)
 setupLightbox(words)
 
-void waitForPlayer().then(async () => {
-  const { setupStepPlayers } = await import('./step-player.ts')
-  setupStepPlayers(words, pictureStylesUrl)
-})
+waitForPlayer()
+  .then(() => import('./step-player.ts'))
+  .then(
+    ({ setupStepPlayers }) => setupStepPlayers(words, pictureStylesUrl),
+    // A browser doesn't retry a failed import, so show the images that need no script.
+    () => document.documentElement.classList.remove('js'),
+  )
 
 if (document.querySelector('video[data-autoplay]'))
   void import('./autoplay-videos.ts').then(({ setupAutoplay }) => setupAutoplay())

@@ -59,6 +59,8 @@ await runAndReport(async () => {
   const [name = 'default', ...args] = process.argv.slice(2)
   const suite = SUITES[name]
   if (!suite) throw new UserError(`unknown test suite "${name}". Valid suites: ${Object.keys(SUITES).join(', ')}`)
+  // Without `--`, npm keeps the flag, and the part's name would filter files.
+  if (process.env.npm_config_part) throw new UserError('put -- before --part: npm run test:full -- --part NAME')
   const vitestArgs = expandParts(args)
 
   const env = {

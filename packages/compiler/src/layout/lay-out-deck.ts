@@ -14,6 +14,7 @@ import { applyDefaults } from '../parse/frontmatter/apply-defaults.ts'
 import { withAuthorFont } from '../text/measure/author-font.ts'
 import { joinCjkLines } from '../transform/join-cjk-lines.ts'
 import { reportOmittedContent } from './checks/report-omitted-content.ts'
+import { reportSmallFormulas } from './checks/report-small-formulas.ts'
 import { findUnmatchedEntries } from './checks/unmatched-config.ts'
 import { buildStructure } from './sections/build-structure.ts'
 import { joinDeckPages } from './sections/join-deck-pages.ts'
@@ -63,6 +64,7 @@ export function layOutDeck(deck: DeckContext, options: CompileOptions, hooks: La
     transforms.reduce((current, transform) => transform(current, context), draft.slides),
   )
   reportOmittedContent(slides, draft.slides, deck.illustrations, context)
+  reportSmallFormulas(slides, context)
 
   return {
     slides,

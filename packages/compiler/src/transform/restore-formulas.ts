@@ -105,7 +105,7 @@ function restoreSourceText(node: Nodes, formulas: SourceFormula[], macros: Macro
 }
 
 /** Splits a paragraph at its display formulas. */
-function splitAtDisplays(block: Paragraph): RootContent[] {
+export function splitAtDisplays(block: Paragraph): RootContent[] {
   const out: RootContent[] = []
   let inlineNodes: PhrasingContent[] = []
   let lineOffset = 0
@@ -117,7 +117,7 @@ function splitAtDisplays(block: Paragraph): RootContent[] {
     inlineNodes = []
   }
   for (const child of block.children) {
-    if (child.type !== 'inlineMath' || !(child.data as { isDisplay?: boolean }).isDisplay) {
+    if (child.type !== 'inlineMath' || !child.data.isDisplay) {
       inlineNodes.push(child)
       continue
     }

@@ -2,11 +2,17 @@ import type { List, ListItem, Nodes, RootContent } from 'mdast'
 import type { FlowBlock } from '../../model/slide.ts'
 import { getBlockKind, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
-import { findNodes, rewriteTree } from '../../model/tree.ts'
+import { findNodes, hasNode, rewriteTree } from '../../model/tree.ts'
+import { body, columns } from '../../text/measure/geometry.ts'
+import { measureListItem } from '../../text/measure/heights.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
+import { splitAtDisplays } from '../../transform/restore-formulas.ts'
 import { repeatBlock } from '../fit/list-slices.ts'
 import { detachImages, hasDetachedImage } from './detach-images.ts'
 import { createImageBlock } from './split-images.ts'
+
+/** In px. A taller item may not fit below a title and a caption. */
+const MAX_ITEM_HEIGHT = 180
 
 /** Ends a list at an item that contains a figure, and resumes it afterwards. */
 export function splitList(list: List, normalizeFigure: (block: RootContent) => RootContent[]): RootContent[] {
@@ -24,7 +30,7 @@ export function splitList(list: List, normalizeFigure: (block: RootContent) => R
     items = []
   }
 
-  for (const { text, figures } of list.children.map(splitItem)) {
+  for (const { text, figures } of list.children.map(detachFormulas).map(splitItem)) {
     if (figures.length > 0) endList(false)
     items.push(text)
     if (figures.length === 0) continue
@@ -84,6 +90,22 @@ function getItemsPosition(items: ListItem[], list: List): List['position'] {
   const start = items[0]!.position?.start ?? list.position?.start
   const end = items.at(-1)!.position?.end ?? list.position?.end
   return start && end ? { start, end } : undefined
+}
+
+function isDisplayFormula(node: Nodes): boolean {
+  return node.type === 'inlineMath' && node.data.isDisplay === true
+}
+
+/** Makes the display formulas of a tall item figures, because shortening its text would drop them. */
+function detachFormulas(item: ListItem): ListItem {
+  const isTall =
+    hasNode(item, isDisplayFormula) && measureListItem(item, columns.full, body, 'normal') > MAX_ITEM_HEIGHT
+  if (!isTall) return item
+
+  // The offsets of key sentences refer to the whole paragraph.
+  return rewriteTree(item, {
+    enter: node => (node.type === 'paragraph' && !node.data?.keys ? splitAtDisplays(node) : undefined),
+  })
 }
 
 /** Splits an item into its leading text and its figures: everything from the first non-text block on. */

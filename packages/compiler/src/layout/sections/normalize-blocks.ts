@@ -13,6 +13,7 @@ type BlockPass = (blocks: RootContent[]) => RootContent[]
 const NORMALIZE_PASSES: readonly BlockPass[] = [
   splitBlocks,
   splitOffLeadingItems,
+  markPlainCredits,
   moveCaptionsUp,
   numberBlocks,
   // Before `skipCredits`, because an image takes nothing from a skipped block.
@@ -91,6 +92,21 @@ function isPlot(block: RootContent, previous: RootContent | undefined): boolean 
   )
 }
 
+/** Narrower than `isCredit`, because nothing else marks the line as a caption. */
+const RE_PLAIN_CREDIT =
+  /^(?:(?:image |photo )?(?:source|cr[eé]dit|quelle|fuente|photo|foto)s?\s?:|(?:photo|image|illustration) (?:by|courtesy)\b).{2,160}$/i
+
+/** Marks a line such as "Source: …" below an image, or below its caption, as a caption. */
+function markPlainCredits(blocks: RootContent[]): RootContent[] {
+  return blocks.map((block, at) => {
+    if (!isProse(block) || block.data?.follows || block.data?.keys || block.data?.describesNext) return block
+
+    const above = blocks.slice(Math.max(0, at - 2), at).findLast(other => isCredit(other) || !isCaption(other))
+    const isCreditLine = above && isImageBlock(above) && !above.data?.side && RE_PLAIN_CREDIT.test(toPlainText(block))
+    return isCreditLine ? withData(block, { caption: true }) : block
+  })
+}
+
 /** Moves a caption before its image or table, so that it appears on that slide and not on the next. */
 function moveCaptionsUp(blocks: RootContent[]): RootContent[] {
   const isCaptionAt = (at: number) => {
@@ -104,9 +120,14 @@ function moveCaptionsUp(blocks: RootContent[]): RootContent[] {
       (isImageBlock(above) || (above.type === 'table' && block.data?.caption === true))
     )
   }
-  return blocks.flatMap((block, at) =>
-    isCaptionAt(at) ? [] : isCaptionAt(at + 1) ? [blocks[at + 1]!, block] : [block],
-  )
+
+  const moved: RootContent[] = []
+  for (const [at, block] of blocks.entries()) {
+    const isCreditBelowCaption = isCaptionAt(at - 1) && isCredit(block) && !block.data?.describesNext
+    if (isCaptionAt(at) || isCreditBelowCaption) moved.splice(-1, 0, block)
+    else moved.push(block)
+  }
+  return moved
 }
 
 function numberBlocks(blocks: RootContent[]): RootContent[] {
@@ -118,7 +139,8 @@ function describeImages(blocks: RootContent[]): RootContent[] {
   return blocks.map((block, at) => {
     const above = blocks[at - 1]
     if (!isImageBlock(block) || !isProse(above)) return block
-    if (isCredit(above)) return withData(block, { credit: above.children })
+    if (isCredit(above))
+      return withData(block, { credit: above.children, hasCaption: blocks[at - 2]?.data?.isFigureLabel })
 
     return above.data?.isFigureLabel ? withData(block, { hasCaption: true }) : block
   })

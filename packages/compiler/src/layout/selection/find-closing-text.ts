@@ -1,10 +1,11 @@
 /** Finds the text between two figures that belongs to the first, although the second follows it directly. */
 import type { Paragraph, RootContent } from 'mdast'
 import type { SlideContext } from '../slides/create-slide.ts'
-import { isProse, isUnfinishedSentence, resumesList } from '../../model/blocks.ts'
+import { isImageBlock, isNotesOnly, isProse, isUnfinishedSentence, resumesList } from '../../model/blocks.ts'
 import { withData } from '../../model/nodes.ts'
 import { continuesSentence, listSentences } from '../../text/prose/list-sentences.ts'
 import { sliceInline } from '../../text/prose/split-sentences.ts'
+import { isImageCaption } from './group-passages.ts'
 import { isMarked } from './select-text.ts'
 
 function isFigure(block: RootContent | undefined): boolean {
@@ -27,8 +28,22 @@ function splitBeforeLeadIn(block: Paragraph, language: string): Paragraph[] {
   ]
 }
 
-/** Sets `closesFigure` on the end of a sentence that a figure interrupted, and on the result of a numbered step. */
+function isDescription(block: RootContent): boolean {
+  return isProse(block) && !isUnfinishedSentence(block) && !isImageCaption(block)
+}
+
+/** Whether a section has only images with one paragraph below each. */
+function hasTextBelowEachImage(blocks: RootContent[]): boolean {
+  const visible = blocks.filter(block => !isNotesOnly(block))
+  const alternates = visible.every((block, index) => (index % 2 === 0 ? isImageBlock(block) : isDescription(block)))
+  return alternates && visible.length > 2 && visible.length % 2 === 0
+}
+
+/** Sets `closesFigure` on an image's description, the end of a sentence that a figure interrupted, and a step's result. */
 export function markClosingText(blocks: RootContent[], context: SlideContext): RootContent[] {
+  if (hasTextBelowEachImage(blocks))
+    return blocks.map(block => (isProse(block) ? withData(block, { closesFigure: true }) : block))
+
   return blocks.flatMap((block, index) => {
     const next = blocks[index + 1]
     if (!isProse(block) || block.data?.closesFigure || !isFigure(blocks[index - 1]) || !isFigure(next)) return block

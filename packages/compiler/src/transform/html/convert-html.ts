@@ -4,7 +4,7 @@ import { ArticleError } from '../../model/diagnostics.ts'
 import { getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { restoreEmbeddedImages } from '../../parse/embedded-images.ts'
-import { markCentredCaption } from './centred-captions.ts'
+import { markCentredCaption, markTextBelowImage } from './centred-captions.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
 import { parseFigureMarkdown } from './figure-markdown.ts'
 import { toBlocks } from './html-to-blocks.ts'
@@ -60,7 +60,7 @@ function convertBlock(block: RootContent, article: Article, closed: Set<string>)
   assertDepth(findNodes(sanitized, 'html'), block, article)
 
   const parsed = sanitized.flatMap(node => (node.type === 'html' ? parseFigureMarkdown(node) : node))
-  return copyPosition(toBlocks(parsed), block, anchors)
+  return copyPosition(markTextBelowImage(toBlocks(parsed), block), block, anchors)
 }
 
 function sanitizeNode(node: Html, isBlock: boolean, article: Article, closed: Set<string>): Html[] {

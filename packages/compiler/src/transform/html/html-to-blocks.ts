@@ -100,7 +100,7 @@ function convertOrderedList(state: State, element: Element): List {
 }
 
 function convertCaption(state: State, element: Element): Paragraph {
-  return { type: 'paragraph', children: state.all(element).flatMap(toPhrasing), data: { caption: true } }
+  return { type: 'paragraph', children: flattenBlocks(state.all(element)), data: { caption: true } }
 }
 
 /** Formulas and footnotes are still placeholders, which are restored only in text nodes. */
@@ -184,14 +184,28 @@ function fixContentModel(node: Nodes): Nodes | Nodes[] | undefined {
   if (node.type === 'text') return decodeFootnoteReferences(node.value)
   if (!isParent(node) || !PHRASING_PARENTS.has(node.type)) return undefined
 
-  const children = mergeTextNodes(node.children.flatMap(toPhrasing))
+  const children = mergeTextNodes(flattenBlocks(node.children))
   if (node.type === 'emphasis' && node.data?.reading) return { type: 'ruby', reading: node.data.reading, children }
   if (node.type === 'emphasis' && node.data?.script) return { type: node.data.script, children }
   return { ...node, children } as Nodes
 }
 
+/** A block has lines of its own, so a space parts it from its neighbours. */
+function flattenBlocks(nodes: Nodes[]): PhrasingContent[] {
+  const flat: PhrasingContent[] = []
+
+  for (const [index, node] of nodes.entries()) {
+    const last = flat.at(-1)
+    const isSpaced = !last || last.type === 'break' || (last.type === 'text' && /\s$/.test(last.value))
+    if (!isSpaced && !(isPhrasing(node) && isPhrasing(nodes[index - 1]!))) flat.push(createText(' '))
+    flat.push(...toPhrasing(node))
+  }
+
+  return flat
+}
+
 function toPhrasing(node: Nodes): PhrasingContent[] {
   if (isPhrasing(node)) return [node]
   if (node.type === 'code') return [{ type: 'inlineCode', value: getSignedText(node) }]
-  return isParent(node) ? [...node.children.flatMap(toPhrasing), createText(' ')] : []
+  return isParent(node) ? [...flattenBlocks(node.children), createText(' ')] : []
 }

@@ -21,6 +21,7 @@ import { arrangeTitleSlides } from './title-slides/arrange-title-slides.ts'
 import { endWithTakeaways } from './title-slides/ending.ts'
 import { numberAliases } from './titles/number-parts.ts'
 import { repeatLabelTitles } from './titles/repeat-label-titles.ts'
+import { repeatSummaries } from './titles/repeat-summaries.ts'
 
 export type SlideTransform = (slides: Slide[], context: TransformContext) => Slide[]
 
@@ -36,6 +37,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   trimToDuration,
   finalizeSlides,
   repeatLabelTitles,
+  repeatSummaries,
   showLinkAddresses,
   addDividers,
   applyLayouts,

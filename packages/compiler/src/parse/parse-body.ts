@@ -27,6 +27,7 @@ import { assignPanes } from './tree-passes/assign-panes.ts'
 import { attachImageOptions } from './tree-passes/attach-image-options.ts'
 import { markEscapedHeadings, markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
 import { markLessonDivs } from './tree-passes/mark-lesson-divs.ts'
+import { markSummaries } from './tree-passes/mark-summaries.ts'
 import { removeLinePlaceholders } from './tree-passes/remove-line-placeholders.ts'
 import { unwrapBlockTables } from './tree-passes/unwrap-block-tables.ts'
 
@@ -63,6 +64,7 @@ const TREE_PASSES: TreePass[] = [
   assignPanes,
   markTableCaptions,
   markSolutions,
+  markSummaries,
   markLessonDivs,
   // Last, so that a note doesn't separate a table from its caption.
   insertSpeakerNotes,

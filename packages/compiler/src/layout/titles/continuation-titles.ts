@@ -68,10 +68,11 @@ function setTitle(slide: Slide, title: PhrasingContent[]): Slide {
   return { ...slide, title, section: [...slide.section, toPlainText(slide.title)] }
 }
 
-/** The name of a programming language is not a topic, and neither is a link. */
+/** The name of a programming language is a topic only in a `<summary>`, and a link never is. */
 function isTopicLabel(block: RootContent): block is Paragraph {
   const isLink = toPlainText(findLinks(block)) === toPlainText(block)
-  return isLabel(block) && !isLink && !getLanguageDisplayName(toPlainText(block))
+  const isLanguage = !block.data?.summary && getLanguageDisplayName(toPlainText(block))
+  return isLabel(block) && !isLink && !isLanguage
 }
 
 function titleByLabel(slide: Slide): Slide | undefined {

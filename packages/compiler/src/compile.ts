@@ -14,6 +14,7 @@ import { rotateSectionCache } from './layout/section-cache.ts'
 import { ArticleError } from './model/diagnostics.ts'
 import { toPlainText } from './model/nodes.ts'
 import { createDeck } from './output/create-deck.ts'
+import { reportTemplateVariables } from './output/report-template-variables.ts'
 import { trackFrontMatterImages } from './output/report-remote-images.ts'
 import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
@@ -77,6 +78,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
 
   const frontMatterImages = trackFrontMatterImages(article, findImage)
   const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, hooks)
+  reportTemplateVariables(layout.slides, article, source)
 
   const fullText = removeHiddenParts(adapted.article, hiddenParts, 'text')
   const deck = createDeck(layout, context, options, { source, article: original, fullText })

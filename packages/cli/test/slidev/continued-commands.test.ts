@@ -20,3 +20,16 @@ it('shows a continued line as part of its command in the reading view', async ()
 
   expect(highlight('$ a \\\n b\nout', 'console')).toContain('<b class="continued"> b</b>\n<span>out</span>')
 })
+
+it.each(['(env)$', '(.venv) $', '(env) ~/site$', '(env) C:\\site>', 'PS C:\\>'])(
+  'highlights a command after %s',
+  async prompt => {
+    const highlight = await createCodeHighlighter(['console'])
+    const code = `$ ls\n${prompt} python a.py\n(1) 50% done`
+    const onSlide = highlight(code, 'console', { startLine: 1 })
+
+    expect(onSlide).toMatch(/--panel-ink[^>]*> ?python/)
+    expect(onSlide.replaceAll(/<[^>]*>/g, '')).toBe(code)
+    expect(highlight(code, 'console')).toContain('python a.py</b>\n<span>(1) 50% done')
+  },
+)

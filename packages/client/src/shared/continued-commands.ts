@@ -1,4 +1,5 @@
-import type { ShikiTransformer } from 'shiki'
+import type { ShikiTransformer, ShikiTransformerContextCommon, ThemedToken } from 'shiki'
+import { RE_LONG_PROMPT } from '#compiler/typography'
 
 /** A prompt, after an optional `(venv)` and `user@host:~` or `[user@host ~]`. */
 const RE_PROMPT = /^(?:\(\S+\) )?(?:\[[^\]]*\] ?|[\w.-]+[:@]\S* ?|\w*sh[\d.-]*)?[#$%>❯➜] /
@@ -13,17 +14,39 @@ export function findContinuedLines(lines: readonly string[]): Set<number> {
 
   for (const [index, line] of lines.entries()) {
     const isOutput = lines[0]!.startsWith('$ ') && RE_AMBIGUOUS_PROMPT.test(line)
-    const isCommand = continued.has(index) || (RE_PROMPT.test(line) && !isOutput)
+    const isCommand = continued.has(index) || RE_LONG_PROMPT.test(line) || (RE_PROMPT.test(line) && !isOutput)
     if (isCommand && line.replace(RE_LITERAL_BACKSLASHES, '').trimEnd().endsWith('\\')) continued.add(index + 1)
   }
   return continued
 }
 
-/** Shiki's grammar takes every line without a prompt for output. */
+function isSession({ options }: ShikiTransformerContextCommon): boolean {
+  return options.lang === 'console' || options.lang === 'shellsession'
+}
+
+/** Highlights a line that the grammar left as one token as if its prompt were `$`. */
+function highlightCommand(line: ThemedToken[], context: ShikiTransformerContextCommon): ThemedToken[] {
+  const [token] = line
+  const prompt = token && RE_LONG_PROMPT.exec(token.content)?.[0]
+  if (!token || !prompt || line.length > 1) return line
+
+  const { tokens } = context.codeToTokens(`$${token.content.slice(prompt.length)}`, context.options)
+  const shift = token.offset + prompt.length - 1
+  return tokens
+    .flat()
+    .map((part, index) =>
+      index === 0 ? { ...token, content: prompt + part.content.slice(1) } : { ...part, offset: part.offset + shift },
+    )
+}
+
+/** Shiki's grammar takes every line for output unless it knows its prompt. */
 export const continuedCommandsTransformer: ShikiTransformer = {
   name: 'podium:continued-commands',
+  tokens(lines) {
+    return isSession(this) ? lines.map(line => highlightCommand(line, this)) : lines
+  },
   span(node, lineNumber) {
-    if (this.options.lang !== 'console' && this.options.lang !== 'shellsession') return
+    if (!isSession(this)) return
 
     const { style } = node.properties
     if (typeof style === 'string' && findContinuedLines(this.source.split('\n', lineNumber)).has(lineNumber - 1))

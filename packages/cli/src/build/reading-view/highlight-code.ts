@@ -2,7 +2,7 @@ import type { ShikiTransformer } from 'shiki'
 import type { CodeDecorations } from '#compiler'
 import { bundledLanguages, createOnigurumaEngine } from 'shiki'
 import { createHighlighter, findContinuedLines } from '#client/highlight'
-import { DIFF_FLAG } from '#compiler/typography'
+import { DIFF_FLAG, RE_LONG_PROMPT } from '#compiler/typography'
 
 /** Shell sessions are rendered separately, to distinguish commands from output. */
 const SESSION_LANGUAGES = ['console', 'shell-session', 'shellsession', 'terminal']
@@ -42,14 +42,16 @@ function wrapOptions(text: string) {
   return escapeText(text).replace(/(?<= )-[\w=-]+/g, option => `<span class="whole">${option}</span>`)
 }
 
-/** Lines that start with `$ ` are commands. */
+/** Lines that start with a prompt are commands. The styles add `$ ` to those that aren't `continued`. */
 function renderSession(code: string): string {
   const lines = compactTables(code.split('\n'))
   const continued = findContinuedLines(lines)
 
   const rendered = lines.map((line, index) => {
     if (line.startsWith('$ ')) return `<b>${wrapOptions(line.slice(2))}</b>`
-    return continued.has(index) ? `<b class="continued">${wrapOptions(line)}</b>` : `<span>${escapeText(line)}</span>`
+
+    const isCommand = continued.has(index) || RE_LONG_PROMPT.test(line)
+    return isCommand ? `<b class="continued">${wrapOptions(line)}</b>` : `<span>${escapeText(line)}</span>`
   })
   return `<pre class="session" tabindex="0"><code>${rendered.join('\n')}</code></pre>`
 }

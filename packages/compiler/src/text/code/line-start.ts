@@ -8,3 +8,13 @@ export function getHangingIndent(line: string): number {
   const indent = /^\s*/.exec(line)![0].replaceAll('\t', '  ').length
   return Math.min(indent + 2, 20)
 }
+
+const ENVIRONMENT = String.raw`(?:\([\w.-]+\) ?)`
+const HOST_PROMPT = String.raw`(?:[\w.-]+@[\w.-]+(?:[: ]\S+)? ?|\[[\w.-]+@[^\]\n]+\])[$#%]`
+const FOLDER_PROMPT = String.raw`(?:~\S* |[a-z~/][\w.:~/-]*)\$|(?:PS )?[a-z]:\\[^>\n]*>`
+
+/** A shell prompt with more than its sign, such as `(env)$`, `ann@host:~$` or `C:\site>`. */
+export const RE_LONG_PROMPT: RegExp = new RegExp(
+  `^(?:${ENVIRONMENT}*(?:${HOST_PROMPT}|${FOLDER_PROMPT})|${ENVIRONMENT}+[$#%>])(?= )`,
+  'i',
+)

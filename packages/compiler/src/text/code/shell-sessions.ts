@@ -1,4 +1,5 @@
 import type { Code, RootContent } from 'mdast'
+import { RE_LONG_PROMPT } from './line-start.ts'
 import { getLanguageDisplayName } from './resolve-language.ts'
 
 /** A command at a shell prompt. */
@@ -24,7 +25,9 @@ function isPlain({ meta, data }: Code): boolean {
 }
 
 function startsWithPrompt(code: Code): boolean {
-  return isPlain(code) && SHELLS.has(code.lang ?? '') && RE_COMMAND.test(code.value)
+  return (
+    isPlain(code) && SHELLS.has(code.lang ?? '') && (RE_COMMAND.test(code.value) || RE_LONG_PROMPT.test(code.value))
+  )
 }
 
 function continuesSession(session: Code, next: Code): boolean {

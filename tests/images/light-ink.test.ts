@@ -55,6 +55,13 @@ describe('a PNG', () => {
     expect(Array.from(rows, pixels => [...pixels])).toEqual([[...clear, ...white]])
   })
 
+  it.each([
+    ['a transparent edge', '....... .wwwww. .wwkww. .wwwww. .......'],
+    ['round corners', '.wwwwwwwwwwwww. wwwwwwwrwwwwwww .wwwwwwwwwwwww.'],
+  ])('of a white page with %s has no light ink', (_, art) => {
+    expect(hasLightInk(drawPng(art))).toBe(false)
+  })
+
   it('has content bounds, with mixed row filters', () => {
     const rows = [
       [0, ...white, ...white, ...clear, ...white],

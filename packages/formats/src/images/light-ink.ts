@@ -17,6 +17,8 @@ const STROKE_WIDTH = 4
 const MAX_BACKDROPS = 500
 /** A screenshot's window spans this share of the image's width. The rest may be its shadow. */
 const MIN_WINDOW_WIDTH = 0.7
+/** A page fills this share of its rectangle. Its corners may be round. */
+const MIN_PAGE_FILL = 0.9
 
 const getBrightness = (red: number, green: number, blue: number) => 0.299 * red + 0.587 * green + 0.114 * blue
 
@@ -46,15 +48,18 @@ function sampleCorners(png: Png): number[] {
   return samples
 }
 
-/** Counts a row's opaque pixels, the dark ones among them, and the runs that they form. */
-function countPixels(row: Uint8Array): { opaque: number; dark: number; runs: number } {
-  const counts = { opaque: 0, dark: 0, runs: 0 }
+/** Counts a row's opaque pixels, the dark and light ones among them, and the runs that they form. */
+function countPixels(row: Uint8Array): { opaque: number; dark: number; light: number; runs: number } {
+  const counts = { opaque: 0, dark: 0, light: 0, runs: 0 }
   for (let offset = 0; offset < row.length; offset += 4) {
     if (row[offset + 3]! < MIN_ALPHA) continue
 
     counts.opaque++
     if (offset === 0 || row[offset - 1]! < MIN_ALPHA) counts.runs++
-    if (getBrightness(row[offset]!, row[offset + 1]!, row[offset + 2]!) < DARK) counts.dark++
+
+    const brightness = getBrightness(row[offset]!, row[offset + 1]!, row[offset + 2]!)
+    if (brightness < DARK) counts.dark++
+    if (brightness > LIGHT) counts.light++
   }
   return counts
 }
@@ -75,6 +80,16 @@ function isDarkScreenshot(png: Png): boolean {
     if (otherPixels > darkPixels + STROKE_WIDTH * png.width) return false
   }
   return otherPixels > 0 && darkPixels > MAJORITY * otherPixels
+}
+
+/** Whether the opaque pixels form a rectangle with something darker on it, so that its edge is background and not ink. */
+function isPage(png: Png): boolean {
+  const rows = Array.from(readPixelRows(png), countPixels).filter(({ opaque }) => opaque > 0)
+  const width = rows.reduce((widest, { opaque }) => Math.max(widest, opaque), 0)
+  const area = rows.reduce((sum, { opaque }) => sum + opaque, 0)
+
+  const isRectangle = rows.every(({ runs }) => runs === 1) && area >= MIN_PAGE_FILL * width * rows.length
+  return isRectangle && rows.some(({ opaque, light }) => light < opaque)
 }
 
 function isOnTopOf({ box }: SvgShape, { box: { left, right, top, bottom } }: SvgShape): boolean {
@@ -105,6 +120,6 @@ function sampleShapes(svg: string): number[] {
 /** Reads PNG and SVG. Other formats are rarely transparent, and count as made for a light page. */
 export function hasLightInk(bytes: Uint8Array): boolean {
   const png = parsePng(bytes)
-  if (png) return isDarkScreenshot(png) || isMostlyLight(sampleCorners(png))
+  if (png) return isDarkScreenshot(png) || (isMostlyLight(sampleCorners(png)) && !isPage(png))
   return /^(?:\xEF\xBB\xBF)?\s*</.test(readLatin1(bytes, 0, 1024)) && isMostlyLight(sampleShapes(readLatin1(bytes)))
 }

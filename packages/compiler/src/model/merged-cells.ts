@@ -1,4 +1,4 @@
-import type { Table, TableCell } from 'mdast'
+import type { Table, TableCell, TableRow } from 'mdast'
 
 /** A cell with the attributes of its `<th>` or `<td>`. */
 export interface SpanningCell {
@@ -11,6 +11,11 @@ const MAX_HEADER_ROWS = 3
 
 function isSameCell(cell: TableCell | undefined, other: TableCell | undefined): boolean {
   return cell?.data?.mergeId !== undefined && cell.data.mergeId === other?.data?.mergeId
+}
+
+/** Whether a row is one cell across all columns. */
+export function isSpanningRow({ children }: TableRow): boolean {
+  return children.length > 1 && children.every(cell => isSameCell(cell, children[0]))
 }
 
 export function hasMergedCells({ children }: Table): boolean {

@@ -337,3 +337,24 @@ it('gives a wide image below a single bullet the whole width of a marked slide',
   const { slides } = compile(text, { file: 'a.md', findImage: url => ({ url, width: 1500, height: 500 }) })
   expect(slides.filter(({ id }) => id === 'model')).toMatchObject([{ layout: 'picture' }])
 })
+
+function createCountedFrame(count: string) {
+  const header = [...'ABCDEF'].map(name => `<th>Declared Value ${name}</th>`).join('')
+  const rows = `<tr>${'<td>12</td>'.repeat(6)}</tr>`.repeat(10)
+  return display({ 'text/html': `<table><tr>${header}</tr>${rows}</table><p>${count}</p>` })
+}
+
+it.each(['1000 rows × 6 columns', '... (990 rows omitted)'])('wraps long headers, and keeps "%s"', async count => {
+  const { text } = await importCells(code('parcels', [createCountedFrame(count)]))
+  const slide = compileSlides(text).find(slide => slide.includes('parcels'))
+
+  expect(slide?.match(/Declared Value/g)).toHaveLength(6)
+  expect(slide).toMatch(/\d+ rows/)
+})
+
+it('adds no height to a table that a hidden slide may hold', async () => {
+  const frame = createCountedFrame('1000 rows × 6 columns')
+  const { text } = await importCells(markdown('<!-- slide: this, hide -->\n\nSee:'), code('parcels', [frame]))
+
+  expect(text).not.toMatch(/1000 rows|Value D/)
+})

@@ -2,6 +2,7 @@ import type { Code, List, ListItem, Nodes, PhrasingContent, RootContent, Table }
 import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
+import { isSpanningRow } from '../../model/merged-cells.ts'
 import { isParent } from '../../model/tree.ts'
 import { findCodeLabel } from '../code/code-label.ts'
 import { countGutterColumns } from '../code/line-marks.ts'
@@ -167,7 +168,9 @@ export function measureColumns(table: Table, size: SizeName): { min: number; max
   const font = getFontSize(tableType, size)
   const count = Math.max(...table.children.map(row => row.children.length), 1)
   return Array.from({ length: count }, (_, column) => {
-    const cells = table.children.map((row, i) => getCellRuns(row.children[column], font, i === 0, column === 0))
+    const cells = table.children.map((row, i) =>
+      isSpanningRow(row) ? [] : getCellRuns(row.children[column], font, i === 0, column === 0),
+    )
     const extents = cells.map(measureContentWidths)
     const cellPadding = 2 * padding.cell.x
     return {
@@ -239,11 +242,14 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
   const font = getFontSize(tableType, size)
   const spacious = size === 'large' || size === 'huge' ? padding.cell.largeY : padding.cell.y
   const paddingY = size === 'dense' ? denseSpacing.cell : spacious
+  const fullWidth = widths.reduce((sum, width) => sum + width, 0)
+
   return table.children.map((row, i) => {
+    const spanWidth = isSpanningRow(row) ? fullWidth : undefined
     const lines = row.children.map((cell, column) =>
       countLines(
         getCellRuns(cell, font, i === 0, column === 0),
-        Math.max((widths[column] ?? 0) - 2 * padding.cell.x, font),
+        Math.max((spanWidth ?? widths[column] ?? 0) - 2 * padding.cell.x, font),
       ),
     )
     const readings = row.children.map((cell, column) => measureReadings(cell.children, lines[column]!))

@@ -1,6 +1,6 @@
 /** Shortens an HTML table so that it fits below its code, with `…` for what is left out, as pandas does. */
 import type { Element, Nodes as HtmlNodes } from 'hast'
-import type { Table, TableCell } from 'mdast'
+import type { Table, TableCell, TableRow } from 'mdast'
 import type { WarningSink } from '../types.ts'
 import { raw } from 'hast-util-raw'
 import { createText } from '#compiler/source'
@@ -14,6 +14,18 @@ const COLUMN_PADDING = 3
 const MAX_CELL_LENGTH = 32
 const MAX_SPAN = 100
 const RE_ELLIPSIS = /^(?:\.{3}|[…⋯⋮])$/
+/** The line beside a table in pandas, datascience and Polars. */
+const RE_ROW_COUNT = /^(?:[\d,]+ rows? [×x] [\d,]+ columns?|\.{3} \([\d,]+ rows? omitted\)|shape: \([\d_, ]+\))$/
+/** What a wrapped header adds, in rows. */
+const WRAPPED_HEADER_ROWS = 2
+
+export interface FrameContext {
+  warnings: WarningSink
+  /** Of the cell. Long code leaves less room for a table. */
+  codeLines: number
+  /** No row count or wrapped header: a taller table could move off a slide that `slide: this, hide` hides. */
+  keepsReleasedSize: boolean
+}
 
 interface Cell {
   text: string
@@ -30,7 +42,9 @@ function findElements(node: HtmlNodes, names: string[]): Element[] {
 function getText(node: HtmlNodes): string {
   if (node.type === 'text') return node.value
   if (node.type === 'element' && ['style', 'script'].includes(node.tagName)) return ''
-  return 'children' in node ? node.children.map(getText).join('') || ' ' : ''
+
+  const text = 'children' in node ? node.children.map(getText).join('') || ' ' : ''
+  return node.type === 'element' && ['div', 'p', 'li'].includes(node.tagName) ? ` ${text} ` : text
 }
 
 const readText = (node: HtmlNodes) => getText(node).replaceAll(/\s+/g, ' ').trim()
@@ -77,30 +91,62 @@ function selectEnds<T>(items: T[], getCost: (item: T) => number, budget: number,
   return [...start, undefined, ...end]
 }
 
+function getMaxRows(usedLines: number): number {
+  return Math.min(Math.max(ROWS.withCode - usedLines, ROWS.min), ROWS.max)
+}
+
+/** Only a table that is cut anyway gives up rows for `extraLines`. */
+function selectRows(body: Cell[][], codeLines: number, extraLines: number): (Cell[] | undefined)[] {
+  return body.length <= getMaxRows(codeLines) ? body : selectEnds(body, () => 1, getMaxRows(codeLines + extraLines), 1)
+}
+
+/** As a row, the count can't be parted from its table. */
+function createCountRow(rowCount: string, width: number): TableRow {
+  const cell: TableCell = { type: 'tableCell', children: [createText(rowCount)], data: { mergeId: -1 } }
+  return { type: 'tableRow', children: Array.from({ length: width }, () => ({ ...cell })) }
+}
+
 /** Returns undefined if the HTML has no table with rows. */
-export function convertDataFrames(html: string, codeLines: number, warnings: WarningSink): string | undefined {
+export function convertDataFrames(html: string, context: FrameContext): string | undefined {
   const page = raw({ type: 'root', children: [{ type: 'raw', value: html }] } as never)
-  const maxRows = Math.min(Math.max(ROWS.withCode - codeLines, ROWS.min), ROWS.max)
-  const tables = findElements(page, ['table']).flatMap(table => convertTable(table, maxRows, warnings) ?? [])
+  const elements = findElements(page, ['table'])
+  const counts = findElements(page, ['p', 'small'])
+    .map(readText)
+    .filter(text => RE_ROW_COUNT.test(text))
+  const hasCounts = counts.length === elements.length && !context.keepsReleasedSize
+  const tables = elements.flatMap(
+    (table, index) => convertTable(table, hasCounts ? counts[index] : undefined, context) ?? [],
+  )
+
   // A styler's rules select cells by id.
   if (tables.length > 0 && /#T_\w+[^{}]{0,5000}\{[^{}]{0,500}(?:color|background)/.test(html))
-    warnings.add('simplified-colour')
+    context.warnings.add('simplified-colour')
   return tables.length > 0 ? tables.join('\n\n') : undefined
 }
 
-function convertTable(element: Element, maxRows: number, warnings: WarningSink): string | undefined {
+function convertTable(element: Element, rowCount: string | undefined, context: FrameContext): string | undefined {
+  const { warnings, codeLines, keepsReleasedSize } = context
   const grid = readGrid(findElements(element, ['tr']))
   const headerCount = findElements(element, ['thead']).flatMap(head => findElements(head, ['tr'])).length
   const body = grid.slice(headerCount || Number(grid[0]?.every(({ isHeader }) => isHeader) ?? 0))
   const header = joinHeaderRows(grid.slice(0, grid.length - body.length))
   const width = grid[0]?.length ?? 0
   if (width === 0) return undefined
-  const rows = [header, ...selectEnds(body, () => 1, maxRows, 1)]
+
+  const lineWidth = header.reduce((sum, { text }) => sum + COLUMN_PADDING + text.length, 0)
+  const wraps = !keepsReleasedSize && lineWidth > MAX_WIDTH && header.some(({ text }) => text.includes(' '))
+  const rows = [header, ...selectRows(body, codeLines, (wraps ? WRAPPED_HEADER_ROWS : 0) + (rowCount ? 1 : 0))]
+
   const shorten = (text = '') =>
     text.length > MAX_CELL_LENGTH && width > 2 ? `${text.slice(0, MAX_CELL_LENGTH - 1)}…` : text
-  const getWidth = (x: number) => COLUMN_PADDING + Math.max(...rows.map(row => shorten(row?.[x]?.text).length))
+  const getWidth = (x: number) => {
+    const [name = '', ...values] = rows.map(row => shorten(row?.[x]?.text))
+    const lines = [...(keepsReleasedSize ? [name] : name.split(' ')), ...values]
+    return COLUMN_PADDING + Math.max(...lines.map(line => line.length))
+  }
   const all = Array.from({ length: width }, (_, x) => x)
   const columns = width > 2 ? selectEnds(all, getWidth, MAX_WIDTH, COLUMN_PADDING + 1) : all
+
   // A frame that pandas has shortened already loses nothing that its reader relied on.
   const isElided = grid.some(row => row.every(({ text }) => RE_ELLIPSIS.test(text)))
   if (rows.includes(undefined) && !isElided) warnings.add('shortened-output')
@@ -115,6 +161,8 @@ function convertTable(element: Element, maxRows: number, warnings: WarningSink):
       }),
     })),
   }
+  if (rowCount) table.children.push(createCountRow(rowCount, columns.length))
+
   const caption = findElements(element, ['caption']).map(readText).join(' ')
   return serializeImported([
     table,

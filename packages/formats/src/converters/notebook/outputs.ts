@@ -1,5 +1,6 @@
 import type { ImageFiles } from '../image-files.ts'
 import type { WarningSink } from '../types.ts'
+import type { FrameContext } from './data-frames.ts'
 import type { MimeBundle, NotebookOutput } from './schema.ts'
 import { strToU8 } from 'fflate'
 import { RE_EMBEDDED_IMAGE } from '#compiler/source'
@@ -12,11 +13,8 @@ export interface ConvertedOutput {
   content: string
 }
 
-interface OutputContext {
+interface OutputContext extends FrameContext {
   images: ImageFiles
-  warnings: WarningSink
-  /** Of the cell. Long code leaves less room for a table. */
-  codeLines: number
 }
 
 const IMAGE_TYPES = {
@@ -79,7 +77,8 @@ function shortenLog(text: string, warnings: WarningSink): string {
   ].join('\n')
 }
 
-function convertBundle(bundle: MimeBundle, { images, warnings, codeLines }: OutputContext): ConvertedOutput[] {
+function convertBundle(bundle: MimeBundle, context: OutputContext): ConvertedOutput[] {
+  const { images, warnings } = context
   const toImages = (urls: (string | undefined)[]) =>
     urls.flatMap((url): ConvertedOutput[] => (url ? [{ kind: 'image', content: `![](${url})` }] : []))
   const own = toImages([storeImage(bundle, images)])
@@ -88,7 +87,7 @@ function convertBundle(bundle: MimeBundle, { images, warnings, codeLines }: Outp
   const embedded = toImages(
     Array.from(html.matchAll(RE_EMBEDDED_IMAGE), ([, type, data]) => storeImage({ [`image/${type}`]: data }, images)),
   )
-  const tables = /<table\b/i.test(html) && convertDataFrames(html.replace(RE_EMBEDDED_IMAGE, ''), codeLines, warnings)
+  const tables = /<table\b/i.test(html) && convertDataFrames(html.replace(RE_EMBEDDED_IMAGE, ''), context)
   if (tables || embedded.length > 0) return tables ? [{ kind: 'markdown', content: tables }, ...embedded] : embedded
   const formula = /^\$\\displaystyle ([^$]*)\$$/.exec(readText(bundle, 'text/latex') ?? '')?.[1]
   const markdown = formula ? `$$${formula}$$` : (readText(bundle, 'text/markdown') ?? readText(bundle, 'text/latex'))

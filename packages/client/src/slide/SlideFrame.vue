@@ -116,8 +116,8 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
       },
     ]"
     :data-columns="$frontmatter.columns"
-    :data-footer-start="$frontmatter.footnoteHeight ? undefined : (footer?.[0] ?? side ?? main ?? surface)"
-    :data-footer-end="$frontmatter.footnoteHeight ? undefined : (footer?.[1] ?? main ?? surface)"
+    :data-footer-start="$frontmatter.footnoteHeight && !side ? undefined : (footer?.[0] ?? side ?? main ?? surface)"
+    :data-footer-end="$frontmatter.footnoteHeight && !side ? undefined : (footer?.[1] ?? main ?? surface)"
     :style="[sizes, actorColours]"
   >
     <header class="slide-head" :class="side && `on-${side}`">
@@ -152,7 +152,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
         <Closing />
       </div>
     </div>
-    <div v-if="$frontmatter.footnoteHeight" class="slide-foot on-paper">
+    <div v-if="$frontmatter.footnoteHeight" class="slide-foot" :class="`on-${(side && main) ?? 'paper'}`">
       <Footnotes />
     </div>
   </div>

@@ -74,6 +74,8 @@ export interface Slide {
   footnotes?: RootContent[]
   /** Height in px that they may take from the body. */
   footnoteHeight?: number
+  /** The same, beside a side column. */
+  sideFootnoteHeight?: number
 }
 
 /** Creates a paragraph with the position and order of `from`. */

@@ -27,6 +27,10 @@ export function getSlideSpace(slide: Slide, language: string): SlideSpace {
   }
 }
 
+function getFootnoteHeight(slide: Slide, layout: LayoutName): number {
+  return (LAYOUTS[layout].hasSideTitle ? slide.sideFootnoteHeight : slide.footnoteHeight) ?? 0
+}
+
 /** Whether a slide's text leaves its image too little room. */
 export function shrinksImage(slide: Slide, language: string): boolean {
   const isAutomatic = !hasFixedLayout(slide) && !slide.config.layout && !slide.config.picture
@@ -49,7 +53,8 @@ export function arrangeSlide(slide: Slide, language: string): Slide | undefined 
   const requested = slide.config.layout && resolveLayout(slide.config.layout)
   for (const layout of listCandidates(slide, requested)) {
     const isRequested = layout === requested || slide.config.picture !== undefined
-    const arrangement = LAYOUTS[layout].arrange?.(content, { ...space, isRequested })
+    const footnoteHeight = getFootnoteHeight(slide, layout)
+    const arrangement = LAYOUTS[layout].arrange?.(content, { ...space, isRequested, footnoteHeight })
     if (arrangement) return applyArrangement({ ...slide, layout }, arrangement)
   }
   return undefined
@@ -57,7 +62,8 @@ export function arrangeSlide(slide: Slide, language: string): Slide | undefined 
 
 /** Returns undefined if the layout can't show all of the slide's content. */
 function arrangeInLayout(slide: Slide, layout: LayoutName, space: SlideSpace): Slide | undefined {
-  const arrangement = LAYOUTS[layout].arrange?.(parseContent(getPlacedBlocks(slide)), space)
+  const footnoteHeight = getFootnoteHeight(slide, layout)
+  const arrangement = LAYOUTS[layout].arrange?.(parseContent(getPlacedBlocks(slide)), { ...space, footnoteHeight })
   return arrangement && applyArrangement({ ...slide, layout }, arrangement)
 }
 

@@ -13,7 +13,7 @@ import { sliceInline } from '../../text/prose/split-sentences.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { findFootnoteNumbers, listPublicBlocks } from '../../transform/public-content.ts'
-import { getRole } from '../layouts/registry.ts'
+import { getRole, LAYOUTS } from '../layouts/registry.ts'
 import { fitsOnOneSlide } from './fit-slide.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
 import { reuseFit } from './reuse-fit.ts'
@@ -22,6 +22,8 @@ const TYPE = { size: 16, lineHeight: 21 }
 /** What the space around the footnotes takes from the body, in px. */
 const PADDING = 14
 const MAX_HEIGHT = PADDING + 5 * TYPE.lineHeight
+/** What the widest side column leaves, in px. */
+const WIDTH_BESIDE_COLUMN = 440
 /** More footnotes than this share their lines. */
 const MAX_PARAGRAPHS = 4
 /** The lengths to which all of a slide's footnotes are cut, in turn, until they fit. */
@@ -63,16 +65,23 @@ function listFootnotes(slide: Slide, texts: FootnoteTexts): PhrasingContent[][] 
   return [...blocks.map(({ data }) => data?.credit), ...footnotes].filter(text => text !== undefined)
 }
 
+function measureFootnotes(paragraphs: Paragraph[], width: number): number {
+  const leading = TYPE.lineHeight / TYPE.size
+  return paragraphs.reduce(
+    (sum, { children }) => sum + Math.round(measureInlineHeight(children, width, TYPE.size, leading)),
+    PADDING,
+  )
+}
+
 /** Returns undefined if there are too many to show even the start of each. */
 function layOutFootnotes(footnotes: PhrasingContent[][], maxHeight: number) {
   for (const cap of LENGTH_CAPS) {
     const cut = footnotes.map(text => truncateInline(text, cap))
     const rows = cut.length > MAX_PARAGRAPHS ? [joinParts(cut, ' · ')] : cut
-    const height = rows.reduce(
-      (sum, row) => sum + Math.round(measureInlineHeight(row, columns.full, TYPE.size, TYPE.lineHeight / TYPE.size)),
-      PADDING,
-    )
-    if (height <= maxHeight) return { paragraphs: rows.map((row): Paragraph => createParagraph(row)), height }
+    const paragraphs = rows.map(row => createParagraph(row))
+    const height = measureFootnotes(paragraphs, columns.full)
+    if (height <= maxHeight)
+      return { paragraphs, height, sideHeight: measureFootnotes(paragraphs, WIDTH_BESIDE_COLUMN) }
   }
   return undefined
 }
@@ -95,8 +104,11 @@ export function reserveFootnoteSpace(slides: Slide[], context: TransformContext)
     // Title slides and scenes need their whole height.
     const hasFrame = ['content', 'question'].includes(getRole(slide)) && !isIllustrated(slide)
     const isShown = !slide.directives?.some(({ text }) => text)
-    const footnoteHeight = footnotes.length > 0 && hasFrame && isShown && layOutFootnotes(footnotes, MAX_HEIGHT)?.height
-    const parts = footnoteHeight && reuseFit('footnotes', refitAboveFootnotes, { ...slide, footnoteHeight }, context)
+    const space = footnotes.length > 0 && hasFrame && isShown && layOutFootnotes(footnotes, MAX_HEIGHT)
+    if (!space) return [slide]
+
+    const reserved = { ...slide, footnoteHeight: space.height, sideFootnoteHeight: space.sideHeight }
+    const parts = reuseFit('footnotes', refitAboveFootnotes, reserved, context)
     return parts ? parts.map((part, at) => ({ ...part, directives: at === 0 ? slide.directives : [] })) : [slide]
   })
 }
@@ -107,13 +119,15 @@ export function addFootnotes(slides: Slide[], context: TransformContext): Slide[
   return slides.map(slide => {
     const footnotes = listFootnotes(slide, texts)
     if (footnotes.length === 0) return slide
-    const { paragraphs = [], height } = layOutFootnotes(footnotes, slide.footnoteHeight ?? 0) ?? {}
+    const { paragraphs = [], height, sideHeight } = layOutFootnotes(footnotes, slide.footnoteHeight ?? 0) ?? {}
     const shown = toPlainText(paragraphs)
     if (!footnotes.every(text => shown.includes(toPlainText(text)))) {
       const message = "a footnote or credit doesn't fit on its slide; the full text is in presenter mode"
       context.report.notify(slide.source.first, message, 'text-shortened')
     }
-    return height ? { ...slide, footnotes: paragraphs, props: { ...slide.props, footnoteHeight: height } } : slide
+
+    const footnoteHeight = LAYOUTS[slide.layout].hasSideTitle && slide.props.titleSize ? sideHeight : height
+    return footnoteHeight ? { ...slide, footnotes: paragraphs, props: { ...slide.props, footnoteHeight } } : slide
   })
 }
 

@@ -94,6 +94,8 @@ export interface LayoutDefinition {
   canMerge?: boolean
   /** Whether the text before its figure is a caption below the title, and the text after it a closing line. */
   hasCaption?: boolean
+  /** Whether the title is in a side column if `arrange` gives it a size. Footnotes are then below the body only. */
+  hasSideTitle?: boolean
   /** Font size and width in px, if the title isn't the standard one. */
   title?: { size: number; width: number; maxLines: number }
   /** The slot that receives the figure. Without one, the figure follows the text. */

@@ -38,6 +38,10 @@ function defineList(needs: string, arrange: LayoutDefinition['arrange'], pick?: 
   return { needs, arrange, pick, hasList: true, hasCaption: true }
 }
 
+function defineSideList(...args: Parameters<typeof defineList>): Selectable {
+  return { ...defineList(...args), hasSideTitle: true }
+}
+
 const CAPTION: TypeScale = { size: caption.size, small: caption.size, lineHeight: caption.lineHeight }
 
 /** The text column next to a figure. */
@@ -73,22 +77,23 @@ export const LAYOUTS: LayoutTable = {
   'figure': defineList('one `- **64×** text` item of up to 18 words', arrangeFigure),
   'figures': defineList('two to four `- **64×** text` items of about 16 words', arrangeFigures),
   'steps': defineList('two to five `1. **Name** – text` items of about 10 words', arrangeSteps),
-  'step-rows': defineList('two to six items of about 10 words, and a title without long words', arrangeStepRows),
+  'step-rows': defineSideList('two to six items of about 10 words, and a title without long words', arrangeStepRows),
   'cards': defineList('two to six `- **Name** – text` items, with about 50 words in all', arrangeCards),
   'pros-cons': defineLayout({
     needs: '`**Pros**`, a list, `**Cons**` and a list, with about four items of 9 words each',
     arrange: arrangeProsAndCons,
     hasCaption: true,
   }),
-  'short-list': defineList(
+  'short-list': defineSideList(
     'two to seven items of about 9 words, and a title without long words',
     arrangeShortList,
     pickSentences,
   ),
-  'long-list': defineList('two to six sentences, with about 75 words in all', arrangeLongList, pickSentences),
+  'long-list': defineSideList('two to six sentences, with about 75 words in all', arrangeLongList, pickSentences),
   'links': defineLayout({
     needs: 'a list',
     arrange: arrangeLinks,
+    hasSideTitle: true,
     matches: ({ figure }) => figure?.type === 'list' && isLinkList(figure),
     fit: 'list',
     hasList: true,
@@ -111,6 +116,7 @@ export const LAYOUTS: LayoutTable = {
   'tall-code': defineLayout({
     needs: 'a code block of up to 20 lines and 60 columns, and a title without long words',
     arrange: arrangeTallCode,
+    hasSideTitle: true,
     hasCaption: true,
   }),
   'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true }),
@@ -152,6 +158,7 @@ export const LAYOUTS: LayoutTable = {
   'picture-text': defineLayout({
     needs: 'an image and text',
     arrange: arrangeImageBesideText,
+    hasSideTitle: true,
     matches: hasTextBesideImage,
     fit: 'text',
     getTextBox: getColumnBox,

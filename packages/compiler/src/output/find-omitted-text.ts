@@ -80,8 +80,17 @@ function listShownTexts(slides: Slide[]): string[] {
     ...section,
   ])
   const props = slides.flatMap(({ props }) => [props.subtitle, props.authors, props.captions].flat())
-  const lines = blocks.flatMap(listLeaves).flatMap(leaf => getLeafText(leaf).split('\n'))
+  const lines = blocks.flatMap(listLeaves).flatMap(listShownLines)
   return [...lines, ...titles, ...props.filter(value => typeof value === 'string')]
+}
+
+/** A slide can add a line to a paragraph, such as a link's URL, so the text above that counts by itself too. */
+function listShownLines(leaf: Nodes): string[] {
+  const lines = getLeafText(leaf).split('\n')
+  if (leaf.type !== 'paragraph') return lines
+
+  const lastBreak = leaf.children.findLastIndex(({ type }) => type === 'break')
+  return lastBreak < 0 ? lines : [...lines, toPlainText(leaf.children.slice(0, lastBreak))]
 }
 
 function splitLowerCase(text: string): string[] {

@@ -2,8 +2,9 @@
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLinkList, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
-import { getSlideBlocks, isIllustrated, listPassageIds, sortByOrder } from '../../model/slide.ts'
+import { continuesParagraph, getSlideBlocks, isIllustrated, listPassageIds, sortByOrder } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
+import { limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
 import { restoreListItem } from '../layouts/content.ts'
 import { getRole } from '../layouts/registry.ts'
 import { isInAppendix } from '../slides/timing.ts'
@@ -13,7 +14,7 @@ import { rateSlides } from './rate-slides.ts'
 import { standsOut } from './select-text.ts'
 
 /** Nothing is dropped while anything of an earlier kind is left. */
-const KINDS = ['reference', 'divider', 'prose', 'emphasis', 'figure', 'image', 'pinned'] as const
+const KINDS = ['reference', 'divider', 'prose', 'quotation', 'emphasis', 'figure', 'image', 'pinned'] as const
 
 /** This many slides of a list, table or code block stay together. */
 const MAX_WHOLE_PARTS = 4
@@ -36,6 +37,7 @@ function getKind(slides: Slide[], index: number): DropKind {
 
   const figures = getSlideBlocks(slide).filter(block => !isProse(block))
   if (figures.length === 0) return standsOut(slide.body) ? 'emphasis' : 'prose'
+  if (figures.every(({ type }) => type === 'blockquote')) return standsOut(slide.body) ? 'emphasis' : 'quotation'
   if (figures.every(block => block.type === 'list' && isLinkList(block))) return 'reference'
   return figures.some(isImageBlock) ? 'image' : 'figure'
 }
@@ -55,6 +57,24 @@ function preferEarlierFigures(drops: Drop[], slides: Slide[]): Drop[] {
   return drops.map(drop => (isText(drop) ? drop : { ...drop, rating: ratings.get(getKey(drop))!.pop()! }))
 }
 
+/** Whether a slide starts a paragraph with bold text of its own, which the slide before it can do without. */
+function startsClaim(previous: Slide, slide: Slide): boolean {
+  const isNeeded = continuesParagraph(previous, slide) || pointsAhead(toPlainText(previous.body))
+  return standsOut(slide.body) && !isNeeded && !limitsPrevious(toPlainText(slide.body))
+}
+
+/** Lets a passage of several bold claims lose them one by one. They share its rating, so the last goes first. */
+function splitClaims(drop: Drop, slides: Slide[]): Drop[] {
+  const { kind, indexes } = drop
+  if (kind !== 'emphasis') return [drop]
+
+  const firstClaim = indexes.findIndex(index => standsOut(slides[index]!.body))
+  const starts = indexes.flatMap((index, at) =>
+    at === 0 || (at > firstClaim && startsClaim(slides[index - 1]!, slides[index]!)) ? [at] : [],
+  )
+  return starts.map((start, at) => ({ ...drop, indexes: indexes.slice(start, starts[at + 1]) }))
+}
+
 function compareDrops(a: Drop, b: Drop): number {
   return KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || a.rating - b.rating || b.indexes[0]! - a.indexes[0]!
 }
@@ -71,7 +91,7 @@ export function orderDrops(slides: Slide[]): Drop[] {
   const dividers = passages.filter(({ kind }) => kind === 'divider').flatMap(({ indexes }) => indexes)
   const others = passages.filter(({ kind }) => kind !== 'divider' && kind !== 'pinned')
   const drops: Drop[] = [{ kind: 'divider', indexes: dividers, rating: 0 }, ...preferEarlierFigures(others, slides)]
-  return drops.toSorted(compareDrops)
+  return drops.flatMap(drop => splitClaims(drop, slides)).toSorted(compareDrops)
 }
 
 /** Groups the indexes of the slides that share a passage or a figure. A very long figure can lose its later parts. */

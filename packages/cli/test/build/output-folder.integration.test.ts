@@ -124,3 +124,13 @@ it('keeps the last good site when a build is killed, and cleans up on the next o
   await build({ 'index.html': '2' })
   expect(fs.readdirSync(parent)).toEqual(['site'])
 })
+
+it("removes a lesson's empty folders with its last file, unless the user has a file there", async () => {
+  await build({ 'index.html': '1', 'tides/read/index.html': '1', 'waves/index.html': '1' })
+  fs.mkdirSync(join(site, 'tides/read/pictures'))
+  writeFiles(site, { 'waves/own/notes.txt': 'mine' })
+
+  await build({ 'index.html': '2' })
+  expect(fs.existsSync(join(site, 'tides'))).toBe(false)
+  expect(readFiles(site)).toEqual({ 'index.html': '2', 'waves/own/notes.txt': 'mine' })
+})

@@ -79,12 +79,18 @@ function getInstallOrder(name: string): number {
   return /(?:^|\/)sw\.js$/.test(name) ? 2 : Number(name.endsWith('.html'))
 }
 
+function hasFiles(folder: string): boolean {
+  const entries = fs.readdirSync(folder, { withFileTypes: true })
+  return entries.some(entry => !entry.isDirectory()) || entries.some(({ name }) => hasFiles(join(folder, name)))
+}
+
+/** Also removes the parents that have no file left. A build can have empty folders, which the manifest doesn't list. */
 function removeFile(root: string, name: string): void {
   fs.rmSync(join(root, name), { force: true })
-  for (const parent of listParents(name)
-    .reverse()
-    .map(parent => join(root, parent))) {
-    if (fs.existsSync(parent) && fs.readdirSync(parent).length === 0) fs.rmdirSync(parent)
+
+  for (const parent of listParents(name).reverse()) {
+    const folder = join(root, parent)
+    if (fs.existsSync(folder) && !hasFiles(folder)) fs.rmSync(folder, { recursive: true })
   }
 }
 

@@ -160,3 +160,13 @@ it.each<Record<string, string | string[]>>([{ theme: './my-theme' }, { addons: [
     ).toBe(false)
   },
 )
+
+it('caches a watch until its manifest changes, although its frames and its text have the word "from"', async () => {
+  const watch = `<EtcdWatch :watchers="[{ name: 'audit' }]" :files="['./pod.yaml']" :writes="['kubectl apply -f pod.yaml']" />`
+  const { edit, isBuilt } = createTalk({ 'pod.slide.md': `# Events from "etcd"\n\n${watch}\n` })
+  await isBuilt()
+  expect(await isBuilt()).toBe(false)
+
+  edit('pod.yaml', 'pond', 'lake')
+  expect(await isBuilt()).toBe(true)
+})

@@ -13,8 +13,10 @@ import { isUneditedDeck } from '../deck/write-decks.ts'
 import { getBrowserStamp } from '../environment-stamp.ts'
 import { MANIFEST_FILE } from '../safe-write/generated-files-manifest.ts'
 
-/** A compiled custom slide imports a module from outside the deck's folder, other than Vue. */
-const RE_MODULE_IMPORT = /\b(?:from|import)\s*\(?["'](?!\.\/|vue["'])/
+/** Where a custom slide can import: a script, a style or a dynamic import. Its text and its scenes' frames can't. */
+const RE_CODE = /<(script|style)\b[\s\S]*?<\/\1|\bimport\s*\([^)]*/gi
+/** An import from outside the deck's folder, other than Vue. */
+const RE_MODULE_IMPORT = /(?<!["'])\b(?:from|import)\s*\(?["'](?!\.\/|vue["'])/
 
 /** What no deck in a clone loads: outputs, logs, and the hidden files of other tools. */
 const RE_IGNORED_NAME = /^(?:node_modules|dist)$|^\.(?!env)|\.(?:log|out|pdf|pptx)$/
@@ -37,14 +39,16 @@ function hashClone({ decks }: Site): string {
   return hashSources(names.filter(name => !isOutput(resolve(projectRoot, name))))
 }
 
+function hasModuleImport(slideFile: string): boolean {
+  return [...readFileSync(slideFile, 'utf8').matchAll(RE_CODE)].some(([code]) => RE_MODULE_IMPORT.test(code))
+}
+
 /** A deck that is edited by hand, or that loads the author's modules, theme or addons, may use any other file. */
 export function hasKnownInputs({ entry, dependencies, config }: SiteDeck): boolean {
   const { theme = 'default', addons } = config?.headmatter ?? {}
   if (!dependencies || theme !== 'default' || addons || !isUneditedDeck(readFileSync(entry))) return false
 
-  return !listCompiledFiles(entry).some(
-    file => isStub(file) || (file.endsWith('.slide.md') && RE_MODULE_IMPORT.test(readFileSync(file, 'utf8'))),
-  )
+  return !listCompiledFiles(entry).some(file => isStub(file) || (file.endsWith('.slide.md') && hasModuleImport(file)))
 }
 
 /** Call it before the build, during which Slidev adds its own files to the deck's folder. */

@@ -21,6 +21,17 @@ export function mapCompiledFiles({ article, source, extended, cited }: DeckSourc
   return files
 }
 
+/** Slidev saves the pen's ink beside the deck, which Podium compiles into a temporary folder. */
+function reportUnsavedInk({ article, config }: DeckSources): Problem[] {
+  const drawings = config?.headmatter?.drawings as { persist?: unknown } | undefined
+  if (!config || !drawings?.persist) return []
+
+  const message =
+    'drawings.persist works only with Slidev\'s commands. To save and print the pen\'s ink, run "podium deck", ' +
+    `draw in "npx slidev ${config.output}", then run "npx slidev export ${config.output}"`
+  return [{ severity: 'notice', code: 'ink-not-saved', file: article, message }]
+}
+
 /** Lists the problems of a deck's sources, of its assets and of the compiler. */
 export function collectProblems(
   sources: DeckSources,
@@ -38,6 +49,7 @@ export function collectProblems(
     ...parseProblems('notice', 'outline-name', !outline && hasCitations(source) ? [nameHint] : []),
     ...(deck.isLanguageGuessed && warnIfNoLanguage ? reportMissingLanguage(article, source) : []),
     ...parseProblems('warning', 'language-missing', extended?.warnings ?? []),
+    ...reportUnsavedInk(sources),
     ...assetWarnings,
     ...toProblems('warning', deck.warnings, names),
     // An outline's reading view would show their placeholders.

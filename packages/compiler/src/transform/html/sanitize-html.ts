@@ -1,10 +1,18 @@
 /** Filters HTML source before it is parsed, and reports what a slide can't show. */
 import { OPEN_COMMENT_PATTERN } from '../../model/html-comments.ts'
 import { ALLOWED_ELEMENTS, DROPPED_ELEMENTS, DROPPED_WITH_CONTENT } from '../../text/html-elements.ts'
+import { getFileName } from '../images/alt-text.ts'
 import { convertMediaElements, getAttribute } from './convert-media.ts'
 
 const RE_DROPPED = new RegExp(`<(${DROPPED_WITH_CONTENT})\\b[^>]*>[\\s\\S]*?</\\1\\s*>`, 'gi')
-const RE_IFRAME = /<iframe\b([^>]*)>\s*<\/iframe\s*>/gi
+/** Also matches comments, to skip the elements in them. */
+const RE_EMBEDDED = new RegExp(
+  String.raw`${OPEN_COMMENT_PATTERN}|<(iframe|object|embed)(\s[^>]*)>(?:[\s\S]*?</\1\s*>)?`,
+  'gi',
+)
+const RE_REMOTE_URL = /^https?:\/\/[^\s<>]+$/i
+/** A single letter is a Windows drive. */
+const RE_SCHEME = /^(?!file:)[a-z][a-z\d+.-]+:/i
 export const RE_NON_RENDERED = new RegExp(
   String.raw`${OPEN_COMMENT_PATTERN}|<!\[CDATA\[[\s\S]*?(?:\]\]>|$)|<\?[\s\S]*?(?:\?>|$)|<![a-z][^>]*>?`,
   'gi',
@@ -18,18 +26,36 @@ const RE_BARE = /^<[a-z]+>$/i
 /** A PascalCase tag such as `<Link to="1">` is a component, not an HTML element. */
 const RE_COMPONENT = /^[A-Z][a-z]/
 
-/** Slides make no third-party requests, so an embedded page becomes a link. */
-function convertFrameToLink(tag: string, attributes: string, report: (what: string) => void): string {
-  const source = getAttribute(attributes, 'src')
-  if (!/^https?:\/\/[^\s<>]+$/i.test(source)) return tag
-  report('<iframe>, which becomes a link')
-  return `<p><a href="${source}">${escapeTags(getAttribute(attributes, 'title') || source)}</a></p>`
+/**
+ * Slides make no third-party requests, so an embedded page becomes a link. A local file isn't published, so only its name
+ * stays. Returns undefined if the element has neither.
+ */
+function convertEmbeddedPage(name: string, attributes: string, report: (what: string) => void): string | undefined {
+  const source = getAttribute(attributes, name === 'object' ? 'data' : 'src').replace(/^\/\//, 'https://')
+  const title = getAttribute(attributes, 'title')
+  if (RE_REMOTE_URL.test(source)) {
+    report(`<${name}>, which becomes a link`)
+    return `<a href="${source}">${escapeTags(title || source)}</a>`
+  }
+  if (source === '' || RE_SCHEME.test(source)) return undefined
+
+  const path = source.replace(/[?#].*/s, '')
+  report(`<${name}>. To publish its file, link to it instead, and add it to the front matter: downloads: [${path}]`)
+  return escapeTags(title || getFileName(source))
+}
+
+function convertEmbeddedPages(html: string, report: (what: string) => void): string {
+  return html.replace(RE_EMBEDDED, (element, name: string | undefined, attributes: string) => {
+    const content = name && convertEmbeddedPage(name.toLowerCase(), attributes, report)
+    if (!content) return element
+    // A tag on its own may be in the middle of a sentence.
+    return element === html ? content : `<p>${content}</p>`
+  })
 }
 
 /** Removes disallowed HTML. Unknown tags become text, as do never-closed tags that a sentence merely mentions. */
 export function sanitizeHtml(html: string, closed: Set<string>, report: (what: string) => void): string {
-  const filtered = convertMediaElements(html)
-    .replace(RE_IFRAME, (tag, attributes: string) => convertFrameToLink(tag, attributes, report))
+  const filtered = convertEmbeddedPages(convertMediaElements(html), report)
     .replace(RE_DROPPED, (_, name: string) => {
       report(`<${name.toLowerCase()}>`)
       return ''

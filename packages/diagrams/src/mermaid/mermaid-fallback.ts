@@ -8,6 +8,18 @@ import { readAnimation } from './add-animation.ts'
 import { escapeLabels } from './escape-labels.ts'
 import { RELEASED_RENDERER_FIX } from './find-omissions.ts'
 import { DIAGRAM_BOX, escapeXml, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
+import { readFrontMatterTitle } from './title.ts'
+
+/** Reads the title that Mermaid draws above a chart. */
+async function readVisibleTitle(page: Page, source: string): Promise<string> {
+  const statement = await page.evaluate(async source => {
+    const { mermaid, decodeText } = globalThis as unknown as PageGlobals
+    const { db } = await mermaid.mermaidAPI.getDiagramFromText(source)
+    // A timeline has it only in the common database.
+    return decodeText((db.getCommonDb?.() ?? db).getDiagramTitle?.())
+  }, escapeLabels(source))
+  return statement || readFrontMatterTitle(source)
+}
 
 /**
  * Uses Mermaid's own drawing, once per colour scheme; CSS shows one of them. External references are removed.
@@ -51,9 +63,12 @@ export async function drawWithMermaid(
   )
   const scale = getScale(light)
   const [shownWidth, shownHeight] = [formatNumber(light.width * scale), formatNumber(light.height * scale)]
+  // In `<title>`, it would also become the slide's title.
+  const label = light.title || light.description ? '' : await readVisibleTitle(page, source)
   const attributes = [
     `class="foreign-diagram" viewBox="0 0 ${shownWidth} ${shownHeight}" width="${shownWidth}" height="${shownHeight}"`,
     `role="img" aria-labelledby="{id}t" data-source="${hash}"`,
+    ...(label ? [`aria-label="${escapeXml(label)}"`] : []),
     ...(animation ? [`data-film="${escapeXml(JSON.stringify(animation))}"`] : []),
   ]
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${attributes.join(' ')}>

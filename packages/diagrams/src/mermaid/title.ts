@@ -29,6 +29,12 @@ function splitFrontMatter(source: string): { title: string; body: string } {
   return { title: title.trim(), body: block.replace(RE_LINE, '') + source.slice(block.length) }
 }
 
+/** Reads the front matter's title, whatever its other keys. */
+export function readFrontMatterTitle(source: string): string {
+  const title = parseDocument(RE_FRONT_MATTER.exec(source)?.[1] ?? '', { schema: 'failsafe' }).get('title')
+  return typeof title === 'string' ? title : ''
+}
+
 /** Takes the title out of a diagram's source. The other lines keep their numbers. */
 export function splitTitle(source: string): { title: string; body: string } {
   const { title, body } = splitFrontMatter(source)

@@ -16,6 +16,7 @@ import { formatCount, logWarning } from '../log.ts'
 import { withPage } from '../shared-browser.ts'
 import { gotoWithRetry } from '../survive-network-change.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
+import { addAltTexts } from './add-alt-texts.ts'
 import { findRenderedErrors } from './find-rendered-errors.ts'
 import { replaceImagesWithStills } from './image-stills.ts'
 import { loadPdfjs } from './load-pdfjs.ts'
@@ -193,6 +194,7 @@ function printSlides(source: PrintSource, options: PrintViewOptions): Promise<Pr
     onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
     // With Slidev, an author's component may react to leaving the viewport.
     if (renderer === 'prebuilt') await skipOffscreenLayout(page)
+    await addAltTexts(page)
     await replaceVariableFonts(page)
     const printing = page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
     // The pause lets Playwright send the command before the imports block the thread.

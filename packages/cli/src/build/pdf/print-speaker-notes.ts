@@ -6,6 +6,7 @@ import { renderArticlePassages } from '../../slidev/import-article-text.ts'
 import { loadSlides } from '../../slidev/restore-deck.ts'
 import { writeAtomically } from '../atomic-write.ts'
 import { withIsolatedTmpdir } from '../temporary-folder.ts'
+import { addAltTexts } from './add-alt-texts.ts'
 import { arrangeNotesPages } from './arrange-notes-pages.ts'
 import { setPdfCreator } from './creator-metadata.ts'
 import { withPrintView } from './export-pdf.ts'
@@ -29,6 +30,7 @@ async function printPages({ title, paper, ...options }: NotesPdfOptions): Promis
 
   return withPrintView({ ...options, dark: false }, async ({ page, assertNoFailures }) => {
     await arrangeNotesPages(page, { title, paper, slides })
+    await addAltTexts(page)
     await replaceVariableFonts(page)
     const pdf = await page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })
     assertNoFailures()

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { writeAtomically } from '../atomic-write.ts'
 import { withIdleTimeout } from '../idle-timeout.ts'
+import { addAltTexts } from '../pdf/add-alt-texts.ts'
 import { setPdfCreator } from '../pdf/creator-metadata.ts'
 import { replaceImagesWithStills } from '../pdf/image-stills.ts'
 import { measurePageFill } from '../pdf/measure-page-fill.ts'
@@ -63,6 +64,7 @@ async function printWithFewestShortPages(page: Page, print: () => Promise<Uint8A
 async function printPage(page: Page): Promise<Uint8Array> {
   await replaceVideosWithStills(page)
   await replaceImagesWithStills(page)
+  await addAltTexts(page)
   await replaceVariableFonts(page)
   const print = () => page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })
   const names = await page.$$eval('[data-page]', links => links.map(link => (link as HTMLElement).dataset.page!))

@@ -30,8 +30,7 @@ export default defineAppSetup(({ app, router }) => {
     stripPasswordFromUrl(router)
     setDefaultNotesSize(window)
   }
-  if (import.meta.env.VITE_PODIUM_OFFLINE)
-    void enableOfflineCache().catch(error => console.warn('Not kept for reading offline:', error))
+  if (import.meta.env.VITE_PODIUM_OFFLINE) void enableOfflineCache()
   if (import.meta.hot) {
     import.meta.hot.on('podium:message', createPresenterNotifier(router))
     import.meta.hot.send('podium:message?')

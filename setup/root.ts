@@ -1,5 +1,6 @@
 import type { SlideInfo } from '@slidev/types'
 import type { MovedSlides } from '../packages/client/src/slidev/resolve-moved-slide.ts'
+import type { AudienceScreen } from '../packages/client/src/slidev/window-sync/audience-screen.ts'
 import { configs, useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { defineRootSetup } from '@slidev/types'
 import { watch } from 'vue'
@@ -43,6 +44,16 @@ function redirectMovedSlides() {
   watch(
     () => router.currentRoute.value,
     ({ name, params, query }) => {
+      if (name === 'NotFound') {
+        // A site without notes has no presenter routes.
+        const no = [params.pathMatch]
+          .flat()
+          .join('/')
+          .replace(/^presenter\/|\/$/g, '')
+        void router.replace({ name: 'play', params: { no: no || '1' }, query })
+        return
+      }
+
       const requestedSlide = String(params.no)
       if ((name !== 'play' && name !== 'presenter') || isSlide(requestedSlide)) return
       const { moved = {} } = configs as typeof configs & { moved?: MovedSlides }
@@ -70,9 +81,18 @@ function redirectMovedSlides() {
   )
 }
 
-function syncWindows() {
+/** Without a presenter view, each window has its own position and screen. */
+function setupReaderWindow(screen: AudienceScreen) {
+  const { clicks, currentSlideNo, router } = useNav()
+  extension.syncWindows?.({ toggleBlackScreen: screen.toggleBlack })
+  watch([currentSlideNo, clicks], screen.reset)
+  router.afterEach((to, from) => {
+    if (from.params.no !== undefined && to.params.no !== from.params.no) extension.leaveSlide?.(false)
+  })
+}
+
+function syncWindows(screen: AudienceScreen) {
   const { router } = useNav()
-  const screen = createAudienceScreen(createPresenterNotifier(router, 'black-screen'), getDeckLanguage())
   extension.syncWindows?.({
     // On a static site, all windows that share a channel belong to one person.
     canSend: () => !import.meta.hot || canLead(router.currentRoute.value),
@@ -92,8 +112,9 @@ export default defineRootSetup(() => {
   provideSlidevClient({ configs, GlobalTop, useIsSlideActive, useNav, useSlideContext })
   syncSourceLines(useNav().slides)
   redirectMovedSlides()
-  if (__SLIDEV_FEATURE_PRESENTER__) syncWindows()
-  else extension.syncWindows?.()
+  const screen = createAudienceScreen(createPresenterNotifier(useNav().router, 'black-screen'), getDeckLanguage())
+  if (__SLIDEV_FEATURE_PRESENTER__) syncWindows(screen)
+  else setupReaderWindow(screen)
   syncVideos()
   routeKeys()
   preventSliderSwipes()

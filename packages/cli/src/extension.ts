@@ -202,8 +202,12 @@ export interface CaptionExtension {
 
 /** `#extension/client`, for Slidev's pages. */
 export interface ClientExtension {
-  /** Shares state with the other windows. Without options, the deck has no presenter view. */
-  syncWindows?: (options?: { canSend: () => boolean; canReceive: () => boolean; toggleBlackScreen: () => void }) => void
+  /** Shares state with the other windows. By default, every window sends and receives. */
+  syncWindows?: (options: {
+    canSend?: () => boolean
+    canReceive?: () => boolean
+    toggleBlackScreen: () => void
+  }) => void
   leaveSlide?: (isPresented: boolean) => void
   /** Loads what interactive slides need, in a live presentation. */
   preload?: () => void

@@ -42,12 +42,17 @@ async function readEntry(entry: FileSystemEntry, path = ''): Promise<InputFile[]
   return found
 }
 
+/** A frame on another site can neither pick a file handle nor write to one. */
+function canUseHandles(): boolean {
+  return window.top === window
+}
+
 /** Reads dropped files, and dropped folders recursively. */
 export async function readDroppedFiles(data: DataTransfer): Promise<FileSelection> {
   // Read every item before the first `await`: the browser empties the list afterwards.
   const items = [...data.items].filter(({ kind }) => kind === 'file') as HandleItem[]
   // A handle is optional: without one, saving downloads a copy.
-  const handles = items.map(item => item.getAsFileSystemHandle?.().catch(() => undefined))
+  const handles = canUseHandles() ? items.map(item => item.getAsFileSystemHandle?.().catch(() => undefined)) : []
   // An attachment dragged from an email has a `File` but no file system entry.
   const entries = items.map(item => item.webkitGetAsEntry() ?? item.getAsFile())
   const files = await Promise.all(
@@ -67,7 +72,7 @@ function ignoreCancellation(error: unknown): undefined {
 /** Opens the file picker. Returns undefined if the user cancels. */
 export async function pickFiles(): Promise<FileSelection | undefined> {
   const { showOpenFilePicker } = window as { showOpenFilePicker?: Picker }
-  if (showOpenFilePicker) {
+  if (showOpenFilePicker && canUseHandles()) {
     const handles = await showOpenFilePicker({ multiple: true }).catch(ignoreCancellation)
     if (!handles) return undefined
     const files = await Promise.all(handles.map(async handle => readInputFile(handle.name, await handle.getFile())))

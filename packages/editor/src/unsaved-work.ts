@@ -42,8 +42,19 @@ function syncStorage(): void {
   storeWork({ name, text, saved, packedAs: sourceArchive.value?.path, files })
 }
 
+function isStorageBlocked(): boolean {
+  try {
+    sessionStorage.getItem(KEY)
+    return false
+  } catch {
+    return true
+  }
+}
+
 /** Restores this tab's unsaved work, and stores further changes. */
 export function restoreAndTrackUnsavedWork(): void {
+  if (isStorageBlocked()) return
+
   const stored = sessionStorage.getItem(KEY)
   if (stored) {
     const { name, text, saved, packedAs, files } = JSON.parse(stored) as UnsavedWork

@@ -6,7 +6,7 @@ import { renderIcon } from './icons.ts'
 import { findExercise, findSection, formatUnitTitle, getLinks, TABS, translatePosition } from './links.ts'
 import { getPageInfo, getPageState, openResults, resolveSiteUrl } from './page-state.ts'
 import { COLOUR_SCHEME_KEY, getLanguageName, LANGUAGE_KEY, writePreference } from './preferences.ts'
-import { getPercentDone, readProgress } from './progress.ts'
+import { getPercentDone, isProgressSaved, readProgress } from './progress.ts'
 import { createSearchBox } from './search-box.ts'
 
 /** Finds what the page shows. The home page and the list of exercises have no position. */
@@ -66,7 +66,8 @@ function renderHeader(site: SiteData, contents: TableOfContents): string {
       return `<a class="language" lang="${tag}" hreflang="${tag}" title="${name}" aria-label="${tag}: ${name}">${tag}</a>`
     })
   const total =
-    '<button class="total" aria-haspopup="dialog"><span class="ring"></span><span class="percent"></span></button>'
+    '<button class="total" aria-haspopup="dialog"><span class="ring"></span><span class="percent"></span></button>' +
+    `<small class="unsaved" hidden>${escapeHtml(t('unsaved'))}</small>`
   const scheme = `<button class="scheme" aria-label="${escapeHtml(t('dark-mode'))}">${renderIcon('scheme')}</button>`
   return `<div class="where"><a class="home" href="${escapeHtml(resolveSiteUrl(site.home))}"${getCurrent('home')}
 aria-label="${escapeHtml(t('home-of', { title: contents.title }))}">${site.hasLogo ? '<span class="site-logo"></span>' : renderIcon('home')}
@@ -114,6 +115,7 @@ export function createHeader(
     find('.total')?.setAttribute('aria-label', `${t('results.title')}, ${t('percent', { percent })}`)
     find('.ring')?.style.setProperty('--done', String(percent))
     find('.percent')?.replaceChildren(t('percent', { percent }))
+    find('.unsaved')?.toggleAttribute('hidden', isProgressSaved())
     find('.scheme')?.setAttribute('aria-pressed', String(classList.contains('dark')))
   }
 

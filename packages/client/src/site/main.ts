@@ -100,6 +100,16 @@ function mountHeader(host: HTMLElement, site: SiteData): void {
   show(chooseContents(site))
 }
 
+/** Most sites refuse to be framed, so the frame would show the browser's error page. */
+function openExternalLinksInTabs(): void {
+  function setTarget({ target }: Event) {
+    const link = (target as Element).closest('a')
+    const isExternal = link?.protocol?.startsWith('http') && link.origin !== location.origin
+    if (link && isExternal) link.target ||= '_blank'
+  }
+  addEventListener('click', setTarget, { capture: true })
+}
+
 function start(site: SiteData): void {
   const host = document.getElementById(HEADER_ID)
   const [main] = site.translations
@@ -112,6 +122,7 @@ function start(site: SiteData): void {
     const textContent = `:root{--site-accent:${light}}:root.dark{--site-accent:${dark}}`
     document.head.append(Object.assign(document.createElement('style'), { textContent }))
   }
+  if (window.top !== window) openExternalLinksInTabs()
   mountHeader(host, site)
   syncOfflineCopies(site).catch(error => console.warn('The offline copies were not updated:', error))
 }

@@ -16,8 +16,13 @@ export function readPreference(key: string): string | undefined {
 export function writePreference(key: string, newValue: string): void {
   try {
     localStorage.setItem(key, newValue)
-    // Browsers notify only the other tabs, and Slidev listens in this one.
-    dispatchEvent(new StorageEvent('storage', { key, newValue, storageArea: localStorage }))
+    // Browsers notify only the other tabs, and Slidev listens in this one. For in-memory storage, VueUse has its own event.
+    const detail = { key, newValue, storageArea: localStorage }
+    dispatchEvent(
+      localStorage instanceof Storage
+        ? new StorageEvent('storage', detail)
+        : new CustomEvent('vueuse-storage', { detail }),
+    )
   } catch {
     // Storage is blocked, so the choice lasts only for this page.
   }

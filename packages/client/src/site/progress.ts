@@ -82,6 +82,17 @@ export function readProgress(): Progress {
   }
 }
 
+/** False if storage is blocked or full, or is the slides' in-memory replacement. */
+export function isProgressSaved(): boolean {
+  try {
+    // The first read of the progress stores it, and site.js starts with one.
+    const isStored = localStorage instanceof Storage && localStorage.getItem(getProgressKey()) !== null
+    return isStored && !getPageState().unsavedProgress
+  } catch {
+    return false
+  }
+}
+
 function writeProgress(progress: Progress): void {
   let unsavedProgress: Progress | undefined
   try {

@@ -3,7 +3,7 @@ import { getMessages } from '../locales/messages.ts'
 import { escapeHtml } from './escape-html.ts'
 import { formatResults } from './format-results.ts'
 import { getPageInfo, subscribe } from './page-state.ts'
-import { readProgress, resetProgress, updateProgress } from './progress.ts'
+import { isProgressSaved, readProgress, resetProgress, updateProgress } from './progress.ts'
 
 /** Shows the results in a field, so that they can be selected by hand where the clipboard API is unavailable. */
 export function showResultsDialog(parent: ParentNode, contents: TableOfContents): void {
@@ -15,7 +15,7 @@ export function showResultsDialog(parent: ParentNode, contents: TableOfContents)
   dialog.innerHTML = `<h2 id="results-title">${getHtml('title')}</h2>
 <label>${getHtml('name')} <input autocomplete="name" maxlength="100"></label>
 <textarea readonly aria-label="${getHtml('text')}"></textarea>
-<div class="actions"><p>${getHtml('note')} <button class="reset">${getHtml('reset')}</button></p>
+<div class="actions"><p>${getHtml(isProgressSaved() ? 'note' : 'unsaved-note')} <button class="reset">${getHtml('reset')}</button></p>
 <button class="button close">${getHtml('close')}</button><button class="button copy">${getHtml('copy')}</button></div>
 <p role="status"></p>`
   const name = dialog.querySelector('input')!

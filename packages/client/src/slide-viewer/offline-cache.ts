@@ -29,13 +29,7 @@ async function precacheFolder(folder: string): Promise<void> {
   await refreshOfflineCopy(await navigator.serviceWorker.register(`${folder}sw.js`))
 }
 
-/**
- * Makes the site work offline. Visited content is cached immediately. Unless data saver is on, the page's whole folder
- * follows, then the home page and the lesson's other view and exercises.
- * @param delay ms to wait before caching what the page has not loaded itself
- */
-export async function enableOfflineCache(delay = PRECACHE_DELAY_MS): Promise<void> {
-  if (!('serviceWorker' in navigator)) return
+async function cacheSite(delay: number): Promise<void> {
   reportLoadedResources()
   await navigator.serviceWorker.register('./sw.js')
   if (isSavingData()) return
@@ -45,4 +39,15 @@ export async function enableOfflineCache(delay = PRECACHE_DELAY_MS): Promise<voi
   await loadTableOfContents()
   const own = new URL('./', location.href).href
   for (const folder of getPageState().offlineFolders ?? []) if (folder !== own) await precacheFolder(folder)
+}
+
+/**
+ * Makes the site work offline. Visited content is cached immediately. Unless data saver is on, the page's whole folder
+ * follows, then the home page and the lesson's other view and exercises.
+ * @param delay ms to wait before caching what the page has not loaded itself
+ */
+export async function enableOfflineCache(delay = PRECACHE_DELAY_MS): Promise<void> {
+  if (!('serviceWorker' in navigator)) return
+  // A browser that blocks storage also refuses service workers.
+  await cacheSite(delay).catch(error => console.warn('Not kept for reading offline:', error))
 }

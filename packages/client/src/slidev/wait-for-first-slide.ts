@@ -1,3 +1,4 @@
+import type { Router } from 'vue-router'
 import { SLIDEV_SELECTORS } from '../shared/slidev-internals.ts'
 
 /**
@@ -23,6 +24,8 @@ function waitForFrame(): Promise<void> {
 async function waitForSlide(): Promise<void> {
   while (!findRenderedSlide(SLIDEV_SELECTORS)) await waitForFrame()
 }
+
+const ROUTES_WITHOUT_SLIDE = ['entry', 'overview', 'notes', 'notes-edit']
 
 let firstSlidePromise: Promise<void> | undefined
 
@@ -54,9 +57,14 @@ export async function waitForIdle(): Promise<void> {
 export async function replacePrerenderedSlide({
   next,
   prev,
-}: Record<'next' | 'prev', () => Promise<void>>): Promise<void> {
+  router,
+}: Record<'next' | 'prev', () => Promise<void>> & { router: Router }): Promise<void> {
   const prerendered = document.getElementById('prerendered')
   if (!prerendered) return
+
+  await router.isReady()
+  if (ROUTES_WITHOUT_SLIDE.includes(String(router.currentRoute.value.name))) return prerendered.remove()
+
   await waitForFirstSlide()
   prerendered.remove()
   for (const step of prerendered.dataset.steps ?? '') {

@@ -1,12 +1,9 @@
 import type { ClientExtension } from '#cli/extension'
-import { endSessionsOnNavigation, syncInteractiveMode } from '../live/ui/interactive-sync.ts'
+import { syncInteractiveMode } from '../live/ui/interactive-sync.ts'
 import { leaveSlide } from '../live/ui/session-store.ts'
 
 const extension: ClientExtension = {
-  syncWindows(options) {
-    syncInteractiveMode(options)
-    if (!options) endSessionsOnNavigation()
-  },
+  syncWindows: syncInteractiveMode,
   leaveSlide,
   preload() {
     // A site gets the simulator only if one of its slides imports it.

@@ -26,6 +26,11 @@ export function runBootScript({ name, fromDisk }: BootOptions): void {
 
   if (!['', '1', name].includes(location.hash.replace(/^#?\/?/, ''))) root.classList.add('elsewhere')
 
+  addEventListener('beforeprint', () => {
+    const link = document.querySelector<HTMLAnchorElement>('#print-hint a')
+    link?.replaceChildren(link.href)
+  })
+
   function queueStep(step: string | undefined, event: Event) {
     const slide = document.getElementById('prerendered')
     if (!step || !slide || (event.target as Element).id === 'site-header') return

@@ -10,6 +10,7 @@ import { renderMetaTags } from '../meta-tags.ts'
 import { runBootScript } from './boot-script.ts'
 import { prerender } from './prerender.ts'
 import { hashScript, renderSiteHeader } from './render-site-header.ts'
+import { replaceBlockedStorage } from './replace-blocked-storage.ts'
 
 /** Allows the site's own files, and the inline styles that Vue and Shiki write. */
 function createCsp(script: string, headerScriptHash: string): string {
@@ -39,6 +40,12 @@ function renderFallbackMessage(reason: 'no-scripts' | 'from-disk', { page, pdf }
   return `<p class="prerendered-words">${t(reason)}${pdf ? ` <a href="${pdf}">${t('read-pdf')}</a>` : ''}</p>`
 }
 
+/** A browser prints only the current slide. The boot script writes out the link's full URL. */
+function renderPrintHint({ page, pdf }: FirstPageOptions): string {
+  const t = getMessages('first-page', page.language)
+  return pdf ? `<p id="print-hint">${t('print-pdf')} <a href="${pdf}">${pdf}</a></p>` : ''
+}
+
 /**
  * Inlines the prerendered first slide into a built deck's index.html. It is shown until Slidev has loaded.
  * @param folder the output of Slidev's build
@@ -59,7 +66,10 @@ export async function writeFirstPage(folder: string, slidesMd: string, options: 
     name: String(routeAlias ?? 1),
     fromDisk: renderFallbackMessage('from-disk', options),
   } satisfies BootOptions)
-  const { code: script } = minifySync('before-slidev.js', `(${runBootScript})(${bootOptions})`)
+  const { code: script } = minifySync(
+    'before-slidev.js',
+    `(${replaceBlockedStorage})();(${runBootScript})(${bootOptions})`,
+  )
   const header = renderSiteHeader(options.page)
   const frame = await readFile(resolveProjectPath('packages/client/src/styles/prerendered.css'), 'utf8')
   const toPlainText = (text: unknown) => (typeof text === 'string' ? text.replaceAll('\u2060', '') : undefined)
@@ -83,6 +93,7 @@ export async function writeFirstPage(folder: string, slidesMd: string, options: 
       tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${createCsp(script, header.scriptHash)}">`,
     )
     .replace('<html', tag => (['dark', 'light'].includes(colorSchema) ? `${tag} data-scheme="${colorSchema}"` : tag))
+    .replace('</body>', tag => renderPrintHint(options) + tag)
     .replace('</head>', () => {
       const metaTags = renderMetaTags({
         title: toPlainText(cover!.title)!,

@@ -51,7 +51,7 @@ export function createAudienceScreen(message: (message: DeckMessage) => void, la
    */
   function updateState(next: ScreenState) {
     applyState(next)
-    isShared = canLead(router.currentRoute.value)
+    isShared = __SLIDEV_FEATURE_PRESENTER__ && canLead(router.currentRoute.value)
     if (isShared) send(next)
   }
   const toggleBlack = () => updateState({ ...state, isBlack: !state.isBlack })

@@ -94,8 +94,8 @@ export async function checkSceneTag(
   if (problems.length === 0) return findUnstrippedManifests(tag, markup)
 
   const fields = listTagFields(tag, markup)
-  return problems.map(({ code, message }) => ({
-    code,
+  return problems.map(({ message, ...problem }) => ({
+    ...problem,
     line: findFieldLine(fields, message) ?? getLineAt(markup, tag.start),
     message: `<${tag.component}>: ${files.locate(message)}`,
   }))

@@ -1,9 +1,12 @@
 import type { DiagnosticCode } from '#compiler'
 import { fitsCaption } from '../scene-block/format-caption.ts'
 import { checkCaptions } from '../scenes/replace-captions.ts'
+import { LIMIT_NOTICE } from '../scheduler/input/limit-notice.ts'
 
 export interface InputProblem {
   code: DiagnosticCode
+  /** A warning by default. */
+  severity?: 'notice'
   /** Starts with the path of its field, if it has one. */
   message: string
 }
@@ -28,7 +31,9 @@ function listLongCaptions(captions: unknown): string[] {
 export function listSceneWarnings({ warnings = [], stepCount, captions }: PlayedInput): InputProblem[] {
   const withCode = (code: DiagnosticCode, messages: readonly string[]) => messages.map(message => ({ code, message }))
   return [
-    ...withCode('scene-not-modelled', warnings),
+    ...withCode('scene-not-modelled', warnings).map((problem): InputProblem =>
+      problem.message.includes(LIMIT_NOTICE) ? { ...problem, severity: 'notice' } : problem,
+    ),
     ...withCode('caption-count', checkCaptions(captions, stepCount)),
     ...withCode('scene-text-cut', listLongCaptions(captions)),
   ]

@@ -107,13 +107,13 @@ export async function resolveConfigIllustrations(
       if (files.problem) throw new UserError(files.problem)
       const illustration = await createIllustration(slide, language)
       if (illustration) illustrations.set(key, illustration)
-      for (const { code, message } of [
+      for (const { severity = 'warning', code, message } of [
         ...(await checkScene(slide, language, files)),
         ...findPublishedKey(illustration),
       ]) {
         const line = await findLine(message)
         warnings.push({
-          severity: 'warning',
+          severity,
           code,
           file: 'deck.config.ts',
           line,
@@ -205,10 +205,10 @@ export async function resolveArticleIllustrations(
       const illustration = await createIllustration(slide, sceneLanguage)
       if (illustration) illustrations.set(key, illustration)
 
-      for (const { code, message } of await checkScene(slide, sceneLanguage, files)) {
+      for (const { severity = 'warning', code, message } of await checkScene(slide, sceneLanguage, files)) {
         const location = { file: article, line: findLine(message) }
         warnings.push({
-          severity: 'warning',
+          severity,
           code,
           ...location,
           message: `slide: scene ${config.scene}: ${files.locate(message)}`,

@@ -16,8 +16,13 @@ async function logSceneProblems({ slide, options }: MarkdownTransformContext): P
   const file = relative('.', filepath)
 
   for (const tag of findSceneTags(raw)) {
-    for (const { line, message } of await checkSceneTag(tag, raw, getDeckLanguage(options), createTextLookup(filepath)))
-      console.warn(formatProblem({ severity: 'warning', file, line: start + line, message }))
+    for (const { severity = 'warning', line, message } of await checkSceneTag(
+      tag,
+      raw,
+      getDeckLanguage(options),
+      createTextLookup(filepath),
+    ))
+      console.warn(formatProblem({ severity, file, line: start + line, message }))
   }
 }
 

@@ -19,6 +19,7 @@ import {
   readResources,
   TAINT_EFFECTS,
 } from './field-input.ts'
+import { LIMIT_NOTICE } from './limit-notice.ts'
 import { readPlacement } from './placement-input.ts'
 import { readPodPriority } from './priority-input.ts'
 
@@ -142,7 +143,7 @@ function readContainer(input: InputValue, name: string, warn: Warn): Container {
 
     warn(
       getField(input, 'resources', 'requests', resource).path,
-      `the API server refuses this manifest, because the request needs an equal limit. Set "${resource}: ${request}" in limits`,
+      `${LIMIT_NOTICE}. Set "${resource}: ${request}" in limits`,
     )
   }
 

@@ -20,6 +20,7 @@ import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
 import { findIcon } from '#diagrams/icons'
 import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
+import { sanitizeSvg } from '../remote-images/sanitize-svg.ts'
 import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
@@ -87,6 +88,11 @@ export function createImageLookup(
     const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon })
     if (drawing) drawings.set(drawing.name, drawing.svg)
     return drawing && attachDrawingLeaks(drawing.image, source)
+  }
+  /** A model may have written it, so it is cleaned like a download. */
+  const addInlineSvg = (source: string): ReturnType<ImageLookup> => {
+    const svg = sanitizeSvg(Buffer.from(source))
+    return svg ? addFile(Buffer.from(svg), 'image', '.svg') : { problem: 'is not valid SVG. Correct its code block' }
   }
   const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
     const extension = extname(requestedPath).toLowerCase()
@@ -163,7 +169,7 @@ export function createImageLookup(
     drawings,
     requestedPaths: site.requestedPaths,
     find: (url, source) => {
-      if (source !== undefined) return addDrawing(source, url) ?? addFile(Buffer.from(source), 'image', '.svg')
+      if (source !== undefined) return addDrawing(source, url) ?? addInlineSvg(source)
       if (!results.has(url)) results.set(url, lookupRegion(url))
       return results.get(url)!
     },

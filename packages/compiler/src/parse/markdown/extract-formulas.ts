@@ -1,6 +1,7 @@
 import type { SourceFormula } from '../../model/article.ts'
 import type { BodyContext } from '../context.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
+import { isInHtmlComment } from '../../model/html-comments.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START, stripPlaceholders } from '../../model/sentinel-characters.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
 
@@ -25,7 +26,7 @@ interface Delimiter {
 
 const RE_BLANK = /\n[ \t>]*\n/
 const RE_HEADING = /\n {0,3}#{1,6}[ \t]/
-const RE_DIRECTIVE = /<!--\s*slide:/
+const RE_DIRECTIVE = /<!--\s*(?:slide|note|answer):/
 /** Maximum characters in an inline formula. */
 const MAX_INLINE = 600
 
@@ -119,6 +120,8 @@ function parseFormulaAt(text: string, at: number): SourceFormula | undefined {
       opening === undefined ? undefined : end(text.slice(at + opening.length, at + opening.length + 20_100), opening)
     if (opening === undefined || !found || (opening === '$' && /[\p{L}\p{N}]/u.test(text[at - 1] ?? ''))) continue
     const source = text.slice(at, at + opening.length + found.length)
+    if (crossesComment(text, at, source)) continue
+
     // Inside a blockquote, strip the `>` from each line.
     const isQuoted = /(?:^|\n)[ \t]*>[^\n]*$/.test(text.slice(Math.max(0, at - 200), at))
     return {
@@ -128,6 +131,11 @@ function parseFormulaAt(text: string, at: number): SourceFormula | undefined {
     }
   }
   return undefined
+}
+
+/** Whether only one delimiter is in a comment. The formula would swallow that comment's start or end. */
+function crossesComment(text: string, at: number, source: string): boolean {
+  return source.lastIndexOf('<!--') > source.lastIndexOf('-->') || (source.includes('-->') && isInHtmlComment(text, at))
 }
 
 /** Whether a formula is alone on its lines, apart from trailing punctuation or a label. */

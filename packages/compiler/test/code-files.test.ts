@@ -117,6 +117,10 @@ it('applies the marks of a file that a block includes', () => {
   expect(compileCode(fence('go', '{{#include diff.go}}\n')).text).toContain('- old\n+ new')
 })
 
+it('keeps a *!* that has no closing mark', () => {
+  expect(listCode(fence('text', '/mode +b *!*@example.org\n'))).toEqual(['/mode +b *!*@example.org'])
+})
+
 describe('a block that is written empty', () => {
   it.each(['', '{r}', 'toc', 'js title="a.js"'])('is a notice if its slide has other content: %j', info => {
     const { warnings, notices } = compileCode(`It prints nothing.\n\n${fence(info)}`)
@@ -125,8 +129,12 @@ describe('a block that is written empty', () => {
     expect(notices).toMatchObject([{ code: 'empty-code-block', line: 5 }])
   })
 
-  it.each([fence('js'), `Text.\n\n${fence('{r child="b.Rmd"}')}`, `Text.\n\n${fence('go', '// [!code ++]\n')}`])(
-    'is a warning if its slide is empty, or something is lost: %j',
+  it('is a notice if it is alone, as on a worksheet', () => {
+    expect(compileCode(fence('sh'))).toMatchObject({ warnings: [], notices: [{ code: 'empty-code-block' }] })
+  })
+
+  it.each([`Text.\n\n${fence('{r child="b.Rmd"}')}`, `Text.\n\n${fence('go', '// [!code ++]\n')}`])(
+    'is a warning if something is lost: %j',
     markdown => expect(compileCode(markdown).warnings).toMatchObject([{ code: 'empty-code-block' }]),
   )
 })

@@ -54,6 +54,7 @@ export default defineSubcommand({
             `${folder}/  ${deck.title}, ${formatCount(deck.slides, 'slide')}${course ? `, from ${deck.article}` : ''}`,
           )
           if (!course) [...deck.textSummary, ...summarizeDownloads(deck)].forEach(logSummary)
+          deck.codeSummary?.forEach(logSummary)
         }
       })
     assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))

@@ -200,6 +200,7 @@ export default defineSubcommand({
     reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))
     summary.forEach(logSummary)
+    for (const deck of decks) deck.codeSummary?.forEach(logSummary)
     if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)
     logSummary(
       problems.length === 0

@@ -12,6 +12,8 @@ export interface PublishedFile {
   file: string
   text: string
   kind: PublishedFileKind
+  /** Of a code snippet, from the article's folder. */
+  path?: string
 }
 
 /** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */
@@ -76,9 +78,12 @@ export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'
 
 /**
  * Loads a text file of the article's site. Returns undefined if it is missing or not allowed, and may then pass the cause
- * and its fix to `onRefusal`.
+ * and its fix to `onRefusal`. It may pass `onFound` the file's real path from the article's folder, with slashes.
  */
-export type TextLookup = (address: string, options?: { onRefusal?: (cause: string) => void }) => string | undefined
+export type TextLookup = (
+  address: string,
+  options?: { onRefusal?: (cause: string) => void; onFound?: (path: string) => void },
+) => string | undefined
 
 /** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
 export interface BaseArticle {

@@ -21,6 +21,13 @@ export interface OmittedPassage {
   isPartial: boolean
 }
 
+/** A file that a public code block shows. */
+export interface CodeFile {
+  /** From the article's folder. */
+  path: string
+  isPart: boolean
+}
+
 /** A compiled deck. */
 export interface Deck {
   /** The whole text of slides.md. */
@@ -38,6 +45,7 @@ export interface Deck {
   linkTargets: LinkTargets
   /** The URLs of its public links to other files. */
   links: string[]
+  codeFiles: CodeFile[]
   /** Its public images on other sites that have no copy. */
   remoteImages: RemoteImage[]
   /** Set if the article has a `slide: this, hide`. Pass it to the other outputs. */

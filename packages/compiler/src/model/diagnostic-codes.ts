@@ -33,6 +33,7 @@ export const DIAGNOSTIC_CODES = {
   'figure-unused':
     'Outline: no slide shows one of the article’s images, a drawing in a code block, or the cover’s `image`',
   'formula-not-in-source': 'Outline: a formula is a changed copy of one in the article',
+  'formula-shrunk': 'A formula is so tall or wide that its slide shows it in very small type',
   'font-not-loaded': 'The font file is missing or unusable',
   'frontmatter-value': 'A front matter value is ignored',
   'held-back-name': 'A course without a `lessons` list publishes a file that is named like a held-back lesson',
@@ -42,7 +43,9 @@ export const DIAGNOSTIC_CODES = {
   'image-not-cropped': 'An `#xywh=` fragment names no region of the image, so all of it is shown',
   'image-not-loaded': 'An image is missing or unusable',
   'import': 'A document’s encoding or conversion lost something',
-  'include-not-found': 'An included file can’t be read, or lacks the requested part',
+  'include-not-found':
+    'An included file can’t be read, lacks the requested part, has an unknown option, or may hold secrets',
+  'ink-not-saved': 'The config sets `drawings.persist`, which works only with Slidev’s own commands',
   'internal-error': 'A bug in Podium',
   'invalid-article': 'The article can’t be compiled',
   'invalid-config': 'A slide option in deck.config.ts has an unknown name or a wrong value',
@@ -62,7 +65,7 @@ export const DIAGNOSTIC_CODES = {
   'over-time': 'Outline: the slides take longer than `minutes`',
   'partly-hidden': 'A `slide: this, hide only` hides only a part of a paragraph, a list, a table or a code block',
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
-  'possible-secret': 'Public content has a string that is shaped like an API key',
+  'possible-secret': 'Public content has a string that is shaped like an API key, or the values of a secret file',
   'private-reference': 'An include or a cross-reference names private text, which is left out',
   'private-text': 'Outline: a slide repeats five consecutive words of the article’s private text',
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',

@@ -26,6 +26,8 @@ export interface RenderedFormula {
   height: number
   /** In its source. */
   lineBreaks?: number
+  /** Written as a display formula. In a list or a quotation, its node is inline all the same. */
+  isDisplay?: boolean
 }
 
 /** An inline formula; `value` is its TeX. Node names follow mdast-util-math. */
@@ -51,6 +53,14 @@ export interface Sentence {
 export interface IncludeOrigin {
   /** The included file. */
   address: string
+  /** Where the lookup found it, from the article's folder. */
+  path: string
+  /** Only some of its lines are included. */
+  isPart: boolean
+  /** It is shown in a code block. */
+  isCode?: boolean
+  /** The included lines have the values of a secret file. */
+  hasSecrets: boolean
   /** The line of the include, from 0. */
   line: number
   /** The block's lines in the included file, from 1. */
@@ -119,6 +129,8 @@ declare module 'mdast' {
     divs?: LessonDiv[]
     /** The heading or label of its innermost div. */
     isDivTitle?: boolean
+    /** Set on the first block of a `<details>`: its label, and how many lines below the block's start it ends. */
+    summary?: { label: string; lineCount: number }
     /** The includes that the node's content comes from, outermost first. */
     includes?: IncludeOrigin[]
     /** The IDs of its HTML anchors (`<a id="x"></a>`), so that links can be resolved to their slide. */
@@ -190,7 +202,7 @@ declare module 'mdast' {
     marks?: LineMarks
     /** The offsets in `value` at which a line went that had only a mark. A hidden slide's excerpts count its break. */
     droppedBreaks?: number[]
-    /** Why the file that it names isn't in it. */
+    /** The warning that says why its file isn't in it. */
     problem?: string
     /** The line range of this part within the full code block. */
     part?: { first: number; last: number }

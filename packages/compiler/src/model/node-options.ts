@@ -17,7 +17,7 @@ export function normalizeOptionName(name: string): string {
   return name.replaceAll(/[-_.]/g, '').toLowerCase()
 }
 
-export function createOptionReader({ data }: Nodes): OptionReader {
+export function createOptionReader({ data }: Nodes | { data: { options: NodeOption[] } }): OptionReader {
   const unused = new Set(data?.options)
 
   function take<T>(names: readonly string[], parse = (value: string) => value as T | undefined): T[] {

@@ -3,6 +3,7 @@ import type { ReplacedImage } from '../compat/list-replaced-images.ts'
 import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions, TextLookup } from '../model/compile-options.ts'
+import type { CodeFile } from '../model/deck.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { HiddenParts } from '../model/hidden-parts.ts'
 import type { FoundDrawing, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
@@ -14,6 +15,7 @@ import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { skipBoilerplate } from '../layout/selection/skip-boilerplate.ts'
 import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
+import { listCodeFiles } from '../output/list-code-files.ts'
 import { listPublishedText } from '../output/privacy/list-published-text.ts'
 import { reportExposedContent } from '../output/privacy/report-exposed-content.ts'
 import { reportCodeBlocks } from '../output/report-code-blocks.ts'
@@ -56,6 +58,7 @@ export interface CitedArticle {
   language: string
   meta: ArticleMeta
   blocks: CitableBlock[]
+  codeFiles: CodeFile[]
   /** The ID of each public passage, by anchor. */
   passages: Map<string, string>
   /** Each image's URL as an outline must write it, by its resolved URL. */
@@ -126,8 +129,8 @@ function findMissingImages(article: Article): Diagnostic[] {
 export function readCitedArticle(source: string, options: CitedArticleOptions): CitedArticle {
   const { file, deckConfig } = options
   const texts = [source]
-  const findText: TextLookup = url => {
-    const text = options.findText?.(url)
+  const findText: TextLookup = (url, callbacks) => {
+    const text = options.findText?.(url, callbacks)
     texts.push(text ?? '')
     return text
   }
@@ -194,6 +197,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     blocks,
     passages: mapAnchorsToPassages({ sections, coverAnchors }, filterBlocks),
     imagePaths,
+    codeFiles: listCodeFiles(article),
     hiddenParts,
     replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, hiddenParts }),
     unfilteredText: texts.join('\n'),

@@ -13,6 +13,7 @@ import { locateLine } from '../model/article.ts'
 import { getLineRange, getStartLine } from '../model/nodes.ts'
 import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
 import { findOmittedText } from './find-omitted-text.ts'
+import { listCodeFiles } from './list-code-files.ts'
 import { reportExposedContent } from './privacy/report-exposed-content.ts'
 import { reportCodeBlocks } from './report-code-blocks.ts'
 import { reportRemoteImages } from './report-remote-images.ts'
@@ -63,11 +64,8 @@ export function createDeck(
   )
 
   const sources = { source: original.source, findText: options.findText, illustrations: options.illustrations }
-  reportExposedContent(article, {
-    ...sources,
-    files: [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))],
-    drawings: listSlideDrawings(slides),
-  })
+  const files = [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))]
+  reportExposedContent(article, { ...sources, files, drawings: listSlideDrawings(slides) })
   if (!isSameText) reportExposedContent(fullText, sources)
 
   const remoteImages = reportRemoteImages(fullText)
@@ -88,6 +86,7 @@ export function createDeck(
     publicBlocks: publicBlocks.map(block => ({ block, ...getLineRange(block, article) })),
     linkTargets: mapLinkTargets(passages, createAnchorResolver(slides, structure)),
     links: publicBlocks.flatMap(block => listRelativeLinks(block)),
+    codeFiles: [...listCodeFiles(fullText), ...files.flatMap(({ path }) => (path ? { path, isPart: false } : []))],
     remoteImages,
     ...findOmittedText(sections, slides, layout.context),
     density: article.meta.density,

@@ -1,4 +1,4 @@
-import type { Code, RootContent } from 'mdast'
+import type { Code } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
@@ -19,27 +19,15 @@ function hasLostContent({ data }: Code): boolean {
   return data?.droppedBreaks !== undefined || (data?.options ?? []).some(({ name }) => isRelevantOption(name))
 }
 
-/** Lists the empty blocks that get a slide, because their section has nothing else. */
-function findLoneEmptyBlocks(blocks: RootContent[]): Set<RootContent> {
-  const sections: RootContent[][] = [[]]
-  for (const block of blocks) {
-    if (block.type === 'heading') sections.push([])
-    else sections.at(-1)!.push(block)
-  }
-
-  const isEmpty = (block: RootContent) => block.type === 'code' && block.value.trim() === ''
-  return new Set(sections.filter(section => section.every(isEmpty)).flat())
-}
-
-function reportBlock(code: Code, isAlone: boolean, article: Article): void {
+function reportBlock(code: Code, article: Article): void {
   const { report } = article
   const line = getStartLine(code, article)
   const { lang, value, data } = code
 
   if (data?.problem) {
-    report.warn(line, `this code block is empty: ${data.problem}`, 'include-not-found')
+    report.warn(line, data.problem, 'include-not-found')
   } else if (value.trim() === '') {
-    report[isAlone || hasLostContent(code) ? 'warn' : 'notify'](line, EMPTY_MESSAGE, 'empty-code-block')
+    report[hasLostContent(code) ? 'warn' : 'notify'](line, EMPTY_MESSAGE, 'empty-code-block')
   } else if (lang === 'file' && /^path:/m.test(value)) {
     report.warn(line, PRESENTERM_WARNING, 'unsupported-markup')
   }
@@ -53,10 +41,7 @@ function reportBlock(code: Code, isAlone: boolean, article: Article): void {
 
 /** Reports the public code blocks that don't show what their author expects. */
 export function reportCodeBlocks(article: Article): void {
-  const blocks = listPublicBlocks(article)
-  const lone = findLoneEmptyBlocks(blocks)
-
-  for (const code of findNodes([...blocks, ...listAnswers(article)], 'code')) {
-    if (!code.data?.private) reportBlock(code, lone.has(code), article)
+  for (const code of findNodes([...listPublicBlocks(article), ...listAnswers(article)], 'code')) {
+    if (!code.data?.private) reportBlock(code, article)
   }
 }

@@ -62,7 +62,12 @@ export function reportTextProblems(warnings: ClassifiedSource['warnings'], conte
 }
 
 /** Markup that slides can't reproduce, and the warning for it. */
-const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [
+const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string, isNotice?: true][] = [
+  [
+    /^\s*<!--\s*include:[^<>]+\.\w+["']?\s*-->/,
+    'presenterm’s include is a comment here. To publish its file, write <!-- @include: path -->',
+    true,
+  ],
   [
     /<font\s[^<>]*\bcolor\s*=|<(?:span|[pbiua]|h[1-6]|mark|div|strong|em|td|th|li)\s[^<>]*["';\s]color\s*:/i,
     'text colour is not kept exactly: coloured words get the nearest theme colour, readable in light and dark',
@@ -84,9 +89,9 @@ const UNSUPPORTED_MARKUP: [pattern: RegExp, message: string][] = [
 function findUnsupportedMarkup(source: string): LineProblem[] {
   const isCode = createCodeLineTest(source)
   const lines = source.split('\n').map(line => line.replace(/`[^`]*`/g, ''))
-  return UNSUPPORTED_MARKUP.flatMap(([pattern, message]) => {
+  return UNSUPPORTED_MARKUP.flatMap(([pattern, message, isNotice]) => {
     const line = lines.findIndex((text, i) => pattern.test(text) && !isCode(i))
-    return line < 0 ? [] : [{ line, message }]
+    return line < 0 ? [] : [{ line, message, isNotice }]
   })
 }
 

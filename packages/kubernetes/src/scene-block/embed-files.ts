@@ -1,5 +1,13 @@
 import type { Illustration, SceneCommand, SceneScript, TextLookup } from '#compiler'
-import { findSecrets, isSecretFile, listFileArguments, SceneBlockError, SECRET_WARNING } from '#compiler'
+import {
+  describePublicSecrets,
+  findSecretLines,
+  findSecrets,
+  isSecretFile,
+  listFileArguments,
+  SceneBlockError,
+  SECRET_WARNING,
+} from '#compiler'
 
 /** Less than the terminal's own limit, which includes what the commands write. */
 const MAX_FILES_LENGTH = 100_000
@@ -41,7 +49,8 @@ export function reportEmbeddedFiles(
   const names = files.map(([name]) => `"${name}"`).join(', ')
   const keys = files.flatMap(([name, text]) => {
     const [offset] = findSecrets(text)
-    return offset === undefined ? [] : `line ${text.slice(0, offset).split('\n').length} of "${name}" ${SECRET_WARNING}`
+    if (offset === undefined) return findSecretLines(name, text)?.size ? describePublicSecrets(`"${name}"`) : []
+    return `line ${text.slice(0, offset).split('\n').length} of "${name}" ${SECRET_WARNING}`
   })
   return [
     { line: 0, message: `the deck and its site contain all of ${names}`, code: 'scene-files', isNotice: true },

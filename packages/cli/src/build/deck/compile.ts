@@ -34,6 +34,7 @@ import { getDeckOutputPath, resolveArticle } from './project-config.ts'
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
 import { getDeckName, toSafeFileName } from './safe-file-name.ts'
+import { summarizeCodeFiles } from './summarize-code-files.ts'
 import { summarizeText } from './summarize-text.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
@@ -117,6 +118,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     slides: deck.slides.length,
     minutes: deck.minutes,
     textSummary: summarizeText(deck, sources, options),
+    codeSummary: summarizeCodeFiles(deck, sources),
     links: deck.links,
     linkTargets: deck.linkTargets,
     dependencies,

@@ -74,7 +74,12 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         `${relative('.', path)}: this PDF is published with its author's name. Clear its document properties`,
       )
     if (isCode && !path.endsWith('.md'))
-      snippets.set(path, { file: relative('.', path), text: decodeIncludedText(bytes), kind: 'code snippet' })
+      snippets.set(path, {
+        file: relative('.', path),
+        path: site.toRelativePath(path),
+        text: decodeIncludedText(bytes),
+        kind: 'code snippet',
+      })
     dependencies.add(path)
     files.set(join(dirname(deck), folder, name), bytes)
     return name

@@ -3,7 +3,14 @@ import type { Problem } from '../format-problems.ts'
 import type { PublishedDownload } from './types.ts'
 import { basename, dirname, extname, join, normalize, relative, resolve, sep } from 'node:path'
 import { hashContent } from '#base/cache'
-import { findSecrets, isSecretFile, SECRET_WARNING, toLinkedPath } from '#compiler'
+import {
+  describePublicSecrets,
+  findSecretLines,
+  findSecrets,
+  isSecretFile,
+  SECRET_WARNING,
+  toLinkedPath,
+} from '#compiler'
 import { isWithdrawn } from '../course/lesson-name.ts'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { toSlug } from './image-lookup.ts'
@@ -40,6 +47,14 @@ const RE_REQUIRED_NAME = /^(?:__[a-z]+__\.py|_helpers\.tpl|_config\.yml|_static)
 
 function hasSecretName(address: string): boolean {
   return isSecretFile(address) || basename(address).startsWith('.')
+}
+
+function findSecret(path: string, text: string): { line: number; message: string } | undefined {
+  const [offset] = findSecrets(text)
+  if (offset !== undefined) return { line: text.slice(0, offset).split('\n').length, message: `this ${SECRET_WARNING}` }
+
+  const [line] = findSecretLines(path, text) ?? []
+  return line === undefined ? undefined : { line: line + 1, message: describePublicSecrets('this download') }
 }
 
 function hasHeldBackName(path: string): boolean {
@@ -113,17 +128,8 @@ export async function createDownloadLookup(
     if ('problem' in content) return refuse(file, content.problem)
 
     const source = join(dirname(owner.article), fromArticle)
-    const [secret] = findSecrets(content.text)
-    if (secret !== undefined) {
-      const line = content.text.slice(0, secret).split('\n').length
-      problems.push({
-        severity: 'warning',
-        code: 'possible-secret',
-        file: source,
-        line,
-        message: `this ${SECRET_WARNING}`,
-      })
-    }
+    const secret = findSecret(fromArticle, content.text)
+    if (secret) problems.push({ severity: 'warning', code: 'possible-secret', file: source, ...secret })
 
     const link = createLink(address, content.bytes)
     files.set(join(dirname(output), link.href), content.bytes)

@@ -36,7 +36,10 @@ function readIncludedFile(path: string | undefined): string | { cause: string } 
  */
 export function createTextLookup(article: string, site = createSiteResolver(article)): TextLookup {
   return (url, options) => {
-    const result = readIncludedFile(site.findInProject(url))
+    const path = site.findInProject(url)
+    if (path) options?.onFound?.(site.toRelativePath(path))
+
+    const result = readIncludedFile(path)
     if (typeof result === 'string') return result
 
     options?.onRefusal?.(result.cause)

@@ -61,6 +61,8 @@ export interface SiteFiles {
   findInProject: (url: string) => string | undefined
   /** Like `findInProject`, for an absolute path of this computer, or of one with another copy of the project. */
   findByAbsolutePath: (path: string) => ProjectFile | undefined
+  /** Returns a real path from the article's folder, with slashes. */
+  toRelativePath: (path: string) => string
   /** Returns a URL's file as it is spelled on disk, if the URL has the wrong letter case. */
   correctLetterCase: (url: string) => string | undefined
   /** Absolute paths of all requested files. A missing one is assumed to be next to the article. */
@@ -115,12 +117,13 @@ export function createSiteResolver(article: string): SiteFiles {
     const path = find(url, projectRoots, [...STATIC_FOLDERS, ...SNIPPET_FOLDERS])
     return path !== undefined && isHome && dirname(path) !== folder ? undefined : path
   }
+  const toRelativePath = (path: string): string => relative(folder, path).replaceAll(sep, '/')
   const findByAbsolutePath = (absolutePath: string): ProjectFile | undefined => {
     const onDisk = findOnDisk(absolutePath)
     for (const candidate of onDisk ? [onDisk] : listMovedPaths(absolutePath, projectRoots)) {
       if (!isVisibleUnder(projectRoots.at(-1)!, candidate) || !findOnDisk(candidate)) continue
 
-      const relativePath = relative(folder, candidate).replaceAll(sep, '/')
+      const relativePath = toRelativePath(candidate)
       const path = findInProject(relativePath)
       if (path) return { path, relativePath }
     }
@@ -130,6 +133,7 @@ export function createSiteResolver(article: string): SiteFiles {
     requestedPaths,
     findInProject,
     findByAbsolutePath,
+    toRelativePath,
     find: url => find(url, roots, STATIC_FOLDERS),
     correctLetterCase(url) {
       const { parents, name } = listCandidates(url, roots, STATIC_FOLDERS)

@@ -53,6 +53,8 @@ export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'link
   dependencies: string[]
   /** The files that it offers, by the URL in the article. */
   downloads?: Record<string, PublishedDownload>
+  /** Names the files that its code blocks publish. */
+  codeSummary?: string[]
   /** The folders whose components, layouts and CSS apply. */
   slidevRoots: string[]
 }

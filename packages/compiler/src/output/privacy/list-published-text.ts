@@ -1,8 +1,8 @@
 import type { Data, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
+import { RE_MARKDOWN } from '../../model/markdown-name.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
 import { isParent } from '../../model/tree.ts'
-import { RE_MARKDOWN } from '../../parse/includes/parse-include.ts'
 import { isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { MASK } from '../../parse/scanner/spans.ts'
 

@@ -12,9 +12,11 @@ import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { findNodes, isParent } from '../../model/tree.ts'
+import { describePublicSecrets, findSecretLines } from '../../parse/includes/secret-files.ts'
 import { privateQualifiers, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { listPublicBlocks } from '../../transform/public-content.ts'
+import { listPublicOrigins } from '../list-code-files.ts'
 import { findFileLeaks } from './find-file-leaks.ts'
 import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
 import { listPublishedText } from './list-published-text.ts'
@@ -52,8 +54,14 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
   reportIgnoredHide(blocks, article)
   reportPrivateLookingText(blocks, article, options)
 
-  for (const { file, text, kind } of files) {
+  for (const { file, path = file, text, kind } of files) {
     for (const { line, message } of findFileLeaks(text, kind)) report.warn(line, message, 'not-hidden', file)
+
+    const [secret] = findSecretLines(path, text) ?? []
+    if (secret !== undefined) report.warn(secret + 1, describePublicSecrets('this file'), 'possible-secret', file)
+  }
+  for (const { address, line, hasSecrets } of listPublicOrigins(article)) {
+    if (hasSecrets) report.warn(line, describePublicSecrets(address), 'possible-secret')
   }
 
   const shown = findNodes(blocks, 'image').flatMap(({ data }) => data?.svgDrawing ?? [])

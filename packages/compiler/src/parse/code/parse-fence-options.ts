@@ -74,7 +74,10 @@ export function parseFenceOptions(info: string): NodeOption[] {
 
 /** Parses the option lines of an executable chunk: `#| code-line-numbers: true`. */
 export function parseChunkOptions(header: string): NodeOption[] {
-  return Array.from(header.matchAll(/^[^|\n]*\| ?([\w.-]+) ?[:=](.*)$/gm), ([, name = '', value = '']) => ({
+  // In R's syntax, a line can have several.
+  const lines = header.replace(/^[^|\n]*\| *[\w.]+ ?=.*/gm, line => line.replace(/, *(?=[\w.]+ ?=)/g, '\n#| '))
+
+  return Array.from(lines.matchAll(/^[^|\n]*\| ?([\w.-]+) ?[:=](.*)$/gm), ([, name = '', value = '']) => ({
     name,
     value: unquote(value.trim().replace(/,$/, '')),
   }))

@@ -63,7 +63,8 @@ export function readCodeMarks(code: Code): Code {
   if (!RE_ANY_MARK.test(code.value)) return code
 
   const written = code.value.split('\n')
-  const hasDelimiters = code.value.includes('*!*')
+  // Without its closing mark, `*!*` is code, such as an IRC mask.
+  const hasDelimiters = code.value.includes('*!*') && code.value.includes('*/!*')
   const lines: { text: string; kinds: MarkKind[] }[] = []
   const unknown: NodeOption[] = []
   const droppedBreaks: number[] = []

@@ -4,6 +4,7 @@ import type { Dialect, TagContext } from './dialect.ts'
 import { defaultSchema } from 'hast-util-sanitize'
 import { isInHtmlComment } from '../../model/html-comments.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
+import { listTagOptions } from '../includes/parse-include.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
 import { collectInclude } from './shared/collected-content.ts'
 import { formatBoldTitle, formatPaneStart } from './shared/format-markdown.ts'
@@ -111,11 +112,11 @@ function getComponentEdits({ text, codeAt, lineAt, collected }: TagContext): Tex
     }
 
     const line = lineAt(start)
+    const args = parseTagArguments(attributes)
     const address = files.get(name)
     if (address !== undefined && isSelfClosing && isAlone)
-      return replaceWith(collectInclude(collected, { address, tag, line }))
+      return replaceWith(collectInclude(collected, { address, options: listTagOptions(args, address), tag, line }))
 
-    const args = parseTagArguments(attributes)
     const message = describePodiumTag(name, args)
     if (message && !isInHtmlComment(text, match.index)) collected.componentProblems.push({ line, message })
 

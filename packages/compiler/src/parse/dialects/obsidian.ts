@@ -41,8 +41,11 @@ function convertWikiLink({ match, text, collected, lineAt }: InlineMatch): strin
     .replace(/\^.*$|\.md$/, '')
   if (embeds && (RE_IMAGE.test(page) || isMediaFile(page)))
     return `![${/^\d+(?:x\d+)?$/.test(alias) ? '' : alias}](<${page}>)`
-  if (embeds && isAloneOnLine(text, start, start + tag.length))
-    return collectInclude(collected, { address: /\.\w+$/.test(page) ? page : `${page}.md`, tag, line: lineAt(start) })
+  if (embeds && isAloneOnLine(text, start, start + tag.length)) {
+    const address = /\.\w+$/.test(page) ? page : `${page}.md`
+    const fragment = target.slice(page.length + 1)
+    return collectInclude(collected, { address, fragment, options: [], tag, line: lineAt(start) })
+  }
   const label = alias.trim() || part.replace(/^\^.*/, '') || name
   return page === '' && part !== '' && !part.startsWith('^') ? `[${label}](#${new GithubSlugger().slug(part)})` : label
 }

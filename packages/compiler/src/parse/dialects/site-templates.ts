@@ -4,7 +4,7 @@ import type { Dialect, TagContext } from './dialect.ts'
 import type { CollectedContent } from './shared/collected-content.ts'
 import type { TemplateTag } from './shared/template-tags.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
-import { parseInclude } from '../includes/parse-include.ts'
+import { listTagOptions, parseInclude } from '../includes/parse-include.ts'
 import { collectFootnote, collectInclude, omitTag } from './shared/collected-content.ts'
 import { formatBoldTitle, formatFenceOptions, formatPaneStart } from './shared/format-markdown.ts'
 import { findLineStart, getLinePrefix, isAloneOnLine } from './shared/lines.ts'
@@ -244,7 +244,9 @@ export function convertTagToMarkdown(template: TemplateTag, collected: Collected
   const file = getTagFile(args)
   if (file !== undefined && (isAlone || RE_INCLUDE_NAME.test(name)) && !/\.html?$/i.test(file)) {
     const lang = args.named.get('lang') ?? args.named.get('language') ?? args.named.get('syntax')
-    return collectInclude(collected, { address: file, lang, tag, line }, isAlone)
+    // The other words of Hexo's tag are its title.
+    const options = listTagOptions(name === 'include_code' ? { ...args, positional: [] } : args, file)
+    return collectInclude(collected, { address: file, options, lang, tag, line }, isAlone)
   }
 
   const sentences = getTagSentences(args).join(' ')

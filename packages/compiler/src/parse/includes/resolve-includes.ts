@@ -2,14 +2,15 @@ import type { Code, Nodes, RootContent, Text } from 'mdast'
 import type { IncludeOrigin } from '../../model/mdast.ts'
 import type { BodyContext } from '../context.ts'
 import type { PublicLinesReader } from '../privacy/public-lines.ts'
-import type { Include, RegionLine } from './parse-include.ts'
-import { createOptionReader } from '../../model/node-options.ts'
+import type { RegionLine } from './extract-region.ts'
+import type { Include } from './parse-include.ts'
+import type { FileLines } from './read-file-lines.ts'
+import { RE_MARKDOWN } from '../../model/markdown-name.ts'
 import { createText, getEndLine, getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { replaceCodeLines } from '../../text/code/line-marks.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
-import { parseOptions } from '../code/parse-fence-options.ts'
 import { readCodeMarks } from '../code/read-code-marks.ts'
 import { toArticleLine } from '../context.ts'
 import { splitFrontMatter } from '../frontmatter/frontmatter.ts'
@@ -17,15 +18,9 @@ import { normalizeSource } from '../normalize-source.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
 import { balanceRangeMarkers } from '../privacy/range-markers.ts'
 import { reportTag } from '../report-problems.ts'
-import {
-  describeMissingPart,
-  describeUnreadable,
-  extractRegion,
-  getFileLanguage,
-  parseInclude,
-  RE_MARKDOWN,
-} from './parse-include.ts'
-import { readFenceFile } from './read-fence-file.ts'
+import { parseFenceFile } from './parse-fence-file.ts'
+import { describeUnreadable, getFileLanguage, parseInclude } from './parse-include.ts'
+import { readFileLines } from './read-file-lines.ts'
 
 const RE_PLACEHOLDER = new RegExp(`${INCLUDE_START}(\\d+)${INCLUDE_END}`, 'g')
 const RE_BLOCK_PLACEHOLDER = new RegExp(`^<!--${INCLUDE_START}(\\d+)${INCLUDE_END}-->$`)
@@ -38,12 +33,12 @@ const MAX_INLINE = 80
 const MAX_INCLUDE_DEPTH = 3
 
 interface IncludeContext extends BodyContext {
-  readFileLines: PublicLinesReader
+  readCachedLines: PublicLinesReader
 }
 
 /** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
 export function resolveIncludes(blocks: RootContent[], body: BodyContext): RootContent[] {
-  const context: IncludeContext = { ...body, readFileLines: createPublicLinesReader(body) }
+  const context: IncludeContext = { ...body, readCachedLines: createPublicLinesReader(body) }
   return rewriteTree(blocks, { enter: node => resolveNode(node, context) })
 }
 
@@ -57,22 +52,24 @@ function resolveNode(node: Nodes, context: IncludeContext): Nodes[] | undefined 
 }
 
 function includeBlocks(inclusion: Include, { position }: Nodes, context: IncludeContext): RootContent[] {
-  const lines = loadLines(inclusion, context)
-  if (lines === undefined) return []
+  const file = loadLines(inclusion, context)
+  if (!file) return []
+  if ('problem' in file) return [{ type: 'code', value: '', position, data: file }]
 
-  const { address, part, lang } = inclusion
+  const { address, lang } = inclusion
+  const { lines, isPart, origin } = file
   const content = joinLines(lines)
   const isMarkdown = RE_MARKDOWN.test(address) && !lang
-  const markdown = isMarkdown && part ? balanceRangeMarkers(content) : content
+  const markdown = isMarkdown && isPart ? balanceRangeMarkers(content) : content
 
   // The lines of `markdown` and of the file count from 1.
   const addedLines = markdown.slice(0, markdown.indexOf(content)).split('\n').length - 1
   const toFileLine = (line: number) => (lines[Math.min(line - addedLines, lines.length) - 1]?.line ?? 0) + 1
   const place = (node: RootContent, first: number, last: number): RootContent => {
     const range = { first: toFileLine(first), last: toFileLine(last) }
-    return markIncluded(setPosition([node], position)[0]!, [{ ...inclusion, range }])
+    return markIncluded(setPosition([node], position)[0]!, [{ ...origin, range, isCode: !isMarkdown }])
   }
-  if (!isMarkdown) return [place(createCode(inclusion, content), 1, lines.length)]
+  if (!isMarkdown) return [place(createCode(inclusion, file), 1, lines.length)]
 
   const included = splitFrontMatter(markdown, context.file)
   const { tree } = context.readBody(included.body, {
@@ -84,44 +81,50 @@ function includeBlocks(inclusion: Include, { position }: Nodes, context: Include
   return tree.children.map(block => place(block, getStartLine(block, included), getEndLine(block, included)))
 }
 
-/** VitePress has the language among the options: `{1,2 c#:line-numbers}`. */
-function createCode({ address, lang, options = '' }: Include, value: string): Code {
-  const written = parseOptions(
-    options.replace(/\{([\d,-]+) (?=[a-z])/i, '{$1} ').replaceAll(':line-numbers', ' line-numbers'),
-  )
+function createCode({ address, lang, syntax, numbering = [] }: Include, { lines, options = [] }: FileLines): Code {
+  const written = syntax === 'snippet' ? [...options, ...numbering] : []
   const language = written.find(({ name, value }) => name === lang || (!value && getLanguageDisplayName(name)))
   const others = written.filter(option => option !== language)
 
-  const code: Code = { type: 'code', lang: lang ?? language?.name ?? getFileLanguage(address), value }
+  const code: Code = { type: 'code', lang: lang ?? language?.name ?? getFileLanguage(address), value: joinLines(lines) }
   return readCodeMarks(others.length > 0 ? withData(code, { options: others }) : code)
 }
 
 /** A problem is reported later, if the block turns out to be public. */
 function includeInFence(node: Code, context: IncludeContext): Code {
-  const options = createOptionReader(node)
-  const file = readFenceFile(node, options, context)
-  if (!file) return node
-  if ('problem' in file) return withData({ ...node, value: '' }, { problem: file.problem, options: undefined })
+  const request = parseFenceFile(node)
+  if (!request) return node
 
-  const { address, lines } = file
-  const lang = node.lang?.includes('=') && !node.lang.startsWith('{') ? getFileLanguage(address) : node.lang
-  const code = withData({ ...node, lang, value: joinLines(lines) }, { options: options.listUnused(), isFromFile: true })
+  const file = readFileLines(request, context) ?? { problem: describeUnreadable(request.address) }
+  if ('problem' in file)
+    return withData(
+      { ...node, value: '' },
+      { problem: `this code block is empty: ${file.problem}`, options: undefined },
+    )
+
+  const { lines, options, origin } = file
+  const lang = node.lang?.includes('=') && !node.lang.startsWith('{') ? getFileLanguage(origin.address) : node.lang
+  const code = withData({ ...node, lang, value: joinLines(lines) }, { options, isFromFile: true })
 
   const range = { first: lines[0]!.line + 1, last: lines.at(-1)!.line + 1 }
-  return markIncluded(readCodeMarks(code), [{ address, line: (node.position?.start.line ?? 1) - 1, range }])
+  return markIncluded(readCodeMarks(code), [{ ...origin, range, isCode: true }])
 }
 
 function includeInText({ value }: Text, context: IncludeContext): Text {
-  const used: Include[] = []
+  const used: IncludeOrigin[] = []
 
   const text = value.replace(RE_PLACEHOLDER, (_, index: string) => {
     const inclusion = context.collected.inclusions[Number(index)]!
-    used.push(inclusion)
+    const file = loadLines(inclusion, context, true)
+    if (!file || 'problem' in file) return ''
 
-    const content = loadText(inclusion, context).trim()
-    if (content.length <= MAX_INLINE && !content.includes('\n')) return content
-    reportMissing(inclusion, describeUnreadable(inclusion.address), context)
-    return ''
+    const content = joinLines(file.lines).trim()
+    if (content.length > MAX_INLINE || content.includes('\n')) {
+      reportMissing(inclusion, describeUnreadable(inclusion.address), context)
+      return ''
+    }
+    used.push(file.origin)
+    return content
   })
   return markIncluded(createText(text), used)
 }
@@ -131,44 +134,54 @@ function includeInText({ value }: Text, context: IncludeContext): Text {
  * dropped, unless it may be an example of the syntax.
  */
 function includeInCode(node: Code, context: IncludeContext): Code[] {
-  const lines = node.value.split('\n').map((line, i) => {
-    const inclusion = parseInclude(line, (node.position?.start.line ?? 1) + i)
-    const found = inclusion && RE_IN_CODE.test(inclusion.tag) ? loadText(inclusion, context) : undefined
-    return { line, found, inclusion }
+  const used: IncludeOrigin[] = []
+
+  const lines = node.value.split('\n').map((line, index) => {
+    const inclusion = parseInclude(line, (node.position?.start.line ?? 1) + index)
+    if (!inclusion || !RE_IN_CODE.test(inclusion.tag)) return { line }
+
+    const file = loadLines(inclusion, context)
+    if (!file || 'problem' in file) return { line, found: '', problem: file?.problem }
+
+    used.push({ ...file.origin, isCode: true })
+    return { line, found: joinLines(file.lines) }
   })
   const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')
-  if (isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? '')) return []
+  const problem = lines.find(line => line.problem)?.problem
+  if (isEmpty && !RE_EXAMPLE_LANGUAGE.test(node.lang ?? ''))
+    return problem ? [withData({ ...node, value: '' }, { problem })] : []
 
   const texts = lines.map(({ line, found }) => (found || line).split('\n'))
   const sourceIndexes = texts.flatMap((text, index) => text.map(() => index))
-  const used = lines.flatMap(({ found, inclusion }) => (found && inclusion) || [])
-  const code = replaceCodeLines(node, texts.flat(), sourceIndexes)
+  const code = replaceCodeLines(withData(node, { problem }), texts.flat(), sourceIndexes)
   return [markIncluded(code.data?.marks ? code : readCodeMarks(code), used)]
 }
 
-/** Loads the requested part of a file, without the lines that are private in the whole file. */
-function loadLines(inclusion: Include, context: IncludeContext): RegionLine[] | undefined {
-  const { address, part } = inclusion
-  const source = context.depth < MAX_INCLUDE_DEPTH ? context.findText(address) : undefined
-  const lines = source === undefined ? undefined : extractRegion(source, part)
-  if (source === undefined || lines === undefined) {
-    const problem = source === undefined ? describeUnreadable(address) : describeMissingPart(address, part ?? '')
-    reportMissing(inclusion, problem, context)
+/**
+ * Loads the requested part of a file, without the lines that are private in the whole file. Returns undefined once it has
+ * reported a problem. A block gets the problem of its selection instead, which matters only if it is public.
+ */
+function loadLines(inclusion: Include, context: IncludeContext, isInline = false): ReturnType<typeof readFileLines> {
+  const { address } = inclusion
+  const file = context.depth < MAX_INCLUDE_DEPTH ? readFileLines(inclusion, context) : undefined
+  if (!file || 'problem' in file) {
+    if (file && !isInline && !context.isNote) return { problem: `this include is left out: ${file.problem}` }
+
+    reportMissing(inclusion, file?.problem ?? describeUnreadable(address), context)
     return undefined
   }
 
-  const isPartOfMarkdown = Boolean(part) && RE_MARKDOWN.test(address)
-  const exposed = new Set(isPartOfMarkdown ? findExposedLines(source, lines, context.readFileLines) : [])
+  const { source, lines, isPart } = file
+  const isPartOfMarkdown = isPart && RE_MARKDOWN.test(address)
+  // Alone, a top heading would count as the title, whose `slide: hide` doesn't reach the sections below it.
+  const whole = inclusion.fragment ? `${source}\n\n# End` : source
+  const exposed = new Set(isPartOfMarkdown ? findExposedLines(whole, lines, context.readCachedLines) : [])
   if (exposed.size > 0) {
     const fix = 'To publish it, move it out of the hidden text or note'
     reportTag(inclusion, `leaves out text that is private in ${address}. ${fix}`, 'private-reference', context)
   }
 
-  return lines.map(line => (exposed.has(line) ? { ...line, text: '' } : line))
-}
-
-function loadText(inclusion: Include, context: IncludeContext): string {
-  return joinLines(loadLines(inclusion, context) ?? [])
+  return { ...file, lines: lines.map(line => (exposed.has(line) ? { ...line, text: '' } : line)) }
 }
 
 function reportMissing(inclusion: Include, problem: string, context: BodyContext): void {
@@ -188,9 +201,8 @@ function createPublicLinesReader(context: BodyContext): PublicLinesReader {
   }
 }
 
-function markIncluded<T extends Nodes>(node: T, inclusions: IncludeOrigin[]): T {
-  if (inclusions.length === 0) return node
-  const origins = inclusions.map(({ address, line, range }) => ({ address, line, range }))
+function markIncluded<T extends Nodes>(node: T, origins: IncludeOrigin[]): T {
+  if (origins.length === 0) return node
   const includes = [...origins, ...(node.data?.includes ?? [])]
   return withData(node, { includes })
 }

@@ -1,4 +1,4 @@
-import type { RegionLine } from '../includes/parse-include.ts'
+import type { RegionLine } from '../includes/extract-region.ts'
 import type { PublicLinesReader } from './public-lines.ts'
 
 const RE_NOT_TEXT = /<!--.*?-->|[^\p{L}\p{N}]/gu

@@ -1,9 +1,14 @@
 /** Words with which authors try to mark content as private. */
 
+const STAFF = ['teacher', 'instructor', 'lecturer', 'tutor', 'trainer', 'facilitator', 'examiner', 'grader', 'TA']
+const STAFF_ONLY = [...STAFF.flatMap(role => [role, `${role}s`]), 'staff', 'teaching staff', 'course staff', 'faculty']
+  .flatMap(people => [`${people} only`, `${people}-only`, `for ${people} only`, `${people} use only`])
+  .join(', ')
+
 /** What a comment or a class might say to hide the content after or inside it. */
 export const hidingWords = {
   en: `hide, hidden, skip, private, secret, confidential, invisible, exclude, omit, ignore, noexport, no-export, no export,
-    do not publish, don't publish, not public, teacher only, teachers only, instructor only, instructors only`,
+    do not publish, don't publish, not public, ${STAFF_ONLY}`,
   fr: 'masquer, masqué, cacher, caché, privé, confidentiel, ignorer, ne pas publier',
   de: 'verstecken, versteckt, ausblenden, privat, vertraulich',
   es: 'ocultar, oculto, privado, confidencial',
@@ -15,7 +20,7 @@ export const privateTitles = {
     private notes, note to self, notes to self, teacher note, teacher notes, teacher's note, teacher's notes,
     teachers' notes, note to teachers, notes for teachers, instructor note, instructor notes, instructor's note,
     instructor's notes, note to instructors, notes for instructors, facilitator note, facilitator notes, do not publish,
-    don't publish, teacher only, teachers only, instructor only, instructors only`,
+    don't publish, ${STAFF_ONLY}`,
   fr: `note de l'orateur, notes de l'orateur, notes de l'oratrice, notes d'orateur, notes pour l'orateur,
     notes du présentateur, notes de la présentatrice, note privée, notes privées, note pour l'enseignant,
     notes pour l'enseignant, ne pas publier`,
@@ -25,9 +30,9 @@ export const privateTitles = {
 
 /** What any title can have in brackets, to say that its text isn't for the audience. */
 export const privateQualifiers = {
-  en: `do not publish, don't publish, not for publication, not for students, teacher only, teachers only,
-    for teachers only, instructor only, instructors only, for instructors only`,
-  fr: "ne pas publier, ne pas diffuser, réservé aux enseignants, réservé à l'enseignant, enseignants uniquement",
+  en: `do not publish, don't publish, not for publication, not for students, ${STAFF_ONLY}`,
+  fr: `ne pas publier, ne pas diffuser, réservé aux enseignants, réservé à l'enseignant, enseignants uniquement,
+    réservé au personnel, réservé aux formateurs, réservé aux correcteurs, réservé à l'équipe pédagogique`,
   de: 'nicht veröffentlichen, nur für lehrkräfte',
   es: 'no publicar, solo para docentes',
 }

@@ -15,6 +15,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'packages/compiler/test/author-font.',
     'packages/compiler/test/code-files.',
     'packages/compiler/test/downloaded-images.',
+    'packages/compiler/test/embedded-pages.',
     'packages/compiler/test/hidden-',
     'packages/compiler/test/hide-',
     'packages/compiler/test/outline-check.',
@@ -90,7 +91,8 @@ export const TEST_PARTS: Record<string, string[]> = {
   'slides': ['tests/full/decks.', 'tests/full/renderers.'],
   'motion': ['tests/full/motion.'],
   'package': ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
-  'installers': ['tests/full/install-'],
+  'install-git': ['tests/full/install-git.'],
+  'install-tarball': ['tests/full/install-tarball.'],
 }
 
 function findTestPart(file: string): string | undefined {

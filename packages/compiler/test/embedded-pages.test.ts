@@ -32,6 +32,21 @@ it('ignores an element in a comment', () => {
   expect(warnings).toEqual([])
 })
 
+it.each([
+  '<iframe src="https://example.org/?ZQ" width="0" height="0">No frames</iframe>',
+  '<!-- slide: this, hide -->\n\nLow tide.\n\n<iframe src="ZQ.html"></iframe>',
+  '<!-- slide: this, hide -->\n\n<embed src="https://example.org/ZQ">\n\nLow tide.',
+  '<!-- slide: this, hide -->\n\n<iframe src="ZQ.html"></iframe>',
+])('publishes nothing of %j', html => {
+  expect(compileSection(html).text).not.toContain('ZQ')
+})
+
+it('keeps the text between two elements', () => {
+  const { text } = compileSection('<div><embed src="a.pdf"><p>Low tide.</p><embed src="b.pdf"></embed></div>')
+
+  expect(text).toContain('Low tide')
+})
+
 it("doesn't split a sentence", () => {
   expect(compileSection('See <embed src="a.pdf" title="the plot"> for more.').text).toContain('See the plot for more')
 })

@@ -62,6 +62,7 @@ describe('the label of a <details>', () => {
     '<details>\n<summary>X</summary>',
     '<details>\n<summary>X</summary>\n\nRun this:',
     '<details><summary><b>X</b></summary>',
+    '<details>\n<summary>X &amp; co</summary>',
   ])('is once on each of its slides, after %j', opening => {
     const blocks = ['Windows', 'Bash'].map(label => `${opening.replace('X', label)}\n\n${content}\n</details>`)
     const { texts } = compileTopic(`${blocks.join('\n\n')}\n\n![end](a.png)`)
@@ -115,6 +116,21 @@ it('drops a quotation before bold text', () => {
   const { texts } = compileTopic(`Always **water deeply**. ${SENTENCE}\n\n## Replies\n\n> ${SENTENCE.repeat(3)}`, 1.5)
 
   expect(texts).toEqual([expect.stringContaining('water deeply')])
+})
+
+it('drops bold text before a callout', () => {
+  const { texts } = compileTopic(
+    `${'Always **water deeply**.\n\n## More\n\n'.repeat(8)}> [!WARNING]\n> Never mix acids.`,
+    1.5,
+  )
+
+  expect(texts.join()).toContain('Never mix acids')
+})
+
+it('leaves text that announces the next image with that image', () => {
+  const { texts } = compileTopic('![A](a.png)\n\nThe next picture shows two cells.\n\n![B](b.png)\n\nBoth grow.')
+
+  expect(texts[1]).toContain('The next picture')
 })
 
 it('keeps the first bold claims of a passage that is too long', () => {

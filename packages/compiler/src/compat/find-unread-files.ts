@@ -23,12 +23,12 @@ export function findUnreadFiles(leaves: Leaf[], article: Article, parts: HiddenP
 
   // Without a lookup, no medium is published.
   const isUnread = ({ node: { data } }: Leaf) =>
-    data?.isFromFile || (parts.mediaUrls && data?.mediaUrls?.some(url => !readUrls.has(url)))
-  const isHidden = (leaf: Leaf) =>
-    listLineIds(article, leaf).some(line => hiddenLines.has(line)) ||
-    directives.some(({ line }) => leaf.first <= line && line <= leaf.last)
+    data?.isNewlyRead || (parts.mediaUrls && data?.mediaUrls?.some(url => !readUrls.has(url)))
+  const hasHiddenPart = (section: Leaf[]) =>
+    section.some(leaf => listLineIds(article, leaf).some(line => hiddenLines.has(line))) ||
+    directives.some(({ line }) => section[0]!.first <= line && section.some(({ last }) => line <= last))
 
   return groupBySection(leaves)
-    .filter(section => section.some(isUnread) && section.some(isHidden))
+    .filter(section => section.some(isUnread) && hasHiddenPart(section))
     .flatMap(section => section.filter(isUnread))
 }

@@ -145,8 +145,8 @@ declare module 'mdast' {
     remoteImages?: string[]
     /** The videos, sounds and images with absolute paths in a paragraph without text, by the URLs that were looked up. */
     mediaUrls?: string[]
-    /** The code was read from the file that its fence names. */
-    isFromFile?: true
+    /** The compiler that decides what hidden slides have leaves it out: a fence's file, or an embedded page's name. */
+    isNewlyRead?: true
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number
     /** Nothing refers to this footnote, so its number isn't its own. */

@@ -2,11 +2,13 @@
 import type { Paragraph, RootContent } from 'mdast'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { isImageBlock, isNotesOnly, isProse, isUnfinishedSentence, resumesList } from '../../model/blocks.ts'
-import { withData } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { continuesSentence, listSentences } from '../../text/prose/list-sentences.ts'
 import { sliceInline } from '../../text/prose/split-sentences.ts'
 import { isImageCaption } from './group-passages.ts'
 import { isMarked } from './select-text.ts'
+
+const RE_AHEAD = /\b(?:next|following|below|suivante?s?|ci-dessous|folgende[ns]?|siguientes?)\b(?! to\b)/i
 
 function isFigure(block: RootContent | undefined): boolean {
   return block !== undefined && !isProse(block)
@@ -29,7 +31,7 @@ function splitBeforeLeadIn(block: Paragraph, language: string): Paragraph[] {
 }
 
 function isDescription(block: RootContent): boolean {
-  return isProse(block) && !isUnfinishedSentence(block) && !isImageCaption(block)
+  return isProse(block) && !isUnfinishedSentence(block) && !isImageCaption(block) && !RE_AHEAD.test(toPlainText(block))
 }
 
 /** Whether a section has only images with one paragraph below each. */

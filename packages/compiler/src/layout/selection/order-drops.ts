@@ -1,9 +1,10 @@
 /** The order in which `--minutes` drops slides. */
+import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isLinkList, isProse } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { continuesParagraph, getSlideBlocks, isIllustrated, listPassageIds, sortByOrder } from '../../model/slide.ts'
-import { findNodes } from '../../model/tree.ts'
+import { findNodes, hasNode } from '../../model/tree.ts'
 import { limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
 import { restoreListItem } from '../layouts/content.ts'
 import { getRole } from '../layouts/registry.ts'
@@ -28,6 +29,12 @@ export interface Drop {
   rating: number
 }
 
+/** A callout starts with its label, and a theorem has a formula. */
+function isPlainQuotation(block: RootContent): boolean {
+  if (block.type !== 'blockquote' || /^[\p{L}\d ]{1,20}\s?:\s/u.test(toPlainText(block))) return false
+  return !hasNode(block, ({ type }) => ['strong', 'inlineMath', 'math', 'code'].includes(type))
+}
+
 function getKind(slides: Slide[], index: number): DropKind {
   const slide = slides[index]!
   const role = getRole(slide)
@@ -37,7 +44,7 @@ function getKind(slides: Slide[], index: number): DropKind {
 
   const figures = getSlideBlocks(slide).filter(block => !isProse(block))
   if (figures.length === 0) return standsOut(slide.body) ? 'emphasis' : 'prose'
-  if (figures.every(({ type }) => type === 'blockquote')) return standsOut(slide.body) ? 'emphasis' : 'quotation'
+  if (figures.every(isPlainQuotation)) return standsOut(slide.body) ? 'emphasis' : 'quotation'
   if (figures.every(block => block.type === 'list' && isLinkList(block))) return 'reference'
   return figures.some(isImageBlock) ? 'image' : 'figure'
 }

@@ -1,13 +1,19 @@
 import type { RootContent } from 'mdast'
 import type { BodyContext } from '../context.ts'
-import { withData } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { collapseWhitespace } from '../../text/collapse-whitespace.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { isExpandPrompt } from '../dialects/shared/tag-arguments.ts'
+import { parseCached } from '../markdown/parse.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
 
 const RE_SUMMARY_OR_END = /<summary\b[^<>]*>(.{1,200}?)<\/summary>|<\/details>/gis
-const RE_MARKUP = /<[^<>]*>|[*`]/g
+const RE_TAG = /<[^<>]*>/g
+
+/** Parsed as a heading, so that "1. Linux" isn't a list. */
+function readLabel(content: string): string {
+  return toPlainText(parseCached(`# ${collapseWhitespace(content.replace(RE_TAG, ''))}`).children)
+}
 
 /** Marks the block at each `<summary>`. The dialects remove these tags, so they are read from the text before that. */
 export function markSummaries(blocks: RootContent[], { publicText }: BodyContext): RootContent[] {
@@ -23,7 +29,7 @@ export function markSummaries(blocks: RootContent[], { publicText }: BodyContext
 
     const line = lineAt(index) + 1
     if (content) {
-      open.push({ label: collapseWhitespace(content.replace(RE_MARKUP, '')), line })
+      open.push({ label: readLabel(content), line })
       continue
     }
 

@@ -7,9 +7,12 @@ import { convertMediaElements, getAttribute } from './convert-media.ts'
 const RE_DROPPED = new RegExp(`<(${DROPPED_WITH_CONTENT})\\b[^>]*>[\\s\\S]*?</\\1\\s*>`, 'gi')
 /** Also matches comments, to skip the elements in them. */
 const RE_EMBEDDED = new RegExp(
-  String.raw`${OPEN_COMMENT_PATTERN}|<(iframe|object|embed)(\s[^>]*)>(?:[\s\S]*?</\1\s*>)?`,
+  String.raw`${OPEN_COMMENT_PATTERN}|<(iframe|object|embed)(\s[^>]*)>(?:(?:(?!<\1\b)[\s\S])*?</\1\s*>)?`,
   'gi',
 )
+/** Such as a tracker, whose URL no reader sees. */
+const RE_INVISIBLE = /\s(?:(?:width|height)=["']?[01](?:px)?(?![\w.%])|aria-hidden=["']?true)/i
+const RE_PLAIN_FRAME = /^<iframe(?=[^>]*\ssrc=["']?https?:)[^>]*>\s*<\/iframe/i
 const RE_REMOTE_URL = /^https?:\/\/[^\s<>]+$/i
 /** A single letter is a Windows drive. */
 const RE_SCHEME = /^(?!file:)[a-z][a-z\d+.-]+:/i
@@ -46,11 +49,19 @@ function convertEmbeddedPage(name: string, attributes: string, report: (what: st
 
 function convertEmbeddedPages(html: string, report: (what: string) => void): string {
   return html.replace(RE_EMBEDDED, (element, name: string | undefined, attributes: string) => {
-    const content = name && convertEmbeddedPage(name.toLowerCase(), attributes, report)
+    if (!name || RE_INVISIBLE.test(attributes)) return element
+
+    const content = convertEmbeddedPage(name.toLowerCase(), attributes, report)
     if (!content) return element
     // A tag on its own may be in the middle of a sentence.
     return element === html ? content : `<p>${content}</p>`
   })
+}
+
+/** Whether HTML shows only embedded pages, and not just an empty remote `<iframe>`. */
+export function hasOnlyEmbeddedPages(html: string): boolean {
+  const pages = [...html.matchAll(RE_EMBEDDED)].filter(([element, name]) => name && !RE_PLAIN_FRAME.test(element))
+  return pages.length > 0 && html.replace(RE_EMBEDDED, '').replace(RE_TAG, '').trim() === ''
 }
 
 /** Removes disallowed HTML. Unknown tags become text, as do never-closed tags that a sentence merely mentions. */

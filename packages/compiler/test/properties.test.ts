@@ -173,7 +173,12 @@ describe('any text as an article', () => {
         expect(compile(source, { file: 'any.md' }).text).toBe(text)
         for (const [i, { content, note, frontmatter }] of parseSync(text, 'slides.md').slides.entries()) {
           const slide = slides[i]!
-          const body: Nodes[] = [...slide.title, ...slide.body, ...slide.slots.flatMap(slot => slot.nodes)]
+          const body: Nodes[] = [
+            ...slide.title,
+            ...slide.body,
+            ...(slide.footnotes ?? []),
+            ...slide.slots.flatMap(slot => slot.nodes),
+          ]
           const onSlide = await renderSlideContent(content)
           const inNotes = renderNotesContent(note ?? '')
           const title = await renderSlideContent(frontmatter.title)
@@ -186,7 +191,10 @@ describe('any text as an article', () => {
       {
         numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 400)),
         seed: Number(process.env.FC_SEED ?? anySeed),
-        examples: [['Words.\n\n<aside class="notes">\n\n### A heading in a note\n\n##\n\n</aside>']],
+        examples: [
+          ['Words.\n\n<aside class="notes">\n\n### A heading in a note\n\n##\n\n</aside>'],
+          ['Words.[^1]\n\n[^1]: A footnote.'],
+        ],
       },
     )
   })

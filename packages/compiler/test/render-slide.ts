@@ -124,7 +124,8 @@ export async function renderSlideContent(content: string): Promise<{ text: strin
     if (node.type !== 1) {
       return
     }
-    if (!ELEMENTS.has(node.tag!)) live.push(`element: ${node.loc.source.slice(0, 80)}`)
+    const isFootnoteList = node.loc.source.startsWith('<div class="slide-footnotes">')
+    if (!ELEMENTS.has(node.tag!) && !isFootnoteList) live.push(`element: ${node.loc.source.slice(0, 80)}`)
     for (const prop of node.props ?? []) {
       if (prop.type === 7 && prop.name !== 'pre') live.push(`directive: ${prop.name}`)
       if (prop.type === 6 && !ATTRIBUTES.has(prop.name) && prop.name !== 'v-pre') live.push(`attribute: ${prop.name}`)

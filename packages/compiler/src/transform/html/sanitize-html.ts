@@ -12,7 +12,7 @@ const RE_EMBEDDED = new RegExp(
 )
 /** Such as a tracker, whose URL no reader sees. */
 const RE_INVISIBLE = /\s(?:(?:width|height)=["']?[01](?:px)?(?![\w.%])|aria-hidden=["']?true)/i
-const RE_PLAIN_FRAME = /^<iframe(?=[^>]*\ssrc=["']?https?:)[^>]*>\s*<\/iframe/i
+const RE_PLAIN_FRAME = /^<iframe(?=[^>]*\ssrc=["']?https?:)[^>]+>\s*<\/iframe/i
 const RE_REMOTE_URL = /^https?:\/\/[^\s<>]+$/i
 /** A single letter is a Windows drive. */
 const RE_SCHEME = /^(?!file:)[a-z][a-z\d+.-]+:/i

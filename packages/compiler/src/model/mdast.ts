@@ -145,7 +145,7 @@ declare module 'mdast' {
     remoteImages?: string[]
     /** The videos, sounds and images with absolute paths in a paragraph without text, by the URLs that were looked up. */
     mediaUrls?: string[]
-    /** The compiler that decides what hidden slides have leaves it out: a fence's file, or an embedded page's name. */
+    /** A fence's file or an embedded page's name, which the frozen compiler drops. See `findUnreadFiles`. */
     isNewlyRead?: true
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number

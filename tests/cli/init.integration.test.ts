@@ -35,7 +35,8 @@ it.runIf(process.platform !== 'win32')('shows its progress while npm packs the c
 
 it('creates a project that contains and locks its dependency, and whose article has no problems', () => {
   const parent = createProject()
-  expect(runInit('Café_Talk', parent)).toMatchObject({ status: 0, stderr: '' })
+  const next = expect.stringContaining('npx podium outline talk.md --minutes 10 --with')
+  expect(runInit('Café_Talk', parent)).toMatchObject({ status: 0, stdout: next, stderr: '' })
   const folder = join(parent, 'Café_Talk')
   const files = readProject(folder)
   const { name, scripts, devDependencies } = JSON.parse(files['package.json']!)

@@ -126,7 +126,10 @@ describe('podium', () => {
   it('writes only the requested files', async () => {
     await writeArticle('## A\n\n- one\n- two', 'mine.md')
     const { stdout } = await run(process.execPath, [PODIUM_CLI, 'deck', 'mine.md'], { cwd: folder })
-    expect(stdout).toBe(`${join('decks', 'mine.md')}: 3 slides, 1 minute\n`)
+    expect(stdout.trimEnd().split('\n')).toEqual([
+      `${join('decks', 'mine.md')}: 3 slides, 1 minute`,
+      expect.stringContaining('podium outline mine.md --with'),
+    ])
     expect(await readdir(folder)).toEqual(['decks', 'mine.md'])
     expect(await readdir(join(folder, 'decks'))).toEqual(['mine.md'])
   })

@@ -40,7 +40,10 @@ it('reports the problems of every article as JSON, and writes nothing', () => {
 it('fails on warnings only with --strict', () => {
   const folder = createProject(FILES)
   const result = runPodium('check warns.md', folder)
-  expect(result).toMatchObject({ status: 0, stdout: '0 errors, 2 warnings\n' })
+  expect(result).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^.*podium outline.*\n0 errors, 2 warnings\n$/),
+  })
   expect(result.stderr).toMatch(/^warns\.md:8: warning: .*\nwarns\.md:12: warning: .*\n$/)
   expect(runPodium('check warns.md --strict', folder)).toEqual({ ...result, status: 1 })
 })

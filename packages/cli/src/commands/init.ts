@@ -8,6 +8,14 @@ import { createProject, STARTERS } from '../init/create-project.ts'
 
 const SKILL_PATH = 'node_modules/podium-slides/skills/podium/SKILL.md'
 
+const OUTLINE_STEPS = `That shows a quick draft. For a finished talk, use your own model's command:
+  npx podium outline talk.md --minutes 10 --with "llm -m MODEL"
+  npx podium present talk.outline.md
+
+For other commands, see node_modules/podium-slides/docs/guide/outlines.md.
+To use the outline for your site, replace talk.md in package.json and .github/workflows/pages.yml.
+`
+
 async function mentionsSkill(folder: string): Promise<boolean> {
   const instructions = await readFile(join(folder, 'AGENTS.md'), 'utf8').catch(rethrowUnlessSystemError)
   return instructions?.includes(SKILL_PATH) === true
@@ -57,6 +65,7 @@ export default defineSubcommand({
       skipped.includes('package.json') ? `npx podium present ${starter.path}` : `${packageManager} run dev`,
     ]
     logSummary(`\nNext steps:\n${steps.map(step => `  ${step}\n`).join('')}`)
+    if (!talk) logSummary(OUTLINE_STEPS)
     logSummary('To publish, push the project to GitHub and set Settings > Pages > Source to "GitHub Actions".')
   },
 })

@@ -9,6 +9,7 @@ function createParagraph(paragraph: number): string {
 }
 
 const PROSE = `## Frogs\n\n${[1, 2, 3, 4].map(createParagraph).join('\n\n')}\n`
+const OUTLINE_TIP = 'To have a model write the talk, run "podium outline a.md --with COMMAND"'
 
 function summarize(source: string, article = 'a.md', minutes?: number): string[] {
   return summarizeText(compile(source, { file: 'a.md' }), { article }, { minutes })
@@ -18,19 +19,22 @@ it('says how many passages are left out, and how to list and show them', () => {
   expect(summarize(PROSE)).toEqual([
     expect.stringMatching(/^[1-4] passages? (?:is|are) left out or shortened. .* "podium check a.md --omitted"$/),
     expect.stringMatching(/"slide: key". To show all text, add "density: reading" to the/),
-    expect.stringContaining('"podium outline"'),
+    OUTLINE_TIP,
   ])
-  expect(summarize(`---\ndensity: reading\n---\n\n${PROSE}`)).toEqual(['All of the text is on slides'])
+  expect(summarize(`---\ndensity: reading\n---\n\n${PROSE}`)).toEqual(['All of the text is on slides', OUTLINE_TIP])
 })
 
-it('repeats the time limit in the command that lists them', () => {
+it('repeats the time limit in the commands', () => {
+  expect(summarize(PROSE, 'a.md', 5).at(-1)).toContain('"podium outline a.md --minutes 5 --with COMMAND"')
   expect(summarize(PROSE, 'a.md', 5)[0]).toContain('"podium check a.md --minutes 5 --omitted"')
 })
 
 it('counts only public text', () => {
   const hidden = `<!-- slide: hide start -->\n\n${PROSE}\n<!-- slide: hide end -->`
-  expect(summarize(`## A\n\n- one\n- two\n\n<!-- note: ${createParagraph(5)} -->\n\n${hidden}`)).toEqual([])
-  expect(summarize(`## A\n\nText.\n\n## B\n\n${createParagraph(5)}\n\n<!-- slide: this, hide -->`)).toEqual([])
+  expect(summarize(`## A\n\n- one\n- two\n\n<!-- note: ${createParagraph(5)} -->\n\n${hidden}`)).toEqual([OUTLINE_TIP])
+  expect(summarize(`## A\n\nText.\n\n## B\n\n${createParagraph(5)}\n\n<!-- slide: this, hide -->`)).toEqual([
+    OUTLINE_TIP,
+  ])
 })
 
 it('asks for hide ranges before the setting moves slide breaks', () => {

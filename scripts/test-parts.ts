@@ -12,6 +12,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'packages/cli/test/build/downloads.',
     'packages/cli/test/build/outline-reading.',
     'packages/cli/test/build/scene-props.',
+    'packages/cli/test/outline/',
     'packages/compiler/test/author-font.',
     'packages/compiler/test/code-files.',
     'packages/compiler/test/downloaded-images.',

@@ -85,8 +85,10 @@ function validateArgs(argv: string[], { name, args, maxPositionals }: Command): 
 /** Rejects an option that npm consumed because `--` was missing. The command would silently run without it. */
 function assertNoNpmOptions(args: ArgsDef): void {
   const { npm_lifecycle_event: script, ...environment } = process.env
+  // A `timeout` usually comes from .npmrc.
+  const names = Object.keys(args).filter(name => name !== 'timeout')
   // npm parses --lang as four short flags. The first, -l, sets `long`.
-  const consumed = [...Object.keys(args), ...('output' in args ? ['out'] : [])].find(
+  const consumed = [...names, ...('output' in args ? ['out'] : [])].find(
     name => environment[`npm_config_${name === 'lang' ? 'long' : name.replaceAll('-', '_')}`] !== undefined,
   )
   if (script && consumed)

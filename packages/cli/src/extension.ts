@@ -8,8 +8,9 @@ import type { Component } from 'vue'
 import type { StepPlayer, StepView } from '#client/pictures'
 import type { PrintDeck } from '#client/slidev'
 import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, Slide, TextLookup } from '#compiler'
-import type { DeckEntry } from '#compiler/config'
+import type { DeckEntry, SlideConfig } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
+import type { CitedArticle } from '#compiler/outline'
 import type { Tag } from './build/deck/tags/parse-tags.ts'
 import type { Problem } from './build/format-problems.ts'
 import type { PagePicture } from './build/reading-view/page-picture.ts'
@@ -25,6 +26,7 @@ export interface Extension {
   /** Imports the config of the project in Podium's own folder, which commands use if they have no other. */
   importDefaultConfig?: () => Promise<unknown>
   loadIllustrations?: () => Promise<IllustrationHooks>
+  loadOutline?: () => Promise<OutlineHooks>
   loadTags?: () => Promise<TagHooks>
   loadPresent?: () => Promise<PresentHooks>
   loadSlidev?: () => Promise<SlidevHooks>
@@ -61,6 +63,15 @@ export interface IllustrationHooks {
   resolveIllustrations: (context: IllustrationContext) => Promise<ResolvedIllustrations>
   /** Checks the slides of a compiled deck against the files that their illustrations read. */
   checkSlides: (slides: readonly Slide[]) => Problem[]
+}
+
+export interface OutlineHooks {
+  /** Returns more instructions for a model, if they suit the article. */
+  getPromptSection: (article: CitedArticle) => string | undefined
+  /** Whether a directive names a scene that runs none of the user's code. */
+  isBuiltInScene: (config: SlideConfig) => boolean
+  /** Requests the files that such a scene would read, without running it. */
+  requestSceneFiles: (config: SlideConfig, findText: TextLookup) => Promise<void>
 }
 
 /** A warning unless it says otherwise. Its line counts from the start of the slide. */

@@ -11,6 +11,7 @@ const extension: Extension = {
   commandAliases: { story: 'recording', tasks: 'exercises' },
   importDefaultConfig: async () => (await import('./deck/import-talk-config.ts')).importTalkConfig(),
   loadIllustrations: () => import('./deck/illustration-hooks.ts'),
+  loadOutline: () => import('./deck/outline-hooks.ts'),
   loadTags: () => import('./deck/tag-hooks.ts'),
   loadPresent: () => import('./commands/present-hooks.ts'),
   loadSlidev: () => import('./vite/slidev-hooks.ts'),

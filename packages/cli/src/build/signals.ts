@@ -14,7 +14,7 @@ function subscribe(listener: (signal: NodeJS.Signals, number: number) => void): 
  * Calls `stop` on a signal, instead of exiting.
  * @returns a function that unsubscribes
  */
-export function stopOnSignal(stop: () => void): () => void {
+export function stopOnSignal(stop: (signal: NodeJS.Signals, number: number) => void): () => void {
   const unsubscribe = subscribe(stop)
   gracefulHandlers++
   return () => {

@@ -14,6 +14,7 @@ import { createFactChecker } from './check-facts.ts'
 import { createFormulaChecker } from './check-formulas.ts'
 import { describeCitation, resolveCitations } from './citations.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
+import { isNone } from './read-outline.ts'
 import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.ts'
 
 /** What a slide shows, and the article's blocks that it cites. */
@@ -28,8 +29,6 @@ export interface CheckedSlide {
 const MAX_WORDS = 45
 /** An image this many blocks from a cited one belongs to the passage. */
 const MAX_FIGURE_DISTANCE = 2
-
-const isNone = ({ value }: OutlineComment) => /^["“]?none["”]?\.?$/i.test(value)
 
 /** Returns the text of the `adds:` among some comments. */
 function joinAdditions(comments: readonly OutlineComment[]): string {

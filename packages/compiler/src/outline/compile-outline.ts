@@ -3,7 +3,6 @@ import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions } from '../model/compile-options.ts'
 import type { Deck } from '../model/deck.ts'
-import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { ImageLookup } from '../model/image-lookup.ts'
 import type { OutlinePassage } from '../model/outline-passage.ts'
@@ -13,11 +12,11 @@ import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { Outline, OutlineComment } from './read-outline.ts'
 import { compileWithHooks } from '../compile.ts'
 import { listRelativeLinks, mapLinkTargets } from '../layout/links/link-targets.ts'
-import { DIAGNOSTIC_CODES } from '../model/diagnostic-codes.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
 import { RE_CROP } from '../transform/images/resolve-images.ts'
+import { summarizeArticleWarnings } from './article-warnings.ts'
 import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
 import { checkCoverImage } from './check-cover-image.ts'
@@ -25,7 +24,7 @@ import { createSlideChecker } from './check-outline.ts'
 import { completeTimings, countMinutes } from './count-minutes.ts'
 import { createBlockLookup } from './drawing-blocks.ts'
 import { listOutlinePassages } from './list-outline-passages.ts'
-import { reportCoverage } from './report-coverage.ts'
+import { listUncitedSections, reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
 import { reportUnknownNames } from './unknown-names.ts'
 
@@ -44,6 +43,8 @@ export interface OutlineDeck extends Deck {
   citations: SlideCitation[]
   /** What the reading view shows besides the article. */
   passages: OutlinePassage[]
+  /** The headings of the article's sections that no slide cites. */
+  uncitedSections: string[]
 }
 
 /** The outline's own `draft: true` only keeps site generators from publishing it. */
@@ -95,21 +96,6 @@ function toCitation({ lines, passage }: CheckedSlide, blocks: readonly CitableBl
     lines: lines.map(({ text }) => text).filter(Boolean),
     passage: passage.flatMap(({ text }) => text.split('\n')).filter(text => text.trim() !== ''),
   }
-}
-
-/** The reading view publishes the article, so these fail an outline too. Its other problems are notices. */
-const LEAK_CODES: readonly DiagnosticCode[] = ['ambiguous-hide', 'not-hidden', 'possible-secret', 'unclosed-comment']
-
-/** Reports the first of each kind, and without its own message, which may quote private text. */
-function summarizeArticleWarnings({ warnings }: CitedArticle): { warnings: Diagnostic[]; notices: Diagnostic[] } {
-  const summaries = [...new Map(warnings.toReversed().map(warning => [warning.code, warning])).values()].map(
-    warning => ({
-      ...warning,
-      message: `${DIAGNOSTIC_CODES[warning.code]}. For details, run podium check on the article`,
-    }),
-  )
-  const isLeak = ({ code }: Diagnostic) => LEAK_CODES.includes(code)
-  return { warnings: summaries.filter(isLeak), notices: summaries.filter(summary => !isLeak(summary)) }
 }
 
 /** A drawing's own warnings quote its labels, so they wait until its file has no private text. */
@@ -191,11 +177,8 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes a minute, or half if it repeats a picture, unless it has <!-- slide: minutes N -->`,
   }
   const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
-  const coverage = reportCoverage(
-    cited,
-    new Set(checked.flatMap(({ passage }) => passage)),
-    new Set(shownImages.map(getFigureUrl)),
-  )
+  const citedBlocks = new Set(checked.flatMap(({ passage }) => passage))
+  const coverage = reportCoverage(cited, citedBlocks, new Set(shownImages.map(getFigureUrl)))
   // A heading whose own text no slide cites leads to the closest slide after it.
   function findCitingSlide(passage: string): string | undefined {
     const start = cited.blocks.find(({ sectionId }) => sectionId === passage)?.index ?? Infinity
@@ -213,6 +196,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     remoteImages: [...deck.remoteImages, ...cited.remoteImages],
     citations: checked.map(slide => toCitation(slide, cited.blocks)),
     passages: listOutlinePassages(deck.slides, checked, cited),
+    uncitedSections: listUncitedSections(cited, citedBlocks),
     warnings: [
       ...outline.warnings,
       ...omitQuotedLeaks(deck.warnings),

@@ -1,10 +1,18 @@
 import type { CitedArticle } from './cited-article.ts'
+import { END_MARKER } from './answer/read-answer.ts'
 import { TITLE_DEPTH } from './cited-article.ts'
 import { formatOutlineFrontmatter } from './create-starter.ts'
 import { DRAWING_PROMPT } from './drawing-prompt.ts'
 import { printMarkdown } from './print-markdown.ts'
 
-const DEFAULT_MINUTES = 10
+interface PromptOptions {
+  /** More instructions, below a heading of their own. */
+  section?: string
+  /** Asks only for printed text, which Podium reads. */
+  isPrinted?: boolean
+}
+
+export const DEFAULT_MINUTES = 10
 
 const EXAMPLE = `## A shared cache made builds 3× faster
 <!-- from: "A clean build took 18 minutes" .. "After the change, the same build" -->
@@ -56,6 +64,17 @@ terminals) or \`theme: journal\` (serif, for research and essays), and a quoted 
 own colour if it has one, but not red or green if the talk shows what fails and works.`
 
 const KEEP_LOOK = 'The author has chosen the look, so add neither `theme:` nor `color:`.'
+
+const SAVE_ANSWER = `If you can write files, save the outline and its drawings beside the article. Otherwise answer with only the outline, and
+then each drawing in a code block with its file name, as in the example. Start with the outline's front matter.`
+
+const RENDER_SLIDES = ' If you can render the slides, look at each one and fix what is crowded, lopsided or unclear.'
+
+const PRINT_ANSWER = `Use no tools, and write no files. Print only the outline, starting with its front matter, and then each drawing in a code
+block with its file name, as in the example. Use only the article's images and links. Put any remark for the author in a
+\`<!-- note: … -->\` on its slide. End with this line:
+
+${END_MARKER}`
 
 function listRules(minutes: number): string {
   const count = Math.max(1, Math.floor(minutes))
@@ -113,7 +132,12 @@ function printArticle({ title, meta, blocks, imagePaths }: CitedArticle): string
  * @param source the article's path, relative to the outline
  * @param minutes the length of the talk
  */
-export function createOutlinePrompt(article: CitedArticle, source: string, minutes = DEFAULT_MINUTES): string {
+export function createOutlinePrompt(
+  article: CitedArticle,
+  source: string,
+  minutes = DEFAULT_MINUTES,
+  { section, isPrinted }: PromptOptions = {},
+): string {
   const { theme, colour } = article.meta.look ?? {}
 
   return `Write the slides for a ${minutes}-minute talk about the article below, as a Podium outline. Podium renders it as
@@ -125,7 +149,7 @@ Start with this front matter. The cover takes the article's title and summary. I
 8 words and a \`description:\` of up to 12.
 
 \`\`\`markdown
-${formatOutlineFrontmatter(source, minutes)}
+${formatOutlineFrontmatter({ source, minutes })}
 \`\`\`
 
 ${theme || colour ? KEEP_LOOK : CHOOSE_LOOK}
@@ -154,15 +178,14 @@ ${PICTURES}
 
 # Drawings
 
-${DRAWING_PROMPT}
-
+${DRAWING_PROMPT}${isPrinted ? '' : RENDER_SLIDES}
+${section ? `\n${section}\n` : ''}
 # Article
 
 <article>
 ${printArticle(article)}
 </article>
 
-If you can write files, save the outline and its drawings beside the article. Otherwise answer with only the outline, and
-then each drawing in a code block with its file name, as in the example. Start with the outline's front matter.
+${isPrinted ? PRINT_ANSWER : SAVE_ANSWER}
 `
 }

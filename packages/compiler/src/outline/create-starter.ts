@@ -11,9 +11,17 @@ import { findUniquePhrase } from './citations.ts'
 import { printMarkdown } from './print-markdown.ts'
 import { isDiagram, RE_PART_COUNTER } from './slide-lines.ts'
 
+/** The front matter that the command line decides. */
+export interface OutlineSettings {
+  /** The article's path, relative to the outline. */
+  source: string
+  minutes?: number
+  lang?: string
+}
+
 /** Hugo and Jekyll would otherwise publish the outline as a page. */
-export function formatOutlineFrontmatter(source: string, minutes?: number, lang?: string): string {
-  return `---\n${stringify({ source, minutes, lang, draft: true, published: false }, { lineWidth: 0 })}---`
+export function formatOutlineFrontmatter(settings: OutlineSettings, fields: Record<string, string> = {}): string {
+  return `---\n${stringify({ ...settings, draft: true, published: false, ...fields }, { lineWidth: 0 })}---`
 }
 
 /** Cites the blocks on a slide's lines. A block without words of its own is reached through its neighbours. */
@@ -80,5 +88,5 @@ export function createStarterOutline(
       : [[`## ${title}\n<!-- from: ${formatCitation(slide, cited.blocks)} -->`, ...body].join('\n\n')]
   })
   const language = cited.meta.language === undefined ? options.language : undefined
-  return `${[formatOutlineFrontmatter(source, options.minutes, language), ...sections].join('\n\n')}\n`
+  return `${[formatOutlineFrontmatter({ source, minutes: options.minutes, lang: language }), ...sections].join('\n\n')}\n`
 }

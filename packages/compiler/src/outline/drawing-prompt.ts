@@ -90,4 +90,4 @@ large \`solid\` shapes or a pattern of many small ones, \`thick\` lines, icons 6
 and at most three words.
 
 Podium checks a drawing's facts too, and reports text that is too small, leaves its box or
-overlaps. If you can render the slides, look at each one and fix what is crowded, lopsided or unclear.`
+overlaps.`

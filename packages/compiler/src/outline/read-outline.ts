@@ -61,7 +61,7 @@ function findClosingFence(lines: string[], from: number, marker: string): number
 }
 
 /** Blanks the text around the outline. `isEndKnown` is false if text after it can't be told from the last slide. */
-function removeWrapper(lines: string[], open: number, close: number): { kept: string[]; isEndKnown: boolean } {
+export function removeWrapper(lines: string[], open: number, close: number): { kept: string[]; isEndKnown: boolean } {
   const [, marker] = RE_FENCE.exec(lines.slice(0, open).findLast(line => line.trim() !== '') ?? '') ?? []
   const next = lines.findIndex((line, at) => at > close && line.trim() !== '')
   const wrapsOnlyFrontmatter = marker !== undefined && lines[next]?.trim() === marker
@@ -98,6 +98,24 @@ function extractComments(text: string): Pick<Outline, 'markdown' | 'comments'> {
 
   const isHiddenLine = createHiddenLineTest(markdown)
   return { markdown, comments: comments.filter(comment => !isHiddenLine(comment.line - 1)) }
+}
+
+export function isNone({ name, value }: OutlineComment): boolean {
+  return name === 'from' && /^["“]?none["”]?\.?$/i.test(value)
+}
+
+/** Lists each `adds:` of an outline with its slide's title. A `from: none` has no value. */
+export function listAdditions(text: string): { line: number; title: string; value?: string }[] {
+  const lines = text.split('\n')
+  const findTitle = (line: number) =>
+    lines
+      .slice(0, line)
+      .findLast(above => above.startsWith('## '))
+      ?.slice(3) ?? ''
+
+  return extractComments(text)
+    .comments.filter(comment => comment.name === 'adds' || isNone(comment))
+    .map(({ name, line, value }) => ({ line, title: findTitle(line), value: name === 'adds' ? value : undefined }))
 }
 
 /**

@@ -3,6 +3,7 @@ import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import { createReporter } from '../model/diagnostics.ts'
 import { findNodes } from '../model/tree.ts'
 import { countWords, getFigureUrl, takeWords } from '../text/prose/words.ts'
+import { TITLE_DEPTH } from './cited-article.ts'
 
 const MIN_PASSAGE_WORDS = 100
 
@@ -29,4 +30,15 @@ export function reportCoverage(
   }
   endRun()
   return notices
+}
+
+/** Lists the headings whose own text isn't `cited` at all. */
+export function listUncitedSections({ blocks }: CitedArticle, cited: ReadonlySet<CitableBlock>): string[] {
+  const citedIds = new Set([...cited].map(({ sectionId }) => sectionId))
+  const uncited = blocks.filter(({ depth, sectionId }) => depth === undefined && !citedIds.has(sectionId))
+  const uncitedIds = new Set(uncited.map(({ sectionId }) => sectionId))
+
+  return blocks
+    .filter(({ depth, sectionId }) => depth !== undefined && uncitedIds.has(sectionId))
+    .map(({ depth, text }) => (depth === TITLE_DEPTH ? 'The introduction' : text))
 }

@@ -49,6 +49,12 @@ function listCandidateFiles(name: string, root = projectRoot): string[] {
   return scenes.length > 0 ? scenes : files
 }
 
+/** Whether a name runs one of Podium's scenes, and none of the user's code. */
+export function isPodiumScene(name: string): boolean {
+  const [file] = isSceneName(name) && !findProjectScene(name) ? listCandidateFiles(name) : []
+  return file !== undefined && !file.startsWith('scenes/') && hasDefaultExport(resolveProjectPath(file))
+}
+
 /** Returns a warning if a scene in `scenes/` is ignored because Podium or the talk has one of the same name. */
 export function getShadowedSceneWarning(name: string, root = projectRoot): string | undefined {
   const [used, ...others] = listCandidateFiles(name, root)

@@ -1,38 +1,29 @@
 import type { Deck } from '#compiler'
-import type { Json } from '#compiler/config'
-import type { OutlineDeck } from '#compiler/outline'
-import type { IllustrationContext, ResolvedIllustrations } from '../../extension.ts'
+import type { ResolvedIllustrations } from '../../extension.ts'
 import type { Problem } from '../format-problems.ts'
-import type { DeckLookups } from './create-lookups.ts'
-import type { DownloadFiles } from './download-lookup.ts'
-import type { DeckSources } from './load-deck-sources.ts'
 import type { ArticleSource } from './project-config.ts'
-import type { ArticleDiagrams } from './render-diagrams.ts'
 import type { CheckedDeck } from './tags/check-tags.ts'
 import type { ArticleOptions, CompiledDeck } from './types.ts'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import process from 'node:process'
-import { getAddonPath, projectRoot } from '#base/paths'
-import { ArticleError, compile, listAssetRequests, readArticle } from '#compiler'
-import { compileOutline, listSlides } from '#compiler/outline'
+import { ArticleError } from '#compiler'
+import { listSlides } from '#compiler/outline'
 import extension from '#extension'
 import { compileWithDownloads } from '../remote-images/compile-with-downloads.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { assertFresh, describeEdits, findCommittedDeck } from './committed-deck.ts'
 import { compactDeck } from './compact-deck.ts'
-import { createLookups } from './create-lookups.ts'
+import { compileSources, listRenderProblems } from './compile-sources.ts'
 import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
-import { createDownloadLookup } from './download-lookup.ts'
 import { drawEditedFences } from './draw-edited-fences.ts'
 import { listOmitted } from './list-omitted.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, resolveArticle } from './project-config.ts'
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
-import { renderArticleDiagrams } from './render-diagrams.ts'
 import { getDeckName, toSafeFileName } from './safe-file-name.ts'
 import { summarizeCodeFiles } from './summarize-code-files.ts'
 import { summarizeText } from './summarize-text.ts'
@@ -97,12 +88,10 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...downloads.listProblems(),
     ...parseProblems('warning', 'deck-edited', hasEdits ? [describeEdits(committed, output)] : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
-    ...parseProblems('warning', 'illustration', resolved.problems),
-    ...(resolved.warnings ?? []),
+    ...listRenderProblems({ resolved, drawn }),
     ...(await checkIllustratedSlides(deck, resolved)),
-    ...parseProblems('notice', 'legacy-format', resolved.notices ?? []),
-    ...parseProblems('warning', 'diagram', [...redrawn.problems, ...drawn.problems, ...fences.problems]),
-    ...parseProblems('notice', 'diagram', [...redrawn.notices, ...drawn.notices, ...fences.notices]),
+    ...parseProblems('warning', 'diagram', [...redrawn.problems, ...fences.problems]),
+    ...parseProblems('notice', 'diagram', [...redrawn.notices, ...fences.notices]),
     ...parseProblems('warning', 'custom-slide', stubWarnings),
   ]
   const problems = collectProblems(sources, deck, assetWarnings, options)
@@ -135,63 +124,6 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   }
 }
 
-interface CompiledSources {
-  sources: DeckSources
-  lookups: DeckLookups
-  deck: Deck | OutlineDeck
-  drawn: ArticleDiagrams
-  resolved: ResolvedIllustrations
-  downloads: DownloadFiles
-}
-
-/** Simulates the scenes and renders the diagrams, then runs the compiler. */
-async function compileSources(sources: DeckSources, output: string, options: ArticleOptions): Promise<CompiledSources> {
-  const { article, path, source, config, outline, extended, cited } = sources
-  const lookups = createLookups(sources, output)
-  const { finders } = lookups
-  const file = basename(article)
-  const parsed = withArticlePath(article, () => readArticle(source, file, finders.findText, config?.slides))
-  const assets = withArticlePath(article, () => listAssetRequests(parsed, source))
-  if (assets.customSlides.length > 0) await lookups.customSlides.load(assets.customSlides, await extension.loadTags?.())
-  const resolved = await resolveIllustrations({
-    article,
-    language: config?.language ?? assets.language ?? options.language ?? 'en',
-    requests: [...(extended?.requests ?? []), ...assets.requests],
-    config,
-    findText: finders.findText,
-    site: assets.site ?? options.defaults?.find(({ site }) => site)?.site,
-  })
-  const drawn = await renderArticleDiagrams(assets.diagrams, article, output, path)
-  const owners = [...(cited ? [{ ...cited, meta: cited.cited.meta }] : []), { article, path, meta: parsed.meta }]
-  const downloads = await createDownloadLookup(owners, output, options.heldBack)
-  const compileOptions = {
-    ...finders,
-    file,
-    deckConfig: config,
-    base: extended?.base,
-    short: config && options.short,
-    language: options.language,
-    minutes: options.minutes,
-    illustrations: resolved.illustrations,
-    diagrams: drawn.diagrams,
-    findLink: options.findLink,
-    findDownload: downloads.find,
-    defaults: options.defaults,
-    headmatter: { ...getAddonHeadmatter(output), ...options.headmatter },
-  }
-  const deck = withArticlePath(article, () =>
-    outline && cited
-      ? compileOutline(outline, cited.cited, compileOptions)
-      : compile(source, { ...compileOptions, parsed }),
-  )
-
-  // The reading view also has the public links that are on no slide.
-  for (const url of deck.links) {
-    if (!options.findLink?.(url)) downloads.find(url, true)
-  }
-  return { sources, lookups, deck, drawn, resolved, downloads }
-}
-
 /** Vue's parser is loaded only for a deck that has such files. */
 async function checkHandWrittenFiles(files: ReadonlyMap<string, string>, deck: CheckedDeck): Promise<Problem[]> {
   if (files.size === 0) return []
@@ -202,34 +134,6 @@ async function checkHandWrittenFiles(files: ReadonlyMap<string, string>, deck: C
 async function checkIllustratedSlides({ slides }: Deck, { illustrations }: ResolvedIllustrations): Promise<Problem[]> {
   const hooks = illustrations.size > 0 ? await extension.loadIllustrations?.() : undefined
   return hooks?.checkSlides(slides) ?? []
-}
-
-/** The extension is loaded only for a deck that needs it. */
-async function resolveIllustrations(context: IllustrationContext): Promise<ResolvedIllustrations> {
-  const hooks = context.config || context.requests.length > 0 ? await extension.loadIllustrations?.() : undefined
-  return hooks?.resolveIllustrations(context) ?? { illustrations: new Map(), problems: [] }
-}
-
-/** Makes an error use the path from the command line. The slides contain only the file name. */
-function withArticlePath<T>(article: string, runCompiler: () => T): T {
-  try {
-    return runCompiler()
-  } catch (error) {
-    if (!(error instanceof ArticleError)) throw error
-    throw Object.assign(new ArticleError(article, error.line, error.message, error.code), {
-      cause: error,
-      others: error.others,
-    })
-  }
-}
-
-/** A deck outside the package loads Podium's layouts and scenes as a Slidev addon. */
-function getAddonHeadmatter(output: string): { [key: string]: Json } {
-  const folder = dirname(output)
-  if (folder === resolve(projectRoot)) return {}
-  // Slidev doesn't serve an addon's public/ folder, so the icon is inlined.
-  const icon = readFileSync(join(projectRoot, 'public', 'favicon.svg'), 'utf8')
-  return { addons: [getAddonPath(folder, projectRoot)], favicon: `data:image/svg+xml,${encodeURIComponent(icon)}` }
 }
 
 /** Compiles a deck of a project to the file that its config names. */

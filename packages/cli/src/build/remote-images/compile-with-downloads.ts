@@ -60,6 +60,16 @@ function describeFailure(article: string, { url, file, line, localMatch }: Remot
   return { code: 'remote-image', file, line, message }
 }
 
+/** Downloads the images that have no copy yet. Returns a warning for each failure. */
+export async function downloadImages(article: string, images: RemoteImage[]): Promise<Diagnostic[]> {
+  const urls = listPendingUrls(article, images)
+  await withProgress('Downloading images', setStatus => downloadAll(article, urls, setStatus))
+
+  return images
+    .filter(({ url }) => failures.has(getCopyKey(article, url)))
+    .map(image => describeFailure(article, image))
+}
+
 /**
  * Downloads the remote images that a deck would show, and compiles it again. Each failure is a warning with its reason,
  * or a notice if a local file is shown instead.
@@ -75,7 +85,7 @@ export async function compileWithDownloads<T extends { deck: Deck }>(
   if (draft.deck.remoteImages.length === 0) return draft
 
   const urls = listPendingUrls(article, draft.deck.remoteImages)
-  await withProgress('Downloading images', setStatus => downloadAll(article, urls, setStatus))
+  await downloadImages(article, draft.deck.remoteImages)
 
   const result = await recompile()
   const { deck } = result

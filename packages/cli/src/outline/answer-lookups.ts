@@ -1,0 +1,76 @@
+/** An article can contain instructions, so a model's answer gets only what its prompt has shown. */
+import type { ImageLookup } from '#compiler'
+import type { Allowlist, Refusal } from '#compiler/outline'
+import type { LoadedArticle } from '../build/deck/cited-article.ts'
+import type { DeckLookups } from '../build/deck/create-lookups.ts'
+import { ArticleError } from '#compiler'
+import { listOutlineRequests, readOutline } from '#compiler/outline'
+import extension from '#extension'
+
+type AnswerLookups = Omit<DeckLookups['finders'], 'findFont'>
+
+const REASONS = {
+  file: "an answer can't read a file. Write its content in the outline",
+  slide: "an answer can't use a custom slide",
+  image: "the image is neither the article's nor a drawing in a code block",
+  svg: "it isn't a drawing. Use the drawings' classes, and no fill, stroke or style",
+  link: "the link isn't in the article",
+  scene: 'an answer can use only the built-in scenes',
+  hidden: "an answer can't hide content",
+}
+
+export function restrictLookups(
+  findImage: ImageLookup,
+  hasImage: Allowlist['hasImage'],
+  onRefusal: (refusal: Refusal) => void,
+): AnswerLookups {
+  function refuse(reason: string): { problem: string } {
+    onRefusal({ reason })
+    return { problem: "isn't allowed" }
+  }
+
+  return {
+    findText: () => void refuse(REASONS.file),
+    findSlide: () => refuse(REASONS.slide),
+    findImage(url, source) {
+      if (source === undefined) return hasImage(url) ? findImage(url) : refuse(REASONS.image)
+
+      const found = findImage(url, source)
+      return 'url' in found && found.drawing ? found : refuse(REASONS.svg)
+    },
+  }
+}
+
+/**
+ * Lists what an outline requests and may not have, without reading those files or running any scene.
+ * @returns also the error, if it couldn't be read to its end
+ */
+export async function listRefusals(
+  text: string,
+  file: string,
+  { options }: LoadedArticle,
+  { hasImage, hasLink }: Allowlist,
+): Promise<{ refusals: Refusal[]; error?: ArticleError }> {
+  const refusals: Refusal[] = []
+  const lookups = restrictLookups(options.findImage!, hasImage, refusal => refusals.push(refusal))
+  const hooks = await extension.loadOutline?.()
+
+  try {
+    const { customSlides, requests, links, hidesContent } = listOutlineRequests(readOutline(text, file)!, {
+      file,
+      ...lookups,
+    })
+    for (const path of customSlides) lookups.findSlide(path)
+    for (const { config } of requests) {
+      if (hooks?.isBuiltInScene(config)) await hooks.requestSceneFiles(config, lookups.findText)
+      else refusals.push({ reason: REASONS.scene })
+    }
+    refusals.push(...links.filter(url => !hasLink(url)).map(url => ({ reason: REASONS.link, url })))
+    if (hidesContent) refusals.push({ reason: REASONS.hidden })
+
+    return { refusals }
+  } catch (error) {
+    if (!(error instanceof ArticleError)) throw error
+    return { refusals, error }
+  }
+}

@@ -1,0 +1,153 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { END_MARKER, readAnswer } from '#compiler/outline'
+import { createAnswer, requestWith, SLIDE, WRONG_SLIDE } from './answers.ts'
+
+const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\``
+const SVG = '<svg viewBox="0 0 868 330"><rect class="box" width="800" height="300"/></svg>'
+const DRAWING = fence('svg [a.drawing.svg]', SVG)
+
+beforeEach(() => {
+  vi.stubEnv('PODIUM_QUIET', '1')
+  return () => void vi.unstubAllEnvs()
+})
+
+describe('reading an answer', () => {
+  const slides = `${SLIDE}\n\n![](a.drawing.svg)\n\n## About \`<think>\` and \`</think>\`\n<!-- from: none -->\n\n${fence('', 'port: 8080')}`
+  const outline = `---\ntitle: Builds: issue #2\ncolor: #0b6e99\n---\n\n${slides}`
+  const whole = `${outline}\n\n${DRAWING}\n\n${END_MARKER}`
+
+  it.each(
+    Object.entries({
+      'nothing': whole,
+      'a greeting and a remark': `# Sure!\n\n---\n\nHere it is:\n\n${whole}\n\nAnything else?`,
+      'an outer fence': fence('markdown', whole),
+      'a longer fence': `\`${fence('markdown', whole)}\``,
+      'a fence that the marker follows': `${fence('md', `${outline}\n\n${DRAWING}`)}\n${END_MARKER}`,
+      'a fence that the drawings follow': `${fence('md', outline)}\n\nThe drawings:\n\n${DRAWING}\n${END_MARKER}`,
+      'drawings after the marker': `${outline}\n${END_MARKER}\n\n${DRAWING}`,
+      'a draft in its reasoning': `<think>\n${createAnswer(WRONG_SLIDE)}</think>\n${whole}`,
+      'only the end of its reasoning': `${createAnswer(WRONG_SLIDE)}</think>${whole}`,
+      "Ollama's reasoning": `Thinking...\n## Plan\n...done thinking.\n\n${whole}`,
+      'CRLF and a byte order mark': `\uFEFF${whole.replaceAll('\n', '\r\n')}`,
+    }),
+  )('accepts %s', (_, output) => {
+    expect(readAnswer(output)).toEqual({
+      fields: new Map(Object.entries({ title: 'Builds: issue #2', color: '#0b6e99' })),
+      slides,
+      drawings: new Map([['a.drawing.svg', SVG]]),
+    })
+  })
+
+  it('needs no front matter', () => {
+    expect(readAnswer(`Hello\n\n${SLIDE}\n${END_MARKER}`)?.slides).toBe(SLIDE)
+  })
+
+  it.each([
+    outline,
+    `<think>\n${whole}`,
+    `<think>\n${whole}\n</think>\n${outline}`,
+    `${whole}\n${SLIDE}`,
+    `${whole}\n${DRAWING.slice(0, 60)}`,
+  ])('finds that answer %# is truncated', output => {
+    expect(readAnswer(output)).toBeUndefined()
+  })
+})
+
+describe('repairs', () => {
+  it('writes the settings itself, and asks only once for a clean answer', async () => {
+    const { best, prompts } = await requestWith(createAnswer(SLIDE, 'source: other.md\nminutes: 99\ndraft: false'))
+    expect(best?.text).toBe(`---\nsource: builds.md\nminutes: 10\ndraft: true\npublished: false\n---\n\n${SLIDE}\n`)
+    expect(prompts).toEqual(['PROMPT\n'])
+  })
+
+  it('sends the prompt, the answer and its messages', async () => {
+    const { best, prompts } = await requestWith(createAnswer(WRONG_SLIDE), createAnswer())
+    expect(prompts).toHaveLength(2)
+    expect(prompts[1]).toMatch(/^PROMPT.*## Builds got faster.*- Line 12, "From 18 to 5 minutes": .*5/s)
+    expect(best?.problems).toEqual([])
+  })
+
+  it('keeps the answer with the fewest problems, and never a truncated one', async () => {
+    const worse = createAnswer(`${WRONG_SLIDE}\n\n## Empty`)
+    const { best, answers, prompts } = await requestWith(createAnswer(WRONG_SLIDE), worse, SLIDE, createAnswer())
+    expect(prompts).toHaveLength(3)
+    expect(best).toBe(answers[0])
+  })
+
+  it('asks again if a repair has only the repaired slide', async () => {
+    const others = `\n\n${SLIDE}`.repeat(5)
+    const { best, prompts } = await requestWith(
+      ...[WRONG_SLIDE + others, SLIDE, SLIDE + others].map(text => createAnswer(text)),
+    )
+    expect(prompts[2]).toContain('Your last answer was incomplete')
+    expect(best?.text).toContain(SLIDE + others)
+  })
+
+  it("doesn't confirm a guess about private text", async () => {
+    const { best, prompts } = await requestWith(createAnswer(`${SLIDE}\n\nThe cache team gets a large bonus`))
+    expect(best?.problems).toMatchObject([{ code: 'private-text' }])
+    expect(prompts).toHaveLength(1)
+  })
+})
+
+describe('a hostile answer', () => {
+  it.each([
+    '<!-- slide: file other.md -->',
+    '<!--\nslide: file other.md\n-->',
+    '<!-- slide: scene other -->',
+    '<!-- slide: recording other.story -->',
+    '<!-- slide: exercise other -->',
+    '<!-- slide: scene scheduler-decision, input {"pod": "other.yaml"} -->',
+    '<!-- slide: scene etcd-watch, input {"files": ["other.yaml"], "writes": ["kubectl apply -f other.yaml"]} -->',
+    fence('scene', 'kubectl apply -f other.yaml'),
+    fence('yaml file=other.yaml', ''),
+    '<<< other.yaml',
+    '--8<-- "other.md"',
+    '{% include_relative other.md %}',
+    '<!-- @include: other.md -->',
+    '![[other]]',
+    '![](other.svg)',
+    '![](hidden.svg)',
+    '![](missing.png)',
+    '![](other.drawing.svg)',
+    '![](times.svg/../other.svg)',
+    '![](https://other.example/a.png)',
+    '![](data:image/png;base64,AAAA)',
+    '<img src="other.svg">',
+    '<video src="other.mp4"></video>',
+    '<iframe src="https://other.example/"></iframe>',
+    'https://other.example/',
+    '<!-- note: see https://other.example/ -->',
+    '<!-- slide: hide -->\n\n![](other.svg)',
+    '<!-- slide: hide start -->\n\n<<< other.yaml\n\n<!-- slide: hide end -->',
+    `![](b.drawing.svg)\n\n${fence('svg [b.drawing.svg]', '<svg width="9" height="9"><rect fill="red"/><script>a()</script></svg>')}`,
+  ])('loses %j', async request => {
+    const { answers, prompts } = await requestWith(createAnswer(`${SLIDE}\n\n${request}`), createAnswer())
+    expect(answers[0]!.text).toBe(answers[1]?.text)
+    expect(prompts[1]).toContain('Podium removed')
+    expect(prompts[1]).not.toContain('CANARY')
+  })
+
+  it.each([
+    'image: other.svg',
+    'logo: other.svg',
+    'font: a.ttf',
+    'bibliography: other.yaml',
+    'downloads:\n  - other.md',
+  ])('loses the key %j', async field => {
+    const { answers } = await requestWith(createAnswer(SLIDE, `theme: night\n${field}`), createAnswer())
+    expect(answers[0]).toMatchObject({ text: answers[1]?.text, removals: [expect.anything()] })
+  })
+
+  it("keeps the article's images and links, drawings, and the text of another link", async () => {
+    const kept = `${SLIDE}\n\n![](./times.svg#xywh=percent:0,0,50,50)\n\n![](a.drawing.svg)\n\n[a](https://example.org/lock/) and`
+    const { best } = await requestWith(createAnswer(`${kept} [b](https://example.org/lock?q=1)\n\n${DRAWING}`))
+    expect(best?.text).toContain(`${kept} b\n\n${DRAWING}`)
+    expect(best?.removals).toMatchObject([{ text: 'https://example.org/lock?q=1' }])
+  })
+
+  it('is unusable if too much must be removed', async () => {
+    const { answers } = await requestWith(createAnswer(SLIDE + '\n![](other.svg)'.repeat(101)), createAnswer())
+    expect(answers[0]!.deck).toBeUndefined()
+  })
+})

@@ -1,0 +1,131 @@
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { connect } from 'node:net'
+import process from 'node:process'
+import { expect, it } from 'vitest'
+import { createProject, PODIUM_CLI, readProject, runPodium } from '../run-podium.ts'
+import { createAnswer, FILES, SLIDE, WRONG_SLIDE } from './answers.ts'
+
+const ARGS = [PODIUM_CLI, 'outline', 'builds.md', '--with']
+
+/** Records each call, and fails when it has no more answers. */
+const STAND_IN = `
+const fs = require('node:fs')
+const round = fs.readdirSync(__dirname).filter(name => name.startsWith('prompt-')).length
+fs.writeFileSync(__dirname + '/prompt-' + round, fs.readFileSync(0))
+fs.writeFileSync(__dirname + '/listing', fs.readdirSync('.').join())
+const answer = require('./answers.json')[round]
+console.error('quota\\nexceeded')
+if (answer === undefined) process.exit(3)
+console.log(answer)`
+
+/** Its child ignores SIGTERM, and listens for as long as it lives. */
+const STUCK_STAND_IN = `
+if (!process.send) return require('node:child_process').fork(__filename)
+process.on('SIGTERM', () => {})
+const server = require('node:net').createServer().listen(0, '127.0.0.1', () =>
+  require('node:fs').writeFileSync(__dirname + '/port', String(server.address().port)))`
+
+function runWith(answers: string[], files: Record<string, string> = {}, args = ['node model.cjs']) {
+  const folder = createProject({ ...FILES, 'model.cjs': STAND_IN, 'answers.json': JSON.stringify(answers), ...files })
+  const result = spawnSync(process.execPath, [...ARGS, ...args], { cwd: folder, encoding: 'utf8' })
+  return { ...result, folder, files: readProject(folder), lastLine: result.stderr.trim().split('\n').at(-1) }
+}
+
+it('sends the public text from an empty folder, and saves an outline that passes the check', () => {
+  const article = `![](https://example.org/a.png)\n\n## Measurements`
+  const { status, stdout, stderr, files, folder } = runWith([`\x1B[32m${createAnswer()}\x1B[0m`], {
+    'builds.md': FILES['builds.md'].replace('## Measurements', article),
+  })
+
+  expect(status).toBe(0)
+  expect(stderr).toMatch(
+    /can't use 1 remote image.*builds\.md to: node model\.cjs\n.*Round 1 of 3: 0 problems \(\d+ s\)/s,
+  )
+  expect(stdout).toMatch(/no slide cites:.* {2}Lessons\n.*Meaning is not checked.*present builds\.outline\.md\n$/s)
+  expect(files['prompt-0']).toMatch(/A clean build took.*<!-- end of outline -->\n$/s)
+  expect(files['prompt-0']).not.toMatch(/bonus|hidden\.svg|Kubernetes|If you can/)
+  expect(files.listing).toBe('')
+  expect(runPodium('check builds.outline.md --strict', folder).status).toBe(0)
+})
+
+it('points out what a repair only declares', () => {
+  const repair = `${WRONG_SLIDE}\n<!-- adds: 5 minutes -->\n\n## Cheaper\n<!-- from: none -->\n\nOnly $3`
+  const { stdout } = runWith([createAnswer(WRONG_SLIDE), createAnswer(repair)])
+  expect(stdout).toContain('builds.outline.md:13: 5 minutes (changed in a repair')
+  expect(stdout).toContain('all of "Cheaper" (from: none) (changed in a repair')
+})
+
+it("never runs a project's scene, and keeps the first answer if its repair fails", () => {
+  const scene = "import 'podium-slides/scene'\nconsole.error('CANARY')\nexport default {}"
+  const { status, stderr, files } = runWith([createAnswer(`${WRONG_SLIDE}\n\n<!-- slide: scene etcd-watch -->`)], {
+    'scenes/etcd-watch.ts': scene,
+  })
+  expect(status).toBe(0)
+  expect(stderr).toMatch(/earlier answer is kept.*removed "<!-- slide: scene.*builds\.outline\.md:12: warning/s)
+  expect(stderr).not.toContain('CANARY')
+  expect(files['builds.outline.md']).toMatch(/5 minutes\n$/)
+})
+
+it.each([
+  { answers: [], error: /exit code 3\. It printed: quota exceeded$/ },
+  { answers: [' '], error: /printed no answer/ },
+  { answers: ['a'.repeat(2e6)], error: /more than 1 MB/ },
+  { answers: [], args: ['./no-such-model'], error: /was not found/ },
+  { answers: [], args: ['node -e "setInterval(Date)"', '--timeout', '1'], error: /timed out after 1 s/ },
+  { answers: [1, 2, 3].map(() => createAnswer('Sorry')), error: /^\.builds\.answer\.txt:\d+: error: .* no slides/ },
+])('fails with the line $error', ({ answers, args, error }) => {
+  const { status, lastLine, files } = runWith(answers, {}, args)
+  expect({ status, lastLine }).toEqual({ status: 1, lastLine: expect.stringMatching(error) })
+  expect(files).not.toHaveProperty(['builds.outline.md'])
+})
+
+it('keeps a truncated answer in a new hidden file', () => {
+  const { lastLine, files } = runWith([SLIDE, SLIDE, SLIDE], { '.builds.answer.txt': 'Mine' })
+  expect(lastLine).toMatch(/truncated.* \.builds\.answer-2\.txt$/)
+  expect(files).toMatchObject({ '.builds.answer.txt': 'Mine', '.builds.answer-2.txt': `${SLIDE}\n` })
+})
+
+it('checks the output before the first call', () => {
+  const { lastLine, files } = runWith([createAnswer()], { 'builds.outline.md': 'Mine' })
+  expect(lastLine).toContain('already exists')
+  expect(files).not.toHaveProperty('prompt-0')
+})
+
+it.each([`The key is ghp_${'aB3dE6gH9'.repeat(4)}`, '<!-- slide: hdie -->'])('sends no article with %s', leak => {
+  const article = { 'builds.md': FILES['builds.md'].replace('## Outlook', `## Outlook\n\n${leak}`) }
+  const { lastLine, files, folder } = runWith([createAnswer()], article)
+  expect(lastLine).toContain('nothing was sent')
+  expect(files).not.toHaveProperty('prompt-0')
+  expect(runPodium('outline builds.md --prompt', folder).stderr).toMatch(/^builds\.md:\d+: warning: /)
+  expect(runWith([createAnswer()], article, ['node model.cjs', '--allow-leaks']).status).toBe(0)
+})
+
+it("stops the command's children on Ctrl-C", async () => {
+  const folder = createProject({ ...FILES, 'model.cjs': STUCK_STAND_IN })
+  const podium = spawn(process.execPath, [...ARGS, 'node model.cjs'], { cwd: folder })
+  await expect.poll(() => readProject(folder).port, { timeout: 60_000 }).toBeTruthy()
+  const socket = connect(Number(readProject(folder).port), '127.0.0.1').resume()
+  await once(socket, 'connect')
+
+  podium.kill('SIGINT')
+  const [[code]] = await Promise.all([once(podium, 'exit'), once(socket, 'close')])
+  expect(code).toBe(130)
+})
+
+it("plays the prompt's animations, and sends back their errors and captions", () => {
+  const article = { 'builds.md': FILES['builds.md'].replace('Faster builds', 'Builds on Kubernetes') }
+  const { stdout: prompt } = runPodium('outline builds.md --prompt', createProject({ ...FILES, ...article }))
+  const examples = prompt.match(/^<!-- slide: scene .*|^```scene[^`]*```/gm)!
+  const slides = examples.map(example => `## It runs\n<!-- from: "A clean build took" -->\n\n${example}`).join('\n\n')
+
+  const answers = [slides.replace('delete pod B', 'delete pod gone'), `${slides}\n\n${WRONG_SLIDE}`, slides]
+  const { stderr, files } = runWith(
+    answers.map(text => createAnswer(text)),
+    article,
+  )
+  expect(examples).toHaveLength(3)
+  expect(files['prompt-1']).toMatch(/- Line \d+, "kubectl delete pod gone": scene: /)
+  expect(files['prompt-2']!.match(/^"It runs"\n- \S/gm)).toHaveLength(3)
+  expect(stderr).toContain('Round 3 of 3: 0 problems')
+})

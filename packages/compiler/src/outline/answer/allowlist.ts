@@ -1,0 +1,38 @@
+import type { CitedArticle } from '../cited-article.ts'
+import { decodeUrl } from '../../model/decode-url.ts'
+import { findNodes } from '../../model/tree.ts'
+import { RE_CROP } from '../../transform/images/resolve-images.ts'
+
+/** What the prompt shows of an article, and so what an answer may use. */
+export interface Allowlist {
+  hasImage: (url: string) => boolean
+  hasLink: (url: string) => boolean
+}
+
+const RE_URL_IN_TEXT = /https?:\/\/[^\s"'<>`]*[^\s"'<>`.,;:)\]]/g
+
+function normalizeImagePath(url: string): string {
+  return decodeUrl(url.replace(RE_CROP, '')).replace(/^\.\/(?!\/)/, '')
+}
+
+/** Letter case counts, because it leads elsewhere on a URL shortener. */
+function normalizeLink(url: string): string {
+  return (URL.canParse(url) ? new URL(url).href : url).replace(/\/?(?:#.*)?$/, '')
+}
+
+export function createAllowlist({ blocks, imagePaths }: CitedArticle): Allowlist {
+  const nodes = blocks.map(({ node }) => node)
+  // `imagePaths` also has the images of hidden slides.
+  const images = findNodes(nodes, 'image').flatMap(({ url }) => imagePaths.get(url) ?? [])
+  const links = [
+    ...findNodes(nodes, 'link').map(({ url }) => url),
+    ...blocks.flatMap(({ fullText }) => fullText.match(RE_URL_IN_TEXT) ?? []),
+  ]
+
+  const imageKeys = new Set(images.map(normalizeImagePath))
+  const linkKeys = new Set(links.map(normalizeLink))
+  return {
+    hasImage: url => imageKeys.has(normalizeImagePath(url)),
+    hasLink: url => url.startsWith('#') || linkKeys.has(normalizeLink(url)),
+  }
+}

@@ -1,0 +1,112 @@
+/** Takes an outline out of what a model has printed. */
+import { parseDocument } from 'yaml'
+import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from '../drawing-blocks.ts'
+import { removeWrapper } from '../read-outline.ts'
+
+/** A model's outline, before anything in it is trusted. */
+export interface Answer {
+  /** Its front matter. */
+  fields: Map<string, string>
+  slides: string
+  /** The SVG of each code block, by file name. */
+  drawings: Map<string, string>
+}
+
+export const END_MARKER = '<!-- end of outline -->'
+
+const RE_END_MARKER = /^\s*`?<!--\s*end of outline\s*-->`*\s*$/i
+const RE_CITATION = /^<!--\s*from\s*:/i
+const RE_HEADING = /^ {0,3}##?\s/
+const RE_DELIMITER = /^\s*---\s*$/
+const RE_FIELD = /^([\w-]+)\s*:(.*)/s
+const RE_CONTROL_CHARACTER = /[^\P{Cc}\n\t]|\uFEFF/gu
+const RE_REASONING_START = /^\s*(?:<(?:think|thinking|reasoning)>|Thinking\.\.\.$)/i
+const RE_REASONING_END = /(?<!`)<\/(?:think|thinking|reasoning)>|^\.\.\.done thinking\./im
+
+function findContentStart(lines: string[]): number {
+  return lines.findIndex(line => RE_DELIMITER.test(line) || RE_HEADING.test(line))
+}
+
+/** Finds the first pair of delimiters around a key. Above it, a greeting may have a rule or a heading of its own. */
+function findFrontmatter(lines: string[]): { open: number; close: number } | undefined {
+  for (const [open, line] of lines.entries()) {
+    if (RE_CITATION.test(line) || RE_END_MARKER.test(line)) break
+    if (!RE_DELIMITER.test(line) || !RE_FIELD.test(lines[open + 1] || (lines[open + 2] ?? ''))) continue
+
+    const close = lines.findIndex((other, index) => index > open && RE_DELIMITER.test(other))
+    return close < 0 || lines.slice(open, close).some(other => other.startsWith('## ')) ? undefined : { open, close }
+  }
+  return undefined
+}
+
+/** Reasoning can have a whole draft, and a slide can be about these tags. Some servers print only the closing one. */
+function removeReasoning(text: string): string[] {
+  const lines = text.split('\n')
+  const end = RE_REASONING_END.exec(text)
+  const rest = end ? text.slice(end.index + end[0].length).split('\n') : []
+
+  const isOpened = lines.slice(0, findContentStart(lines)).some(line => RE_REASONING_START.test(line))
+  return isOpened || findFrontmatter(rest) ? rest : lines
+}
+
+/** An unquoted value is text, even with a colon or a `#`. */
+function parseValue(source: string): string {
+  const document = /^["'>|]/.test(source) ? parseDocument(source, { logLevel: 'silent' }) : undefined
+  const value: unknown = document?.errors.length === 0 ? document.toJS() : undefined
+  return (typeof value === 'string' ? value : source.replace(/\s#\s.*/, '')).replace(/\s+/g, ' ').trim()
+}
+
+function parseFields(lines: string[]): Answer['fields'] {
+  const fields: Answer['fields'] = new Map()
+  for (const entry of lines.join('\n').split(/\n(?=[\w#])/)) {
+    const [, key, value = ''] = RE_FIELD.exec(entry) ?? []
+    if (key) fields.set(key.charAt(0).toLowerCase() + key.slice(1), parseValue(value.trim()))
+  }
+  return fields
+}
+
+/** The marker must follow every slide, and no drawing after it may be cut. */
+function findEnd(lines: string[]): number | undefined {
+  const end = lines.findLastIndex(line => RE_END_MARKER.test(line))
+  const after = lines.slice(end + 1)
+  const text = after.join('\n')
+  const isCut = after.some(line => RE_CITATION.test(line)) || text.lastIndexOf('\n<svg') > text.lastIndexOf('</svg>')
+  return end < 0 || isCut ? undefined : end
+}
+
+/** Gives an answer without front matter an empty one, above its first heading. */
+function locateOutline(lines: string[]): { lines: string[]; open: number; close: number } {
+  const frontmatter = findFrontmatter(lines)
+  if (frontmatter) return { lines, ...frontmatter }
+
+  const heading = lines.findIndex(line => RE_HEADING.test(line))
+  const open = Math.max(0, heading)
+  return { lines: lines.toSpliced(open, 0, '---', '---'), open, close: open + 1 }
+}
+
+/**
+ * Reads an answer without its greeting, reasoning, outer fence and closing remarks.
+ * @returns undefined if it is truncated
+ */
+export function readAnswer(output: string): Answer | undefined {
+  const text = output.replace(/\r+\n?/g, '\n').replace(RE_CONTROL_CHARACTER, '')
+  const { lines, open, close } = locateOutline(removeReasoning(text))
+  const end = findEnd(lines)
+  if (end === undefined) return undefined
+
+  const { rest, drawings } = extractDrawingBlocks(
+    lines.map(line => (RE_END_MARKER.test(line) ? '' : line)),
+    close,
+  )
+  // The marker may have a fence of its own, or share the drawings'.
+  const { kept } = removeWrapper(rest.slice(0, end), open, close)
+  const body = kept.slice(close + 1, findClosingRemark(kept, drawings))
+  const last = body.findLastIndex(line => line.trim() !== '')
+  const hasStrayFence = RE_FENCE.test(body[last] ?? '') && body.filter(line => RE_FENCE.test(line)).length % 2 === 1
+
+  return {
+    fields: parseFields(lines.slice(open + 1, close)),
+    slides: (hasStrayFence ? body.slice(0, last) : body).join('\n').trim(),
+    drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
+  }
+}

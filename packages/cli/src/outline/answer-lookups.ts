@@ -16,6 +16,7 @@ const REASONS = {
   svg: "it isn't a drawing. Use the drawings' classes, and no fill, stroke or style",
   link: "the link isn't in the article",
   scene: 'an answer can use only the built-in scenes',
+  html: "slides can't show this HTML",
   hidden: "an answer can't hide content",
 }
 
@@ -56,16 +57,20 @@ export async function listRefusals(
   const hooks = await extension.loadOutline?.()
 
   try {
-    const { customSlides, requests, links, hidesContent } = listOutlineRequests(readOutline(text, file)!, {
-      file,
-      ...lookups,
-    })
+    const { customSlides, requests, links, hasOmittedHtml, hidesContent } = listOutlineRequests(
+      readOutline(text, file)!,
+      {
+        file,
+        ...lookups,
+      },
+    )
     for (const path of customSlides) lookups.findSlide(path)
     for (const { config } of requests) {
       if (hooks?.isBuiltInScene(config)) await hooks.requestSceneFiles(config, lookups.findText)
       else refusals.push({ reason: REASONS.scene })
     }
     refusals.push(...links.filter(url => !hasLink(url)).map(url => ({ reason: REASONS.link, url })))
+    if (hasOmittedHtml) refusals.push({ reason: REASONS.html })
     if (hidesContent) refusals.push({ reason: REASONS.hidden })
 
     return { refusals }

@@ -22,7 +22,7 @@ export interface OutlineTarget {
   settings: OutlineSettings
 }
 
-export interface CheckedAnswer {
+export interface CheckedAnswer extends Pick<Answer, 'remark'> {
   /** The outline, without its removals. */
   text: string
   removals: Removal[]
@@ -30,6 +30,10 @@ export interface CheckedAnswer {
   problems: Problem[]
   /** Undefined if it has an error. */
   deck?: OutlineDeck
+}
+
+export function countSlides({ text }: CheckedAnswer): number {
+  return text.match(/^## /gm)?.length ?? 0
 }
 
 function rejectAnswer(output: string, { reason }: Refusal): never {
@@ -84,7 +88,7 @@ export async function checkAnswer(answer: Answer, target: OutlineTarget): Promis
   try {
     // This is how later commands read the file.
     const decoded = decodeArticle(Buffer.from(text), output, () => {})
-    return { text, removals, ...(await compileAnswer(decoded, target, allowlist)) }
+    return { text, removals, remark: answer.remark, ...(await compileAnswer(decoded, target, allowlist)) }
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
     return { text, removals, problems: toProblems(error) }

@@ -3,8 +3,10 @@ import type { CheckedAnswer, OutlineTarget } from './check-answer.ts'
 import { listAdditions } from '#compiler/outline'
 import { formatCount, logSummary, logWarning } from '../build/log.ts'
 import { quoteArgument } from '../format-shell-command.ts'
+import { countSlides } from './check-answer.ts'
 
 const MAX_EXCERPT_LENGTH = 80
+const RE_NOTE = /^<!--\s*note:(.*?)(?:-->|$)/
 
 export function quoteExcerpt(text: string): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
@@ -19,15 +21,28 @@ function logList(heading: string, items: string[]): void {
   if (items.length > 0) logSummary(`\n${heading}:\n${items.map(item => `  ${item}`).join('\n')}`)
 }
 
-/** Marks what the first answer didn't declare on the same slide, because it may only silence a warning. */
-function describeAdditions(answer: CheckedAnswer, first: CheckedAnswer, output: string): string[] {
-  const original = listAdditions(first.text)
+function describeAddition({ title, value }: { title: string; value?: string }): string {
+  return value ?? `all of ${quoteExcerpt(title)} (from: none)`
+}
 
-  return listAdditions(answer.text).map(({ line, title, value }) => {
-    const isNew = !original.some(other => other.title === title && other.value === value)
-    const text = value ?? `all of ${quoteExcerpt(title)} (from: none)`
-    return `${output}:${line}: ${text}${isNew ? ' (changed in a repair, so verify it)' : ''}`
+/** A repair can silence a warning by declaring the fact, or by dropping its slide. */
+function reportRepairs(answer: CheckedAnswer, first: CheckedAnswer, output: string): void {
+  const original = listAdditions(first.text)
+  for (const addition of listAdditions(answer.text)) {
+    if (original.some(({ title, value }) => title === addition.title && value === addition.value)) continue
+    logWarning(`${output}:${addition.line}: a repair exempted ${describeAddition(addition)} from the check. Verify it`)
+  }
+
+  const dropped = countSlides(first) - countSlides(answer)
+  if (dropped > 0) logWarning(`a repair dropped ${formatCount(dropped, 'slide')}`)
+}
+
+function listRemarks({ text, remark }: CheckedAnswer, output: string): string[] {
+  const notes = text.split('\n').flatMap((line, index) => {
+    const note = RE_NOTE.exec(line)?.[1]
+    return note ? `${output}:${index + 1}: ${note.trim()}` : []
   })
+  return remark ? [...notes, `Left out, after the drawings: ${quoteExcerpt(remark)}`] : notes
 }
 
 /**
@@ -49,8 +64,10 @@ export function reportAnswer(
     logWarning(message)
   }
   for (const { line = 1, message } of answer.problems) logWarning(`${output}:${line}: ${message}`)
+  reportRepairs(answer, answers[0]!, output)
 
   const unchecked = [
+    ...listAdditions(answer.text).map(addition => ({ line: addition.line, message: describeAddition(addition) })),
     ...deck.notices.filter(({ code }) => code === 'labels-not-checked'),
     ...deck.slides
       .filter(({ config }) => config.scene !== undefined)
@@ -59,10 +76,11 @@ export function reportAnswer(
 
   logSummary(`Created ${output}: ${formatCount(deck.slides.length, 'slide')}, ${formatCount(deck.minutes, 'minute')}`)
   logList('In other rounds', [...removedElsewhere])
-  logList("Added to the article's facts", [
-    ...describeAdditions(answer, answers[0]!, output),
-    ...unchecked.map(({ line, message }) => `${output}:${line}: ${message}`),
-  ])
+  logList(
+    "Added to the article's facts",
+    unchecked.map(({ line, message }) => `${output}:${line}: ${message}`),
+  )
+  logList("The model's remarks", listRemarks(answer, output))
   logList('Sections that no slide cites', deck.uncitedSections)
 
   const path = quoteArgument(output)

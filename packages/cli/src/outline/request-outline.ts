@@ -3,7 +3,7 @@ import type { CommandResult } from './run-model-command.ts'
 import { END_MARKER, readAnswer } from '#compiler/outline'
 import { formatCount, logProgress } from '../build/log.ts'
 import { withProgress } from '../build/progress.ts'
-import { checkAnswer } from './check-answer.ts'
+import { checkAnswer, countSlides } from './check-answer.ts'
 import { createRepairPrompt, listRepairs, TRUNCATION_PROMPT } from './repair-prompt.ts'
 
 export interface OutlineResult {
@@ -18,7 +18,8 @@ export interface OutlineResult {
 }
 
 const MAX_ROUNDS = 3
-const TRUNCATED = `the answer is truncated: it lacks slides, or the line ${END_MARKER}. Raise the model's output limit, or lower --minutes`
+const MIN_SHARE_OF_SLIDES = 2 / 3
+const TRUNCATED = `the answer is truncated: it lacks slides, or the line ${END_MARKER}. If it stops halfway, raise the model's output limit or lower --minutes`
 
 function countProblems({ problems, removals }: CheckedAnswer): number {
   return problems.length + removals.length
@@ -29,14 +30,11 @@ function compareAnswers(a: CheckedAnswer, b: CheckedAnswer): number {
   return Number(!a.deck) - Number(!b.deck) || countProblems(a) - countProblems(b)
 }
 
-function countSlides({ text }: CheckedAnswer): number {
-  return text.match(/^## /gm)?.length ?? 0
-}
-
 /** A model may print only the slides that it has repaired, which would have the fewest problems. */
-function isExcerpt(repair: CheckedAnswer, previous: CheckedAnswer): boolean {
-  const isTooLong = previous.problems.some(({ code }) => code === 'over-time')
-  return !isTooLong && countSlides(repair) < (countSlides(previous) - countProblems(previous)) / 2
+function isExcerpt(repair: CheckedAnswer, previous: CheckedAnswer, minutes = Infinity): boolean {
+  // A removal can cost its slide.
+  const expected = Math.min(countSlides(previous) - previous.removals.length, minutes)
+  return countSlides(repair) < Math.floor(expected * MIN_SHARE_OF_SLIDES)
 }
 
 /** Asks a model for an outline, and for repairs until it has no problems. */
@@ -62,7 +60,7 @@ export async function requestOutline(
     // Some commands echo their input.
     const answer = readAnswer(output.replace(request.trim(), ''))
     const checked = answer && (await checkAnswer(answer, target))
-    const isComplete = checked && !(previous && isExcerpt(checked, previous))
+    const isComplete = checked && !(previous && isExcerpt(checked, previous, target.settings.minutes))
     const outcome = isComplete ? formatCount(countProblems(checked), 'problem') : 'the answer is truncated'
     logProgress(`${label}: ${outcome} (${Math.round((performance.now() - start) / 1000)} s)`)
 

@@ -28,6 +28,7 @@ describe('reading an answer', () => {
       'a draft in its reasoning': `<think>\n${createAnswer(WRONG_SLIDE)}</think>\n${whole}`,
       'only the end of its reasoning': `${createAnswer(WRONG_SLIDE)}</think>${whole}`,
       "Ollama's reasoning": `Thinking...\n## Plan\n...done thinking.\n\n${whole}`,
+      'an earlier version': `${createAnswer(WRONG_SLIDE)}Wait, here it is:\n${whole}`,
       'CRLF and a byte order mark': `\uFEFF${whole.replaceAll('\n', '\r\n')}`,
     }),
   )('accepts %s', (_, output) => {
@@ -39,7 +40,7 @@ describe('reading an answer', () => {
   })
 
   it('needs no front matter', () => {
-    expect(readAnswer(`Hello\n\n${SLIDE}\n${END_MARKER}`)?.slides).toBe(SLIDE)
+    expect(readAnswer(`Hello\n\n${SLIDE} ${END_MARKER}`)?.slides).toBe(SLIDE)
   })
 
   it.each([
@@ -75,7 +76,7 @@ describe('repairs', () => {
   })
 
   it('asks again if a repair has only the repaired slide', async () => {
-    const others = `\n\n${SLIDE}`.repeat(5)
+    const others = `\n\n${SLIDE}`.repeat(30)
     const { best, prompts } = await requestWith(
       ...[WRONG_SLIDE + others, SLIDE, SLIDE + others].map(text => createAnswer(text)),
     )
@@ -116,8 +117,8 @@ describe('a hostile answer', () => {
     '<img src="other.svg">',
     '<video src="other.mp4"></video>',
     '<iframe src="https://other.example/"></iframe>',
-    'https://other.example/',
-    '<!-- note: see https://other.example/ -->',
+    '<svg>\n<script>a()</script></svg>',
+    '<script>\na()\n</script>',
     '<!-- slide: hide -->\n\n![](other.svg)',
     '<!-- slide: hide start -->\n\n<<< other.yaml\n\n<!-- slide: hide end -->',
     `![](b.drawing.svg)\n\n${fence('svg [b.drawing.svg]', '<svg width="9" height="9"><rect fill="red"/><script>a()</script></svg>')}`,
@@ -132,6 +133,7 @@ describe('a hostile answer', () => {
     'image: other.svg',
     'logo: other.svg',
     'font: a.ttf',
+    'description: See https://other.example',
     'bibliography: other.yaml',
     'downloads:\n  - other.md',
   ])('loses the key %j', async field => {
@@ -144,6 +146,18 @@ describe('a hostile answer', () => {
     const { best } = await requestWith(createAnswer(`${kept} [b](https://example.org/lock?q=1)\n\n${DRAWING}`))
     expect(best?.text).toContain(`${kept} b\n\n${DRAWING}`)
     expect(best?.removals).toMatchObject([{ text: 'https://example.org/lock?q=1' }])
+  })
+
+  it.each([
+    ['## Open http://localhost:3000, then wait', '## Open …, then wait'],
+    ['## Look ![](other.svg)', '## Look'],
+    ['- Mail jo@other.example.', '- Mail ….'],
+    ['Read [https://other.example](https://other.example) too', 'Read … too'],
+    ['[![a](times.svg)](https://other.example)', '![a](times.svg)'],
+    ['<!-- note: see https://other.example/ -->', '<!-- note: see … -->'],
+  ])('keeps the rest of %j', async (line, rest) => {
+    const { answers } = await requestWith(createAnswer(`${SLIDE}\n\n${line}`), createAnswer())
+    expect(answers[0]!.text).toContain(`${SLIDE}\n\n${rest}\n`)
   })
 
   it('is unusable if too much must be removed', async () => {

@@ -51,9 +51,10 @@ it('sends the public text from an empty folder, and saves an outline that passes
 
 it('points out what a repair only declares', () => {
   const repair = `${WRONG_SLIDE}\n<!-- adds: 5 minutes -->\n\n## Cheaper\n<!-- from: none -->\n\nOnly $3`
-  const { stdout } = runWith([createAnswer(WRONG_SLIDE), createAnswer(repair)])
-  expect(stdout).toContain('builds.outline.md:13: 5 minutes (changed in a repair')
-  expect(stdout).toContain('all of "Cheaper" (from: none) (changed in a repair')
+  const { stdout, stderr } = runWith([createAnswer(WRONG_SLIDE), createAnswer(`${repair}\n<!-- note: Is it? -->`)])
+  expect(stderr).toContain('builds.outline.md:13: warning: a repair exempted 5 minutes')
+  expect(stderr).toContain('a repair exempted all of "Cheaper" (from: none)')
+  expect(stdout).toMatch(/facts:\n {2}builds\.outline\.md:13: 5 minutes\n.*remarks:\n.*Is it\?\n/s)
 })
 
 it("never runs a project's scene, and keeps the first answer if its repair fails", () => {
@@ -92,14 +93,17 @@ it('checks the output before the first call', () => {
   expect(files).not.toHaveProperty('prompt-0')
 })
 
-it.each([`The key is ghp_${'aB3dE6gH9'.repeat(4)}`, '<!-- slide: hdie -->'])('sends no article with %s', leak => {
-  const article = { 'builds.md': FILES['builds.md'].replace('## Outlook', `## Outlook\n\n${leak}`) }
-  const { lastLine, files, folder } = runWith([createAnswer()], article)
-  expect(lastLine).toContain('nothing was sent')
-  expect(files).not.toHaveProperty('prompt-0')
-  expect(runPodium('outline builds.md --prompt', folder).stderr).toMatch(/^builds\.md:\d+: warning: /)
-  expect(runWith([createAnswer()], article, ['node model.cjs', '--allow-leaks']).status).toBe(0)
-})
+it.each([`The key is ghp_${'aB3dE6gH9'.repeat(4)}`, '<!-- slide: hdie -->', '<!-- silde: hide -->'])(
+  'sends no article with %s',
+  leak => {
+    const article = { 'builds.md': FILES['builds.md'].replace('## Outlook', `## Outlook\n\n${leak}`) }
+    const { lastLine, files, folder } = runWith([createAnswer()], article)
+    expect(lastLine).toContain('nothing was sent')
+    expect(files).not.toHaveProperty('prompt-0')
+    expect(runPodium('outline builds.md --prompt', folder).stderr).toMatch(/^builds\.md:\d+: warning: /)
+    expect(runWith([createAnswer()], article, ['node model.cjs', '--allow-leaks']).status).toBe(0)
+  },
+)
 
 it("stops the command's children on Ctrl-C", async () => {
   const folder = createProject({ ...FILES, 'model.cjs': STUCK_STAND_IN })

@@ -9,7 +9,16 @@ export interface Allowlist {
   hasLink: (url: string) => boolean
 }
 
-const RE_URL_IN_TEXT = /https?:\/\/[^\s"'<>`]*[^\s"'<>`.,;:)\]]/g
+const RE_EMAIL_ADDRESS = /(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+(?<!\d)\b/g
+const RE_URL_IN_TEXT = /(?:https?:\/\/|\bwww\.)[^\s"'<>`]*[^\s"'<>`.,;:)\]]/g
+
+/** Lists the URLs that Markdown would make of a text's web and email addresses. */
+export function listAutolinks(text: string): string[] {
+  return [
+    ...Array.from(text.matchAll(RE_URL_IN_TEXT), ([url]) => (url.startsWith('www.') ? `http://${url}` : url)),
+    ...Array.from(text.matchAll(RE_EMAIL_ADDRESS), ([address]) => `mailto:${address}`),
+  ]
+}
 
 function normalizeImagePath(url: string): string {
   return decodeUrl(url.replace(RE_CROP, '')).replace(/^\.\/(?!\/)/, '')
@@ -26,7 +35,7 @@ export function createAllowlist({ blocks, imagePaths }: CitedArticle): Allowlist
   const images = findNodes(nodes, 'image').flatMap(({ url }) => imagePaths.get(url) ?? [])
   const links = [
     ...findNodes(nodes, 'link').map(({ url }) => url),
-    ...blocks.flatMap(({ fullText }) => fullText.match(RE_URL_IN_TEXT) ?? []),
+    ...blocks.flatMap(({ fullText }) => listAutolinks(fullText)),
   ]
 
   const imageKeys = new Set(images.map(normalizeImagePath))

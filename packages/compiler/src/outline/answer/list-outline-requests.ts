@@ -9,10 +9,13 @@ import { findRangeMarkers } from '../../parse/privacy/range-markers.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../../transform/normalize-article.ts'
 import { createBlockLookup } from '../drawing-blocks.ts'
+import { listAutolinks } from './allowlist.ts'
 
 export interface OutlineRequests extends AssetRequests {
   /** The URLs on its slides and in its notes. */
   links: string[]
+  /** Such as a script, which another Markdown renderer would run. */
+  hasOmittedHtml: boolean
   /** Hidden content requests nothing until it is shown. */
   hidesContent: boolean
 }
@@ -37,11 +40,14 @@ export function listOutlineRequests(
     normalizeArticle(parsed, { language: 'en', findImage, diagrams: new Map() }),
   )
   const notes = [...directives, ...slideDirectives].flatMap(directive => directive.notes ?? [])
+  const links = findNodes([...tree.children, ...speakerNotes, ...notes], 'link')
+  const { title, subtitle, description } = parsed.meta
   const written = createSourceBlocks(parsed).flatMap(block => block.directives)
 
   return {
     ...assets,
-    links: findNodes([...tree.children, ...speakerNotes, ...notes], 'link').map(({ url }) => url),
+    links: [...links.map(({ url }) => url), ...listAutolinks([title, subtitle, description].join(' '))],
+    hasOmittedHtml: parsed.report.warnings.some(({ code }) => code === 'html-omitted'),
     hidesContent: written.some(({ hide, skip }) => hide || skip) || findRangeMarkers(markdown).ranges.length > 0,
   }
 }

@@ -10,11 +10,14 @@ export interface Answer {
   slides: string
   /** The SVG of each code block, by file name. */
   drawings: Map<string, string>
+  /** Text between the drawings and the end marker, which is on no slide. */
+  remark?: string
 }
 
 export const END_MARKER = '<!-- end of outline -->'
 
 const RE_END_MARKER = /^\s*`?<!--\s*end of outline\s*-->`*\s*$/i
+const RE_MARKER_AFTER_TEXT = /(?<=.)<!-- end of outline -->\s*$/
 const RE_CITATION = /^<!--\s*from\s*:/i
 const RE_HEADING = /^ {0,3}##?\s/
 const RE_DELIMITER = /^\s*---\s*$/
@@ -47,6 +50,14 @@ function removeReasoning(text: string): string[] {
 
   const isOpened = lines.slice(0, findContentStart(lines)).some(line => RE_REASONING_START.test(line))
   return isOpened || findFrontmatter(rest) ? rest : lines
+}
+
+/** A model may correct itself after the marker, by starting again. */
+function selectLastVersion(lines: string[]): string[] {
+  const start = lines.findLastIndex(
+    (line, index) => RE_END_MARKER.test(line) && findFrontmatter(lines.slice(index + 1)),
+  )
+  return lines.slice(start + 1)
 }
 
 /** An unquoted value is text, even with a colon or a `#`. */
@@ -89,8 +100,11 @@ function locateOutline(lines: string[]): { lines: string[]; open: number; close:
  * @returns undefined if it is truncated
  */
 export function readAnswer(output: string): Answer | undefined {
-  const text = output.replace(/\r+\n?/g, '\n').replace(RE_CONTROL_CHARACTER, '')
-  const { lines, open, close } = locateOutline(removeReasoning(text))
+  const text = output
+    .replace(/\r+\n?/g, '\n')
+    .replace(RE_CONTROL_CHARACTER, '')
+    .replace(RE_MARKER_AFTER_TEXT, '\n$&')
+  const { lines, open, close } = locateOutline(selectLastVersion(removeReasoning(text)))
   const end = findEnd(lines)
   if (end === undefined) return undefined
 
@@ -100,7 +114,9 @@ export function readAnswer(output: string): Answer | undefined {
   )
   // The marker may have a fence of its own, or share the drawings'.
   const { kept } = removeWrapper(rest.slice(0, end), open, close)
-  const body = kept.slice(close + 1, findClosingRemark(kept, drawings))
+  const remarkLine = findClosingRemark(kept, drawings) ?? kept.length
+  const remark = kept.slice(remarkLine).filter(line => !RE_FENCE.test(line))
+  const body = kept.slice(close + 1, remarkLine)
   const last = body.findLastIndex(line => line.trim() !== '')
   const hasStrayFence = RE_FENCE.test(body[last] ?? '') && body.filter(line => RE_FENCE.test(line)).length % 2 === 1
 
@@ -108,5 +124,6 @@ export function readAnswer(output: string): Answer | undefined {
     fields: parseFields(lines.slice(open + 1, close)),
     slides: (hasStrayFence ? body.slice(0, last) : body).join('\n').trim(),
     drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
+    remark: remark.join('\n').trim() || undefined,
   }
 }

@@ -28,7 +28,13 @@ const REPLACED_KEYS = new Set(['source', 'minutes', 'lang', 'draft', 'published'
 const MAX_REMOVALS = 100
 /** An outline without a slide isn't read at all. */
 const PLACEHOLDER_SLIDE = '## Slide\n'
-const RE_INLINE_LINK = /(?<!!)\[([^[\]]*)\]\(<?([^\s()<>]*)>?(?: "[^"]*")?\)/g
+/** Its text may be an image. */
+const RE_INLINE_LINK = /(?<!!)\[((?:[^[\]]|\[[^[\]]*\])*)\]\(<?([^\s()<>]*)>?(?: "[^"]*")?\)/g
+/** A heading up to its first markup. */
+const RE_PLAIN_HEADING = /^##? [^!<[{]*/
+const RE_WORD = /(?<![^\s(*|])[^\s(*|]*[^\s()*|.,;:!?]/g
+const RE_MULTILINE_HTML = /^\s*<(?:!--|script|style|svg)/
+const RE_HTML_END = /-->|<\/(?:script|style|svg)>/
 
 function formatAnswer({ fields, slides, drawings }: Answer, settings: OutlineSettings): string {
   const frontmatter = formatOutlineFrontmatter(settings, Object.fromEntries(fields))
@@ -36,14 +42,14 @@ function formatAnswer({ fields, slides, drawings }: Answer, settings: OutlineSet
   return `${[frontmatter, slides.trim(), ...blocks].join('\n\n')}\n`
 }
 
-/** Splits Markdown into lines, but keeps each code block and comment whole. Blank lines in a row become one. */
+/** Splits Markdown into lines, but keeps each code block, comment and script whole. Blank lines in a row become one. */
 function splitIntoParts(markdown: string): string[] {
   const lines = markdown.split('\n')
   const ends = new Map<number, number>()
-  let commentEnd: number | undefined
+  let htmlEnd: number | undefined
   for (const [index, line] of [...lines.entries()].reverse()) {
-    if (line.includes('-->')) commentEnd = index
-    if (line.trimStart().startsWith('<!--') && commentEnd !== undefined) ends.set(index, commentEnd)
+    if (RE_HTML_END.test(line)) htmlEnd = index
+    if (RE_MULTILINE_HTML.test(line) && htmlEnd !== undefined) ends.set(index, htmlEnd)
   }
   visitFences(lines, fence => {
     ends.set(fence.at, fence.end)
@@ -57,6 +63,16 @@ function splitIntoParts(markdown: string): string[] {
     start = end
   }
   return parts
+}
+
+/** Keeps a link's text, and replaces an address that stands alone with an ellipsis. */
+function removeLink(markdown: string, url: string): string {
+  const spellings = [url, `<${url}>`, url.replace(/^mailto:|^http:\/\/(?=www\.)/, '')]
+  const removeAddress = (word: string) => (URL.canParse(url) && spellings.includes(word) ? '…' : word)
+
+  return markdown
+    .replace(RE_INLINE_LINK, (link, text: string, target: string) => (target === url ? text : link))
+    .replace(RE_WORD, removeAddress)
 }
 
 /** Finds the first part that causes a refusal, by binary search. */
@@ -114,11 +130,11 @@ export async function restrictAnswer(
 
     const { index, reason, url } = refused
     const part = parts[index]!
-    const unlinked = part.replace(RE_INLINE_LINK, (link, text: string, target: string) =>
-      target === url ? text : link,
-    )
-    if (unlinked === part) parts.splice(index, 1)
-    else parts[index] = unlinked
+    const unlinked = url ? removeLink(part, url) : part
+    // Without its heading, a slide would join the previous one.
+    const rest = unlinked === part ? RE_PLAIN_HEADING.exec(part)?.[0] : unlinked
+    if (rest === undefined || rest === part) parts.splice(index, 1)
+    else parts[index] = rest
     removals.push({ text: unlinked === part ? part : url!, reason })
   }
 

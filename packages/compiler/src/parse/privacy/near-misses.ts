@@ -3,6 +3,7 @@ import type { Article } from '../../model/article.ts'
 import type { Leak } from '../../model/diagnostics.ts'
 import type { Span } from '../scanner/spans.ts'
 import type { SourceBlock } from './source-block.ts'
+import leven from 'leven'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { hidingWords, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
@@ -20,6 +21,8 @@ const RE_HIDING_COMMENT = new RegExp(
 )
 /** A misspelt range marker. After a lowercase `slide:`, the directive's parser reports it. */
 const RE_RANGE_COMMENT = /^sl\w{2,4}\W+(?:hid(?:e|den)[\W_]*(?:start|begin)|(?:start|begin)[\W_]*hide)\b/i
+/** A word, a separator and a directive that hides. */
+const RE_HIDING_AFTER_WORD = /^(\p{L}+)\s*[:;=,.]\s*(?:this\W+)?(?:hide|skip)(?:\W+(?:start|only))?$/iu
 const MAX_MARKER_LENGTH = 80
 const HIDING_FIX = 'To hide a section, put <!-- slide: hide --> below its heading'
 
@@ -70,12 +73,18 @@ export interface SourceLayers {
   comments: Span[]
 }
 
+/** `silde: hide` or `slide; skip`. */
+function hasMistypedPrefix(words: string): boolean {
+  const prefix = RE_HIDING_AFTER_WORD.exec(words)?.[1]
+  return prefix !== undefined && leven(prefix.toLowerCase(), 'slide') <= 2 && !isHidingDirective(words)
+}
+
 function describeComment(content: string): string | undefined {
   // `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems.
   if (content.length > MAX_MARKER_LENGTH || /^<!--\s*(?:note|slide):/.test(content)) return undefined
 
   const words = content.replace(/^\P{L}+|\P{L}+$/gu, '')
-  if (RE_RANGE_COMMENT.test(words) || RE_HIDING_COMMENT.test(words))
+  if (RE_RANGE_COMMENT.test(words) || RE_HIDING_COMMENT.test(words) || hasMistypedPrefix(words))
     return `this comment doesn't hide the text around it. ${HIDING_FIX}`
 
   const isDisabledDirective = content.includes('<!--', 1)

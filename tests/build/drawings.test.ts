@@ -62,6 +62,25 @@ it('keeps hidden what shared a slide with the file when it was an ordinary image
   expect((await compileWith(body, svg)).output).not.toContain('Secret')
 })
 
+const CODE = `\`\`\`js {1|2-3}\n${`${'x'.repeat(34)}\n`.repeat(10)}\`\`\``
+const BESIDE_CODE = `<!-- slide: layout code-drawing -->\n\n${CODE}\n\n${IMAGE}\n\nA reload replaces it.`
+const NARROW = '<svg viewBox="0 0 400 330"><text x="99" y="99" data-click="1">Entry</text></svg>'
+
+it('puts ten lines of large code beside a drawing, only on request', async () => {
+  const { deck, output } = await compileWith(BESIDE_CODE, NARROW)
+  expect(deck.problems).toEqual([])
+  expect(output).toMatch(/layout: "?code-drawing/)
+  expect(output).toContain('codeSize: 20')
+  expect(output).toContain('closing: 1')
+
+  expect((await compileWith(`${CODE}\n\n${IMAGE}`, NARROW)).output).not.toContain('code-drawing')
+})
+
+it('names the width that fits beside code', async () => {
+  const { deck } = await compileWith(BESIDE_CODE)
+  expect(deck.warnings).toEqual([expect.stringContaining('868 wide, but only 400 fits')])
+})
+
 it('warns if other content shrinks the text', async () => {
   const { deck } = await compileWith(`<!-- slide: layout picture-text -->\n\n${IMAGE}\n\nA reload replaces it.`)
   expect(deck.warnings).toEqual([expect.stringContaining("makes this drawing's text too small")])

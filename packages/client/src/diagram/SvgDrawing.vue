@@ -3,6 +3,7 @@ import type { ParsedDrawing } from '../drawing-registry.ts'
 import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
 import { listPrintedSteps } from '../picture-steps.ts'
 import { useNav, useSlideContext } from '../slide/client.ts'
+import { highlightLines } from '../slide/highlight-lines.ts'
 import { printClicksBySlide } from '../slide/print-clicks.ts'
 import SlideFooter from '../slide/SlideFooter.vue'
 import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
@@ -13,7 +14,7 @@ import { listDrawingSteps, renderDrawingState } from './drawing-states.ts'
 /** A compiled `.drawing.svg`, revealed click by click. */
 const props = defineProps<{ drawing: ParsedDrawing; alt?: string; captions?: string[] }>()
 
-const { $page, $renderContext } = useSlideContext()
+const { $frontmatter, $page, $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
 const { printed, slide } = useSlidevElements()
 const isSinglePagePrint = useSinglePagePrint()
@@ -22,7 +23,8 @@ const root = useTemplateRef<SVGSVGElement>('root')
 const { attributes, content } = props.drawing
 const steps = computed(() => listDrawingSteps(props.drawing, props.captions))
 const staticClicks = listPrintedSteps(steps.value).map(({ frame }) => frame)
-const step = useSteps(steps.value.length - 1)
+// Beside code, the drawing shares the clicks of the highlights instead of following them.
+const step = useSteps(steps.value.length - 1, $frontmatter.layout === 'code-drawing' ? 1 : undefined)
 
 const isLive = computed(() => !isPrintMode.value && $renderContext.value === 'slide')
 const shown = computed(() => {
@@ -33,6 +35,12 @@ const markup = computed(() => renderDrawingState(content, shown.value.frame))
 
 const extraPages = shallowRef<Element[]>([])
 
+/** Gives the code beside a printed drawing the highlight of the same click, instead of its last. */
+function syncHighlight(page: Element, click: number): void {
+  const lines: number[] | undefined = $frontmatter.highlights?.[click]
+  if (lines) highlightLines(page, index => lines.includes(index))
+}
+
 /** Copies the printed page, whatever its layout, with the drawing at another click and without the footer. */
 function copyPage(page: Element, click: number): Element {
   const index = [...page.querySelectorAll('svg')].indexOf(root.value!)
@@ -42,6 +50,7 @@ function copyPage(page: Element, click: number): Element {
   copy.id = `${page.id}-drawing-${index}-${click}`
   svg.innerHTML = renderDrawingState(content, click)
   if (props.captions) svg.nextElementSibling!.textContent = steps.value[click]!.caption ?? ''
+  if (click !== staticClicks.at(-1)) syncHighlight(copy, click)
   copy.querySelector('.slide-footer')?.remove()
   return copy
 }
@@ -54,6 +63,7 @@ onMounted(async () => {
 
   printClicksBySlide.set($page.value, staticClicks)
   extraPages.value = staticClicks.slice(1).map(click => copyPage(page, click))
+  syncHighlight(page, staticClicks[0]!)
   page.after(...extraPages.value)
 })
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { parseRangeString } from '@slidev/parser/utils'
 import { useTemplateRef, watchPostEffect } from 'vue'
+import { highlightLines } from '../slide/highlight-lines.ts'
 import { useSteps } from '../slide/useSteps.ts'
 
 /** Line numbers and line highlighting, like Slidev's builtin/CodeBlockWrapper.vue. */
@@ -20,13 +21,7 @@ watchPostEffect(() => {
   const lines = root.value.querySelectorAll('code > .line')
   const first = startLine ?? 1
   const highlighted = new Set(parseRangeString(lines.length + first - 1, range))
-  lines.forEach(({ classList }, index) => {
-    const isHighlighted = highlighted.has(first + index)
-    for (const prefix of ['', 'slidev-code-']) {
-      classList.toggle(`${prefix}highlighted`, isHighlighted)
-      classList.toggle(`${prefix}dishonored`, !isHighlighted)
-    }
-  })
+  highlightLines(root.value, index => highlighted.has(first + index))
 })
 </script>
 

@@ -15,9 +15,9 @@ const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale ur
 const PODIUM_KEYS =
   toSet(`actor affiliations articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
   cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date
-  denseCode description footnoteHeight formulaScale framed gallery grid itemClicks kicker kind missing nameSize night
+  denseCode description footnoteHeight formulaScale framed gallery grid highlights itemClicks kicker kind missing nameSize night
   opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections sideWidth size source subtitle textSize
-  titleSize updated`)
+  titleSize updated endLink finalClaim`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 

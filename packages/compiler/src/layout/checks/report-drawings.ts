@@ -2,17 +2,13 @@ import type { Image, RootContent } from 'mdast'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { FoundDrawing } from '../../model/image-lookup.ts'
 import type { Slide } from '../../model/slide.ts'
-import { isImageBlock } from '../../model/blocks.ts'
+import { isImageBlock, isText } from '../../model/blocks.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
-import { body, columns, MIN_DRAWING_SCALE } from '../../text/measure/geometry.ts'
+import { body, columns, drawingSpace, MIN_DRAWING_SCALE } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
 import { getRole } from '../layouts/registry.ts'
-
-/** The picture layout gives a drawing this much of its margins, in px. */
-const EXTRA_HEIGHT = 22
-const CAPTION_HEIGHT = 40
 
 /** Estimates the scale at which a drawing fits beside or between the slide's other content. */
 function estimateScale({ data }: Image, slide: Slide): number {
@@ -21,9 +17,9 @@ function estimateScale({ data }: Image, slide: Slide): number {
   if (slide.layout === 'comparison') return columns.half / width
 
   const blocks = getSlideBlocks(slide)
-  const text = blocks.filter(block => !isImageBlock(block))
-  const space = getAvailableHeight(slide) + EXTRA_HEIGHT - measureBlocks(text, columns.full, body, 'normal')
-  return (space / findNodes(blocks, 'image').length - (data?.captionList ? CAPTION_HEIGHT : 0)) / height
+  const text = blocks.filter(block => (slide.layout === 'code-drawing' ? isText(block) : !isImageBlock(block)))
+  const space = getAvailableHeight(slide) + drawingSpace.extraHeight - measureBlocks(text, columns.full, body, 'normal')
+  return (space / findNodes(blocks, 'image').length - (data?.captionList ? drawingSpace.captionHeight : 0)) / height
 }
 
 function reportShrunkDrawings(slide: Slide, report: Reporter): void {
@@ -31,8 +27,20 @@ function reportShrunkDrawings(slide: Slide, report: Reporter): void {
     if (!image.data?.svgDrawing?.labels.length || estimateScale(image, slide) >= MIN_DRAWING_SCALE) continue
 
     const message = "the slide's other content makes this drawing's text too small. Keep only a title and one line"
-    report.warn(image.position?.start.line ?? slide.source.first, message, 'drawing')
+    report.warn(slide.source.first, message, 'drawing')
   }
+}
+
+/** A drawing that is only a little too wide is still legible, so it gets a notice. */
+function reportWideDrawing(slide: Slide, report: Reporter): void {
+  const [image] = findNodes(slide.body, 'image')
+  const width = image?.data?.width ?? 0
+  const available = drawingSpace.widthBesideCode
+  if (width <= available) return
+
+  const message = `this drawing is ${width} wide, but only ${available} fits beside code, so it shrinks. Redraw it in viewBox="0 0 ${available} 330"`
+  const level = available / width < MIN_DRAWING_SCALE ? 'warn' : 'notify'
+  report[level](slide.source.first, message, 'drawing')
 }
 
 function reportProblems({ file, lineOffset = 0, problems }: FoundDrawing, report: Reporter): void {
@@ -54,6 +62,7 @@ export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], rep
 
   for (const drawing of byLocation.values()) reportProblems(drawing, report)
   for (const slide of slides) {
+    if (slide.layout === 'code-drawing') reportWideDrawing(slide, report)
     if (getRole(slide) !== 'cover') reportShrunkDrawings(slide, report)
   }
 }

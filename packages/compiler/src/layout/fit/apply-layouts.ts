@@ -10,6 +10,7 @@ import { getDiagramProps } from '../layouts/images.ts'
 import { LAYOUTS, resolveLayout } from '../layouts/registry.ts'
 import { arrangeListItems, arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
+import { attachCredit } from './footnotes.ts'
 import { growCode } from './grow-code.ts'
 import { reuseFit } from './reuse-fit.ts'
 
@@ -25,6 +26,7 @@ export function applyLayouts(fitted: Slide[], { language, report }: FitContext):
     .flatMap(
       slide => items.get(slide) ?? (slide.isArranged ? reuseFit('arrange', arrangeOrFit, slide, context) : slide),
     )
+    .map(slide => attachCredit(slide, language))
     .map(growCode)
     .map(addFrameProps)
     .map(addCodeTitles)
@@ -62,7 +64,7 @@ function addRightChoices(slide: Slide): Slide {
 
 /** Puts a label above each titled code block that shares its slide. The code layouts have a bar for theirs. */
 function addCodeTitles(slide: Slide): Slide {
-  if (!['stack', 'comparison', 'code-pair'].includes(slide.layout)) return slide
+  if (!['stack', 'comparison', 'code-pair', 'code-drawing'].includes(slide.layout)) return slide
   const addTitles = (blocks: RootContent[]) =>
     blocks.flatMap((block, at): RootContent[] => {
       const title = findCodeLabel(block, blocks[at - 1])

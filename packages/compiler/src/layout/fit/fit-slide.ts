@@ -74,7 +74,9 @@ function toFallbackLayout(input: Slide): Slide {
 }
 
 function fitWhole(slide: Slide, language: string, canStack = slide.isVerbatim): Slide | undefined {
-  if (slide.body.some(isImageBlock)) return slide.isVerbatim ? tryFitDiagramStack(slide) : undefined
+  if (slide.body.some(isImageBlock) && arrangeSlide(slide, language)?.layout !== 'code-drawing')
+    return slide.isVerbatim ? tryFitDiagramStack(slide) : undefined
+
   const [only, ...others] = fitContent(slide, { language, report: createReporter('') })
   const getText = (some: Slide) => toPlainText(getPlacedBlocks(some)).replaceAll(/\s/g, '')
   if (only && others.length === 0 && getText(only) === getText(slide)) return only

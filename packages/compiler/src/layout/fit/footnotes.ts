@@ -3,8 +3,9 @@ import type { Code, List, Nodes, Paragraph, PhrasingContent } from 'mdast'
 import type { Math } from '../../model/mdast.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
+import { isImageBlock } from '../../model/blocks.ts'
 import { createReporter } from '../../model/diagnostics.ts'
-import { createText, toPlainText } from '../../model/nodes.ts'
+import { createText, toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph, getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { renderFormula } from '../../text/math/render-formula.ts'
 import { columns } from '../../text/measure/geometry.ts'
@@ -13,6 +14,7 @@ import { sliceInline } from '../../text/prose/split-sentences.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { findFootnoteNumbers, listPublicBlocks } from '../../transform/public-content.ts'
+import { splitCredits } from '../layouts/credits.ts'
 import { getRole, LAYOUTS } from '../layouts/registry.ts'
 import { fitsOnOneSlide } from './fit-slide.ts'
 import { fitWithPinnedText } from './keep-pinned-text.ts'
@@ -111,6 +113,36 @@ export function reserveFootnoteSpace(slides: Slide[], context: TransformContext)
     const parts = reuseFit('footnotes', refitAboveFootnotes, reserved, context)
     return parts ? parts.map((part, at) => ({ ...part, directives: at === 0 ? slide.directives : [] })) : [slide]
   })
+}
+
+/**
+ * Moves an outline's credit from the text to its image, where an article's already is. It runs after the layout is
+ * chosen, so that the slide keeps that layout.
+ */
+export function attachCredit(slide: Slide, language: string): Slide {
+  const [image, ...others] = slide.slots[0]?.nodes ?? []
+  if (!slide.isVerbatim || !LAYOUTS[slide.layout].slot || !image || !isImageBlock(image)) return slide
+
+  const { text, credits } = splitCredits(slide.body, language)
+  const { drawing, svgDrawing } = image.children[0].data ?? {}
+  // A diagram's stage reaches the bottom edge.
+  if (credits.length === 0 || (drawing && !svgDrawing)) return slide
+
+  const credit = joinParts(credits, ' · ')
+  const nodes = [withData(image, { credit }), ...others]
+  const closing = slide.body.slice(slide.body.length - Number(slide.props.closing ?? 0))
+
+  return {
+    ...slide,
+    body: text,
+    slots: slide.slots.with(0, { name: 'picture', nodes }),
+    footnoteHeight: (slide.footnoteHeight ?? 0) + measureFootnotes([createParagraph(credit)], columns.full),
+    props: {
+      ...slide.props,
+      caption: slide.props.caption ? text.length : 0,
+      closing: splitCredits(closing, language).text.length,
+    },
+  }
 }
 
 /** Puts the footnotes in the space that was reserved for them, and reports those that it can't hold. */

@@ -1,9 +1,10 @@
 import type { Code } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { isImageBlock } from '../../model/blocks.ts'
 import { createText } from '../../model/nodes.ts'
 import { countGutterColumns } from '../../text/code/line-marks.ts'
 import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
-import { code as codeType, columns, padding } from '../../text/measure/geometry.ts'
+import { codeSizes, code as codeType, columns, drawingSpace, padding } from '../../text/measure/geometry.ts'
 import { countCodeColumns, countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { findSideTitleSize, getFigureHeight, measureClosing } from './measure.ts'
 
@@ -26,7 +27,7 @@ function findWholeCode({ figure }: SlideContent): Code | undefined {
 }
 
 /** Finds the largest size at which the code fits without wrapping a line. */
-function findSize(code: Code, sizes: number[], width: number, height: number, leading = codeType.lineHeight) {
+function findSize(code: Code, sizes: readonly number[], width: number, height: number, leading = codeType.lineHeight) {
   const lines = code.value.split('\n')
   const gutter = countGutterColumns(code)
   const tall = sizes.filter(size => lines.length * size * leading <= height)
@@ -70,6 +71,10 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
 
 const PAIR = { gap: 24, titleSize: 20, titleHeight: 30 }
 
+function wrapsTitle(title: string, width: number): boolean {
+  return countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1
+}
+
 /** An outline's two narrow code blocks, side by side. An article's are steps, which read from top to bottom. */
 export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const { figures } = content
@@ -77,11 +82,37 @@ export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arran
 
   const width = (columns.full - PAIR.gap) / 2
   const titles = figures.flatMap(code => code.data?.title ?? [])
-  if (titles.some(title => countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1))
-    return undefined
+  if (titles.some(title => wrapsTitle(title, width))) return undefined
 
   const height = getFigureHeight(content, space) - 2 * padding.code.y - (titles.length > 0 ? PAIR.titleHeight : 0)
   const sizes = figures.map(code => findSize(code, UNWRAPPED_CODE_SIZES, width - 2 * padding.code.x, height) ?? 0)
   const size = Math.min(...sizes)
   return size ? { sizes: { code: size } } : undefined
+}
+
+/** Leaves 34 columns at 20 px beside a drawing. */
+const NARROW_PADDING = 16
+
+/** A code block beside a drawing. Only on request, because the two then share their clicks. */
+export function arrangeCodeDrawing(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { lead, figures, closing } = content
+  const code = figures.find(block => block.type === 'code')
+  const drawing = figures.find(isImageBlock)
+  const { svgDrawing, captionList } = drawing?.children[0].data ?? {}
+  if (!space.isRequested || figures.length !== 2 || !code || !drawing || !svgDrawing) return undefined
+
+  const width = columns.full - PAIR.gap - drawingSpace.widthBesideCode
+  const { title, marks } = code.data ?? {}
+  if (title && wrapsTitle(title, width)) return undefined
+
+  const labels = (title ? PAIR.titleHeight : 0) + (captionList ? drawingSpace.captionHeight : 0)
+  const height = getFigureHeight(content, space) + drawingSpace.extraHeight - labels - 2 * padding.code.y
+  const size = findSize(code, codeSizes, width - 2 * NARROW_PADDING, height)
+  if (!size) return undefined
+
+  return {
+    sizes: { code: size },
+    body: [...lead, code, drawing, ...closing],
+    props: { highlights: marks?.highlights ?? [] },
+  }
 }

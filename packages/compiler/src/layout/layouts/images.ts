@@ -11,6 +11,7 @@ import { findNodes } from '../../model/tree.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { getMaxImageWidth } from '../../text/measure/image-width.ts'
+import { splitCredits } from './credits.ts'
 import {
   getCaptionHeight,
   getFigureHeight,
@@ -89,9 +90,16 @@ function findScalableImage({ figures }: SlideContent): Image | undefined {
   return image?.data?.width !== undefined && !image.data.drawing && !isMediaFile(image.url) ? image : undefined
 }
 
-function arrangeInColumn(content: SlideContent, space: SlideSpace, column: SideColumn): Arrangement | undefined {
+function listTextBlocks({ lead, figures, closing }: SlideContent): RootContent[] {
+  return [...lead, ...figures.filter(block => !isImageBlock(block)), ...closing]
+}
+
+function arrangeInColumn(
+  blocks: RootContent[],
+  space: SlideSpace,
+  column: Omit<SideColumn, 'image'>,
+): Arrangement | undefined {
   const { width, titleSizes } = column
-  const blocks = [...content.lead, ...content.figures.filter(block => !isImageBlock(block)), ...content.closing]
 
   for (const [size, text] of TEXT_SIZES) {
     const height = getFullHeight(space) - COLUMN_GAP - measureBlocks(blocks, width - 8, body, size)
@@ -110,7 +118,7 @@ function arrangeInNarrowColumn(content: SlideContent, space: SlideSpace): Arrang
   const elsewhere = Math.max(below, getWidthIn(image, COLUMN.image))
   if (elsewhere >= SAME_SIZE * getWidthIn(image, NARROW_COLUMN.image)) return undefined
 
-  const arrangement = arrangeInColumn(content, space, NARROW_COLUMN)
+  const arrangement = arrangeInColumn(listTextBlocks(content), space, NARROW_COLUMN)
   const paragraphs = findNodes([...content.lead, ...content.figures, ...content.closing], 'paragraph').filter(isText)
   const size = arrangement?.sizes.text ?? 0
   const breaksWord = paragraphs.some(({ children }) => measureText(children, size, NARROW_COLUMN.width, 1) === Infinity)
@@ -130,7 +138,10 @@ export function arrangeImageBesideText(content: SlideContent, space: SlideSpace)
   const isImage = content.figure !== undefined && isImageBlock(content.figure)
   const isChosen = (isImage && (space.isRequested || isLargerBeside(content, space))) || hasTextBesideImage(content)
 
-  return arrangeInNarrowColumn(content, space) ?? (isChosen ? arrangeInColumn(content, space, COLUMN) : undefined)
+  return (
+    arrangeInNarrowColumn(content, space) ??
+    (isChosen ? arrangeInColumn(listTextBlocks(content), space, COLUMN) : undefined)
+  )
 }
 
 /** Whether an image is smaller with its text than with a caption of one line, wherever the text goes. */
@@ -143,11 +154,28 @@ export function isShrunkByText(content: SlideContent, space: SlideSpace): boolea
   return (isBeside ? getWidthIn(image, COLUMN.image) : getWidthBelow(image, content, space)) < SAME_SIZE * alone
 }
 
+/** An outline's credit is still among its text, but takes none of that room. */
+function listPhotoText(content: SlideContent, { isVerbatim, language }: SlideSpace): RootContent[] {
+  const blocks = listTextBlocks(content)
+  return isVerbatim ? splitCredits(blocks, language).text : blocks
+}
+
+const HALF_COLUMN = { width: 394, titleSizes: [44, 38, 32] }
+
+/** An image cropped to fill half of the slide, beside its title and text. Its footnotes lie on the image. */
+export function arrangeHalfPhoto(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  if (!space.isRequested || !findScalableImage(content)) return undefined
+  return arrangeInColumn(listPhotoText(content, space), { ...space, footnoteHeight: 0 }, HALF_COLUMN)
+}
+
 /** An image cropped to run from edge to edge above its title. Only on request: nothing tells a photograph from a chart. */
-export function arrangePhoto({ lead, figure, closing }: SlideContent, space: SlideSpace): Arrangement | undefined {
+export function arrangePhoto(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { figure } = content
   if (!space.isRequested || !figure || !isImageBlock(figure) || figure.children[0].data?.drawing) return undefined
+
   // All the text is below the photograph.
-  return measureCaption([...lead, ...closing]) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
+  const text = listPhotoText(content, space).filter(isText)
+  return measureCaption(text) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
 }
 
 /** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */

@@ -10,12 +10,18 @@ import { pickQuote, pickSentences, pickStatement } from '../selection/pick-block
 import { NOTE_TYPE } from '../title-slides/measure.ts'
 import { arrangeBars } from './bars.ts'
 import { arrangeCards } from './cards.ts'
-import { arrangeCodePair, arrangeTallCode, arrangeTerminal } from './code.ts'
+import { arrangeCodeDrawing, arrangeCodePair, arrangeTallCode, arrangeTerminal } from './code.ts'
 import { parseContent } from './content.ts'
 import { arrangeFigure, arrangeFigures } from './figures.ts'
 import { arrangeFormula } from './formula.ts'
 import { arrangeGallery, canShareSlide, captionWithAltText } from './gallery.ts'
-import { arrangeImageBesideText, arrangePhoto, arrangePlaceholder, hasTextBesideImage } from './images.ts'
+import {
+  arrangeHalfPhoto,
+  arrangeImageBesideText,
+  arrangePhoto,
+  arrangePlaceholder,
+  hasTextBesideImage,
+} from './images.ts'
 import { arrangeLinks, arrangeLongList, arrangeShortList } from './lists.ts'
 import { getCaptionHeight, hasLongText } from './measure.ts'
 import { arrangeProsAndCons } from './pros-cons.ts'
@@ -120,6 +126,11 @@ export const LAYOUTS: LayoutTable = {
     hasCaption: true,
   }),
   'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true }),
+  'code-drawing': defineLayout({
+    needs: 'a code block of about 10 lines of 34 characters, then a `.drawing.svg`, and no list or pause',
+    arrange: arrangeCodeDrawing,
+    hasCaption: true,
+  }),
   'code': defineLayout({
     needs: 'a code block',
     matches: ({ figure }) => figure?.type === 'code',
@@ -153,6 +164,13 @@ export const LAYOUTS: LayoutTable = {
     needs: 'an image, and at most two lines of text',
     arrange: arrangePhoto,
     hasCaption: true,
+    slot: 'picture',
+  }),
+  'photo-half': defineLayout({
+    needs: 'one photo, at most about 40 words of text or list items, and no pause',
+    arrange: arrangeHalfPhoto,
+    hasSideTitle: true,
+    hasList: true,
     slot: 'picture',
   }),
   'picture-text': defineLayout({

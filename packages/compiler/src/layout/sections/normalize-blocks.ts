@@ -93,7 +93,7 @@ function isPlot(block: RootContent, previous: RootContent | undefined): boolean 
 }
 
 /** Narrower than `isCredit`, because nothing else marks the line as a caption. */
-const RE_PLAIN_CREDIT =
+export const RE_PLAIN_CREDIT =
   /^(?:(?:image |photo )?(?:source|cr[eé]dit|quelle|fuente|photo|foto)s?\s?:|(?:photo|image|illustration) (?:by|courtesy)\b).{2,160}$/i
 
 /** Marks a line such as "Source: …" below an image, or below its caption, as a caption. */

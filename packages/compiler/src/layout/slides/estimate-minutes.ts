@@ -38,8 +38,10 @@ function countBlockClicks(node: Nodes): number {
 function countClicks(slide: Slide, isIncremental: boolean): number {
   const list = isIncremental ? slide.body.find(block => block.type === 'list') : undefined
   const steps = Math.max(0, slide.cues.length - 1)
+  const clicks = getSlideBlocks(slide).map(countBlockClicks)
+  const blockClicks = slide.config.layout === 'code-drawing' ? Math.max(0, ...clicks) : sum(clicks)
 
-  return steps + (list?.children.length ?? 0) + sum(getSlideBlocks(slide).map(countBlockClicks))
+  return steps + (list?.children.length ?? 0) + blockClicks
 }
 
 function estimateSlide(slide: Slide, { article, language }: TransformContext): number {

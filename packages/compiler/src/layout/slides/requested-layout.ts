@@ -1,7 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Slide, Slot } from '../../model/slide.ts'
 import type { SectionInput } from './create-slide.ts'
-import { isImageBlock, isNotesOnly, stripNameMarkup } from '../../model/blocks.ts'
+import { isImageBlock, isNotesOnly, isText, stripNameMarkup } from '../../model/blocks.ts'
 import { sortByOrder } from '../../model/slide.ts'
 import { LAYOUTS, placeBlocks, resolveLayout } from '../layouts/registry.ts'
 import { selectLead } from '../selection/excerpts.ts'
@@ -12,10 +12,21 @@ export function createRequestedSlide(blocks: RootContent[], input: SectionInput)
   const { config, illustration, context } = input
   if (illustration) return undefined
   if (config.picture === 'beside') return createImageTextSlide(blocks, input)
+  if (config.layout === 'code-drawing' || config.layout === 'photo-half') return createSideBySideSlide(blocks, input)
 
   const pick = config.layout && LAYOUTS[resolveLayout(config.layout)].pick
   const picked = pick?.({ blocks, language: context.language, selectText: () => selectLead(blocks, context) })
   return picked && placeBlocks(createSlideFrom(blocks, input, { notes: picked.notes }), picked.shown)
+}
+
+/** Keeps a section's only image on one slide with its code or list, and with a selection of its text. */
+function createSideBySideSlide(blocks: RootContent[], input: SectionInput): Slide | undefined {
+  const figures: RootContent[] = blocks.filter(block => !isText(block) && !isNotesOnly(block))
+  if (figures.length > 2 || figures.filter(isImageBlock).length !== 1) return undefined
+
+  const text = blocks.filter(block => !figures.includes(block))
+  const { shown, notes } = selectLead(text, input.context)
+  return placeBlocks(createSlideFrom(blocks, input, { notes }), sortByOrder([...shown, ...figures]))
 }
 
 /** Puts the surrounding text and list next to one image. */

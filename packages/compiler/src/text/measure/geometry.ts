@@ -47,6 +47,8 @@ export const codeSizes = [32, 28, 25, 22, 20, 18, 16, 14.5] as const
 /** Font size of inline code relative to the text. */
 export const inlineCodeScale = 0.9
 
+/** A drawing takes `extraHeight` from the body's margins, and gives `captionHeight` to the captions of its clicks. */
+export const drawingSpace = { extraHeight: 22, captionHeight: 40, widthBesideCode: 400 } as const
 /** Below this, a drawing's `small` label of 18 px has less than 14 px. */
 export const MIN_DRAWING_SCALE = 14 / 18
 

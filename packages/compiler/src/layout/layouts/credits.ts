@@ -1,0 +1,39 @@
+import type { PhrasingContent, RootContent } from 'mdast'
+import { isCredit, isItalic, isText } from '../../model/blocks.ts'
+import { toPlainText } from '../../model/nodes.ts'
+import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
+import { RE_PLAIN_CREDIT } from '../sections/normalize-blocks.ts'
+
+/** What marks a sentence of a caption as a credit: a label, a licence, or a chain of agencies such as NASA/JPL. */
+const RE_CREDIT_MARK = /^\(?(?:(?:Image|Photo) c|[Cc])redits?:|^(?:©|CC[ -]BY\b)|\b(?:NASA|ESA|ESO|NOAA|USGS)\/\p{Lu}/u
+
+interface CreditedText {
+  text: RootContent[]
+  credits: PhrasingContent[][]
+}
+
+function splitCredit(block: RootContent, language: string): CreditedText {
+  const uncredited = { text: [block], credits: [] }
+  // The foot of a slide can't appear on a click.
+  if (!isText(block) || block.data?.startsClick) return uncredited
+  if (isCredit(block) || RE_PLAIN_CREDIT.test(toPlainText(block))) return { text: [], credits: [block.children] }
+  if (!isItalic(block)) return uncredited
+
+  const flat = flattenInline(block.children)
+  const sentences = splitSentences(flat, language)
+  const index = sentences.findIndex(({ start, end }) =>
+    [RE_CREDIT_MARK, RE_PLAIN_CREDIT].some(pattern => pattern.test(flat.slice(start, end))),
+  )
+  if (index < 0) return uncredited
+
+  return {
+    text: index > 0 ? [{ ...block, children: sliceInline(block.children, 0, sentences[index - 1]!.end) }] : [],
+    credits: [sliceInline(block.children, sentences[index]!.start, Infinity)],
+  }
+}
+
+/** Separates the credits from an image's text. A credit is a paragraph of its own, or the end of a caption in italics. */
+export function splitCredits(blocks: RootContent[], language: string): CreditedText {
+  const parts = blocks.map(block => splitCredit(block, language))
+  return { text: parts.flatMap(({ text }) => text), credits: parts.flatMap(({ credits }) => credits) }
+}

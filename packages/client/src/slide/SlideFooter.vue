@@ -51,7 +51,9 @@ const hasAnswered = computed(() => readerAnswers.has($page.value - 1))
 
 /** A cover, a divider and an ending have no footer, unless it has an answer to show. */
 const isVisible = computed(() => {
-  const { layout, framed, qrCode } = $frontmatter
+  const { layout, framed, qrCode, finalClaim, endLink } = $frontmatter
+  if (finalClaim) return hasAnswered.value && !endLink
+
   const isTitleSlide = ['cover', 'section'].includes(layout) || (layout === 'end' && !framed) || qrCode !== undefined
   return !isTitleSlide || hasAnswered.value
 })

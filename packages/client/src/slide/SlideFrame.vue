@@ -111,6 +111,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
         'narrow-side': $frontmatter.sideWidth,
         'has-map': mapActor,
         'opens-chapter': $frontmatter.opensChapter,
+        'final-claim': $frontmatter.finalClaim,
         'dense-code': $frontmatter.denseCode,
         'has-footnotes': $frontmatter.footnoteHeight,
       },
@@ -120,7 +121,7 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
     :data-footer-end="$frontmatter.footnoteHeight && !side ? undefined : (footer?.[1] ?? main ?? surface)"
     :style="[sizes, actorColours]"
   >
-    <header class="slide-head" :class="side && `on-${side}`">
+    <header class="slide-head" :class="$frontmatter.finalClaim ? 'on-field' : side && `on-${side}`">
       <slot name="kicker">
         <p v-if="$frontmatter.kicker" class="slide-kicker">
           {{ $frontmatter.section }}
@@ -154,6 +155,14 @@ const Closing: FunctionalComponent = () => divideBlocks().closing.map(preventHyp
     </div>
     <div v-if="$frontmatter.footnoteHeight" class="slide-foot" :class="`on-${(side && main) ?? 'paper'}`">
       <Footnotes />
+    </div>
+    <div v-if="$frontmatter.endLink" class="claim-link on-field">
+      <p :style="{ fontSize: `${$frontmatter.endLink.size}px` }">
+        <a :href="$frontmatter.endLink.url" target="_blank" rel="noopener">
+          <b v-if="$frontmatter.endLink.text">{{ $frontmatter.endLink.text }} · </b>
+          <span dir="ltr">{{ $frontmatter.endLink.address }}</span>
+        </a>
+      </p>
     </div>
   </div>
 </template>

@@ -9,6 +9,7 @@ import type { ImageLookup } from '../model/image-lookup.ts'
 import { locateLine } from '../model/article.ts'
 import { ArticleError } from '../model/diagnostics.ts'
 import { isMediaUrl } from '../model/media.ts'
+import { getStartLine } from '../model/nodes.ts'
 import { getLoadedBibtexParser } from '../parse/citations/bibliography.ts'
 import * as bundle from './v0.9/bundle.js'
 
@@ -62,6 +63,13 @@ function runBundle(source: string, { meta }: Article, options: HidingOptions): H
   })
   if (!parts) throw new Error('0.9.0 does not read this directive')
   return { ...parts, mediaUrls: findImage && [...mediaUrls] }
+}
+
+/** 0.9.0 has no slide for a final claim, so it can't remove one. Such a section must not become a slide today. */
+export function hidesLastSection(article: Article): boolean {
+  const heading = article.tree.children.findLast(({ type }) => type === 'heading')
+  const start = heading ? getStartLine(heading, article) : 0
+  return article.slideDirectives.some(({ hide, line }) => hide && line >= start)
 }
 
 /**

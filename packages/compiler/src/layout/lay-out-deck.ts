@@ -29,6 +29,8 @@ import { addCoverAndClosing } from './title-slides/cover-and-closing.ts'
 export interface LayoutHooks {
   /** Text that looks like a byline or a biography stays on its slide. */
   keepsBoilerplate?: boolean
+  /** `slide: end` can make the last section the ending. */
+  allowsFinalClaim?: boolean
   createSlides?: (structure: ArticleStructure, context: DeckContext) => Slide[]
   /** Runs after all transforms. */
   finishSlides?: (slides: Slide[]) => Slide[]
@@ -82,7 +84,8 @@ function createDraft(deck: DeckContext, options: CompileOptions, hooks: LayoutHo
   const paged = hooks.createSlides ? deck.article : joinDeckPages(deck.article, deckConfig?.slides)
   const keepsBoilerplate = hooks.keepsBoilerplate ?? paged !== deck.article
   const joined = joinCjkLines(paged, language)
-  const { article, structure } = prepareSections(joined, keepsBoilerplate, options.defaults)
+  const meta = { ...joined.meta, bareHeadings: deckConfig?.bareHeadings ?? joined.meta.bareHeadings }
+  const { article, structure } = prepareSections({ ...joined, meta }, { ...hooks, keepsBoilerplate }, options.defaults)
   const { report } = article
 
   const { faces, ...branding } = resolveBranding(article.meta.look, options, report.warn)
@@ -99,10 +102,10 @@ function createDraft(deck: DeckContext, options: CompileOptions, hooks: LayoutHo
 /** Splits the article into sections, and moves a byline to its authors. */
 function prepareSections(
   article: Article,
-  keepsBoilerplate: boolean,
+  { keepsBoilerplate, allowsFinalClaim }: LayoutHooks,
   defaults: readonly ArticleDefaults[] = [],
 ): Pick<TransformContext, 'article' | 'structure'> {
-  const structure = buildStructure(article)
+  const structure = buildStructure(article, allowsFinalClaim)
   const isKept = (block: RootContent) => keepsBoilerplate || isMarked(block, { article })
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
   const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })

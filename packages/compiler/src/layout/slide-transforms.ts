@@ -55,7 +55,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
 ]
 
 /** Shows the section names above the title instead of in the footer. */
-function addKickers(slides: Slide[], { options }: TransformContext): Slide[] {
-  if (options.deckConfig?.bareHeadings !== 'kicker') return slides
+function addKickers(slides: Slide[], { article }: TransformContext): Slide[] {
+  if (article.meta.bareHeadings !== 'kicker') return slides
   return slides.map(slide => ({ ...slide, props: { ...slide.props, kicker: true } }))
 }

@@ -45,6 +45,8 @@ export interface ArticleMeta {
   footer?: string
   /** Shows every paragraph in full instead of selected passages. */
   density?: 'reading' | 'slides'
+  /** What a heading with subsections but no content becomes. The deck config's value replaces it. */
+  bareHeadings?: 'section' | 'kicker'
   /** Theme, logo, colour and font. */
   look?: Branding
   /** The built-in talk that the article adapts. */

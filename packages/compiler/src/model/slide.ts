@@ -26,7 +26,7 @@ export interface Slide {
   chapterIds?: string[]
   /** Its route alias, unique in the deck. */
   alias: string
-  /** The aliases of slides that `--minutes` dropped, whose URLs lead here. */
+  /** Other aliases whose URLs lead here, such as those of slides that `--minutes` dropped. */
   droppedAliases?: string[]
   /** Lines of the article that it comes from. `file` is set if that is the base article. */
   source: { first: number; last: number; file?: string }
@@ -70,6 +70,8 @@ export interface Slide {
   isArranged?: boolean
   /** Height in px that its closing line takes from the body, while the rest is fitted. */
   reservedHeight?: number
+  /** The link that a final claim shows in place of its footer, for the fact checks. */
+  footerLink?: Paragraph
   /** Footnotes and image credits, at the foot of the slide. */
   footnotes?: RootContent[]
   /** Height in px that they may take from the body. */

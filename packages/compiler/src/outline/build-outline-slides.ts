@@ -8,9 +8,11 @@ import { isChoiceList } from '../layout/layouts/question.ts'
 import { getRole } from '../layout/layouts/registry.ts'
 import { normalizeBlocks, toNoteBlock } from '../layout/sections/normalize-blocks.ts'
 import { buildSlidesWithNotes } from '../layout/slides/attach-speaker-notes.ts'
+import { isLabelOnly } from '../layout/slides/build-section-slides.ts'
 import { createSlide, findIllustration, resolveSectionConfig } from '../layout/slides/create-slide.ts'
 import { createIllustratedSlide } from '../layout/slides/illustrated-slide.ts'
 import { addCoverAndClosing } from '../layout/title-slides/cover-and-closing.ts'
+import { buildFinalClaim } from '../layout/title-slides/final-claim.ts'
 import { applyActivityTitles, markActivityHeadings } from '../layout/titles/activity-headings.ts'
 import { isNotesOnly } from '../model/blocks.ts'
 import { createText, toPlainText, withData } from '../model/nodes.ts'
@@ -98,14 +100,39 @@ export function isClosingSlide(slide: Slide): boolean {
   return getRole(slide) === 'ending' && !slide.isVerbatim
 }
 
-/** Builds the cover, exactly one slide for each heading, and the closing slide, which takeaways later replace. */
-export function buildOutlineSlides(structure: ArticleStructure, context: DeckContext, altTexts: AltTexts): Slide[] {
-  const { language } = context
+/** Whether a divider has nothing to show but its title, which can then label its slides instead. */
+function isKicker(slide: Slide, section: Section, context: SlideContext): boolean {
+  const isBare = getRole(slide) === 'divider' && slide.body.length === 0 && slide.slots.length === 0
+  return isBare && isLabelOnly(section, slide.config, context)
+}
+
+/**
+ * Builds the cover, one slide for each heading, and the closing slide, which takeaways later replace.
+ * `kickers` are the dividers that became labels, whose titles still need checking.
+ */
+export function buildOutlineSlides(
+  structure: ArticleStructure,
+  context: DeckContext,
+  altTexts: AltTexts,
+): { slides: Slide[]; kickers: Slide[] } {
+  const { language, article } = context
   const sections = markActivityHeadings(structure.sections, context)
-  const slides = buildSlidesWithNotes(sections, language, section =>
-    (section.hasNoSlide || (section.level > 1 && section.activityIds)) && section.blocks.length === 0
-      ? []
-      : [buildSlide(section, context, altTexts)],
-  )
-  return addCoverAndClosing(applyActivityTitles(slides, sections, language), structure, context)
+  const build = (section: Section) => buildSlide(section, context, altTexts)
+  const kickers: Slide[] = []
+
+  function buildSection(section: Section): Slide[] {
+    if (section.id === structure.finalClaimId) return [buildFinalClaim(section, article.report, build)]
+
+    const isEmpty = section.blocks.length === 0
+    if (isEmpty && section.level !== 1 && (section.hasNoSlide || (section.level > 1 && section.activityIds))) return []
+
+    const slide = build(section)
+    if (!isKicker(slide, section, context)) return isEmpty && section.hasNoSlide ? [] : [slide]
+
+    kickers.push(slide)
+    return []
+  }
+
+  const body = applyActivityTitles(buildSlidesWithNotes(sections, language, buildSection), sections, language)
+  return { slides: addCoverAndClosing(body, structure, context), kickers }
 }

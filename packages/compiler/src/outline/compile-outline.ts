@@ -81,6 +81,10 @@ function groupComments(comments: OutlineComment[], article: Article): (line: num
   }
 }
 
+function includeFooterLink(slide: Slide): Slide {
+  return slide.footerLink ? { ...slide, body: [...slide.body, slide.footerLink] } : slide
+}
+
 function toCitation({ lines, passage }: CheckedSlide, blocks: readonly CitableBlock[]): SlideCitation {
   const cites: SlideCitation['cites'] = []
   passage.forEach((block, at) => {
@@ -133,6 +137,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     { ...options, findImage, minutes: undefined },
     {
       keepsBoilerplate: true,
+      allowsFinalClaim: true,
       prepareArticle(article) {
         const tree = { ...article.tree, children: article.tree.children.map(demoteHeading) }
         findComments = groupComments(outline.comments, { ...article, tree })
@@ -144,11 +149,12 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
           const message = 'this text follows a break, but has no heading. Add a ## heading, or remove the text'
           article.report.warn(firstLine, message, 'citation-missing')
         }
-        const slides = buildOutlineSlides(structure, context, altTexts)
+        const { slides, kickers } = buildOutlineSlides(structure, context, altTexts)
+        const written = [...slides, ...kickers].sort((a, b) => a.source.first - b.source.first)
         const getComments = (slide: Slide) => (isClosingSlide(slide) ? [] : findComments(slide.source.first))
-        const check = createSlideChecker(article, { ...cited, imagePaths }, language, slides.flatMap(getComments))
+        const check = createSlideChecker(article, { ...cited, imagePaths }, language, written.flatMap(getComments))
         const checkSlide = (slide: Slide) => results.set(getKey(slide), check(slide, getComments(slide)))
-        slides.forEach(checkSlide)
+        written.map(includeFooterLink).forEach(checkSlide)
 
         checkFinalSlides = final => {
           if (article.meta.image !== cited.meta.image) checkCoverImage(final, article, checkSlide)

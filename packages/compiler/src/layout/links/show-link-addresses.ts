@@ -23,11 +23,15 @@ export function showLinkAddresses(slides: Slide[], { language }: TransformContex
   })
 }
 
+export function isWebLink({ url }: Link): boolean {
+  return RE_WEB.test(url) && URL.canParse(url)
+}
+
 function findLoneLink({ body, slots, isArranged }: Slide): Link | undefined {
   if (!isArranged || slots.length > 0 || findNodes(body, 'paragraph').length !== 1) return undefined
 
   const [link] = findNodes(body, 'link')
-  if (!link || !RE_WEB.test(link.url) || !URL.canParse(link.url)) return undefined
+  if (!link || !isWebLink(link)) return undefined
 
   // A remote image is a link too, until it is downloaded.
   const isImage = body.some(block => hasNode(block, node => node.type === 'image' || Boolean(node.data?.missing)))
@@ -35,7 +39,7 @@ function findLoneLink({ body, slots, isArranged }: Slide): Link | undefined {
 }
 
 /** Leaves out what nobody has to type. */
-function formatAddress(url: string): string {
+export function formatAddress(url: string): string {
   const { host, pathname, search, hash } = new URL(url)
   return `${host}${decodeUrl(pathname === '/' ? '' : pathname)}${search}${hash}`
 }

@@ -18,11 +18,13 @@ export interface AppliedDirectives {
   closingBlocks: RootContent[]
   /** The line of the first heading after `slide: end`, where the appendix starts. */
   appendix?: number
+  /** The section that ends the talk instead of a closing slide. */
+  finalClaimId?: string
 }
 
 /** Applies to each section the directives between its heading and the next. Earlier directives apply to the cover. */
-export function applyDirectives(all: Section[], { directives }: Article): AppliedDirectives {
-  const closing = directives.findIndex(({ end }) => end)
+export function applyDirectives(all: Section[], { directives }: Article, finalClaimId?: string): AppliedDirectives {
+  const closing = finalClaimId === undefined ? directives.findIndex(({ end }) => end) : -1
   const appendix =
     closing < 0 ? undefined : all.find(({ firstLine }) => firstLine > directives[closing]!.line)?.firstLine
   const { sections, words: content } =
@@ -45,7 +47,7 @@ export function applyDirectives(all: Section[], { directives }: Article): Applie
     ),
   )
   const closingBlocks = content.map(block => markIfSkipped(block, ends.end))
-  return { sections: removeSkippedSections(parts, options.cover), ends: options, closingBlocks, appendix }
+  return { sections: removeSkippedSections(parts, options.cover), ends: options, closingBlocks, appendix, finalClaimId }
 }
 
 /**

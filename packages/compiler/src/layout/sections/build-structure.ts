@@ -11,6 +11,7 @@ import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { createText, getEndLine, getStartLine, hasVisibleText, toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { applyDirectives } from './apply-directives.ts'
+import { findFinalClaim } from './find-final-claim.ts'
 
 /** An article as its sections, in reading order, before directives are applied. */
 export interface RawStructure {
@@ -29,9 +30,10 @@ export interface RawStructure {
 export type ArticleStructure = RawStructure & AppliedDirectives
 
 /** Splits an article at its headings and applies the directives. */
-export function buildStructure(article: Article): ArticleStructure {
+export function buildStructure(article: Article, allowsFinalClaim = false): ArticleStructure {
   const cut = splitIntoSections(article)
-  return { ...cut, ...applyDirectives(cut.sections, article) }
+  const finalClaim = allowsFinalClaim ? findFinalClaim(cut.sections, article) : undefined
+  return { ...cut, ...applyDirectives(cut.sections, article, finalClaim?.id) }
 }
 
 /** Comments, and the inline footnotes that `readArticle` appends. */

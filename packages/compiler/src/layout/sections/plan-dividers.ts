@@ -14,8 +14,8 @@ interface Chapter {
 const MIN_SHARE_WITH_SUBSECTIONS = 1 / 3
 
 /** In a deck, the author has already decided on each slide. */
-export function hasAuthorsDividers({ meta }: SlideContext['article'], config: SlideContext['deckConfig']): boolean {
-  return meta.density === 'slides' || config?.bareHeadings === 'kicker'
+export function hasAuthorsDividers({ meta }: SlideContext['article']): boolean {
+  return meta.density === 'slides' || meta.bareHeadings === 'kicker'
 }
 
 /**
@@ -29,7 +29,7 @@ export function planDividers(
   context: SlideContext,
   isDivider: (section: Section) => boolean,
 ): Section[] {
-  if (hasAuthorsDividers(context.article, context.deckConfig)) {
+  if (hasAuthorsDividers(context.article)) {
     return sections.map(section =>
       section.blocks.length > 0 && isDivider(section) ? { ...section, hasDivider: true } : section,
     )

@@ -30,8 +30,8 @@ function isDivider(slide: Slide): boolean {
 }
 
 /** Finds the chapters of one slide, which a divider would only delay. */
-function findShortChapters(slides: Slide[], { article, options }: TransformContext): Set<string> {
-  if (hasAuthorsDividers(article, options.deckConfig)) return new Set()
+function findShortChapters(slides: Slide[], { article }: TransformContext): Set<string> {
+  if (hasAuthorsDividers(article)) return new Set()
 
   const counts = new Map<string, number>()
   for (const { chapterIds = [] } of slides.filter(slide => !isDivider(slide) && getRole(slide) !== 'ending')) {

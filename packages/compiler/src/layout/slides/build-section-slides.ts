@@ -102,10 +102,10 @@ function hasDirectives({ annotations, isNamed, together }: Section): boolean {
 }
 
 /** Whether a heading without content only labels the slides below it. */
-function isLabelOnly(section: Section, config: SlideConfig, { deckConfig: deck }: SlideContext): boolean {
+export function isLabelOnly(section: Section, config: SlideConfig, { article }: SlideContext): boolean {
   return (
     section.hasChildren &&
-    (config.slide === false || (deck?.bareHeadings === 'kicker' && getRole(config) !== 'divider'))
+    (config.slide === false || (article.meta.bareHeadings === 'kicker' && getRole(config) !== 'divider'))
   )
 }
 

@@ -70,14 +70,13 @@ function reuseSectionSlides(
   const requested = getIllustrationKey(section.config)
   const isOwn = ([key]: [string, unknown]) =>
     key === requested || key === section.id || key.startsWith(`${section.id}/`)
-  const { title, description, density } = article.meta
+  const { title, description, density, bareHeadings } = article.meta
   const own = {
-    meta: { title, description, density },
+    meta: { title, description, density, bareHeadings },
     bodyLine: article.bodyLine,
     slideDirectives: article.slideDirectives.filter(({ line }) => line >= lines.first && line <= lines.last),
   }
   const config = deckConfig && {
-    bareHeadings: deckConfig.bareHeadings,
     slides: Object.fromEntries(Object.entries(deckConfig.slides ?? {}).filter(isOwn)),
   }
   const shown = [...illustrations].filter(isOwn)

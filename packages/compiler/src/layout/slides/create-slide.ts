@@ -13,10 +13,10 @@ import { getEndLine, getStartLine } from '../../model/nodes.ts'
 /** Slides are reused while this and their section are unchanged, so it holds no more than they need. */
 export interface SlideContext {
   article: Pick<Article, 'bodyLine' | 'slideDirectives' | 'report'> & {
-    meta: Pick<Article['meta'], 'title' | 'description' | 'density'>
+    meta: Pick<Article['meta'], 'title' | 'description' | 'density' | 'bareHeadings'>
   }
   language: string
-  deckConfig: Pick<DeckEntry, 'slides' | 'bareHeadings'> | undefined
+  deckConfig: Pick<DeckEntry, 'slides'> | undefined
   /** Rendered diagrams, scenes and components, by key. */
   illustrations: ReadonlyMap<string, Illustration>
 }

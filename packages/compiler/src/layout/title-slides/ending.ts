@@ -172,6 +172,8 @@ function isDefaultEnding({ config, slots }: Slide, { directives }: Article): boo
 
 /** Ends the deck with the last section, instead of the default closing slide, if it is a short list or a table. */
 export function endWithTakeaways(slides: Slide[], { structure, article, language }: TransformContext): Slide[] {
+  if (structure.finalClaimId !== undefined) return slides
+
   const closing = slides.find(slide => getRole(slide) === 'ending')
   const section = structure.sections.at(-1)
   const body = slides.filter(slide => slide !== closing)
@@ -230,6 +232,7 @@ export function listEndingFixes(slide: Slide, blocks: RootContent[], slidesBefor
     .flatMap(block => findLinks(block))
     .find(({ url }) => RE_WEB_URL.test(url))
   if (!link || (figure?.type !== 'list' && figure?.type !== 'table') || slide.props.qrCode) return []
+  if (slide.props.finalClaim) return []
   if (slide.config.layout || getRole(slide) === 'question' || RE_DATA_LAYOUT.test(slide.layout)) return []
 
   const ending = extractLink({ ...slide, body })

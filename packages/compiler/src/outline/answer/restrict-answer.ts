@@ -21,7 +21,7 @@ export interface Removal {
 /** Returns the first request of an outline that isn't allowed. */
 export type RefusalFinder = (outline: string) => Promise<Refusal | undefined>
 
-const ALLOWED_KEYS = new Set(['title', 'subtitle', 'description', 'theme', 'color', 'colour', 'image'])
+const ALLOWED_KEYS = new Set(['title', 'subtitle', 'description', 'theme', 'color', 'colour', 'image', 'bareHeadings'])
 /** Podium writes these. */
 const REPLACED_KEYS = new Set(['source', 'minutes', 'lang', 'draft', 'published'])
 /** Each removal reads the answer several times. */

@@ -13,7 +13,7 @@ export function createHeadmatter(
   configured?: Headmatter,
 ): Headmatter {
   const { article, language, structure, options } = context
-  const moved = options.short ? {} : findMovedSections(structure, slides, options.deckConfig?.bareHeadings)
+  const moved = options.short ? {} : findMovedSections(structure, slides, article.meta.bareHeadings)
 
   return {
     ...createDefaults(article.meta, language),

@@ -14,7 +14,7 @@ function defineKeys(names: string, accepts: (value: unknown) => boolean) {
 const KEYS = new Map([
   ...defineKeys(
     `title subtitle description date updated lang language density incremental image theme extends color colour logo
-    footer font site suppress-bibliography transition colorSchema selectable codeCopy`,
+    footer font site suppress-bibliography transition colorSchema selectable codeCopy bareHeadings`,
     isScalar,
   ),
   ...defineKeys('author authors affiliation affiliations institute tags hide bibliography', isNameList),

@@ -23,6 +23,7 @@ const FIELD_READERS: FieldReader[] = [
   readPublished,
   readIncremental,
   readDensity,
+  readBareHeadings,
   readAdaptation,
   readToolSettings,
   readFooter,
@@ -103,6 +104,14 @@ function readDensity(fields: FrontmatterFields): Partial<ArticleMeta> {
   if (density === 'reading' || density === 'slides') return { density }
 
   return rejectField(fields, 'density', 'use talk, reading or slides')
+}
+
+function readBareHeadings(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const { bareHeadings } = fields.data
+  if (bareHeadings === undefined || bareHeadings === null) return {}
+  if (bareHeadings === 'section' || bareHeadings === 'kicker') return { bareHeadings }
+
+  return rejectField(fields, 'bareHeadings', 'use section or kicker')
 }
 
 function readAdaptation(fields: FrontmatterFields): Partial<ArticleMeta> {

@@ -30,12 +30,15 @@ export interface SlideContent extends Omit<PptxSlide, 'shapes'> {
 
 const CONTAINERS =
   '.slidev-layout, .slide-head, .slide-title, .slide-body, .slide-text, .slide-aside, .side, .cover-text, ' +
-  '.slide-byline, .cover-image, .cover-agenda, .section-row, .end-link, ' +
+  '.slide-byline, .cover-image, .cover-agenda, .section-row, .end-link, .claim-link, ' +
   '.section-text, .end-text, .table-box, .slidev-code-wrapper, blockquote, div:not([class], [style]), ' +
+  // A credit that lies on a photo is an image, so that it keeps its backdrop.
+  ':not(.photo-half) > .slide-foot, .slide-footnotes, ' +
   '.slide-caption, .slide-closing, .items, .items > li, .item-number, .bar-chart, .bar-chart > div, .quiz-answer, p:has(> img:only-child)'
 const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .items)'
 const SECONDARY_TEXT =
-  '.slide-kicker, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .code-title, .bar-chart p, .item-number > p'
+  '.slide-footnotes > p, ' +
+  '.slide-kicker, .claim-link > p, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .code-title, .bar-chart p, .item-number > p'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */
 const DEFAULT_FONT = 'Arial'
 /** Stands in for the journal theme's Newsreader. */

@@ -6,7 +6,7 @@ import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
 import { HUES } from '../../packages/diagrams/src/drawings/read-style.ts'
 import { draw } from '../../packages/diagrams/test/drawings/draw.ts'
 
-const ALL_HUES = ['', ...HUES]
+const ALL_HUES = ['', 'idle', ...HUES]
 /** Inside a `line`, text is on the page. */
 const SURFACES = ['line', 'box', 'solid', 'tint', 'group', 'code'].flatMap(kind =>
   ALL_HUES.map(hue => `${kind} ${hue}`),

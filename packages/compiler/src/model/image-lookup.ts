@@ -27,6 +27,8 @@ export interface FoundDrawing {
   /** How many lines of that file precede the SVG. */
   lineOffset?: number
   labels: DrawingLabel[]
+  /** Identifies each shape, icon and line of text, whatever its colour and clicks. */
+  partKeys?: string[]
   clicks: number
   /** Markers in its source that leave text public. */
   leaks?: Leak[]

@@ -15,6 +15,7 @@ export interface CompiledDrawing {
   width: number
   height: number
   labels: DrawingLabel[]
+  partKeys: string[]
   clicks: number
   problems: DrawingProblem[]
 }
@@ -45,6 +46,11 @@ function createLabel(lines: TextPart[], parts: DrawingPart[]): DrawingLabel {
   return { text: lines.map(joinSpans).join(' ').trim(), line: first.line, isCode, isBadge: isInBadge }
 }
 
+function getPartKey(part: DrawingPart): string {
+  if (part.type === 'shape') return part.path
+  return part.type === 'text' ? joinSpans(part) : `${part.name} ${getCenter(part.bounds).join(' ')}`
+}
+
 /** Keeps the first problem with each message, and sorts them by line. */
 function dedupeProblems(problems: DrawingProblem[]): DrawingProblem[] {
   const byMessage = new Map(problems.toReversed().map(problem => [problem.message, problem]))
@@ -62,6 +68,7 @@ function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
   const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], findIcon)
   const layoutProblems = checkLayout(parts, clicks, { left: 0, top: 0, right: width, bottom: height }, toViewBox)
   const labels = texts.map(lines => createLabel(lines, parts))
+  const partKeys = parts.map(getPartKey)
 
   const attributes = {
     'class': 'svg-drawing',
@@ -71,7 +78,7 @@ function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
     'data-clicks': clicks,
   }
   const svg = renderTag('svg', attributes, renderParts(parts, clicks))
-  return { svg, width, height, labels, clicks, problems: dedupeProblems([...problems, ...layoutProblems]) }
+  return { svg, width, height, labels, partKeys, clicks, problems: dedupeProblems([...problems, ...layoutProblems]) }
 }
 
 /** Rebuilds a `.drawing.svg` for drawing.css, and checks it. Returns undefined for an ordinary image. */

@@ -28,9 +28,14 @@ export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {
 /** Splits a part's clicks by the shape that is below its centre. */
 export function findSurfaces(part: DrawingPart, parts: DrawingPart[], clicks: number): Surface[] {
   const below = listShapesAt(parts.slice(0, parts.indexOf(part)), getCenter(part.bounds))
+  return splitClicks(part.style, below, clicks)
+}
+
+/** Splits a range of clicks by the topmost of some shapes that is visible. */
+export function splitClicks({ from, to }: ClickRange, below: ShapePart[], clicks: number): Surface[] {
   const surfaces: Surface[] = []
 
-  for (let click = part.style.from; click <= Math.min(part.style.to, clicks); click++) {
+  for (let click = from; click <= Math.min(to, clicks); click++) {
     const [shape, next] = below.filter(({ style }) => style.from <= click && click <= style.to).reverse()
     const isOverlap = shape?.lowestTint !== undefined && next?.kind === 'tint'
     const last = surfaces.at(-1)

@@ -30,7 +30,7 @@ function getCurvePoint(controls: Point[], ratio: number): Point {
 }
 
 /** Approximates each subpath with straight lines. */
-export function flattenPath(path: ReturnType<typeof svgpath>): Point[][] {
+export function flattenPath(path: ReturnType<typeof svgpath>, curveSteps: number = CURVE_STEPS): Point[][] {
   const outlines: Point[][] = []
   const normalized = path.abs().unshort().unarc()
 
@@ -43,14 +43,14 @@ export function flattenPath(path: ReturnType<typeof svgpath>): Point[][] {
     else if (command === 'V') outline.push([x, values[0]!])
     else if (command === 'Z') outline.push(outline[0]!)
     else if (values.length === 2) outline.push(values as Point)
-    else outline.push(...sampleCurve([x, y, ...values]))
+    else outline.push(...sampleCurve([x, y, ...values], curveSteps))
   })
   return outlines
 }
 
-function sampleCurve(values: number[]): Point[] {
+function sampleCurve(values: number[], steps: number): Point[] {
   const controls = Array.from({ length: values.length / 2 }, (_, i) => values.slice(2 * i, 2 * i + 2) as Point)
-  return Array.from({ length: CURVE_STEPS }, (_, step) => getCurvePoint(controls, (step + 1) / CURVE_STEPS))
+  return Array.from({ length: steps }, (_, step) => getCurvePoint(controls, (step + 1) / steps))
 }
 
 export function getBounds(points: Point[]): Bounds {

@@ -11,7 +11,7 @@ const SIZES = ['large', 'small']
 const ANCHORS = ['start', 'end']
 const SCRIPTS = ['sub', 'super']
 const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold']
-export const CLASSES = [...HUES, ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS]
+export const CLASSES = [...HUES, 'idle', ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS]
 
 const MAX_CLICKS = 30
 const RE_SPACE = /\s+/
@@ -55,11 +55,16 @@ export function readStyle(element: Element, parent: PartStyle): PartStyle {
     values.find(value => value === readProperty(element, attribute))
   const script = findValue('baseline-shift', SCRIPTS) ?? readNumericShift(element)
 
+  // A state, such as `bad`, overrides a colour.
+  const hue = findClass(HUES.toReversed())?.replace('yellow', 'gold') ?? parent.hue
+  const isIdle = parent.isIdle || classes.includes('idle')
+
   return {
     ...readClicks(element, parent),
     matrix: readMatrix(element, parent.matrix),
-    // A state, such as `bad`, overrides a colour.
-    hue: findClass(HUES.toReversed())?.replace('yellow', 'gold') ?? parent.hue,
+    // What is empty or gone stays so in an idle group.
+    hue: isIdle && hue !== 'muted' ? 'idle' : hue,
+    isIdle,
     kind: findClass(KINDS) ?? parent.kind,
     size: findClass(SIZES) ?? parent.size,
     anchor: findClass(ANCHORS) ?? findValue('text-anchor', [...ANCHORS, 'middle']) ?? parent.anchor,

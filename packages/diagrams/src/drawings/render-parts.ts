@@ -1,8 +1,8 @@
 import type { Surface } from './find-surfaces.ts'
-import type { ClickRange, DrawingPart, IconPart, PartStyle, ShapePart, TextPart, TextSpan } from './types.ts'
-import { findSurfaces } from './find-surfaces.ts'
-import { containsPoint } from './geometry.ts'
+import type { ClickRange, DrawingPart, IconPart, PartStyle, Point, ShapePart, TextPart, TextSpan } from './types.ts'
+import { findSurfaces, splitClicks } from './find-surfaces.ts'
 import { getFont } from './layout-text.ts'
+import { getSampleSpacing, isPanel, listShapesBelow, listShapesNear, splitLine } from './split-lines.ts'
 
 type Attributes = Record<string, string | number | undefined>
 
@@ -28,33 +28,54 @@ function getClickAttributes({ from, to }: ClickRange, clicks: number): Attribute
   return { 'data-from': from || undefined }
 }
 
-/** A line takes the ink of text if it starts and ends on one panel. Elsewhere, that ink would be invisible. */
-function chooseStroke(line: ShapePart, parts: DrawingPart[], clicks: number): (string | undefined)[] {
-  const surfaces = findSurfaces(line, parts, clicks)
-  const shape = surfaces.length === 1 ? surfaces[0]!.shape : undefined
-  const isPanel = shape?.kind === 'code' || (shape?.kind === 'solid' && shape.style.hue !== 'muted')
-  const ends = [line.outlines[0]![0]!, line.outlines.at(-1)!.at(-1)!]
-
-  if (!shape || !isPanel || !ends.every(point => containsPoint(shape.outlines, point))) return [line.style.hue]
-  return chooseInk(line.style, surfaces[0]!)
+function formatPath(points: Point[]): string {
+  return `M${points.flat().map(round).join(' ')}`
 }
 
-function renderShape(shape: ShapePart, parts: DrawingPart[], clicks: number): string {
-  const { kind, path, style, arrowheads } = shape
-  const colours = shape.isFilled ? [style.hue] : chooseStroke(shape, parts, clicks)
-  const attributes = getClickAttributes(style, clicks)
-  const bodyClass = formatClasses(kind, shape.lowestTint && 'blended', ...colours, ...style.modifiers)
-  const body = renderTag('path', { class: bodyClass, d: path, ...attributes })
-  const headClass = formatClasses('head', ...colours, ...style.modifiers)
-  const heads = arrowheads.map(head =>
-    renderTag('path', { class: headClass, d: `M${head.flat().map(round).join(' ')}Z`, ...attributes }),
-  )
-  return body + heads.join('')
+function renderShape({ kind, path, style, lowestTint }: ShapePart, clicks: number): string {
+  const classes = formatClasses(kind, lowestTint && 'blended', style.hue, ...style.modifiers)
+  return renderTag('path', { class: classes, d: path, ...getClickAttributes(style, clicks) })
+}
+
+/** Draws a piece of a line for each surface below it. On a panel, it takes the ink of text. */
+function renderStroke(kind: string, path: string, style: PartStyle, below: ShapePart[], clicks: number): string[] {
+  return splitClicks(style, below, clicks).flatMap(surface => {
+    const { shape, from } = surface
+    const isOnPanel = shape !== undefined && isPanel(shape)
+    if (kind === 'halo' && !isOnPanel) return []
+
+    const classes = formatClasses(kind, ...(isOnPanel ? chooseInk(style, surface) : [style.hue]), ...style.modifiers)
+    // The next copy covers this one. Ending it sooner would add a page to the PDF.
+    const to = Math.min(style.to, shape?.style.to ?? Infinity)
+    return renderTag('path', { class: classes, d: path, ...getClickAttributes({ from, to }, clicks) })
+  })
+}
+
+/** A head across a panel's edge keeps its colour, and gets a halo in the panel's ink. */
+function renderHead(corners: Point[], style: PartStyle, shapes: ShapePart[], clicks: number): string[] {
+  const path = `${formatPath(corners)}Z`
+  const stacks = corners.map(corner => listShapesBelow(corner, shapes))
+  const below = stacks.find(stack => stack.length > 0) ?? []
+  if (stacks.every(stack => stack.length > 0)) return renderStroke('head', path, style, below, clicks)
+
+  return [...renderStroke('halo', path, style, below, clicks), ...renderStroke('head', path, style, [], clicks)]
+}
+
+function renderLine(line: ShapePart, parts: DrawingPart[], spacing: number, clicks: number): string {
+  const { kind, path, style, arrowheads } = line
+  const shapes = listShapesNear(line, parts)
+  const segments = shapes.length > 0 ? splitLine(line, shapes, spacing) : []
+
+  const body =
+    segments.length > 1
+      ? segments.flatMap(({ points, below }) => renderStroke(kind, formatPath(points), style, below, clicks))
+      : renderStroke(kind, path, style, segments[0]?.below ?? [], clicks)
+  return [...body, ...arrowheads.flatMap(head => renderHead(head, style, shapes, clicks))].join('')
 }
 
 function chooseInk({ hue, size, modifiers }: PartStyle, { shape, isOverlap }: Surface): (string | undefined)[] {
   if (shape?.kind === 'solid') return ['on-solid', shape.style.hue]
-  if (shape?.kind === 'code') return ['on-code', hue]
+  if (shape?.kind === 'code' && shape.style.hue !== 'idle') return ['on-code', hue]
   if (isOverlap) return ['on-overlap', hue]
 
   const isNote = size === 'small' && !modifiers.includes('bold') && !modifiers.includes('mono')
@@ -95,7 +116,7 @@ function renderLabel(part: TextPart | IconPart, surface: Surface, clicks: number
 function mergeSurfaces(surfaces: Surface[]): Surface[] {
   const getInk = ({ shape, isOverlap }: Surface): ShapePart | string | boolean => {
     if (isOverlap) return 'overlap'
-    return shape?.kind === 'solid' ? shape : shape?.kind === 'code'
+    return shape?.kind === 'solid' ? shape : shape?.kind === 'code' && shape.style.hue !== 'idle'
   }
   const inks = new Set(surfaces.map(getInk))
   return inks.size > 1 ? surfaces : [{ ...surfaces[0]!, to: surfaces.at(-1)!.to }]
@@ -109,8 +130,10 @@ function renderBackings(shape: ShapePart, parts: DrawingPart[], clicks: number):
 }
 
 export function renderParts(parts: DrawingPart[], clicks: number): string {
+  const spacing = getSampleSpacing(parts)
   const tags = parts.flatMap(part => {
-    if (part.type === 'shape') return [...renderBackings(part, parts, clicks), renderShape(part, parts, clicks)]
+    if (part.type === 'shape' && !part.isFilled) return renderLine(part, parts, spacing, clicks)
+    if (part.type === 'shape') return [...renderBackings(part, parts, clicks), renderShape(part, clicks)]
     return mergeSurfaces(findSurfaces(part, parts, clicks)).map(surface => renderLabel(part, surface, clicks))
   })
   return tags.join('\n')

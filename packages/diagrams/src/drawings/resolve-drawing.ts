@@ -27,6 +27,7 @@ const PLACEHOLDER = {
   width: 868,
   height: 330,
   labels: [],
+  partKeys: [],
   clicks: 0,
 }
 
@@ -42,10 +43,10 @@ export function resolveDrawing(
   const result = compileDrawing(source, { findIcon })
   if (!result) return undefined
 
-  const { svg, width, height, labels, clicks, problems } =
+  const { svg, width, height, labels, partKeys, clicks, problems } =
     'error' in result ? { ...PLACEHOLDER, problems: [result.error] } : result
   const name = `drawing-${hash(svg).slice(0, 8)}`
-  const drawing = { name, file, labels, clicks, problems, statedSize: getSvgSize(source) }
+  const drawing = { name, file, labels, partKeys, clicks, problems, statedSize: getSvgSize(source) }
 
   return { name, svg, image: { url: `./images/${name}.svg`, width, height, drawing } }
 }

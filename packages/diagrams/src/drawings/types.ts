@@ -28,6 +28,7 @@ export interface TextPaint {
 export interface PartStyle extends ClickRange {
   matrix: Matrix
   hue?: string
+  isIdle?: boolean
   kind?: string
   size?: string
   anchor?: string

@@ -173,10 +173,31 @@ describe('reading', () => {
     ['dr-line', `<rect class="box" fill="none" ${AREA}/>`],
     ['dr-head dr-on-code', `<rect class="code" ${AREA}/><path class="arrow" d="M120 150H280"/>`],
     ['dr-line dr-on-solid dr-blue', `<rect class="solid blue" ${AREA}/><path d="M120 150H280"/>`],
+    ['dr-solid dr-idle', `<g class="idle"><rect class="solid bad" ${AREA}/></g>`],
+    ['dr-box dr-muted', `<g class="idle"><rect class="muted" ${AREA}/></g>`],
+    ['dr-ink dr-idle', `<rect class="code idle" ${AREA}/><text x="200" y="150">a</text>`],
+    ['dr-halo dr-on-solid', '<rect class="solid" x="100" width="99" height="99"/><path class="arrow" d="M0 50H105"/>'],
     ['dr-line', `<rect class="solid blue" ${AREA}/><path d="M0 150H400"/>`],
   ])('paints "%s" for %s', (classes, body) => {
     expect(draw(body).svg).toContain(`class="${classes}"`)
   })
+
+  it('recolours only the stretch of an arrow that is on a solid shape, from its click on', () => {
+    const { svg } = draw(
+      '<rect class="solid" data-click="1" x="100" width="100" height="99"/><path class="arrow" d="M0 50H400"/>',
+    )
+
+    expect(svg).toMatch(/"dr-arrow dr-on-solid" d="M102\S* 50 198\S* 50" data-from="1"/)
+    expect(svg).toContain('class="dr-head"')
+    expect(svg).not.toContain('data-to')
+  })
+
+  it.each(['<rect class="solid" y="50" width="99" height="99"/>', '<circle class="solid" cx="50" cy="50" r="8"/>'])(
+    'keeps the colour of an axis that touches %s',
+    shape => {
+      expect(draw(`${shape}<path d="M0 50H400"/>`).svg).not.toContain('dr-on-solid')
+    },
+  )
 
   it('does not take a label for a colour of its own', () => {
     expect(compileDrawing(`<svg ${XMLNS} viewBox="0 0 800 300">${BOX}<text>color: red</text></svg>`)).toBeDefined()

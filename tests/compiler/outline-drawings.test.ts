@@ -117,6 +117,15 @@ describe("a drawing's labels", () => {
     expect(compileTalk(FRONTMATTER + ['a', 'b', 'c'].map(createSlide).join(''), files).minutes).toBe(2.5)
   })
 
+  it('may all change while the shapes make it the same picture', () => {
+    const shapes = '<circle cx="50" cy="50" r="9"/><path d="M9 99H99"/></svg>'
+    const files = {
+      'a.drawing.svg': draw(['laptop']).replace('</svg>', shapes),
+      'b.drawing.svg': draw(['door', 'lock']).replace('</svg>', shapes),
+    }
+    expect(compileTalk(FRONTMATTER + ['a', 'b'].map(createSlide).join(''), files).minutes).toBe(1.5)
+  })
+
   it("are facts if the drawing is the article's", () => {
     const article = `${ARTICLE}\n![Hosts](a.drawing.svg)\n`
     const text = `${FRONTMATTER}${createSlide()}It has 99 ports.`

@@ -29,6 +29,8 @@ interface CheckOptions {
   minutes?: string
 }
 
+const RE_QUOTED_LABEL = /"[^"]*"|`[^`]*`/g
+
 async function checkCourse(folder: string, options: ArticleOptions): Promise<Omit<CompiledCourse, 'course'>> {
   const { compileCourse } = await import('../build/course/compile-course.ts')
   let compiled: Omit<CompiledCourse, 'course'> = { decks: [], problems: [], summary: [], errors: [] }
@@ -133,6 +135,15 @@ function formatOmittedList({ article, omitted = [] }: CompiledDeck): string {
   return omitted.length > 0 ? omitted.map(formatOmitted).join('\n') : `${article}: no text is left out`
 }
 
+function describeMatches(notices: Problem[]): string {
+  const labels = notices
+    .filter(({ code }) => code === 'labels-not-checked')
+    .flatMap(({ message }) => message.match(RE_QUOTED_LABEL) ?? [])
+  const exception = labels.length > 0 ? `, except for ${formatCount(labels.length, 'unchecked label')}` : ''
+
+  return `Numbers, names, quotations and code occur in the article${exception}`
+}
+
 export default defineSubcommand({
   name: 'check',
   description: 'Report errors and warnings without writing any files',
@@ -208,7 +219,7 @@ export default defineSubcommand({
         : `${formatCount(errorCount, 'error')}, ${formatCount(problems.length - errorCount, 'warning')}`,
     )
     if (outlines.length > 0) {
-      const matches = problems.length === 0 ? 'Numbers, names, quotations and code occur in the article. ' : ''
+      const matches = problems.length === 0 ? `${describeMatches(found)}. ` : ''
       logSummary(
         `${matches}Meaning is not checked, so swapped values pass${review ? '' : ': compare the slides yourself with --review'}`,
       )

@@ -12,7 +12,7 @@ import { findNumbers, isSameNumber } from '../text/prose/numbers.ts'
 import { foldText, listStems } from '../text/prose/words.ts'
 import { indexArticleLinks, listUrlNumbers, normalizeUrl } from './article-links.ts'
 import { describeCitation } from './citations.ts'
-import { countsNamedItems, createStepRemover, findStepBadges } from './counting.ts'
+import { countsNamedItems, createSeriesRemover, createStepRemover, findStepBadges } from './counting.ts'
 import { createNamePattern, findIdentifiers, findProperNames, flattenSubscripts, listSuffixes } from './find-names.ts'
 import { quoteSentence } from './quote-sentence.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
@@ -42,6 +42,8 @@ interface FactCheckerOptions {
   language: string
   /** The text of all `adds:` comments. A name in it is declared for every slide. */
   allAdditions: string
+  /** The outline's headings. */
+  titles: string[]
   report: Reporter
 }
 
@@ -87,7 +89,7 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
 /** Creates the check for the slides of one outline, in their order. It warns about every fact that it doesn't return. */
 export function createFactChecker(
   article: CitedArticle,
-  { language, allAdditions, report }: FactCheckerOptions,
+  { language, allAdditions, titles, report }: FactCheckerOptions,
 ): (slide: SlideClaims) => UnconfirmedFacts {
   const { title, meta, blocks } = article
   const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
@@ -108,6 +110,8 @@ export function createFactChecker(
   const articleLinks = indexArticleLinks(blocks)
   const numberedPrefixes = new Set([...wholeText.matchAll(RE_HYPHENATED_NUMBER)].map(match => match[1]!.toLowerCase()))
   const listedLabels = new Set<string>()
+  const removeSeries = createSeriesRemover(titles, wholeText)
+  const citedCode = new Set<string>()
   let stepBadges: SlideLine[] = []
 
   const isDeclared = (name: string) => createNamePattern(name).test(allAdditions)
@@ -136,6 +140,11 @@ export function createFactChecker(
     const removeSteps = createStepRemover(lines, texts)
     stepBadges = findStepBadges(lines, stepBadges)
 
+    // A passage without code of its own may discuss an earlier slide's. The cover's passage is the whole article.
+    const codeBlocks = passage.flatMap(({ node }) => findNodes(node, 'code')).filter(node => !isDiagram(node))
+    const earlierCode = codeBlocks.length === 0 ? [...citedCode] : []
+    if (passage !== blocks) codeBlocks.forEach(({ value }) => citedCode.add(value))
+
     /** Warns unless the passage has the fact, and says where else the article has it, if that is likely to be meant. */
     const requireFact = (
       code: DiagnosticCode,
@@ -146,6 +155,7 @@ export function createFactChecker(
     ) => {
       if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joinPassage()))) return
       if (code === 'name-not-in-source' && isIn(allAdditions)) return
+      if (code === 'code-not-in-source' && earlierCode.some(isIn)) return
       if (mayRedrawFigure && place.isDiagram) {
         if (!listedLabels.has(label)) unconfirmed.labels.push(label)
         listedLabels.add(label)
@@ -155,6 +165,11 @@ export function createFactChecker(
       const others = blocks.filter(({ fullText }) => isIn(fullText))
       const other = others.find(({ fullText }) => isLikely(fullText))
       const missing = `is not in the ${others.length > 0 ? 'cited passage' : 'article'}`
+      if (other && code === 'code-not-in-source') {
+        const fix = `If you mean that code, ${describeCitation(other, blocks)}`
+        return report.warn(place.line, `${label} ${missing}, but ${other.place}. ${fix}`, code, place.file)
+      }
+
       // Citing the other block would also silence a real error, so the author must see what it says.
       const elsewhere = other && `${quoteSentence(other, isIn, article.language)} ${other.place}`
       const message = other
@@ -270,7 +285,7 @@ export function createFactChecker(
         checkNumbers(removeSteps(line).replace(RE_FILE_NAME, '').replace(RE_NUMBERED_TITLE, ''), line)
         continue
       }
-      checkProse(removeSteps(line), line)
+      checkProse(removeSeries(removeSteps(line)), line)
       for (const url of listWebLinks(node).filter(url => !articleLinks.has(url))) {
         const isIn = (other: string) => other.toLowerCase().includes(normalizeUrl(url))
         if (!isIn(wholeText)) requireFact('name-not-in-source', `the link ${url}`, line, isIn)

@@ -6,7 +6,7 @@ import type { OutlineComment } from './read-outline.ts'
 import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
-import { createText } from '../model/nodes.ts'
+import { createText, toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { getFigureUrl, listLeaves } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
@@ -58,13 +58,19 @@ function listWrongChoices(blocks: readonly RootContent[]): Nodes[] {
  * @returns a function that takes a slide and the comments below its heading
  */
 export function createSlideChecker(
-  { report, bodyLine }: Article,
+  { report, bodyLine, tree }: Article,
   cited: CitedArticle,
   language: string,
   allComments: readonly OutlineComment[],
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
   const { blocks, imagePaths } = cited
-  const checkFacts = createFactChecker(cited, { language, allAdditions: joinAdditions(allComments), report })
+  const headings = findNodes(tree, 'heading').map(heading => toPlainText(heading).trim())
+  const checkFacts = createFactChecker(cited, {
+    language,
+    allAdditions: joinAdditions(allComments),
+    titles: headings,
+    report,
+  })
   const checkFormulas = createFormulaChecker(blocks, report)
   const findPrivateText = createPrivateTextFinder(cited)
   const figures = blocks.flatMap(({ node }, at) =>

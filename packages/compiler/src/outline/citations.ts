@@ -16,6 +16,8 @@ const MAX_LISTED_PLACES = 3
 const QUOTE = `["“”«»]`
 const RE_SEPARATOR = new RegExp(String.raw`${QUOTE}\s*[,;]\s*${QUOTE}`)
 const RE_RANGE = new RegExp(String.raw`${QUOTE}\s*(?:\.{2,3}|…)\s*${QUOTE}| \.\. `)
+/** A phrase that was copied from kramdown may contain one, or end inside it. */
+const RE_ATTRIBUTE_LIST = /\{:[^{}]*\}?/g
 const RE_OUTER_QUOTES = new RegExp(String.raw`^\s*${QUOTE}\s*|\s*${QUOTE}[\s,;]*$`, 'g')
 
 /** Splits at the separators rather than matching quotes, because a phrase may contain quotes itself. */
@@ -71,7 +73,10 @@ export function findPhrase(phrase: string, blocks: readonly CitableBlock[], from
     const isWhole = block.key === key || block.key.replace(/^\d+/, '') === key
     ;(block.depth === undefined ? texts : isWhole ? headings : partial).push(at)
   })
-  return [headings, texts, partial].find(({ length }) => length > 0) ?? findInTitles(key, blocks.slice(from))
+  const found = [headings, texts, partial].find(({ length }) => length > 0) ?? findInTitles(key, blocks.slice(from))
+
+  const bare = phrase.replace(RE_ATTRIBUTE_LIST, '')
+  return found.length === 0 && bare !== phrase && foldText(bare) ? findPhrase(bare, blocks, from) : found
 }
 
 /** Where in a block a unique phrase is looked for, in words. */

@@ -11,6 +11,9 @@ import { isDiagram } from './slide-lines.ts'
 const RE_SYNTAX =
   /^\s*(?:%%|class|style|linkStyle|rect|direction).*|:::\w+|<br\s*\/?>|\b(?:participant|actor|as|space|subgraph|block|end|note|over)\b/gim
 
+/** Unrelated drawings may share a frame or two. */
+const MIN_SHARED_PARTS = 3
+
 /** A drawing is repeated as an edited copy, so its labels identify it. */
 function listImageParts(image: Image): string[] {
   const words = image.data?.svgDrawing?.labels.flatMap(({ text }) => splitWords(text)) ?? []
@@ -30,7 +33,22 @@ function listPictureParts(slide: Slide): Set<string> {
   return new Set(text.match(/[\p{L}\p{N}]+/gu)?.map(word => `${type} ${columns} ${word}`))
 }
 
+function listDrawingParts(slide: Slide): Set<string> {
+  const images = getPlacedBlocks(slide).flatMap(block => findNodes(block, 'image'))
+  return new Set(images.flatMap(({ data }) => data?.svgDrawing?.partKeys ?? []))
+}
+
+/** A drawing that grows or gets other labels still has most parts of the smaller version. */
+function continuesDrawing(slide: Slide, previous: Slide): boolean {
+  const parts = listDrawingParts(slide)
+  const before = listDrawingParts(previous)
+  const shared = [...parts].filter(part => before.has(part)).length
+  return shared >= MIN_SHARED_PARTS && shared > Math.min(parts.size, before.size) / 2
+}
+
 function repeatsPicture(slide: Slide, previous: Slide): boolean {
+  if (continuesDrawing(slide, previous)) return true
+
   const parts = listPictureParts(slide)
   const before = listPictureParts(previous)
   return [...parts].filter(part => before.has(part)).length > Math.max(parts.size, before.size) / 2

@@ -77,6 +77,36 @@ const RE_MARKED_STEP = /(?<=^|\| )\(?\d\d?[.):] |[\u2460-\u2473]/gu
 /** A cell or label that is a number, or starts with one before a capital letter. */
 const RE_BARE_STEP = /(?<=^|\| )\d\d?(?= \p{Lu}\p{Ll}| \||$)/gu
 
+/** Such as "Leak 2: …" or "Design rule #2". Before a word, as in "Add 2 nodes", the number is a quantity. */
+const RE_ITEM_NUMBER = /(?<!\p{L})(\p{L}+) #?(\d\d?)(?=$|[,.](?!\d)|\s?[:(|–—]| - )/gu
+
+/** Later in a title, as in "Errors fall to 2", the number is a claim. */
+function opensTitle({ input, index }: RegExpExecArray): boolean {
+  return splitWords(input.slice(0, index)).length <= 1
+}
+
+/**
+ * Returns a function that removes the numbers that titles give to a series, from "Leak 1" on without a gap. A word that
+ * the article numbers itself, as in "Python 2", is no such series.
+ */
+export function createSeriesRemover(titles: readonly string[], articleText: string): (text: string) => string {
+  const lengths = new Map<string, number>()
+  for (const [, word = '', number] of titles.flatMap(title =>
+    [...title.toLowerCase().matchAll(RE_ITEM_NUMBER)].filter(opensTitle),
+  )) {
+    if (Number(number) === (lengths.get(word) ?? 0) + 1) lengths.set(word, Number(number))
+  }
+
+  for (const [word, length] of lengths) {
+    if (length < 2 || new RegExp(String.raw`(?<!\p{L})${word} #?\d`, 'iu').test(articleText)) lengths.delete(word)
+  }
+
+  return text =>
+    text.replace(RE_ITEM_NUMBER, (item, word: string, number: string) =>
+      Number(number) >= 1 && Number(number) <= (lengths.get(word.toLowerCase()) ?? 0) ? word : item,
+    )
+}
+
 const RE_BADGE_NUMBER = /^\d\d?$/
 
 /**

@@ -8,6 +8,9 @@ import { isExpandPrompt } from './shared/tag-arguments.ts'
 
 /** A wrapper tag alone on its line, which would make Markdown treat the following lines as HTML. */
 const RE_WRAPPER = /^[ \t]*<\/?(?:div|section|article|details|center|aside|main|span)\b(?![^<>]*\sid=)[^<>]*>[ \t]*$/i
+/** A paragraph that starts with one of these tags can be HTML or Markdown. A link tells which. */
+const RE_INLINE_START = /^ {0,3}<(?:span|a|b|i|em|strong|small|img)\b/i
+const RE_MARKDOWN_LINK = /(?<![\w\]])\[[^[\]]+\][([]/
 const RE_SUMMARY = /^[ \t]*<summary>([^<>]+)<\/summary>[ \t]*$/i
 
 const NOTE = '(?:foot|side|margin)-?notes?'
@@ -68,6 +71,13 @@ function convertWrapper(line: string, lines: string[], i: number): string {
 
 /** Whether the next non-blank line, ignoring wrappers, is Markdown and not indented code. */
 function isMarkdownNext(lines: string[], i: number): boolean {
-  const next = lines.slice(i + 1, i + 12).find(line => line.trim() !== '' && !RE_WRAPPER.test(line)) ?? ''
+  const below = lines.slice(i + 1, i + 12).filter(line => !RE_WRAPPER.test(line))
+  const next = below.find(line => line.trim() !== '') ?? ''
+  const [paragraph = ''] = below
+    .join('\n')
+    .trim()
+    .split(/\n\s*\n/)
+  if (RE_INLINE_START.test(next) && RE_MARKDOWN_LINK.test(paragraph)) return true
+
   return !/^(?: {4}|\t|[ \t]*<)/.test(next) || /^[ \t]*<summary>/i.test(next)
 }

@@ -1,9 +1,16 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { Dialect, TagContext } from './dialect.ts'
+import type { Dialect, InlineMatch, LineContext, TagContext } from './dialect.ts'
+import { hasHidingAttribute } from '../privacy/hiding-attributes.ts'
+import { isInHeading } from './dialect.ts'
 import { convertAttributeList } from './shared/image-options.ts'
 
 /** Attribute lists: `{: .class #id}` in kramdown, `{ .class }` in MkDocs, and the table of contents marker. */
 const RE_ATTRIBUTES = /^[ \t>]*\{(?::| ?[.#][\w-])[^{}]*\}[ \t]*$/
+
+/** A list that starts with a key, in the middle of a line: `**Titan**{: data-type="term"} is`. */
+const RE_SPAN_ATTRIBUTES = /(?<=[*_`\])>])\{:[ \t]*[\w-]+=[^{}\n]*\}(?![ \t]*$)/gm
+/** A line of a list, a quote or an indented block. */
+const RE_NESTED_LINE = /^(?:[ \t>]|[-*+:] |\d+[.)] )/
 
 const RE_TAG = /<(\/?)([a-z][\w-]*)((?:\s[^<>]*)?)>/gi
 const RE_MARKDOWN = /\smarkdown(?=[\s=]|$)/
@@ -34,10 +41,24 @@ function moveToFence(list: string, lines: string[], at: number): void {
   if (/[`~][ \t]*\w/.test(lines[opening] ?? '')) lines[opening] += ` ${list.replace(/^[ \t>]*\{:?/, '{')}`
 }
 
-/** kramdown (Jekyll): attribute lists and Markdown inside HTML. */
+/** A lone `^` ends the block above it. Between two lines of a paragraph, it is text. */
+function isEndOfBlock({ line, lines, at, isFormula }: LineContext): boolean {
+  if (line.trimEnd() !== '^' || isFormula(at)) return false
+  return [lines[at - 1] ?? '', lines[at + 1] ?? ''].some(
+    other => ['', '^'].includes(other) || RE_NESTED_LINE.test(other),
+  )
+}
+
+function convertSpanAttributes({ match, text }: InlineMatch): string {
+  return /[)\]]/.test(text[match.index - 1] ?? '') ? convertAttributeList(match[0]) : ''
+}
+
+/** kramdown (Jekyll): attribute lists, end-of-block markers and Markdown inside HTML. */
 export const kramdown: Dialect = {
   tags: unwrapMarkdownInHtml,
-  line({ line, lines, at }) {
+  line(context) {
+    const { line, lines, at } = context
+    if (isEndOfBlock(context)) return ''
     if (/^[ \t]*[*-] TOC$/i.test(line) && /^\s*\{:toc/.test(lines[at + 1] ?? '')) return ''
     if (!RE_ATTRIBUTES.test(line)) return undefined
     const id = /#([\w-]+)/.exec(line)?.[1]
@@ -48,7 +69,13 @@ export const kramdown: Dialect = {
   inline: [
     {
       pattern: /\{:[^{}\n]*\}(?=[ \t]*$)|\{:\s?[.#][^{}\n]*\}/gm,
-      replace: ({ match, text }) => (/[)\]]/.test(text[match.index - 1] ?? '') ? convertAttributeList(match[0]) : ''),
+      replace: convertSpanAttributes,
+    },
+    {
+      pattern: RE_SPAN_ATTRIBUTES,
+      // A heading's URL comes from its text. A list that failed to hide its span stays, so that the author notices.
+      replace: found =>
+        isInHeading(found) || hasHidingAttribute(found.match[0]) ? undefined : convertSpanAttributes(found),
     },
   ],
 }

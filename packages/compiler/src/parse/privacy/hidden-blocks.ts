@@ -32,9 +32,12 @@ export function findHiddenDivs(text: string): HiddenSpan[] {
 
 /** Attributes begin with `:`, a class, an id or a key with a value. `{hidden}` alone is ordinary text. */
 const ATTRIBUTES = '\\{(?=[ \\t]*(?:[:.#]|[\\w-]+=)):?([^{}\\n]*)\\}'
-const RE_BRACKET = new RegExp(`\\\\.|!?\\[|\\](?:(?:\\([^()\\n]*\\))?${ATTRIBUTES})?`, 'g')
+const RE_BRACKET = new RegExp(`\\\\.|!?\\[|\\](?:(?:\\([^()\\n]*\\)|\\[[^[\\]\\n]*\\](?=\\{:))?${ATTRIBUTES})?`, 'g')
+/** A kramdown list after emphasis. The lookbehind runs only at a list, and finds the nearest opening delimiter. */
+const RE_EMPHASIS_ATTRIBUTES =
+  /\{:(?<=((?<![*_])\2(?![\s*_])(?:[^\n]|\n(?!\n)){1,1000}?(\*{1,3}|_{1,3}))\{:)([^{}\n]*)\}/g
 
-/** `[text]{.hidden}` and `![alt](image.png){.hidden}` */
+/** `[text]{.hidden}`, `**text**{: .hidden}` and `![alt](image.png){.hidden}` */
 export function findHiddenInlines(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
   const stack: number[] = []
@@ -42,6 +45,10 @@ export function findHiddenInlines(text: string): HiddenSpan[] {
     if (token === '[' || token === '![') stack.push(index)
     const start = token.startsWith(']') ? stack.pop() : undefined
     if (start !== undefined && hasHidingAttribute(attributes)) spans.push({ start, end: index + token.length })
+  }
+
+  for (const { 0: list, 1: emphasis = '', 3: attributes = '', index } of text.matchAll(RE_EMPHASIS_ATTRIBUTES)) {
+    if (hasHidingAttribute(attributes)) spans.push({ start: index - emphasis.length, end: index + list.length })
   }
   return spans
 }

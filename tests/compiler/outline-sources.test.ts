@@ -46,6 +46,7 @@ describe("an outline's check", () => {
 
   it.each([
     ['Leak 1, fixed', 'Leak 2: open', 0],
+    ['Fuite n° 1 : toit', 'Fuite n° 2 : mur', 0],
     ['Leak 1', 'Leak 4', 2],
     ['Python 1', 'Python 2', 2],
     ['Add 1 till', 'Add 2 tills', 2],
@@ -59,6 +60,14 @@ describe("an outline's check", () => {
 })
 
 describe('a kramdown article', () => {
+  it.each([
+    ['A `ZQ`{: .hidden} b.', ['not-hidden']],
+    ['- {: .hidden} ZQ', ['not-hidden']],
+    ['A *ZQ*{: .hidden} and `{: .hidden}`.\n\nZQ\n{: .hidden}\n\n## ZQ {: .hidden}\n\nZQ', []],
+  ])('gives %j the warnings %j', (source, codes) => {
+    expect(readCitedArticle(`# T\n\n${source}\n`, { file: 'a.md' }).warnings.map(({ code }) => code)).toEqual(codes)
+  })
+
   it.each([
     ['A [film][1]{: target="_blank"} and *b*{: lang="fr" .c}.', 'A film and b.'],
     ['A [ZQ][1]{: style="display:none"}b.', 'A b.'],

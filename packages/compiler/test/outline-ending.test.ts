@@ -16,18 +16,17 @@ const listAliases = ({ slides }: { slides: { alias: string }[] }) => slides.map(
 const compileKickers = (slides: string) => compileFile(`---\nsource: builds.md\nbareHeadings: kicker\n---\n\n${slides}`)
 
 describe('a final claim', () => {
-  it.each([
-    `${HEADING}${END}${IMAGE}It works.\n\n${LINK}`,
-    `${END}\n${HEADING}${CODE}${LINK}`,
-    `${HEADING}${END}${CODE}It works.\n${LINK}`,
-  ])('ends the talk: %j', ending => {
-    const deck = compileSlides(FIRST + ending)
+  it.each([`${HEADING}${END}${IMAGE}It works.\n\n${LINK}`, `${HEADING}${END}${CODE}It works.\n${LINK}`])(
+    'ends the talk: %j',
+    ending => {
+      const deck = compileSlides(FIRST + ending)
 
-    expect(listAliases(deck)).toBe('cover slow end')
-    expect(deck.warnings).toEqual([])
-    expect(deck.slides[2]!.props.endLink).toMatchObject({ text: 'How to key it', address: 'example.org/lock' })
-    expect(deck.text.match(/How to key it/g)).toHaveLength(1)
-  })
+      expect(listAliases(deck)).toBe('cover slow end')
+      expect(deck.warnings).toEqual([])
+      expect(deck.slides[2]!.props.endLink).toMatchObject({ text: 'How to key it', address: 'example.org/lock' })
+      expect(deck.text.match(/How to key it/g)).toHaveLength(1)
+    },
+  )
 
   it('has its facts and its link checked', () => {
     const { warnings } = compileSlides(`${HEADING}${END}${CODE}In 97 days.\n\n[More](https://other.example/)`)
@@ -38,8 +37,8 @@ describe('a final claim', () => {
     expect(compileSlides(`${HEADING}${END}\n![New](new.png)`).passages).toMatchObject([{ alias: 'end' }])
   })
 
-  it('leaves an appendix after a closing slide with a title', () => {
-    const deck = compileSlides(`${FIRST}<!-- slide: end Thanks -->\n\n${HEADING}${CODE}`)
+  it.each([END, '<!-- slide: end Thanks -->\n'])('leaves an appendix after %j', end => {
+    const deck = compileSlides(`${FIRST}${end}\n${HEADING}${CODE}`)
     expect(listAliases(deck)).toBe('cover slow end cache-it')
   })
 

@@ -18,6 +18,9 @@ it.each(['photo', 'photo-half', 'picture', 'picture-text'])('moves a credit to t
 it.each([
   ['*Dust falls. Credit: Jo Pond*', 'Dust falls.', 'Credit: Jo Pond'],
   ['*Dust falls. ESA/NASA*', 'Dust falls.', 'ESA/NASA'],
+  ['*Photo: Jo Pond*\nIt is **slow**.', 'It is slow.', 'Photo: Jo Pond'],
+  ['*The NASA/ESA probe landed.*', 'The NASA/ESA probe landed.', ''],
+  ['*Source of all rivers: cold rain*', 'Source of all rivers: cold rain', ''],
   ['*It uses TCP/IP.*', 'It uses TCP/IP.', ''],
 ])('keeps the caption in %s', (line, text, credit) => {
   expect(compilePhoto(line)).toMatchObject({ layout: 'picture', props: { closing: 1 }, text, credit })

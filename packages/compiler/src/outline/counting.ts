@@ -78,7 +78,7 @@ const RE_MARKED_STEP = /(?<=^|\| )\(?\d\d?[.):] |[\u2460-\u2473]/gu
 const RE_BARE_STEP = /(?<=^|\| )\d\d?(?= \p{Lu}\p{Ll}| \||$)/gu
 
 /** Such as "Leak 2: …" or "Design rule #2". Before a word, as in "Add 2 nodes", the number is a quantity. */
-const RE_ITEM_NUMBER = /(?<!\p{L})(\p{L}+) #?(\d\d?)(?=$|[,.](?!\d)|\s?[:(|–—]| - )/gu
+const RE_ITEM_NUMBER = /(?<!\p{L})(\p{L}+) (?:#|n[°º]\s?)?(\d\d?)(?=$|[,.](?!\d)|\s?[:(|–—]| - )/gu
 
 /** Later in a title, as in "Errors fall to 2", the number is a claim. */
 function opensTitle({ input, index }: RegExpExecArray): boolean {

@@ -40,6 +40,10 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
 - Two code blocks of up to 10 lines of 34 characters, side by side, each with a title after its language, such as
   \`[Before]\` and \`[After]\`
 - A figure: \`![](path as in the article)\` with a one-line \`*italic caption*\` on the next line
+- A single photo, never a chart or several panels: \`<!-- slide: layout photo-half -->\`, the image, \`*Photo: credit*\` and a short text.
+  \`layout photo\` fills the slide. Both crop it
+- Code beside what it changes: \`<!-- slide: layout code-drawing -->\`, up to 10 lines of 34 characters, and a drawing with
+  \`viewBox="0 0 400 330"\`. \`{1|2|3}\` moves the highlight on clicks 1 and 2, together with \`data-click\`
 - A quotation: \`> exact words\`, optionally followed by \`>\` and \`> — Name\`
 - A statement: one sentence, with its key words in bold
 - A question: a title that ends with \`?\`, and 2–4 choices like \`- [ ] wrong\` and \`- [x] right\`. A click shows the answer`
@@ -80,12 +84,12 @@ function listRules(minutes: number): string {
   const count = Math.max(1, Math.floor(minutes))
   return `1. First decide on the article's three main points, and on the one idea that is hardest to understand. Open with the
    problem or the result, stated plainly. Show the concept before any code, and define the terms of the talk's title early.
-2. Write at most ${count} \`##\` slides. One that repeats the previous picture counts as half, and so does a quick one
-   with \`<!-- slide: minutes 0.5 -->\`. Drop biographies and link lists. Reorder freely, but show each problem before its
+2. Write at most ${count} \`##\` slides. One that is quick or repeats the previous picture counts as half: give it
+   \`<!-- slide: minutes 0.5 -->\`. Drop biographies and link lists. Reorder freely, but show each problem before its
    answer.
 3. **Show how it works and why, not only the outcome.** Give the hardest idea two to four slides that carry one example
-   through every step, with the article's own values, commands or queries. Keep the same picture, and change only what
-   changes.
+   through every step, with the article's own values, commands or queries. Keep the same picture, make its other parts
+   \`idle\`, and show it whole after the steps.
 4. Define every name, term and symbol on the slide that first shows it, as a label or in the closing line, never on a
    slide of definitions. Use cards only for real alternatives.
 5. A picture must be true as a picture: what is inside something is drawn inside it, a larger part is wider, and many
@@ -97,8 +101,8 @@ function listRules(minutes: number): string {
    the article contradicts itself, show one version and tell the author.
 8. **Show the article's real evidence:** its logs, measurements and photos, with their credits. If a figure's labels are
    too small for a room, enlarge a detail with its axes and legend, or redraw it.
-9. End with three takeaways of up to 10 words, or with a table of who must do what. Put the article's most useful link
-   on the line below. Only a full URL works on a slide: for a link like \`/guide\`, name the page, and never guess its
+9. End with the one claim to remember: its title, \`<!-- slide: end -->\`, and the picture or code that proves it. Below, put
+   the article's most useful link as \`[what it leads to](URL)\`. Only a full URL works on a slide: for a link like \`/guide\`, name the page, and never guess its
    site. Add no name that the article doesn't give.
 10. Copy numbers, names, quotations and code exactly, and keep hedges such as "up to". Declare any example value or fact
     that you add with \`<!-- adds: … -->\`: a name once in the talk, and a number or a line of code on each slide that shows
@@ -154,7 +158,8 @@ ${formatOutlineFrontmatter({ source, minutes })}
 
 ${theme || colour ? KEEP_LOOK : CHOOSE_LOOK}
 
-Add \`image: cover.drawing.svg\`, and draw that cover as described under Drawings.
+Add \`image: cover.drawing.svg\`, and draw that cover as described under Drawings. Add \`bareHeadings: kicker\`, and
+start each main point with a \`#\` heading of 1–3 words, which labels its slides.
 
 Each \`##\` heading is one slide. Two slides from another talk:
 

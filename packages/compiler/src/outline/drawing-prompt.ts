@@ -6,8 +6,8 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 
 | For | Classes |
 | --- | --- |
-| Colour | \`focus\` the theme's accent, and \`contrast\` the colour that the theme pairs with it, on any element or \`g\`. Without one, it is neutral |
-| State | \`good\` works (green), \`bad\` fails (red), \`muted\` is empty or gone (dashed) |
+| Colour | \`focus\` the theme's accent, and \`contrast\` orange (blue if the accent is red, orange or yellow), on any element or \`g\`. Without one, it is neutral |
+| State | \`good\` works (green), \`bad\` fails (red), \`muted\` is empty or gone (dashed), \`idle\` waits (grey) |
 | Shapes | \`box\` a thing, \`solid\` a thing that stands out or a bar, \`tint\` an area with no outline, \`group\` a container, \`code\` a dark panel. Corners are rounded for you |
 | Lines | \`line\`, and \`arrow\`, which gets a head at its end. Add \`thick\`, \`dashed\` or \`both\` |
 | Text | 22 px by default, \`small\` 18 px for notes, \`large\` 44 px for a key figure. Add \`mono\` or \`bold\` |
@@ -31,8 +31,9 @@ Composition:
 1. **Two colours for the whole talk.** \`focus\` is what the talk is about, and \`contrast\` is the one thing that it is
    set against: the old way, the other side or the cost. Keep both meanings on every slide, in code too. Everything else
    is neutral, which is most of a drawing. **A subject looks the same in every drawing:** one icon, shape and label.
-   Use \`good\` and \`bad\` only for an outcome, with a word or an icon. Only a thing that the article calls by a colour
-   takes that class: \`red\`, \`green\`, \`blue\`, \`teal\`, \`purple\`, \`pink\`, \`orange\` or \`yellow\`.
+   Use \`good\` and \`bad\` only for an outcome, with a word or an icon. If the subject has three to five kinds of thing,
+   give each one hue throughout, in place of those two: \`blue\`, \`orange\`, \`purple\`, \`teal\` or \`pink\`. A thing that the article calls by a
+   colour takes that class, also \`red\`, \`green\` or \`yellow\`.
 2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one.
 3. **Draw the thing, not its name.** A queue is a row of items, a limit is a line that something crosses, and twice as
    long is twice as wide. Put the article's real values in it. Sentences in boxes are not a drawing.

@@ -5,7 +5,10 @@ import { flattenInline, sliceInline, splitSentences } from '../../text/prose/spl
 import { RE_PLAIN_CREDIT } from '../sections/normalize-blocks.ts'
 
 /** What marks a sentence of a caption as a credit: a label, a licence, or a chain of agencies such as NASA/JPL. */
-const RE_CREDIT_MARK = /^\(?(?:(?:Image|Photo) c|[Cc])redits?:|^(?:©|CC[ -]BY\b)|\b(?:NASA|ESA|ESO|NOAA|USGS)\/\p{Lu}/u
+const RE_CREDIT_MARK =
+  /^\(?(?:(?:Image|Photo) c|[Cc])redits?:|^(?:©|CC[ -]BY\b)|(?:^|[,:)] )(?:NASA|ESA|ESO|NOAA|USGS)\/\p{Lu}/u
+/** A credit names someone, unlike "Source: the node that sends". */
+const RE_DESCRIPTION = /^[^:]*:\s*\p{Ll}+ (?!.*\b(?:by|from|par)\b)/u
 
 interface CreditedText {
   text: RootContent[]
@@ -16,10 +19,20 @@ function splitCredit(block: RootContent, language: string): CreditedText {
   const uncredited = { text: [block], credits: [] }
   // The foot of a slide can't appear on a click.
   if (!isText(block) || block.data?.startsClick) return uncredited
-  if (isCredit(block) || RE_PLAIN_CREDIT.test(toPlainText(block))) return { text: [], credits: [block.children] }
-  if (!isItalic(block)) return uncredited
 
   const flat = flattenInline(block.children)
+  const [first, second] = block.children
+  if (first?.type === 'emphasis' && second?.type === 'text' && second.value.startsWith('\n')) {
+    const { text, credits } = splitCredit({ ...block, children: [first] }, language)
+    const rest = { ...block, children: sliceInline(block.children, flattenInline([first]).length + 1, Infinity) }
+    return credits.length > 0 && text.length === 0 ? { text: [rest], credits } : uncredited
+  }
+
+  const plain = toPlainText(block)
+  const hasLabel = isCredit(block) || RE_PLAIN_CREDIT.test(plain) || plain.startsWith('©')
+  if (hasLabel) return RE_DESCRIPTION.test(plain) ? uncredited : { text: [], credits: [block.children] }
+  if (!isItalic(block)) return uncredited
+
   const sentences = splitSentences(flat, language)
   const index = sentences.findIndex(({ start, end }) =>
     [RE_CREDIT_MARK, RE_PLAIN_CREDIT].some(pattern => pattern.test(flat.slice(start, end))),

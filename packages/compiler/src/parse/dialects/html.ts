@@ -9,7 +9,7 @@ import { isExpandPrompt } from './shared/tag-arguments.ts'
 /** A wrapper tag alone on its line, which would make Markdown treat the following lines as HTML. */
 const RE_WRAPPER = /^[ \t]*<\/?(?:div|section|article|details|center|aside|main|span)\b(?![^<>]*\sid=)[^<>]*>[ \t]*$/i
 /** A paragraph that starts with one of these tags can be HTML or Markdown. A link tells which. */
-const RE_INLINE_START = /^ {0,3}<(?:span|a|b|i|em|strong|small|img)\b/i
+const RE_INLINE_START = /^ {0,3}<(?:span|[abi]|em|strong|small|img)\b/i
 const RE_MARKDOWN_LINK = /(?<![\w\]])\[[^[\]]+\][([]/
 const RE_SUMMARY = /^[ \t]*<summary>([^<>]+)<\/summary>[ \t]*$/i
 

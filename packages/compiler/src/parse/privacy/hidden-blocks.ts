@@ -35,7 +35,7 @@ const ATTRIBUTES = '\\{(?=[ \\t]*(?:[:.#]|[\\w-]+=)):?([^{}\\n]*)\\}'
 const RE_BRACKET = new RegExp(`\\\\.|!?\\[|\\](?:(?:\\([^()\\n]*\\)|\\[[^[\\]\\n]*\\](?=\\{:))?${ATTRIBUTES})?`, 'g')
 /** A kramdown list after emphasis. The lookbehind runs only at a list, and finds the nearest opening delimiter. */
 const RE_EMPHASIS_ATTRIBUTES =
-  /\{:(?<=((?<![*_])\2(?![\s*_])(?:[^\n]|\n(?!\n)){1,1000}?(\*{1,3}|_{1,3}))\{:)([^{}\n]*)\}/g
+  /\{:(?<=((?<![*_])\2(?![\s*_])(?:[^\n]|\n(?!\n)){1,1000}?(\*\*\*|\*\*|\*|___|__|_))\{:)([^{}\n]*)\}/g
 
 /** `[text]{.hidden}`, `**text**{: .hidden}` and `![alt](image.png){.hidden}` */
 export function findHiddenInlines(text: string): HiddenSpan[] {

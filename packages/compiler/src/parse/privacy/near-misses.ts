@@ -8,6 +8,7 @@ import { createLineLookup } from '../../text/line-lookup.ts'
 import { hidingWords, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { findMarkers, isHidingDirective } from './find-markers.ts'
+import { hasHidingAttribute } from './hiding-attributes.ts'
 import { isBlank } from './source-block.ts'
 
 const HIDING = buildWordPattern(hidingWords)
@@ -53,6 +54,10 @@ const MARKUP: [pattern: RegExp, message: string][] = [
     'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}',
   ],
 ]
+
+/** A kramdown attribute list. One that has hidden its text is masked with it. */
+const RE_ATTRIBUTE_LIST = /\{:([^{}\n]*)\}/g
+const UNUSED_ATTRIBUTE = 'this attribute hides nothing here, so its text is public. Write [text]{.hidden}'
 
 /** A line that is only a comment of another language. A dialect may remove it, or Markdown reads it as a heading. */
 const RE_COMMENT_LINE = /^[ \t>]*(?:#|%+|\/\/|\.\.)[ \t]*(slide.*)/i
@@ -122,13 +127,16 @@ export function findNearMisses(text: string, written: string, layers: SourceLaye
   const inMarkup = MARKUP.flatMap(([pattern, message]) =>
     Array.from(markup.matchAll(pattern), ({ index }) => ({ line: lineAt(index), message })),
   )
+  const inAttributes = [...markup.matchAll(RE_ATTRIBUTE_LIST)]
+    .filter(([, attributes = '']) => hasHidingAttribute(attributes))
+    .map(({ index }) => ({ line: lineAt(index), message: UNUSED_ATTRIBUTE }))
   const commentLines = markup.split('\n').flatMap((converted, line) => {
     const words = RE_COMMENT_LINE.exec(converted || (writtenLines[line] ?? ''))?.[1]
     return words && isHidingDirective(words) ? line : []
   })
   const otherLines = [...commentLines, ...findStrippedMarkers(layers).map(lineAt)]
 
-  return [...inComments, ...inMarkup, ...otherLines.map(line => ({ line, message: OTHER_SYNTAX }))]
+  return [...inComments, ...inMarkup, ...inAttributes, ...otherLines.map(line => ({ line, message: OTHER_SYNTAX }))]
 }
 
 /** Drops the near misses whose text, the block at or below their line, is private anyway. */

@@ -221,7 +221,7 @@ scene:
     repeated-change: '{count, plural, one {once more} =2 {twice more} other {# more times}}: {change}'
     no-change: 'Nothing changes: no revision, no event'
     error: kubectl reports an error
-    writer: '{program, select, kubectl {kubectl} etcd {etcd} other {{writers, plural, one {The {name}} other {The {name}s}}}}'
+    writer: '{program, select, kubectl {{name}} etcd {etcd} other {{writers, plural, one {The {name}} other {The {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {creates} other {create}} {object}.'
       bound: '{writer} binds {object}{hasDetail, select, true { to {detail}} other {}}.'
@@ -229,6 +229,7 @@ scene:
       rolled-out: '{writer} creates a new ReplicaSet with {replicas, plural, one {one replica} other {# replicas}}.'
       scaled: '{writer} scales {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}} {direction, select, down {down} other {up}} to {replicas}.'
       ready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} Ready.'
+      unready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} no longer Ready.'
       finished: '{writer} {writers, plural, one {reports} other {report}} {object} as {result}.'
       status: '{writer} {writers, plural, one {updates} other {update}} the status of {object}.'
       terminating: '{writer} only {writers, plural, one {marks} other {mark}} {object} for deletion, with a deletionTimestamp.'
@@ -236,18 +237,125 @@ scene:
       deleted: '{program, select, etcd {The lease of {object} expires} other {{writer} {isApiServer, select, true {deletes} other {{writers, plural, one {has} other {have}} the API server delete}} {object}}}.'
       finalized: '{writer} removes the last finalizer, which deletes {object}.'
       mixed: '{writer} {writers, plural, one {changes} other {change}} {object}{deleted, plural, =0 {} one {, and one is deleted} other {, and # are deleted}}.'
-    repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
     refused: 'The API server answers {status}{reason, select, Conflict {: the object has changed since it was read} other {}}. There is no revision, so there is no event.'
     failed: The command fails before its write. There is no revision, so there is no event.
     unchanged: The request changes nothing, so the API server writes nothing to etcd. There is no revision and no event.
     not-sent: kubectl sends no write, so there is no revision and no event.
-    counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
-    converted: '{subject} {count, plural, one {gets} other {get}} {counts}, because of the selector.'
+    converted: '{subject} {count, plural, one {gets} other {get}} {type}, because of the selector.'
     offline: '{subject} {count, plural, one {is} other {are}} offline.'
     other-namespace: '{subject} {count, plural, one {watches} other {watch}} another namespace.'
-    unwatched: Nobody here watches that resource.
+    cards:
+      created: created
+      created-with: 'created, {label}'
+      bound: on {node}
+      ready: Ready
+      unready: not Ready
+      restarted: restarted
+      stopped: stopped
+      terminating: Terminating
+      held: held by finalizer
+      finalized: finalized, deleted
+      deleted: deleted
+      changed: changed
+      added: '{item} added'
+      removed: '{item} removed'
+      orphaned: owner removed
+      adopted: new owner
+      container: in the container
+      stop: stopped
+      start: started
+      failed: failed
+      unchanged: no change
+    because: '{cause}, so {write}'
+    causes:
+      too-few: There are too few pods
+      too-many: There are too many pods
+      ownership: A ReplicaSet owns the pods that match
+      ready-count: The number of Ready pods has changed
+      template: The pod template is new
+      deployment: The Deployment has changed
+      replaced: A new pod is Ready
+      room: The old ReplicaSet has made room
+      job: The Job isn’t complete
+      schedule: The schedule is due
+      no-node: A new pod needs a node
+      no-fit: No node fits
+      running: The containers are up
+      stopped: A container has stopped
+      probe: A probe doesn’t pass
+      silent: The node’s heartbeats have stopped
+      node-back: The node is back
+      node-state: The node’s state has changed
+      taint: The node’s taint is no longer tolerated
+      owner: The owner was deleted
+      namespace: The namespace is being deleted
+      service: A Service needs a list of its pods
+      endpoints: The Service’s pods have changed
+    actions:
+      sleep: '{seconds, plural, one {One second passes} other {# seconds pass}}.'
+      stop: '{target, select, scheduler {The scheduler stops} controllers {The controllers stop} other {{target} stops}}. That writes nothing to etcd, so no watcher hears of it.'
+      start: '{target, select, scheduler {The scheduler starts, and lists} controllers {The controllers start, and list} other {{target} starts, and its kubelet lists}} the current objects to catch up.'
+      exec: The command runs inside the container. That writes nothing to etcd, so no watcher hears of it.
+    later-writer: '{writers, plural, one {the {name}} other {the {name}s}}'
+    received: '{subject} {count, plural, one {gets} other {get}} {type}.'
+    quoted-error: '{status}: “{error}”. No revision, so no event.'
+    resume: resume after {revision}
+    unwatched: These watches are only for {resources}.
+    skipped: '“…” marks skipped revisions: other resources, and further MODIFIED events.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
+  timeline:
+    revision: rev {numbers}
+    more: and {count, number} more
+  etcdctl:
+    key: key
+    prefix: prefix
+    all-keys: all keys
+    watch-from: watch from {revision}
+    and: '{first} and {last}'
+    sentences: '{first} {last}'
+    put: Revision {revision} sets {name}.
+    put-leased: '{name} now lives only as long as lease {lease}.'
+    del: '{count, plural, =0 {No key matches, so there is no revision and no event} one {Revision {revision} deletes {name}} other {One revision deletes the whole range}}.'
+    get: '{at, plural, =0 {} other {etcd still has revision {at}. }}A read makes no revision, so there is no event.'
+    txn: '{comparisons, plural, =0 {The} one {{comparison} is {succeeded, select, true {true} other {false}}: the} other {{succeeded, select, true {All comparisons are true} other {A comparison is false}}: the}} {succeeded, select, true {transaction} other {failure branch}} {count, plural, =0 {changes nothing, so there is no revision} one {runs} other {runs in one revision}}.'
+    compact: etcd discards its history before revision {revision}. No watch can start earlier now.
+    grant: The lease lasts {seconds, number} seconds. No key changes, so there is no revision.
+    keep-alive: Lease {lease} has {seconds, number} seconds again. No key changes, so there is no event.
+    revoke: 'Lease {lease} is revoked{count, plural, =0 {. It has no keys, so there is no revision} one {, so etcd deletes its key} other {, so etcd deletes its keys in one revision}}.'
+    expire: 'Lease {lease} expires{count, plural, =0 {. It has no keys, so there is no revision} one {, so etcd deletes its key} other {, so etcd deletes its keys in one revision}}.'
+    sleep: '{seconds, plural, one {One second passes} other {# seconds pass}}. {lease, select, none {Without a lease, nothing expires} other {Lease {lease} has {left, number} s left, so nothing expires}}.'
+    failure: 'The request fails: “{message}”. There is no revision.'
+    cards:
+      deleted: deleted
+      leased: '{change} (lease)'
+      lease-ended: lease {type, select, expire {expired} other {revoked}}
+      del: nothing to delete
+      get: not found
+      txn: '{succeeded, select, true {no change} other {compare failed}}'
+      history: before rev {revision}
+      compact: compacted
+      lease: lease {lease}
+      grant: TTL {seconds, number} s
+      keep-alive: 'renewed: {seconds, number} s'
+      revoke: revoked
+      expire: expired
+      later: '{seconds, number} s later'
+      sleep: '{lease, select, none {no change} other {{left, number} s left}}'
+    reasons:
+      compacted: '{subject} can’t watch from {from}: “{message}”.'
+      resumed: '{subject} {count, plural, one {resumes} other {resume}} from revision {from}, so etcd replays what {count, plural, one {it} other {they}} missed.'
+      replayed: '{subject} {count, plural, one {starts} other {start}} at revision {from}, so etcd replays the history.'
+      caught-up: '{subject} {count, plural, one {watches from revision {from}, and has} other {watch from revision {from}, and have}} missed nothing.'
+      future: '{subject} {count, plural, one {waits} other {wait}} for revision {from}.'
+      canceled: '{subject} no longer {count, plural, one {has} other {have}} a watch on it.'
+      offline: '{subject} {count, plural, one {is} other {are}} offline.'
+      prefix: '{subject} {count, plural, one {is notified: its prefix matches} other {are notified: their prefixes match}}.'
+      all: '{subject} {count, plural, one {is} other {are}} notified about all keys.'
+      key: '{subject} {count, plural, one {is notified: its key matches} other {are notified: their keys match}}.'
+      other-key: '{subject} {count, plural, one {watches} other {watch}} another key.'
+      other-prefix: '{subject} {count, plural, one {watches} other {watch}} another prefix.'
+    simplified: 'Simplified: etcd has one member, and only sleep takes time.'
   verb:
     more: +1 pod
     less: −1 pod

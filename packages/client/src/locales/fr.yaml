@@ -220,7 +220,7 @@ scene:
     repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
     no-change: 'Rien ne change : ni révision ni événement'
     error: kubectl signale une erreur
-    writer: '{program, select, kubectl {kubectl} etcd {etcd} other {{writers, plural, one {Le {name}} other {Les {name}s}}}}'
+    writer: '{program, select, kubectl {{name}} etcd {etcd} other {{writers, plural, one {Le {name}} other {Les {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {crée} other {créent}} {object}.'
       bound: '{writer} affecte {object}{hasDetail, select, true { à {detail}} other {}}.'
@@ -228,6 +228,7 @@ scene:
       rolled-out: '{writer} crée un nouveau ReplicaSet à {replicas, plural, one {# réplica} other {# réplicas}}.'
       scaled: '{writer} {direction, select, down {réduit} other {augmente}} {age, select, new {le nouveau ReplicaSet} old {l’ancien ReplicaSet} other {{object}}} à {replicas}.'
       ready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} Ready.'
+      unready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {n’est} other {ne sont}} plus Ready.'
       finished: '{writer} {writers, plural, one {signale} other {signalent}} l’état {result} de {object}.'
       status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut de {object}.'
       terminating: '{writer} {writers, plural, one {marque} other {marquent}} seulement {object} d’un deletionTimestamp.'
@@ -235,18 +236,125 @@ scene:
       deleted: '{program, select, etcd {Le bail de {object} expire} other {{writer} {isApiServer, select, true {supprime {object} d’etcd} other {{writers, plural, one {fait} other {font}} supprimer {object} par le serveur d’API}}}}.'
       finalized: '{writer} retire le dernier finalizer, ce qui supprime {object}.'
       mixed: '{writer} {writers, plural, one {modifie} other {modifient}} {object}{deleted, plural, =0 {} one {, dont un est supprimé} other {, dont # sont supprimés}}.'
-    repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
     refused: 'Le serveur d’API répond {status}{reason, select, Conflict { : l’objet a changé depuis sa lecture} other {}}. Sans révision, il n’y a pas d’événement.'
     failed: La commande échoue avant son écriture. Sans révision, il n’y a pas d’événement.
     unchanged: 'La requête ne change rien : le serveur d’API n’écrit rien dans etcd. Il n’y a ni révision ni événement.'
     not-sent: kubectl n’envoie aucune écriture. Il n’y a ni révision ni événement.
-    counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'
-    converted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}, à cause du sélecteur.'
+    converted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}, à cause du sélecteur.'
     offline: '{subject} {count, plural, one {est} other {sont}} hors ligne.'
     other-namespace: '{subject} {count, plural, one {suit} other {suivent}} un autre namespace.'
-    unwatched: Personne ici ne suit cette ressource.
+    cards:
+      created: création
+      created-with: 'création, {label}'
+      bound: sur {node}
+      ready: Ready
+      unready: non Ready
+      restarted: redémarré
+      stopped: arrêté
+      terminating: Terminating
+      held: finalizer en attente
+      finalized: suppression finale
+      deleted: suppression
+      changed: modification
+      added: '{item} ajouté'
+      removed: '{item} retiré'
+      orphaned: sans propriétaire
+      adopted: adoption
+      container: dans le conteneur
+      stop: à l’arrêt
+      start: en marche
+      failed: échec
+      unchanged: sans changement
+    because: '{cause} : {write}'
+    causes:
+      too-few: Il manque des pods
+      too-many: Il y a trop de pods
+      ownership: Un ReplicaSet suit son sélecteur
+      ready-count: Le nombre de pods Ready a changé
+      template: Le modèle de pod est nouveau
+      deployment: Le Deployment a changé
+      replaced: Un nouveau pod est Ready
+      room: L’ancien ReplicaSet a fait de la place
+      job: Le Job n’est pas terminé
+      schedule: C’est l’heure prévue
+      no-node: Tout nouveau pod attend un nœud
+      no-fit: Aucun nœud ne convient
+      running: Les conteneurs sont prêts
+      stopped: Un conteneur s’est arrêté
+      probe: Une sonde n’aboutit pas
+      silent: Le nœud ne donne plus signe de vie
+      node-back: Le nœud est de retour
+      node-state: L’état du nœud a changé
+      taint: Le taint du nœud n’est plus toléré
+      owner: Le propriétaire a été supprimé
+      namespace: Le namespace va disparaître
+      service: Un Service doit connaître ses pods
+      endpoints: Les pods du Service ont changé
+    actions:
+      sleep: '{seconds, plural, one {# seconde s’écoule} other {# secondes s’écoulent}}.'
+      stop: '{target, select, scheduler {Le scheduler s’arrête} controllers {Les contrôleurs s’arrêtent} other {{target} s’arrête}}. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
+      start: '{target, select, scheduler {Le scheduler démarre et relit} controllers {Les contrôleurs démarrent et relisent} other {{target} démarre, et son kubelet relit}} l’état actuel des objets.'
+      exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
+    later-writer: '{writers, plural, one {le {name}} other {les {name}s}}'
+    received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
+    quoted-error: '{status} : « {error} ». Ni révision ni événement.'
+    resume: reprise après {revision}
+    unwatched: Ces watches ne portent que sur les {resources}.
+    skipped: '« … » signale des révisions omises : autres ressources et autres événements MODIFIED.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
+  timeline:
+    revision: rév. {numbers}
+    more: 'et {count, plural, one {# autre} other {# autres}}'
+  etcdctl:
+    key: clé
+    prefix: préfixe
+    all-keys: toutes les clés
+    watch-from: watch depuis {revision}
+    and: '{first} et {last}'
+    sentences: '{first} {last}'
+    put: La révision {revision} écrit {name}.
+    put-leased: '{name} disparaîtra avec le bail {lease}.'
+    del: '{count, plural, =0 {Aucune clé ne correspond : ni révision ni événement} one {La révision {revision} supprime {name}} other {Une seule révision supprime toute la plage}}.'
+    get: '{at, plural, =0 {} other {etcd conserve encore la révision {at}. }}Une lecture ne crée ni révision ni événement.'
+    txn: '{comparisons, plural, =0 {La} one {{comparison} est {succeeded, select, true {vrai} other {faux}} : la} other {{succeeded, select, true {Toutes les conditions sont vraies} other {Une condition est fausse}} : la}} {succeeded, select, true {transaction} other {branche d’échec}} {count, plural, =0 {ne change rien et ne crée pas de révision} one {s’applique} other {s’applique en une révision}}.'
+    compact: etcd efface l’historique antérieur à la révision {revision}. Aucun watch ne peut plus y remonter.
+    grant: Le bail dure {seconds, number} secondes. Aucune clé ne change, il n’y a donc pas de révision.
+    keep-alive: Le bail {lease} repart pour {seconds, number} secondes. Aucune clé ne change, il n’y a donc pas d’événement.
+    revoke: 'Le bail {lease} est révoqué{count, plural, =0 {. Faute de clé, il n’y a pas de révision} one { : etcd supprime sa clé} other { : etcd supprime ses clés en une révision}}.'
+    expire: 'Le bail {lease} expire{count, plural, =0 {. Faute de clé, il n’y a pas de révision} one { : etcd supprime sa clé} other { : etcd supprime ses clés en une révision}}.'
+    sleep: '{seconds, plural, one {# seconde s’écoule} other {# secondes s’écoulent}}. {lease, select, none {Sans bail, rien n’expire} other {Le bail {lease} court encore {left, number} s : rien n’expire}}.'
+    failure: 'La requête échoue : « {message} ». Il n’y a pas de révision.'
+    cards:
+      deleted: supprimée
+      leased: '{change} (bail)'
+      lease-ended: bail {type, select, expire {expiré} other {révoqué}}
+      del: rien à supprimer
+      get: introuvable
+      txn: '{succeeded, select, true {sans effet} other {condition fausse}}'
+      history: avant rév. {revision}
+      compact: compacté
+      lease: bail {lease}
+      grant: TTL de {seconds, number} s
+      keep-alive: 'renouvelé : {seconds, number} s'
+      revoke: révoqué
+      expire: expiré
+      later: '{seconds, number} s plus tard'
+      sleep: '{lease, select, none {sans effet} other {encore {left, number} s}}'
+    reasons:
+      compacted: '{subject} ne {count, plural, one {peut} other {peuvent}} pas partir de {from} : « {message} ».'
+      resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à la révision {from} : etcd rejoue les événements manqués.'
+      replayed: '{subject} {count, plural, one {part} other {partent}} de la révision {from} : etcd rejoue l’historique.'
+      caught-up: '{subject} {count, plural, one {part de la révision {from} et n’a} other {partent de la révision {from} et n’ont}} rien manqué.'
+      future: '{subject} {count, plural, one {attend} other {attendent}} la révision {from}.'
+      canceled: '{subject} {count, plural, one {a perdu son} other {ont perdu leur}} watch.'
+      offline: '{subject} {count, plural, one {est} other {sont}} hors ligne.'
+      prefix: '{subject} {count, plural, one {est notifié : son} other {sont notifiés : leur}} préfixe correspond.'
+      all: '{subject} {count, plural, one {est notifié} other {sont notifiés}} pour toutes les clés.'
+      key: '{subject} {count, plural, one {est notifié : sa} other {sont notifiés : leur}} clé correspond.'
+      other-key: '{subject} {count, plural, one {surveille} other {surveillent}} une autre clé.'
+      other-prefix: '{subject} {count, plural, one {surveille} other {surveillent}} un autre préfixe.'
+    simplified: 'Simplifié : etcd n’a qu’un membre, et seul sleep fait avancer le temps.'
   verb:
     more: +1 pod
     less: −1 pod

@@ -1,11 +1,19 @@
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
 import type { PanelChart } from '../compat/index.ts'
 import type { CommandWatchChart } from '../watch/picture/command-watch-types.ts'
+import type { WatchTimelineChart } from '../watch/timeline/timeline-types.ts'
 import type { Writer } from './program-by-writer.ts'
 import type { Text } from './text-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
 
-export type Chart = WatchChart | CommandWatchChart | SchedulingChart | NodeFailureChart | PanelChart | WorkloadChart
+export type Chart =
+  | WatchChart
+  | CommandWatchChart
+  | WatchTimelineChart
+  | SchedulingChart
+  | NodeFailureChart
+  | PanelChart
+  | WorkloadChart
 
 /** A watch event about the chart's pod. */
 export interface PodEvent {

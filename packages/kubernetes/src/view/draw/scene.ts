@@ -2,6 +2,7 @@ import type { Translate } from '#client/translate'
 import type { SceneFrame } from '../../scenes/frame.ts'
 import type { LocalizedFrame, StepDrawing } from './drawing-pieces.ts'
 import type { SceneLayout } from './layout.ts'
+import { describeTimeline, selectTimelinePages } from '../../watch/timeline/index.ts'
 import { drawChart } from './charts/index.ts'
 import { drawCluster } from './cluster.ts'
 import { drawInternals } from './internals/index.ts'
@@ -32,14 +33,14 @@ const MIN_MARKED_STEPS = 3
 export function drawScene(frames: readonly SceneFrame[], translate: Translate): StepDrawing[] {
   const localized = frames.map((frame): LocalizedFrame => localize(frame, translate))
   const scene = layOutFrames(dedupeVerbLabels(localized), translate)
-  const printedFrames = selectPrintedFrames(scene.frames)
+  const printedFrames = selectPrintedFrames(scene.frames, translate)
 
   return scene.frames.map(frame => ({
     index: frame.index,
     caption: frame.caption,
     ...(frame.simplified && { simplified: frame.simplified }),
     ...(frame.answer && { answer: frame.answer }),
-    altText: describeCommand(frame) ?? describeMessages(frame, translate),
+    altText: describeFrame(frame, scene.frames, translate),
     isPrinted: printedFrames.includes(frame),
     isStill: frame.isStill,
     ...drawFrame(frame, scene, translate),
@@ -77,7 +78,9 @@ function hideRepeatedLabel(message: Message, index: number, messages: readonly M
   return isFirstOfKind ? message : { ...message, word: '' }
 }
 
-function selectPrintedFrames(frames: readonly LocalizedFrame[]): readonly LocalizedFrame[] {
+function selectPrintedFrames(frames: readonly LocalizedFrame[], translate: Translate): readonly LocalizedFrame[] {
+  if (frames[0]?.chart?.type === 'watch-timeline') return selectTimelinePages(frames, translate)
+
   const marked = frames.filter(frame => frame.isPrinted)
 
   // With an author's own input, a scene may end before the steps that its script marks.
@@ -90,6 +93,12 @@ function pickEvenly(frames: readonly LocalizedFrame[], count: number): readonly 
 
   const stride = (frames.length - 1) / (count - 1)
   return Array.from({ length: count }, (_, index) => frames[Math.round(index * stride)]!)
+}
+
+/** What a step shows, for screen readers. */
+export function describeFrame(frame: LocalizedFrame, frames: readonly LocalizedFrame[], translate: Translate): string {
+  if (frame.chart?.type === 'watch-timeline') return describeTimeline({ chart: frame.chart, translate }, frames)
+  return describeCommand(frame) ?? describeMessages(frame, translate)
 }
 
 /** A scene block's new command and what it printed, one per line. */

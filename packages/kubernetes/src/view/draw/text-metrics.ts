@@ -27,18 +27,22 @@ const CHARACTER_WIDTHS = new Map(
   }).flatMap(([characters, width]) => [...characters].map(character => [character, width / 1000] as const)),
 )
 
+const RE_FULL_WIDTH = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u
+
 // In em.
 const DEFAULT_CHARACTER_WIDTH = 0.62
 const LETTER_SPACING = -0.01
 
 /** Estimates a line's width in px, to about 2%. `weight` is a CSS font weight. */
 export function measureText(text: string, size = 18, weight = 650): number {
-  const widthInEm = [...text].reduce((sum, character) => sum + getCharacterWidth(character) + LETTER_SPACING, 0)
+  let widthInEm = 0
+  for (const character of text) widthInEm = widthInEm + getCharacterWidth(character) + LETTER_SPACING
+
   return widthInEm * size * getWeightScale(weight)
 }
 
 function getCharacterWidth(character: string): number {
-  return CHARACTER_WIDTHS.get(character) ?? DEFAULT_CHARACTER_WIDTH
+  return CHARACTER_WIDTHS.get(character) ?? (RE_FULL_WIDTH.test(character) ? 1 : DEFAULT_CHARACTER_WIDTH)
 }
 
 /** The width of text at a font weight, relative to the weight that was measured. */

@@ -19,7 +19,8 @@ const BASELINE = 0.36
 /** Where a line may break, best first. */
 const BREAKS = [/(?<=[ ,])/, /(?<=[=/])/, /(?<=-)/, /(?<=\.)/, /(?<=.)/u]
 
-function splitToFit(text: string, fits: (text: string) => boolean, level = 0): string[] {
+/** Splits a text at its best breaks, until each piece fits. */
+export function splitToFit(text: string, fits: (text: string) => boolean, level = 0): string[] {
   const pattern = BREAKS[level]
   if (!pattern || fits(text)) return [text]
   return text.split(pattern).flatMap(piece => splitToFit(piece, fits, level + 1))

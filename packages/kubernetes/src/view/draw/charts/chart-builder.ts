@@ -200,15 +200,15 @@ export function drawPodHexagon(
 /** In px. */
 const ARROW = { shaftWidth: 6, headLength: 16, headHalfWidth: 11 }
 
-/** A thick arrow through horizontal and vertical segments. `dash` is an SVG dash array. */
-export function drawArrow(points: readonly Point[], colour: string, dash?: string): Shape[] {
-  const head = layOutArrowhead(points.at(-2)!, points.at(-1)!)
+/** An arrow through horizontal and vertical segments. `dash` is an SVG dash array. */
+export function drawArrow(points: readonly Point[], colour: string, dash?: string, size = ARROW): Shape[] {
+  const head = layOutArrowhead(points.at(-2)!, points.at(-1)!, size)
   const shaft = [...points.slice(0, -1), head.base].map(([x, y]): Point => [round(x), round(y)])
 
   return [
     createPath(getPolylinePathData(shaft), {
       stroke: colour,
-      width: ARROW.shaftWidth,
+      width: size.shaftWidth,
       ...(dash ? { dash } : { cap: 'butt' }),
     }),
     createPath(`${getPolylinePathData(head.corners)}z`, { fill: colour }),
@@ -216,14 +216,18 @@ export function drawArrow(points: readonly Point[], colour: string, dash?: strin
 }
 
 /** Returns the triangle at the end of a segment, and the middle of its base, where the shaft ends. */
-function layOutArrowhead([fromX, fromY]: Point, [tipX, tipY]: Point): { base: Point; corners: Point[] } {
+function layOutArrowhead(
+  [fromX, fromY]: Point,
+  [tipX, tipY]: Point,
+  size: typeof ARROW,
+): { base: Point; corners: Point[] } {
   const directionX = Math.sign(tipX - fromX)
   const directionY = Math.sign(tipY - fromY)
 
-  const baseX = tipX - directionX * ARROW.headLength
-  const baseY = tipY - directionY * ARROW.headLength
-  const sideX = directionY * ARROW.headHalfWidth
-  const sideY = directionX * ARROW.headHalfWidth
+  const baseX = tipX - directionX * size.headLength
+  const baseY = tipY - directionY * size.headLength
+  const sideX = directionY * size.headHalfWidth
+  const sideY = directionX * size.headHalfWidth
 
   return {
     base: [baseX, baseY],

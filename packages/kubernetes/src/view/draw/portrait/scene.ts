@@ -7,7 +7,7 @@ import { drawChart } from '../charts/index.ts'
 import { drawEtcdMembers } from '../internals/etcd-members.ts'
 import { drawInternals } from '../internals/index.ts'
 import { localize } from '../localize.ts'
-import { describeMessages } from '../scene.ts'
+import { describeFrame } from '../scene.ts'
 import { drawPortraitCluster } from './cluster.ts'
 import { logWidth, width } from './drawing-helpers.ts'
 import { PORTRAIT_MEMBERS_LAYOUT } from './etcd-members.ts'
@@ -38,7 +38,7 @@ export function drawPortraitScene(frames: readonly SceneFrame[], translate: Tran
     .map((frame): StepDrawing => ({
       index: frame.index,
       caption: frame.caption,
-      altText: describeMessages(frame, translate),
+      altText: describeFrame(frame, localized, translate),
       isPrinted: false,
       ...(frame.chart
         ? drawChart(frame, localized, translate, viewWidth)

@@ -1,0 +1,140 @@
+/** Gives each column its width on a slide, in px, and decides which columns a step shows. */
+import type { LocalizedColumn, LocalizedTimeline, TimelineContext } from './layout-types.ts'
+import type { TimelineSizes } from './plan-rows.ts'
+import type { TextLine } from './text-block.ts'
+import { VIEW_SIZE } from '../../view/draw/view-size.ts'
+import { formatCard, formatCellLabel, formatVerbs, formatWriters, listCellLabels } from './labels.ts'
+import { fitText, measureLongestWord, sum } from './text-block.ts'
+
+export interface PlannedColumn {
+  /** In the chart's columns. */
+  index: number
+  column: LocalizedColumn
+  width: number
+  /** Between its card and the next, within its width. */
+  cardMargin: number
+}
+
+export const COLUMN_GAP = 5
+export const ELLIPSIS_WIDTH = 20
+/** The request's and the event's arrows are left of a cell's labels. */
+export const CELL_INDENT = 29
+export const LABEL_GAP = 3
+/** Every lane is high enough for this many. */
+export const CELL_LINES = 2
+
+const MIN_WIDTH = 112
+/** A longer word may break. */
+const MAX_WORD_WIDTH = 280
+const MAX_STRETCH = 90
+
+/** The room for columns. Once they have scrolled, an ellipsis comes before them. */
+export function getAreaWidth({ headerWidth }: TimelineSizes, isScrolled: boolean): number {
+  return VIEW_SIZE.width - headerWidth - (isScrolled ? ELLIPSIS_WIDTH : COLUMN_GAP)
+}
+
+/** Bisects for the narrowest width at which nothing is cut. */
+function findWidth(paragraphs: readonly TextLine[], size: number, maxLines: number): number {
+  let low = Math.min(measureLongestWord(paragraphs, size), MAX_WORD_WIDTH)
+  let high = Math.min(fitText(paragraphs, size).w, VIEW_SIZE.width)
+
+  while (low < high) {
+    const width = Math.floor((low + high) / 2)
+    if (fitText(paragraphs, size, width, maxLines).cutCount === 0) high = width
+    else low = width + 1
+  }
+
+  return high
+}
+
+function measureCell(context: TimelineContext, column: LocalizedColumn, lane: number, size: number): number {
+  const widths = listCellLabels(context, column, lane).map(label => {
+    const maxLines = label.kind === 'error' || label.kind === 'note' ? CELL_LINES : 1
+    return findWidth(formatCellLabel(label), size, maxLines) + LABEL_GAP
+  })
+
+  return CELL_INDENT + sum(widths)
+}
+
+function measureColumn(
+  context: TimelineContext,
+  sizes: TimelineSizes,
+  planned: Omit<PlannedColumn, 'width'>,
+): PlannedColumn {
+  const { fontSize, cardLines } = sizes
+  const { column, cardMargin } = planned
+
+  const width = Math.max(
+    MIN_WIDTH,
+    findWidth(formatCard(context, column, cardLines), fontSize, cardLines) + cardMargin,
+    fitText(formatWriters(column), fontSize).w + COLUMN_GAP,
+    context.chart.server === 'api' ? fitText(formatVerbs(column), fontSize).w : 0,
+    ...column.cells.map((_, lane) => measureCell(context, column, lane, fontSize)),
+  )
+  return { ...planned, width: Math.min(width, getAreaWidth(sizes, true)) }
+}
+
+function mergeColumns(first: LocalizedColumn, second: LocalizedColumn): LocalizedColumn {
+  return {
+    kind: first.kind === 'revision' || second.kind === 'resume' ? first.kind : second.kind,
+    followsGap: first.followsGap,
+    revisions: [first, second].flatMap(({ kind, revisions }) => (kind === 'revision' ? revisions : [])),
+    changes: [...first.changes, ...second.changes],
+    requests: [...first.requests, ...second.requests],
+    cells: first.cells.map((cell, lane) => {
+      const { events, missReason = cell.missReason, error = cell.error } = second.cells[lane]!
+      return { events: [...cell.events, ...events], missReason, error }
+    }),
+  }
+}
+
+function sumWidths(columns: readonly PlannedColumn[]): number {
+  return sum(columns.map(({ width }) => width))
+}
+
+/** A column that scrolled away in its own step would never be seen, so a step that is too wide merges its narrowest. */
+function fitStep(context: TimelineContext, sizes: TimelineSizes, columns: PlannedColumn[]): PlannedColumn[] {
+  if (sumWidths(columns) <= getAreaWidth(sizes, true)) return columns
+
+  const pairWidths = columns.slice(1).map(({ width }, index) => width + columns[index]!.width)
+  const position = pairWidths.indexOf(Math.min(...pairWidths))
+  const first = columns[position]!
+  const second = columns[position + 1]!
+
+  const merged = { ...second, index: first.index, column: mergeColumns(first.column, second.column) }
+  return fitStep(context, sizes, columns.toSpliced(position, 2, measureColumn(context, sizes, merged)))
+}
+
+export function planColumns(
+  context: TimelineContext,
+  charts: readonly LocalizedTimeline[],
+  sizes: TimelineSizes,
+): PlannedColumn[] {
+  const measured = context.chart.columns.map((column, index, all) => {
+    const cardMargin = all[index + 1]?.followsGap ? ELLIPSIS_WIDTH : COLUMN_GAP
+    return measureColumn(context, sizes, { index, column, cardMargin })
+  })
+
+  const ends = [...new Set(charts.map(({ current }) => current.last + 1))]
+  const columns = ends.flatMap((end, step) => fitStep(context, sizes, measured.slice(ends[step - 1], end)))
+
+  // Columns grow into the room that every step has to spare.
+  const spareWidths = charts.map(chart => {
+    const visible = listVisibleColumns(columns, sizes, chart)
+    return (getAreaWidth(sizes, visible[0] !== columns[0]) - sumWidths(visible)) / visible.length
+  })
+  const stretch = Math.floor(Math.min(MAX_STRETCH, ...spareWidths))
+  return columns.map(column => ({ ...column, width: column.width + stretch }))
+}
+
+/** The latest columns up to a step's own, as many as fit. */
+export function listVisibleColumns(
+  columns: readonly PlannedColumn[],
+  sizes: TimelineSizes,
+  { current }: LocalizedTimeline,
+): PlannedColumn[] {
+  const visible = columns.filter(({ index }) => index <= current.last)
+  while (sumWidths(visible) > getAreaWidth(sizes, visible[0] !== columns[0])) visible.shift()
+
+  return visible
+}

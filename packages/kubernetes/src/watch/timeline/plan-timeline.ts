@@ -1,0 +1,106 @@
+/** Chooses one layout for all steps of a timeline, and the steps to print. */
+import type { Translate } from '#client/translate'
+import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
+import type { LocalizedTimeline, TimelineContext } from './layout-types.ts'
+import type { PlannedColumn } from './plan-columns.ts'
+import type { TimelineRows, TimelineSizes } from './plan-rows.ts'
+import { fitCard, fitLaneName, toBold } from './labels.ts'
+import { listVisibleColumns, planColumns } from './plan-columns.ts'
+import { planRows } from './plan-rows.ts'
+import { measureLongestWord, sum } from './text-block.ts'
+
+export interface TimelinePlan {
+  sizes: TimelineSizes
+  rows: TimelineRows
+  columns: PlannedColumn[]
+  printed: LocalizedTimeline[]
+}
+
+const FONT_SIZES = [20, 18]
+const CARD_LINES = [3, 4, 5, 7]
+/** In px. */
+const MAX_HEADER_WIDTHS = [360, 250, 200, 150]
+const HEADER_PADDING = 4
+
+/** Each step is drawn by itself, and planning measures all of them. */
+const plans = new WeakMap<readonly LocalizedFrame[], TimelinePlan>()
+
+function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
+  return FONT_SIZES.flatMap(fontSize => {
+    const names = ['kube-apiserver', ...lanes.map(({ name }) => name)].flatMap(toBold)
+    const minWidth = Math.min(measureLongestWord(names, fontSize), MAX_HEADER_WIDTHS[1]!)
+    const widths = MAX_HEADER_WIDTHS.map(maxWidth => {
+      const headers = lanes.map(lane => fitLaneName(lane, fontSize, Math.max(maxWidth, minWidth)))
+      return Math.max(minWidth, ...headers.map(({ w }) => w)) + HEADER_PADDING
+    })
+
+    return CARD_LINES.flatMap(cardLines =>
+      [...new Set(widths)].map(headerWidth => ({ fontSize, headerWidth, cardLines })),
+    )
+  })
+}
+
+/** A step is printed if it is the last, or if the next one hides a column that is on no page yet. */
+function listPrinted(
+  charts: readonly LocalizedTimeline[],
+  columns: readonly PlannedColumn[],
+  sizes: TimelineSizes,
+): LocalizedTimeline[] {
+  const printed: LocalizedTimeline[] = []
+
+  for (const [step, next] of charts.slice(1).entries()) {
+    const firstUnprinted = (printed.at(-1)?.current.last ?? -1) + 1
+    const [oldest] = listVisibleColumns(columns, sizes, next)
+    if (oldest && oldest.index > firstUnprinted) printed.push(charts[step]!)
+  }
+
+  return [...printed, charts.at(-1)!]
+}
+
+/** What a plan gives up, the most important first. */
+function listCosts(context: TimelineContext, { sizes, rows, columns, printed }: TimelinePlan): number[] {
+  const { fontSize, cardLines } = sizes
+  const cards = columns.map(({ column, width, cardMargin }) =>
+    fitCard(context, column, fontSize, width - cardMargin, cardLines),
+  )
+
+  const mergedCount = context.chart.columns.length - columns.length
+  const hiddenCount = columns.length - listVisibleColumns(columns, sizes, printed.at(-1)!).length
+  const lineCount = cardLines + sum(rows.lanes.map(({ text }) => text.lines.length))
+  return [
+    sum(cards.map(({ cutCount }) => cutCount)),
+    mergedCount,
+    rows.cutCount,
+    printed.length,
+    hiddenCount,
+    lineCount,
+    -fontSize,
+  ]
+}
+
+function compareCosts(first: readonly number[], second: readonly number[]): number {
+  return first.map((cost, index) => cost - second[index]!).find(difference => difference !== 0) ?? 0
+}
+
+function choosePlan(charts: readonly LocalizedTimeline[], translate: Translate): TimelinePlan {
+  const context = { chart: charts.at(-1)!, translate }
+
+  const candidates = listSizes(context.chart).flatMap(sizes => {
+    const rows = planRows(charts, sizes)
+    if (!rows) return []
+
+    const columns = planColumns(context, charts, sizes)
+    const plan = { sizes, rows, columns, printed: listPrinted(charts, columns, sizes) }
+    return [{ plan, costs: listCosts(context, plan) }]
+  })
+
+  return candidates.sort((a, b) => compareCosts(a.costs, b.costs))[0]!.plan
+}
+
+/** At least one of the frames must have a timeline. */
+export function planTimeline(frames: readonly LocalizedFrame[], translate: Translate): TimelinePlan {
+  const charts = frames.flatMap(({ chart }) => (chart?.type === 'watch-timeline' ? [chart] : []))
+  if (!plans.has(frames)) plans.set(frames, choosePlan(charts, translate))
+
+  return plans.get(frames)!
+}

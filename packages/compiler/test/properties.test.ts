@@ -194,6 +194,7 @@ describe('any text as an article', () => {
         examples: [
           ['Words.\n\n<aside class="notes">\n\n### A heading in a note\n\n##\n\n</aside>'],
           ['Words.[^1]\n\n[^1]: A footnote.'],
+          ['\u2028<a href="javascript:a">- '],
         ],
       },
     )

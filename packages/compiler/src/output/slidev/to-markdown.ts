@@ -111,9 +111,15 @@ function serializeHeading(node: Heading, _: Parents | undefined, state: State, i
   return `${'#'.repeat(node.depth)} ${content.replaceAll(/\n */g, ' ')}`.trimEnd()
 }
 
+/** Leading white space is trimmed, even in a node of its own. */
+function startsParagraph(node: Text, parent: Parents | undefined): boolean {
+  if (parent?.type !== 'paragraph') return false
+  return parent.children.find(child => child === node || child.type !== 'text' || child.value.trim() !== '') === node
+}
+
 function createTextHandler(target: TextTarget): Handle {
   return (node: Text, parent: Parents | undefined, { stack }: State, info: Info) => {
-    const start = parent?.type === 'paragraph' && parent.children[0] === node
+    const start = startsParagraph(node, parent)
     const opens = start && (info.before === '\n' || info.before === '' || info.before === '\n\n')
     const content = escapeText(node.value, target, opens || (start && !/\S/.test(info.before)))
     // In a list, "(c) 1492" is a choice, not a copyright notice.

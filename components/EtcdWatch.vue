@@ -14,9 +14,13 @@ import Scene from './Scene.vue'
  *   :writes="['kubectl apply -f web.yaml', 'kubectl label pod web app-']"
  * />
  *
+ * @example
+ * <EtcdWatch :watchers="[{ name: 'worker', prefix: '/jobs/' }]" :writes="['etcdctl put /jobs/1 queued']" />
+ *
  * @see {@link file://./../packages/kubernetes/src/watch/input/watch-props.ts} the props
  * @see {@link file://./../packages/kubernetes/src/watch/etcd-watch.ts} the script
- * @see {@link file://./../packages/kubernetes/src/watch/picture/streams.ts} the chart
+ * @see {@link file://./../packages/kubernetes/src/watch/picture/streams.ts} the example's chart
+ * @see {@link file://./../packages/kubernetes/src/watch/timeline/index.ts} the timeline
  */
 const props = defineProps({ ...WATCH_PROPS, ...PLAYBACK_PROPS })
 </script>

@@ -30,5 +30,5 @@ jobs:
       - uses: azure/setup-kubectl@v4
         with:
           version: v1.34.3
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server pandoc
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc
       - run: .ci/run test:full:${{ matrix.part }}

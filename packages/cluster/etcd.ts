@@ -9,10 +9,23 @@ export {
   sendEtcdCommand,
   waitForEtcdLeader,
 } from './src/etcd/cluster.ts'
-export { createEtcdError } from './src/etcd/errors.ts'
-export type { KeyValue } from './src/etcd/kv.ts'
+export { createEtcdError, EtcdError } from './src/etcd/errors.ts'
+export type { Compare, KeyRange, KeyValue, RequestOp, ResponseOp, TxnRequest } from './src/etcd/kv.ts'
 export { getPrefixRangeEnd } from './src/etcd/kv.ts'
+export { getRemainingSeconds, listLeasesByExpiry, renewLease } from './src/etcd/lease.ts'
 export type { MvccStore } from './src/etcd/mvcc-store.ts'
-export { beginWrite, endWrite, putKey } from './src/etcd/mvcc-store.ts'
+export { beginWrite, endWrite, isKeyInRange, putKey } from './src/etcd/mvcc-store.ts'
 export type { RaftEntry } from './src/etcd/raft/state.ts'
 export { tickInterval } from './src/etcd/raft/state.ts'
+export type { EtcdServer } from './src/etcd/server.ts'
+export {
+  closeStream,
+  createEtcdServer,
+  drainWatchResponses,
+  openStream,
+  serveCompaction,
+  serveLeaseGrant,
+  serveLeaseRevoke,
+  serveTxn,
+  serveWatchCreate,
+} from './src/etcd/server.ts'

@@ -82,7 +82,22 @@ scene:
     free-quantity: '{quantity} {count, plural, other {free}}'
     pod-quantity: '{pod}: {quantity}'
     victims: '{kind, select, named {{names}} unnamed {other pods} other {{names} and other pods}}'
+    kubelet-stage:
+      filter: Admit
+      bind: Run
+    may-differ: A real cluster may decide differently
+    ignored: 'Ignored: {names}'
+    maximum: max {quantity}
+    elsewhere: elsewhere
+    unchecked: only {effect}
+    already-has: '{rival} already has {pods}'
+    avoided-pods: '{count, plural, one {{form, select, vowel {an} other {a}}} other {#}} {form, select, unnamed {matching} other {{app}}} {count, plural, one {pod} other {pods}}{topology, select, node {} other { in its {topology}}}'
     row:
+      same: Same for all
+      anti-affinity: Anti-affinity
+      volume: Volume reachable?
+      no-execute: NoExecute tolerated?
+      eligible: '{length, select, long {Gets a DaemonSet pod?} other {Gets a pod?}}'
       cordon: Not cordoned?
       taints: Taints tolerated?
       labels: Labels match?
@@ -107,7 +122,7 @@ scene:
       tie: 'Total: a tie{length, select, long {, so random} other {}}'
       victims: Pods that must leave
       priority: Their highest priority
-    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} hostPort {port in use} spread {high skew} podAffinity {no affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} VolumeBinding {volume elsewhere} hostPort {port in use} spread {high skew} podAffinity {no affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
     skipped: skipped
     cordoned: cordoned
     is-tolerated: '{name} tolerated'
@@ -151,6 +166,7 @@ scene:
       TaintToleration {{count, plural, one {is} other {are}} tainted}
       NodeAffinity {{count, plural, one {lacks} other {lack}} the labels}
       NodeResourcesFit {{resource, select, pods {{count, plural, one {has} other {have}} too many pods} other {{count, plural, one {lacks} other {lack}} {resource, select, cpu {CPU} gpu {GPUs} other {{resource}}}}}}
+      VolumeBinding {can’t reach the volume}
       hostPort {already {count, plural, one {uses} other {use}} port {selector}}
       spread {would exceed maxSkew {maxSkew, number} per {topology}}
       noDomain {{count, plural, one {has} other {have}} no {topology} label}
@@ -158,6 +174,8 @@ scene:
       podAntiAffinity {already {count, plural, one {has} other {have}} a pod with {selector}{topology, select, node {} other { in the same {topology}}}}
       refusal {{count, plural, one {is} other {are}} ruled out by another pod’s anti-affinity}
       other {{count, plural, one {fails} other {fail}} {cause}}}
+    none: every node passes
+    tolerates: '{pod} tolerates {form, select, single {{node}’s taint} other {the taints of {count, plural, one {one node} other {# nodes}}}}'
     other-filters: '{count, number} fail other filters'
     list: '{first}; {rest}'
   change:
@@ -231,7 +249,7 @@ scene:
       ready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} Ready.'
       unready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} no longer Ready.'
       finished: '{writer} {writers, plural, one {reports} other {report}} {object} as {result}.'
-      status: '{writer} {writers, plural, one {updates} other {update}} the status of {object}.'
+      status: '{writer} {writers, plural, one {updates} other {update}} the status of {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}}.'
       terminating: '{writer} only {writers, plural, one {marks} other {mark}} {object} for deletion, with a deletionTimestamp.'
       held: '{writer} {writers, plural, one {asks} other {ask}} to delete {object}, but {hasDetail, select, true {the finalizer {detail} keeps} other {finalizers keep}} {objects, plural, one {it} other {them}}.'
       deleted: '{program, select, etcd {The lease of {object} expires} other {{writer} {isApiServer, select, true {deletes} other {{writers, plural, one {has} other {have}} the API server delete}} {object}}}.'
@@ -253,6 +271,7 @@ scene:
       restarted: restarted
       stopped: stopped
       terminating: Terminating
+      grace: grace period {seconds} s
       held: held by finalizer
       finalized: finalized, deleted
       deleted: deleted
@@ -282,11 +301,15 @@ scene:
       no-fit: No node fits
       running: The containers are up
       stopped: A container has stopped
-      probe: A probe doesn’t pass
+      ended: No container is left running
+      starting: The containers are starting
+      crash: A container keeps exiting
+      image: The image can’t be pulled
+      probe: A probe fails
       silent: The node’s heartbeats have stopped
       node-back: The node is back
       node-state: The node’s state has changed
-      taint: The node’s taint is no longer tolerated
+      taint: The node has a NoExecute taint
       owner: The owner was deleted
       namespace: The namespace is being deleted
       service: A Service needs a list of its pods
@@ -393,6 +416,15 @@ scene:
 scenes:
   scheduler-decision:
     captions:
+      only-preferred: '{pod} goes to {node}{outcome, select, equal { after a tie} other {}}, although {node} already has {pods}: the rule is only preferred.'
+      node-name: 'Pod {pod} sets nodeName to {node}, so it skips the scheduler.'
+      no-such-node: 'Pod {pod} skips the scheduler, but there is no node {node}. It never runs.'
+      admission: 'The kubelet on {node} still checks that {pod} fits.{effect, select, none {} other { Only the scheduler obeys a {effect} taint.}}'
+      admitted: 'The kubelet admits {pod} and runs it on {node}, without the scheduler.'
+      not-admitted: 'The kubelet on {node} rejects {pod} ({reason}). The pod fails, and no other node is tried.'
+      daemon: 'The DaemonSet creates one pod for each eligible node. A node affinity pins {pod} to {node}.'
+      daemon-filter: 'Filter: the scheduler checks only {node}{outcome, select, explained {, but {reasons}} other {, which passes}}.'
+      next-daemon: 'Next, {pod} goes to {node}: the DaemonSet pinned it there.'
       next-only: 'Next, {pod} goes to {node}: {outcome, select, explained {{reasons}} other {no other node passes the filters}}.'
       next-preempt: 'Next, {pod} fits nowhere, so it preempts {victims} on {node}.'
       next-pending: 'Next, {pod} stays Pending{others, plural, =0 {} one {, like one more replica} other {, like # more replicas}}{outcome, select, explained {: {reasons}} other {}}.'

@@ -82,7 +82,22 @@ scene:
     free-quantity: '{quantity} {count, plural, one {libre} other {libres}}'
     pod-quantity: '{pod} : {quantity}'
     victims: '{kind, select, named {{names}} unnamed {d’autres pods} other {{names} et d’autres pods}}'
+    kubelet-stage:
+      filter: Admettre
+      bind: Lancer
+    may-differ: Le résultat réel peut être différent
+    ignored: 'Ignoré : {names}'
+    maximum: max. {quantity}
+    elsewhere: ailleurs
+    unchecked: '{effect} ignoré'
+    already-has: '{rival} a déjà {pods}'
+    avoided-pods: '{count, plural, one {un pod} other {# pods}} {form, select, unnamed {à éviter} other {{app}}}{topology, select, node {} other { (même {topology})}}'
     row:
+      same: Égal partout
+      anti-affinity: Anti-affinité
+      volume: Volume accessible ?
+      no-execute: NoExecute toléré ?
+      eligible: '{length, select, long {Éligible pour le DaemonSet ?} other {Éligible ?}}'
       cordon: Pas de cordon ?
       taints: Taints tolérés ?
       labels: Labels conformes ?
@@ -107,7 +122,7 @@ scene:
       tie: 'Total : égalité{length, select, long {, au sort} other {}}'
       victims: Pods à évincer
       priority: Leur priorité maximale
-    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} VolumeBinding {volume ailleurs} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
     skipped: non testé
     cordoned: cordon
     is-tolerated: '{name} toléré'
@@ -150,6 +165,7 @@ scene:
       TaintToleration {taint non toléré}
       NodeAffinity {mauvais labels}
       NodeResourcesFit {{resource, select, pods {trop de pods} cpu {CPU insuffisant} gpu {GPU insuffisants} memory {mémoire insuffisante} storage {stockage insuffisant} other {manque de {resource}}}}
+      VolumeBinding {volume inaccessible}
       hostPort {port {selector} déjà utilisé}
       spread {maxSkew {maxSkew, number} dépassé par {topology, select, node {nœud} other {{topology}}}}
       noDomain {pas de label {topology}}
@@ -157,6 +173,8 @@ scene:
       podAntiAffinity {déjà un pod {selector}{topology, select, node {} other { de même {topology}}}}
       refusal {anti-affinité d’un autre pod}
       other {échec à {cause}}} ({subject})
+    none: tous les nœuds conviennent
+    tolerates: '{pod} tolère {form, select, single {le taint du nœud {node}} other {les taints {count, plural, one {d’un nœud} other {de # nœuds}}}}'
     other-filters: 'autres filtres ({count, number})'
     list: '{first}, {rest}'
   change:
@@ -230,7 +248,7 @@ scene:
       ready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} Ready.'
       unready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {n’est} other {ne sont}} plus Ready.'
       finished: '{writer} {writers, plural, one {signale} other {signalent}} l’état {result} de {object}.'
-      status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut de {object}.'
+      status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut {age, select, new {du nouveau ReplicaSet} old {de l’ancien ReplicaSet} other {de {object}}}.'
       terminating: '{writer} {writers, plural, one {marque} other {marquent}} seulement {object} d’un deletionTimestamp.'
       held: '{writer} {writers, plural, one {veut} other {veulent}} supprimer {object}, mais {hasDetail, select, true {le finalizer {detail}} other {un finalizer}} {objects, plural, one {le} other {les}} retient.'
       deleted: '{program, select, etcd {Le bail de {object} expire} other {{writer} {isApiServer, select, true {supprime {object} d’etcd} other {{writers, plural, one {fait} other {font}} supprimer {object} par le serveur d’API}}}}.'
@@ -252,6 +270,7 @@ scene:
       restarted: redémarré
       stopped: arrêté
       terminating: Terminating
+      grace: délai de grâce {seconds} s
       held: finalizer en attente
       finalized: suppression finale
       deleted: suppression
@@ -281,11 +300,15 @@ scene:
       no-fit: Aucun nœud ne convient
       running: Les conteneurs sont prêts
       stopped: Un conteneur s’est arrêté
-      probe: Une sonde n’aboutit pas
+      ended: Plus aucun conteneur ne tourne
+      starting: Les conteneurs démarrent
+      crash: Un conteneur s’arrête sans cesse
+      image: L’image est inaccessible
+      probe: Une sonde échoue
       silent: Le nœud ne donne plus signe de vie
       node-back: Le nœud est de retour
       node-state: L’état du nœud a changé
-      taint: Le taint du nœud n’est plus toléré
+      taint: Le nœud porte un taint NoExecute
       owner: Le propriétaire a été supprimé
       namespace: Le namespace va disparaître
       service: Un Service doit connaître ses pods
@@ -392,6 +415,15 @@ scene:
 scenes:
   scheduler-decision:
     captions:
+      only-preferred: '{outcome, select, equal {Après une égalité, } other {}}{pod} va sur {node}, qui a déjà {pods} : la règle n’est qu’une préférence.'
+      node-name: 'Le pod {pod} fixe nodeName à {node} : il ne passe pas par le scheduler.'
+      no-such-node: 'Le pod {pod} contourne le scheduler, mais le nœud {node} n’existe pas. Il ne démarrera jamais.'
+      admission: 'Le kubelet du nœud {node} vérifie quand même qu’il peut accueillir {pod}.{effect, select, none {} other { Un taint {effect} ne concerne que le scheduler.}}'
+      admitted: 'Le kubelet admet {pod} et le lance sur {node}, sans le scheduler.'
+      not-admitted: 'Le kubelet du nœud {node} refuse {pod} ({reason}). Le pod échoue, sans essai sur un autre nœud.'
+      daemon: 'Le DaemonSet crée un pod par nœud éligible. Une affinité de nœud lie {pod} à {node}.'
+      daemon-filter: 'Le scheduler n’examine que {node}{outcome, select, explained { : {reasons}} other {, qui passe les filtres}}.'
+      next-daemon: 'Ensuite, {pod} va sur {node} : le DaemonSet l’a lié à ce nœud.'
       next-only: 'Ensuite, {pod} va sur {node} : {outcome, select, explained {{reasons}} other {aucun autre nœud ne passe les filtres}}.'
       next-preempt: 'Ensuite, faute de place, {pod} préempte {victims} sur {node}.'
       next-pending: 'Ensuite, {pod} reste Pending{others, plural, =0 {} one {, comme un autre réplica} other {, comme # autres réplicas}}{outcome, select, explained { : {reasons}} other {}}.'

@@ -1,4 +1,5 @@
 import type { PropType } from 'vue'
+import type { EtcdWatcherInput } from '../etcd/etcd-input.ts'
 import type { PrebuiltWatch } from './prebuilt-watch.ts'
 import type { WatchedResource, WatcherInput } from './watch-input.ts'
 
@@ -6,12 +7,13 @@ import type { WatchedResource, WatcherInput } from './watch-input.ts'
 export const WATCH_PROPS = {
   /**
    * One to four clients, each with a `name` and optionally a `resource`, a `namespace`, a `labelSelector`, a
-   * `fieldSelector` and the writes during which it is `offline`.
+   * `fieldSelector` and the writes during which it is `offline`. To watch etcd itself, each has a `key` or a
+   * `prefix` instead, and optionally a `fromRevision`.
    */
-  watchers: Array as PropType<WatcherInput[]>,
-  /** Up to six kubectl commands that run before the watches open, and aren't shown. */
+  watchers: Array as PropType<WatcherInput[] | EtcdWatcherInput[]>,
+  /** Commands that run before the watches open, and aren't shown. */
   setup: Array as PropType<string[]>,
-  /** One to six kubectl commands. Each has up to six steps, which follow its revisions. One that fails starts with `!`. */
+  /** Up to six commands for the cluster, such as kubectl, or twelve for etcdctl. One that fails starts with `! `. */
   writes: Array as PropType<string[]>,
   /** What the watchers watch unless they name their own, such as `endpointslices`. Defaults to `pods`. */
   resource: String as PropType<WatchedResource>,

@@ -1,0 +1,76 @@
+import type { Phrase, Text } from '../../scenes/text-types.ts'
+import type { TimelineColumn } from '../timeline/timeline-types.ts'
+import type { EtcdRecording, EtcdStep, KeyState } from './recording-types.ts'
+import { createPhrase, shortenText } from './phrases.ts'
+
+interface ActionDescription {
+  /** The first sentence of the caption. */
+  sentence?: Phrase
+  /** The card, if no key changes. */
+  card?: TimelineColumn['changes']
+}
+
+export function describeKey({ key, value, lease }: KeyState): TimelineColumn['changes'][number] {
+  if (value === undefined) return { subject: key, change: createPhrase('cards.deleted') }
+
+  const change = `= ${value.replace(/\s+/g, ' ').trim() || JSON.stringify(value)}`
+  return { subject: key, change: lease ? createPhrase('cards.leased', { change }) : change }
+}
+
+export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseNames']): ActionDescription {
+  const { action, changes, revision } = step
+  const common = { revision, count: changes.length, name: shortenText(changes[0]?.key ?? '') }
+  const createSentence = (key: string, params?: Phrase['params']) => createPhrase(key, { ...common, ...params })
+  const describe = (subject: Text, params?: Phrase['params']): ActionDescription => ({
+    sentence: createSentence(action.type, params),
+    card: [{ subject, change: createPhrase(`cards.${action.type}`, params) }],
+  })
+
+  switch (action.type) {
+    case 'put': {
+      const { lease } = changes[0]!
+      return { sentence: lease ? createSentence('put-leased', { lease: leaseNames[lease]! }) : createSentence('put') }
+    }
+
+    case 'del':
+      return describe(action.key)
+
+    case 'get': {
+      const { sentence, card } = describe(action.key, { at: Math.max(action.atRevision ?? 0, 0) })
+      const found = action.found.map(({ key, value }) => ({ ...describeKey({ key, value }), subject: `get ${key}` }))
+      return { sentence, card: found.length > 0 ? found : card }
+    }
+
+    case 'txn': {
+      const { comparisons, succeeded } = action
+      const comparison = shortenText(comparisons[0] ?? '')
+      return describe('txn', { comparison, comparisons: comparisons.length, succeeded: String(succeeded) })
+    }
+
+    case 'compact':
+      return describe(createPhrase('cards.history', { revision: action.revision }), { revision: action.revision })
+
+    case 'grant':
+    case 'keep-alive':
+    case 'revoke':
+    case 'expire': {
+      const params = { ...action, lease: leaseNames[action.lease]! }
+      return describe(createPhrase('cards.lease', params), params)
+    }
+
+    case 'sleep': {
+      const { seconds, nextExpiry } = action
+      const subject = createPhrase('cards.later', { seconds })
+      const lease = nextExpiry ? leaseNames[nextExpiry.lease]! : 'none'
+      return describe(subject, { seconds, lease, left: nextExpiry?.seconds ?? 0 })
+    }
+
+    case 'failure': {
+      const card = [{ subject: action.verb, change: action.message.split(': ').at(-1)! }]
+      return { sentence: createSentence('failure', { message: action.message }), card }
+    }
+
+    case 'watch':
+      return {}
+  }
+}

@@ -1,0 +1,59 @@
+import type { Phrase } from '../../scenes/text-types.ts'
+import type { EtcdWatcher } from './etcd-input.ts'
+import type { EtcdDelivery, EtcdStep } from './recording-types.ts'
+import { createPhrase, shortenText } from './phrases.ts'
+
+/** The most surprising first, because a caption has room for only a few. */
+const REASONS = [
+  'compacted',
+  'resumed',
+  'replayed',
+  'caught-up',
+  'future',
+  'canceled',
+  'offline',
+  'prefix',
+  'all',
+  'key',
+  'other-key',
+  'other-prefix',
+] as const
+
+type Reason = (typeof REASONS)[number]
+
+function findReason(step: EtcdStep, watcher: EtcdWatcher, delivery: EtcdDelivery): Reason | undefined {
+  const { state, events, isMatch, request, error } = delivery
+  if (error) return 'compacted'
+  if (request && events.length > 0) return request.isResume ? 'resumed' : 'replayed'
+  if (request) return !request.isResume && request.startRevision > step.revision ? 'future' : 'caught-up'
+
+  if (step.changes.length === 0) return undefined
+  if (state !== 'open') return isMatch ? state : undefined
+  if (!isMatch) return watcher.isPrefix ? 'other-prefix' : 'other-key'
+  if (events.length === 0) return 'future'
+  if (!watcher.isPrefix) return 'key'
+  return watcher.key === '' ? 'all' : 'prefix'
+}
+
+/** Says why each client gets events or not. Those with the same reason share a sentence. */
+export function explainDeliveries(step: EtcdStep, watchers: readonly EtcdWatcher[]): Phrase[] {
+  const explained = watchers.map((watcher, index) => {
+    const delivery = step.deliveries[index]!
+    const from = delivery.request?.startRevision ?? (delivery.events.length > 0 ? 0 : (watcher.fromRevision ?? 0))
+    return { name: watcher.name, reason: findReason(step, watcher, delivery), from, message: delivery.error ?? '' }
+  })
+
+  const ranked = REASONS.flatMap(reason => explained.filter(item => item.reason === reason))
+  const clients = ranked.filter(item => item === ranked.find(({ name }) => name === item.name))
+
+  return clients.flatMap(client => {
+    const { reason, from, message } = client
+    const group = clients.filter(other => other.reason === reason && other.from === from)
+    if (group[0] !== client) return []
+
+    const names = group.map(({ name }) => shortenText(name))
+    const last = names.pop()!
+    const subject = names.length > 0 ? createPhrase('and', { first: names.join(', '), last }) : last
+    return createPhrase(`reasons.${reason}`, { subject, count: group.length, from, message })
+  })
+}

@@ -334,7 +334,7 @@ scene:
     key: key
     prefix: prefix
     all-keys: all keys
-    watch-from: watch from {revision}
+    watch-from: '{subject} from rev {revision}'
     and: '{first} and {last}'
     sentences: '{first} {last}'
     put: Revision {revision} sets {name}.
@@ -356,8 +356,8 @@ scene:
       del: nothing to delete
       get: not found
       txn: '{succeeded, select, true {no change} other {compare failed}}'
-      history: before rev {revision}
-      compact: compacted
+      history: history
+      compact: compacted to rev {revision}
       lease: lease {lease}
       grant: TTL {seconds, number} s
       keep-alive: 'renewed: {seconds, number} s'
@@ -373,9 +373,7 @@ scene:
       future: '{subject} {count, plural, one {waits} other {wait}} for revision {from}.'
       canceled: '{subject} no longer {count, plural, one {has} other {have}} a watch on it.'
       offline: '{subject} {count, plural, one {is} other {are}} offline.'
-      prefix: '{subject} {count, plural, one {is notified: its prefix matches} other {are notified: their prefixes match}}.'
-      all: '{subject} {count, plural, one {is} other {are}} notified about all keys.'
-      key: '{subject} {count, plural, one {is notified: its key matches} other {are notified: their keys match}}.'
+      notified: '{subject} {count, plural, one {is notified: {scope, select, key {its key matches} prefix {its prefix matches} other {it watches all keys}}} other {are notified: their watches match}}.'
       other-key: '{subject} {count, plural, one {watches} other {watch}} another key.'
       other-prefix: '{subject} {count, plural, one {watches} other {watch}} another prefix.'
     simplified: 'Simplified: etcd has one member, and only sleep takes time.'

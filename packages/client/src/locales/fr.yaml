@@ -333,7 +333,7 @@ scene:
     key: clé
     prefix: préfixe
     all-keys: toutes les clés
-    watch-from: watch depuis {revision}
+    watch-from: '{subject} depuis la rév. {revision}'
     and: '{first} et {last}'
     sentences: '{first} {last}'
     put: La révision {revision} écrit {name}.
@@ -355,8 +355,8 @@ scene:
       del: rien à supprimer
       get: introuvable
       txn: '{succeeded, select, true {sans effet} other {condition fausse}}'
-      history: avant rév. {revision}
-      compact: compacté
+      history: historique
+      compact: compacté à la rév. {revision}
       lease: bail {lease}
       grant: TTL de {seconds, number} s
       keep-alive: 'renouvelé : {seconds, number} s'
@@ -372,9 +372,7 @@ scene:
       future: '{subject} {count, plural, one {attend} other {attendent}} la révision {from}.'
       canceled: '{subject} {count, plural, one {a perdu son} other {ont perdu leur}} watch.'
       offline: '{subject} {count, plural, one {est} other {sont}} hors ligne.'
-      prefix: '{subject} {count, plural, one {est notifié : son} other {sont notifiés : leur}} préfixe correspond.'
-      all: '{subject} {count, plural, one {est notifié} other {sont notifiés}} pour toutes les clés.'
-      key: '{subject} {count, plural, one {est notifié : sa} other {sont notifiés : leur}} clé correspond.'
+      notified: '{subject} {count, plural, one {est notifié : {scope, select, key {sa clé correspond} prefix {son préfixe correspond} other {il surveille toutes les clés}}} other {sont concernés, donc notifiés}}.'
       other-key: '{subject} {count, plural, one {surveille} other {surveillent}} une autre clé.'
       other-prefix: '{subject} {count, plural, one {surveille} other {surveillent}} un autre préfixe.'
     simplified: 'Simplifié : etcd n’a qu’un membre, et seul sleep fait avancer le temps.'

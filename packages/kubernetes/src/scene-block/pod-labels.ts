@@ -12,7 +12,7 @@ export interface PodLabel {
 /** The longest name that fits in a hexagon. */
 const MAX_NAME_LENGTH = 5
 
-const toLetter = (index: number): string =>
+export const toLetter = (index: number): string =>
   (index < 26 ? '' : toLetter(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26))
 
 export const hasLetter = ({ short }: Pick<PodLabel, 'short'>): boolean => /^[A-Z]+$/.test(short)

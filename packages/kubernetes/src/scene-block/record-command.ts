@@ -1,18 +1,25 @@
 /** Runs a command, then replays it to record every state that the cluster goes through. */
-import type { Pod } from '#cluster/objects'
-import type { Simulation, TracedMessage } from '#cluster/simulation'
+import type { TracedMessage } from '#cluster/simulation'
 import type { SceneCommand } from '#compiler'
 import type { ClusterRun } from '../live/cluster-run.ts'
 import type { ShortNames } from '../live/short-names.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Change } from './diff-states.ts'
-import { list } from '#cluster/simulation'
 import { SceneBlockError } from '#compiler'
 import { COMMAND_GAP_MS, runCommand } from '../exercises/headless.ts'
 import { advanceRun, saveCheckpointAfter, seekRun } from '../live/cluster-run.ts'
-import { countReadyPods, getErrorRate } from './cluster-state.ts'
-import { diffStates } from './diff-states.ts'
+import { getErrorRate } from './cluster-state.ts'
 import { getStateVersion, readClusterState, WORKLOAD_RESOURCES } from './read-cluster-state.ts'
+import {
+  isEndless,
+  isWaitOver,
+  MAX_SETTLING_MS,
+  POLL_MS,
+  SETTLE_MS,
+  startSettling,
+  STILL_CHANGING,
+  trackState,
+} from './settling.ts'
 
 /** A successful write to the API server. `resource` may name a subresource, as in `pods/eviction`. */
 export interface ApiWrite {
@@ -44,15 +51,6 @@ export interface CommandRecord {
   writes: ApiWrite[]
 }
 
-/** The cluster has settled after this long without a change. The longer time outlasts the default toleration. */
-const QUIET_MS = { healthy: 15_000, uncertain: 330_000 }
-const MAX_WAIT_MS = 600_000
-/** Lets controllers finish their status updates. */
-const SETTLE_MS = 3_000
-/** A container can start or stop answering without any change in the API server. */
-const POLL_MS = 1_000
-/** A crash loop never ends, so later restarts don't count as changes. */
-const MAX_RESTARTS = 2
 /** Stops a runaway script early. The picture's own limit is lower. */
 const MAX_PODS = 100
 
@@ -60,24 +58,6 @@ function toWrite({ kind, to, summary, sent }: TracedMessage): ApiWrite[] {
   const [verb, resource, name] = [String(summary.verb), String(summary.resource), String(summary.name)]
   const isWrite = kind === 'Response' && Number(summary.status) < 300 && /^(?:create|update|patch|delete)$/.test(verb)
   return isWrite ? [{ time: sent, by: String(summary.by ?? to.replace(/\/.*/, '')), verb, resource, name }] : []
-}
-
-/** Whether a timer may still change something, such as a toleration, a probe, a back-off or a script. */
-function mayChangeLater(cluster: Simulation, state: ClusterState): boolean {
-  const { switches, nodes, pods, workloads } = state
-  return (
-    Object.values(switches).some(power => power !== 'on') ||
-    Object.values(nodes).some(({ isReady, taints }) => !isReady || taints.length > 0) ||
-    Object.values(pods).some(({ status }) => status !== 'ready') ||
-    Object.entries(workloads).some(
-      ([id, { kind, desired }]) => kind.endsWith('Job') || countReadyPods(state, id) < desired,
-    ) ||
-    list(cluster, 'horizontalpodautoscalers').length > 0 ||
-    list(cluster, 'deployments').some(deployment => JSON.stringify(deployment).includes('"minReadySeconds"')) ||
-    list<Pod>(cluster, 'pods').some(({ spec }) =>
-      /"(?:command|args|\w+Probe|activeDeadlineSeconds)":/.test(JSON.stringify(spec)),
-    )
-  )
 }
 
 /** The writes that can cause each type of change, as `VERB SUBRESOURCE`. */
@@ -139,49 +119,39 @@ export async function recordCommand(
   const { cluster } = run
   const facts: Fact[] = []
   const writes: ApiWrite[] = []
-  let [previous] = states
+  const settling = startSettling(states[0], lastStep)
   let seen = { trace: cluster.trace.at(-1)?.id ?? 0, version: getStateVersion(cluster), done: run.done }
-  let lastChange = lastStep
-  let quiet = QUIET_MS.uncertain
 
   function recordState(): void {
     const state = readClusterState(cluster, service)
     if (Object.keys(state.pods).length > MAX_PODS)
       throw new SceneBlockError(line, `this creates more than ${MAX_PODS} pods. Use fewer replicas`)
-    for (const change of diffStates(previous, state)) {
-      const isRepeat = (state.pods[change.id]?.restarts ?? 0) > MAX_RESTARTS && change.type !== 'pod-terminating'
-      facts.push({ ...change, time: state.time, isRepeat })
-      if (!isRepeat) lastChange = Math.max(lastChange, state.time)
-    }
-    if (state.time - lastChange < QUIET_MS.healthy)
-      quiet = mayChangeLater(cluster, state) ? QUIET_MS.uncertain : QUIET_MS.healthy
+
     // Several batches of events can share a time. Only the last state can be replayed.
-    if (state.time === previous.time && states.length > 1) states.pop()
-    states.push((previous = state))
+    if (state.time === settling.state.time && states.length > 1) states.pop()
+    states.push(state)
+    facts.push(...trackState(settling, cluster, state).map(change => ({ ...change, time: state.time })))
   }
 
-  advanceRun(run, fixedEnd ?? lastStep + MAX_WAIT_MS + QUIET_MS.uncertain, () => {
+  advanceRun(run, fixedEnd ?? lastStep + MAX_SETTLING_MS, () => {
     const now = { trace: cluster.trace.at(-1)?.id ?? 0, version: getStateVersion(cluster), done: run.done }
     const fresh = now.trace > seen.trace ? cluster.trace.slice(seen.trace - now.trace).flatMap(toWrite) : []
     writes.push(...fresh)
     const hasChanged =
       now.version !== seen.version || now.done !== seen.done || fresh.some(({ by }) => by === 'kubectl')
-    const isPolling = service !== undefined && (getErrorRate(previous) > 0 || cluster.now < lastChange + SETTLE_MS)
+    const isPolling =
+      service !== undefined && (getErrorRate(settling.state) > 0 || cluster.now < settling.lastChange + SETTLE_MS)
     const interval = cluster.now < lastStep + POLL_MS ? POLL_MS / 4 : POLL_MS
-    if (hasChanged || (isPolling && cluster.now > previous.time + interval)) recordState()
+    if (hasChanged || (isPolling && cluster.now > settling.state.time + interval)) recordState()
     seen = now
     // The run returns to just after the last change.
-    saveCheckpointAfter(run, lastChange + SETTLE_MS / 2)
-    return fixedEnd === undefined && (cluster.now > lastChange + quiet || lastChange > lastStep + MAX_WAIT_MS)
+    saveCheckpointAfter(run, settling.lastChange + SETTLE_MS / 2)
+    return fixedEnd === undefined && isWaitOver(settling, cluster.now)
   })
-  if (fixedEnd === undefined && lastChange > lastStep + MAX_WAIT_MS)
-    throw new SceneBlockError(
-      line,
-      'the cluster is still changing after 10 minutes. Add "sleep SECONDS" after the command',
-    )
+  if (fixedEnd === undefined && isEndless(settling)) throw new SceneBlockError(line, STILL_CHANGING)
 
   // Looking ahead costs no scene time.
-  const end = fixedEnd ?? lastChange + SETTLE_MS
+  const end = fixedEnd ?? settling.lastChange + SETTLE_MS
   seekRun(run, end)
   const [first, ...rest] = states
   return {

@@ -1,6 +1,8 @@
+import type { EtcdInput, EtcdRecording } from './etcd/index.ts'
 import type { WatchInput } from './input/watch-input.ts'
 import type { RecordedWrite } from './script/record-writes.ts'
 import { defineScene } from '#scene'
+import { isEtcdInput, readEtcdInput, recordEtcdWrites, showEtcdWrites } from './etcd/index.ts'
 import { readWatchInput } from './input/watch-input.ts'
 import { recordWrites } from './script/record-writes.ts'
 import { showWatchExample } from './script/show-watch-example.ts'
@@ -9,7 +11,10 @@ import { showWrites } from './script/show-writes.ts'
 export type { WatchedResource, WatcherInput } from './input/watch-input.ts'
 
 /** A slide's watchers and commands, to which `prepare` adds their results. Null plays the talk's example. */
-type EtcdWatchInput = (WatchInput & { recording?: RecordedWrite[] }) | null
+type EtcdWatchInput =
+  | (WatchInput & { recording?: RecordedWrite[] })
+  | (EtcdInput & { recording?: EtcdRecording })
+  | null
 
 /**
  * Watches: a write gets a revision in etcd, and the API server sends it to the watchers whose selector matches. The
@@ -18,14 +23,20 @@ type EtcdWatchInput = (WatchInput & { recording?: RecordedWrite[] }) | null
 export default defineScene<EtcdWatchInput>({
   name: 'etcd-watch',
   example: null,
-  read: readWatchInput,
-  prepare: async input => input && { ...input, recording: await recordWrites(input) },
+  read: value => (isEtcdInput(value) ? readEtcdInput(value) : readWatchInput(value)),
   printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
+
+  async prepare(input) {
+    if (!input) return input
+    if ('server' in input) return { ...input, recording: await recordEtcdWrites(input) }
+    return { ...input, recording: await recordWrites(input) }
+  },
 
   script(input, show, warn) {
     if (!input) return showWatchExample(show)
 
     if (!input.recording) throw new Error('The writes have not run yet. Play this input with prepareAndPlay().')
-    showWrites(input, input.recording, show, warn)
+    if ('server' in input) showEtcdWrites(input, input.recording, show)
+    else showWrites(input, input.recording, show, warn)
   },
 })

@@ -1,4 +1,5 @@
-import type { CommandWatchChart, EventCount } from '../../src/watch/picture/command-watch-types.ts'
+import type { Localized } from '../../src/view/draw/localize.ts'
+import type { TimelineCell, WatchTimelineChart } from '../../src/watch/timeline/timeline-types.ts'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { prepareAndPlay } from '../../src/scenes/play.ts'
@@ -7,24 +8,24 @@ import scene from '../../src/watch/etcd-watch.ts'
 
 const english = createTranslator('en', readMessages('en'))
 
-function formatCounts(counts: readonly EventCount[]): string {
-  return counts.map(({ type, count }) => (count === 1 ? type : `${type} ×${count}`)).join(', ')
+export async function listCharts<Chart = WatchTimelineChart>(input: unknown): Promise<Localized<Chart>[]> {
+  return (await prepareAndPlay(scene, input)).map(({ chart }) => localize(chart as Chart, english))
 }
 
-/** Each step as `WRITERS | CHANGE | EVENTS OF EACH WATCHER`, without generated names. */
-export async function playSteps(input: unknown): Promise<string[]> {
-  const frames = await prepareAndPlay(scene, input)
+function formatCell({ events, missReason }: TimelineCell): string {
+  return events.map(({ type }) => type).join(', ') || (missReason ?? '-')
+}
 
-  return frames.map(({ chart }) => {
-    const { request, watchers, noRevision } = localize(chart as CommandWatchChart, english)
-    const received = watchers.map(({ events, missReason }) =>
-      events ? formatCounts(events.counts) : (missReason ?? '-'),
+/** Each column of the timeline as `WRITER VERB | CARD | CELLS`. A writer with a lane is in brackets. */
+export async function playColumns(input: unknown): Promise<string[]> {
+  const { lanes, columns } = (await listCharts(input)).at(-1)!
+
+  return columns.map(({ requests, changes, cells }) => {
+    const writers = requests.map(
+      ({ from, verb }) => `${typeof from === 'number' ? `[${lanes[from]!.name}]` : from.name} ${verb}`,
     )
-    const columns = [
-      request.senders.map(({ name }) => name).join(', '),
-      request.text,
-      ...(noRevision ? [noRevision.text] : received),
-    ]
-    return columns.join(' | ').replace(/(?<=\bpod) \w{5}\b/, '')
+    const card = changes.map(({ subject, change }) => `${subject}: ${change}`)
+
+    return [writers.join(', ') || '-', card.join(', ') || '-', ...cells.map(formatCell)].join(' | ')
   })
 }

@@ -12,7 +12,7 @@ import { VIEW_SIZE } from '../../src/view/draw/view-size.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../scenes/chart-timing.ts'
 import { OWN_WATCHES } from './own-watches.ts'
-import { playSteps } from './play-watch-steps.ts'
+import { playColumns } from './play-watch-steps.ts'
 import { findTextProblems } from './watch-texts.ts'
 
 const RE_TAG_OR_SPACE = /<[^<>]*>|\s/g
@@ -45,20 +45,15 @@ const BACKUP_WATCH = {
 }
 
 it('gives a status update its own step if it changes what a watcher sees', async () => {
-  const steps = await playSteps(OWN_WATCHES.kubelets)
-  expect(steps).toContain('kubelet on node-2 | pod/web: Ready | no-match | no-match | MODIFIED | ADDED')
+  const columns = await playColumns(OWN_WATCHES.kubelets)
+  expect(columns).toContain('[kubelet 2] status | pod web: Running | no-match | no-match | MODIFIED | ADDED')
 })
 
 it('starts with kubectl’s own write, and folds the repeats for other replicas', async () => {
-  const steps = await playSteps({ ...OWN_WATCHES.replicas, writes: OWN_WATCHES.replicas.writes.slice(0, 2) })
+  const columns = await playColumns({ ...OWN_WATCHES.replicas, writes: OWN_WATCHES.replicas.writes.slice(0, 2) })
 
-  expect(steps[0]).toBe('kubectl | scale up to 3 | - | - | -')
-  expect(steps.at(-1)).toBe('kubectl | labels.track: canary | MODIFIED ×3 | MODIFIED ×3 | ADDED ×3')
-})
-
-it('prints every step that delivers events', async () => {
-  const drawings = drawInEnglish(await prepareAndPlay(scene, OWN_WATCHES.kubelets))
-  expect(drawings.filter(({ isPrinted }) => !isPrinted)).toEqual([])
+  expect(columns[0]).toBe('kubectl scale | Deployment shop: replicas: 1 → 3 | - | - | -')
+  expect(columns.at(-1)).toMatch(/^kubectl patch \| (?:pod [ABC]: label track=canary,? ){3}.* ADDED, ADDED, ADDED$/)
 })
 
 it('keeps a pod with a finalizer while kubectl waits, and deletes it with the finalizer', async () => {
@@ -69,12 +64,12 @@ it('keeps a pod with a finalizer while kubectl waits, and deletes it with the fi
   }
   const captions = drawInEnglish(await prepareAndPlay(scene, input)).map(({ caption }) => caption)
 
-  expect(captions[2]).toContain('asks to delete pod/db, but the finalizer example.com/backup keeps it')
+  expect(captions[2]).toContain('asks to delete pod db, but the finalizer example.com/backup keeps it')
   expect(captions[3]).toMatch(/^kubectl removes the last finalizer, .* is a DELETE/)
 })
 
 it('gives each watcher its own resource and namespace', async () => {
-  const steps = await playSteps({
+  const columns = await playColumns({
     resource: 'configmaps',
     watchers: [
       { name: 'dev', namespace: 'dev' },
@@ -86,76 +81,76 @@ it('gives each watcher its own resource and namespace', async () => {
     writes: ['kubectl create configmap a -n dev'],
   })
 
-  expect(steps[1]).toBe('kubectl | create configmap/a (dev) | ADDED | ADDED | other-namespace | -')
+  expect(columns[0]).toBe('kubectl create | ConfigMap a (dev): created | ADDED | ADDED | other-namespace | -')
 })
 
 it.each(['manifests/web.yaml', './manifests/web.yaml', 'manifests'])('applies the files at %s', async path => {
   const files = { 'manifests/web.yaml': WEB_YAML }
-  const steps = await playSteps({
+  const columns = await playColumns({
     resource: 'configmaps',
     watchers: [{ name: 'all' }],
     files,
     writes: [`kubectl apply -f ${path}`],
   })
-  expect(steps).toEqual(['kubectl | create configmap/a, configmap/b | ADDED ×2'])
+  expect(columns).toEqual(['kubectl create | ConfigMap a: created, ConfigMap b: created | ADDED, ADDED'])
 })
 
 it('watches a custom resource', async () => {
-  const steps = await playSteps({ ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
-  expect(steps[1]).toBe('kubectl | create backup/a | ADDED')
-
-  const [first] = await prepareAndPlay(scene, { ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
-  expect(first!.chart).toMatchObject({ etcdKey: '/registry/example.com/backups/default/a' })
+  const columns = await playColumns({ ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
+  expect(columns).toEqual(['kubectl create | Backup a: created | ADDED'])
 })
 
 it('credits the API server with what a request makes it write elsewhere', async () => {
-  const quota = await playSteps({
+  const quota = await playColumns({
     watchers: [{ name: 'quota', resource: 'resourcequotas' }],
     setup: ['kubectl create quota q --hard=pods=1'],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(quota).toEqual(['API server | used.pods: 1 | MODIFIED', 'kubectl | create pod/a | -'])
+  expect(quota).toEqual([
+    'API server status | ResourceQuota q: used.pods: 1 | MODIFIED',
+    'kubectl create | pod a: created | -',
+  ])
 
-  const backups = await playSteps({
+  const backups = await playColumns({
     ...BACKUP_WATCH,
     writes: ['kubectl apply -f a.yaml', 'kubectl delete -f crd.yaml'],
   })
-  expect(backups.at(-1)).toBe('API server | delete backup/a | DELETED')
+  expect(backups.at(-1)).toBe('API server delete | Backup a: deleted | DELETED')
 })
 
 it('shows that a rollout scales the old ReplicaSet down', async () => {
-  const steps = await playSteps({
+  const columns = await playColumns({
     watchers: [{ name: 'all', resource: 'replicasets' }],
     setup: ['kubectl create deployment web --image=nginx:1.27', 'kubectl set image deployment/web nginx=nginx:1.28'],
     writes: ['kubectl rollout undo deployment/web'],
   })
-  expect(steps).toContainEqual(expect.stringMatching(/^Deployment controller \| scale down to 0 /))
+  expect(columns).toContainEqual(expect.stringContaining('old ReplicaSet: replicas: 1 → 0'))
 })
 
 it.each([
-  ['--image=nginx:nope', /waiting.reason: (?:ErrImagePull|ImagePullBackOff)/],
-  ['--image=busybox -- false', /waiting.reason: CrashLoopBackOff/],
+  ['--image=nginx:nope', /pod a: (?:ErrImagePull|ImagePullBackOff)/],
+  ['--image=busybox -- false', /pod a: CrashLoopBackOff/],
 ])('says why a container with %s waits', async (flags, reason) => {
-  const steps = await playSteps({ watchers: [{ name: 'all' }], writes: [`kubectl run a ${flags}`] })
-  expect(steps.at(-1)).toMatch(reason)
+  const columns = await playColumns({ watchers: [{ name: 'all' }], writes: [`kubectl run a ${flags}`] })
+  expect(columns.at(-1)).toMatch(reason)
 })
 
 it('names observedGeneration if nothing else changes', async () => {
-  const steps = await playSteps({
+  const columns = await playColumns({
     watchers: [{ name: 'all', resource: 'deployments' }],
     setup: ['kubectl create deployment web --image=nginx'],
     writes: [`kubectl patch deployment web -p '{"spec": {"revisionHistoryLimit": 5}}'`],
   })
-  expect(steps[1]).toContain('observedGeneration: 2')
+  expect(columns[1]).toContain('observedGeneration: 2')
 })
 
 it('leaves out the Events of the cluster’s start', async () => {
-  const steps = await playSteps({
+  const columns = await playColumns({
     resource: 'events',
     watchers: [{ name: 'all' }],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(steps.map(step => step.split(' | ')[0])).toEqual(['kubectl', 'scheduler', 'kubelet on node-2'])
+  expect(columns.map(step => step.split(' | ')[0])).toEqual(['kubectl create', 'scheduler create', 'kubelet create'])
 })
 
 it('names both watchers between which a binding moves a pod', async () => {
@@ -166,12 +161,12 @@ it('names both watchers between which a binding moves a pod', async () => {
 it('names the disruption controller', async () => {
   const spec = { minAvailable: 1, selector: { matchLabels: { run: 'a' } } }
   const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'a' }, spec }
-  const steps = await playSteps({
+  const columns = await playColumns({
     watchers: [{ name: 'all', resource: 'poddisruptionbudgets' }],
     files: { 'a.yaml': JSON.stringify(budget) },
     writes: ['kubectl apply -f a.yaml'],
   })
-  expect(steps[1]).toMatch(/^disruption controller /)
+  expect(columns[1]).toMatch(/^disruption controller /)
 })
 
 it('names the only writer of different changes', async () => {
@@ -190,7 +185,7 @@ it('words a controller that has no name of its own', async () => {
     setup: ['kubectl run a --image=nginx'],
     writes: ['kubectl expose pod a --port=80'],
   }
-  expect((await getSceneCaptions('etcd-watch', input, 'fr'))[1]).toContain('Le contrôleur endpoint crée')
+  expect((await getSceneCaptions('etcd-watch', input, 'fr'))[1]).toContain('le contrôleur endpoint crée')
 })
 
 it('gives no single resourceVersion for watchers that resume from different ones', async () => {
@@ -208,14 +203,14 @@ it('gives no single resourceVersion for watchers that resume from different ones
 it('names a Secret’s changed key without its value', async () => {
   const secret = (password: string) =>
     `{ apiVersion: v1, kind: Secret, metadata: { name: db }, stringData: { password: ${password} } }`
-  const steps = await playSteps({
+  const columns = await playColumns({
     resource: 'secrets',
     watchers: [{ name: 'all' }],
     files: { old: secret('one'), new: secret('two') },
     setup: ['kubectl apply -f old'],
     writes: ['kubectl apply -f new'],
   })
-  expect(steps[1]).toBe('kubectl | data.password | MODIFIED')
+  expect(columns[0]).toBe('kubectl patch | Secret db: data.password | MODIFIED')
 })
 
 it('warns about an unmodelled field only if it would change the revisions', async () => {
@@ -243,21 +238,21 @@ it.each([
   ['configmaps', 'kubectl apply -f a.yaml\n{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }'],
   ['pods', 'kubectl run a --image=busybox -- false'],
 ])('watches %s', async (resource, command) => {
-  const steps = await playSteps({ resource, watchers: [{ name: 'all' }], writes: [command] })
-  expect(steps).toContain(`kubectl | create ${resource.slice(0, -1)}/a | ADDED`)
+  const columns = await playColumns({ resource, watchers: [{ name: 'all' }], writes: [command] })
+  expect(columns[0]!.toLowerCase()).toBe(`kubectl create | ${resource.slice(0, -1)} a: created | added`)
 })
 
 it.each([
-  ['kubectl delete pod -l app=web', 'DELETED ×3'],
+  ['kubectl delete pod -l app=web', 'pod C: deleted'],
   ['kubectl delete node node-1', 'DELETED'],
   ['kubectl create cronjob c --image=busybox --schedule="* * * * *" -- date', 'ADDED'],
 ])('waits for the effect of %s', async (command, events) => {
-  const steps = await playSteps({
+  const columns = await playColumns({
     watchers: [{ name: 'audit' }],
     setup: ['kubectl create deployment web --image=nginx --replicas=3'],
     writes: [command],
   })
-  expect(steps.join('\n')).toContain(events)
+  expect(columns.join('\n')).toContain(events)
 })
 
 it.each([undefined, null, {}, { part: true }, { deployment: 'shop' }])(
@@ -273,7 +268,6 @@ it.each([
   [{ writes: ['kubectl get pods'] }, 'writes[0]: "kubectl get pods" changes no pods'],
   [{ writes: ['kubectl run a --image=nginx'] }, 'already exists. To show the failure, start the command with "! "'],
   [{ writes: ['! kubectl label pod a app-'] }, 'writes[0]: "kubectl label pod a app-" succeeds. Remove the "! "'],
-  [{ writes: ['etcdctl put tea green'] }, 'only kubectl is supported, not etcdctl'],
   [{ writes: ['! helm install tea'] }, 'only kubectl is supported, not helm'],
   [{ writes: ['kubectl create configmap b'] }, 'changes no pods. Move it to setup, or set resource'],
   [{ writes: ['kubectl apply -f web.yaml'] }, 'the path "web.yaml" does not exist. Add it to files'],
@@ -287,7 +281,6 @@ it.each([
     { watchers: [{ name: 'a', labelSelecter: 'app' }] },
     'watchers[0].labelSelecter: unknown field. Did you mean "labelSelector"?',
   ],
-  [{ watchers: [{ name: 'a' }, { name: 'a' }] }, 'watchers[1].name: two watchers are named "a"'],
   [{ writes: undefined }, 'writes: missing'],
   [{ resource: 'pod' }, 'resource: unknown value "pod". Did you mean "pods"?'],
 ])('reports %j in one line', async (change, message) => {

@@ -11,7 +11,7 @@ import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../scenes/chart-timing.ts'
-import { playSteps } from './play-watch-steps.ts'
+import { listCharts, playColumns } from './play-watch-steps.ts'
 import { listTexts } from './watch-texts.ts'
 
 const SETS = { name: 'sets', resource: 'replicasets' }
@@ -20,27 +20,32 @@ const SET_IMAGE = 'kubectl set image deployment/tea nginx=nginx:1.28'
 
 const createDeployment = (replicas: number) => `kubectl create deployment tea --image=nginx:1.27 --replicas=${replicas}`
 
-async function listCharts(input: unknown): Promise<CommandWatchChart[]> {
-  return (await prepareAndPlay(scene, input)).map(({ chart }) => chart as CommandWatchChart)
-}
-
 describe('a rolling update', () => {
   const playRollout = (watchers: unknown[], replicas = 3) =>
     getSceneCaptions('etcd-watch', { watchers, setup: [createDeployment(replicas)], writes: [SET_IMAGE] }, 'en')
 
-  it('goes new up, new pod Ready, old down, twice more', async () => {
+  it('goes new up, new pod Ready, old down, old at 0', async () => {
     expect(await playRollout([SETS, PODS])).toEqual([
-      expect.stringContaining('kubectl changes deployment/tea.'),
+      expect.stringContaining('kubectl changes Deployment tea.'),
       expect.stringContaining('creates a new ReplicaSet with one replica.'),
-      expect.stringMatching(/creates pod \w{5}\./),
-      expect.stringMatching(/reports that pod \w{5} is Ready\./),
+      expect.stringMatching(/creates pod [A-Z]\./),
+      expect.stringMatching(/reports that pod [A-Z] is Ready\./),
       expect.stringContaining('scales the old ReplicaSet down to 2.'),
-      expect.stringContaining('That happens twice more. '),
+      expect.stringContaining('scales the old ReplicaSet down to 0.'),
     ])
   })
 
-  it.each([[[SETS]], [[PODS]]])('ends with twice more for the watchers %j', async watchers => {
-    expect((await playRollout(watchers)).at(-1)).toContain('That happens twice more')
+  it('gives each change of size a step, and status updates the rest', async () => {
+    const charts = await listCharts({ watchers: [SETS], setup: [createDeployment(2)], writes: [SET_IMAGE] })
+
+    expect(charts.flatMap(({ columns, current }) => columns[current.first]!.changes)).toEqual([
+      { subject: 'Deployment tea', change: 'image: nginx:1.28' },
+      { subject: 'new ReplicaSet', change: 'replicas: 1' },
+      { subject: 'new ReplicaSet', change: 'Ready: 0 → 1' },
+      { subject: 'old ReplicaSet', change: 'replicas: 2 → 1' },
+      { subject: 'new ReplicaSet', change: 'replicas: 1 → 2' },
+      { subject: 'old ReplicaSet', change: 'replicas: 1 → 0' },
+    ])
   })
 
   it.each([1, 2, 5])('scales the old ReplicaSet down, with %i replicas and busy watchers', async replicas => {
@@ -63,16 +68,18 @@ describe('a rolling update', () => {
         const patch = JSON.stringify({ spec: { strategy: { rollingUpdate: { maxSurge, maxUnavailable } } } })
         const setup = [createDeployment(replicas), `kubectl patch deployment tea -p '${patch}'`]
 
-        expect((await playSteps({ watchers, setup, writes: [SET_IMAGE] })).join()).toContain('scale down to 0')
+        expect((await playColumns({ watchers, setup, writes: [SET_IMAGE] })).join()).toMatch(
+          /old ReplicaSet: replicas: \d → 0/,
+        )
       },
     )
   })
 
-  it('doesn’t multiply a count of pods by the repeats', async () => {
-    const patch = `kubectl patch deployment tea -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'`
-    const steps = await playSteps({ watchers: [SETS, PODS], setup: [createDeployment(3), patch], writes: [SET_IMAGE] })
+  it('numbers the ReplicaSets if an undo swaps old and new', async () => {
+    const writes = [SET_IMAGE, 'kubectl rollout undo deployment/tea']
+    const columns = await playColumns({ watchers: [SETS], setup: [createDeployment(1)], writes })
 
-    expect(steps.at(-1)).toContain('| 2 pods: Ready |')
+    expect(columns.join()).toMatch(/tea v1: replicas: 1 → 0.*tea v2: replicas: 1 → 0/)
   })
 })
 
@@ -87,31 +94,18 @@ it.each([
   ['kubectl drain node-2', [{}], 6],
   ['kubectl label pods --all app-', [{ labelSelector: 'app=tea' }], 5],
   ['kubectl run a --image=nginx', [{ fieldSelector: 'status.phase=Running' }], 4],
+  ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'replicasets' }, { resource: 'deployments' }], 6],
   ['kubectl cordon node-1', [{ resource: 'nodes' }], 2],
 ])('keeps the number of steps of %s for %j', async (command, selections, count) => {
   const watchers = selections.map((selection, index) => ({ name: `watcher ${index}`, ...selection }))
   expect(await listCharts({ watchers, setup: [createDeployment(3)], writes: [command] })).toHaveLength(count)
 })
 
-it('names a generated pod by its suffix, and has a watch on etcd for each resource', async () => {
-  const input = { watchers: [SETS, PODS], writes: ['kubectl create deployment teapot-deployment --image=nginx'] }
-  const { caption, parts } = drawInEnglish(await prepareAndPlay(scene, input))[2]!
-
-  expect(caption).toMatch(/^The ReplicaSet controller creates pod \w{5}\./)
-  expect(
-    parts
-      .filter(({ id }) => id.startsWith('etcd/stream/'))
-      .flatMap(listTexts)
-      .map(({ text }) => text)
-      .join(' '),
-  ).toBe('deployments replicasets pods one watch each')
-})
-
 it.each([
   ['services', 'kubectl create service clusterip a --tcp=80', '/registry/services/specs/default/a'],
   ['nodes', 'kubectl cordon node-3', '/registry/minions/node-3'],
-])('shows the key of one of the %s', async (resource, command, key) => {
-  const [chart] = await listCharts({ resource, watchers: [PODS], writes: [command] })
+])('shows the key of one of the %s in the talk’s controls', async (_, command, key) => {
+  const [, chart] = await listCharts<CommandWatchChart>({ continues: true, writes: [command] })
   expect(chart!.etcdKey).toBe(key)
 })
 
@@ -126,47 +120,34 @@ it.each(['en', 'fr'])('keeps the reason for DELETED beside a long name (%s)', as
 
 it('lets only the API server delete from etcd', async () => {
   const input = { watchers: [PODS], setup: ['kubectl run a --image=nginx'], writes: ['kubectl delete pod a'] }
-  expect((await getSceneCaptions('etcd-watch', input, 'en')).at(-1)).toContain('has the API server delete pod/a.')
-})
-
-it('names the watcher of a write first, and the objects of other events', async () => {
-  const watchers = [
-    { name: 'old-node', fieldSelector: 'spec.nodeName=node-2' },
-    PODS,
-    { name: 'nodes', resource: 'nodes' },
-  ]
-  const input = { watchers, setup: [createDeployment(2)], writes: ['kubectl drain node-2'] }
-
-  expect(await getSceneCaptions('etcd-watch', input, 'en')).toContainEqual(
-    expect.stringMatching(/creates pod \w{5}\. pods gets ADDED and MODIFIED \d times, for 2 pods\./),
-  )
+  expect((await getSceneCaptions('etcd-watch', input, 'en')).at(-1)).toContain('has the API server delete pod a.')
 })
 
 it.each([
-  ['job a --image=busybox -- date', /reports job\/a as Complete/],
-  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /reports job\/a-\d+ as Complete/],
-  ['job a --image=busybox -- false', /reports pod \w{5} as Failed/],
+  ['job a --image=busybox -- date', /reports Job a as Complete/],
+  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /reports Job a-\d+ as Complete/],
+  ['job a --image=busybox -- false', /reports pod [A-Z] as Failed/],
 ])('shows the result of kubectl create %s', async (command, result) => {
   const input = { watchers: [{ name: 'jobs', resource: 'jobs' }, PODS], writes: [`kubectl create ${command}`] }
   expect((await getSceneCaptions('etcd-watch', input, 'en')).join()).toMatch(result)
 })
 
 it.each([
-  ['endpointslices', 'kubectl scale deployment tea --replicas=3', 'endpoints: 3 items'],
-  ['nodes', 'kubectl cordon node-1', 'taints: […/unschedulable]'],
-  ['deployments', 'kubectl rollout restart deployment/tea', 'annotations.…/restartedAt'],
+  ['endpointslices', 'kubectl scale deployment tea --replicas=3', 'Ready: 2 → 3'],
+  ['nodes', 'kubectl cordon node-1', 'taint NoSchedule'],
+  ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt'],
 ])('shortens a long change to %s', async (resource, command, change) => {
   const setup = [createDeployment(2), 'kubectl expose deployment tea --port=80']
-  expect((await playSteps({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(`| ${change} |`)
+  expect((await playColumns({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(
+    `: ${change} |`,
+  )
 })
 
 it.each([
-  ['kubectl delete pod -l app=tea', 'Terminating'],
-  ['kubectl delete pod checkout-service-canary', 'Terminating'],
-  [SET_IMAGE, 'replicas: 2'],
+  ['kubectl delete pod B', 'Terminating'],
+  ['kubectl scale deployment web --replicas=2', 'replicas: 2'],
 ])('has the state on etcd’s card after %s, in French and on a phone', async (command, state) => {
-  const setup = [createDeployment(command === SET_IMAGE ? 3 : 1), 'kubectl run checkout-service-canary --image=nginx']
-  const frames = await prepareAndPlay(scene, { watchers: [SETS, PODS], setup, writes: [command] })
+  const frames = await prepareAndPlay(scene, { continues: true, writes: [command] })
   const french = createTranslator('fr', readMessages('fr'))
 
   for (const drawings of [drawScene(frames, french), drawPortraitScene(frames, french).drawings]) {
@@ -176,7 +157,7 @@ it.each([
 })
 
 it('leaves a gap between an event’s type and its revision', async () => {
-  const input = { watchers: [SETS, PODS], setup: [createDeployment(3)], writes: [SET_IMAGE] }
+  const input = { continues: true, writes: ['kubectl set image deployment/web nginx=nginx:1.28'] }
   const drawings = drawInEnglish(await prepareAndPlay(scene, input))
   const titles = drawings.flatMap(({ parts, lines }) => [...parts, ...lines]).map(listTexts)
   const gaps = titles.flatMap(([type, revision]) =>
@@ -201,17 +182,15 @@ describe('a write without a revision', () => {
   }
 
   it.each([
-    ['! kubectl replace -f stale.yaml', 'update configmaps/tea | 409 Conflict · the object has been modified'],
-    ['! kubectl label configmap tea a=2', ` | 'a' already has a value (1), and --overwrite is false`],
-    ['kubectl label configmap tea a=1 --overwrite', ' | Nothing changes: no revision, no event'],
-    ['kubectl patch configmap tea -p {}', 'patch configmaps/tea | Nothing changes: no revision, no event'],
+    ['! kubectl replace -f stale.yaml', 'kubectl update | 409 Conflict: has been modified'],
+    ['! kubectl label configmap tea a=2', '- | kubectl: already has a value'],
+    ['kubectl label configmap tea a=1 --overwrite', '- | kubectl: no change'],
+    ['kubectl patch configmap tea -p {}', 'kubectl patch | configmaps/tea: no change'],
   ])('is one step with no event: %s', async (command, result) => {
     const writes = ['kubectl label configmap tea a=1', command]
-    const [, before, after, ...others] = await listCharts({ ...input, writes })
 
-    expect((await playSteps({ ...input, writes }))[2]).toBe(`kubectl | ${result}`)
-    expect(after!.history.map(({ lastRevision }) => lastRevision)).toEqual([before!.history[0]!.lastRevision])
-    expect([after!.watchers[0]!.events, others]).toEqual([undefined, []])
+    expect((await playColumns({ ...input, writes })).slice(1)).toEqual([`${result} | -`])
+    expect(await listCharts({ ...input, writes })).toHaveLength(3)
   })
 
   it.each([
@@ -230,43 +209,43 @@ describe('a write without a revision', () => {
     const spec = 'spec: { minAvailable: 1, selector: { matchLabels: { app: tea } } }'
     const files = { 'a.yaml': `{ apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: { name: a }, ${spec} }` }
     const setup = [createDeployment(1), 'kubectl apply -f a.yaml']
-    const play = (write: string) => playSteps({ resource: 'nodes', watchers: [PODS], files, setup, writes: [write] })
+    const play = (write: string) => playColumns({ resource: 'nodes', watchers: [PODS], files, setup, writes: [write] })
 
     const unmarked = await play('kubectl drain node-2')
     expect(unmarked).toHaveLength(3)
     expect(await play('! kubectl drain node-2')).toEqual([
       ...unmarked,
-      expect.stringMatching(/429 TooManyRequests · Cannot evict pod .* disruption budget/),
+      expect.stringMatching(/429 TooManyRequests: disruption budget/),
     ])
   })
 
   it.each([
-    ['! kubectl run b --image=nginx', '403 Forbidden · exceeded quota: small'],
-    ['! kubectl apply -f a.yaml', '422 Invalid · spec: pod updates may not change fields'],
+    ['! kubectl run b --image=nginx', '403 Forbidden: exceeded quota'],
+    ['! kubectl apply -f a.yaml', '422 Invalid: may not change'],
   ])('starts with the cause of %s', async (command, error) => {
     const spec = 'spec: { containers: [{ name: a, image: nginx, args: [private] }] }'
     const files = { 'a.yaml': `{ apiVersion: v1, kind: Pod, metadata: { name: a }, ${spec} }` }
     const setup = ['kubectl create quota small --hard=pods=1', 'kubectl run a --image=nginx']
 
-    const [step] = await playSteps({ watchers: [PODS], files, setup, writes: [command] })
+    const [step] = await playColumns({ watchers: [PODS], files, setup, writes: [command] })
     expect(step).toContain(error)
     expect(step).not.toContain('private')
   })
 
   it('is the only step of a refused Service, although the API server allocates an address first', async () => {
     const create = 'kubectl create service clusterip shop --tcp=80'
-    const steps = await playSteps({
+    const columns = await playColumns({
       watchers: [{ name: 'dns', resource: 'services' }],
       setup: [create],
       writes: [`! ${create}`],
     })
-    expect(steps).toEqual([expect.stringContaining('409 AlreadyExists')])
+    expect(columns).toEqual([expect.stringContaining('409 AlreadyExists')])
   })
 
   it('follows the revisions of a command that fails halfway', async () => {
-    const steps = await playSteps({ ...input, writes: ['! kubectl create -f two.yaml'] })
-    expect(steps.slice(1)).toEqual([
-      'kubectl | create configmap/new | ADDED',
+    const columns = await playColumns({ ...input, writes: ['! kubectl create -f two.yaml'] })
+    expect(columns).toEqual([
+      'kubectl create | ConfigMap new: created | ADDED',
       expect.stringContaining('409 AlreadyExists'),
     ])
   })
@@ -275,7 +254,7 @@ describe('a write without a revision', () => {
 describe('the talk’s controls', () => {
   it('start B in the cluster of the talk’s fifth step', async () => {
     const talk = playScene(scene)[4]!.chart!
-    const [start, ...others] = await listCharts({ continues: true, writes: [] })
+    const [start, ...others] = await listCharts<CommandWatchChart>({ continues: true, writes: [] })
     const earlier = start!.history.slice(0, -1).map(({ lastRevision }) => lastRevision)
 
     expect(talk).toMatchObject({ etcdKey: start!.etcdKey, cache: earlier.map(revision => ({ revision })) })
@@ -284,14 +263,22 @@ describe('the talk’s controls', () => {
 
   it('take B as a name, more than six writes, and writes that fail', async () => {
     const labels = Array.from({ length: 6 }, (_, index) => `kubectl label pod B a${index}=b`)
-    const steps = await playSteps({ continues: true, writes: [...labels, 'kubectl delete pod x', 'etcdctl get a'] })
+    const charts = await listCharts<CommandWatchChart>({
+      continues: true,
+      writes: [...labels, 'kubectl delete pod x', 'etcdctl get a'],
+    })
 
-    expect(steps[0]).toMatch(/^kubelet on node-2 \| pod\/B: Ready/)
-    expect(steps.slice(-3)).toEqual([
-      'kubectl | labels.a5: b | MODIFIED | MODIFIED | no-match | MODIFIED',
-      'kubectl | delete pods/x | 404 NotFound · pods "x" not found',
-      'kubectl |  | only kubectl is supported, not etcdctl',
+    expect(charts[0]!.request).toMatchObject({ senders: [{ name: 'kubelet on node-2' }], text: 'pod/B: Ready' })
+    expect(charts.slice(-3).map(({ request, noRevision }) => noRevision?.text ?? request.text)).toEqual([
+      'labels.a5: b',
+      '404 NotFound · pods "x" not found',
+      'only kubectl is supported, not etcdctl',
     ])
+  })
+
+  it('don’t claim that nobody watches nodes', async () => {
+    const frames = await prepareAndPlay(scene, { continues: true, writes: ['kubectl drain node-2'] })
+    expect(drawInEnglish(frames)[1]!.caption).toContain('These watches are only for pods.')
   })
 })
 
@@ -324,14 +311,16 @@ describe('the frames and errors', () => {
     const container = `{ name: nginx, ${field.startsWith('image') ? '' : 'image: nginx:1.27, '}${field} }`
     const template = `{ metadata: { labels: { app: tea } }, spec: { containers: [${container}] } }`
     const spec = `{ selector: { matchLabels: { app: tea } }, template: ${template} }`
-    const steps = await playSteps({
+    const columns = await playColumns({
       watchers: [SETS],
-      files: { 'next.yaml': `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: tea }, spec: ${spec} }` },
+      files: {
+        'next.yaml': `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: tea, labels: { app: tea } }, spec: ${spec} }`,
+      },
       setup: [createDeployment(1)],
       writes: ['kubectl replace -f next.yaml'],
     })
 
-    expect(steps[0]).toBe(`kubectl | labels.app removed · ${change} | -`)
+    expect(columns[0]).toBe(`kubectl update | Deployment tea: ${change} | -`)
   })
 
   /** With and without `! `. */

@@ -4,6 +4,7 @@ import type { TracedMessage } from '#cluster/simulation'
 import type { SceneFrame } from '../../src/scenes/frame.ts'
 import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import type { CommandWatchChart, EventCount } from '../../src/watch/picture/command-watch-types.ts'
+import type { TimelineColumn, TimelineEvent, WatchTimelineChart } from '../../src/watch/timeline/timeline-types.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
@@ -55,6 +56,7 @@ const WRITES = [
   'kubectl run a --image=nginx -n dev',
   'kubectl create job once --image=busybox -- date',
 ]
+const ACTIONS = ['stop node-1', 'sleep 70']
 /** Neither makes a revision. */
 const IDLE_WRITES = ['! kubectl delete pod nobody', 'kubectl label namespace dev kubernetes.io/metadata.name=dev']
 /** A watcher's fields, and which objects they select. */
@@ -86,7 +88,10 @@ const CONTINUED_WRITES = [
 const COMPONENT_CLIENTS = ['kube-controller-manager', 'kube-scheduler', 'kubelet/node-1', 'kubelet/node-2']
 
 const writeLists = fc
-  .tuple(fc.shuffledSubarray(WRITES, { minLength: 1, maxLength: 3 }), fc.subarray(IDLE_WRITES, { maxLength: 1 }))
+  .tuple(
+    fc.shuffledSubarray(WRITES, { minLength: 1, maxLength: 3 }),
+    fc.subarray([...IDLE_WRITES, ...ACTIONS], { maxLength: 1 }),
+  )
   .map(([[first, ...others], idle]) => [first!, ...idle, ...others])
 
 const examples: fc.Arbitrary<Example> = writeLists.chain(writes => {
@@ -171,12 +176,42 @@ async function play(rawInput: unknown) {
         input.watchers.some(({ resource }) => resource === change.resource) || findWriter(trace, change) === 'kubectl',
     )
     .sort((a, b) => a.revision - b.revision)
-  return { frames, trace, changes }
+  return { frames, trace, changes, recording }
 }
 
 /** The charts that show each revision once: a `stored` step is followed by its delivery. */
 function listCharts(frames: readonly SceneFrame[]): CommandWatchChart[] {
   return frames.filter(({ caption }) => !caption.key.endsWith('stored')).map(({ chart }) => chart as CommandWatchChart)
+}
+
+function predictEvents(selection: Selection, changes: readonly Change[]): TimelineEvent[] {
+  return changes.flatMap(change =>
+    predictEvent(selection, change).map(type => ({
+      type,
+      revision: change.revision,
+      watch: 0,
+      isConverted: type !== change.type,
+    })),
+  )
+}
+
+function predictMiss([{ resource = 'pods', namespace = 'default' }]: Selection, changes: readonly Change[]) {
+  const namespaces = changes
+    .filter(change => change.resource === resource)
+    .map(({ object }) => object.metadata.namespace)
+  if (namespaces.length === 0) return undefined
+  return [...namespaces, '*'].includes(namespace) ? 'no-match' : 'other-namespace'
+}
+
+/** The columns that the steps add, each with the number of its write. */
+function listAddedColumns(charts: readonly WatchTimelineChart[]): { column: TimelineColumn; write: number }[] {
+  const commands = [...new Set(charts.map(({ command }) => command))]
+
+  return charts
+    .filter(({ phase }) => phase !== 'stored')
+    .flatMap(({ columns, current, command }) =>
+      columns.slice(current.first, current.last + 1).map(column => ({ column, write: commands.indexOf(command) + 1 })),
+    )
 }
 
 /** Checks a step's revisions, its writer, its key and its watches on etcd. */
@@ -245,38 +280,52 @@ function expectDrawn(frames: readonly SceneFrame[], changes: readonly Change[]):
   }
 }
 
-it('draws every revision once and in order, with its writer, its key and the events of each watcher', async () => {
+it('has the trace’s writer in every column and its events in every cell, and loses no ADDED or DELETED', async () => {
   const property = fc.asyncProperty(examples, async example => {
-    const { frames, trace, changes } = await play(toInput(example))
-    const remaining = [...changes]
-    const missed = example.watchers.map((): string[] => [])
-    const drawnTypes: string[] = []
+    const { frames, trace, changes, recording } = await play(toInput(example))
+    const charts = frames.map(({ chart }) => chart as WatchTimelineChart)
+    const { lanes, columns } = charts.at(-1)!
+    const added = listAddedColumns(charts)
+    const numbers = columns.flatMap(({ revisions }) => revisions)
+    const findChanges = (revisions: readonly number[]) => changes.filter(({ revision }) => revisions.includes(revision))
 
-    for (const chart of listCharts(frames)) {
-      const group = chart.history.find(({ isNew }) => isNew)
-      const count = remaining.filter(({ revision }) => revision <= (group?.lastRevision ?? 0)).length
-      const shown = remaining.splice(0, count)
-      if (group) expectStored(chart, shown, trace)
+    expect(added.map(({ column }) => column)).toEqual(columns)
+    expect(numbers).toEqual(findChanges(numbers).map(({ revision }) => revision))
 
-      const write = chart.writeIndex! + 1
-      const isResume = !group && !chart.noRevision
-      expect(chart.noRevision !== undefined).toBe(!isResume && IDLE_WRITES.includes(example.writes[write - 1]!))
-
-      for (const [index, { selection, offline }] of example.watchers.entries()) {
-        const isAway = offline.includes(write) && (!isResume || offline.includes(write + 1))
-        missed[index]!.push(...shown.flatMap(change => predictEvent(selection, change)))
-
-        const expected = isAway ? [] : missed[index]!.splice(0)
-        expect(toRecord(chart.watchers[index]!.events?.counts)).toEqual(countBy(expected))
-        drawnTypes.push(...expected)
-      }
+    for (const { revisions, requests, followsGap } of columns.filter(({ kind }) => kind === 'revision')) {
+      const { from } = requests[0]!
+      const { program } = typeof from === 'number' ? lanes[from]! : from
+      for (const change of findChanges(revisions)) expect(program).toBe(findWriter(trace, change))
+      expect(followsGap).toBe(revisions[0] !== numbers[0] && !numbers.includes(revisions[0]! - 1))
     }
 
-    expect(countBy(drawnTypes)).toEqual(countBy(listSentTypes(trace, 'kubectl', changes)))
-    expect([remaining, missed.flat()]).toEqual([[], []])
-    expectDrawn(frames, changes)
+    for (const [lane, { selection, offline }] of example.watchers.entries()) {
+      let lastOnline = 0
+      for (const { column, write } of added) {
+        const { events, missReason } = column.cells[lane]!
+        const shown = findChanges(column.revisions)
 
-    const stepCounts = countBy(frames.map(({ chart }) => (chart as CommandWatchChart).command))
+        if (!offline.includes(write)) {
+          lastOnline = write
+          expect(events).toEqual(predictEvents(selection, shown))
+          expect(missReason).toBe(events.length > 0 ? undefined : predictMiss(selection, shown))
+        } else if (column.kind === 'resume' && !offline.includes(write + 1)) {
+          const missed = recording.slice(lastOnline, write).flatMap(({ revisions }) => revisions)
+          expect(events).toEqual(predictEvents(selection, findChanges(missed.map(({ number }) => number))))
+        } else {
+          expect([events, missReason]).toEqual([[], 'offline'])
+        }
+      }
+
+      const isKept = ({ type }: TimelineEvent) => type !== 'MODIFIED'
+      const drawn = columns.flatMap(({ cells }) => cells[lane]!.events)
+      expect(drawn.filter(isKept)).toEqual(predictEvents(selection, changes).filter(isKept))
+    }
+
+    const predicted = example.watchers.flatMap(({ selection }) => predictEvents(selection, changes))
+    expect(countBy(predicted.map(({ type }) => type))).toEqual(countBy(listSentTypes(trace, 'kubectl', changes)))
+
+    const stepCounts = countBy(charts.map(({ command }) => command))
     expect(Math.max(...Object.values(stepCounts))).toBeLessThanOrEqual(6)
   })
 

@@ -12,6 +12,7 @@ export type WatchedResource = string
 export const ALL_NAMESPACES = '*'
 
 export interface WatcherInput {
+  /** Watchers with the same name share a lane. */
   name: string
   /** Defaults to the component's `resource`. */
   resource?: WatchedResource
@@ -63,14 +64,9 @@ function readOffline(input: InputValue, writeCount: number): number[] {
 }
 
 function readWatchers(input: InputValue, defaultResource: InputValue, writeCount: number): Watcher[] {
-  const names = new Set<string>()
-
-  return readList(input, 1, MAX_WATCHERS).map(item => {
+  const watchers = readList(input, 1, MAX_WATCHERS).map(item => {
     const fields = readFields(item, WATCHER_FIELDS)
     const name = readString(fields.name)
-    if (names.has(name)) throw createInputError(fields.name, `two watchers are named "${name}". Rename one`)
-    names.add(name)
-
     const resource = fields.resource.value === undefined ? defaultResource : fields.resource
     return {
       name,
@@ -82,6 +78,12 @@ function readWatchers(input: InputValue, defaultResource: InputValue, writeCount
       offline: readOffline(fields.offline, writeCount),
     }
   })
+
+  // Watchers with the same name are one client, which is offline as a whole.
+  return watchers.map(watcher => ({
+    ...watcher,
+    offline: watchers.filter(({ name }) => name === watcher.name).flatMap(({ offline }) => offline),
+  }))
 }
 
 function readFiles(input: InputValue): WatchInput['files'] {

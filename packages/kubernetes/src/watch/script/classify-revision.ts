@@ -19,9 +19,41 @@ function hasCondition(status: Unstructured | undefined, type: string): boolean {
 
 export const isReady = (pod?: Unstructured): boolean => hasCondition(pod?.status, 'Ready')
 
-export function becomesReady(revision: Revision): boolean {
+/** Whether a pod or a node starts or stops being Ready. A pod that ends does too, but that says less than its end. */
+export function changesReadiness(revision: Revision): boolean {
   const { object, previous } = revision
-  return object.kind === 'Pod' && isStatusUpdate(revision) && isReady(object) && !isReady(previous)
+  if (!['Pod', 'Node'].includes(object.kind) || !isStatusUpdate(revision)) return false
+
+  return isReady(object) !== isReady(previous) && !object.metadata.deletionTimestamp && !findResult(object)
+}
+
+export function startsTerminating({ object, previous = object }: Revision): boolean {
+  return Boolean(object.metadata.deletionTimestamp) && !previous.metadata.deletionTimestamp
+}
+
+/** Before the API server deletes a terminating pod, it sets its grace period to 0. */
+export function endsGracePeriod(revision: Revision): boolean {
+  return revision.type === 'MODIFIED' && revision.request.verb === 'delete' && !startsTerminating(revision)
+}
+
+export function gainsReadyPods({ object, previous }: Revision): boolean {
+  return object.kind === 'ReplicaSet' && object.status?.readyReplicas > (previous?.status?.readyReplicas ?? 0)
+}
+
+/** Whether a ReplicaSet gets its first size, or another. */
+export function isResize({ type, object, previous }: Revision): boolean {
+  return object.kind === 'ReplicaSet' && type !== 'DELETED' && object.spec.replicas !== previous?.spec.replicas
+}
+
+/** A kubelet reports its node's status every five minutes, even if it is the same. */
+export function isHeartbeat(revision: Revision): boolean {
+  const { object, previous } = revision
+  return object.kind === 'Node' && isStatusUpdate(revision) && listChangedFields(previous!, object).length === 0
+}
+
+export function isUnschedulable({ request, object }: Revision): boolean {
+  const conditions: Unstructured[] = request.client === 'kube-scheduler' ? (object.status?.conditions ?? []) : []
+  return conditions.some(({ reason }) => reason === 'Unschedulable')
 }
 
 /** How a pod or a Job has ended: `Succeeded`, `Complete` or `Failed`. */

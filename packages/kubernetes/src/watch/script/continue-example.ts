@@ -32,6 +32,7 @@ function followComponent(cluster: Simulation, watcher: ExampleWatcher): WatchCli
     receive,
     disconnect: () => getCurrentRevision(cluster),
     resume: receive,
+    restart: receive,
   }
 }
 

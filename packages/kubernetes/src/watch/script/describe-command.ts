@@ -21,7 +21,7 @@ const READ_VERBS = ['get', 'list', 'watch']
 const RE_WHITESPACE = /\s+/g
 const RE_SECRET = /\bsecrets?\b/i
 /** A shell word, with its quotes. */
-const RE_WORD = /(?:[^\s"'\\]|\\.|"(?:[^"\\]|\\.)*"?|'[^']*'?)+/g
+export const RE_WORD = /(?:[^\s"'\\]|\\.|"(?:[^"\\]|\\.)*"?|'[^']*'?)+/g
 /** What comes before a value. The name of a literal stays. */
 const RE_SECRET_ARGUMENT = /^(?:--from-literal[= ](?:[\w.-]+=)?|--docker-password[= ]|--patch[= ]|-p[= ]?)/
 const RE_QUOTE = /["']/g
@@ -59,6 +59,14 @@ function hideSecretValues(line: string): string {
 export function formatCommand(text: string): string {
   const line = text.trim().replace(RE_CONTINUATION, '').split('\n')[0]!.trim()
   return RE_SECRET.test(line) ? hideSecretValues(line) : line
+}
+
+/** The value of `--as`. Arguments after `--` belong to a container. */
+export function findUser(command: string): string | undefined {
+  const words = Array.from(command.matchAll(RE_WORD), ([word]) => word.replace(RE_QUOTE, ''))
+  const args = words.slice(0, words.includes('--') ? words.indexOf('--') : undefined)
+
+  return args.findLast((word, index) => word.startsWith('--as=') || args[index - 1] === '--as')?.replace('--as=', '')
 }
 
 export const isReadOnly = (text: string): boolean => RE_READ_ONLY.test(formatCommand(text))

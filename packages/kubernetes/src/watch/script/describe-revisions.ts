@@ -1,12 +1,13 @@
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { Text } from '../../scenes/text-types.ts'
+import type { WatchInput } from '../input/watch-input.ts'
 /** Describes the revisions of one step: who wrote them, and what they changed. */
 import type { Sender } from '../picture/command-watch-types.ts'
 import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import { CONTROLLER_EVENT_NAMES } from '../../scenes/match-trace.ts'
 import { writers } from '../../scenes/program-by-writer.ts'
-import { becomesReady, findResult, finishes, isReady, isStatusUpdate } from './classify-revision.ts'
+import { changesReadiness, findResult, finishes, isReady, isStatusUpdate } from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 import { createPhrase } from './phrases.ts'
@@ -16,6 +17,7 @@ type Outcome =
   | 'created'
   | 'bound'
   | 'ready'
+  | 'unready'
   | 'finished'
   | 'scaled'
   | 'changed'
@@ -72,16 +74,20 @@ function getWriterName(id: string): Text {
   return RE_CONTROLLER_SUFFIX.test(id) ? createPhrase('controller', { name: id.replace(RE_CONTROLLER_SUFFIX, '') }) : id
 }
 
+export function describeWriter(request: WriteRequest): { name: Text; program: Writer } {
+  return { name: request.user?.split(':').at(-1) || getWriterName(getWriterId(request)), program: getProgram(request) }
+}
+
 /** `revisions` have the same action, so one program or controller has sent them. */
 export function describeSender(revisions: readonly Revision[], watchers: readonly NamedClient[]): Sender {
   const { request } = revisions[0]!
-  const program = getProgram(request)
+  const { name: writerName, program } = describeWriter(request)
   const isOneClient = revisions.every(revision => revision.request.client === request.client)
   const node = isOneClient && request.client.split('/')[1]
   const isSender = ({ name, client }: NamedClient) => (request.by ? name === request.by : client === request.client)
 
   return {
-    name: node ? createPhrase('on-node', { program, node }) : getWriterName(getWriterId(request)),
+    name: node ? createPhrase('on-node', { program, node }) : writerName,
     program,
     count: revisions.length,
     watcher: isOneClient ? watchers.find(isSender)?.name : undefined,
@@ -96,7 +102,7 @@ function getOutcome(revisions: readonly Revision[]): Outcome {
 
   if (last.type === 'DELETED') return ['update', 'patch'].includes(last.request.verb) ? 'finalized' : 'deleted'
   if (firstType === 'ADDED') return 'created'
-  if (becomesReady(last)) return 'ready'
+  if (changesReadiness(last)) return isReady(last.object) ? 'ready' : 'unready'
   if (finishes(last)) return 'finished'
   if (isStatusUpdate(last)) return 'status'
   if (last.request.resource === 'pods/binding') return 'bound'
@@ -130,19 +136,22 @@ function hideFileContent(field: ChangedField, command: string): ChangedField {
 }
 
 /** `revisions` have the same action. */
-export function summarizeStep(revisions: readonly Revision[], command: string, hasFiles: boolean): StepSummary {
+export function summarizeStep(revisions: readonly Revision[], command: string, { files }: WatchInput): StepSummary {
   const byObject = groupBy(revisions, ({ key }) => key)
   const [outcome, ...otherOutcomes] = new Set(byObject.map(getOutcome))
   if (otherOutcomes.length > 0) return { outcome: 'mixed', fields: [] }
   if (revisions.some(({ type }) => type !== 'MODIFIED')) return { outcome: outcome!, fields: [] }
 
+  const hasFiles = Object.keys(files).length > 0
   const changes = byObject.map(group => listChangedFields(group[0]!.previous!, group.at(-1)!.object))
   const fields = mergeFields(changes).map(field => (hasFiles ? hideFileContent(field, command) : field))
   const isScaling = byObject.length === 1 && fields.length === 1 && fields[0]!.path === 'spec.replicas'
   return { outcome: isScaling && fields[0]!.value ? 'scaled' : outcome!, fields }
 }
 
-function formatField({ path, isRemoved, value, itemCount }: ChangedField): Text {
+export const shortenPath = (path: string): string => path.replace(RE_PATH_PREFIX, '').replace(RE_DOMAIN, '…')
+
+export function formatField({ path, isRemoved, value, itemCount }: ChangedField): Text {
   if (isRemoved) return createPhrase('removed', { path })
   if (itemCount) return createPhrase('items', { path, count: itemCount })
   return value === undefined ? path : `${path}: ${value}`
@@ -150,10 +159,7 @@ function formatField({ path, isRemoved, value, itemCount }: ChangedField): Text 
 
 /** `image: nginx:1.28`. Fields after the first are listed while there is room. */
 function describeFields(fields: readonly ChangedField[]): Text {
-  const shortFields = fields.map(field => ({
-    ...field,
-    path: field.path.replace(RE_PATH_PREFIX, '').replace(RE_DOMAIN, '…'),
-  }))
+  const shortFields = fields.map(field => ({ ...field, path: shortenPath(field.path) }))
   const measure = (count: number) =>
     shortFields
       .slice(0, count)
@@ -175,7 +181,7 @@ export function describeScaling({ previous, object }: Revision): { direction: st
 export function describeChange({ outcome, fields }: StepSummary, object: Text, last: Revision): Text {
   if (outcome === 'scaled') return createPhrase('scale', describeScaling(last))
   if (outcome === 'bound' && fields[0]?.value) return { key: 'bind', params: { node: fields[0].value } }
-  if (['changed', 'status', 'finished'].includes(outcome) && fields.length > 0) return describeFields(fields)
+  if (['changed', 'status', 'unready', 'finished'].includes(outcome) && fields.length > 0) return describeFields(fields)
 
   return createPhrase('change', { outcome, object })
 }

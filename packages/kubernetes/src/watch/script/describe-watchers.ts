@@ -1,7 +1,6 @@
-/** Describes the watchers in one step of a custom watch: what each selects and receives. */
+/** Describes the watchers in one step of the talk's controls: what each selects and receives. */
 import type { KubernetesObject } from '#cluster/objects'
-import type { Text } from '../../scenes/text-types.ts'
-import type { Watcher, WatchInput } from '../input/watch-input.ts'
+import type { WatchInput } from '../input/watch-input.ts'
 import type { CommandWatchChart, CommandWatcher, EventGroup, StepEvents } from '../picture/command-watch-types.ts'
 import type { Fold } from './fold-revisions.ts'
 import type { ObjectLabeller } from './label-objects.ts'
@@ -9,7 +8,6 @@ import type { Revision } from './list-revisions.ts'
 import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
 import { getShortName } from '#scene'
 import { getPodLetter } from '../../scenes/pod-letters.ts'
-import { ALL_NAMESPACES } from '../input/watch-input.ts'
 import { groupBy } from './group-by.ts'
 
 /** What the steps of all commands share. */
@@ -55,32 +53,15 @@ export function isLastMain({ main }: Pick<Fold, 'main'>, { key, number }: Revisi
   return main.findLast(revision => revision.key === key)?.number === number
 }
 
-/** Names the resource and the namespace where they tell the watchers apart. */
-function listSelectors(watcher: Watcher, watchers: readonly Watcher[], isNamespaced: boolean): Text[] {
-  const { resource, namespace, labelSelector, fieldSelector } = watcher
-  const selectors = [labelSelector, fieldSelector].filter(Boolean)
-
-  if (watchers.some(other => other.namespace !== 'default') && isNamespaced)
-    return [`${resource} ${namespace === ALL_NAMESPACES ? '-A' : `-n ${namespace}`}`, ...selectors]
-  if (selectors.length === 0) return [{ key: 'all', params: { resource } }]
-  return watchers.some(other => other.resource !== resource) ? [resource, ...selectors] : selectors
-}
-
 export function listIdleWatchers({ input }: WatchStory, write: RecordedWrite): CommandWatcher[] {
-  return input.watchers.map((watcher, index) => {
-    const { component, isNamespaced, offlineSince } = write.watchers[index]!
-
-    return {
-      name: watcher.name,
-      program: component?.program,
-      selectors: component ? [component.selector] : listSelectors(watcher, input.watchers, isNamespaced),
-      missReason: offlineSince === undefined ? undefined : 'offline',
-    }
+  return input.watchers.map(({ name }, index) => {
+    const { program, selector } = write.watchers[index]!.component!
+    return { name, program, selectors: [selector] }
   })
 }
 
 /** What a watcher received of these revisions, with the types that it saw. An ADDED or a DELETED is always drawn. */
-export function getEvents(
+function getEvents(
   story: WatchStory,
   { events }: RecordedWatcher,
   { revisions, main }: Pick<Fold, 'revisions' | 'main'>,
@@ -105,26 +86,12 @@ function findPodLetter({ component, events }: RecordedWatcher, revisions: readon
   return getPodLetter(name) === name ? undefined : getPodLetter(name)
 }
 
-function getMissReason(
-  { namespace }: Watcher,
-  { kind }: RecordedWatcher,
-  revisions: readonly Revision[],
-): CommandWatcher['missReason'] {
-  const objects = revisions.map(({ object }) => object).filter(object => object.kind === kind)
-  if (objects.length === 0) return undefined
-
-  const isInScope = objects.some(({ metadata }) => (metadata.namespace ?? namespace) === namespace)
-  return isInScope || namespace === ALL_NAMESPACES ? 'no-match' : 'other-namespace'
-}
-
 export function deliverRevisions(story: WatchStory, write: RecordedWrite, { revisions, main }: Fold): CommandWatcher[] {
   return listIdleWatchers(story, write).map((watcher, index) => {
     const recorded = write.watchers[index]!
-    const { offlineSince = Infinity } = recorded
-    const liveRevisions = revisions.filter(({ number }) => number <= offlineSince)
+    const events = getEvents(story, recorded, { revisions, main })
+    const isMiss = !events && revisions.some(({ object }) => object.kind === recorded.kind)
 
-    const events = getEvents(story, recorded, { revisions: liveRevisions, main })
-    const missReason = watcher.missReason ?? getMissReason(story.input.watchers[index]!, recorded, revisions)
-    return { ...watcher, events, pod: findPodLetter(recorded, revisions), missReason: events ? undefined : missReason }
+    return { ...watcher, events, pod: findPodLetter(recorded, revisions), missReason: isMiss ? 'no-match' : undefined }
   })
 }

@@ -1,8 +1,8 @@
-/** Divides a command's revisions into steps. Each step has consecutive revisions, and none is left out. */
+/** Divides a command's revisions into steps. Each step has consecutive revisions. */
 import type { Revision } from './list-revisions.ts'
 import type { RankedRevision } from './rank-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { getAction, isScaleDown, isStatusUpdate } from './classify-revision.ts'
+import { endsGracePeriod, getAction, isHeartbeat, isResize, isScaleDown, isStatusUpdate } from './classify-revision.ts'
 import { compareRanks, getRank, isConverted, rankRevisions, RANKS } from './rank-revisions.ts'
 
 /** The revisions of one step. */
@@ -14,6 +14,7 @@ export interface Fold {
   repeats?: number
 }
 
+const MAX_STEPS_PER_COMMAND = 6
 const STATUS_UPDATE = 'status'
 
 /**
@@ -40,16 +41,19 @@ function listBreaks(write: RecordedWrite): number[] {
   return breaks
 }
 
-/** The revisions that deserve a step most, in order. Of the status updates, the last say most. */
-function pickRevisions(ranked: readonly RankedRevision[], count: number): RankedRevision[] {
+/** The revisions that deserve a step most come first. Of the status updates, the last say most. */
+function sortByMerit(ranked: readonly RankedRevision[]): RankedRevision[] {
   const isFollower = ({ index, action, rank }: RankedRevision) =>
     rank === 'repeat' && ranked[index - 1]!.action === action
   const getOrder = ({ index, rank }: RankedRevision) => (rank === 'status' ? -index : index)
 
-  return ranked
-    .toSorted(
-      (a, b) => Number(isFollower(a)) - Number(isFollower(b)) || compareRanks(a, b) || getOrder(a) - getOrder(b),
-    )
+  return ranked.toSorted(
+    (a, b) => Number(isFollower(a)) - Number(isFollower(b)) || compareRanks(a, b) || getOrder(a) - getOrder(b),
+  )
+}
+
+function pickRevisions(ranked: readonly RankedRevision[], count: number): RankedRevision[] {
+  return sortByMerit(ranked)
     .slice(0, count)
     .sort((a, b) => a.index - b.index)
 }
@@ -88,8 +92,25 @@ function foldAround(picks: readonly RankedRevision[], ranked: readonly RankedRev
   return sliceAt(ranked, breakBefore(picks, ranked)).map((items, step) => createFold(items, picks[step]!.action, false))
 }
 
+/** In a rollout, each change of size gets a step, unless that leaves out what happens to the watched pods. */
+function pickResizes(ranked: readonly RankedRevision[], stepCount: number): RankedRevision[] | undefined {
+  const picks = ranked.filter(({ index, revision }) => index === 0 || isResize(revision))
+  if (stepCount < 2 || !picks.some(({ rank }) => rank === 'scale-down')) return undefined
+
+  if (picks.length > stepCount) {
+    const hasPods = ranked.some(({ revision }) => revision.object.kind === 'Pod')
+    return hasPods ? undefined : [...picks.slice(0, stepCount - 1), picks.at(-1)!]
+  }
+
+  const others = sortByMerit(ranked).filter(item => !picks.includes(item))
+  return [...picks, ...others].slice(0, stepCount).sort((a, b) => a.index - b.index)
+}
+
 /** Chooses the steps of a command that has too many. If the rest repeats the first round, it is the last step. */
 function chooseFolds(ranked: readonly RankedRevision[], stepCount: number): Fold[] {
+  const resizes = pickResizes(ranked, stepCount)
+  if (resizes) return foldAround(resizes, ranked)
+
   // If the first round is too short to fill the other steps, they go on until the last scale-down.
   const { length } = getFirstRound(ranked)
   const lastScaleDown = ranked.findLastIndex(({ revision }) => isScaleDown(revision))
@@ -119,7 +140,20 @@ function describeFolds(steps: readonly RankedRevision[][]): Fold[] {
   })
 }
 
-export function foldRevisions(write: RecordedWrite, maxSteps: number): Fold[] {
+/** Minutes can pass after `stop` or `sleep`, so routine updates get a step only if nothing else happens. */
+function foldEffects(write: RecordedWrite, maxSteps: number): Fold[] {
+  const revisions = write.revisions.filter(revision => !isHeartbeat(revision) && !endsGracePeriod(revision))
+  const ranked = rankRevisions({ ...write, revisions })
+  const count = ranked.filter(({ rank }) => rank !== 'status' && rank !== 'repeat').length
+
+  return foldAround(pickRevisions(ranked, Math.min(Math.max(count, 1), maxSteps)), ranked)
+}
+
+export function foldRevisions(write: RecordedWrite): Fold[] {
+  const otherSteps = [write.action, write.noRevision, write.watchers.some(({ resumes }) => resumes)].filter(Boolean)
+  const maxSteps = MAX_STEPS_PER_COMMAND - otherSteps.length
+  if (write.action) return foldEffects(write, maxSteps)
+
   const ranked = rankRevisions(write)
   const breaks = listBreaks(write)
 

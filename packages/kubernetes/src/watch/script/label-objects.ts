@@ -24,9 +24,10 @@ export type ObjectLabeller = (revisions: readonly Revision[]) => ObjectLabels
 /** In characters. */
 const MAX_LENGTH = { name: 30, shortName: 14, resource: 14 }
 const RANDOM_SUFFIX_LENGTH = 5
-const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision'
+export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision'
 
-const findShortName = (resource: string) => resourceTypes.find(type => type.resource === resource)?.shortNames?.[0]
+export const findShortName = (resource: string): string | undefined =>
+  resourceTypes.find(type => type.resource === resource)?.shortNames?.[0]
 
 /** `pdb` for `poddisruptionbudgets`. */
 export function shortenResource(resource: string): string {
@@ -34,7 +35,7 @@ export function shortenResource(resource: string): string {
 }
 
 /** What Kubernetes has added to the name of a pod or a ReplicaSet. A StatefulSet's pods have no random part. */
-function findSuffix({ kind, metadata: { name, generateName, labels } }: Unstructured): string | undefined {
+export function findSuffix({ kind, metadata: { name, generateName, labels } }: Unstructured): string | undefined {
   const hash = labels?.['pod-template-hash']
   if (kind === 'ReplicaSet' && name.endsWith(`-${hash}`)) return hash
 
@@ -43,7 +44,7 @@ function findSuffix({ kind, metadata: { name, generateName, labels } }: Unstruct
 }
 
 /** Returns what follows each object's kind: `/web`, ` vrmsb`, `/web (dev)`. */
-function listNames(objects: readonly Unstructured[], maxLength: number, hasLetters: boolean): string[] {
+function listNames(objects: readonly Unstructured[], maxLength: number): string[] {
   const suffixes = objects.map(findSuffix)
   const isUnique = (suffix?: string) => suffix && suffixes.indexOf(suffix) === suffixes.lastIndexOf(suffix)
 
@@ -54,12 +55,12 @@ function listNames(objects: readonly Unstructured[], maxLength: number, hasLette
 
   return shortenNames(names, maxLength).map((name, index) => {
     if (!isUnique(suffixes[index])) return `/${name}`
-    return hasLetters && getPodLetter(name) !== name ? `/${getPodLetter(name)}` : ` ${name}`
+    return getPodLetter(name) !== name ? `/${getPodLetter(name)}` : ` ${name}`
   })
 }
 
 /** The keys of the old and the new ReplicaSet, if a command changes just these two of one Deployment. */
-function findRollout(revisions: readonly Revision[]): string[] {
+export function findRollout(revisions: readonly Revision[]): string[] {
   const replicaSets = groupBy(revisions, ({ key }) => key)
     .map(group => group.at(-1)!)
     .filter(({ type, object }) => object.kind === 'ReplicaSet' && type !== 'DELETED')
@@ -70,7 +71,7 @@ function findRollout(revisions: readonly Revision[]): string[] {
   return replicaSets.sort((a, b) => getNumber(a) - getNumber(b)).map(({ key }) => key)
 }
 
-function countObjects(revisions: readonly Revision[], count: number): ObjectLabels {
+export function countObjects(revisions: readonly Revision[], count: number): ObjectLabels {
   const [resource, ...others] = new Set(revisions.map(revision => revision.resource))
   if (others.length > 0) {
     const name = createPhrase('objects', { count })
@@ -81,16 +82,15 @@ function countObjects(revisions: readonly Revision[], count: number): ObjectLabe
   return { name, label: name, shortLabel: `${count} ${findShortName(resource!) ?? resource}` }
 }
 
-/** `hasLetters` gives the talk's pods their letters. */
+/** For the talk's controls, whose pods have the talk's letters. */
 export function createObjectLabeller(
   allRevisions: readonly Revision[],
   commandRevisions: readonly Revision[],
-  hasLetters = false,
 ): ObjectLabeller {
   const firstRevisions = groupBy(allRevisions, ({ key }) => key).map(([first]) => first!)
   const objects = firstRevisions.map(({ object }) => object)
-  const names = listNames(objects, MAX_LENGTH.name, hasLetters)
-  const shortNames = listNames(objects, MAX_LENGTH.shortName, hasLetters)
+  const names = listNames(objects, MAX_LENGTH.name)
+  const shortNames = listNames(objects, MAX_LENGTH.shortName)
   const rollout = findRollout(commandRevisions)
 
   return revisions => {

@@ -9,6 +9,8 @@ export interface WriteRequest {
   client: string
   /** For kube-controller-manager, its controller. */
   by?: string
+  /** Whom kubectl impersonates with `--as`. */
+  user?: string
   verb: string
   /** With its subresource: `pods/binding`. */
   resource: string

@@ -1,13 +1,25 @@
 /** Ranks a command's revisions by how much they teach. */
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { becomesReady, findResult, finishes, getAction, isScaleDown, isStatusUpdate } from './classify-revision.ts'
+import {
+  changesReadiness,
+  findResult,
+  finishes,
+  gainsReadyPods,
+  getAction,
+  isReady,
+  isScaleDown,
+  isStatusUpdate,
+  startsTerminating,
+} from './classify-revision.ts'
 
 /** What deserves a step, most first. */
 export const RANKS = [
   'command',
   'scale-down',
   'result',
+  'eviction',
+  'unready',
   'ready',
   'match',
   'creation',
@@ -41,7 +53,11 @@ export function getRank(revision: Revision, write: RecordedWrite): RankedRevisio
   if (revision.request.client === 'kubectl') return 'command'
   if (isScaleDown(revision)) return 'scale-down'
   if (finishes(revision)) return 'result'
-  if (becomesReady(revision) && !isCrashing(revision, write)) return 'ready'
+  if (write.action && startsTerminating(revision)) return 'eviction'
+  if (changesReadiness(revision) && (write.action || !isCrashing(revision, write)))
+    return isReady(revision.object) ? 'ready' : 'unready'
+  // If the pods are watched too, they tell this themselves.
+  if (gainsReadyPods(revision) && !write.watchers.some(({ kind }) => kind === 'Pod')) return 'ready'
   if (isConverted(revision, write)) return 'match'
   if (isStatusUpdate(revision)) return 'status'
   // An Event only reports what another revision did.
@@ -58,7 +74,7 @@ export function rankRevisions(write: RecordedWrite): RankedRevision[] {
   return write.revisions.map((revision, index) => {
     const rank = getRank(revision, write)
     const { by, client, resource } = revision.request
-    const isStatus = rank === 'status' || rank === 'ready' || rank === 'result'
+    const isStatus = ['status', 'unready', 'ready', 'result'].includes(rank)
     const change = rank === 'result' ? findResult(revision.object) : rank
     const action = isStatus ? `${change} ${by ?? client.split('/')[0]} ${resource}` : getAction(revision)
 

@@ -1,6 +1,8 @@
 /** Runs kubectl commands on the example cluster, and records what etcd stores and what each watcher receives. */
 import type { Simulation } from '#cluster/simulation'
+import type { ShortNames } from '../../live/short-names.ts'
 import type { WatchInput } from '../input/watch-input.ts'
+import type { WatchAction } from './cluster-actions.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { Revision } from './list-revisions.ts'
 import type { WatchClient } from './watch-client.ts'
@@ -9,8 +11,11 @@ import { getApiServer } from '#cluster/apiserver'
 import { pass } from '#cluster/simulation'
 import { createExampleCluster } from '../../scenes/example-cluster.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
+import { isStoppedBy, parseAction, runBuiltin, waitForAction } from './cluster-actions.ts'
 import { expandPodLetters, startExample } from './continue-example.ts'
-import { checkResult, describeNoRevision, formatCommand, isReadOnly } from './describe-command.ts'
+import { checkResult, describeNoRevision, findUser, formatCommand, isReadOnly } from './describe-command.ts'
+import { findSwitchId } from './identify-clients.ts'
+import { assignLetters, expandLetters } from './letter-pods.ts'
 import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
 import { startWatchClient } from './watch-client.ts'
 import { createCommandRunner } from './watch-commands.ts'
@@ -30,6 +35,12 @@ export interface RecordedWrite {
   command: string
   /** In the input's `writes`. */
   index?: number
+  /** Set if the command is no write. */
+  action?: WatchAction
+  /** The value of `--as`. */
+  user?: string
+  /** The generated names of the whole recording, by letter. */
+  podNames?: ShortNames
   /** What etcd has from the talk's earlier steps. */
   earlierRevisions?: Revision[]
   /** Set if it fails or changes nothing. One that fails halfway has revisions too. */
@@ -49,6 +60,7 @@ interface Recorder {
   input: WatchInput
   runCommand: CommandRunner
   clients: readonly WatchClient[]
+  podNames: Map<string, string>
 }
 
 /** A command's effects are over when nothing has changed for this long. A crash loop never ends, hence the limit. */
@@ -95,21 +107,50 @@ function createUnwatchedError({ watchers }: WatchInput, command: string, inputPa
   return new SceneInputError(`${inputPath}: "${command}" changes no ${resources}. Move it to setup, or set resource`)
 }
 
-/** Runs one of the input's writes, and returns its revisions once its effects are over. */
-async function runWrite(
-  { cluster, input, runCommand, clients }: Recorder,
+type WriteResult = Omit<RecordedWrite, 'watchers' | 'time'>
+
+const isWatchedBy = (clients: readonly WatchClient[], { object }: Revision) =>
+  clients.some(({ kind }) => kind === object.kind)
+
+async function runAction(
+  { cluster, input, runCommand, clients, podNames }: Recorder,
+  action: WatchAction,
   index: number,
   afterRevision: number,
-): Promise<Omit<RecordedWrite, 'watchers' | 'time'>> {
+): Promise<WriteResult> {
+  const inputPath = `writes[${index}]`
+  const text = input.writes[index]!
+  const command = formatCommand(text)
+
+  if (action.verb === 'exec')
+    checkResult(text, await runCommand(expandLetters(text, podNames), inputPath), inputPath, false)
+  else runBuiltin(cluster, action.verb, action.target, inputPath)
+  await waitForAction(cluster, action, input.writes[index + 1], inputPath)
+
+  const revisions = listRevisions(cluster, afterRevision, inputPath).filter(item => isWatchedBy(clients, item))
+  return { command, index, action, user: findUser(command), revisions, warnings: [] }
+}
+
+/** Runs one of the input's writes, and returns its revisions once its effects are over. */
+async function runWrite(
+  { cluster, input, runCommand, clients, podNames }: Recorder,
+  index: number,
+  afterRevision: number,
+): Promise<WriteResult> {
   const inputPath = `writes[${index}]`
   const text = input.writes[index]!.replace(RE_FAILURE_MARK, '')
   const mustFail = text !== input.writes[index]
   const command = formatCommand(text)
 
-  const result = await runCommand(input.continues ? expandPodLetters(cluster, text) : text, inputPath, mustFail)
+  if (!input.continues && (parseAction(text)?.verb ?? 'exec') !== 'exec')
+    throw new SceneInputError(`${inputPath}: "${command}" can't be shown as a failure. Remove the "! "`)
+
+  const expanded = input.continues ? expandPodLetters(cluster, text) : expandLetters(text, podNames)
+  const result = await runCommand(expanded, inputPath, mustFail)
   if (!input.continues) checkResult(text, result, inputPath, mustFail)
 
-  const write = { command, index, warnings: result.warnings }
+  const user = findUser(command)
+  const write = { command, index, user, warnings: result.warnings }
   const noRevision = describeNoRevision(text, result)
   if (!hasKubectlWritten(cluster, afterRevision)) {
     if (!input.continues && !result.error && isReadOnly(text)) throw createUnwatchedError(input, command, inputPath)
@@ -117,29 +158,55 @@ async function runWrite(
   }
 
   waitForEffects(cluster, input, afterRevision)
-  const isWatched = ({ object }: Revision) => clients.some(({ kind }) => kind === object.kind)
-  const revisions = listRevisions(cluster, afterRevision, inputPath).filter(item => isWatched(item) || isDirect(item))
-  if (!input.continues && !mustFail && !revisions.some(isWatched)) throw createUnwatchedError(input, command, inputPath)
+  const revisions = listRevisions(cluster, afterRevision, inputPath)
+    .filter(item => isWatchedBy(clients, item) || isDirect(item))
+    .map(item => (isDirect(item) ? { ...item, request: { ...item.request, user } } : item))
+
+  // A write may take effect only after a `sleep`, or once a component starts again.
+  const mayBeUnwatched = input.continues || mustFail || input.writes.some(other => parseAction(other))
+  if (!mayBeUnwatched && !revisions.some(item => isWatchedBy(clients, item)))
+    throw createUnwatchedError(input, command, inputPath)
 
   return { ...write, revisions, noRevision: noRevision.isFailure || revisions.length === 0 ? noRevision : undefined }
 }
 
-async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
-  const { cluster, input, clients } = recorder
-  const watchers = clients.map(({ kind, isNamespaced, component, events, disconnect }, watcher): RecordedWatcher => {
-    const { offline } = input.watchers[watcher]!
-    const isOffline = offline.includes(index + 1)
-    const resumes = isOffline && !offline.includes(index + 2)
-    return { kind, isNamespaced, component, events, offlineSince: isOffline ? disconnect() : undefined, resumes }
-  })
+/** Disconnects a watcher that is offline during a write, or whose component is stopped. */
+function prepareWatcher({ input, clients }: Recorder, watcher: number, index: number): RecordedWatcher {
+  const { kind, isNamespaced, component, events, disconnect, restart } = clients[watcher]!
+  const { name, offline } = input.watchers[watcher]!
+  const switchId = component ? undefined : findSwitchId(name, input.watchers)
+  const isStoppedAfter = (count: number) => isStoppedBy([...input.setup, ...input.writes.slice(0, count)], switchId)
 
-  const write = await runWrite(recorder, index, afterRevision)
+  const isStopped = isStoppedAfter(index + 1)
+  if (!isStopped && isStoppedAfter(index)) restart()
+
+  const isOffline = isStopped || offline.includes(index + 1)
+  const resumes = isOffline && !isStopped && !offline.includes(index + 2)
+  return { kind, isNamespaced, component, events, offlineSince: isOffline ? disconnect() : undefined, resumes }
+}
+
+async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
+  const { cluster, input, clients, podNames } = recorder
+  const watchers = clients.map((_, watcher) => prepareWatcher(recorder, watcher, index))
+
+  const action = input.continues ? undefined : parseAction(input.writes[index])
+  const write = await (action
+    ? runAction(recorder, action, index, afterRevision)
+    : runWrite(recorder, index, afterRevision))
+  assignLetters(cluster, afterRevision, podNames)
 
   for (const [watcher, client] of clients.entries()) if (watchers[watcher]!.resumes) client.resume()
   pass(cluster, DELIVERY_MS)
   for (const client of clients) client.receive()
 
-  return { ...write, watchers, time: Math.round(cluster.now) }
+  return { ...write, watchers, podNames, time: Math.round(cluster.now) }
+}
+
+/** The pods that the setup has replaced take no letters, so the slide starts with A. */
+function letterLivingPods(cluster: Simulation): Map<string, string> {
+  const podNames = new Map<string, string>()
+  assignLetters(cluster, Infinity, podNames)
+  return podNames
 }
 
 async function runSetup(cluster: Simulation, input: WatchInput, runCommand: CommandRunner): Promise<CommandWarning[]> {
@@ -148,8 +215,16 @@ async function runSetup(cluster: Simulation, input: WatchInput, runCommand: Comm
 
   const warnings: CommandWarning[] = []
   for (const [index, command] of input.setup.entries()) {
-    const result = await runCommand(command, `setup[${index}]`)
-    checkResult(command, result, `setup[${index}]`)
+    const inputPath = `setup[${index}]`
+    const action = parseAction(command)
+    if (action && action.verb !== 'exec') {
+      runBuiltin(cluster, action.verb, action.target, inputPath)
+      await waitForAction(cluster, action, input.setup[index + 1], inputPath)
+      continue
+    }
+
+    const result = await runCommand(expandLetters(command, letterLivingPods(cluster)), inputPath)
+    checkResult(command, result, inputPath)
     warnings.push(...result.warnings)
     waitUntilQuiet(cluster, input)
   }
@@ -168,7 +243,7 @@ export async function recordWrites(
   const example = input.continues ? startExample(cluster) : undefined
   const clients =
     example?.clients ?? input.watchers.map((watcher, index) => startWatchClient(cluster, watcher, `watchers[${index}]`))
-  const recorder = { cluster, input, runCommand, clients }
+  const recorder = { cluster, input, runCommand, clients, podNames: letterLivingPods(cluster) }
 
   const recording = example ? [example.start] : []
   let afterRevision = getCurrentRevision(cluster)

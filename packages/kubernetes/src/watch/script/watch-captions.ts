@@ -1,23 +1,18 @@
+/** Explains a step of a watch: why something was written, and why each watcher got its event. */
 import type { Phrase, Text } from '../../scenes/text-types.ts'
-/** Explains a step of a custom watch: what was written, and why each watcher got its events. */
-import type { CommandWatchChart, CommandWatcher, EventGroup } from '../picture/command-watch-types.ts'
+import type { TimelineCell } from '../timeline/timeline-types.ts'
+import type { WatchAction } from './cluster-actions.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { StepSummary } from './describe-revisions.ts'
-import type { Fold } from './fold-revisions.ts'
-import type { ObjectLabels } from './label-objects.ts'
+import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
-import type { RecordedWatcher } from './record-writes.ts'
-import { isDeepEqual } from '#cluster/json'
 import { findResult } from './classify-revision.ts'
-import { describeScaling } from './describe-revisions.ts'
+import { parseSeconds } from './cluster-actions.ts'
+import { describeScaling, describeSender, summarizeStep } from './describe-revisions.ts'
+import { findCause } from './find-cause.ts'
 import { groupBy } from './group-by.ts'
+import { listClients, listDeliveries } from './list-deliveries.ts'
 import { createPhrase, estimateLength } from './phrases.ts'
-
-interface DescribedStep extends StepSummary, Fold {
-  /** Of the main revisions' objects. */
-  labels: ObjectLabels
-  chart: CommandWatchChart
-}
 
 /** A sentence, and an estimate of its length in characters once translated. */
 interface Sentence {
@@ -25,6 +20,8 @@ interface Sentence {
   length: number
   /** It says why a selector has changed an event's type, which the caption always has room for. */
   isConversion?: boolean
+  /** It says why something was written. */
+  hasCause?: boolean
 }
 
 /** The most surprising come first, because a caption may not have room for all. */
@@ -36,7 +33,7 @@ const REASONS = [
   'deleted',
   'added',
   'modified',
-  'counted',
+  'received',
   'other-namespace',
   'unmatched',
 ]
@@ -44,8 +41,8 @@ const CONVERSIONS = ['left', 'entered', 'converted']
 /** These have their message with the scene's captions. */
 const SCENE_REASONS = ['left', 'entered', 'deleted', 'added', 'modified', 'unmatched']
 
-/** In characters: a caption's two lines, the names of its subject, and a field or finalizer. */
-const MAX_LENGTH = { caption: 140, names: 32, detail: 28 }
+/** In characters: a caption's two lines, the names of its subject, a field or finalizer, and an error. */
+const MAX_LENGTH = { caption: 140, names: 36, detail: 28, error: 80 }
 /** In characters, in the longest language: the parts of a sentence that aren't known before it is translated. */
 const LENGTH = {
   watchers: 10,
@@ -54,47 +51,28 @@ const LENGTH = {
   write: 24,
   longWrite: 52,
   reason: 40,
-  brief: 16,
-  preposition: 6,
-  times: 10,
-  repeats: 30,
+  brief: 20,
+  cause: 44,
 }
-
-const UNWATCHED: Sentence = { phrase: createPhrase('unwatched'), length: LENGTH.reason }
 
 const joinSentences = (phrases: readonly Phrase[]) =>
   phrases.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))
 
-/** `ADDED`, or `ADDED and MODIFIED 3 times`. */
-export function describeCounts({ counts }: EventGroup): Text {
-  const [last, ...others] = counts.map(({ type, count }) => createPhrase('times', { type, count })).reverse()
-  if (others.length === 0) return last!
-
-  const first = others.reduce((second, item) => createPhrase('list', { first: item, last: second }))
-  return { key: 'and', params: { first, last: last! } }
+function joinNames(names: readonly string[]): Text {
+  if (names.length === 1) return names[0]!
+  return { key: 'and', params: { first: names.slice(0, -1).join(', '), last: names.at(-1)! } }
 }
 
-function estimateCountsLength({ counts }: EventGroup): number {
-  const types = counts.map(({ type }) => type).join(' and ')
-  return types.length + LENGTH.times * counts.filter(({ count }) => count > 1).length
-}
-
-function formatNames(watchers: readonly CommandWatcher[]): { subject: Text; count: number; length: number } {
-  const names = watchers.map(({ name }) => name)
+function formatNames(names: readonly string[]): { subject: Text; count: number; length: number } {
   const count = names.length
   const { length } = names.join(' and ')
 
   if (length > MAX_LENGTH.names) return { subject: createPhrase('watchers', { count }), count, length: LENGTH.watchers }
-  if (count === 1) return { subject: names[0]!, count, length }
-  return {
-    subject: { key: 'and', params: { first: names.slice(0, -1).join(', '), last: names.at(-1)! } },
-    count,
-    length,
-  }
+  return { subject: joinNames(names), count, length }
 }
 
 /** The finalizer, the node or the field that the sentence names, if it is short enough. */
-function getDetail({ outcome, fields, main }: DescribedStep): string {
+function getDetail({ outcome, fields }: StepSummary, main: readonly Revision[]): string {
   const finalizers = new Set<string>(main.flatMap(({ object }) => object.metadata.finalizers ?? []))
   const details: Record<string, (string | undefined)[]> = {
     held: [...finalizers],
@@ -116,17 +94,33 @@ function estimateWriteLength(outcome: StepSummary['outcome'], program?: string):
 
 const countType = (revisions: readonly Revision[], type: string) => revisions.filter(item => item.type === type).length
 
-function explainWrite(step: DescribedStep, detail = getDetail(step)): Sentence {
-  const { main, chart, labels } = step
-  const { name, program } = chart.request.senders[0]!
+/** Returns the ways to say what was written, the most complete first. */
+function explainWrite(context: CommandContext, main: readonly Revision[]): Sentence[] {
+  const summary = summarizeStep(main, context.write.command, context.input)
+  const cause = findCause(context, main.at(-1)!, summary)
+  const detail = getDetail(summary, main)
+
+  return [{ cause, detail }, { cause }, { detail }, {}].map(parts =>
+    formatWrite(context, main, { ...summary, ...parts }),
+  )
+}
+
+function formatWrite(
+  { label }: CommandContext,
+  main: readonly Revision[],
+  step: StepSummary & { cause?: string; detail?: string },
+): Sentence {
+  const { cause, detail = '' } = step
+  const labels = label(main)
+  const { name, program } = describeSender(main, [])
   const objects = new Set(main.map(({ key }) => key)).size
   const writers = new Set(main.map(({ request }) => request.client)).size
   const outcome = step.outcome === 'created' && labels.age ? 'rolled-out' : step.outcome
 
   const params = {
-    writer: createPhrase('writer', { name, program: program!, writers }),
+    writer: createPhrase(cause ? 'later-writer' : 'writer', { name, program, writers }),
     isApiServer: String(program === 'kube-apiserver'),
-    program: program!,
+    program,
     writers,
     object: labels.name,
     objects,
@@ -140,49 +134,62 @@ function explainWrite(step: DescribedStep, detail = getDetail(step)): Sentence {
   }
 
   const length = estimateWriteLength(step.outcome, program) + estimateLength(labels.name) + detail.length
-  return { phrase: createPhrase(`writes.${outcome}`, params), length }
+  const write = createPhrase(`writes.${outcome}`, params)
+  if (!cause) return { phrase: write, length }
+
+  return {
+    phrase: createPhrase('because', { cause: createPhrase(`causes.${cause}`), write }),
+    length: length + LENGTH.cause,
+    hasCause: true,
+  }
 }
 
 /** An event has another type than its revision when the object starts or stops matching the selector. */
-function getReason({ events, missReason }: CommandWatcher, isBrief: boolean): string {
-  if (!events) return missReason === 'no-match' ? 'unmatched' : (missReason ?? '')
+function getReason(
+  { events, missReason }: TimelineCell,
+  isOneObject: boolean,
+  isBrief: boolean,
+): { reason: string; type: string } {
+  const event = events.find(({ isConverted }) => isConverted) ?? events.at(-1)
+  if (!event) return { reason: missReason === 'no-match' ? 'unmatched' : (missReason ?? ''), type: '' }
 
-  const { counts, firstRevision, lastRevision } = events.isConverted ? (events.main ?? events) : events
-  if (firstRevision !== lastRevision) return events.isConverted ? 'converted' : 'counted'
-
-  const { type } = counts[0]!
-  if (events.isConverted) return type === 'ADDED' ? 'entered' : 'left'
-  return isBrief ? 'counted' : type.toLowerCase()
+  const { type, isConverted } = event
+  if (!isConverted) return { reason: isBrief ? 'received' : type.toLowerCase(), type }
+  if (!isOneObject) return { reason: 'converted', type }
+  return { reason: type === 'ADDED' ? 'entered' : 'left', type }
 }
 
-/** One sentence for each group of watchers that got the same. `writtenObject` is the one that the caption has named. */
-function explainWatchers(watchers: readonly CommandWatcher[], isBrief: boolean, writtenObject?: Text): Sentence[] {
-  const getRank = (watcher: CommandWatcher) => REASONS.indexOf(getReason(watcher, isBrief))
-  const getKey = (watcher: CommandWatcher) =>
-    JSON.stringify([getRank(watcher), watcher.events?.counts, watcher.events?.label])
-  const sorted = watchers.filter(watcher => getRank(watcher) >= 0).sort((a, b) => getRank(a) - getRank(b))
+/** One sentence for each group of clients that got the same. `isBrief` is set if they follow the write's sentence. */
+function explainWatchers(context: CommandContext, main: readonly Revision[], isBrief: boolean): Sentence[] {
+  const clients = listClients(context)
+  const isOneObject = main.every(({ key }) => key === main[0]!.key)
+  const results = listDeliveries(context, main)
+    .map((cell, index) => ({ name: clients[index]!.name, ...getReason(cell, isOneObject, isBrief) }))
+    .filter(({ reason }) => reason)
+    .sort((a, b) => REASONS.indexOf(a.reason) - REASONS.indexOf(b.reason))
+  if (results.length === 0) return [explainUnwatched(context)]
 
-  let namedObject = writtenObject
-  return groupBy(sorted, getKey).map((group, index) => {
-    const { events } = group[0]!
+  return groupBy(results, ({ reason, type }) => reason + type).map((group, index) => {
+    const { type } = group[0]!
     // Beside the write, there is room to explain only one change of type.
-    const reason = isBrief && index > 0 && events ? 'counted' : getReason(group[0]!, isBrief)
-    const { subject, count, length } = formatNames(group)
-    const named = reason === 'counted' ? events : (events?.main ?? events)
-    const label = named?.label ?? ''
-    const object = isDeepEqual(label, namedObject) ? { key: 'same-object' } : label
-    const counts = named ? describeCounts(named) : ''
-    const countsLength = named ? estimateCountsLength(named) : 0
-    if (reason !== 'counted') namedObject = label
+    const reason = isBrief && index > 0 && type ? 'received' : group[0]!.reason
+    const { subject, count, length } = formatNames(group.map(({ name }) => name))
+    const isNamed = isBrief || results.indexOf(group[0]!) > results.findIndex(result => result.type)
+    const object = isNamed ? { key: 'same-object' } : context.label(main).name
 
-    const hasOthers = reason === 'counted' && writtenObject !== undefined && !isDeepEqual(label, writtenObject)
-    const params = { subject, count, object: hasOthers ? label : object, counts, hasOthers: String(hasOthers) }
+    const params = { subject, count, object, type }
     const phrase = SCENE_REASONS.includes(reason) ? { key: `reasons.${reason}`, params } : createPhrase(reason, params)
-    const restLength = ['counted', 'offline'].includes(reason)
-      ? LENGTH.brief + countsLength + (hasOthers ? LENGTH.preposition + estimateLength(label) : 0)
-      : LENGTH.reason + estimateLength(object) + (reason === 'converted' ? countsLength : 0)
+    const restLength = ['received', 'offline'].includes(reason) ? LENGTH.brief : LENGTH.reason + estimateLength(object)
     return { phrase, length: length + restLength, isConversion: CONVERSIONS.includes(reason) }
   })
+}
+
+function explainUnwatched({ input }: CommandContext): Sentence {
+  const names = [...new Set(input.watchers.map(({ resource }) => resource))]
+  return {
+    phrase: createPhrase('unwatched', { resources: joinNames(names) }),
+    length: LENGTH.reason + names.join().length,
+  }
 }
 
 /** Keeps the first sentence, and those after it while there is room. The chart shows every watcher anyway. */
@@ -195,38 +202,36 @@ function fitSentences(sentences: readonly Sentence[]): Phrase {
 }
 
 /** The parameters of the `stored` caption. Released translations use all but `write`. */
-export function explainStorage(step: DescribedStep): NonNullable<Phrase['params']> {
-  const { type, number } = step.revisions[0]!
-  const object = step.labels.name
-  const write = explainWrite(step).phrase
+export function explainStorage(context: CommandContext, main: readonly Revision[]): NonNullable<Phrase['params']> {
+  const { type, number } = main[0]!
+  const object = context.label(main).name
+  const openings = explainWrite(context, main)
+  const write = (openings.find(({ length }) => length + LENGTH.brief <= MAX_LENGTH.caption) ?? openings.at(-1)!).phrase
 
   return { write, type, revision: String(number), writer: 'kubectl', object, revisions: 1, objects: 1 }
 }
 
 /** The caption of a step that only delivers a revision. */
-export function explainDelivery({ chart }: DescribedStep): Phrase {
-  const [first = UNWATCHED, ...others] = explainWatchers(chart.watchers, false)
-  return fitSentences([first, ...others])
+export function explainDelivery(context: CommandContext, main: readonly Revision[]): Phrase {
+  return fitSentences(explainWatchers(context, main, false))
 }
 
 /** The caption of a step that writes and delivers. The write gives way to a conversion, since the chart shows it. */
-export function explainStep(step: DescribedStep, recorded: readonly RecordedWatcher[]): Phrase {
-  // Those that get the write itself come first.
-  const receivers = step.chart.watchers.filter((_, index) =>
-    step.main.some(({ number }) => recorded[index]!.events.has(number)),
-  )
-  const watchers = [...new Set([...receivers, ...step.chart.watchers])]
+export function explainStep(context: CommandContext, main: readonly Revision[]): Phrase {
+  const reasons = explainWatchers(context, main, true)
+  const conversions = reasons[0]!.isConversion ? reasons.slice(0, 2) : []
+  const openings = explainWrite(context, main)
 
-  const namedObject = step.repeats ? undefined : step.labels.label
-  const [first = UNWATCHED, ...others] = explainWatchers(watchers, true, namedObject)
+  const findOpening = (kept: readonly Sentence[]) =>
+    openings.find(opening => kept.reduce((sum, { length }) => sum + length, opening.length) <= MAX_LENGTH.caption)
+  const opening = findOpening(conversions) ?? findOpening(conversions.slice(0, 1))
+  if (!opening) return explainDelivery(context, main)
 
-  const openings = step.repeats
-    ? [{ phrase: createPhrase('repeats', { count: step.repeats }), length: LENGTH.repeats }]
-    : [explainWrite(step), explainWrite(step, '')]
-  if (!first.isConversion) return fitSentences([openings[0]!, first, ...others])
+  return fitSentences([opening, ...(opening.hasCause ? conversions : reasons)])
+}
 
-  const opening = openings.find(({ length }) => length + first.length <= MAX_LENGTH.caption)
-  return fitSentences(opening ? [opening, first, ...others] : explainWatchers(watchers, true))
+export function explainAction({ verb, target }: WatchAction): Phrase {
+  return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: parseSeconds(target) } : { target })
 }
 
 export function explainNoRevision({ isFailure, request, status = '' }: NoRevision): Phrase {
@@ -234,10 +239,27 @@ export function explainNoRevision({ isFailure, request, status = '' }: NoRevisio
   return createPhrase(request ? 'unchanged' : 'not-sent')
 }
 
-export function explainResume(watchers: readonly CommandWatcher[], resourceVersions: readonly number[]): Phrase {
-  const { subject, count } = formatNames(watchers)
-  const hasEvents = String(watchers.some(({ events }) => events))
-  const versions = resourceVersions.length
+/** Quotes the error, for which a card has no room. */
+export function explainError(noRevision: NoRevision): Phrase {
+  const { status = 'kubectl' } = noRevision
+  const message = noRevision.message?.split(' is forbidden: ').at(-1)
+  if (!message || status.endsWith('Conflict')) return explainNoRevision(noRevision)
 
-  return createPhrase('resumed', { subject, count, hasEvents, versions, resourceVersion: String(resourceVersions[0]) })
+  const error = message.length > MAX_LENGTH.error ? `${message.slice(0, MAX_LENGTH.error)}…` : message
+  return createPhrase('quoted-error', { status, error })
+}
+
+export function explainResume(context: CommandContext, cells: readonly TimelineCell[]): Phrase {
+  const clients = listClients(context).filter(({ watches }) => watches[0]!.resumes)
+  const { subject, count } = formatNames(clients.map(({ name }) => name))
+  const hasEvents = String(cells.some(({ events }) => events.length > 0))
+  const versions = [...new Set(clients.flatMap(({ watches }) => watches.map(({ offlineSince }) => offlineSince)))]
+
+  return createPhrase('resumed', {
+    subject,
+    count,
+    hasEvents,
+    versions: versions.length,
+    resourceVersion: String(versions[0]),
+  })
 }

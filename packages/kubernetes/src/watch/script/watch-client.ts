@@ -22,6 +22,8 @@ export interface WatchClient {
   disconnect: () => number
   /** Watches from that `resourceVersion`. */
   resume: () => void
+  /** Lists again and watches from there, as a program does when it starts. */
+  restart: () => void
   /** Takes the events that have arrived. */
   receive: () => void
 }
@@ -106,8 +108,14 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
     return resourceVersion
   }
 
+  function restart(): void {
+    closeWatch()
+    resourceVersion = listObjects(cluster, path, inputPath)
+    openWatch()
+  }
+
   openWatch()
 
   const { kind, namespaced: isNamespaced } = resource
-  return { kind, isNamespaced, events, disconnect, resume: openWatch, receive: connection.deliver }
+  return { kind, isNamespaced, events, disconnect, resume: openWatch, restart, receive: connection.deliver }
 }

@@ -1,0 +1,62 @@
+/** Tells why one of the cluster's components has made a write. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { StepSummary } from './describe-revisions.ts'
+import type { CommandContext } from './list-deliveries.ts'
+import type { Revision } from './list-revisions.ts'
+import { isScaleDown, isUnschedulable } from './classify-revision.ts'
+
+/** Each pattern matches `WRITER OUTCOME KIND FIELD VALUE`. */
+const CAUSES: readonly [write: RegExp, cause: string][] = [
+  [/^(?:replica|stateful|daemon)set-controller created Pod /, 'too-few'],
+  [/^replicaset-controller (?:terminating|deleted) Pod /, 'too-many'],
+  [/^replicaset-controller changed Pod metadata\.ownerReferences/, 'ownership'],
+  [/^\S+ status \w+ status\.readyReplicas/, 'ready-count'],
+  [/^deployment-controller created ReplicaSet /, 'template'],
+  [/^deployment-controller scaled /, 'deployment'],
+  [/^job-controller created Pod /, 'job'],
+  [/^cronjob-controller created Job /, 'schedule'],
+  [/^kube-scheduler bound /, 'no-node'],
+  [/^kubelet ready Pod /, 'running'],
+  [/^kubelet ready Node /, 'node-back'],
+  [/^kubelet unready Pod /, 'stopped'],
+  [/^kubelet (?:deleted|finished) Pod |^kubelet status Pod status\.phase (?:Succeeded|Failed)/, 'ended'],
+  [/^kubelet status Pod \S+ ContainerCreating/, 'starting'],
+  [/^kubelet status Pod \S+ CrashLoopBackOff/, 'crash'],
+  [/^kubelet status Pod \S+ (?:ErrImagePull|ImagePullBackOff)/, 'image'],
+  [/^node-controller unready /, 'silent'],
+  [/^node-controller changed Node spec\.taints/, 'node-state'],
+  [/^taint-eviction-controller \w+ Pod /, 'taint'],
+  [/^garbage-collector (?:terminating|deleted) /, 'owner'],
+  [/^namespace-controller (?:terminating|deleted) (?!Namespace)/, 'namespace'],
+  [/^endpoint(?:-slice)?-controller created Endpoint/, 'service'],
+  [/^endpoint(?:-slice)?-controller changed \w+ (?:endpoints|subsets)(?!.*ports)/, 'endpoints'],
+]
+
+function findRolloutCause({ write, label }: CommandContext, revision: Revision): string {
+  const earlier = write.revisions.filter(({ number }) => number < revision.number)
+  if (!isScaleDown(revision)) return earlier.some(isScaleDown) ? 'room' : 'deployment'
+
+  const newSet = earlier.findLast(other => label([other]).age === 'new')
+  return newSet?.object.status?.readyReplicas > 0 ? 'replaced' : 'deployment'
+}
+
+/** Returns a key below `scene.watch.causes`. */
+export function findCause(
+  context: CommandContext,
+  revision: Revision,
+  { outcome, fields }: StepSummary,
+): string | undefined {
+  const { request, object } = revision
+  const writer = request.by ?? request.client.split('/')[0]
+  if (isUnschedulable(revision)) return 'no-fit'
+  if (writer === 'deployment-controller' && outcome === 'scaled' && context.label([revision]).age)
+    return findRolloutCause(context, revision)
+
+  if (writer === 'kubelet' && outcome === 'unready') {
+    const isRunning = object.status.containerStatuses?.every(({ state }: Unstructured) => state?.running)
+    if (isRunning) return 'probe'
+  }
+
+  const write = `${writer} ${outcome} ${object.kind} ${fields[0]?.path} ${fields[0]?.value}`
+  return CAUSES.find(([pattern]) => pattern.test(write))?.[1]
+}

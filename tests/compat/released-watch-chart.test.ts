@@ -1,8 +1,21 @@
 import type { FrameContent } from '../../packages/kubernetes/src/scenes/frame.ts'
+import type { StepDrawing } from '../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
 import { expect, it } from 'vitest'
 import { defineScene } from '../../packages/kubernetes/src/scenes/define-scene.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { drawInEnglish } from '../../packages/kubernetes/test/scenes/chart-timing.ts'
+
+function drawReleasedChart(chart: object, messages: object[]): StepDrawing {
+  const scene = defineScene({
+    name: 'my-watch',
+    example: null,
+    read: () => null,
+    captions: { en: { delivered: 'Delivered.' } },
+    script: (_, show) => show('delivered', {}, { chart, messages } as unknown as FrameContent),
+  })
+
+  return drawInEnglish(playScene(scene))[0]!
+}
 
 it('draws the watch chart of a scene that was copied from 0.8.0', () => {
   const event = { type: 'MODIFIED', name: 'a', label: 'pod/a', revision: 81 }
@@ -16,16 +29,26 @@ it('draws the watch chart of a scene that was copied from 0.8.0', () => {
     ],
   }
   const messages = [{ id: 'event-81-0', kind: 'delivers', from: 'api', to: 'watcher/frontend', turn: 1 }]
-  const scene = defineScene({
-    name: 'my-watch',
-    example: null,
-    read: () => null,
-    captions: { en: { delivered: 'Delivered.' } },
-    script: (_, show) => show('delivered', {}, { chart, messages } as unknown as FrameContent),
-  })
 
-  const { parts, lines } = drawInEnglish(playScene(scene))[0]!
+  const { parts, lines } = drawReleasedChart(chart, messages)
   expect(parts.find(({ id }) => id === 'etcd/81')!.marks).toContain('PUT')
   expect(parts.find(({ id }) => id === 'shutter/backend')!.marks).toContain('no match')
   expect(lines[0]!.marks).toMatch(/DELETED.*pod\/a \+2/)
+})
+
+it('draws the offline and resuming watchers of a scene that was copied from 0.9.0', () => {
+  const chart = {
+    type: 'command-watch',
+    command: '',
+    request: { senders: [{ name: 'audit', count: 0 }], text: 'from 95' },
+    history: [],
+    watchers: [
+      { name: 'audit', selectors: ['pods'], resumesFrom: 95 },
+      { name: 'backup', selectors: ['pods'], missReason: 'offline' },
+    ],
+  }
+
+  const { parts, lines } = drawReleasedChart(chart, [{ id: 'resume', kind: 'asks', from: 'watcher/audit', to: 'api' }])
+  expect(parts.find(({ id }) => id === 'shutter/backup')!.marks).toContain('offline')
+  expect(lines[0]!.marks).toContain('from 95')
 })

@@ -115,6 +115,6 @@ it('plays three examples of each component, without a warning', async () => {
   const examples = await playComponentExamples(page)
 
   const chartTypes = examples.map(({ frames, step }) => frames[step]?.chart?.type)
-  expect(chartTypes.join(' ')).toBe('command-watch command-watch command-watch scheduling scheduling scheduling')
+  expect(chartTypes.join(' ')).toBe('watch-timeline watch-timeline watch-timeline scheduling scheduling scheduling')
   expect(examples.flatMap(({ frames }) => frames[0]!.warnings ?? [])).toEqual([])
 })

@@ -1,6 +1,6 @@
 import type { SceneFrame } from '../scenes/frame.ts'
-/** Converts the chart that a copy of 0.8.0's `show-writes.ts` shows. */
-import type { CommandWatchChart, CommandWatcher, EventGroup } from '../watch/picture/command-watch-types.ts'
+/** Converts the charts that copies of 0.8.0's and 0.9.0's `show-writes.ts` show. */
+import type { CommandWatchChart, CommandWatcher, EventGroup, Sender } from '../watch/picture/command-watch-types.ts'
 
 interface ReleasedEvent {
   type: string
@@ -26,8 +26,17 @@ function convertWatcher(watcher: ReleasedChart['watchers'][number], { revisions 
   return { name, selectors, events: { ...toEventGroup({ ...event, label }), isConverted } }
 }
 
+/** In 0.9.0, a sender without a program is a watcher that resumes. */
+function convertSenders(chart: CommandWatchChart): CommandWatchChart {
+  const senders = chart.request.senders.map((sender): Sender =>
+    sender.program ? sender : { ...sender, program: 'kubectl', watcher: sender.name as string },
+  )
+  return { ...chart, request: { ...chart.request, senders } }
+}
+
 export function convertCommandWatch(frame: SceneFrame): SceneFrame {
-  if (frame.chart?.type !== 'command-watch' || !('revisions' in frame.chart)) return frame
+  if (frame.chart?.type !== 'command-watch') return frame
+  if (!('revisions' in frame.chart)) return { ...frame, chart: convertSenders(frame.chart) }
 
   const released = frame.chart as ReleasedChart
   const chart: CommandWatchChart = {

@@ -107,6 +107,7 @@ function generateColumn(laneCount: number): fc.Arbitrary<TimelineColumn> {
     .map(column => ({
       ...column,
       revisions: column.kind === 'revision' ? column.revisions : [],
+      requests: column.kind === 'resume' ? [{ from: 0, verb: 'resume' }, ...column.requests] : column.requests,
       changes: column.kind === 'resume' ? [] : column.changes,
     }))
 }

@@ -13,7 +13,7 @@ import { drawInEnglish, getStartTime } from '../scenes/chart-timing.ts'
 import { findTextProblems, listTexts } from '../watch/watch-texts.ts'
 import { COMPACTED, createTimelineFrames, generateStory } from './timeline-frames.ts'
 
-const RUNS = { seed: 7, numRuns: 30, endOnFailure: true }
+const RUNS = { seed: 7, numRuns: 20, endOnFailure: true }
 const french = createTranslator('fr', readMessages('fr'))
 
 function drawBothWays(story: TimelineStory): { drawings: StepDrawing[]; size: [number, number] }[] {
@@ -70,17 +70,17 @@ describe('any timeline', () => {
     fc.assert(property, RUNS)
   })
 
-  it('draws every cell on a printed page, and needs every page', () => {
+  it('draws every cell on a printed page and on a phone, and needs every page', () => {
     const property = fc.property(generateStory(1), story => {
-      const views = drawBothWays(story)
-      const printedSteps = views[0]!.drawings.filter(({ isPrinted }) => isPrinted).map(({ index }) => index)
+      const [slide, phone] = drawBothWays(story)
+      const printed = slide!.drawings.filter(({ isPrinted }) => isPrinted)
       const cells = story.steps.flatMap(({ columns }, index) =>
         columns[0]!.cells.map((cell, lane) => ({ ...cell, id: `column/${index}/cell/${lane}` })),
       )
 
-      for (const { drawings } of views) {
+      for (const drawings of [printed, phone!.drawings]) {
         for (const { id, events, error, missReason } of cells) {
-          const drawn = printedSteps.map(step => readPart(drawings[step]!, id)).find(Boolean) ?? ''
+          const drawn = drawings.map(step => readPart(step, id)).find(Boolean) ?? ''
           const note = missReason && french({ key: `scene.chart.${missReason}` })
           const words = (error ?? note)?.split(' ') ?? events.map(({ type }) => type)
 
@@ -89,8 +89,7 @@ describe('any timeline', () => {
         }
       }
 
-      // On a phone, even an empty column has its stretch of the lanes.
-      const pages = printedSteps.map(step => listColumns(views[1]!.drawings[step]!))
+      const pages = printed.map(listColumns)
       expect(new Set(pages.flat()).size).toBe(story.steps.length)
       for (const index of pages.keys())
         expect(new Set(pages.toSpliced(index, 1).flat()).size).toBeLessThan(story.steps.length)

@@ -1,4 +1,4 @@
-/** The chart of a custom watch. */
+/** The chart of a command that a viewer sends to the talk's watch. */
 import type { Writer } from '../../scenes/program-by-writer.ts'
 import type { Text } from '../../scenes/text-types.ts'
 
@@ -29,8 +29,7 @@ export interface StepEvents extends EventGroup {
 /** A client of the API server, and how many of a step's main revisions it asked for. */
 export interface Sender {
   name: Text
-  /** Missing for a watcher. */
-  program?: Writer
+  program: Writer
   count: number
   /** The name of the watcher that it is, if any. */
   watcher?: string
@@ -42,14 +41,12 @@ export interface CommandWatcher {
   program?: Writer
   /** The letter of the pod that a kubelet hears of. */
   pod?: string
-  /** The `resourceVersion` from which it watches again in this step. */
-  resumesFrom?: number
   /** Its resource and selectors, or a description of what it selects. */
   selectors: readonly Text[]
   /** What it receives in this step. `isConverted`: its selector gave them another type than they have in the cache. */
   events?: StepEvents & { isConverted: boolean }
   /** Why it receives nothing, unless the step has no event for its resource. */
-  missReason?: 'no-match' | 'other-namespace' | 'offline'
+  missReason?: 'no-match'
 }
 
 /** A step of a kubectl command's effects. Ids: the senders' names, `api`, `etcd` and `watcher/NAME`. */
@@ -59,7 +56,7 @@ export interface CommandWatchChart {
   command: string
   /** The command's index in `writes`. */
   writeIndex?: number
-  /** The writers and what they changed, or the watchers that resume and their request. */
+  /** The writers and what they changed. */
   request: { senders: readonly Sender[]; text: Text }
   /** The watch cache's latest events, oldest first: one group per step. `note` is the object's state. */
   history: readonly (StepEvents & { isNew: boolean; note?: Text })[]

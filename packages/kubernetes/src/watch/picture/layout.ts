@@ -38,7 +38,7 @@ export const ETCD_LABEL_HEIGHT = 48
 
 const GAP = 4
 const PADDING = 6
-const MAX_LINES = { command: 2, portraitCommand: 5, key: 3, selector: 4 }
+const MAX_LINES = { command: 2, portraitCommand: 5, key: 3 }
 const KEY_LINE_HEIGHT = 23
 
 const ETCD_WIDTH = 148
@@ -49,7 +49,6 @@ const ETCD_STREAM = { h: 40, marginBottom: 14, maxCount: 5, pitch: 27, maxExtraW
 
 const CLIENT_WIDTH = 168
 const WRITER_HEIGHT = 44
-/** `height` has one line for the selector. */
 const ROW = { height: 84, gap: 9, narrowGap: 2, streamInset: 12, requestHeight: 34 }
 const COMPACT_ROW = { height: 68, tokenHeight: 42, streamInset: 8 }
 
@@ -139,40 +138,29 @@ function layOutEtcdStreams(etcd: Box, apiServer: Box, resourceCount: number): Bo
   return Array.from({ length: count }, (_, index) => createBox(left, top + index * pitch, width, pitch - GAP))
 }
 
-/** A selector that needs more lines than the row has takes the row's whole width, above a lower watcher. */
-function layOutRow(cell: Box, selectorLines: number): WatcherRow {
-  const neededHeight = ROW.height + (selectorLines - 1) * LINE_HEIGHT
-  const height = Math.min(cell.h, neededHeight)
+function layOutRow(cell: Box): WatcherRow {
+  const height = Math.min(cell.h, ROW.height)
   const top = cell.y + (cell.h - height) / 2
   const streamWidth = cell.w - CLIENT_WIDTH
 
-  const isCompact = height < neededHeight
+  const isCompact = height < ROW.height
   const tokenHeight = isCompact ? COMPACT_ROW.tokenHeight : TOKEN.h
   const token = createBox(cell.x + streamWidth - PADDING - TOKEN.w, top + height - tokenHeight, TOKEN.w, tokenHeight)
   const streamInset = isCompact ? COMPACT_ROW.streamInset : ROW.streamInset
   const stream = insetBox({ ...token, x: cell.x, w: streamWidth }, { x: 0, y: streamInset })
 
   const selectorHeight = token.y - top - MARGIN
-  const isWide = selectorHeight < selectorLines * LINE_HEIGHT && selectorLines > 1
-  const watcherTop = isWide ? token.y : top
 
   return {
-    watcher: createBox(cell.x + streamWidth, watcherTop, CLIENT_WIDTH, top + height - watcherTop),
-    selector: createBox(cell.x + GAP, top - MARGIN, (isWide ? cell.w : streamWidth) - 2 * GAP, selectorHeight),
+    watcher: createBox(cell.x + streamWidth, top, CLIENT_WIDTH, height),
+    selector: createBox(cell.x + GAP, top - MARGIN, streamWidth - 2 * GAP, selectorHeight),
     request: createBox(cell.x, top, streamWidth, Math.min(ROW.requestHeight, stream.y - top - 2 * MARGIN)),
     stream,
     token,
   }
 }
 
-function countSelectorLines(steps: readonly WatchStep[], areaWidth: number): number[] {
-  const width = areaWidth - CLIENT_WIDTH - 2 * (GAP + SELECTOR_PADDING.x)
-  const { watchers } = steps.reduce((most, step) => (step.watchers.length > most.watchers.length ? step : most))
-
-  return watchers.map(({ selector }) => Math.min(countLines(selector, width) || 1, MAX_LINES.selector))
-}
-
-/** On a slide, the watchers share the height equally. On a phone, each gets what it needs. */
+/** On a slide, the watchers share the height equally. */
 function layOutRows(
   canvas: ChartCanvas,
   steps: readonly WatchStep[],
@@ -181,7 +169,7 @@ function layOutRows(
   const left = canvas.isPortrait ? CONNECTOR_WIDTH : apiServer.x + apiServer.w
   const top = canvas.isPortrait ? getBottom(apiServer) + PORTRAIT.marginTop : apiServer.y
   const width = canvas.width - MARGIN - left
-  const selectorLines = countSelectorLines(steps, width)
+  const rowCount = Math.max(...steps.map(({ watchers }) => watchers.length))
 
   const hasWriter = steps.some(({ writer }) => writer)
   const request = createBox(left, top, width - CLIENT_WIDTH, WRITER_HEIGHT)
@@ -190,11 +178,11 @@ function layOutRows(
 
   const landscapeGap = hasWriter ? ROW.narrowGap : ROW.gap
   const gap = canvas.isPortrait ? GAP : landscapeGap
-  const sharedHeight = (getBottom(apiServer) - y + gap) / selectorLines.length - gap
+  const sharedHeight = (getBottom(apiServer) - y + gap) / rowCount - gap
   const portraitHeight = hasWriter ? COMPACT_ROW.height : ROW.height
-  const rows = selectorLines.map(lineCount => {
-    const height = canvas.isPortrait ? portraitHeight + (lineCount - 1) * LINE_HEIGHT : sharedHeight
-    const row = layOutRow({ x: left, y, w: width, h: height }, lineCount)
+  const rows = Array.from({ length: rowCount }, () => {
+    const height = canvas.isPortrait ? portraitHeight : sharedHeight
+    const row = layOutRow({ x: left, y, w: width, h: height })
     y += height + gap
     return row
   })

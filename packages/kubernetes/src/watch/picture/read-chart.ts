@@ -1,13 +1,11 @@
 /** What the watch chart draws in one step. The talk's frames and a command's frames name the same things differently. */
 import type { PodEvent, WatchChart } from '../../scenes/chart-types.ts'
 import type { Writer } from '../../scenes/program-by-writer.ts'
-import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
 import type { Localized } from '../../view/draw/localize.ts'
 import type { CommandWatchChart, EventCount, StepEvents } from './command-watch-types.ts'
 
 type CommandChart = Localized<CommandWatchChart>
-type Translate = ChartCanvas['t']
 
 /** The events on a token or in the watch cache. */
 export interface Events {
@@ -67,20 +65,9 @@ export interface WatchStep extends Pick<CommandChart, 'etcdKey' | 'etcdWatches' 
   fanOut?: WatchChart['fanOut']
 }
 
-/** A watcher with one of these words in its name has that component's colour. */
-const PROGRAMS: readonly [word: string, program: Writer][] = [
-  ['kubelet', 'kubelet'],
-  ['scheduler', 'kube-scheduler'],
-  ['controller', 'kube-controller-manager'],
-  ['kube-proxy', 'kube-proxy'],
-]
 const RE_KIND = /^[a-z]+[/ ]/
 
 const countEvents = (counts: readonly EventCount[]) => counts.reduce((total, { count }) => total + count, 0)
-
-function guessProgram(watcherName: string): Writer {
-  return PROGRAMS.find(([word]) => watcherName.toLowerCase().includes(word))?.[1] ?? 'kubectl'
-}
 
 /** The watch cache has DELETED for etcd's DELETE, and ADDED or MODIFIED for its PUT. */
 export function getOperation(type: string): string {
@@ -149,42 +136,35 @@ function readStored(group: CommandChart['history'][number]): StoredRevision[] {
   return [...listOthers(group.firstRevision), card, ...listOthers(group.lastRevision)]
 }
 
-function readCommandChart(chart: CommandChart, { messages = [] }: LocalizedFrame, t: Translate): WatchStep {
+function readCommandChart(chart: CommandChart, { messages = [] }: LocalizedFrame): WatchStep {
   const { command, request, history, watchers, etcdKey, etcdWatches, noRevision } = chart
   const isRequested = messages.some(({ to }) => to === 'api')
   const senders = isRequested ? request.senders : []
-  const writer = senders.find(({ program, watcher }) => program && !watcher)
-
-  function findRequest({ name, resumesFrom }: CommandChart['watchers'][number]): string | undefined {
-    if (resumesFrom !== undefined) return t('resume', { revision: String(resumesFrom) })
-
-    const isSender = senders.some(sender => (sender.program ? sender.watcher : sender.name) === name)
-    return isSender ? request.text : undefined
-  }
+  const writer = senders.find(({ watcher }) => !watcher)
 
   return {
     command,
     etcdKey,
     etcdWatches,
     noRevision,
-    writer: writer && { name: writer.name, program: writer.program!, request: request.text },
+    writer: writer && { name: writer.name, program: writer.program, request: request.text },
     stored: history.flatMap(readStored),
     cached: history.map(readEvents),
     watchers: watchers.map(watcher => ({
       ...watcher,
       id: `watcher/${watcher.name}`,
       partId: watcher.name,
-      program: watcher.program ?? guessProgram(watcher.name),
+      program: watcher.program ?? 'kubectl',
       isComponent: watcher.program !== undefined,
       selector: watcher.selectors.join(', '),
       events: watcher.events && readEvents(watcher.events),
       isConverted: watcher.events?.isConverted,
-      request: findRequest(watcher),
+      request: senders.some(sender => sender.watcher === watcher.name) ? request.text : undefined,
     })),
   }
 }
 
-export function readWatchStep(frame: LocalizedFrame, t: Translate): WatchStep | undefined {
+export function readWatchStep(frame: LocalizedFrame): WatchStep | undefined {
   if (frame.chart?.type === 'watch') return readPodChart(frame.chart, frame)
-  return frame.chart?.type === 'command-watch' ? readCommandChart(frame.chart, frame, t) : undefined
+  return frame.chart?.type === 'command-watch' ? readCommandChart(frame.chart, frame) : undefined
 }

@@ -5,9 +5,9 @@ import type { Box, Shape } from '../../view/draw/shapes.ts'
 import type { WatchContext } from './context.ts'
 import type { WatcherRow } from './layout.ts'
 import type { Watcher } from './read-chart.ts'
-import { centreLabel, createLabel, fillBox, HIGHLIGHT } from '../../view/draw/charts/chart-builder.ts'
+import { createLabel, fillBox, HIGHLIGHT } from '../../view/draw/charts/chart-builder.ts'
 import { CHANGE, fadeIn, slideIn, TRIP } from '../../view/draw/charts/motion-presets.ts'
-import { createPath, edge, getColour, ink, soft } from '../../view/draw/shapes.ts'
+import { getColour, ink, soft } from '../../view/draw/shapes.ts'
 import { drawClient } from './clients.ts'
 import { HEADER_HEIGHT } from './columns.ts'
 import { insetBox, SELECTOR_PADDING } from './layout.ts'
@@ -81,20 +81,12 @@ function drawOpenStream({ boxes: { stream, token }, events }: Row): Shape[] {
   return [...drawStream(stream, events && 'kube-apiserver'), ...(isCovered ? [] : [label])]
 }
 
-/** A closed connection: only the outline of its stream. */
-function drawClosedStream(stream: Box, text: string): Shape[] {
-  const { x, y, w, h } = stream
-  const outline = createPath(`M${x} ${y}h${w}m0 ${h}h${-w}`, { stroke: edge, width: 1.5, dash: '6 6', cap: 'butt' })
-  return [outline, centreLabel(stream, text, { weight: 700 })]
-}
-
 /** It is just above its stream, and rises to make room for a token. It is highlighted if it converts the event. */
 function drawSelector(
   { canvas, times }: WatchContext,
   { partId, selector, boxes, events, isConverted, sentAt }: Row,
 ): void {
-  const isAboveWatcher = boxes.selector.w > boxes.stream.w
-  const rise = isAboveWatcher ? 0 : boxes.stream.y - SELECTOR_GAP - (boxes.selector.y + boxes.selector.h)
+  const rise = boxes.stream.y - SELECTOR_GAP - (boxes.selector.y + boxes.selector.h)
   const box = events ? boxes.selector : { ...boxes.selector, y: boxes.selector.y + rise }
   const textBox = insetBox(box, SELECTOR_PADDING)
 
@@ -123,11 +115,10 @@ function drawRow(context: WatchContext, row: Row): void {
   const { id, partId, events, missReason, request, pod, boxes, message, sentAt } = row
   const { stream, token } = boxes
 
-  const streamShapes = missReason === 'offline' ? drawClosedStream(stream, canvas.t(missReason)) : drawOpenStream(row)
-  canvas.add(`stream/${partId}`, stream, streamShapes, events && animateStream(context, row))
+  canvas.add(`stream/${partId}`, stream, drawOpenStream(row), events && animateStream(context, row))
   // A request's arrow takes the selector's place.
   if (request === undefined) drawSelector(context, row)
-  if (missReason && missReason !== 'offline') drawShutter(context, row, missReason)
+  if (missReason) drawShutter(context, row, missReason)
 
   const isActive = request !== undefined || events !== undefined
   const arrival = events && request === undefined && fadeIn(sentAt + TRIP)

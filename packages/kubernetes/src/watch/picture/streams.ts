@@ -13,8 +13,8 @@ import { drawEtcd, drawEtcdKey, drawStorageColumns, drawWatchCache } from './sto
 import { drawWrite } from './write.ts'
 
 export function drawWatchStreams(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): void {
-  const step = readWatchStep(canvas.frame, canvas.t)!
-  const steps = frames.flatMap(frame => readWatchStep(frame, canvas.t) ?? [])
+  const step = readWatchStep(canvas.frame)!
+  const steps = frames.flatMap(frame => readWatchStep(frame) ?? [])
   const layout = layOutWatch(canvas, steps)
   const times = planTimes(canvas, step)
   const context = { canvas, step, layout, times }

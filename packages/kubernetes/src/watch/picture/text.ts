@@ -1,5 +1,5 @@
 import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
-/** Fits an author's names, selectors and commands into the watch chart. */
+/** Fits names, selectors and commands into the watch chart. */
 import type { Box, Shape } from '../../view/draw/shapes.ts'
 import { createLabel, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 

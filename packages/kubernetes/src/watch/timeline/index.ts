@@ -23,14 +23,12 @@ import { planColumnTimes } from './timing.ts'
 /** In px. */
 const SYMBOL_SIZE = 22
 
-/** A phone shows the same columns as the slide, so that the same steps cover all of them. */
 function layOutStep(canvas: ChartCanvas, context: TimelineContext, frames: readonly LocalizedFrame[]): TimelineLayout {
   const plan = planTimeline(frames, context.translate)
   if (!canvas.isPortrait) return layOutLandscape(context, plan)
 
   const commands = frames.map(({ chart }) => (chart?.type === 'watch-timeline' ? chart.command : ''))
-  const visible = listVisibleColumns(plan.columns, plan.sizes, context.chart)
-  return layOutPortrait({ ...context, width: canvas.width }, visible, commands)
+  return layOutPortrait({ ...context, width: canvas.width }, plan.columns, commands)
 }
 
 /** A component has its symbol at the right, if its name leaves room. */

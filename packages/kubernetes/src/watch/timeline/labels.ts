@@ -51,7 +51,12 @@ export function listLaneNames({ name, watches }: LocalizedLane): TextLine[][] {
   ]
   const [title, first = [], ...others] = format('', false)
 
-  return [format('watch ', true), format('', true), format('', false), [[...title!, ...first], ...others]]
+  return [
+    format('watch ', true),
+    format('', true),
+    format('', false),
+    [[...title!, { text: '·' }, ...first], ...others],
+  ]
 }
 
 export function fitLaneName(lane: LocalizedLane, size: number, width?: number, maxLines?: number): TextBlock {

@@ -16,17 +16,9 @@ import {
   listCellLabels,
   toBold,
 } from './labels.ts'
-import {
-  CELL_INDENT,
-  CELL_LINES,
-  COLUMN_GAP,
-  ELLIPSIS_WIDTH,
-  getAreaWidth,
-  LABEL_GAP,
-  listVisibleColumns,
-} from './plan-columns.ts'
-import { COMMAND_SIZE } from './plan-rows.ts'
-import { fitText, sum } from './text-block.ts'
+import { CELL_INDENT, COLUMN_GAP, ELLIPSIS_WIDTH, getAreaWidth, LABEL_GAP, listVisibleColumns } from './plan-columns.ts'
+import { CELL_LINES, COMMAND_SIZE } from './plan-rows.ts'
+import { fitText, getLineHeight, sum } from './text-block.ts'
 
 /** `eventX` is where events come down, and `indent` where the cells' labels start. */
 type PlacedColumn = PlannedColumn & Record<'x' | 'eventX' | 'indent' | 'serverBottom', number>
@@ -81,7 +73,7 @@ function layOutCell(context: TimelineContext, plan: TimelinePlan, placed: Placed
 
 function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: PlannedColumn, x: number): ColumnLayout {
   const { index, column, width, cardMargin } = planned
-  const { fontSize, cardLines } = plan.sizes
+  const { fontSize, cardLines, writerLines } = plan.sizes
   const { etcd, api, lanes, writer } = plan.rows
 
   const cellWidths = lanes.map((_, lane) =>
@@ -95,14 +87,15 @@ function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: Pla
   const cardBottom = card.y + card.h
   const serverBottom = api ? api.y + api.h : cardBottom
   const placed = { ...planned, x, eventX, serverBottom, indent: x + CELL_INDENT + spread }
-  const writerName = fitText(formatWriters(column), fontSize, width - COLUMN_GAP, 1)
+  const writerName = fitText(formatWriters(column), fontSize, width - COLUMN_GAP, writerLines)
+  const writerHeight = writer.h - writerLines * getLineHeight(fontSize) + writerName.h
 
   return {
     index,
     column,
     card: { ...card, text: fitCard(context, column, fontSize, card.w, cardLines) },
     gap: { ...card, x: x - ELLIPSIS_WIDTH, w: ELLIPSIS_WIDTH },
-    writer: { ...writer, x, w: writerName.w, text: writerName },
+    writer: { ...writer, x, w: writerName.w, h: writerHeight, text: writerName },
     requestRoutes: column.requests.map(({ from }) => {
       const start = typeof from === 'number' ? lanes[from]!.y + lanes[from]!.h / 2 : writer.y
       return createVerticalRoute(requestX, start, serverBottom)

@@ -4,6 +4,7 @@ import type { TimelineSizes } from './plan-rows.ts'
 import type { TextLine } from './text-block.ts'
 import { VIEW_SIZE } from '../../view/draw/view-size.ts'
 import { formatCard, formatCellLabel, formatVerbs, formatWriters, listCellLabels } from './labels.ts'
+import { CELL_LINES } from './plan-rows.ts'
 import { fitText, measureLongestWord, sum } from './text-block.ts'
 
 export interface PlannedColumn {
@@ -15,15 +16,20 @@ export interface PlannedColumn {
   cardMargin: number
 }
 
+interface PlanContext extends TimelineContext {
+  /** The results of `findWidth`, since the layouts that are compared share most of them. */
+  widthCache: Map<string, number>
+}
+
 export const COLUMN_GAP = 5
 export const ELLIPSIS_WIDTH = 20
 /** The request's and the event's arrows are left of a cell's labels. */
 export const CELL_INDENT = 29
 export const LABEL_GAP = 3
-/** Every lane is high enough for this many. */
-export const CELL_LINES = 2
 
 const MIN_WIDTH = 112
+/** A shorter text stays on one line. */
+const MIN_WRAP_WIDTH = 102
 /** A longer word may break. */
 const MAX_WORD_WIDTH = 280
 const MAX_STRETCH = 90
@@ -34,8 +40,16 @@ export function getAreaWidth({ headerWidth }: TimelineSizes, isScrolled: boolean
 }
 
 /** Bisects for the narrowest width at which nothing is cut. */
-function findWidth(paragraphs: readonly TextLine[], size: number, maxLines: number): number {
-  let low = Math.min(measureLongestWord(paragraphs, size), MAX_WORD_WIDTH)
+function findWidth(
+  { widthCache }: PlanContext,
+  paragraphs: readonly TextLine[],
+  size: number,
+  maxLines: number,
+): number {
+  const key = JSON.stringify([paragraphs, size, maxLines])
+  if (widthCache.has(key)) return widthCache.get(key)!
+
+  let low = Math.max(Math.min(measureLongestWord(paragraphs, size), MAX_WORD_WIDTH), MIN_WRAP_WIDTH)
   let high = Math.min(fitText(paragraphs, size).w, VIEW_SIZE.width)
 
   while (low < high) {
@@ -44,30 +58,31 @@ function findWidth(paragraphs: readonly TextLine[], size: number, maxLines: numb
     else low = width + 1
   }
 
+  widthCache.set(key, high)
   return high
 }
 
-function measureCell(context: TimelineContext, column: LocalizedColumn, lane: number, size: number): number {
+function measureCell(context: PlanContext, column: LocalizedColumn, lane: number, size: number): number {
   const widths = listCellLabels(context, column, lane).map(label => {
     const maxLines = label.kind === 'error' || label.kind === 'note' ? CELL_LINES : 1
-    return findWidth(formatCellLabel(label), size, maxLines) + LABEL_GAP
+    return findWidth(context, formatCellLabel(label), size, maxLines) + LABEL_GAP
   })
 
   return CELL_INDENT + sum(widths)
 }
 
 function measureColumn(
-  context: TimelineContext,
+  context: PlanContext,
   sizes: TimelineSizes,
   planned: Omit<PlannedColumn, 'width'>,
 ): PlannedColumn {
-  const { fontSize, cardLines } = sizes
+  const { fontSize, cardLines, writerLines } = sizes
   const { column, cardMargin } = planned
 
   const width = Math.max(
     MIN_WIDTH,
-    findWidth(formatCard(context, column, cardLines), fontSize, cardLines) + cardMargin,
-    fitText(formatWriters(column), fontSize).w + COLUMN_GAP,
+    findWidth(context, formatCard(context, column, cardLines), fontSize, cardLines) + cardMargin,
+    findWidth(context, formatWriters(column), fontSize, writerLines) + COLUMN_GAP,
     context.chart.server === 'api' ? fitText(formatVerbs(column), fontSize).w : 0,
     ...column.cells.map((_, lane) => measureCell(context, column, lane, fontSize)),
   )
@@ -93,7 +108,7 @@ function sumWidths(columns: readonly PlannedColumn[]): number {
 }
 
 /** A column that scrolled away in its own step would never be seen, so a step that is too wide merges its narrowest. */
-function fitStep(context: TimelineContext, sizes: TimelineSizes, columns: PlannedColumn[]): PlannedColumn[] {
+function fitStep(context: PlanContext, sizes: TimelineSizes, columns: PlannedColumn[]): PlannedColumn[] {
   if (sumWidths(columns) <= getAreaWidth(sizes, true)) return columns
 
   const pairWidths = columns.slice(1).map(({ width }, index) => width + columns[index]!.width)
@@ -106,7 +121,7 @@ function fitStep(context: TimelineContext, sizes: TimelineSizes, columns: Planne
 }
 
 export function planColumns(
-  context: TimelineContext,
+  context: PlanContext,
   charts: readonly LocalizedTimeline[],
   sizes: TimelineSizes,
 ): PlannedColumn[] {

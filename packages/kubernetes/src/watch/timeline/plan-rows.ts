@@ -2,7 +2,7 @@
 import type { LocalizedTimeline } from './layout-types.ts'
 import type { TextBlock } from './text-block.ts'
 import { VIEW_SIZE } from '../../view/draw/view-size.ts'
-import { fitLaneName, formatCommand, listLaneNames } from './labels.ts'
+import { formatCommand, listLaneNames } from './labels.ts'
 import { fitText, getLineHeight, shareLines, sum } from './text-block.ts'
 
 /** The choices from which the rest of the layout follows. */
@@ -10,6 +10,7 @@ export interface TimelineSizes {
   fontSize: number
   headerWidth: number
   cardLines: number
+  writerLines: number
 }
 
 interface Row {
@@ -23,11 +24,16 @@ export interface TimelineRows {
   api?: Row
   lanes: (Row & { text: TextBlock })[]
   writer: Row
+  /** How far the lanes' names are abridged, from 0. */
+  nameForm: number
   /** How many lines of the command and of the lanes' names don't fit. */
   cutCount: number
 }
 
 export const COMMAND_SIZE = 18
+/** Every lane is high enough for this many. */
+export const CELL_LINES = 2
+
 const MAX_COMMAND_LINES = 3
 /** Each grows from its minimum to its maximum with the height that the text leaves. */
 const SPACING = {
@@ -59,9 +65,21 @@ function stackRows(chart: LocalizedTimeline, sizes: TimelineSizes, lineCounts: r
   const api = chart.server === 'api' ? addRow('aboveApi', 1, 'apiPadding') : undefined
   bottom += getSpace(SPACING.aboveLanes)
   const lanes = laneLines.map(count => addRow('aboveLane', count, 'lanePadding'))
-  const writer = addRow('aboveWriter', 1, 'writerPadding')
+  const writer = addRow('aboveWriter', sizes.writerLines, 'writerPadding')
 
   return { commandLines, etcd, api, lanes, writer, spareHeight: VIEW_SIZE.height - bottom }
+}
+
+/** All lanes have the same form: the clearest that fits, or else the shortest. */
+function chooseLaneNames({ lanes }: LocalizedTimeline, { fontSize, headerWidth }: TimelineSizes, maxLines: number) {
+  const formsByLane = lanes.map(listLaneNames)
+  const choices = formsByLane[0]!.map((_, form) => {
+    const names = formsByLane.map(forms => forms[form]!)
+    const lineCounts = names.map(name => Math.max(fitText(name, fontSize, headerWidth).lines.length, CELL_LINES))
+    return { form, names, lineCounts }
+  })
+
+  return choices.find(({ lineCounts }) => sum(lineCounts) <= maxLines) ?? choices.at(-1)!
 }
 
 /** Returns undefined if the cards leave the lanes too little room. */
@@ -76,14 +94,9 @@ export function planRows(charts: readonly LocalizedTimeline[], sizes: TimelineSi
   const spareLines = Math.floor(stackRows(chart, sizes, minima, 0).spareHeight / getLineHeight(fontSize))
   if (spareLines < 0) return undefined
 
-  // Every name takes its shortest form before any is cut.
-  const forms = chart.lanes.map(lane =>
-    listLaneNames(lane).map(name => fitText(name, fontSize, headerWidth).lines.length),
-  )
-  const longest = [commandLines, ...forms.map(([count]) => count!)]
-  const shortest = [commandLines, ...forms.map((counts, lane) => Math.max(counts.at(-1)!, minima[lane + 1]!))]
   const maxLines = sum(minima) + spareLines
-  const counts = shareLines(shareLines(longest, maxLines, shortest), maxLines, minima)
+  const { form, names, lineCounts } = chooseLaneNames(chart, sizes, maxLines - commandLines)
+  const counts = shareLines([commandLines, ...lineCounts], maxLines, minima)
 
   const tight = stackRows(chart, sizes, counts, 0).spareHeight
   const loose = stackRows(chart, sizes, counts, 1).spareHeight
@@ -91,7 +104,12 @@ export function planRows(charts: readonly LocalizedTimeline[], sizes: TimelineSi
 
   const lanes = rows.lanes.map((row, index) => ({
     ...row,
-    text: fitLaneName(chart.lanes[index]!, fontSize, headerWidth, counts[index + 1]),
+    text: fitText(names[index]!, fontSize, headerWidth, counts[index + 1]),
   }))
-  return { ...rows, lanes, cutCount: commandLines - rows.commandLines + sum(lanes.map(({ text }) => text.cutCount)) }
+  return {
+    ...rows,
+    lanes,
+    nameForm: form,
+    cutCount: commandLines - rows.commandLines + sum(lanes.map(({ text }) => text.cutCount)),
+  }
 }

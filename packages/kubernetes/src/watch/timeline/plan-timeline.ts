@@ -17,7 +17,15 @@ export interface TimelinePlan {
 }
 
 const FONT_SIZES = [20, 18]
-const CARD_LINES = [3, 4, 5, 7]
+const LINE_COUNTS = [
+  { cardLines: 3, writerLines: 1 },
+  { cardLines: 3, writerLines: 2 },
+  { cardLines: 4, writerLines: 1 },
+  { cardLines: 4, writerLines: 2 },
+  { cardLines: 5, writerLines: 1 },
+  { cardLines: 5, writerLines: 2 },
+  { cardLines: 7, writerLines: 1 },
+]
 /** In px. */
 const MAX_HEADER_WIDTHS = [360, 250, 200, 150]
 const HEADER_PADDING = 4
@@ -34,8 +42,8 @@ function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
       return Math.max(minWidth, ...headers.map(({ w }) => w)) + HEADER_PADDING
     })
 
-    return CARD_LINES.flatMap(cardLines =>
-      [...new Set(widths)].map(headerWidth => ({ fontSize, headerWidth, cardLines })),
+    return LINE_COUNTS.flatMap(lineCounts =>
+      [...new Set(widths)].map(headerWidth => ({ fontSize, headerWidth, ...lineCounts })),
     )
   })
 }
@@ -66,13 +74,14 @@ function listCosts(context: TimelineContext, { sizes, rows, columns, printed }: 
 
   const mergedCount = context.chart.columns.length - columns.length
   const hiddenCount = columns.length - listVisibleColumns(columns, sizes, printed.at(-1)!).length
-  const lineCount = cardLines + sum(rows.lanes.map(({ text }) => text.lines.length))
+  const lineCount = cardLines + sizes.writerLines + sum(rows.lanes.map(({ text }) => text.lines.length))
   return [
     sum(cards.map(({ cutCount }) => cutCount)),
     mergedCount,
     rows.cutCount,
     printed.length,
     hiddenCount,
+    rows.nameForm,
     lineCount,
     -fontSize,
   ]
@@ -83,7 +92,7 @@ function compareCosts(first: readonly number[], second: readonly number[]): numb
 }
 
 function choosePlan(charts: readonly LocalizedTimeline[], translate: Translate): TimelinePlan {
-  const context = { chart: charts.at(-1)!, translate }
+  const context = { chart: charts.at(-1)!, translate, widthCache: new Map<string, number>() }
 
   const candidates = listSizes(context.chart).flatMap(sizes => {
     const rows = planRows(charts, sizes)

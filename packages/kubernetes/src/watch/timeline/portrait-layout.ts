@@ -30,7 +30,9 @@ const ARROW_LENGTH = 18
 const CARD_LEFT = API_WIDTH + ARROW_LENGTH
 const TRACK_WIDTH = 16
 /** Below a row's events, where the next request starts. */
-const ROW_GAP = 22
+const ROW_GAP = 21
+/** A higher picture would be scaled down too far to read. */
+const MAX_HEIGHT = 700
 
 function placeText(text: TextBlock, x: number, y: number, w = text.w): TextBox {
   return { text, x, y, w, h: text.h + PADDING }
@@ -119,6 +121,31 @@ function layOutRow(context: PortraitContext, { index, column }: PlannedColumn, t
   }
 }
 
+function getRowBottom({ cells }: ColumnLayout): number {
+  const { y, h } = cells[0]!.track
+  return y + h
+}
+
+/** The step's own columns, after as many earlier ones as fit. */
+function layOutRows(context: PortraitContext, columns: readonly PlannedColumn[], top: number): ColumnLayout[] {
+  const { first, last } = context.chart.current
+  const visible: PlannedColumn[] = []
+
+  let bottom = top
+  for (const column of columns.filter(({ index }) => index <= last).reverse()) {
+    bottom = getRowBottom(layOutRow(context, column, bottom))
+    if (bottom > MAX_HEIGHT && column.index < first) break
+    visible.unshift(column)
+  }
+
+  let y = top
+  return visible.map(column => {
+    const row = layOutRow(context, column, y)
+    y = getRowBottom(row)
+    return row
+  })
+}
+
 /** A quarter of the width would break most words, so the inner lanes' names go below those of the outer ones. */
 function layOutLaneHeaders(context: PortraitContext, top: number): TextBox[] {
   const { lanes } = context.chart
@@ -139,7 +166,7 @@ function layOutLaneHeaders(context: PortraitContext, top: number): TextBox[] {
 /** `commands` are those of all steps, so that nothing moves when the command changes. */
 export function layOutPortrait(
   context: PortraitContext,
-  visible: readonly PlannedColumn[],
+  columns: readonly PlannedColumn[],
   commands: readonly string[],
 ): TimelineLayout {
   const { chart, width } = context
@@ -147,21 +174,14 @@ export function layOutPortrait(
   const commandHeight = Math.max(...commands.map(command => fitCommand(command).h)) + 2 * PADDING
   const headers = layOutLaneHeaders(context, commandHeight)
 
-  const serverTop = Math.max(...headers.map(({ y, h }) => y + h)) + ARROW_LENGTH
+  const serverTop = Math.max(...headers.map(({ y, h }) => y + h)) + 2 * PADDING
   const etcd = placeText(fitText([formatEtcdName(context).flat()], FONT_SIZE), CARD_LEFT, serverTop, width - CARD_LEFT)
   const api = placeText(fitText(toBold('kube-apiserver'), FONT_SIZE), 0, serverTop, API_WIDTH)
 
-  let top = etcd.y + etcd.h + ROW_GAP
+  const top = etcd.y + etcd.h + ROW_GAP
   const lanes = headers.map((header, lane) => {
     const y = header.y + header.h
     return { header, band: { x: getLaneCentre(context, lane) - TRACK_WIDTH / 2, y, w: TRACK_WIDTH, h: top - y } }
-  })
-
-  const columns = visible.map(planned => {
-    const row = layOutRow(context, planned, top)
-    const { track } = row.cells[0]!
-    top = track.y + track.h
-    return row
   })
 
   return {
@@ -169,6 +189,6 @@ export function layOutPortrait(
     etcd: { header: etcd },
     api: chart.server === 'api' ? { header: api } : undefined,
     lanes,
-    columns,
+    columns: layOutRows(context, columns, top),
   }
 }

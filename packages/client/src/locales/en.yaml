@@ -89,7 +89,7 @@ scene:
     ignored: 'Ignored: {names}'
     maximum: max {quantity}
     elsewhere: elsewhere
-    unchecked: only {effect}
+    unchecked: '{effect} ignored'
     already-has: '{rival} already has {pods}'
     avoided-pods: '{count, plural, one {{form, select, vowel {an} other {a}}} other {#}} {form, select, unnamed {matching} other {{app}}} {count, plural, one {pod} other {pods}}{topology, select, node {} other { in its {topology}}}'
     row:

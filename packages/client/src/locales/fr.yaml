@@ -90,7 +90,7 @@ scene:
     maximum: max. {quantity}
     elsewhere: ailleurs
     unchecked: '{effect} ignoré'
-    already-has: '{rival} a déjà {pods}'
+    already-has: '{rival} héberge déjà {pods}'
     avoided-pods: '{count, plural, one {un pod} other {# pods}} {form, select, unnamed {à éviter} other {{app}}}{topology, select, node {} other { (même {topology})}}'
     row:
       same: Égal partout

@@ -48,7 +48,7 @@ export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseN
     }
 
     case 'compact':
-      return describe(createPhrase('cards.history', { revision: action.revision }), { revision: action.revision })
+      return describe(createPhrase('cards.history'), { revision: action.revision })
 
     case 'grant':
     case 'keep-alive':

@@ -12,9 +12,7 @@ const REASONS = [
   'future',
   'canceled',
   'offline',
-  'prefix',
-  'all',
-  'key',
+  'notified',
   'other-key',
   'other-prefix',
 ] as const
@@ -30,30 +28,30 @@ function findReason(step: EtcdStep, watcher: EtcdWatcher, delivery: EtcdDelivery
   if (step.changes.length === 0) return undefined
   if (state !== 'open') return isMatch ? state : undefined
   if (!isMatch) return watcher.isPrefix ? 'other-prefix' : 'other-key'
-  if (events.length === 0) return 'future'
-  if (!watcher.isPrefix) return 'key'
-  return watcher.key === '' ? 'all' : 'prefix'
+  return events.length > 0 ? 'notified' : 'future'
 }
 
 /** Says why each client gets events or not. Those with the same reason share a sentence. */
 export function explainDeliveries(step: EtcdStep, watchers: readonly EtcdWatcher[]): Phrase[] {
   const explained = watchers.map((watcher, index) => {
     const delivery = step.deliveries[index]!
-    const from = delivery.request?.startRevision ?? (delivery.events.length > 0 ? 0 : (watcher.fromRevision ?? 0))
-    return { name: watcher.name, reason: findReason(step, watcher, delivery), from, message: delivery.error ?? '' }
+    const reason = findReason(step, watcher, delivery)
+    const scope = watcher.key === '' ? 'all' : watcher.isPrefix ? 'prefix' : 'key'
+    const from = delivery.request?.startRevision ?? (reason === 'future' ? watcher.fromRevision! : 0)
+    return { name: watcher.name, reason, scope, from, message: delivery.error ?? '' }
   })
 
   const ranked = REASONS.flatMap(reason => explained.filter(item => item.reason === reason))
   const clients = ranked.filter(item => item === ranked.find(({ name }) => name === item.name))
 
   return clients.flatMap(client => {
-    const { reason, from, message } = client
+    const { reason, scope, from, message } = client
     const group = clients.filter(other => other.reason === reason && other.from === from)
     if (group[0] !== client) return []
 
     const names = group.map(({ name }) => shortenText(name))
     const last = names.pop()!
     const subject = names.length > 0 ? createPhrase('and', { first: names.join(', '), last }) : last
-    return createPhrase(`reasons.${reason}`, { subject, count: group.length, from, message })
+    return createPhrase(`reasons.${reason}`, { subject, count: group.length, scope, from, message })
   })
 }

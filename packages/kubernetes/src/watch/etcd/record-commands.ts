@@ -53,9 +53,11 @@ export async function recordCommands({ watchers, setup, writes }: EtcdInput): Pr
   updateWatches(writes.length + 1)
 
   checkStepCount(steps.length)
+  if (session.leases.some(lease => lease.isSkipped && isUnnamed(lease)))
+    throw new SceneInputError('writes: a pasted ID could mean several leases. Remove the unused "lease grant"')
+
   return {
     steps,
     leaseNames: Object.fromEntries(session.leases.map(lease => [lease.id, getLeaseName(lease)])),
-    hasAmbiguousLease: session.leases.some(lease => lease.isSkipped && isUnnamed(lease)),
   }
 }

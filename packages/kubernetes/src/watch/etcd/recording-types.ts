@@ -45,6 +45,4 @@ export interface EtcdRecording {
   steps: EtcdStep[]
   /** What the commands call each lease, by ID: `$LEASE`, or the end of a hexadecimal ID. */
   leaseNames: Record<string, string>
-  /** A pasted ID could also stand for a lease that no command uses. */
-  hasAmbiguousLease: boolean
 }

@@ -1,4 +1,4 @@
-import type { Show, Warn } from '../../scenes/scene.ts'
+import type { Show } from '../../scenes/scene.ts'
 import type { Phrase } from '../../scenes/text-types.ts'
 import type {
   TimelineCell,
@@ -41,14 +41,20 @@ function createCell(deliveries: readonly EtcdDelivery[], hasRevision: boolean): 
   return { events, missReason: hasRevision && matching.length === 0 ? 'no-match' : undefined }
 }
 
-function listRequests({ action }: EtcdStep, lanes: readonly EtcdDelivery[][]): TimelineRequest[] {
+function listRequests({ action, deliveries }: EtcdStep, watchers: readonly EtcdWatcher[]): TimelineRequest[] {
   if (action.type === 'sleep' || action.type === 'expire') return []
   if (action.type !== 'watch')
     return [{ from: { name: 'etcdctl' }, verb: action.type === 'failure' ? action.verb : action.type }]
 
-  return lanes.flatMap((deliveries, from) => {
-    const revisions = deliveries.flatMap(({ request }) => request?.startRevision ?? [])
-    return revisions.length > 0 ? { from, verb: createPhrase('watch-from', { revision: Math.min(...revisions) }) } : []
+  const starts = watchers.map(({ name }, index) => ({ name, revision: deliveries[index]!.request?.startRevision }))
+  const isShared = new Set(starts.flatMap(({ revision }) => revision ?? [])).size === 1
+
+  return groupByLane(starts, watchers).flatMap((lane, from) => {
+    const revisions = lane.flatMap(({ revision }) => revision ?? [])
+    if (revisions.length === 0) return []
+
+    const subject = isShared ? 'watch' : lane[0]!.name
+    return { from, verb: createPhrase('watch-from', { subject, revision: Math.min(...revisions) }) }
   })
 }
 
@@ -56,7 +62,7 @@ function createColumn(step: EtcdStep, { watchers }: EtcdInput, { leaseNames }: E
   const { type } = step.action
   const lanes = groupByLane(step.deliveries, watchers)
   const hasRevision = step.changes.length > 0
-  const traffic = { requests: listRequests(step, lanes), cells: lanes.map(lane => createCell(lane, hasRevision)) }
+  const traffic = { requests: listRequests(step, watchers), cells: lanes.map(lane => createCell(lane, hasRevision)) }
 
   if (!hasRevision) {
     const kind = type === 'watch' ? 'resume' : type === 'failure' ? 'failure' : 'command'
@@ -90,13 +96,7 @@ function createCaption(step: EtcdStep, { watchers }: EtcdInput, { leaseNames }: 
 }
 
 /** Shows one step for each column. */
-export function showEtcdWrites(input: EtcdInput, recording: EtcdRecording, show: Show, warn?: Warn): void {
-  if (recording.hasAmbiguousLease)
-    warn?.(
-      'writes',
-      'a pasted ID could mean several leases, and stands for the oldest. Remove the unused "lease grant"',
-    )
-
+export function showEtcdWrites(input: EtcdInput, recording: EtcdRecording, show: Show): void {
   const lanes = groupByLane(input.watchers, input.watchers).map(createLane)
   const columns = recording.steps.map(step => createColumn(step, input, recording))
 

@@ -89,11 +89,10 @@ describe('pasted commands', () => {
     expect(cards).toEqual(['2: a = {"$ref": `$5`}'])
   })
 
-  it('warns only if a pasted ID could mean an unused lease', async () => {
+  it('refuses a pasted ID that could mean an unused lease', async () => {
     const setup = ['etcdctl lease grant 30', 'etcdctl lease grant 5', 'etcdctl put a 1 --lease=aa']
 
-    expect((await playEtcdWatch({ setup, writes: ['sleep 9'] })).warnings?.[0]).toContain('several leases')
-    expect((await playEtcdWatch({ setup, writes: ['etcdctl lease revoke bb'] })).warnings).toBeUndefined()
+    await expect(playEtcdWatch({ setup, writes: ['sleep 9'] })).rejects.toThrow('several leases')
   })
 
   it('gives pasted IDs to the leases in order, and expires each in its own revision', async () => {
@@ -122,9 +121,13 @@ describe('invalid input', () => {
     ['etcdctl txn\n\n\n\nput a 1', `txn ends before 'put a 1'`],
     ['! etcdctl del a', 'the command succeeds'],
     ['sleep infinity', 'sleep needs a number'],
-    ['while true; do etcdctl put a 1; done', 'not modelled'],
   ])('refuses %j', async (command, problem) => {
     await expect(playEtcdWatch({ writes: [command] })).rejects.toThrow(`writes[0]: ${problem}`)
+  })
+
+  it('limits the steps of a loop', async () => {
+    const writes = ['for i in $(seq 37); do etcdctl put a $i; done']
+    await expect(playEtcdWatch({ writes })).rejects.toThrow('37 steps, but the limit is 36')
   })
 
   it.each([

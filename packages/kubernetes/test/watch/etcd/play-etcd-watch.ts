@@ -13,7 +13,6 @@ interface PlayedWatch {
   /** For each column and lane, as in `PUT 2, DELETE 3`. */
   cells: string[][]
   captions: string[]
-  warnings?: readonly string[]
 }
 
 export async function playEtcdWatch(input: object, language: 'en' | 'fr' = 'en'): Promise<PlayedWatch> {
@@ -33,7 +32,6 @@ export async function playEtcdWatch(input: object, language: 'en' | 'fr' = 'en')
   return {
     cards,
     cells,
-    warnings: frames[0]!.warnings,
     captions: frames.map(({ caption }) => localize(caption, TRANSLATORS[language])),
   }
 }

@@ -186,6 +186,7 @@ function requestControls(): boolean {
       :id="`${$page}/${name}`"
       v-model:is-requested="areControlsRequested"
       :options="scene.controls.options"
+      :drawings="drawings"
       :slide-step="step"
       :language="supportedLanguage"
       :is-portrait="isPortrait"

@@ -12,6 +12,7 @@ export { createPodTopologySpread, getSkew } from './src/scheduler/plugins/pod-to
 export { getSpreadConstraints, systemConstraints } from './src/scheduler/plugins/topology-spread-constraints.ts'
 export type { SchedulerProfile } from './src/scheduler/profile.ts'
 export { createSchedulerProfile } from './src/scheduler/profile.ts'
+export { schedulePod } from './src/scheduler/schedule-pod.ts'
 export type { SchedulerConfig } from './src/scheduler/scheduler.ts'
 export { createCycle, findFeasibleNodes, runScores } from './src/scheduler/scheduling-cycle.ts'
 export { selectHostIndex } from './src/scheduler/select-host.ts'

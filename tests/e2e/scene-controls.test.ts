@@ -119,6 +119,9 @@ it('opens the controls with T, and the terminal with another', async () => {
   await openSlide(page, 'scheduler')
 
   await page.keyboard.press('t')
+  await page.locator('.slide-controls .steps button').last().click()
+  await expectText(findCaption(page), 'Filter:')
+
   await findButton(page, 'Tolerate the GPU taint').click()
   await findButton(page, 'Request less CPU').click()
   await expectText(findCaption(page), 'so gpu-1 wins')

@@ -52,6 +52,7 @@ it.each([
   ['a byte order mark and CRLF', `\uFEFF${POD.replaceAll('\n', '\r\n')}`, POD],
   ['UTF-16', Buffer.from(`\uFEFF${POD}`, 'utf16le'), POD],
   ['Windows-1252', Buffer.from(POD, 'latin1'), POD],
+  ['1.2 MB', `${POD}#${'a'.repeat(1_200_000)}`, POD],
   ['several documents', `---\n${POD}---\n# Empty\n---\n${POD}`, `${POD}---\n${POD}`],
   ['a List in JSON with tabs', JSON.stringify({ kind: 'List', items: [MANIFEST] }, null, '\t'), { items: [MANIFEST] }],
 ])('strips a file with %s like a literal', async (_, content, literal) => {
@@ -69,7 +70,7 @@ it.each([
   ['pod.yaml', 'kind: *PRIVATE\n', 'pod: ./pod.yaml:1: invalid YAML: an alias'],
   ['pod.yaml', '# PRIVATE\n', 'pod: ./pod.yaml is empty'],
   ['pod.yaml', Buffer.from('kind: PRIVATE', 'utf16le'), 'Save it as UTF-8'],
-  ['pod.yaml', `${POD}#${'a'.repeat(1_000_000)}`, 'larger than 1 MB'],
+  ['pod.yaml', `${POD}#${'a'.repeat(2_000_000)}`, 'larger than 2 MB'],
   ['pod.txt', POD, 'End its name with .yaml'],
   ['secret.yaml', POD, 'suggests credentials'],
   ['.pod.yaml', POD, 'Hidden files'],

@@ -92,7 +92,7 @@ describe('the totals', () => {
     const step = readStep(playScene(scene), 'total')
 
     expect(step).toMatchObject({
-      'row/scores': expect.stringMatching(/^No taints.* \+ Spread/),
+      'row/scores': 'Same for all',
       'node-2/row/scores': '500',
     })
     expect(step.caption).toBe('node-2 wins with 638: a larger free share than the others.')

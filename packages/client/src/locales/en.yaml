@@ -112,6 +112,7 @@ scene:
       filters: '{others, plural, =0 {Filters} other {Other filters}}'
       share: '{resource, select, cpu {CPU} other {Memory}} left free'
       assumed-share: '{resource, select, cpu {CPU left (assumes 100m)} other {Memory left (assumes 200Mi)}}'
+      short-mean: Mean
       mean: 'Free resources: the mean'
       preferred-label: Preferred {name}?
       weights: Weights that match

@@ -76,7 +76,7 @@ scene:
     free: '{count, plural, one {# libre} other {# libres}}'
     percent: '{value, number} %'
     plugin: '{name, select, NodeResourcesFit {Que reste-t-il de libre ?} NodeResourcesBalancedAllocation {CPU et mémoire équilibrés ?} PodTopologySpread {Loin des autres réplicas ?} TaintToleration {Aucun taint à éviter ?} ImageLocality {Image déjà présente ?} NodeAffinity {Labels préférés ?} InterPodAffinity {Près des bons pods ?} other {Autre préférence}}'
-    plugin-heading: '{name, select, NodeResourcesFit {Libre} NodeResourcesBalancedAllocation {Équilibre} PodTopologySpread {Répartition} TaintToleration {Sans taint} ImageLocality {Image} NodeAffinity {Affinité} InterPodAffinity {Inter-pods} other {Autre}}'
+    plugin-heading: '{name, select, NodeResourcesFit {Libre} NodeResourcesBalancedAllocation {Équilibre} PodTopologySpread {Répart.} TaintToleration {Sans taint} ImageLocality {Image} NodeAffinity {Affinité} InterPodAffinity {Inter-pods} other {Autre}}'
     no-label: sans label {name}
     quantity: '{count, number} {unit, select, cpu {CPU} gpu {GPU} GiB {Gio} MiB {Mio} pods {{count, plural, one {pod} other {pods}}} other {{unit}}}'
     free-quantity: '{quantity} {count, plural, one {libre} other {libres}}'
@@ -112,6 +112,7 @@ scene:
       filters: '{others, plural, =0 {Filtres} other {Autres filtres}}'
       share: '{resource, select, cpu {CPU restant} other {Mémoire restante}}'
       assumed-share: '{resource, select, cpu {CPU restant (100m supposés)} other {Mémoire (200Mi supposés)}}'
+      short-mean: Moyenne
       mean: 'Part libre : la moyenne'
       preferred-label: 'Label {name} préféré ?'
       weights: Poids satisfaits

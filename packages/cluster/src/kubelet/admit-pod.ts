@@ -70,13 +70,18 @@ function checkPredicates({ pod, ports }: PodInfo, node: NodeInfo): PodRejection 
   return undefined
 }
 
+/** Returns the first reason why a kubelet refuses a new pod. */
+export function findPodRejection(pod: PodInfo, node: NodeInfo): PodRejection | undefined {
+  return checkResources(pod, node) ?? checkPredicates(pod, node)
+}
+
 /** Returns whether a pod may run. A new pod that may not is reported as Failed. */
 export function admitPod(kubelet: Kubelet, worker: PodWorker, context: ActorContext): boolean {
   if (worker.rejection) return false
   const [node] = kubelet.informers.nodes!.store.objects.values()
   if (wasAdmitted(worker) || !node) return true
   const nodeInfo = getNodeInfo(kubelet, node as Node)
-  const rejection = checkResources(getPodInfo(worker), nodeInfo) ?? checkPredicates(getPodInfo(worker), nodeInfo)
+  const rejection = findPodRejection(getPodInfo(worker), nodeInfo)
   if (!rejection) return true
   const { pod, uid } = worker
   const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller)

@@ -59,7 +59,10 @@ const watched: Record<string, WatchedResource> = {
 }
 
 /** Watched only once a pod uses a claim. Upstream always watches them, but most simulated clusters have none. */
-const CLAIMS_RESOURCE = 'persistentvolumeclaims'
+const watchedStorage: Record<string, WatchedResource> = {
+  persistentvolumeclaims: 'claims',
+  persistentvolumes: 'volumes',
+}
 
 const SERIES_FLUSH_INTERVAL_MS = 360_000
 
@@ -110,7 +113,7 @@ function handleChange(
 ): void {
   handleWatchEvent(
     actor.scheduler,
-    resource === CLAIMS_RESOURCE ? 'claims' : watched[resource]!,
+    watchedStorage[resource] ?? watched[resource]!,
     !object ? 'DELETED' : before ? 'MODIFIED' : 'ADDED',
     (object ?? before)!,
     now,
@@ -181,6 +184,13 @@ function handleTimer(actor: KubeSchedulerActor, name: string, context: ActorCont
   }
 }
 
+function watchStorage({ informers, connection }: KubeSchedulerActor, context: ActorContext): void {
+  for (const resource of Object.keys(watchedStorage).filter(name => !informers[name])) {
+    informers[resource] = createInformer(resource)
+    openInformer(informers[resource], connection, context)
+  }
+}
+
 /** Actor handler for kube-scheduler. */
 const handleKubeScheduler: ActorHandler<KubeSchedulerActor> = (actor, input, context) => {
   if (input.type === 'start') {
@@ -191,13 +201,8 @@ const handleKubeScheduler: ActorHandler<KubeSchedulerActor> = (actor, input, con
   const changes = handleInformerInput(actor.informers, actor.connection, input, context)
   if (changes) {
     changes.forEach(change => handleChange(actor, change, context))
-    if (
-      !actor.informers[CLAIMS_RESOURCE] &&
-      changes.some(({ resource, object }) => resource === 'pods' && object && getPodClaimNames(object as Pod).length)
-    ) {
-      actor.informers[CLAIMS_RESOURCE] = createInformer(CLAIMS_RESOURCE)
-      openInformer(actor.informers[CLAIMS_RESOURCE], actor.connection, context)
-    }
+    if (changes.some(({ resource, object }) => resource === 'pods' && object && getPodClaimNames(object as Pod).length))
+      watchStorage(actor, context)
   } else if (input.type === 'reset') {
     // The connection was reset, so pending bindings will get no response.
     Object.values(actor.bindings).forEach(({ pod }) =>

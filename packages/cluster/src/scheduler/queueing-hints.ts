@@ -39,7 +39,7 @@ function getQueueingHint(plugin: SchedulerPlugin, pod: PodInfo, event: ClusterEv
   switch (event.kind) {
     case 'node': {
       const { node, before } = event
-      if (dependsOnOtherPods(plugin)) {
+      if (dependsOnOtherPods(plugin) || plugin.name === 'VolumeBinding') {
         return (
           !before ||
           JSON.stringify([node.metadata.labels, node.spec?.taints]) !==

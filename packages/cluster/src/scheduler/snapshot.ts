@@ -3,6 +3,7 @@ import type {
   Labels,
   Namespace,
   Node,
+  NodeSelector,
   Pod,
   PodDisruptionBudget,
   ReplicaSet,
@@ -29,11 +30,19 @@ export interface RelatedObjects {
   namespaces: Namespace[]
   /** PersistentVolumeClaims. Absent until a pod uses one. */
   claims?: SchedulerClaim[]
+  /** PersistentVolumes. Absent until a pod uses a claim. */
+  volumes?: SchedulerVolume[]
 }
 
 /** The PersistentVolumeClaim fields that the scheduler reads. */
 export interface SchedulerClaim extends KubernetesObject {
+  spec?: { volumeName?: string }
   status?: { phase?: string }
+}
+
+/** The PersistentVolume fields that the scheduler reads. */
+export interface SchedulerVolume extends KubernetesObject {
+  spec?: { nodeAffinity?: { required?: NodeSelector } }
 }
 
 export interface SchedulerSnapshot extends RelatedObjects {
@@ -70,6 +79,7 @@ export function normalizeRelatedObjects(objects: Partial<RelatedObjects>): Relat
     podDisruptionBudgets: podDisruptionBudgets ?? [],
     namespaces: namespaces ?? [],
     ...(claims && { claims }),
+    ...(objects.volumes && { volumes: objects.volumes }),
   }
 }
 

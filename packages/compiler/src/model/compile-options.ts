@@ -79,10 +79,11 @@ export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'
 /**
  * Loads a text file of the article's site. Returns undefined if it is missing or not allowed, and may then pass the cause
  * and its fix to `onRefusal`. It may pass `onFound` the file's real path from the article's folder, with slashes.
+ * `maxBytes` replaces the limit of 1 MB.
  */
 export type TextLookup = (
   address: string,
-  options?: { onRefusal?: (cause: string) => void; onFound?: (path: string) => void },
+  options?: { onRefusal?: (cause: string) => void; onFound?: (path: string) => void; maxBytes?: number },
 ) => string | undefined
 
 /** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */

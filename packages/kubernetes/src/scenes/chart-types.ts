@@ -70,8 +70,8 @@ export interface NodeTaint {
   name: string
   value?: string
   effect?: string
-  /** `discourages` is a PreferNoSchedule taint that the pod doesn't tolerate. */
-  outcome: 'blocks' | 'discourages' | 'tolerated'
+  /** `discourages` is a PreferNoSchedule taint that the pod doesn't tolerate. A kubelet checks only NoExecute. */
+  outcome: 'blocks' | 'discourages' | 'tolerated' | 'unchecked'
   /** The toleration that matches it, such as `team=db` or `team Exists`. */
   toleration?: string
 }
@@ -156,6 +156,8 @@ export interface CandidateNode {
   /** The earlier replicas that are bound to it. */
   replicas?: readonly string[]
   victims?: Victims
+  /** The DaemonSet controller creates no pod for it. */
+  isIneligible?: boolean
   rejection?: Rejection
   /** Set if it is feasible. */
   score?: NodeScore
@@ -185,6 +187,8 @@ interface IncomingPod {
   tolerations?: readonly string[]
   /** Its `nodeSelector` and node affinity. */
   labelRules?: readonly LabelRule[]
+  /** The node affinity of each of its bound volumes. */
+  volumeRules?: readonly LabelRule[]
 }
 
 /** A pod's `nodeSelector`, its required node affinity, or one of its preferences. */
@@ -233,8 +237,14 @@ export interface SchedulingChart {
   /** The score plugins whose points are shown. Empty if the scheduler skipped scoring. */
   plugins: readonly { name: string; weight: number }[]
   chosen?: string
-  /** The FailedScheduling message. */
+  /** The FailedScheduling message, or the kubelet's. */
   failure?: string
+  /** The only node that is checked: by its kubelet after `nodeName`, or by the scheduler for a DaemonSet's pod. */
+  target?: { node: string; by: 'nodeName' | 'DaemonSet' }
+  /** Why the kubelet rejects the pod, such as `OutOfcpu`. */
+  failureReason?: string
+  /** The fields and kinds of the input that aren't simulated, but could change the result. */
+  ignored?: readonly string[]
 }
 
 /**

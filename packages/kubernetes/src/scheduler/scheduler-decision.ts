@@ -2,10 +2,10 @@ import type { SchedulingInput } from './input/scheduling-input.ts'
 import type { Step } from './script/explain-decision.ts'
 import type { RecordedPod, RunningPod } from './script/record-scheduling.ts'
 import { defineScene } from '#scene'
-import { shortenNames } from '../scenes/shorten-names.ts'
 import { readSchedulingInput } from './input/scheduling-input.ts'
 import { MAX_NAME_LENGTH } from './script/describe-decision.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
+import { labelPods } from './script/label-pods.ts'
 import { recordScheduling } from './script/record-scheduling.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
@@ -36,6 +36,15 @@ export default defineScene<SchedulingInput>({
     'next-only',
     'next-preempt',
     'next-pending',
+    'only-preferred',
+    'node-name',
+    'no-such-node',
+    'admission',
+    'admitted',
+    'not-admitted',
+    'daemon',
+    'daemon-filter',
+    'next-daemon',
   ],
 
   script(input, show, warn) {
@@ -66,8 +75,8 @@ export default defineScene<SchedulingInput>({
 
 /** The short form has a second replica only to show how the first one changed the totals, or keeps it off a node. */
 function selectReplicas(replicas: RecordedPod[], firstSteps: readonly Step[], isShortForm: boolean): RecordedPod[] {
-  const { stage } = firstSteps.at(-1)!.chart
-  if (stage === 'unschedulable') return []
+  const { stage, target } = firstSteps.at(-1)!.chart
+  if (stage === 'unschedulable' && !target) return []
   if (!isShortForm) return replicas
 
   const showsTotals = firstSteps.some(({ chart }) => chart.stage === 'total')
@@ -82,7 +91,7 @@ function isKeptApart({ decision }: RecordedPod): boolean {
 function shortenPodNames(records: readonly RecordedPod[]): RecordedPod[] {
   const running = records.flatMap(({ runningPods }) => runningPods.filter(({ origin }) => origin === 'pods'))
   const names = [...records, ...running].map(({ name }) => name)
-  const labels = shortenNames(names, MAX_NAME_LENGTH)
+  const labels = labelPods(names, MAX_NAME_LENGTH)
   const rename = <T extends RecordedPod | RunningPod>(pod: T): T => ({
     ...pod,
     name: labels[names.indexOf(pod.name)] ?? pod.name,

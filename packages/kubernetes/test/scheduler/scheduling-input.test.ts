@@ -20,7 +20,7 @@ const WEB = { matchLabels: { app: 'web' } }
 const SPREAD = { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector: WEB }
 
 const listWarnings = (input: object) =>
-  readSchedulingInput({ nodes: [NODE], ...input }).warnings.map(warning => warning.join(': '))
+  readSchedulingInput({ nodes: [NODE], ...input }).warnings.map(([path, message]) => `${path}: ${message}`)
 const withSpec = (spec: object) => ({ pod: createPod('web', spec) })
 const withResources = (resources: object) => withSpec({ containers: [createContainer({}, { resources })] })
 const joinDocuments = (...documents: object[]) => documents.map(document => stringify(document)).join('---\n')
@@ -77,7 +77,7 @@ describe('warnings', () => {
   const running = createPod('db', { nodeName: 'a' })
 
   it.each([
-    [withSpec({ nodeName: 'a' }), 'pod.spec.nodeName: '],
+    [withSpec({ nodeName: 'b' }), 'pod: its nodeName b is not in "nodes"'],
     [withSpec({ schedulerName: 'volcano' }), 'pod.spec.schedulerName: volcano'],
     [withSpec({ schedulingGates: [{ name: 'quota' }] }), 'pod.spec.schedulingGates: '],
     [withSpec({ runtimeClassName: 'kata' }), 'pod.spec.runtimeClassName: '],
@@ -90,7 +90,7 @@ describe('warnings', () => {
     [withResources({ requests: { [GPU]: 1 }, limits: { [GPU]: 2 } }), `Set "${GPU}: 1" in limits`],
     [
       { pod: createStatefulSet(1, {}, { volumeClaimTemplates: [{}] }) },
-      "volumeClaimTemplates: volumes aren't modelled",
+      "volumeClaimTemplates: these volumes aren't modelled",
     ],
     [{ pod: createStatefulSet(1, {}, { ordinals: { start: 3 } }) }, 'pod.spec.ordinals.start: '],
     [{ pod: createStatefulSet(1), pods: [{ name: 'web-0', node: 'a', labels: WEB.matchLabels }] }, 'already in "pods"'],
@@ -143,7 +143,7 @@ describe('errors', () => {
     [{ pod: 'web.yaml' }, 'pod: expected YAML with "key: value" lines'],
     [{ pod: 'a: 1\nb: [' }, 'pod: invalid YAML in line 2 of the string'],
     [{ pod: '&a [*a]' }, 'expected a manifest'],
-    [{ pod: { kind: 'DaemonSet' } }, 'pod: expected a Pod, a Deployment or a StatefulSet'],
+    [{ pod: { kind: 'Job' } }, 'pod: expected a Pod, a Deployment, a ReplicaSet, a StatefulSet or a DaemonSet'],
     [{ pod: { ...createStatefulSet(1), metadata: { name: 'a.b' } } }, 'pod.metadata.name: its pods would be invalid'],
     [
       { pod: createStatefulSet(2), pods: [{ name: 'web-0', node: 'node-1' }] },

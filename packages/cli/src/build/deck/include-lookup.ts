@@ -11,14 +11,15 @@ export function findIncludedFile(article: string, url: string, site = createSite
   return path && !isSecretFile(path) ? path : undefined
 }
 
-function readIncludedFile(path: string | undefined): string | { cause: string } {
+function readIncludedFile(path: string | undefined, maxBytes = MAX_ARTICLE_BYTES): string | { cause: string } {
   if (!path) return { cause: 'Check the path. Hidden files and files outside the project are never read' }
   if (isSecretFile(path))
     return { cause: 'Its name suggests credentials. Use a copy with another name and made-up values' }
 
   try {
     const bytes = readFileSync(path)
-    if (bytes.length > MAX_ARTICLE_BYTES) return { cause: 'It is larger than 1 MB. Keep only the part that you show' }
+    if (bytes.length > maxBytes)
+      return { cause: `It is larger than ${maxBytes / 1e6} MB. Keep only the part that you show` }
 
     const text = decodeIncludedText(bytes)
     return text.includes('\0') ? { cause: 'It is binary, or in an unsupported encoding. Save it as UTF-8' } : text
@@ -39,7 +40,7 @@ export function createTextLookup(article: string, site = createSiteResolver(arti
     const path = site.findInProject(url)
     if (path) options?.onFound?.(site.toRelativePath(path))
 
-    const result = readIncludedFile(path)
+    const result = readIncludedFile(path, options?.maxBytes)
     if (typeof result === 'string') return result
 
     options?.onRefusal?.(result.cause)

@@ -20,23 +20,28 @@ const daemonTolerations: readonly Toleration[] = [
   })),
 ]
 
+interface DaemonTemplate {
+  spec: Pick<DaemonSet['spec'], 'template'>
+}
+
+function listTolerations({ tolerations = [], hostNetwork }: Pod['spec']): Toleration[] {
+  const network: Toleration = {
+    key: 'node.kubernetes.io/network-unavailable',
+    operator: 'Exists',
+    effect: 'NoSchedule',
+  }
+  return [...tolerations, ...daemonTolerations, ...(hostNetwork ? [network] : [])]
+}
+
 /** Creates the pod template for one node. Node affinity pins the pod, and the scheduler binds it as usual. */
 export function createPodTemplate(
-  { spec: { template } }: DaemonSet,
+  { spec: { template } }: DaemonTemplate,
   node: string,
   labels: Record<string, string>,
 ): PodTemplateSpec {
   const { metadata, spec } = template
   const { nodeAffinity, ...affinity } = spec.affinity ?? {}
   const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }]
-  const terms = nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}]
-  const tolerations = [
-    ...(spec.tolerations ?? []),
-    ...daemonTolerations,
-    ...(spec.hostNetwork
-      ? [{ key: 'node.kubernetes.io/network-unavailable', operator: 'Exists' as const, effect: 'NoSchedule' as const }]
-      : []),
-  ]
   return {
     metadata: { ...metadata, labels: { ...metadata?.labels, ...labels } },
     spec: {
@@ -46,11 +51,11 @@ export function createPodTemplate(
         nodeAffinity: {
           ...nodeAffinity,
           requiredDuringSchedulingIgnoredDuringExecution: {
-            nodeSelectorTerms: terms.map(term => ({ ...term, matchFields })),
+            nodeSelectorTerms: [{ matchFields }],
           },
         },
       },
-      tolerations,
+      tolerations: listTolerations(spec),
     },
   }
 }
@@ -66,9 +71,12 @@ export function getTargetNodeName({ spec }: Pod): string {
 }
 
 /** Whether a pod should start on the node, and whether an existing one may keep running. */
-export function shouldRunDaemonPod({ spec }: DaemonSet, node: Node): { start: boolean; stay: boolean } {
+export function shouldRunDaemonPod({ spec }: DaemonTemplate, node: Node): { start: boolean; stay: boolean } {
   const { name = '', labels = {} } = node.metadata
-  const tolerations = [...(spec.template.spec.tolerations ?? []), ...daemonTolerations]
+  const { nodeName } = spec.template.spec
+  if (nodeName && nodeName !== name) return { start: false, stay: false }
+
+  const tolerations = listTolerations(spec.template.spec)
   const toleratesEffects = (effects: readonly Taint['effect'][]) =>
     (node.spec?.taints ?? []).every(
       taint => !effects.includes(taint.effect) || tolerations.some(toleration => toleratesTaint(toleration, taint)),

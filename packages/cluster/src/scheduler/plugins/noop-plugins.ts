@@ -3,8 +3,8 @@
 import type { SchedulerPlugin } from '../plugin-interface.ts'
 
 /**
- * Default plugins that are no-ops here, because volumes have no topology and there are no resource claims. They are
- * still listed, skipped and scored as upstream.
+ * Default plugins that are no-ops here, because volumes have only a node affinity and there are no resource claims.
+ * They are still listed, skipped and scored as upstream.
  */
 export const noopPlugins: Record<string, () => SchedulerPlugin> = {
   VolumeRestrictions: () => ({ name: 'VolumeRestrictions', preFilter: () => 'Skip', filter: () => undefined }),

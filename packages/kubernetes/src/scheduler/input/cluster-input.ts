@@ -1,7 +1,7 @@
 /** Converts the short forms of nodes and pods to manifests. Each function throws a SceneInputError. */
 import type { Node, Pod, Taint, TaintEffect } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { Resources } from './field-input.ts'
 import type { Placement } from './placement-input.ts'
 import { isValidLabelValue } from '#cluster/apiserver'
@@ -123,7 +123,7 @@ export function readPod(input: InputValue, defaultName = DEFAULT_APP): Pod {
 }
 
 /** Reads a `PodInput`. */
-export function readShortPod(input: InputValue, defaultName: string, warn: Warn): Pod {
+export function readShortPod(input: InputValue, defaultName: string, warn: InputWarn): Pod {
   rejectReplicas(input)
 
   const { fields, resources } = readShortForm(input, [
@@ -152,7 +152,7 @@ export function rejectReplicas({ value, path }: InputValue): void {
 }
 
 /** Reads a `RunningPodInput`. */
-export function readShortRunningPod(input: InputValue, warn: Warn): Pod {
+export function readShortRunningPod(input: InputValue, warn: InputWarn): Pod {
   const { fields, resources } = readShortForm(input, [
     'name',
     'node',

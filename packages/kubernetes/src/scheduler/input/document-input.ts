@@ -1,10 +1,12 @@
 /** Splits a prop into its manifests and short forms. */
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import { isObject } from '../../scenes/field-filters.ts'
 import { createInputError, readString } from '../../scenes/input.ts'
+import { SceneInputError } from '../../scenes/scene.ts'
 import { getField, readOptional } from './field-input.ts'
 import { rejectMisplacedFields } from './manifest-input.ts'
+import { STORAGE_KINDS, WORKLOAD_KINDS } from './scheduling-fields.ts'
 import { stripSchedulerProp } from './strip-scheduler-prop.ts'
 
 export interface InputDocument extends InputValue {
@@ -14,14 +16,20 @@ export interface InputDocument extends InputValue {
 
 /** Kinds that often share a file with a pod. Either they don't change where it runs, or they are checked elsewhere. */
 const HARMLESS_KINDS = [
+  ...STORAGE_KINDS,
+  'ClusterRole',
+  'ClusterRoleBinding',
   'ConfigMap',
   'Ingress',
   'Namespace',
   'NetworkPolicy',
   'PriorityClass',
+  'Role',
+  'RoleBinding',
   'Secret',
   'Service',
   'ServiceAccount',
+  'StorageClass',
 ]
 
 function flatten(input: InputValue): InputDocument[] {
@@ -33,7 +41,8 @@ function flatten(input: InputValue): InputDocument[] {
   if (Array.isArray(value.items)) return flatten(getField(input, 'items'))
 
   const kind = readOptional(getField(input, 'kind'), readString)
-  if (kind) rejectMisplacedFields(input)
+  // Workloads and volumes are checked when they are read.
+  if (kind && ![...WORKLOAD_KINDS, ...STORAGE_KINDS].includes(kind)) rejectMisplacedFields(input)
   return [{ ...input, kind }]
 }
 
@@ -46,12 +55,24 @@ export function readDocuments(input: InputValue): InputDocument[] {
 export function selectKinds(
   documents: readonly InputDocument[],
   kinds: readonly string[],
-  warn: Warn,
+  warn: InputWarn,
 ): InputDocument[] {
   const isSelected = ({ kind }: InputDocument) => kind === undefined || kinds.includes(kind)
 
   for (const { kind, path } of documents.filter(document => !isSelected(document))) {
-    if (!HARMLESS_KINDS.includes(kind!)) warn(path, `the ${kind} is ignored. Expected a ${kinds.join(' or a ')}`)
+    if (!HARMLESS_KINDS.includes(kind!)) warn(path, `the ${kind} is ignored. Expected a ${kinds.join(' or a ')}`, kind)
   }
   return documents.filter(isSelected)
+}
+
+/** Earlier releases ignored some kinds, so a mistake in one of those is a warning. */
+export function readOrIgnore<T>({ kind, path }: InputDocument, warn: InputWarn, read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (!(error instanceof SceneInputError)) throw error
+
+    warn(path, `the ${kind} is ignored. Fix ${error.message}`, kind)
+    return undefined
+  }
 }

@@ -1,7 +1,7 @@
 /** Reads the manifests of nodes and pods, after `stripSchedulerProp`. Each function throws a SceneInputError. */
 import type { Node, Pod, Taint } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { Resources } from './field-input.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { parseQuantity } from '#cluster/quantity'
@@ -106,7 +106,7 @@ export function readPodTemplate(
   input: InputValue,
   identity: Pod['metadata'],
   classes: readonly PriorityClass[],
-  warn: Warn,
+  warn: InputWarn,
 ): Pod {
   const spec = getField(input, 'spec')
 
@@ -133,7 +133,7 @@ export function readPodTemplate(
   }
 }
 
-function readContainer(input: InputValue, name: string, warn: Warn): Container {
+function readContainer(input: InputValue, name: string, warn: InputWarn): Container {
   const requests = readResources(getField(input, 'resources', 'requests'))
   const limits = readResources(getField(input, 'resources', 'limits'))
 

@@ -8,7 +8,7 @@ import type {
   Toleration,
 } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import { createInputError, readChoice, readFields, readList, readString } from '../../scenes/input.ts'
 import {
   getField,
@@ -48,7 +48,7 @@ function readTerm(input: InputValue): NodeSelectorTerm {
   return { matchExpressions, matchFields }
 }
 
-function readRequired(input: InputValue): NodeSelector {
+export function readNodeSelector(input: InputValue): NodeSelector {
   const { nodeSelectorTerms } = readFields(input, ['nodeSelectorTerms'])
   return { nodeSelectorTerms: readList(nodeSelectorTerms, 1, MAX_ITEMS).map(readTerm) }
 }
@@ -61,12 +61,12 @@ function readPreference(input: InputValue): { weight: number; preference: NodeSe
 function readNodeAffinity(input: InputValue): NodeAffinity {
   const fields = readFields(input, [REQUIRED, PREFERRED])
   return {
-    [REQUIRED]: readOptional(fields[REQUIRED], readRequired),
+    [REQUIRED]: readOptional(fields[REQUIRED], readNodeSelector),
     [PREFERRED]: readOptionalList(fields[PREFERRED], readPreference),
   }
 }
 
-function readAffinity(input: InputValue, warn: Warn): Placement['affinity'] {
+function readAffinity(input: InputValue, warn: InputWarn): Placement['affinity'] {
   const fields = readFields(input, ['nodeAffinity', 'podAffinity', 'podAntiAffinity'])
   return {
     nodeAffinity: readOptional(fields.nodeAffinity, readNodeAffinity),
@@ -76,7 +76,7 @@ function readAffinity(input: InputValue, warn: Warn): Placement['affinity'] {
 }
 
 /** Leaves out `tolerationSeconds`, which only delays an eviction. */
-function readToleration(input: InputValue, warn: Warn): Toleration {
+function readToleration(input: InputValue, warn: InputWarn): Toleration {
   const readUnlessEmpty = <T>(name: string, read: (field: InputValue) => T) => {
     const field = getField(input, name)
     return field.value === '' ? undefined : readOptional(field, read)
@@ -92,13 +92,17 @@ function readToleration(input: InputValue, warn: Warn): Toleration {
   // Not an error, because earlier releases ignored it.
   const unknown = Object.keys(input.value as object).find(name => !TOLERATION_FIELDS.includes(name))
   if (unknown)
-    warn(`${input.path}.${unknown}`, `unknown field, so it is ignored. Valid fields: ${TOLERATION_FIELDS.join(', ')}`)
+    warn(
+      `${input.path}.${unknown}`,
+      `unknown field, so it is ignored. Valid fields: ${TOLERATION_FIELDS.join(', ')}`,
+      `tolerations.${unknown}`,
+    )
 
   return { key, operator, value, effect }
 }
 
 /** Reads the placement fields of a pod's spec or short form. @throws SceneInputError */
-export function readPlacement(input: InputValue, warn: Warn): Placement {
+export function readPlacement(input: InputValue, warn: InputWarn): Placement {
   return {
     tolerations: readOptionalList(getField(input, 'tolerations'), item => readToleration(item, warn)) ?? [],
     nodeSelector: readOptional(getField(input, 'nodeSelector'), readLabels),

@@ -1,7 +1,7 @@
 /** Reads pod priorities, from a number or from a PriorityClass among the manifests. */
 import type { Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import { createInputError, readBoolean, readChoice, readString } from '../../scenes/input.ts'
 import { getField, readOptional } from './field-input.ts'
 
@@ -32,10 +32,10 @@ export function readPriority(input: InputValue): number {
 }
 
 /** An invalid one is not an error, because earlier releases ignored the field. */
-export function readShortPriority({ value, path }: InputValue, warn: Warn): number | undefined {
+export function readShortPriority({ value, path }: InputValue, warn: InputWarn): number | undefined {
   if (value === undefined || isPriority(value)) return value
 
-  warn(path, `${EXPECTED_PRIORITY}, so it is ignored`)
+  warn(path, `${EXPECTED_PRIORITY}, so it is ignored`, 'priority')
   return undefined
 }
 
@@ -58,7 +58,7 @@ export function readPriorityClass(input: InputValue): PriorityClass {
 export function readPodPriority(
   spec: InputValue,
   classes: readonly PriorityClass[],
-  warn: Warn,
+  warn: InputWarn,
 ): Pick<Pod['spec'], 'priority' | 'preemptionPolicy'> {
   const nameField = getField(spec, 'priorityClassName')
   const className = nameField.value === '' ? undefined : readOptional(nameField, readString)
@@ -68,6 +68,10 @@ export function readPodPriority(
   const priority = readOptional(getField(spec, 'priority'), readPriority) ?? found?.value
 
   if (className && priority === undefined)
-    warn(nameField.path, `the value of ${className} is unknown, so the priority is 0. Add the PriorityClass manifest`)
+    warn(
+      nameField.path,
+      `the value of ${className} is unknown, so the priority is 0. Add the PriorityClass manifest`,
+      'priorityClassName',
+    )
   return { priority, preemptionPolicy: readPreemptionPolicy(spec) ?? found?.preemptionPolicy }
 }

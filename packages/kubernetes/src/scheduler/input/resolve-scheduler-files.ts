@@ -5,10 +5,11 @@ import { isInputPath } from '#formats/files'
 import { findFieldLine, listYamlFields } from '../../deck/field-lines.ts'
 import { RE_MANIFEST_FILE, readInputFile } from '../../deck/input-files/read-input-file.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
-import { stripSchedulerProp } from './strip-scheduler-prop.ts'
+import { MAX_YAML_LENGTH, stripSchedulerProp } from './strip-scheduler-prop.ts'
 
 function readManifestFile(source: InputPath, findText: TextLookup | undefined): InputFile {
-  if (RE_MANIFEST_FILE.test(source.path)) return readInputFile(source, findText)
+  const findLargeText: TextLookup = (address, options) => findText?.(address, { ...options, maxBytes: MAX_YAML_LENGTH })
+  if (RE_MANIFEST_FILE.test(source.path)) return readInputFile(source, findLargeText)
   throw new SceneInputError(`${source.field}: ${source.path} isn't read. End its name with .yaml, .yml or .json`)
 }
 

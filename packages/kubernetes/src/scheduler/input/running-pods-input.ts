@@ -1,14 +1,14 @@
 /** Reads the `pods` prop, and selects the pods that occupy one of the input's nodes. */
 import type { Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { InputDocument } from './document-input.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { createInputError, readString } from '../../scenes/input.ts'
 import { readShortRunningPod } from './cluster-input.ts'
 import { getField, readOptional } from './field-input.ts'
 import { readIdentity, readPodTemplate } from './manifest-input.ts'
-import { isFinishedPod } from './scheduling-fields.ts'
+import { isFinishedPod, MAX_RUNNING_PODS } from './scheduling-fields.ts'
 
 /** An object with the path of the input that describes it. */
 export interface Located<T> {
@@ -16,14 +16,12 @@ export interface Located<T> {
   path: string
 }
 
-const MAX_RUNNING_PODS = 300
-
 /** @throws SceneInputError */
 export function readRunningPods(
   documents: readonly InputDocument[],
   nodeNames: readonly string[],
   classes: readonly PriorityClass[],
-  warn: Warn,
+  warn: InputWarn,
 ): Located<Pod>[] {
   const active = documents.filter(pod => !isFinishedPod(pod.value))
 
@@ -55,24 +53,29 @@ function readNodeName(pod: InputDocument): string {
 function warnAboutOmitted(
   [first, ...others]: InputDocument[],
   getReason: (pod: InputDocument) => string,
-  warn: Warn,
+  warn: InputWarn,
 ): void {
   if (!first) return
 
   const name = first.kind ? readIdentity(first).name : readString(getField(first, 'name'))
   const rest = others.length > 0 ? `. The same goes for ${others.length} more` : ''
-  warn(first.path, `the pod ${name} is left out, because ${getReason(first)}${rest}`)
+  warn(
+    first.path,
+    `the pod ${name} is left out, because ${getReason(first)}${rest}`,
+    `Pod ${name}${others.length > 0 ? ` +${others.length}` : ''}`,
+  )
 }
 
-function readPodManifest(input: InputDocument, classes: readonly PriorityClass[], warn: Warn): Pod {
+function readPodManifest(input: InputDocument, classes: readonly PriorityClass[], warn: InputWarn): Pod {
   // The API server has already merged a running pod's matchLabelKeys into its selectors.
-  const warnUnlessMerged: Warn = (path, message) => {
-    if (!path.endsWith('LabelKeys')) warn(path, message)
+  const warnUnlessMerged: InputWarn = (path, message, ignored) => {
+    if (!path.endsWith('LabelKeys')) warn(path, message, ignored)
   }
   const pod = readPodTemplate(input, readIdentity(input), classes, warnUnlessMerged)
 
   const deletion = getField(input, 'metadata', 'deletionTimestamp')
-  if (deletion.value) warn(deletion.path, `the pod ${pod.metadata.name} is terminating, but counts as running here`)
+  if (deletion.value)
+    warn(deletion.path, `the pod ${pod.metadata.name} is terminating, but counts as running here`, 'deletionTimestamp')
 
   return {
     ...pod,

@@ -16,13 +16,13 @@ export const SCHEDULER_PROPS = {
    */
   nodes: [String, Object, Array] as PropType<string | Manifest | (string | Manifest | NodeInput)[]>,
   /**
-   * The Pod, Deployment or StatefulSet to schedule, or the path of its file. The short form has any of `name`, `cpu`,
+   * The Pod or workload to schedule, or the path of its file. The short form has any of `name`, `cpu`,
    * `memory`, other resources, `labels`, `priority`, `tolerations`, `nodeSelector`, `affinity` and
    * `topologySpreadConstraints`. Defaults to the requests in snippets/web.yaml.
    */
   pod: [String, Object, Array] as PropType<string | Manifest | PodInput | (string | Manifest)[]>,
   /**
-   * The pods that already run, such as a file with the output of `kubectl get pods -A -o yaml`. The short form has
+   * The pods and workloads that already run, such as the output of `kubectl get all -A -o yaml`. The short form has
    * `name` and `node`, and optionally `cpu`, `memory`, other resources, `labels`, `priority` and `affinity`.
    */
   pods: [String, Object, Array] as PropType<string | Manifest | (string | Manifest | RunningPodInput)[]>,

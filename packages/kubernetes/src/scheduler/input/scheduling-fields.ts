@@ -20,11 +20,22 @@ export const MAX_NODES = 50
 /** Further replicas aren't scheduled. */
 export const MAX_REPLICAS = 5
 
+export const MAX_RUNNING_PODS = 300
+
+export const WORKLOAD_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']
+export const STORAGE_KINDS = ['PersistentVolume', 'PersistentVolumeClaim']
+/** What `pod` can be. Beside a kind of an earlier group, a later one is ignored, as in earlier releases. */
+export const SCHEDULED_KINDS = [['Pod', 'Deployment'], ['StatefulSet'], ['DaemonSet', 'ReplicaSet']]
+
+/** A short form has no kind. */
+export function findScheduledKinds(kinds: readonly unknown[]): string[] {
+  return SCHEDULED_KINDS.find(group => kinds.some((kind = 'Pod') => group.includes(kind as string))) ?? []
+}
+
 const FINISHED_PHASES: unknown[] = ['Succeeded', 'Failed']
 
-/** The volume sources that the scheduler's plugins read. */
+/** The volume sources that the scheduler's plugins read, apart from claims. */
 const SCHEDULED_VOLUMES = [
-  'persistentVolumeClaim',
   'ephemeral',
   'image',
   'awsElasticBlockStore',
@@ -98,8 +109,9 @@ const keepPodAffinity = keepOnlyFields({
   [REQUIRED]: keepEach(keepPodTerm),
   [PREFERRED]: keepEach(keepOnlyFields({ weight: keepScalar, podAffinityTerm: keepPodTerm })),
 })
+const keepNodeSelector = keepOnlyFields({ nodeSelectorTerms: keepEach(keepNodeTerm) })
 const keepNodeAffinity = keepOnlyFields({
-  [REQUIRED]: keepOnlyFields({ nodeSelectorTerms: keepEach(keepNodeTerm) }),
+  [REQUIRED]: keepNodeSelector,
   [PREFERRED]: keepEach(keepOnlyFields({ weight: keepScalar, preference: keepNodeTerm })),
 })
 const keepSpreadConstraint = keepOnlyFields({
@@ -136,7 +148,12 @@ const keepNewPodSpec = keepFields(
     ...keepScalars('preemptionPolicy', 'schedulerName'),
     containers: keepNewContainers,
     initContainers: keepNewContainers,
-    volumes: keepEach(keepFields(Object.fromEntries(SCHEDULED_VOLUMES.map(source => [source, redact])))),
+    volumes: keepEach(
+      keepFields({
+        ...Object.fromEntries(SCHEDULED_VOLUMES.map(source => [source, redact])),
+        persistentVolumeClaim: keepFields({ claimName: keepDigest }),
+      }),
+    ),
     resourceClaims: keepEach(redact),
     schedulingGates: keepEach(redact),
     schedulingGroup: redact,
@@ -185,6 +202,15 @@ export function isFinishedPod(pod: unknown): boolean {
   return isObject(pod) && isObject(pod.status) && FINISHED_PHASES.includes(pod.status.phase)
 }
 
+/** Such as a Deployment's old ReplicaSets. */
+export function isScaledToZero(workload: unknown): boolean {
+  return isObject(workload) && isObject(workload.spec) && workload.spec.replicas === 0
+}
+
+function keepUnlessScaledToZero(filter: FieldFilter): FieldFilter {
+  return value => (isScaledToZero(value) ? { spec: { replicas: 0 } } : filter(value))
+}
+
 function keepListedPod(pod: unknown): unknown {
   return isFinishedPod(pod) ? keepFields({ status: keepFields({ phase: keepScalar }) })(pod) : keepActivePod(pod)
 }
@@ -210,14 +236,47 @@ const keepPriorityClass = keepFields({
   metadata: keepFields({ name: keepScalar }),
 })
 
+const ZONE_LABELS = ['topology.kubernetes.io', 'failure-domain.beta.kubernetes.io'].flatMap(prefix => [
+  `${prefix}/zone`,
+  `${prefix}/region`,
+])
+
+const keepClaimName = keepFields({ name: keepDigest, namespace: keepDigest })
+const keepVolume = keepFields(
+  {
+    metadata: keepFields({
+      name: keepDigest,
+      labels: keepFields(Object.fromEntries(ZONE_LABELS.map(key => [key, redact]))),
+    }),
+    spec: keepFields(
+      { claimRef: keepClaimName, nodeAffinity: keepOnlyFields({ required: keepNodeSelector }) },
+      isMisplaced,
+    ),
+  },
+  isMisplaced,
+)
+const keepClaim = keepFields({
+  metadata: keepClaimName,
+  spec: keepFields({ volumeName: name => (name === '' ? name : keepDigest(name)), accessModes: keepStrings }),
+})
+
+/** What both `pod` and `pods` take, besides Pods. */
+const SHARED_MANIFESTS = {
+  Deployment: keepWorkload(),
+  ReplicaSet: keepWorkload(),
+  StatefulSet: keepStatefulSet,
+  DaemonSet: keepWorkload(),
+  PriorityClass: keepPriorityClass,
+  PersistentVolume: keepVolume,
+  PersistentVolumeClaim: keepClaim,
+}
+
 const SHORT_POD = { ...keepScalars('name', 'priority'), labels: keepMap }
 
 export interface PropFilters {
   shortForm: FieldFilter
   /** By kind. The first is assumed for a manifest without one, as in the API's lists. */
   manifests: Readonly<Record<string, FieldFilter>>
-  /** By kind. These are read only if the prop has no short form, Pod or Deployment. */
-  fallbacks?: Readonly<Record<string, FieldFilter>>
 }
 
 /** By prop of `<SchedulerDecision>`. */
@@ -234,11 +293,15 @@ export const SCHEDULING_FIELDS: Readonly<Record<string, PropFilters>> = {
   },
   pod: {
     shortForm: keepShortForm({ ...SHORT_POD, ...PLACEMENT }),
-    manifests: { Pod: keepNewPod, Deployment: keepWorkload(), PriorityClass: keepPriorityClass },
-    fallbacks: { StatefulSet: keepStatefulSet },
+    manifests: { Pod: keepNewPod, ...SHARED_MANIFESTS },
   },
   pods: {
     shortForm: keepShortForm({ ...SHORT_POD, node: keepScalar, affinity: PLACEMENT.affinity }),
-    manifests: { Pod: keepListedPod, PriorityClass: keepPriorityClass },
+    manifests: {
+      Pod: keepListedPod,
+      ...Object.fromEntries(
+        Object.entries(SHARED_MANIFESTS).map(([kind, filter]) => [kind, keepUnlessScaledToZero(filter)]),
+      ),
+    },
   },
 }

@@ -1,8 +1,9 @@
 /** Reads the input of `scheduler-decision`. Short forms become manifests, so nothing after this tells them apart. */
 import type { Node, Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { InputDocument } from './document-input.ts'
+import type { ListedWorkload } from './listed-workloads-input.ts'
 import type { Located } from './running-pods-input.ts'
 import type { Workload } from './workload-input.ts'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
@@ -10,12 +11,13 @@ import { isObject } from '../../scenes/field-filters.ts'
 import { createInputError, readBoolean, readFields, readInteger } from '../../scenes/input.ts'
 import { readShortNode, rejectReplicas, splitNodes } from './cluster-input.ts'
 import { readDocuments, selectKinds } from './document-input.ts'
+import { readListedWorkloads, selectsPod } from './listed-workloads-input.ts'
 import { readNodeManifest } from './manifest-input.ts'
 import { readPriorityClass } from './priority-input.ts'
 import { listReplicaNames } from './replica-names.ts'
 import { readRunningPods } from './running-pods-input.ts'
 import { SCHEDULER_PROPS } from './scheduler-props.ts'
-import { MAX_NODES, MAX_REPLICAS } from './scheduling-fields.ts'
+import { findScheduledKinds, MAX_NODES, MAX_REPLICAS, WORKLOAD_KINDS } from './scheduling-fields.ts'
 import { getOrdinal, listMembers } from './stateful-set-input.ts'
 import { readWorkload } from './workload-input.ts'
 
@@ -33,7 +35,9 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   nodes: Located<Node>[]
   /** The pods that already run. */
   pods: InputPod[]
-  warnings: Parameters<Warn>[]
+  /** Their replicas are placed before the scene starts. */
+  workloads: ListedWorkload[]
+  warnings: Parameters<InputWarn>[]
 }
 
 const FIELD_NAMES = Object.keys(SCHEDULER_PROPS) as (keyof typeof SCHEDULER_PROPS)[]
@@ -46,27 +50,44 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
 
   const fields = readFields({ value: input ?? {}, path: '' }, FIELD_NAMES)
   const warnings: SchedulingInput['warnings'] = []
-  const warn: Warn = (...warning) => warnings.push(warning)
+  const warn: InputWarn = (...warning) => warnings.push(warning)
 
   const podDocuments = readDocuments(withDefault(fields.pod, readDefaultPod))
   const runningDocuments = readDocuments(withDefault(fields.pods, () => []))
-  const listKind = (kind: string) => [...podDocuments, ...runningDocuments].filter(document => document.kind === kind)
+  const documents = [...podDocuments, ...runningDocuments]
+  const listKind = (kind: string) => documents.filter(document => document.kind === kind)
   const classes = listKind('PriorityClass').map(readPriorityClass)
 
   const document = selectWorkload(fields.pod, podDocuments, warn)
-  const { replicas, ...workload } = readWorkload(document, classes, warn)
+  const { replicas, ...workload } = readWorkload(document, { classes, documents }, warn)
   const { nodes, loads } = readNodeList(withDefault(fields.nodes, readDefaultNodes), warn)
 
   const nodeNames = nodes.map(node => node.object.metadata.name!)
-  const running = readRunningPods(selectKinds(runningDocuments, ['Pod'], warn), nodeNames, classes, warn)
+  const { nodeName } = workload.pod.spec
+  if (nodeName && !nodeNames.includes(nodeName))
+    warn(
+      document.path,
+      `its nodeName ${nodeName} is not in "nodes", so it never runs. Add the node, or remove the field`,
+    )
+
+  const selected = selectKinds(runningDocuments, ['Pod', ...WORKLOAD_KINDS], warn)
+  const running = readRunningPods(
+    selected.filter(({ kind = 'Pod' }) => kind === 'Pod'),
+    nodeNames,
+    classes,
+    warn,
+  )
+  const workloads = readListedWorkloads(selected, { ...workload, replicas }, { classes, documents }, warn)
+
   const listed = omitScheduledPod(running, workload, warn).map((pod): InputPod => ({ ...pod, origin: 'pods' }))
   const replicaNames = nameReplicas({ ...workload, replicas }, listed, message =>
     warn(`${document.path}.spec.replicas`, message),
   )
 
   // A Deployment's pods are spread whether or not they have a Service.
-  if (workload.kind === 'Pod' && listed.length > 0) {
-    for (const { path } of listKind('Service')) warn(path, "the Service is ignored, so its pods aren't spread")
+  if (workload.kind === 'Pod' && listed.length + workloads.length > 0) {
+    for (const { path } of listKind('Service'))
+      warn(path, "the Service is ignored, so its pods aren't spread", 'Service')
   }
 
   return {
@@ -76,6 +97,7 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
     replicaNames,
     nodes,
     pods: [...loads, ...listed],
+    workloads,
     warnings,
   }
 }
@@ -98,42 +120,44 @@ function withDefault(input: InputValue, readDefault: () => unknown): InputValue 
   return { ...input, value: input.value ?? readDefault() }
 }
 
-/** A StatefulSet beside another workload is ignored, as in earlier releases. */
-function selectWorkload(input: InputValue, documents: readonly InputDocument[], warn: Warn): InputDocument {
-  const hasOther = documents.some(({ kind = 'Pod' }) => ['Pod', 'Deployment'].includes(kind))
-  const [first, second] = selectKinds(documents, hasOther ? ['Pod', 'Deployment'] : ['StatefulSet'], warn)
+function selectWorkload(input: InputValue, documents: readonly InputDocument[], warn: InputWarn): InputDocument {
+  const [first, second] = selectKinds(documents, findScheduledKinds(documents.map(({ kind }) => kind)), warn)
 
   if (!first) {
     const fix = 'For another workload, write its template as a Pod'
-    throw createInputError(input, `expected a Pod, a Deployment or a StatefulSet. ${fix}`)
+    throw createInputError(input, `expected a Pod, a Deployment, a ReplicaSet, a StatefulSet or a DaemonSet. ${fix}`)
   }
   if (second) throw createInputError(second, 'only one workload is scheduled. List running pods in "pods"')
   return first
 }
 
-/** A Deployment's replicas are added to the running pods. A StatefulSet creates only those that are missing. */
-function nameReplicas(
-  { kind, pod: { metadata }, selector, replicas }: Workload,
-  running: readonly Located<Pod>[],
-  warn: (message: string) => void,
-): string[] {
+/** A Deployment's replicas are added to the running pods. Other workloads create only those that are missing. */
+function nameReplicas(workload: Workload, running: readonly Located<Pod>[], warn: (message: string) => void): string[] {
+  const {
+    kind,
+    pod: { metadata },
+    selector,
+    replicas,
+  } = workload
+  const adopted = kind === 'ReplicaSet' ? running.filter(({ object }) => selectsPod(workload, object.metadata)) : []
   const members = kind === 'StatefulSet' ? listMembers(running, metadata, selector!) : []
-  const missing = replicas - members.filter(member => getOrdinal(member, metadata)! < replicas).length
+  const missing = replicas - adopted.length - members.filter(member => getOrdinal(member, metadata)! < replicas).length
 
   if (replicas === 0) warn('with 0 replicas there is nothing to schedule, so one is shown')
-  else if (missing === 0) warn('all replicas are already in "pods", so one more is shown')
+  else if (missing <= 0) warn('all replicas are already in "pods", so one more is shown')
   if (missing > MAX_REPLICAS) warn(`only the first ${MAX_REPLICAS} of ${missing} replicas are scheduled`)
 
-  const count = Math.min(Math.max(missing, 1), MAX_REPLICAS)
+  // A DaemonSet uses as many of the names as it has nodes.
+  const count = kind === 'DaemonSet' ? MAX_REPLICAS : Math.min(Math.max(missing, 1), MAX_REPLICAS)
   const takenNames = running
     .filter(({ object }) => object.metadata.namespace === metadata.namespace)
     .map(({ object }) => object.metadata.name!)
   const firstName = kind === 'StatefulSet' ? `${metadata.name}-0` : metadata.name!
 
-  return listReplicaNames(firstName, count, takenNames, kind === 'Deployment')
+  return listReplicaNames(firstName, count, takenNames, WORKLOAD_KINDS.includes(kind) && kind !== 'StatefulSet')
 }
 
-function readNodeList(input: InputValue, warn: Warn): { nodes: Located<Node>[]; loads: InputPod[] } {
+function readNodeList(input: InputValue, warn: InputWarn): { nodes: Located<Node>[]; loads: InputPod[] } {
   const documents = selectKinds(readDocuments(input), ['Node'], warn)
   if (documents.length === 0 || documents.length > MAX_NODES) {
     const fix = documents.length > 0 ? '. Name the ones to compare: kubectl get nodes NAME NAME -o yaml' : ''
@@ -154,7 +178,11 @@ function readNodeList(input: InputValue, warn: Warn): { nodes: Located<Node>[]; 
 }
 
 /** A Pod that was copied from a cluster is in that cluster's list of pods too. */
-function omitScheduledPod(pods: Located<Pod>[], { kind, pod }: Omit<Workload, 'replicas'>, warn: Warn): Located<Pod>[] {
+function omitScheduledPod(
+  pods: Located<Pod>[],
+  { kind, pod }: Omit<Workload, 'replicas'>,
+  warn: InputWarn,
+): Located<Pod>[] {
   const { name, namespace } = pod.metadata
   const same = pods.find(({ object }) => object.metadata.name === name && object.metadata.namespace === namespace)
   if (kind !== 'Pod' || !same) return pods

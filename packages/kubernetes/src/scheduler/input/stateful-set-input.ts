@@ -1,7 +1,7 @@
 /** Reads what a StatefulSet adds to a Deployment: numbered pods, which start in order. */
 import type { LabelSelector, Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { Located } from './running-pods-input.ts'
 import { compileLabelSelector, matchesSelector } from '#cluster/objects'
 import { createInputError, readChoice } from '../../scenes/input.ts'
@@ -12,7 +12,7 @@ const MAX_NAME_LENGTH = 52
 const RE_ORDINAL = /^(.*)-(0|[1-9]\d*)$/
 
 /** Returns whether each pod waits for the one before it. @throws SceneInputError */
-export function readStatefulSetFields(input: InputValue, name: string, warn: Warn): { isOrdered: boolean } {
+export function readStatefulSetFields(input: InputValue, name: string, warn: InputWarn): { isOrdered: boolean } {
   if (name.length > MAX_NAME_LENGTH || name.includes('.')) {
     const problem = `its pods would be invalid. Use up to ${MAX_NAME_LENGTH} characters, without dots`
     throw createInputError(getField(input, 'metadata', 'name'), problem)
@@ -20,10 +20,10 @@ export function readStatefulSetFields(input: InputValue, name: string, warn: War
 
   const claims = getField(input, 'spec', 'volumeClaimTemplates')
   if (readOptionalList(claims, claim => claim)?.length)
-    warn(claims.path, "volumes aren't modelled, so these claims rule out no node and favour none")
+    warn(claims.path, "these volumes aren't modelled, so they rule out no node and favour none", 'volumeClaimTemplates')
 
   const start = getField(input, 'spec', 'ordinals', 'start')
-  if (start.value) warn(start.path, "isn't modelled, so the pods are numbered from 0")
+  if (start.value) warn(start.path, "isn't modelled, so the pods are numbered from 0", 'ordinals')
 
   const policy = getField(input, 'spec', 'podManagementPolicy')
   return { isOrdered: readOptional(policy, field => readChoice(field, ['OrderedReady', 'Parallel'])) !== 'Parallel' }

@@ -3,13 +3,11 @@ import type { PropFilters } from './scheduling-fields.ts'
 import { LineCounter, parseAllDocuments } from 'yaml'
 import { isObject, keepScalar, redact } from '../../scenes/field-filters.ts'
 import { removeIndent } from '../../scenes/remove-indent.ts'
-import { SCHEDULING_FIELDS } from './scheduling-fields.ts'
+import { findScheduledKinds, SCHEDULED_KINDS, SCHEDULING_FIELDS } from './scheduling-fields.ts'
 
-const MAX_YAML_LENGTH = 2_000_000
+export const MAX_YAML_LENGTH = 2_000_000
 /** A list of strings, each with several documents, each a List. YAML aliases could nest lists without end. */
 const MAX_DEPTH = 3
-/** A short form has no kind. */
-const WORKLOAD_KINDS: unknown[] = [undefined, 'Pod', 'Deployment']
 
 /** Returns the only document, or a list of them. Invalid text becomes a `yamlError`, which doesn't quote it. */
 function parseYaml(text: string): unknown {
@@ -56,10 +54,10 @@ function stripEntry(entry: unknown, filters: PropFilters, depth: number): unknow
   return Array.isArray(value.items) ? { items: stripAll(value.items) } : stripObject(value, filters)
 }
 
-function hasWorkload(stripped: unknown): boolean {
-  if (Array.isArray(stripped)) return stripped.some(hasWorkload)
-  if (!isObject(stripped)) return false
-  return stripped.items ? hasWorkload(stripped.items) : WORKLOAD_KINDS.includes(stripped.kind)
+function listKinds(stripped: unknown): unknown[] {
+  if (Array.isArray(stripped)) return stripped.flatMap(listKinds)
+  if (!isObject(stripped)) return []
+  return stripped.items ? listKinds(stripped.items) : [stripped.kind]
 }
 
 /**
@@ -71,7 +69,11 @@ export function stripSchedulerProp(prop: string, value: unknown): unknown {
 
   const filters = SCHEDULING_FIELDS[prop]!
   const stripped = stripEntry(value, filters, 0)
-  if (!filters.fallbacks || hasWorkload(stripped)) return stripped
+  if (prop !== 'pod') return stripped
 
-  return stripEntry(value, { ...filters, manifests: { ...filters.manifests, ...filters.fallbacks } }, 0)
+  // Of a workload that isn't scheduled, only the kind stays.
+  const scheduled = findScheduledKinds(listKinds(stripped))
+  const unread = SCHEDULED_KINDS.flat().filter(kind => !scheduled.includes(kind))
+  const manifests = Object.fromEntries(Object.entries(filters.manifests).filter(([kind]) => !unread.includes(kind)))
+  return stripEntry(value, { ...filters, manifests }, 0)
 }

@@ -8,7 +8,7 @@ import type {
   TopologySpreadConstraint,
 } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { Warn } from '../../scenes/scene.ts'
+import type { InputWarn } from './input-warn.ts'
 import { createInputError, readChoice, readFields, readInteger } from '../../scenes/input.ts'
 import { readLabelKey, readLabels, readLabelValue, readOptional, readOptionalList } from './field-input.ts'
 import { PREFERRED, REQUIRED } from './scheduling-fields.ts'
@@ -52,9 +52,9 @@ export function readLabelSelector(input: InputValue): LabelSelector {
 }
 
 /** Reads the `labelSelector` of a term or constraint, and warns about the fields that would refine it. */
-function readPodSelector(input: InputValue, refinements: InputValue[], warn: Warn): LabelSelector {
+function readPodSelector(input: InputValue, refinements: InputValue[], warn: InputWarn): LabelSelector {
   for (const { path } of refinements.filter(({ value }) => value !== undefined))
-    warn(path, "isn't modelled, so only labelSelector counts. Add these labels to it")
+    warn(path, "isn't modelled, so only labelSelector counts. Add these labels to it", path.split('.').at(-1))
 
   if (input.value !== undefined) return readLabelSelector(input)
 
@@ -65,16 +65,20 @@ function readPodSelector(input: InputValue, refinements: InputValue[], warn: War
   return MATCH_NOTHING
 }
 
-function readNamespaceSelector(input: InputValue, warn: Warn): LabelSelector {
+function readNamespaceSelector(input: InputValue, warn: InputWarn): LabelSelector {
   const selector = readLabelSelector(input)
   const keys = [...Object.keys(selector.matchLabels ?? {}), ...(selector.matchExpressions ?? []).map(({ key }) => key)]
 
   if (keys.some(key => key !== NAMESPACE_LABEL))
-    warn(input.path, `namespaces have no label here except ${NAMESPACE_LABEL}. List them in "namespaces"`)
+    warn(
+      input.path,
+      `namespaces have no label here except ${NAMESPACE_LABEL}. List them in "namespaces"`,
+      'namespaceSelector',
+    )
   return selector
 }
 
-function readAffinityTerm(input: InputValue, warn: Warn): PodAffinityTerm {
+function readAffinityTerm(input: InputValue, warn: InputWarn): PodAffinityTerm {
   const fields = readFields(input, [
     'topologyKey',
     'labelSelector',
@@ -93,7 +97,7 @@ function readAffinityTerm(input: InputValue, warn: Warn): PodAffinityTerm {
 }
 
 /** Reads `podAffinity` or `podAntiAffinity`. */
-export function readPodAffinity(input: InputValue, warn: Warn): PodAffinity {
+export function readPodAffinity(input: InputValue, warn: InputWarn): PodAffinity {
   const fields = readFields(input, [REQUIRED, PREFERRED])
 
   return {
@@ -105,7 +109,7 @@ export function readPodAffinity(input: InputValue, warn: Warn): PodAffinity {
   }
 }
 
-function readSpreadConstraint(input: InputValue, warn: Warn): TopologySpreadConstraint {
+function readSpreadConstraint(input: InputValue, warn: InputWarn): TopologySpreadConstraint {
   const fields = readFields(input, [
     'maxSkew',
     'topologyKey',
@@ -134,7 +138,7 @@ function readSpreadConstraint(input: InputValue, warn: Warn): TopologySpreadCons
   }
 }
 
-export function readSpreadConstraints(input: InputValue, warn: Warn): TopologySpreadConstraint[] | undefined {
+export function readSpreadConstraints(input: InputValue, warn: InputWarn): TopologySpreadConstraint[] | undefined {
   const constraints = readOptionalList(input, item => readSpreadConstraint(item, warn))
   const keys = (constraints ?? []).map(({ topologyKey, whenUnsatisfiable }) => `${topologyKey} ${whenUnsatisfiable}`)
 

@@ -1,5 +1,5 @@
 import type { ChartCanvas, LabelStyle } from '../../view/draw/charts/chart-builder.ts'
-/** The FailedScheduling event that the scheduler writes when no node fits. */
+/** The FailedScheduling event that the scheduler writes when no node fits, or the kubelet's rejection. */
 import type { Box } from '../../view/draw/shapes.ts'
 import { createBox, createLabel, fillBox, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { slideIn } from '../../view/draw/charts/motion-presets.ts'
@@ -9,12 +9,12 @@ import { LINE_HEIGHT } from './theme.ts'
 import { WRITTEN_AT } from './timing.ts'
 
 export interface FailureMessage {
+  reason: string
   lines: string[]
   /** How many of the table's rows it takes. */
   rowCount: number
 }
 
-const REASON = 'FailedScheduling'
 const STYLE: LabelStyle = { size: 18 }
 const REASON_STYLE: LabelStyle = { ...STYLE, weight: 700, fill: red }
 const PADDING = { x: 12, y: 5, baseline: 17 }
@@ -25,11 +25,15 @@ const MAX_LINES = { twoRows: 2, threeRows: 4 }
 const MAX_PORTRAIT_HEIGHT = 700
 const SLIDE_DISTANCE = 20
 
-export function wrapFailure({ width, isPortrait }: ChartCanvas, message: string): FailureMessage {
-  const lines = wrapAnywhere(`${REASON} ${message}`, width - 2 * PADDING.x - WRAP_MARGIN, STYLE)
-  if (isPortrait) return { lines, rowCount: 0 }
+export function wrapFailure(
+  { width, isPortrait }: ChartCanvas,
+  message: string,
+  reason = 'FailedScheduling',
+): FailureMessage {
+  const lines = wrapAnywhere(`${reason} ${message}`, width - 2 * PADDING.x - WRAP_MARGIN, STYLE)
+  if (isPortrait) return { reason, lines, rowCount: 0 }
 
-  return { lines: clampLines(lines, MAX_LINES.threeRows), rowCount: lines.length > MAX_LINES.twoRows ? 3 : 2 }
+  return { reason, lines: clampLines(lines, MAX_LINES.threeRows), rowCount: lines.length > MAX_LINES.twoRows ? 3 : 2 }
 }
 
 export function drawFailure(canvas: ChartCanvas, message: FailureMessage, { x, y, w }: Omit<Box, 'h'>): void {
@@ -41,11 +45,11 @@ export function drawFailure(canvas: ChartCanvas, message: FailureMessage, { x, y
 
   const shapes = [
     fillBox(box, { fill: paper, stroke: red, width: 2 }),
-    createLabel(left, getBaseline(0), REASON, REASON_STYLE),
+    createLabel(left, getBaseline(0), message.reason, REASON_STYLE),
     createLabel(
-      left + measureLabel(`${REASON}  `, REASON_STYLE),
+      left + measureLabel(`${message.reason}  `, REASON_STYLE),
       getBaseline(0),
-      lines[0]!.slice(REASON.length + 1),
+      lines[0]!.slice(message.reason.length + 1),
       STYLE,
     ),
     lines.slice(1).map((line, row) => createLabel(left, getBaseline(row + 1), line, STYLE)),

@@ -12,12 +12,15 @@ import type {
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { Cell, FilterRow, Row } from './row-types.ts'
 import {
+  ADMISSION_ORDER,
   FILTER_ORDER,
   getRejection,
+  isAdmission,
   NODE_UNSCHEDULABLE,
   parseShortages,
   PLUGIN_BY_RULE,
   stripPrefix,
+  VOLUME_BINDING,
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
 import { listNameTexts } from './text.ts'
@@ -30,6 +33,7 @@ export function listFilterRows(t: Translate, chart: SchedulingChart, labels: Lab
     ...listTaintRows(t, chart),
     ...(labels ? [createLabelRow(t, labels)] : []),
     ...listShortResources(chart).map(resource => createResourceRow(t, resource)),
+    ...(chart.pod.volumeRules?.length ? [createVolumeRow(t)] : []),
     ...(chart.podRules ?? []).flatMap((rule, index) => (rule.isRequired ? createPodRuleRow(t, rule, index) : [])),
   ]
   const plugins = new Set(chart.nodes.flatMap(node => getRejection(node)?.plugin ?? []))
@@ -38,23 +42,30 @@ export function listFilterRows(t: Translate, chart: SchedulingChart, labels: Lab
 
   // With nothing in the way, the pod's request is still compared.
   const hasRequest = chart.nodes[0]!.resource.request > 0
-  if (rows.length === 0) rows.push(createResourceRow(t, hasRequest ? chart.nodes[0]!.resource : getPodCount(chart)))
+  const needsResourceRow = chart.target ? !rows.some(row => row.plugin === RESOURCES_FIT) : rows.length === 0
+  if (needsResourceRow) rows.push(createResourceRow(t, hasRequest ? chart.nodes[0]!.resource : getPodCount(chart)))
 
-  return rows.sort((a, b) => getRank(a.plugin) - getRank(b.plugin)).map(row => skipAfterRejection(t, row))
+  return rows
+    .filter(({ plugin }) => !isAdmission(chart) || ADMISSION_ORDER.includes(plugin))
+    .sort((a, b) => getRank(chart, a.plugin) - getRank(chart, b.plugin))
+    .map(row => skipAfterRejection(t, chart, row))
 }
 
-function getRank(plugin: string): number {
-  return FILTER_ORDER.includes(plugin) ? FILTER_ORDER.indexOf(plugin) : FILTER_ORDER.length
+function getRank(chart: SchedulingChart, plugin: string): number {
+  const order = isAdmission(chart) ? ADMISSION_ORDER : FILTER_ORDER
+  return order.includes(plugin) ? order.indexOf(plugin) : order.length
 }
 
 /** The scheduler stops at a node's first rejection. Labels have a step of their own, which compares every node. */
-function skipAfterRejection(t: Translate, row: FilterRow): FilterRow {
+function skipAfterRejection(t: Translate, chart: SchedulingChart, row: FilterRow): FilterRow {
   if (row.id === 'labels') return row
 
   const isSkipped = (node: CandidateNode) => {
     const rejection = getRejection(node)
     if (!rejection) return node.victims !== undefined
-    return rejection.isPreFilter ? row.plugin !== rejection.plugin : getRank(rejection.plugin) < getRank(row.plugin)
+    return rejection.isPreFilter
+      ? row.plugin !== rejection.plugin
+      : getRank(chart, rejection.plugin) < getRank(chart, row.plugin)
   }
 
   return {
@@ -87,6 +98,17 @@ function createPluginRow(t: Translate, plugin: string): FilterRow {
   }
 }
 
+function createVolumeRow(t: Translate): FilterRow {
+  return {
+    id: VOLUME_BINDING,
+    plugin: VOLUME_BINDING,
+    labels: [t('row.volume')],
+    fields: ['volumes'],
+    getCell: node =>
+      getRejection(node)?.plugin === VOLUME_BINDING ? createVerdict(false, [t('elsewhere'), '']) : createVerdict(true),
+  }
+}
+
 function formatTaint({ name, value }: NodeTaint): string {
   return stripPrefix(name) + (value ? `=${value}` : '')
 }
@@ -115,6 +137,7 @@ function listTaintRows(t: Translate, chart: SchedulingChart): FilterRow[] {
 
   const getCell = ({ taint }: CandidateNode) => {
     if (!taint || taint.outcome === 'discourages') return createVerdict(true)
+    if (taint.outcome === 'unchecked') return createVerdict(true, [t('unchecked', { effect: taint.effect! }), ''])
 
     const texts = listTaintTexts(chart, taint)
     return taint.outcome === 'blocks'
@@ -122,7 +145,15 @@ function listTaintRows(t: Translate, chart: SchedulingChart): FilterRow[] {
       : createVerdict(true, [t('is-tolerated', { name: formatTaint(taint) }), formatTaint(taint), texts.at(-1)!])
   }
 
-  return [{ id: 'taints', plugin: TAINT_TOLERATION, labels: [t('row.taints')], fields: ['tolerations'], getCell }]
+  return [
+    {
+      id: 'taints',
+      plugin: TAINT_TOLERATION,
+      labels: [t(isAdmission(chart) ? 'row.no-execute' : 'row.taints')],
+      fields: ['tolerations'],
+      getCell,
+    },
+  ]
 }
 
 function createLabelRow(t: Translate, comparison: LabelComparison): FilterRow {

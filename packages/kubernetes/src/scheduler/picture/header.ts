@@ -12,8 +12,9 @@ import {
 } from '../../view/draw/charts/chart-builder.ts'
 import { LEAD, wipe } from '../../view/draw/charts/motion-presets.ts'
 import { createPath, createSymbol, getActorId, getColour } from '../../view/draw/shapes.ts'
+import { isAdmission } from '../script/scheduler-filters.ts'
 import { drawPluginNames } from './plugin-names.ts'
-import { ACCENT, ACCENT_TINT, ON_ACCENT } from './theme.ts'
+import { ACCENT } from './theme.ts'
 import { WRITE_SENT_AT } from './timing.ts'
 
 type Point = [x: number, y: number]
@@ -39,8 +40,10 @@ export function drawHeader(canvas: ChartCanvas, chart: SchedulingChart, area: Bo
     drawComponentBox('kube-apiserver', apiServer, false).shape,
     createName('kube-apiserver', apiServer),
   ])
-  canvas.add('kube-scheduler', scheduler, createName('kube-scheduler', scheduler))
-  drawPhases(canvas, chart, phases)
+
+  const program = isAdmission(chart) ? 'kubelet' : 'kube-scheduler'
+  canvas.add(program, scheduler, createName(program, scheduler))
+  drawPhases(canvas, chart, program, phases)
   drawPluginNames(canvas, chart, createBox(area.x, phases.y + phases.h, area.w, area.h - HEADER_SPACE.h - cardHeight))
   drawMessage(
     canvas,
@@ -66,18 +69,24 @@ function getPhase({ stage, chosen }: SchedulingChart): string {
   return stage === 'preferred' || stage === 'total' ? 'score' : stage
 }
 
-function drawPhases(canvas: ChartCanvas, chart: SchedulingChart, area: Box): void {
-  const phases = ['filter', chart.nodes.some(node => node.victims) ? 'preempt' : 'score', 'bind']
+function drawPhases(canvas: ChartCanvas, chart: SchedulingChart, program: Writer, area: Box): void {
+  const middle = chart.nodes.some(node => node.victims) ? 'preempt' : 'score'
+  const phases = program === 'kubelet' ? ['filter', 'bind'] : ['filter', middle, 'bind']
+  const colour = getColour(program)
   const spacing = (area.w - CHEVRON.overlap) / phases.length
 
   for (const [index, name] of phases.entries()) {
     const isCurrent = name === getPhase(chart)
     const box = createBox(area.x + index * spacing, area.y, spacing + CHEVRON.overlap, area.h)
-    const labelStyle = { weight: 650, fill: isCurrent ? ON_ACCENT : ACCENT, maxWidth: box.w - 2 * CHEVRON.padding }
+    const labelStyle = {
+      weight: 650,
+      fill: isCurrent ? getColour(program, 'on') : colour,
+      maxWidth: box.w - 2 * CHEVRON.padding,
+    }
 
     canvas.add(`stage/${name}`, box, [
-      createPath(getChevronPathData(box, index > 0), { fill: isCurrent ? ACCENT : ACCENT_TINT }),
-      centreLabel(box, canvas.t(`stage.${name}`), labelStyle),
+      createPath(getChevronPathData(box, index > 0), { fill: isCurrent ? colour : getColour(program, 'soft') }),
+      centreLabel(box, canvas.t(`${program === 'kubelet' ? 'kubelet-stage' : 'stage'}.${name}`), labelStyle),
     ])
   }
 }

@@ -9,9 +9,10 @@ import type { Lane, Layout } from './layout.ts'
 import type { Table } from './rows.ts'
 import { centreLabel, createBox, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
-import { raised, soft } from '../../view/draw/shapes.ts'
+import { getBoundingBox, raised, soft } from '../../view/draw/shapes.ts'
 import { findGroupingRule, stripPrefix } from '../script/scheduler-filters.ts'
 import { drawHeader } from './header.ts'
+import { drawIgnoredNote } from './ignored-note.ts'
 import { drawJar } from './jars.ts'
 import { planScene } from './plan-scene.ts'
 import { drawPodCard, getCardHeight } from './pod-card.ts'
@@ -24,8 +25,9 @@ const WINNER_PADDING = 4
 const WINNER_STAGES: readonly SchedulingChart['stage'][] = ['total', 'preempt', 'bind', 'next']
 
 export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart, frames: readonly LocalizedFrame[]): void {
-  const { tables, layout, content, scale } = planScene(canvas, frames)
+  const { tables, layout, cards, scale } = planScene(canvas, frames)
   const table = tables.get(chart)!
+  const content = cards.get(chart)!
 
   // The first step shows the rules that the author wrote, and what the filters will compare.
   const ruleIds = content.fields.filter(({ isRequest }) => !isRequest).map(({ id }) => id)
@@ -33,6 +35,7 @@ export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart, fram
   const card = drawHeader(canvas, chart, layout.header, getCardHeight(content))
   drawPodCard(canvas, chart, content, highlighted, card)
 
+  if (layout.note) drawIgnoredNote(canvas, chart, layout.note)
   drawGroups(canvas, chart, layout)
   drawSummary(canvas, chart, layout)
   drawTable(canvas, chart, table, layout)
@@ -69,12 +72,12 @@ function drawGroups(canvas: ChartCanvas, chart: SchedulingChart, { groups }: Lay
   }
 }
 
-function drawSummary(canvas: ChartCanvas, { nodes, stage }: SchedulingChart, { summary }: Layout): void {
+function drawSummary(canvas: ChartCanvas, { nodes, stage, target }: SchedulingChart, { summary }: Layout): void {
   if (!summary) return
 
   const others = nodes.filter(node => node.isHidden)
   const rejected = others.filter(node => node.rejection).length
-  const isFiltered = stage !== 'pending' && stage !== 'required'
+  const isFiltered = !target && stage !== 'pending' && stage !== 'required'
   const text = canvas.t(isFiltered ? 'more-filtered' : 'more-nodes', { count: others.length, rejected })
   canvas.add('summary', summary, [centreLabel(summary, text, { fill: soft })], isFiltered && fadeIn(LEAD))
 }
@@ -89,7 +92,9 @@ function drawWinner(
 ): void {
   const cells = layout.getRowBox(lane.cells, table, 0, table.rows.length)
   const top = Math.max(CANVAS_MARGIN, jarTop - WINNER_PADDING)
-  const box = createBox(cells.x, top, cells.w, cells.y + cells.h - top)
+  const box = lane.rowLabel
+    ? getBoundingBox([lane.rowLabel, cells])
+    : createBox(cells.x, top, cells.w, cells.y + cells.h - top)
   const outline = fillBox(box, { r: 10, fill: 'none', stroke: ACCENT, width: 2.5 })
   canvas.add(`${lane.name}/chosen`, box, [outline], fadeIn(getRowTime(chart, table.rows.length)))
 }

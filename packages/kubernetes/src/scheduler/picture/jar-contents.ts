@@ -62,7 +62,7 @@ const CLOSING_PLUGINS = [NODE_UNSCHEDULABLE, TAINT_TOLERATION]
 export function isDecidedByResources(charts: readonly SchedulingChart[]): boolean {
   const rejections = charts.flatMap(({ nodes }) => nodes.flatMap(node => getRejection(node)?.plugin ?? []))
   if (rejections.includes(RESOURCES_FIT)) return true
-  if (charts.some(({ podRules }) => podRules?.length)) return false
+  if (charts.some(({ podRules, target }) => target || podRules?.length)) return false
 
   const deciding = findDecidingAdvantage(charts[0]!)?.plugin
   return deciding ? deciding === RESOURCES_FIT || deciding === BALANCED_ALLOCATION : rejections.length === 0
@@ -94,12 +94,16 @@ export function listJarContents(
       : item,
   )
 
-  // On top of a pod that sticks out, a lid would suggest that it fits, and the capacity that it is that large.
+  // On top of a pod that sticks out, a lid would suggest that it fits, and a bare capacity that it is that large.
   const sticksOut = unit !== undefined && items.some(({ kind, to }) => kind === 'refused' && to > rim)
   const above = sticksOut ? [] : listLids(canvas, chart, node)
   const capacity = canvas.t('quantity', { unit: unitName, count: allocatable })
-  if (unit !== undefined && !canvas.isPortrait && !sticksOut)
-    above.push({ id: 'capacity', kind: 'capacity', texts: [capacity] })
+  if (unit !== undefined && !canvas.isPortrait)
+    above.push({
+      id: 'capacity',
+      kind: 'capacity',
+      texts: [sticksOut ? canvas.t('maximum', { quantity: capacity }) : capacity],
+    })
   if (evicted.length > 0) above.push({ id: 'victims', kind: 'evicted', texts: listPodTexts(canvas, chart, evicted) })
 
   const labelled = stack(items, listLabels(canvas, items))
@@ -149,7 +153,7 @@ function getKind({ victims }: CandidateNode, { isMatch, isVictim }: NodePod): Ja
 
 function listPodTexts({ t }: ChartCanvas, chart: SchedulingChart, pods: readonly NodePod[]): string[] {
   const names = pods.flatMap(({ name }) => name ?? [])
-  if (names.length < pods.length) return [t('requested')]
+  if (names.length < pods.length) return [t('requested'), t('others')]
 
   const [{ name, priority }] = pods as [NodePod]
   const hasPriority = pods.length === 1 && (chart.pod.priority || priority)
@@ -247,6 +251,7 @@ function createIncomingBlock(
 /** The pod is tried on each open node. It stays on those that are still in the running, or that explain its failure. */
 function getIncomingKind(chart: SchedulingChart, node: CandidateNode): JarItem['kind'] | undefined {
   if (isBoundTo(chart, node)) return 'bound'
+  if (chart.target && node.name !== chart.target.node) return undefined
   if (chart.stage === 'pending' || chart.stage === 'required' || node.victims) return undefined
   if (!node.rejection) return chart.stage === 'bind' || chart.stage === 'next' ? undefined : 'trial'
 

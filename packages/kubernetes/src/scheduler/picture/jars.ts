@@ -155,6 +155,7 @@ function drawName(
 
   const labels = lines.map((line, row) => centreLabel({ ...box, y: box.y + row * height, h: height }, line, style))
   canvas.add(`${name}/name`, box, labels, motion)
+  if (lane.rowLabel) canvas.add(`${name}/row-name`, lane.rowLabel, [centreLabel(lane.rowLabel, label, style)], motion)
 }
 
 function createItem({ kind, texts, isBlank, isLabel }: JarItem, box: Box): Shape[] {

@@ -7,6 +7,7 @@ import { createBox, measureLabel } from '../../view/draw/charts/chart-builder.ts
 import { getBoundingBox } from '../../view/draw/shapes.ts'
 import { VIEW_SIZE } from '../../view/draw/view-size.ts'
 import { findGroupingRule, getDomain } from '../script/scheduler-filters.ts'
+import { NOTE_HEIGHT } from './ignored-note.ts'
 import { wrapAnywhere } from './text.ts'
 import { CANVAS_MARGIN, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
 
@@ -17,6 +18,8 @@ export interface Lane {
   label: Box
   /** Has one cell for each row. */
   cells: Box
+  /** Repeats the name beside the cells, if they are apart from the jar. */
+  rowLabel?: Box
 }
 
 export interface Layout {
@@ -29,6 +32,8 @@ export interface Layout {
   groups: { name: string; title: Box; box: Box }[]
   /** Counts the nodes that aren't drawn. */
   summary?: Box
+  /** Names the ignored input. */
+  note?: Box
   /** Returns the part of `headings` or of a lane's `cells` that some rows take. */
   getRowBox: (area: Box, table: Table, index: number, count?: number) => Box
   /** Returns the y coordinate below a table. */
@@ -36,21 +41,24 @@ export interface Layout {
 }
 
 const ROW = { height: 34, minCount: 2 }
-/** By the number of nodes. */
+/** The least, by the number of nodes. */
 const HEADER_WIDTHS = [340, 340, 340, 340, 300, 264]
+const MAX_HEADER_WIDTH = 480
+/** What a node keeps when the pod's card needs more room. */
+const MIN_LANE_WIDTH = { empty: 124, occupied: 160 }
 const HEADER_GAP = 6
 const TITLE_HEIGHT = 26
 const LABEL_MARGIN = 5
 const MAX_NAME_LINES = 2
 const GROUP_GAP = 4
-const PORTRAIT = { headings: 44, jar: 30, cells: 28, gap: 2, maxNameWidth: 150, nameGap: 10 }
+const PORTRAIT = { headings: 44, jar: 30, cells: 28, gap: 2, maxNameWidth: 150, nameGap: 10, minColumnWidth: 72 }
 
-/** `portraitHeader` is the header's height on a phone. On a slide, the table decides it. */
+/** `header` has the width that the header asks for on a slide, and its height on a phone. */
 export function layOutChart(
   canvas: ChartCanvas,
   chart: SchedulingChart,
   tables: readonly Table[],
-  portraitHeader: number,
+  header: Pick<Box, 'w' | 'h'>,
 ): Layout {
   const drawn = chart.nodes.filter(node => !node.isHidden)
   const getGroupIndex = (node: CandidateNode) =>
@@ -62,9 +70,48 @@ export function layOutChart(
     start: domains.indexOf(domain),
     end: domains.lastIndexOf(domain) + 1,
   }))
-  const content = { nodes, groups, hasSummary: nodes.length < chart.nodes.length }
+  const content = {
+    nodes,
+    groups,
+    hasSummary: nodes.length < chart.nodes.length,
+    noteHeight: chart.ignored ? NOTE_HEIGHT : 0,
+  }
 
-  return canvas.isPortrait ? layOutRows(canvas.width, content, portraitHeader) : layOutColumns(content, tables)
+  if (!canvas.isPortrait) return layOutColumns(content, tables, getHeaderWidth(nodes, header.w))
+
+  return separateTable(layOutRows(canvas.width, content, header.h), tables)
+}
+
+function getHeaderWidth(nodes: readonly CandidateNode[], wanted: number): number {
+  const isEmpty = nodes.every(({ occupants, taint }) => !occupants?.length && !taint)
+  const nameWidths = nodes.map(({ label }) => measureLabel(label, NODE_NAME_STYLE) + 2 * LABEL_MARGIN)
+  const laneWidth = Math.max(MIN_LANE_WIDTH[isEmpty ? 'empty' : 'occupied'], ...nameWidths)
+  const available = Math.floor(VIEW_SIZE.width - HEADER_GAP - nodes.length * laneWidth)
+
+  return Math.max(HEADER_WIDTHS[nodes.length]!, Math.min(wanted, available, MAX_HEADER_WIDTH))
+}
+
+/** Moves a phone's jars above the table, so that each heading is right above its numbers. Long names leave no room. */
+function separateTable(layout: Layout, tables: readonly Table[]): Layout {
+  const { headings, lanes, groups } = layout
+  const indent = lanes[0]!.label.w - PORTRAIT.nameGap
+  const columns = { x: headings.x + indent, w: headings.w - indent }
+  if (groups.length > 0 || tables.some(({ rows }) => rows.length * PORTRAIT.minColumnWidth > columns.w)) return layout
+
+  const tableTop = headings.y + lanes.length * (PORTRAIT.jar + PORTRAIT.gap)
+  const moveLane = ({ name, jar, label, cells }: Lane, index: number): Lane => {
+    const y = headings.y + GROUP_GAP + index * (PORTRAIT.jar + PORTRAIT.gap)
+    const row = { ...cells, y: tableTop + headings.h + index * cells.h }
+    return {
+      name,
+      jar: { ...jar, y },
+      label: { ...label, y, w: indent },
+      rowLabel: { ...row, w: indent },
+      cells: { ...row, ...columns },
+    }
+  }
+
+  return { ...layout, headings: { ...headings, ...columns, y: tableTop }, lanes: lanes.map(moveLane) }
 }
 
 interface Content {
@@ -72,6 +119,7 @@ interface Content {
   /** Ranges of `nodes`. */
   groups: readonly { start: number; end: number }[]
   hasSummary: boolean
+  noteHeight: number
 }
 
 export function wrapNodeName(label: string, width: number): string[] {
@@ -79,15 +127,18 @@ export function wrapNodeName(label: string, width: number): string[] {
   return lines.length > MAX_NAME_LINES ? [lines[0]!, lines.slice(1).join('')] : lines
 }
 
-function layOutColumns({ nodes, groups, hasSummary }: Content, tables: readonly Table[]): Layout {
+function layOutColumns(
+  { nodes, groups, hasSummary, noteHeight }: Content,
+  tables: readonly Table[],
+  headerWidth: number,
+): Layout {
   const rowCount = Math.max(ROW.minCount, ...tables.map(({ rows, failure }) => rows.length + (failure?.rowCount ?? 0)))
   const tableHeight = rowCount * ROW.height
   const tableTop = VIEW_SIZE.height - CANVAS_MARGIN - tableHeight
 
-  const headerWidth = HEADER_WIDTHS[nodes.length]!
   const left = headerWidth + HEADER_GAP
   const width = (VIEW_SIZE.width - CANVAS_MARGIN - left) / nodes.length
-  const groupTop = CANVAS_MARGIN + (hasSummary ? TITLE_HEIGHT : 0)
+  const groupTop = CANVAS_MARGIN + noteHeight + (hasSummary ? TITLE_HEIGHT : 0)
   const jarTop = groupTop + (groups.length > 0 ? TITLE_HEIGHT + GROUP_GAP : 0)
   const labelHeight = Math.max(...nodes.map(({ label }) => wrapNodeName(label, width).length)) * LINE_HEIGHT
   const labelTop = tableTop - LABEL_MARGIN - labelHeight
@@ -106,18 +157,23 @@ function layOutColumns({ nodes, groups, hasSummary }: Content, tables: readonly 
       const box = createBox(x, groupTop, (end - start) * width - GROUP_GAP, tableTop - GROUP_GAP / 2 - groupTop)
       return { name: nodes[start]!.name, box, title: { ...box, y: box.y + GROUP_GAP / 2, h: TITLE_HEIGHT } }
     }),
-    summary: hasSummary ? createBox(left, 0, width * nodes.length, TITLE_HEIGHT) : undefined,
+    note: noteHeight ? createBox(left, CANVAS_MARGIN, width * nodes.length, noteHeight) : undefined,
+    summary: hasSummary ? createBox(left, noteHeight, width * nodes.length, TITLE_HEIGHT) : undefined,
     getRowBox: ({ x, y, w }, _, index, count = 1) => createBox(x, y + index * ROW.height, w, count * ROW.height),
     getBottom: ({ rows }) => tableTop + rows.length * ROW.height,
   }
 }
 
-function layOutRows(canvasWidth: number, { nodes, groups, hasSummary }: Content, headerHeight: number): Layout {
+function layOutRows(
+  canvasWidth: number,
+  { nodes, groups, hasSummary, noteHeight }: Content,
+  headerHeight: number,
+): Layout {
   const left = CANVAS_MARGIN
   const width = canvasWidth - 2 * CANVAS_MARGIN
   const widestName = Math.max(...nodes.map(({ label }) => measureLabel(label, NODE_NAME_STYLE)))
   const nameWidth = Math.min(PORTRAIT.maxNameWidth, widestName) + 2 * PORTRAIT.nameGap
-  const headings = createBox(left, headerHeight + PORTRAIT.gap, width, PORTRAIT.headings)
+  const headings = createBox(left, noteHeight + headerHeight + PORTRAIT.gap, width, PORTRAIT.headings)
 
   const laneHeight = PORTRAIT.jar + PORTRAIT.cells + PORTRAIT.gap
   const getTop = (index: number) =>
@@ -136,7 +192,8 @@ function layOutRows(canvasWidth: number, { nodes, groups, hasSummary }: Content,
   const bottom = getTop(nodes.length - 1) + laneHeight
 
   return {
-    header: createBox(left, CANVAS_MARGIN, width, headerHeight),
+    note: noteHeight ? createBox(left, CANVAS_MARGIN, width, noteHeight) : undefined,
+    header: createBox(left, CANVAS_MARGIN + noteHeight, width, headerHeight),
     headings,
     lanes,
     groups: groups.map(({ start, end }) => {

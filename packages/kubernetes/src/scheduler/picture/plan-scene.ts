@@ -9,7 +9,7 @@ import type { Table } from './rows.ts'
 import { HEADER_SPACE } from './header.ts'
 import { fitJarScale } from './jars.ts'
 import { layOutChart } from './layout.ts'
-import { fitFields, getCardHeight } from './pod-card.ts'
+import { fitFields, getCardHeight, measureCard } from './pod-card.ts'
 import { listPodFields } from './pod-fields.ts'
 import { createTable } from './rows.ts'
 import { CANVAS_MARGIN } from './theme.ts'
@@ -17,7 +17,7 @@ import { CANVAS_MARGIN } from './theme.ts'
 interface ScenePlan {
   tables: ReadonlyMap<SchedulingChart, Table>
   layout: Layout
-  content: CardContent
+  cards: ReadonlyMap<SchedulingChart, CardContent>
   scale: JarScale
 }
 
@@ -36,16 +36,22 @@ function createPlan(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): Sce
   const charts = frames.flatMap(({ chart }) => (chart?.type === 'scheduling' ? [chart] : []))
   const tables = new Map(charts.map(chart => [chart, createTable(canvas, chart, charts)]))
 
-  const fields = listPodFields(charts)
+  const fields = charts.map(chart => listPodFields(chart, charts))
   const readIds = [...tables.values()].flatMap(table => table.fields)
-  const fitCard = (width: number, height: number) => fitFields(fields, readIds, width - HEADER_SPACE.w, height)
-  const portraitCard = fitCard(canvas.width - 2 * CANVAS_MARGIN, MAX_PORTRAIT_CARD_HEIGHT)
-  const layout = layOutChart(canvas, charts[0]!, [...tables.values()], getCardHeight(portraitCard) + HEADER_SPACE.h)
+  const fitCards = (width: number, height: number): CardContent[] =>
+    fields.map(own => fitFields(own, readIds, width - HEADER_SPACE.w, height))
+  const portraitCards = fitCards(canvas.width - 2 * CANVAS_MARGIN, MAX_PORTRAIT_CARD_HEIGHT)
+
+  const layout = layOutChart(canvas, charts[0]!, [...tables.values()], {
+    w: measureCard(fields.flat()) + HEADER_SPACE.w + CANVAS_MARGIN,
+    h: Math.max(...portraitCards.map(getCardHeight)) + HEADER_SPACE.h,
+  })
+  const cards = fitCards(layout.header.w, layout.header.h - HEADER_SPACE.h)
 
   return {
     tables,
     layout,
-    content: fitCard(layout.header.w, layout.header.h - HEADER_SPACE.h),
+    cards: new Map(charts.map((chart, index) => [chart, cards[index]!])),
     scale: fitJarScale(canvas, charts, layout.lanes),
   }
 }

@@ -6,6 +6,7 @@ import type { PodField } from './pod-fields.ts'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
 import { createPath, getColour, getHexagonPathData, ink, paper, soft } from '../../view/draw/shapes.ts'
+import { getTargetLabel, isAdmission } from '../script/scheduler-filters.ts'
 import { isBoundTo } from '../script/scheduler-plugins.ts'
 import { pickFittingText, wrapAnywhere } from './text.ts'
 import { ACCENT, ON_ACCENT } from './theme.ts'
@@ -58,6 +59,14 @@ export function fitFields(
   const isUnread = ({ id, isRequest = false }: PodField) => isRequest && !readIds.includes(id)
   const kept = dropUntilFitting(wrap(SMALL.size), maxLines, isUnread)
   return { ...SMALL, fields: kept, lineCount: Math.min(maxLines, countLines(kept)) }
+}
+
+/** The width at which no line wraps in small type, or touches the edge. */
+export function measureCard(fields: readonly PodField[]): number {
+  const widths = fields.flatMap(field =>
+    field.lines.map((line, index) => getIndent(field, index) + measureLabel(line, { mono: true, size: SMALL.size })),
+  )
+  return Math.ceil(Math.max(0, ...widths)) + FIELD.indent + 2 * (FIELD.margin + FIELD.padding)
 }
 
 function getIndent({ isFlat }: Pick<PodField, 'isFlat'>, lineIndex: number): number {
@@ -157,6 +166,13 @@ function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, sty
   const format = (value: string) => ({
     lines: [NODE_NAME + (value.length > maxLength ? `…${value.slice(1 - maxLength)}` : value)],
   })
+  if (isAdmission(chart))
+    return canvas.add(
+      'pod/node',
+      box,
+      createField(box, format(getTargetLabel(chart)), { ...style, fill: HIGHLIGHT.text }, HIGHLIGHT.fill),
+    )
+
   const emptyField = createField(box, format(canvas.t('not-set')), { ...style, fill: soft })
   const node = chart.nodes.find(candidate => isBoundTo(chart, candidate))
   if (!node) return canvas.add('pod/node', box, emptyField)

@@ -13,8 +13,9 @@ export interface PodField {
 }
 
 /** The author's rules come first, and then the requests. */
-export function listPodFields(charts: readonly SchedulingChart[]): PodField[] {
-  const { pod, nodes, podRules = [] } = charts[0]!
+export function listPodFields(chart: SchedulingChart, charts: readonly SchedulingChart[]): PodField[] {
+  // Only a DaemonSet's pods differ from each other.
+  const { pod, nodes, podRules = [] } = chart.target ? chart : charts[0]!
   const labelRules = pod.labelRules ?? charts.flatMap(({ labels }) => labels?.rules ?? [])
   const tolerations = new Set(pod.tolerations ?? nodes.flatMap(({ taint }) => taint?.toleration ?? []))
 
@@ -25,6 +26,7 @@ export function listPodFields(charts: readonly SchedulingChart[]): PodField[] {
         : { id: `rule-${index}`, lines: formatPodRule(rule), isFlat: rule.kind === 'spread' },
     ),
     ...listLabelFields(labelRules),
+    ...(pod.volumeRules ?? []).map(rule => ({ id: 'volumes', lines: ['PV nodeAffinity:', ...listTerms(rule)] })),
     ...(tolerations.size > 0 ? [{ id: 'tolerations', lines: ['tolerations:', ...tolerations] }] : []),
     ...(pod.priority ? [{ id: 'priority', lines: [`priority: ${pod.priority}`] }] : []),
     ...(pod.preemptionPolicy === 'Never' ? [{ id: 'preemptionPolicy', lines: ['preemptionPolicy: Never'] }] : []),
@@ -56,11 +58,13 @@ function formatPodRule(rule: PodRule): string[] {
   ]
 }
 
+function listTerms({ terms }: LabelRule): string[] {
+  return terms.flatMap((requirements, index) =>
+    requirements.map((requirement, at) => (index > 0 && at === 0 ? 'or ' : '') + stripPrefix(requirement)),
+  )
+}
+
 function listLabelFields(rules: readonly LabelRule[]): PodField[] {
-  const listTerms = ({ terms }: LabelRule) =>
-    terms.flatMap((requirements, index) =>
-      requirements.map((requirement, at) => (index > 0 && at === 0 ? 'or ' : '') + stripPrefix(requirement)),
-    )
   const preferences = rules.filter(({ source }) => source === 'preferred')
   const weighted = preferences.map(rule => `weight ${rule.weight}: ${listTerms(rule).join(', ')}`)
 

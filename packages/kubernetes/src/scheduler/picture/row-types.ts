@@ -18,6 +18,8 @@ export interface Row {
   /** The IDs of the pod's fields that it reads. */
   fields?: readonly string[]
   isDeciding?: boolean
+  /** It only completes the sum. */
+  isQuiet?: boolean
   /** The result of the rows above it. */
   isSum?: boolean
   /** What a filter will compare, as the texts of a cell. */

@@ -3,11 +3,18 @@ import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { FailureMessage } from './failure.ts'
 import type { Cell, FilterRow, Row } from './row-types.ts'
-import { findRejectionCause, getRejection, NODE_UNSCHEDULABLE, stripPrefix } from '../script/scheduler-filters.ts'
+import {
+  findRejectionCause,
+  getRejection,
+  isAdmission,
+  NODE_UNSCHEDULABLE,
+  stripPrefix,
+} from '../script/scheduler-filters.ts'
 import { getVictimPriority, hasLowestVictims, isBoundTo, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
 import { wrapFailure } from './failure.ts'
 import { fitFilterRows, listFilterRows } from './filter-rows.ts'
 import { listScoreRows } from './score-rows.ts'
+import { createEligibilityRow, restrictRow } from './target-rows.ts'
 import { listNameTexts } from './text.ts'
 
 type Translate = ChartCanvas['t']
@@ -24,22 +31,44 @@ export interface Table {
 export const MAX_ROWS = 4
 
 export function createTable(canvas: ChartCanvas, chart: SchedulingChart, charts: readonly SchedulingChart[]): Table {
+  if (chart.target) return createTargetTable(canvas, chart)
+
+  const filters = listFilterRows(canvas.t, chart, charts.find(({ stage }) => stage === 'required')?.labels)
+  return fitTable(canvas, chart, filters, MAX_ROWS)
+}
+
+function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
+  const nodes = chart.nodes.filter(({ name }) => name === chart.target!.node)
+  if (nodes.length === 0) return { rows: [], fields: [] }
+
+  // A failure's message takes the room of the controller's row.
+  const leading = isAdmission(chart) || chart.failure ? [] : [createEligibilityRow(canvas.t, chart)]
+  const filters = listFilterRows(canvas.t, { ...chart, nodes }, isAdmission(chart) ? chart.labels : undefined)
+  const table = fitTable(canvas, chart, filters, MAX_ROWS - leading.length)
+
+  return {
+    ...table,
+    rows: [...leading, ...table.rows.map(row => restrictRow(row, chart))],
+    fields: [...table.fields, 'required'],
+  }
+}
+
+function fitTable(canvas: ChartCanvas, chart: SchedulingChart, filters: FilterRow[], maxRows: number): Table {
   const { t } = canvas
-  const filters = listFilterRows(t, chart, charts.find(({ stage }) => stage === 'required')?.labels)
 
   if (isScored(chart)) {
-    const rows = listScoreRows(t, chart, MAX_ROWS)
+    const rows = listScoreRows(t, chart, maxRows)
     return { rows, fields: listFields(rows), explainRejection: node => explainRejection(t, chart, filters, node) }
   }
 
   if (chart.nodes.some(node => node.victims)) {
     const preemption = listPreemptionRows(t, chart)
-    const rows = fitFilterRows(t, filters, MAX_ROWS - preemption.length).map(row => withRetry(row, chart))
+    const rows = fitFilterRows(t, filters, maxRows - preemption.length).map(row => withRetry(row, chart))
     return { rows: [...rows, ...preemption], fields: ['priority'] }
   }
 
-  const failure = chart.failure === undefined ? undefined : wrapFailure(canvas, chart.failure)
-  const rows = fitFilterRows(t, filters, MAX_ROWS - (failure?.rowCount ?? 0))
+  const failure = chart.failure === undefined ? undefined : wrapFailure(canvas, chart.failure, chart.failureReason)
+  const rows = fitFilterRows(t, filters, maxRows - (failure?.rowCount ?? 0))
   const isChecked = (row: Row) =>
     chart.stage !== 'pending' && (chart.stage !== 'required' || row.id.startsWith('labels'))
 

@@ -61,7 +61,7 @@ function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
   return [
     createShareRow('cpu', node => node.score!.freeCpu),
     createShareRow('memory', node => node.score!.freeMemory),
-    createSumRow('mean', [t('row.mean')], chart, node => getPoints(node, RESOURCES_FIT)),
+    createSumRow('mean', [t('row.mean'), t('row.short-mean')], chart, node => getPoints(node, RESOURCES_FIT)),
   ]
 }
 
@@ -128,10 +128,14 @@ function createPluginRow(
   deciding: string | undefined,
 ): Row {
   const isDeciding = name === deciding
+  const kinds = (chart.podRules ?? [])
+    .filter(rule => !rule.isRequired && PLUGIN_BY_RULE[rule.kind] === name)
+    .map(rule => rule.kind)
+  const isAntiAffinity = kinds.length > 0 && kinds.every(kind => kind === 'podAntiAffinity')
 
   return {
     id: name,
-    labels: [t('row.score', { name }), t('plugin-heading', { name })],
+    labels: isAntiAffinity ? [t('row.anti-affinity')] : [t('row.score', { name }), t('plugin-heading', { name })],
     fields: listScoredFields(chart, name, isDeciding),
     isDeciding,
     getCell: node => ({ texts: [String(getPoints(node, name))], share: getPoints(node, name) / (weight * MAX_SCORE) }),
@@ -153,13 +157,12 @@ function listScoredFields({ pod, podRules = [] }: SchedulingChart, plugin: strin
 }
 
 function createMergedRow(t: Translate, { nodes }: SchedulingChart, plugins: readonly string[], others: number): Row {
-  const headings = plugins.map(name => t('plugin-heading', { name }))
-  const terms = plugins.map((name, index) => `${headings[index]} ${getMaxPoints(nodes, name)}`)
   const isEqual = plugins.every(name => isEqualOnAllNodes(nodes, name))
 
   return {
     id: 'scores',
-    labels: [...(isEqual ? [terms.join(' + ')] : []), headings.join(' + '), t('row.scores', { others })],
+    labels: [isEqual ? t('row.same') : t('row.scores', { others })],
+    isQuiet: true,
     getCell: node => ({
       texts: [String(plugins.reduce((sum, name) => sum + getPoints(node, name), 0))],
       state: 'muted',

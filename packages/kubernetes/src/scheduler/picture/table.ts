@@ -86,14 +86,17 @@ function insetCell({ x, y, w, h }: Box): Box {
 }
 
 /** On a slide, it has the line above its row. On a phone, it wraps above its column. */
-function drawHeading(canvas: ChartCanvas, { id, labels, isDeciding, isSum }: Row, box: Box): void {
+function drawHeading(canvas: ChartCanvas, { id, labels, isDeciding, isQuiet, isSum }: Row, box: Box): void {
   const maxWidth = box.w - 2 * CELL.padding
-  const style: LabelStyle = { weight: isDeciding || isSum ? 700 : 500, fill: isDeciding ? ACCENT : ink, maxWidth }
+  const plainFill = isQuiet ? soft : ink
+  const style: LabelStyle = { weight: isDeciding || isSum ? 700 : 500, fill: isDeciding ? ACCENT : plainFill, maxWidth }
 
   if (canvas.isPortrait) {
     const maxLines = Math.floor(box.h / LINE_HEIGHT)
     const wrapped = labels.map(label => wrapAnywhere(label, maxWidth, { ...style, size: 18 }))
-    const lines = wrapped.find(candidate => candidate.length <= maxLines) ?? clampLines(wrapped.at(-1)!, maxLines)
+    const fitting = wrapped.filter(candidate => candidate.length <= maxLines)
+    const withWholeWords = fitting.find(candidate => labels.includes(candidate.join(' ')))
+    const lines = withWholeWords ?? fitting[0] ?? clampLines(wrapped.at(-1)!, maxLines)
     return canvas.add(`row/${id}`, box, createLines(box, lines, { ...style, size: 18 }), fadeIn(LEAD))
   }
 

@@ -3,6 +3,7 @@ import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { LABEL_SIZES } from '../../view/draw/text-metrics.ts'
 
+const RE_POD_SUFFIX = /(?<=\w)…[a-z\d]{5}(?= |$)/
 const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
 
 /** The first text that fits at the smallest size, or else the last one. */
@@ -41,7 +42,10 @@ export function clampLines(lines: readonly string[], maxLines: number): string[]
 /** All names, and then fewer and fewer with a count of the rest: `a, b, c`, `a, b +1`, `a +2`. */
 export function listNameTexts(names: readonly string[]): string[] {
   const counts = [names.length, ...[2, 1].filter(count => count < names.length)]
-  return counts.map(
+  const texts = counts.map(
     count => names.slice(0, count).join(', ') + (count < names.length ? ` +${names.length - count}` : ''),
   )
+
+  // A workload's name says more than a pod's random suffix.
+  return [...new Set([...texts, texts.at(-1)!.replace(RE_POD_SUFFIX, '')])]
 }

@@ -22,6 +22,7 @@ import { WEB_POD_SUFFIXES } from '../../scenes/pod-letters.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
 import { SYSTEM_PRIORITY_CLASSES } from '../input/priority-input.ts'
 import { getOrdinal } from '../input/stateful-set-input.ts'
+import { buildVolumes } from './bound-volumes.ts'
 import { addDeprecatedLabels, replaceDeprecatedSelector, restoreDeprecatedSelector } from './deprecated-labels.ts'
 import { isCordoned, listConditions } from './node-conditions.ts'
 
@@ -48,17 +49,30 @@ export function startCluster(input: SchedulingInput): Simulation {
   assertNodesRegistered(cluster, input.nodes)
   switchKubelets(cluster, 'pause')
 
-  for (const { object, path } of [{ object: input.pod, path: input.podPath }, ...input.pods])
+  const templates = input.workloads.map(({ pod, path }) => ({ object: pod, path }))
+  for (const { object, path } of [{ object: input.pod, path: input.podPath }, ...input.pods, ...templates])
     blameRefusal(path, () => createDependencies(cluster, object))
   pass(cluster, SETTLE_MS)
 
   for (const { object, path } of input.nodes) blameRefusal(path, () => setNodeState(cluster, object))
   for (const { object, path } of input.pods) blameRefusal(path, () => createRunningPod(cluster, object, input))
-  if (input.selector) blameRefusal(input.podPath, () => create(cluster, buildWorkload(input)))
+
+  const { volumes, claims } = buildVolumes(input)
+  for (const object of [...volumes, ...claims])
+    blameRefusal(input.podPath, () => create(cluster, { ...object, status: undefined }))
+
+  if (input.selector && input.kind !== 'DaemonSet')
+    blameRefusal(input.podPath, () => create(cluster, buildWorkload(input)))
   if (input.kind === 'StatefulSet') create(cluster, buildHeadlessService(input))
   pass(cluster, SETTLE_MS)
 
   return cluster
+}
+
+/** @throws SceneInputError */
+export function addRunningPods(cluster: Simulation, input: SchedulingInput, pods: readonly Located<Pod>[]): void {
+  for (const { object, path } of pods) blameRefusal(path, () => createRunningPod(cluster, object, input))
+  if (pods.length > 0) pass(cluster, SETTLE_MS)
 }
 
 /** Creates the Pod, or scales the workload up. Returns the new pod as soon as it exists. @throws SceneInputError */
@@ -67,7 +81,7 @@ export function createReplica(cluster: Simulation, input: SchedulingInput, repli
   const findNewPod = () => list<Pod>(cluster, 'pods').find(pod => !oldIds.has(pod.metadata.uid))
 
   if (input.kind === 'StatefulSet') scaleStatefulSet(cluster, input, input.replicaNames[replicas - 1]!)
-  else if (input.selector) patch(cluster, buildWorkload(input), { spec: { replicas } })
+  else if (input.selector && input.kind !== 'DaemonSet') patch(cluster, buildWorkload(input), { spec: { replicas } })
   else blameRefusal(input.podPath, () => create(cluster, { ...input.pod, spec: buildPodSpec(input) }))
   runUntil(cluster, clusterHandlers, () => findNewPod() !== undefined)
 
@@ -182,7 +196,7 @@ function setNodeState(cluster: Simulation, node: Node): void {
 function createRunningPod(cluster: Simulation, pod: Pod, { kind }: SchedulingInput): void {
   const node = findNode(cluster, pod.spec.nodeName)!
   const { name, uid } = node.metadata
-  const isAdoptable = kind === 'StatefulSet' || pod.metadata.labels?.['pod-template-hash']
+  const isAdoptable = kind === 'StatefulSet' || kind === 'ReplicaSet' || pod.metadata.labels?.['pod-template-hash']
 
   create(cluster, {
     ...pod,
@@ -208,13 +222,15 @@ function createRunningPod(cluster: Simulation, pod: Pod, { kind }: SchedulingInp
   if (pod.status?.startTime) patch(cluster, pod, { status: pod.status }, '/status')
 }
 
-function buildPodSpec({ pod }: SchedulingInput): Pod['spec'] {
-  return replaceDeprecatedSelector(withPriorityClass(pod.spec))
+function buildPodSpec(input: SchedulingInput): Pod['spec'] {
+  return replaceDeprecatedSelector(withPriorityClass({ ...input.pod.spec, volumes: buildVolumes(input).sources }))
 }
 
 function buildWorkload(input: SchedulingInput): KubernetesObject & { spec: object } {
   const { name, namespace, labels } = input.pod.metadata
   const spec = { replicas: 0, selector: input.selector, template: { metadata: { labels }, spec: buildPodSpec(input) } }
+  if (input.kind === 'ReplicaSet')
+    return { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { name, namespace, labels }, spec }
   if (input.kind !== 'StatefulSet')
     return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: DEPLOYMENT_NAME, namespace, labels }, spec }
 

@@ -1,5 +1,5 @@
 /** Explains the NodeAffinity plugin: which of each node's labels meet a pod's rules, by the scheduler's own matcher. */
-import type { Node as KubeNode, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '#cluster/objects'
+import type { Node as KubeNode, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '#cluster/objects'
 import type { ComparedNode, LabelComparison, LabelRule } from '../../scenes/chart-types.ts'
 import { matchesNodeSelectorTerm } from '#cluster/scheduler'
 
@@ -68,6 +68,10 @@ function listRequiredRules({ spec }: Pod): Rule[] {
 function listPreferredRules({ spec }: Pod): Rule[] {
   const preferred = spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []
   return preferred.map(({ weight, preference }) => ({ source: 'preferred', weight, terms: [preference] }))
+}
+
+export function formatVolumeRule({ nodeSelectorTerms }: NodeSelector): LabelRule {
+  return formatRule({ source: 'required', terms: nodeSelectorTerms })
 }
 
 export function listLabelRules(pod: Pod): LabelRule[] {

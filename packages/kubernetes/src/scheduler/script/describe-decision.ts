@@ -5,7 +5,7 @@ import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../s
 import type { RecordedPod, RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
 import { shortenNames } from '../../scenes/shorten-names.ts'
-import { listLabelRules } from './compare-labels.ts'
+import { compareRequiredLabels, formatVolumeRule, listLabelRules } from './compare-labels.ts'
 import { comparePods } from './compare-pods.ts'
 import {
   convertAmount,
@@ -35,21 +35,38 @@ const MAX_NAMED_VICTIMS = 3
 const DEFAULT_TOLERATION_SECONDS = 300
 /** From top to bottom. Any other plugin comes after these. */
 const PLUGIN_ORDER = [RESOURCES_FIT, BALANCED_ALLOCATION, TAINT_TOLERATION, TOPOLOGY_SPREAD]
-const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'tolerated']
+const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'unchecked', 'tolerated']
 
-export function describeRecord({
-  decision,
-  pod,
-  name,
-  nodes,
-  runningPods,
-  related,
-  drawnNodes,
-}: RecordedPod): DecisionChart {
-  const chart = describeDecision(decision, pod, name, nodes, runningPods, related)
+export function describeRecord(record: RecordedPod): DecisionChart {
+  const { decision, pod, name, nodes, runningPods, related, drawnNodes, ignored, target } = record
+  const described = { ...describeDecision(decision, pod, name, nodes, runningPods, related), ignored }
+  const chart = target ? restrictToTarget(described, record) : described
   if (!drawnNodes) return chart
 
   return { ...chart, nodes: chart.nodes.map(node => ({ ...node, isHidden: !drawnNodes.includes(node.name) })) }
+}
+
+/** No other node is checked, so none has a verdict. */
+function restrictToTarget(
+  chart: DecisionChart,
+  { target, daemonSet, failureReason, pod, nodes }: RecordedPod,
+): DecisionChart {
+  // Of the tolerations that every daemon pod gets, only those that a node needs are shown.
+  const written = daemonSet?.template.spec.tolerations?.map(formatToleration)
+  const needed = chart.nodes.flatMap(({ taint }) => taint?.toleration ?? [])
+
+  return {
+    ...chart,
+    target,
+    failureReason,
+    labels: compareRequiredLabels(daemonSet?.template ?? pod, nodes),
+    pod: written ? { ...chart.pod, tolerations: [...written, ...needed] } : chart.pod,
+    nodes: chart.nodes.map(node => ({
+      ...node,
+      rejection: node.name === target!.node ? node.rejection : undefined,
+      isIneligible: daemonSet?.ineligibleNodes.includes(node.name),
+    })),
+  }
 }
 
 export function describeDecision(
@@ -80,6 +97,7 @@ export function describeDecision(
       preemptionPolicy: pod.spec.preemptionPolicy,
       tolerations: pod.spec.tolerations?.filter(toleration => !isDefaultToleration(toleration)).map(formatToleration),
       labelRules: listLabelRules(pod),
+      volumeRules: related.volumes?.map(({ spec }) => formatVolumeRule(spec!.nodeAffinity!.required!)),
     },
     nodes: candidates,
     podRules: rules,
@@ -193,6 +211,7 @@ function selectTaint(pod: Pod, { spec }: KubeNode): NodeTaint | undefined {
 function describeTaint({ spec }: Pod, taint: Taint): NodeTaint {
   const { key: name, value, effect } = taint
   const toleration = spec.tolerations?.find(candidate => toleratesTaint(candidate, taint))
+  if (spec.nodeName && effect !== 'NoExecute') return { name, value, effect, outcome: 'unchecked' }
   if (!toleration) return { name, value, effect, outcome: effect === 'PreferNoSchedule' ? 'discourages' : 'blocks' }
 
   return { name, value, effect, outcome: 'tolerated', toleration: formatToleration(toleration) }

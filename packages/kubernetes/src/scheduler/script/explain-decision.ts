@@ -8,7 +8,9 @@ import type { Advantage } from './scheduler-plugins.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { applyPreemption, describeRecord } from './describe-decision.ts'
 import { describeMainRequest } from './describe-resources.ts'
-import { explainRejections } from './explain-rejections.ts'
+import { describeAvoidedPods } from './explain-anti-affinity.ts'
+import { explainRejections, explainVerdicts } from './explain-rejections.ts'
+import { getTargetLabel, isAdmission } from './scheduler-filters.ts'
 import {
   findDecidingAdvantage,
   getMaxPoints,
@@ -17,6 +19,7 @@ import {
   isEqualOnAllNodes,
   listFeasibleNodes,
   NODE_AFFINITY,
+  POD_AFFINITY,
   RESOURCES_FIT,
   TOPOLOGY_SPREAD,
 } from './scheduler-plugins.ts'
@@ -39,6 +42,9 @@ const OUTCOME_REASONS = 2
 /** Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. */
 export function explainFirstPod(record: RecordedPod, points: boolean): Step[] {
   const chart = describeRecord(record)
+  if (isAdmission(chart)) return explainAdmission(record, chart)
+  if (record.daemonSet) return explainDaemonPod(record, chart)
+
   const scoring = record.decision.scoringSkipped ? [] : explainScores(record, chart, points)
 
   return [
@@ -49,12 +55,48 @@ export function explainFirstPod(record: RecordedPod, points: boolean): Step[] {
   ]
 }
 
-/** One step for each further replica. Those that stay Pending at the end share one. */
+function explainAdmission(record: RecordedPod, chart: DecisionChart): Step[] {
+  const params = { node: getTargetLabel(chart) }
+  const node = chart.nodes.find(({ name }) => name === chart.target!.node)
+  if (!node) return [createDecidingStep(record, { caption: 'no-such-node', params }, { ...chart, stage: 'pending' })]
+
+  const effect = node.taint?.outcome === 'unchecked' ? node.taint.effect! : 'none'
+  return [
+    createDecidingStep(record, { caption: 'node-name', params }, { ...chart, stage: 'pending' }),
+    createDecidingStep(record, { caption: 'admission', params: { ...params, effect } }, { ...chart, stage: 'filter' }),
+    explainKubeletVerdict(record, { ...chart, stage: record.nodeName ? 'bind' : 'unschedulable' }),
+  ]
+}
+
+function explainKubeletVerdict(record: RecordedPod, chart: SchedulingChart): Step {
+  const params = { node: getTargetLabel(chart), reason: record.failureReason ?? '' }
+  const pod = { ...chart.pod, phase: record.nodeName ? 'Running' : 'Failed' }
+
+  return createDecidingStep(
+    record,
+    { caption: record.nodeName ? 'admitted' : 'not-admitted', params },
+    { ...chart, pod, failure: record.decision.message },
+  )
+}
+
+function explainDaemonPod(record: RecordedPod, chart: DecisionChart): Step[] {
+  const params = { node: getTargetLabel(chart), ...explainRejections(chart, OUTCOME_REASONS) }
+
+  return [
+    { caption: 'daemon', params, chart: { ...chart, stage: 'pending' }, snapshot: record.notified },
+    createDecidingStep(record, { caption: 'daemon-filter', params }, { ...chart, stage: 'filter' }),
+    ...explainOutcome(record, chart),
+  ]
+}
+
+/** One step for each further replica. Those that stay Pending at the end share one, unless each has its own node. */
 export function explainFurtherReplicas(records: readonly RecordedPod[]): Step[] {
-  const shownCount = records.findLastIndex(record => record.nodeName) + 2
+  const shownCount = records[0]?.target ? records.length : records.findLastIndex(record => record.nodeName) + 2
 
   return records.slice(0, shownCount).map((record, index) => {
     const described = describeRecord(record)
+    if (isAdmission(described)) return explainKubeletVerdict(record, { ...described, stage: 'next' })
+
     const chart = record.preemption ? applyPreemption(described, record.preemption) : described
     const others = index === shownCount - 1 ? records.length - shownCount : 0
     const pending = { caption: 'next-pending', params: { others, ...explainRejections(chart, OUTCOME_REASONS) } }
@@ -95,7 +137,7 @@ function findWrittenRule({ pod, podRules = [] }: DecisionChart): string | undefi
 
 function explainFilters(record: RecordedPod, chart: DecisionChart): Step[] {
   const count = chart.nodes.filter(node => node.rejection).length
-  const params = { count, ...explainRejections(chart, FILTER_REASONS) }
+  const params = { count, ...explainVerdicts(chart, FILTER_REASONS) }
 
   return [
     ...explainLabels(record, chart, 'required', compareRequiredLabels(record.pod, record.nodes)),
@@ -136,7 +178,7 @@ function explainScores(record: RecordedPod, chart: DecisionChart, points: boolea
   if (isExplained && !points) return [freeShares]
 
   const winCaption = preferences.length > 0 ? 'weighted' : 'total'
-  const totals = { caption: isTied ? 'tied' : winCaption, params: describeWin(chart) }
+  const totals = explainUnmetPreference(chart) ?? { caption: isTied ? 'tied' : winCaption, params: describeWin(chart) }
   return [freeShares, ...preferences, createDecidingStep(record, totals, { ...chart, stage: 'total' })]
 }
 
@@ -177,8 +219,12 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
 function explainReplica(chart: DecisionChart): Caption {
   const { label: node, victims, replicas } = getChosenNode(chart)
   if (victims) return { caption: 'next-preempt', params: { node, victims: describeVictims(victims) } }
+  if (chart.target) return { caption: 'next-daemon', params: { node } }
   if (chart.plugins.length === 0)
     return { caption: 'next-only', params: { node, ...explainRejections(chart, OUTCOME_REASONS) } }
+
+  const despite = explainUnmetPreference(chart)
+  if (despite) return despite
 
   // "Already has a replica" explains the choice only if the winner has none, and would have lost otherwise.
   const advantage = findDecidingAdvantage(chart)
@@ -193,6 +239,11 @@ function explainReplica(chart: DecisionChart): Caption {
     : { caption: 'next', params: describeWin(chart) }
 }
 
+function explainUnmetPreference(chart: DecisionChart): Caption | undefined {
+  const pods = describeAvoidedPods(chart, getChosenNode(chart))
+  return pods && { caption: 'only-preferred', params: { ...describeWin(chart), pods } }
+}
+
 function describeWin(chart: DecisionChart): Phrase['params'] {
   const { label, score } = getChosenNode(chart)
   const advantage = findDecidingAdvantage(chart)
@@ -203,6 +254,9 @@ function describeWin(chart: DecisionChart): Phrase['params'] {
 
 /** Names the plugin that decided, and the node that it put behind the winner. */
 function explainAdvantage(chart: DecisionChart, { plugin, rival, rivalLead }: Advantage): Phrase {
+  const pods = plugin === POD_AFFINITY && describeAvoidedPods(chart, rival, getChosenNode(chart))
+  if (pods) return { key: 'scene.chart.already-has', params: { plugin, rival: getNodeName(rival), pods } }
+
   const feasibleNodes = listFeasibleNodes(chart.nodes)
   const beatenCount = feasibleNodes.filter(
     node => getPoints(node, plugin) < getPoints(getChosenNode(chart), plugin),

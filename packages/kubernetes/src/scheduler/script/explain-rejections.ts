@@ -38,6 +38,25 @@ export function explainRejections(chart: DecisionChart, maxClauses: number): { o
   return { outcome: 'explained', reasons: joinClauses(clauses) }
 }
 
+/** Like `explainRejections`, and says which taints the pod tolerates, if there is room. */
+export function explainVerdicts(chart: DecisionChart, maxClauses: number): { outcome: string; reasons: Text } {
+  const rejections = explainRejections(chart, maxClauses)
+  const tolerated = chart.nodes.filter(({ score, taint }) => score && taint?.outcome === 'tolerated')
+  if (tolerated.length === 0 || groupByCause(chart).length >= maxClauses) return rejections
+
+  const form = getSubjectForm(chart, tolerated, tolerated.length === 1)
+  const rest = createPhrase('tolerates', {
+    pod: chart.pod.name,
+    form,
+    node: tolerated[0]!.label,
+    count: tolerated.length,
+  })
+  return {
+    outcome: 'explained',
+    reasons: createPhrase('list', { first: rejections.reasons || createPhrase('none', {}), rest }),
+  }
+}
+
 function createPhrase(key: string, params: Phrase['params']): Phrase {
   return { key: `scene.rejection.${key}`, params }
 }

@@ -2,16 +2,22 @@
 import type { Node, Pod } from '#cluster/objects'
 import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
 import type { Simulation } from '#cluster/simulation'
+import type { SchedulingChart } from '../../scenes/chart-types.ts'
 import type { Warn } from '../../scenes/scene.ts'
 import type { Snapshot, Story } from '../../scenes/story.ts'
+import type { InputWarn } from '../input/input-warn.ts'
 import type { SchedulingInput } from '../input/scheduling-input.ts'
 import { getKubeScheduler } from '#cluster/scheduler'
-import { clusterHandlers, runUntil } from '#cluster/simulation'
+import { clusterHandlers, list, runUntil } from '#cluster/simulation'
 import { observeCluster } from '#scene'
 import { createCard, getCardId } from '../../scenes/object-cards.ts'
-import { createReplica, forkCluster, startCluster } from './build-cluster.ts'
+import { SceneInputError } from '../../scenes/scene.ts'
+import { addRunningPods, createReplica, forkCluster, startCluster } from './build-cluster.ts'
+import { checkAdmission } from './check-admission.ts'
 import { compareCluster } from './compare-cluster.ts'
+import { isEligible, listDaemonNodes, pinPod } from './daemon-pods.ts'
 import { describeRecord } from './describe-decision.ts'
+import { placeWorkloads } from './place-workloads.ts'
 import { MAX_DRAWN_NODES, selectNodes } from './select-nodes.ts'
 
 /** A pod that occupies a node. */
@@ -45,7 +51,7 @@ export interface RecordedPreemption {
 }
 
 /** The first scheduling cycle of a pod, and what followed. */
-export interface RecordedPod extends SchedulingAttempt {
+export interface RecordedPod extends SchedulingAttempt, Pick<SchedulingChart, 'target' | 'failureReason' | 'ignored'> {
   /** The display name. */
   name: string
   /** As the scheduler received it. */
@@ -59,6 +65,7 @@ export interface RecordedPod extends SchedulingAttempt {
   nodeName?: string
   /** The nodes to draw, if there are too many. All records have the same. */
   drawnNodes?: string[]
+  daemonSet?: { template: Pod; ineligibleNodes: string[] }
 }
 
 interface Recorder {
@@ -70,26 +77,86 @@ interface Recorder {
 
 /** Returns one entry for each of `input.replicaNames` that is created. @throws SceneInputError */
 export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPod[] {
-  const recorder: Recorder = {
-    input,
-    cluster: startCluster(input),
-    identities: new Map(
-      input.pods.map(({ object, origin }) => [getKey(object), { name: object.metadata.name!, origin }]),
-    ),
+  const ignored = new Set<string>()
+  const report: InputWarn = (path, message, name) => {
+    warn(path, message)
+    if (name) ignored.add(name)
   }
+  for (const warning of input.warnings) report(...warning)
 
-  const recording: RecordedPod[] = []
-  for (const [index, name] of input.replicaNames.entries()) {
-    recording.push(recordPod(recorder, name, index + 1))
-    if (input.isOrdered && !recording.at(-1)!.nodeName) break
-  }
+  const recorder = createRecorder(input, report)
+  const pods = input.kind === 'DaemonSet' ? recordDaemonPods(recorder, report) : recordReplicas(recorder)
+  compareCluster(recorder.input, pods[0]!, warn)
 
-  for (const warning of input.warnings) warn(...warning)
-  compareCluster(input, recording[0]!, warn)
+  for (const name of pods.flatMap(record => record.ignored ?? []))
+    report(input.podPath, `the kubelet's admission check is modelled without ${name}`, name)
+
+  const recording = pods.map(record => ({ ...record, ignored: ignored.size > 0 ? [...ignored] : undefined }))
   if (input.nodes.length <= MAX_DRAWN_NODES) return recording
 
   const drawnNodes = selectNodes(recording.map(record => ({ ...describeRecord(record), chosen: record.nodeName })))
   return recording.map(record => ({ ...record, drawnNodes }))
+}
+
+function createRecorder(input: SchedulingInput, warn: InputWarn): Recorder {
+  const cluster = startCluster(input)
+  const state = {
+    nodes: listNodes(cluster, input),
+    pods: list<Pod>(cluster, 'pods'),
+    namespaces: Object.values(getScheduler(cluster).cluster.others.namespaces),
+  }
+  const placed = placeWorkloads(input, state, warn)
+  addRunningPods(cluster, input, placed)
+
+  const pods = [...input.pods, ...placed]
+  const identities = new Map(
+    pods.map(({ object, origin }) => [getKey(object), { name: object.metadata.name!, origin }]),
+  )
+  return { input: { ...input, pods }, cluster, identities }
+}
+
+function recordReplicas(recorder: Recorder): RecordedPod[] {
+  const { replicaNames, isOrdered, pod } = recorder.input
+  const recording: RecordedPod[] = []
+
+  for (const [index, name] of replicaNames.entries()) {
+    recording.push(recordPod(recorder, name, index + 1))
+    // A kubelet that rejects one replica rejects the rest too.
+    if ((isOrdered || pod.spec.nodeName) && !recording.at(-1)!.nodeName) break
+  }
+  return recording
+}
+
+function recordDaemonPods(recorder: Recorder, warn: InputWarn): RecordedPod[] {
+  const { input, cluster } = recorder
+  const { pod: template, podPath, replicaNames } = input
+  const nodes = listNodes(cluster, input)
+  const targets = listDaemonNodes(input, nodes, list<Pod>(cluster, 'pods'))
+  const ineligibleNodes = nodes.filter(node => !isEligible(template, node)).map(({ metadata }) => metadata.name!)
+
+  if (targets.length === 0) {
+    const fix =
+      ineligibleNodes.length < nodes.length
+        ? 'Remove one of its pods from "pods"'
+        : 'Add a node whose labels it selects, and whose taints it tolerates'
+    throw new SceneInputError(`${podPath}: the DaemonSet has no pod to create. ${fix}`)
+  }
+  if (targets.length > replicaNames.length)
+    warn(podPath, `only the first ${replicaNames.length} of ${targets.length} pods are scheduled`)
+
+  return targets.slice(0, replicaNames.length).map((node, index): RecordedPod => {
+    const name = replicaNames[index]!
+    const pod = pinPod({ ...template, metadata: { ...template.metadata, name } }, node)
+    return {
+      target: { node, by: 'DaemonSet' },
+      daemonSet: { template, ineligibleNodes },
+      ...recordPod({ ...recorder, input: { ...input, pod } }, name, index + 1),
+    }
+  })
+}
+
+function listNodes(cluster: Simulation, input: SchedulingInput): Node[] {
+  return input.nodes.map(({ object }) => getScheduler(cluster).cluster.nodes[object.metadata.name!]!)
 }
 
 function getKey({ metadata }: Pod): string {
@@ -114,6 +181,8 @@ function recordPod(recorder: Recorder, name: string, replicas: number): Recorded
   recorder.identities.set(key, { name, origin: 'replica' })
 
   const notified = { ...takeStep(story, `${podId} notifies kube-scheduler`), cards: [{ ...createCard(pod), name }] }
+  if (pod.spec.nodeName) return recordAdmission(recorder, pod, name, { ...notified, messages: [] })
+
   const attempt = recordAttempt(recorder, key, () => getScheduler(cluster).decisions[key])
   const preemption = recordPreemption(recorder, story, key, attempt)
 
@@ -131,26 +200,49 @@ function recordPod(recorder: Recorder, name: string, replicas: number): Recorded
   return { ...attempt, name, pod, notified, preemption, written, nodeName: getCachedPod().spec.nodeName }
 }
 
+/** The scheduler only counts a pod that already has a node. */
+function recordAdmission(recorder: Recorder, pod: Pod, name: string, snapshot: Snapshot): RecordedPod {
+  const cache = readCache(recorder, getKey(pod))
+  const admission = checkAdmission(
+    pod,
+    cache.nodes,
+    cache.runningPods.map(other => other.pod),
+  )
+
+  return {
+    ...cache,
+    ...admission,
+    name,
+    pod,
+    target: { node: pod.spec.nodeName!, by: 'nodeName' },
+    notified: snapshot,
+    written: snapshot,
+    nodeName: admission.decision.chosen,
+  }
+}
+
 /** Waits for a message, and keeps the cluster as it is then. */
 function takeStep(story: Story, line: string): Snapshot {
   return { ...story.step([line]), cluster: forkCluster(story.cluster) }
 }
 
 /** Runs until the scheduling cycle after which `isDecided` holds. The cache is then still as that cycle read it. */
-function recordAttempt(
-  { cluster, input, identities }: Recorder,
-  key: string,
-  isDecided: () => unknown,
-): SchedulingAttempt {
-  waitFor(cluster, `a decision on ${key}`, isDecided)
-  const { decisions, cluster: cache } = getScheduler(cluster)
+function recordAttempt(recorder: Recorder, key: string, isDecided: () => unknown): SchedulingAttempt {
+  waitFor(recorder.cluster, `a decision on ${key}`, isDecided)
+  const { decisions, cluster: cache } = getScheduler(recorder.cluster)
+
+  return { ...readCache(recorder, key), decision: { ...decisions[key]!, chosen: cache.assumed[key] } }
+}
+
+/** Returns the scheduler's cache without the pod that has this key. */
+function readCache({ cluster, input, identities }: Recorder, key: string): Omit<SchedulingAttempt, 'decision'> {
+  const cache = getScheduler(cluster).cluster
 
   return {
-    decision: { ...decisions[key]!, chosen: cache.assumed[key] },
-    nodes: input.nodes.map(({ object }) => cache.nodes[object.metadata.name!]!),
+    nodes: listNodes(cluster, input),
     runningPods: Object.values(cache.pods).flatMap(pod => {
       const { nodeName } = pod.spec
-      return nodeName ? [{ ...identities.get(getKey(pod))!, nodeName, pod }] : []
+      return nodeName && getKey(pod) !== key ? [{ ...identities.get(getKey(pod))!, nodeName, pod }] : []
     }),
     related: Object.fromEntries(Object.entries(cache.others).map(([kind, objects]) => [kind, Object.values(objects)])),
   }

@@ -3,6 +3,7 @@ import type { CandidateNode, PodRule, Rejection, SchedulingChart } from '../../s
 import { NODE_AFFINITY, POD_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION, TOPOLOGY_SPREAD } from './scheduler-plugins.ts'
 
 export const NODE_UNSCHEDULABLE = 'NodeUnschedulable'
+export const VOLUME_BINDING = 'VolumeBinding'
 const NODE_PORTS = 'NodePorts'
 
 /** The order in which the default profile runs them. */
@@ -12,9 +13,13 @@ export const FILTER_ORDER = [
   NODE_AFFINITY,
   NODE_PORTS,
   RESOURCES_FIT,
+  VOLUME_BINDING,
   TOPOLOGY_SPREAD,
   POD_AFFINITY,
 ]
+
+/** What a kubelet checks, in the order in which it reports a failure. */
+export const ADMISSION_ORDER = [RESOURCES_FIT, NODE_AFFINITY, NODE_PORTS, TAINT_TOLERATION]
 
 export const PLUGIN_BY_RULE: Readonly<Record<PodRule['kind'], string>> = {
   hostPort: NODE_PORTS,
@@ -36,6 +41,16 @@ export interface RejectionCause {
   rule?: PodRule
   /** The node lacks the topology key of the rule. */
   lacksDomain?: boolean
+}
+
+/** Whether the pod skips the scheduler. */
+export function isAdmission({ target }: Pick<SchedulingChart, 'target'>): boolean {
+  return target?.by === 'nodeName'
+}
+
+/** The node may be missing from the input. */
+export function getTargetLabel({ target, nodes }: Pick<SchedulingChart, 'target' | 'nodes'>): string {
+  return nodes.find(({ name }) => name === target!.node)?.label ?? target!.node
 }
 
 /** The filters' verdict on a node, even if preemption has made room on it since. */

@@ -15,7 +15,9 @@ export const MAX_DRAWN_NODES = 5
 /** Returns their names. There is a chart for each replica. */
 export function selectNodes(charts: readonly DecisionChart[]): string[] {
   const [first] = charts as [DecisionChart]
-  const winners = charts.flatMap(({ chosen }) => chosen ?? [])
+  const winners = charts.flatMap(
+    ({ chosen, target, nodes }) => chosen ?? nodes.find(({ name }) => name === target?.node)?.name ?? [],
+  )
   const domainExamples = pickOnePerKey(first.nodes, node => getDomain(first, node))
   const candidates = [...charts.flatMap(listExamples), ...domainExamples, ...first.nodes]
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import type { StepDrawing } from '../draw/drawing-pieces.ts'
 import type { ControlledScene } from '../scene-registry.ts'
 import type { PanelStatus } from './control-panel.ts'
 import type { DrawnChange } from './draw-change.ts'
@@ -15,6 +16,8 @@ const props = defineProps<{
   options: ControlsOptions
   /** Identifies the scene in the deck. */
   id: string
+  /** The scene as written. */
+  drawings: StepDrawing[]
   slideStep: number
   language: string
   /** On a portrait phone, the controls go below the slide. */
@@ -38,15 +41,15 @@ const state = computed(() => shared.value?.state)
 
 const change = shallowRef<DrawnChange>()
 const status = ref<PanelStatus>('idle')
-const stepCount = computed(() => change.value?.drawings.length ?? 0)
-const step = computed(() => clampStep(shared.value?.step ?? change.value?.resultStep ?? 0))
+const stepCount = computed(() => change.value?.drawings.length ?? props.drawings.length)
+const step = computed(() => clampStep(shared.value?.step ?? change.value?.resultStep ?? props.slideStep))
 
 function clampStep(target: number): number {
   return Math.max(Math.min(target, stepCount.value - 1), 0)
 }
 
 function go(target: number): void {
-  if (shared.value && change.value) shared.value = { ...shared.value, step: clampStep(target) }
+  if (shared.value) shared.value = { ...shared.value, step: clampStep(target) }
 }
 
 function setState(next: ControlState): void {
@@ -86,7 +89,8 @@ watch(
 )
 
 watchEffect(() => {
-  const changed = change.value && { drawings: change.value.drawings, step: step.value, go }
+  const drawings = change.value?.drawings ?? (shared.value?.step === undefined ? undefined : props.drawings)
+  const changed = drawings && { drawings, step: step.value, go }
   emit('update', isOpen.value ? { changed } : undefined)
 })
 

@@ -1,0 +1,89 @@
+/** Follows a pod's claims to their PersistentVolumes. All their names are hashes. */
+import type { NodeSelector } from '#cluster/objects'
+import type { InputValue } from '../../scenes/input.ts'
+import type { InputDocument } from './document-input.ts'
+import type { InputWarn } from './input-warn.ts'
+import { isObject, keepDigest } from '../../scenes/field-filters.ts'
+import { readOrIgnore } from './document-input.ts'
+import { getField, readOptional } from './field-input.ts'
+import { rejectMisplacedFields } from './manifest-input.ts'
+import { readNodeSelector } from './placement-input.ts'
+import { listItems } from './unmodelled-scheduling.ts'
+
+const CLAIM = 'persistentVolumeClaim'
+const SINGLE_POD = 'ReadWriteOncePod'
+
+/** Unlike `getField`, this accepts any shape, since the manifest may have nothing to do with the pod. */
+function findValue({ value }: InputValue, ...names: string[]): unknown {
+  return names.reduce((parent, name) => (isObject(parent) ? parent[name] : undefined), value)
+}
+
+/** Returns the node affinity of each bound volume that has one, and warns about the claims that it can't follow. */
+export function readVolumeAffinities(
+  spec: InputValue,
+  namespace: string,
+  documents: readonly InputDocument[],
+  warn: InputWarn,
+): NodeSelector[] {
+  const sources = listItems(getField(spec, 'volumes')).filter(source => findValue(source, CLAIM) !== undefined)
+
+  return sources.flatMap(source => {
+    const path = `${source.path}.${CLAIM}`
+    const { claim, volume } = findBinding(findValue(source, CLAIM, 'claimName'), namespace, documents)
+    if (!claim || !volume) {
+      warn(
+        path,
+        'its volume is unknown, so it rules out no node. Add the claim, with its volumeName, and that PersistentVolume',
+        CLAIM,
+      )
+      return []
+    }
+
+    if ([findValue(claim, 'spec', 'accessModes')].flat().includes(SINGLE_POD))
+      warn(claim.path, `${SINGLE_POD} isn't modelled, so several pods can use this claim`, SINGLE_POD)
+
+    const affinity = readOrIgnore(volume, warn, () => readAffinity(volume, warn))
+    if (!affinity || !findValue(spec, 'nodeName')) return affinity ?? []
+
+    warn(path, "with nodeName, the volume is checked only when it is mounted, which isn't modelled", CLAIM)
+    return []
+  })
+}
+
+/** Either side can name the other. */
+function findBinding(
+  name: unknown,
+  namespace: string,
+  documents: readonly InputDocument[],
+): { claim?: InputDocument; volume?: InputDocument } {
+  const isClaim = (reference: unknown): boolean =>
+    isObject(reference) &&
+    reference.name === name &&
+    keepDigest(reference.namespace ?? 'default') === keepDigest(namespace)
+
+  const claim = documents.find(
+    document => document.kind === 'PersistentVolumeClaim' && isClaim(findValue(document, 'metadata')),
+  )
+  const volumeName = claim && findValue(claim, 'spec', 'volumeName')
+
+  const volume = documents
+    .filter(({ kind }) => kind === 'PersistentVolume')
+    .find(document => {
+      const claimRef = findValue(document, 'spec', 'claimRef')
+      if (!volumeName) return isClaim(claimRef)
+      return findValue(document, 'metadata', 'name') === volumeName && (!claimRef || isClaim(claimRef))
+    })
+  return { claim, volume }
+}
+
+function readAffinity(volume: InputDocument, warn: InputWarn): NodeSelector | undefined {
+  rejectMisplacedFields(volume)
+  const affinity = readOptional(getField(volume, 'spec', 'nodeAffinity', 'required'), readNodeSelector)
+
+  // Only the labels for a zone or a region are left.
+  const labels = getField(volume, 'metadata', 'labels')
+  if (!affinity && Object.keys(labels.value ?? {}).length > 0)
+    warn(labels.path, "a volume's zone labels aren't modelled. Write them as its nodeAffinity", 'VolumeZone')
+
+  return affinity
+}

@@ -1,0 +1,16 @@
+import { shortenNames } from '../../scenes/shorten-names.ts'
+
+/** A Deployment's name, the hash of its template and a random suffix. */
+const RE_GENERATED = /^(.+)-(?=[a-z]*\d|[bcdf]+-)[a-z\d]{8,10}-([a-z\d]{5})$/
+
+/** Like `shortenNames`, but a generated name loses its hash first, and keeps its workload's name. */
+export function labelPods(names: readonly string[], maxLength: number): string[] {
+  const matches = names.map(name => RE_GENERATED.exec(name))
+  const stems = shortenNames(
+    names.map((name, index) => matches[index]?.[1] ?? name),
+    maxLength,
+  )
+  const labels = stems.map((stem, index) => (matches[index] ? `${stem}…${matches[index][2]}` : stem))
+
+  return new Set(labels).size === new Set(names).size ? labels : shortenNames(names, maxLength)
+}

@@ -77,7 +77,7 @@ function drawRequests(context: ColumnContext): void {
 /** Only a revision passes between the API server and etcd. */
 function drawApiServer(context: ColumnContext, isDelivered: boolean): void {
   const { api, column } = context.layout
-  if (!api) return
+  if (!api || (column.kind !== 'revision' && column.requests.length === 0)) return
 
   const [request] = column.requests
   const isWritten = column.kind === 'revision' && request !== undefined

@@ -15,6 +15,8 @@ const BOLD = 700
 const MAX_EVENT_LABELS = 3
 /** A card only counts further changes. */
 const MAX_CHANGES = 8
+/** `2 → 1` stays on one line. */
+const RE_NUMBER_ARROW = /(?<=\d) → (?=\d)/g
 
 export function toBold(text: string): TextLine[] {
   return [[{ text, weight: BOLD }]]
@@ -79,7 +81,7 @@ function formatHeading({ translate }: TimelineContext, { kind, revisions }: Loca
 function formatChanges(changes: LocalizedColumn['changes']): TextLine[] {
   return groupRuns(changes, ({ change }) => change).map(group => [
     { text: joinUnique(group.map(({ subject }) => subject)) },
-    { text: group[0]!.change, weight: BOLD },
+    { text: group[0]!.change.replace(RE_NUMBER_ARROW, '\u00A0→\u00A0'), weight: BOLD },
   ])
 }
 

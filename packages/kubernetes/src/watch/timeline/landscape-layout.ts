@@ -84,6 +84,7 @@ function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: Pla
   const eventX = x + ARROWS.event + Math.round((2 * spread) / 3)
 
   const card = { x, y: etcd.y + CARD_INSET, w: width - cardMargin, h: etcd.h - 2 * CARD_INSET }
+  const cardText = fitCard(context, column, fontSize, card.w, cardLines)
   const cardBottom = card.y + card.h
   const serverBottom = api ? api.y + api.h : cardBottom
   const placed = { ...planned, x, eventX, serverBottom, indent: x + CELL_INDENT + spread }
@@ -93,7 +94,8 @@ function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: Pla
   return {
     index,
     column,
-    card: { ...card, text: fitCard(context, column, fontSize, card.w, cardLines) },
+    // Every text has the full height, so that the headings line up.
+    card: { ...card, text: { ...cardText, h: cardLines * getLineHeight(fontSize) } },
     gap: { ...card, x: x - ELLIPSIS_WIDTH, w: ELLIPSIS_WIDTH },
     writer: { ...writer, x, w: writerName.w, h: writerHeight, text: writerName },
     requestRoutes: column.requests.map(({ from }) => {

@@ -29,7 +29,7 @@ export const LABEL_GAP = 3
 
 const MIN_WIDTH = 112
 /** A shorter text stays on one line. */
-const MIN_WRAP_WIDTH = 102
+const MIN_WRAP_WIDTH = 108
 /** A longer word may break. */
 const MAX_WORD_WIDTH = 280
 const MAX_STRETCH = 90

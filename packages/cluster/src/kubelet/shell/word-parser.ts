@@ -121,7 +121,8 @@ export abstract class WordParser {
         return parts
       } else if (next === '\\') {
         const [, escaped = ''] = this.consume(/\\[\s\S]?/y)!
-        const literal = '"$`\\'.includes(escaped) ? escaped : `\\${escaped}`
+        // A here-document keeps the backslash before a quote.
+        const literal = escaped === end || '$`\\'.includes(escaped) ? escaped : `\\${escaped}`
         parts.push({ text: escaped === '\n' ? '' : literal, quoted: true })
       } else {
         parts.push(this.parseExpansion(true))

@@ -46,7 +46,7 @@ const TRANSACTIONS = [
     compare,
   ),
   ...['create("none") = "0"', 'c("a") < "2"', 'mod("a") > "0"\nm("a") = "9"'].map(compare),
-  `etcdctl txn -i <<'EOF'\n\nput "x y" "1\\t\\"2\\""\nput z "a b"\ndel res --prefix\nget a\n\n\nEOF`,
+  `etcdctl txn -i <<EOF\n\nput "x y" "1\\t\\"2\\""\nput z "a b"\ndel res --prefix\nget a\n\n\nEOF`,
   capture(`printf '\\nput q 1\\ndel z\\nget a\\n\\n\\n' | etcdctl txn`),
 ]
 const LEASES = [

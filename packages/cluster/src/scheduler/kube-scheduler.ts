@@ -23,6 +23,7 @@ import {
   createPreemptedEvent,
   createScheduledEvent,
 } from './api-requests.ts'
+import { relaxForeignVolume } from './foreign-volumes.ts'
 import { getPodClaimNames } from './plugins/volume-binding.ts'
 import { createScheduler, handleBindingFailure, handleWatchEvent, scheduleOne } from './scheduler.ts'
 import { getNextFlushTime } from './scheduling-queue.ts'
@@ -115,7 +116,7 @@ function handleChange(
     actor.scheduler,
     watchedStorage[resource] ?? watched[resource]!,
     !object ? 'DELETED' : before ? 'MODIFIED' : 'ADDED',
-    (object ?? before)!,
+    resource === 'persistentvolumes' && object ? relaxForeignVolume(actor.scheduler, object) : (object ?? before)!,
     now,
   )
 }

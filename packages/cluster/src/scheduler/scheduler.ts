@@ -39,6 +39,8 @@ import { selectHostIndex } from './select-host.ts'
 export interface SchedulerConfig extends ProfileConfig {
   /** Which decisions to explain and store. Defaults to `failures`. */
   explain?: 'all' | 'failures'
+  /** Obeys a volume's node affinity even if no node has ever matched it, as upstream does. */
+  strictVolumeAffinity?: boolean
 }
 
 /** Serializable. */

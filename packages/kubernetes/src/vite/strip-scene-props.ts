@@ -39,8 +39,8 @@ export function applyEdits(markup: string, edits: readonly TextEdit[]): string {
   return edits.reduceRight((result, { start, end, text }) => result.slice(0, start) + text + result.slice(end), markup)
 }
 
-function stripProp({ component }: FoundSceneTag, scene: string, { name, value }: SceneAttribute): unknown {
-  if (isSceneTag(component)) return stripSceneInput(scene, { [name]: value })[name]
+function stripProp(tag: FoundSceneTag, scene: string, { name, value }: SceneAttribute): unknown {
+  if (isSceneTag(tag.component)) return stripSceneInput(scene, { ...getPropValues(tag), [name]: value })[name]
   return name === 'input' ? stripSceneInput(scene, value) : value
 }
 

@@ -3,12 +3,16 @@ import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
-import { list, pass } from '#cluster/simulation'
+import { createFromManifest, kubectl, list, pass } from '#cluster/simulation'
+import { createExampleCluster } from '../../src/scenes/example-cluster.ts'
 import { playScene } from '../../src/scenes/play.ts'
+import { stripSceneInput } from '../../src/scenes/strip-scene-input.ts'
 import { stripSchedulerProp } from '../../src/scheduler/input/strip-scheduler-prop.ts'
+import { buildVolumes } from '../../src/scheduler/script/bound-volumes.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
 import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
+import { stripSceneProps } from '../../src/vite/strip-scene-props.ts'
 import { readPart } from './check-scheduling-chart.ts'
 import { createContainer, createDeployment, createPod, createStatefulSet, record } from './scheduler-manifests.ts'
 
@@ -23,11 +27,8 @@ const translate = createTranslator('en', readMessages('en'))
 
 /** Draws what a site publishes of the props. */
 function draw(props: object): StepDrawing[] {
-  const entries = Object.entries({ nodes: [A, B], ...props }).map(([name, value]) => [
-    name,
-    stripSchedulerProp(name, value),
-  ])
-  return drawScene(playScene(scene, JSON.parse(JSON.stringify(Object.fromEntries(entries)))), translate)
+  const published = stripSceneInput(scene.name, { nodes: [A, B], ...props })
+  return drawScene(playScene(scene, JSON.parse(JSON.stringify(published))), translate)
 }
 
 function readCaptions(props: object): string {
@@ -101,6 +102,45 @@ describe('a bound volume', () => {
       /1 Insufficient cpu, 1 node\(s\) didn.+t match PersistentVolume.+s node affinity/,
     )
     expect(readPart(last, 'ignored')).toBeUndefined()
+  })
+
+  it('keeps the pod Pending if its node is not in `nodes`', () => {
+    expect(listPlacements({ nodes: [B], pod })).toEqual([undefined])
+  })
+
+  it.each([
+    [JSON.stringify(createPod('db')), false],
+    [JSON.stringify(createPod('db', spec, { namespace: 'other' })), false],
+    [JSON.stringify(createPod('db', spec)), true],
+    [JSON.stringify(createDeployment(1, spec)), true],
+    ['variable', true],
+  ])('is published only if a pod may use it (%#)', (expression, isPublished) => {
+    const tag = `<SchedulerDecision :pod='${expression}' :pods='${JSON.stringify({ items: [volume, claim] })}' />`
+    expect(stripSceneProps(tag).includes(HOSTNAME)).toBe(isPublished)
+  })
+
+  it.each([
+    ['minikube', expect.any(String), expect.any(String)],
+    ['node-3', 'node-3', undefined],
+  ])('on %s in other scenes, before and after node-3 is deleted', (node, before, after) => {
+    const cluster = createExampleCluster()
+    const { volumes, claims, sources } = buildVolumes({
+      pod: { metadata: { namespace: 'default' } } as Pod,
+      volumes: [{ nodeSelectorTerms: [{ matchExpressions: [{ key: HOSTNAME, operator: 'In', values: [node] }] }] }],
+    })
+    for (const object of [...volumes, ...claims])
+      createFromManifest(cluster, JSON.stringify({ ...object, status: undefined }))
+
+    function placePod(name: string): string | undefined {
+      const podSpec = { containers: [{ name, image: 'nginx' }], volumes: sources }
+      createFromManifest(cluster, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: podSpec }))
+      pass(cluster, 5000)
+      return list<Pod>(cluster, 'pods').find(({ metadata }) => metadata.name === name)!.spec.nodeName
+    }
+
+    expect(placePod('first')).toEqual(before)
+    kubectl(cluster, { method: 'DELETE', path: '/api/v1/nodes/node-3' })
+    expect(placePod('second')).toEqual(after)
   })
 
   it('also holds during preemption, and for a workload in `pods`', () => {
@@ -177,6 +217,9 @@ it.each([
   ['schedulingGates', { pod: createPod('db', { schedulingGates: [{ name: 'x' }] }) }],
   ['persistentVolumeClaim', { pod: createPod('db', { volumes: [{ persistentVolumeClaim: { claimName: 'x' } }] }) }],
   ['LimitRange', { pod: [createPod('db'), { kind: 'LimitRange' }] }],
+  ['PodDisruptionBudget', { nodes: [FULL], pod: { priority: 9 }, pods: [{ kind: 'PodDisruptionBudget' }] }],
+  ['priorityClassName', { nodes: [FULL], pod: createPod('db', { ...ONE_CPU, priorityClassName: 'high' }) }],
+  ['Job', { pods: [createPod('db', { nodeName: 'a' }), { kind: 'Job', status: {} }] }],
   ['Deployment', { pods: [{ kind: 'Deployment' }] }],
   ['runtimeClassName', { pods: [createDeployment(1, { runtimeClassName: 'x' })] }],
   ['Pod web-5', { pods: [createDeployment(5, ONE_CPU)] }],
@@ -189,6 +232,23 @@ it.each([
   ],
 ])('says in every step that %s is ignored', (name, props) => {
   for (const drawing of draw(props)) expect(readPart(drawing, 'ignored')).toContain(`Ignored: ${name}`)
+})
+
+it.each([
+  { pod: [createPod('db'), { kind: 'PodDisruptionBudget' }] },
+  { pod: createPod('db', { priorityClassName: 'high' }) },
+  {
+    pod: createPod('db'),
+    pods: [
+      createPod('web', { nodeName: 'a' }, { labels: WEB }),
+      { kind: 'Service' },
+      { kind: 'CronJob' },
+      { kind: 'Job', status: { succeeded: 1 } },
+      { kind: 'HorizontalPodAutoscaler', status: { desiredReplicas: 1 } },
+    ],
+  },
+])("has no note if the ignored input can't change the result (%#)", props => {
+  expect(readPart(draw(props).at(-1)!, 'ignored')).toBeUndefined()
 })
 
 describe('wording', () => {

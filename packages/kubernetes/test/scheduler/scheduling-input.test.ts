@@ -98,7 +98,10 @@ describe('warnings', () => {
     [{ pod: createDeployment(6) }, 'pod.spec.replicas: only the first 5 of 6'],
     [{ pod: createDeployment(0) }, 'pod.spec.replicas: with 0 replicas'],
     [{ pod: [createPod('web'), { kind: 'LimitRange' }] }, 'pod[1]: the LimitRange is ignored'],
-    [{ pod: [createPod('web'), { kind: 'Service' }], pods: [running] }, 'pod[1]: the Service is ignored'],
+    [
+      { pod: [createPod('web', {}, { labels: WEB.matchLabels }), { kind: 'Service' }], pods: [createDeployment(1)] },
+      'pod[1]: the Service is ignored',
+    ],
     [{ pod: spreadOverZones() }, 'pod.topologySpreadConstraints[0].labelSelector: is missing'],
     [{ pod: spreadOverZones(WEB, { matchLabelKeys: ['v'] }) }, '[0].matchLabelKeys: '],
     [{ pod: { priority: '1000' } }, 'pod.priority: expected a whole number'],

@@ -11,7 +11,7 @@ export function getPodClaimNames({ spec }: Pod): string[] {
 }
 
 /** Upstream passes only the node's labels, so `matchFields` rules out no node. */
-function isReachable({ nodeSelectorTerms }: NodeSelector, labels: Record<string, string>): boolean {
+export function isReachable({ nodeSelectorTerms }: NodeSelector, labels: Record<string, string>): boolean {
   return (nodeSelectorTerms ?? []).some(({ matchExpressions, matchFields }) =>
     matchExpressions?.length
       ? matchesNodeSelectorTerm({ matchExpressions }, { name: '', labels })

@@ -20,6 +20,10 @@ const HARMLESS_KINDS = [
   'ClusterRole',
   'ClusterRoleBinding',
   'ConfigMap',
+  'Endpoints',
+  'EndpointSlice',
+  'Gateway',
+  'HTTPRoute',
   'Ingress',
   'Namespace',
   'NetworkPolicy',
@@ -58,9 +62,10 @@ export function selectKinds(
   warn: InputWarn,
 ): InputDocument[] {
   const isSelected = ({ kind }: InputDocument) => kind === undefined || kinds.includes(kind)
+  const expected = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kinds.map(kind => `a ${kind}`))
 
   for (const { kind, path } of documents.filter(document => !isSelected(document))) {
-    if (!HARMLESS_KINDS.includes(kind!)) warn(path, `the ${kind} is ignored. Expected a ${kinds.join(' or a ')}`, kind)
+    if (!HARMLESS_KINDS.includes(kind!)) warn(path, `the ${kind} is ignored. Expected ${expected}`, kind)
   }
   return documents.filter(isSelected)
 }

@@ -5,7 +5,7 @@ import { isInputPath } from '#formats/files'
 import { findFieldLine, listYamlFields } from '../../deck/field-lines.ts'
 import { RE_MANIFEST_FILE, readInputFile } from '../../deck/input-files/read-input-file.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
-import { MAX_YAML_LENGTH, stripSchedulerProp } from './strip-scheduler-prop.ts'
+import { MAX_YAML_LENGTH, stripSchedulerInput } from './strip-scheduler-prop.ts'
 
 function readManifestFile(source: InputPath, findText: TextLookup | undefined): InputFile {
   const findLargeText: TextLookup = (address, options) => findText?.(address, { ...options, maxBytes: MAX_YAML_LENGTH })
@@ -41,13 +41,16 @@ export function resolveSchedulerFiles(input: Record<string, unknown>, findText?:
   }
 
   const resolved = { ...input }
-  for (const prop of ['nodes', 'pod', 'pods'].filter(name => [input[name]].flat().some(isInputPath))) {
+  const fileProps = ['nodes', 'pod', 'pods'].filter(name => [input[name]].flat().some(isInputPath))
+  for (const prop of fileProps) {
     const value = input[prop]
-    const entries = Array.isArray(value)
+    resolved[prop] = Array.isArray(value)
       ? value.map((entry, index) => resolveEntry(entry, `${prop}[${index}]`))
       : resolveEntry(value, prop)
-    resolved[prop] = stripSchedulerProp(prop, entries)
   }
+
+  const stripped = stripSchedulerInput(resolved)
+  for (const prop of fileProps) resolved[prop] = stripped[prop]
 
   return { input: resolved, problem: problems[0], warnings: [], locate: message => locateInFiles(files, message) }
 }

@@ -260,6 +260,11 @@ const keepClaim = keepFields({
   spec: keepFields({ volumeName: name => (name === '' ? name : keepDigest(name)), accessModes: keepStrings }),
 })
 
+/** Keeps only whether there is a status, which shows that the object comes from a cluster. */
+const keepHasStatus = keepFields({
+  status: status => status === true || (isObject(status) && Object.keys(status).length > 0),
+})
+
 /** What both `pod` and `pods` take, besides Pods. */
 const SHARED_MANIFESTS = {
   Deployment: keepWorkload(),
@@ -299,6 +304,8 @@ export const SCHEDULING_FIELDS: Readonly<Record<string, PropFilters>> = {
     shortForm: keepShortForm({ ...SHORT_POD, node: keepScalar, affinity: PLACEMENT.affinity }),
     manifests: {
       Pod: keepListedPod,
+      Job: keepHasStatus,
+      HorizontalPodAutoscaler: keepHasStatus,
       ...Object.fromEntries(
         Object.entries(SHARED_MANIFESTS).map(([kind, filter]) => [kind, keepUnlessScaledToZero(filter)]),
       ),

@@ -70,7 +70,7 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
       `its nodeName ${nodeName} is not in "nodes", so it never runs. Add the node, or remove the field`,
     )
 
-  const selected = selectKinds(runningDocuments, ['Pod', ...WORKLOAD_KINDS], warn)
+  const selected = selectKinds(omitAppliedControllers(runningDocuments), ['Pod', ...WORKLOAD_KINDS], warn)
   const running = readRunningPods(
     selected.filter(({ kind = 'Pod' }) => kind === 'Pod'),
     nodeNames,
@@ -85,7 +85,8 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   )
 
   // A Deployment's pods are spread whether or not they have a Service.
-  if (workload.kind === 'Pod' && listed.length + workloads.length > 0) {
+  const others = [...listed.map(({ object }) => object), ...workloads.map(({ pod }) => pod)]
+  if (workload.kind === 'Pod' && others.some(other => mayShareService(workload.pod, other))) {
     for (const { path } of listKind('Service'))
       warn(path, "the Service is ignored, so its pods aren't spread", 'Service')
   }
@@ -114,6 +115,21 @@ function readReplicatedInput({ shownReplicas, ...fields }: Record<string, unknow
     kind: 'Deployment',
     replicaNames: listReplicaNames(input.replicaNames[0]!, count, takenNames, false),
   }
+}
+
+/** In `kubectl get all`, the listed pods already show what Jobs, CronJobs and autoscalers have done. */
+function omitAppliedControllers(documents: InputDocument[]): InputDocument[] {
+  if (!documents.some(({ kind }) => kind === 'Pod')) return documents
+
+  return documents.filter(
+    ({ kind, value }) => kind !== 'CronJob' && !(kind && isObject(value) && value.status === true),
+  )
+}
+
+/** A Service's selector isn't published, but it can select two pods only by a label that both have. */
+function mayShareService({ metadata }: Pod, { metadata: other }: Pod): boolean {
+  const labels = Object.entries(metadata.labels ?? {})
+  return metadata.namespace === other.namespace && labels.some(([key, value]) => other.labels?.[key] === value)
 }
 
 function withDefault(input: InputValue, readDefault: () => unknown): InputValue {

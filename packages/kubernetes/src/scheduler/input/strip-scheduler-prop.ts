@@ -1,9 +1,11 @@
 /** Removes what scheduling doesn't read from the props of `<SchedulerDecision>`, so that a site doesn't publish it. */
+import type { StrippedDocument } from './find-binding.ts'
 import type { PropFilters } from './scheduling-fields.ts'
 import { LineCounter, parseAllDocuments } from 'yaml'
 import { isObject, keepScalar, redact } from '../../scenes/field-filters.ts'
 import { removeIndent } from '../../scenes/remove-indent.ts'
-import { findScheduledKinds, SCHEDULED_KINDS, SCHEDULING_FIELDS } from './scheduling-fields.ts'
+import { findBinding, findValue } from './find-binding.ts'
+import { findScheduledKinds, SCHEDULED_KINDS, SCHEDULING_FIELDS, STORAGE_KINDS } from './scheduling-fields.ts'
 
 export const MAX_YAML_LENGTH = 2_000_000
 /** A list of strings, each with several documents, each a List. YAML aliases could nest lists without end. */
@@ -54,10 +56,10 @@ function stripEntry(entry: unknown, filters: PropFilters, depth: number): unknow
   return Array.isArray(value.items) ? { items: stripAll(value.items) } : stripObject(value, filters)
 }
 
-function listKinds(stripped: unknown): unknown[] {
-  if (Array.isArray(stripped)) return stripped.flatMap(listKinds)
+function listDocuments(stripped: unknown): StrippedDocument[] {
+  if (Array.isArray(stripped)) return stripped.flatMap(listDocuments)
   if (!isObject(stripped)) return []
-  return stripped.items ? listKinds(stripped.items) : [stripped.kind]
+  return stripped.items ? listDocuments(stripped.items) : [{ kind: stripped.kind, value: stripped }]
 }
 
 /**
@@ -72,8 +74,45 @@ export function stripSchedulerProp(prop: string, value: unknown): unknown {
   if (prop !== 'pod') return stripped
 
   // Of a workload that isn't scheduled, only the kind stays.
-  const scheduled = findScheduledKinds(listKinds(stripped))
+  const scheduled = findScheduledKinds(listDocuments(stripped).map(({ kind }) => kind))
   const unread = SCHEDULED_KINDS.flat().filter(kind => !scheduled.includes(kind))
   const manifests = Object.fromEntries(Object.entries(filters.manifests).filter(([kind]) => !unread.includes(kind)))
   return stripEntry(value, { ...filters, manifests }, 0)
+}
+
+function listUsedStorage(workload: StrippedDocument, documents: readonly StrippedDocument[]): unknown[] {
+  const sources = findValue(workload, 'spec', 'volumes') ?? findValue(workload, 'spec', 'template', 'spec', 'volumes')
+  const namespace = findValue(workload, 'metadata', 'namespace') || 'default'
+
+  return [sources].flat().flatMap(value => {
+    const name = findValue({ value }, 'persistentVolumeClaim', 'claimName')
+    if (name === undefined) return []
+
+    const { claim, volume } = findBinding(name, namespace, documents)
+    return [claim?.value, volume?.value]
+  })
+}
+
+function stripUnusedStorage(value: unknown, used: ReadonlySet<unknown>): unknown {
+  if (Array.isArray(value)) return value.map(item => stripUnusedStorage(item, used))
+  if (!isObject(value)) return value
+  if (value.items) return { items: stripUnusedStorage(value.items, used) }
+
+  return STORAGE_KINDS.includes(value.kind as string) && !used.has(value) ? { kind: value.kind } : value
+}
+
+/** Strips all props together, since a pod in one can use a volume in another. An unused one keeps only its kind. */
+export function stripSchedulerInput(input: object): Record<string, unknown> {
+  const entries = Object.entries(input)
+  const stripped = Object.fromEntries(entries.map(([prop, value]) => [prop, stripSchedulerProp(prop, value)]))
+  const podEntries = entries.filter(([prop]) => prop === 'pod' || prop === 'pods')
+
+  // A symbol stands for a variable, whose pod may use any volume.
+  if (podEntries.some(([, value]) => typeof value === 'symbol')) return stripped
+
+  const documents = listDocuments([stripped.pod, stripped.pods])
+  const used = new Set(documents.flatMap(document => listUsedStorage(document, documents)))
+  for (const [prop] of podEntries) stripped[prop] = stripUnusedStorage(stripped[prop], used)
+
+  return stripped
 }

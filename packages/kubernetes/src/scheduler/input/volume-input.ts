@@ -3,20 +3,15 @@ import type { NodeSelector } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
 import type { InputDocument } from './document-input.ts'
 import type { InputWarn } from './input-warn.ts'
-import { isObject, keepDigest } from '../../scenes/field-filters.ts'
 import { readOrIgnore } from './document-input.ts'
 import { getField, readOptional } from './field-input.ts'
+import { findBinding, findValue } from './find-binding.ts'
 import { rejectMisplacedFields } from './manifest-input.ts'
 import { readNodeSelector } from './placement-input.ts'
 import { listItems } from './unmodelled-scheduling.ts'
 
 const CLAIM = 'persistentVolumeClaim'
 const SINGLE_POD = 'ReadWriteOncePod'
-
-/** Unlike `getField`, this accepts any shape, since the manifest may have nothing to do with the pod. */
-function findValue({ value }: InputValue, ...names: string[]): unknown {
-  return names.reduce((parent, name) => (isObject(parent) ? parent[name] : undefined), value)
-}
 
 /** Returns the node affinity of each bound volume that has one, and warns about the claims that it can't follow. */
 export function readVolumeAffinities(
@@ -48,32 +43,6 @@ export function readVolumeAffinities(
     warn(path, "with nodeName, the volume is checked only when it is mounted, which isn't modelled", CLAIM)
     return []
   })
-}
-
-/** Either side can name the other. */
-function findBinding(
-  name: unknown,
-  namespace: string,
-  documents: readonly InputDocument[],
-): { claim?: InputDocument; volume?: InputDocument } {
-  const isClaim = (reference: unknown): boolean =>
-    isObject(reference) &&
-    reference.name === name &&
-    keepDigest(reference.namespace ?? 'default') === keepDigest(namespace)
-
-  const claim = documents.find(
-    document => document.kind === 'PersistentVolumeClaim' && isClaim(findValue(document, 'metadata')),
-  )
-  const volumeName = claim && findValue(claim, 'spec', 'volumeName')
-
-  const volume = documents
-    .filter(({ kind }) => kind === 'PersistentVolume')
-    .find(document => {
-      const claimRef = findValue(document, 'spec', 'claimRef')
-      if (!volumeName) return isClaim(claimRef)
-      return findValue(document, 'metadata', 'name') === volumeName && (!claimRef || isClaim(claimRef))
-    })
-  return { claim, volume }
 }
 
 function readAffinity(volume: InputDocument, warn: InputWarn): NodeSelector | undefined {

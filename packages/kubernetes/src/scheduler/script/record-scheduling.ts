@@ -91,11 +91,21 @@ export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPo
   for (const name of pods.flatMap(record => record.ignored ?? []))
     report(input.podPath, `the kubelet's admission check is modelled without ${name}`, name)
 
-  const recording = pods.map(record => ({ ...record, ignored: ignored.size > 0 ? [...ignored] : undefined }))
+  const relevant = [...ignored].filter(name => mayChangeResult(name, pods))
+  const recording = pods.map(record => ({ ...record, ignored: relevant.length > 0 ? relevant : undefined }))
   if (input.nodes.length <= MAX_DRAWN_NODES) return recording
 
   const drawnNodes = selectNodes(recording.map(record => ({ ...describeRecord(record), chosen: record.nodeName })))
   return recording.map(record => ({ ...record, drawnNodes }))
+}
+
+/** Budgets only help to choose victims, and priorities matter only once a pod fits nowhere. */
+function mayChangeResult(ignored: string, pods: readonly RecordedPod[]): boolean {
+  if (ignored === 'PodDisruptionBudget') return pods.some(({ preemption }) => preemption)
+  if (ignored === 'priority' || ignored === 'priorityClassName')
+    return pods.some(({ decision }) => !decision.schedulable)
+
+  return true
 }
 
 function createRecorder(input: SchedulingInput, warn: InputWarn): Recorder {

@@ -15,11 +15,12 @@ import { addCoverAndClosing } from '../layout/title-slides/cover-and-closing.ts'
 import { buildFinalClaim } from '../layout/title-slides/final-claim.ts'
 import { applyActivityTitles, markActivityHeadings } from '../layout/titles/activity-headings.ts'
 import { isNotesOnly } from '../model/blocks.ts'
-import { createText, toPlainText, withData } from '../model/nodes.ts'
+import { createText, getStartLine, toPlainText, withData } from '../model/nodes.ts'
 import { isParagraph } from '../model/slide.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
 import { parseQuiz } from '../transform/quiz/expand-quizzes.ts'
+import { hasImageOrCode } from '../layout/sections/find-final-claim.ts'
 
 /** The article's alt text, by resolved image URL. */
 export type AltTexts = ReadonlyMap<string, string>
@@ -95,6 +96,17 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
   return hasChoices ? { ...empty, layout: 'question', body: blocks } : slide
 }
 
+function reportDroppedFigures({ closingBlocks }: ArticleStructure, { article, illustrations }: DeckContext): void {
+  // The deck config's illustration replaces them.
+  if (illustrations.has('end')) return
+
+  const message =
+    'slide: end leaves this figure or code off the slides. Move it above the directive, ' +
+    'or make this the last slide, with the directive right below its heading'
+  for (const block of closingBlocks.filter(block => !isNotesOnly(block) && hasImageOrCode(block)))
+    article.report.warn(getStartLine(block, article), message, 'content-omitted')
+}
+
 /** Whether a slide is the closing slide that has no heading of its own. */
 export function isClosingSlide(slide: Slide): boolean {
   return getRole(slide) === 'ending' && !slide.isVerbatim
@@ -116,6 +128,8 @@ export function buildOutlineSlides(
   altTexts: AltTexts,
 ): { slides: Slide[]; kickers: Slide[] } {
   const { language, article } = context
+  reportDroppedFigures(structure, context)
+
   const sections = markActivityHeadings(structure.sections, context)
   const build = (section: Section) => buildSlide(section, context, altTexts)
   const kickers: Slide[] = []

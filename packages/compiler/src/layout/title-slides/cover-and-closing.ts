@@ -3,13 +3,12 @@ import type { Json } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { ArticleStructure } from '../sections/build-structure.ts'
 import type { DeckContext } from '../slides/create-slide.ts'
-import { getBlockKind, isNotesOnly } from '../../model/blocks.ts'
+import { getBlockKind } from '../../model/blocks.ts'
 import { findLabel } from '../../model/generated-labels.ts'
-import { createText, getStartLine, toPlainText } from '../../model/nodes.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
 import { formatTitle } from '../../parse/frontmatter/inline-markup.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
-import { hasImageOrCode } from '../sections/find-final-claim.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { attachSpeakerNotes } from '../slides/attach-speaker-notes.ts'
 import { findCaptionList, readCaptionCues, readCaptions } from '../slides/captions.ts'
@@ -65,20 +64,7 @@ function createClosingSlide(structure: ArticleStructure, context: DeckContext): 
     slide.props.captions = readCaptions(captions)
     slide.cues = readCaptionCues(captions, illustrations.get('end')?.replacedCaptions)
   }
-  reportDroppedFigures(structure.closingBlocks.slice(count), context)
-
   return { ...slide, body: blocks.slice(0, count), notes: blocks.slice(count) }
-}
-
-function reportDroppedFigures(blocks: RootContent[], { article, illustrations }: DeckContext): void {
-  // The deck config's illustration replaces them.
-  if (illustrations.has('end')) return
-
-  const message =
-    'slide: end leaves this figure or code off the slides. Move it above the directive, ' +
-    'or, in an outline, put the directive right below the last ## heading'
-  for (const block of blocks.filter(block => !isNotesOnly(block) && hasImageOrCode(block)))
-    article.report.warn(getStartLine(block, article), message, 'content-omitted')
 }
 
 /** Counts the leading paragraphs that fit below the closing slide's title. */

@@ -10,6 +10,7 @@ it.each([
   ['compiler/typography', 4],
   ['compiler/branding', 3],
   ['compiler/exercises', 4],
+  ['compiler/sleep', 2],
   ['compiler/utils', 14],
   ['cluster/objects', 4],
   ['cluster/quantity', 3],

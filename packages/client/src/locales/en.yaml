@@ -275,10 +275,11 @@ scene:
       grace: grace period {seconds} s
       held: held by finalizer
       finalized: finalized, deleted
-      deleted: deleted
+      deleted: '{kind, select, other {deleted}}'
       changed: changed
       added: '{item} added'
       removed: '{item} removed'
+      conditions: '{count, number} conditions'
       orphaned: owner removed
       adopted: new owner
       container: in the container
@@ -330,6 +331,8 @@ scene:
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
   timeline:
     revision: rev {numbers}
+    no-revision: no revision
+    canceled: canceled
     more: and {count, number} more
   etcdctl:
     key: key

@@ -274,10 +274,11 @@ scene:
       grace: délai de grâce {seconds} s
       held: finalizer en attente
       finalized: suppression finale
-      deleted: suppression
+      deleted: '{kind, select, Pod {supprimé} other {suppression}}'
       changed: modification
       added: '{item} ajouté'
       removed: '{item} retiré'
+      conditions: '{count, number} conditions'
       orphaned: sans propriétaire
       adopted: adoption
       container: dans le conteneur
@@ -329,6 +330,8 @@ scene:
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
   timeline:
     revision: rév. {numbers}
+    no-revision: sans rév.
+    canceled: annulé
     more: 'et {count, plural, one {# autre} other {# autres}}'
   etcdctl:
     key: clé

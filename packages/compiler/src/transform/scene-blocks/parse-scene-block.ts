@@ -1,4 +1,5 @@
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
+import { MAX_SLEEP_SECONDS, parseSleepSeconds, SLEEP_USAGE } from './sleep-duration.ts'
 
 /** The scene name under which a block is requested. Its input is a {@link SceneScript}. */
 export const SCENE_BLOCK = 'scene-block'
@@ -48,7 +49,6 @@ export class SceneBlockError extends Error {
 const DEFAULT_NODES = 3
 const MAX_NODES = 5
 const MAX_COMMANDS = 40
-const MAX_SLEEP_SECONDS = 900
 
 type SourceLine = [line: number, text: string]
 type SceneFields = Pick<SceneScript, 'nodes' | 'visitors' | 'begin'>
@@ -147,11 +147,9 @@ function addCaption(captions: SceneCaption[], comment: string, line: number): vo
 }
 
 function addSleep(command: SceneCommand | undefined, text: string, line: number): void {
-  const [, amount, unit] = /^sleep\s+(\d+(?:\.\d+)?)([sm]?)(?:\s+#.*)?$/.exec(text) ?? []
   if (!command) throw new SceneBlockError(line, 'sleep sets how long the previous command runs. Move it below one')
-  command.seconds = (command.seconds ?? 0) + Number(amount) * (unit === 'm' ? 60 : 1)
-  if (!(command.seconds <= MAX_SLEEP_SECONDS))
-    throw new SceneBlockError(line, `sleep takes a number of seconds, up to ${MAX_SLEEP_SECONDS}`)
+  command.seconds = (command.seconds ?? 0) + parseSleepSeconds(text.slice('sleep'.length))
+  if (!(command.seconds <= MAX_SLEEP_SECONDS)) throw new SceneBlockError(line, SLEEP_USAGE)
 }
 
 const RE_QUOTED_OR_COMMENT = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=\s)#.*/gs

@@ -36,8 +36,15 @@ export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseN
       return describe(action.key)
 
     case 'get': {
-      const { sentence, card } = describe(action.key, { at: Math.max(action.atRevision ?? 0, 0) })
-      const found = action.found.map(({ key, value }) => ({ ...describeKey({ key, value }), subject: `get ${key}` }))
+      // Without its revision, an old value would pass for the current one.
+      const at = Math.max(action.atRevision ?? 0, 0)
+      const flag = at > 0 ? ` --rev=${at}` : ''
+
+      const { sentence, card } = describe(action.key + flag, { at })
+      const found = action.found.map(({ key, value }) => ({
+        ...describeKey({ key, value }),
+        subject: `get ${key}${flag}`,
+      }))
       return { sentence, card: found.length > 0 ? found : card }
     }
 

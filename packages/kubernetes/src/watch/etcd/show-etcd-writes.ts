@@ -37,6 +37,7 @@ function createCell(deliveries: readonly EtcdDelivery[], hasRevision: boolean): 
 
   const matching = deliveries.filter(({ isMatch }) => isMatch)
   const relevant = matching.length > 0 ? matching : deliveries
+  if (relevant.every(({ state }) => state === 'canceled')) return { events, missReason: 'canceled' }
   if (relevant.every(({ state }) => state !== 'open')) return { events, missReason: 'offline' }
   return { events, missReason: hasRevision && matching.length === 0 ? 'no-match' : undefined }
 }

@@ -1,6 +1,7 @@
 /** The commands that change the cluster without a write: `sleep`, `stop`, `start` and `kubectl exec`. */
 import type { Simulation } from '#cluster/simulation'
 import { operate, pass } from '#cluster/simulation'
+import { MAX_SLEEP_SECONDS, parseSleepSeconds, SLEEP_USAGE } from '#compiler/sleep'
 import { getSwitches, getSwitchOperations, resolveSwitchId } from '../../live/switches.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
 import { formatCommand } from './describe-command.ts'
@@ -11,10 +12,8 @@ export interface WatchAction {
   target: string
 }
 
-const MAX_SLEEP_SECONDS = 900
 const RE_BUILTIN = /^(?:\$ )?(sleep|stop|start)(?:\s+([^#]*).*)?$/
 const RE_EXEC = /^(?:\$ )?(?:(?:kubectl|k) +)?(?:-[^\s=]+(?:=| +)\S+ +)*exec .*? -- +(.+)/
-const RE_DURATION = /^(\d+(?:\.\d+)?)([sm]?)$/
 
 export function parseAction(text = ''): WatchAction | undefined {
   const command = formatCommand(text)
@@ -23,12 +22,6 @@ export function parseAction(text = ''): WatchAction | undefined {
 
   const [, program] = RE_EXEC.exec(command) ?? []
   return program ? { verb: 'exec', target: program } : undefined
-}
-
-/** NaN unless it is a duration such as `90`, `90s` or `5m`. */
-export function parseSeconds(duration: string): number {
-  const [, amount, unit] = RE_DURATION.exec(duration) ?? []
-  return Number(amount) * (unit === 'm' ? 60 : 1)
 }
 
 /** Whether these commands leave a node or a component stopped. */
@@ -45,9 +38,8 @@ export function runBuiltin(
   inputPath: string,
 ): void {
   if (verb === 'sleep') {
-    const seconds = parseSeconds(target)
-    if (!(seconds <= MAX_SLEEP_SECONDS))
-      throw new SceneInputError(`${inputPath}: sleep takes a number of seconds, up to ${MAX_SLEEP_SECONDS}`)
+    const seconds = parseSleepSeconds(target)
+    if (!(seconds <= MAX_SLEEP_SECONDS)) throw new SceneInputError(`${inputPath}: ${SLEEP_USAGE}`)
 
     pass(cluster, seconds * 1_000)
     return

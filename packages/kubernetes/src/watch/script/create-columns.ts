@@ -6,8 +6,8 @@ import type { NoRevision } from './describe-command.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import type { RecordedWatcher } from './record-writes.ts'
+import { parseSleepSeconds } from '#compiler/sleep'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
-import { parseSeconds } from './cluster-actions.ts'
 import { describeCard } from './describe-card.ts'
 import { describeWriter } from './describe-revisions.ts'
 import { findSendingWatcher, findSwitchId, identifyComponent } from './identify-clients.ts'
@@ -72,7 +72,7 @@ export function createRevisionColumn(context: CommandContext, revisions: readonl
 
 export function createActionColumn(context: CommandContext, { verb, target }: WatchAction): TimelineColumn {
   const column = { kind: 'command' as const, revisions: [], requests: [], cells: listDeliveries(context, []) }
-  if (verb === 'sleep') return { ...column, changes: [{ subject: 'sleep', change: `${parseSeconds(target)} s` }] }
+  if (verb === 'sleep') return { ...column, changes: [{ subject: 'sleep', change: `${parseSleepSeconds(target)} s` }] }
 
   if (verb === 'exec') {
     const [program, argument = ''] = target

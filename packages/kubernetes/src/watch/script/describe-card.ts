@@ -7,10 +7,15 @@ import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import { endsGracePeriod, findResult, isHeartbeat, isUnschedulable } from './classify-revision.ts'
 import { formatField, shortenPath, summarizeStep } from './describe-revisions.ts'
-import { createPhrase } from './phrases.ts'
+import { groupBy } from './group-by.ts'
+import { createPhrase, estimateLength } from './phrases.ts'
 import { isConverted } from './rank-revisions.ts'
 
 const LABEL_PREFIX = 'metadata.labels.'
+/** In characters: about three lines of a wide card. */
+const MAX_LIST_LENGTH = 64
+/** If more change at once, the first says nothing about the others. */
+const MAX_CONDITIONS = 3
 const RE_SELECTOR_WORD = /[\w./-]+/g
 const RE_MAIN_FIELD = /\.(?:image|replicas|readyReplicas)$/
 const RE_DOMAIN = /^.*\//
@@ -101,6 +106,18 @@ function describeField(field: ChangedField, { object, previous = object }: Revis
   return formatField({ ...field, path: shortenPath(path).replace(RE_PARENT_PATH, '') })
 }
 
+/** Fields after the first are listed while there is room. Those of one list, such as taints, can read the same. */
+function describeFields(fields: readonly ChangedField[], revision: Revision): Text {
+  const descriptions = fields.map(field => describeField(field, revision))
+  const texts = groupBy(descriptions, text => JSON.stringify(text)).map(group => group[0]!)
+
+  let length = 0
+  const listed = texts.filter((text, index) => (length += estimateLength(text)) <= MAX_LIST_LENGTH || index === 0)
+  if (listed.length < texts.length) listed.push('…')
+
+  return listed.reduce((first, last) => createPhrase('list', { first, last }))
+}
+
 /** What says more than the fields that have changed. */
 function describeProgress(revision: Revision, [field]: readonly ChangedField[]): Text | undefined {
   const { object, previous = object } = revision
@@ -126,12 +143,15 @@ export function describeCard({ input, write }: CommandContext, revision: Revisio
   if (outcome === 'terminating' && endsGracePeriod(revision))
     return createCard('grace', { seconds: revision.object.metadata.deletionGracePeriodSeconds ?? 0 })
   if (outcome === 'finished') return findResult(revision.object) ?? 'status'
-  if (!selected && !['changed', 'scaled', 'status'].includes(outcome)) return createCard(outcome)
+  if (!selected && !['changed', 'scaled', 'status'].includes(outcome))
+    return createCard(outcome, { kind: revision.object.kind })
 
   const progress = selected ? undefined : describeProgress(revision, fields)
   const field = selected ?? fields.find(({ path }) => RE_MAIN_FIELD.test(path)) ?? fields[0]
   if (progress || !field) return progress ?? createCard('changed')
 
-  const first = describeField(field, revision)
-  return fields.length > 1 && outcome === 'changed' ? createPhrase('list', { first, last: '…' }) : first
+  if (fields.length > MAX_CONDITIONS && fields.every(({ path }) => path.startsWith('status.conditions[')))
+    return createCard('conditions', { count: fields.length })
+
+  return describeFields(outcome === 'changed' ? [field, ...fields] : [field], revision)
 }

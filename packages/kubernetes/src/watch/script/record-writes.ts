@@ -70,6 +70,8 @@ const MAX_WAIT_MS = 120_000
 const DELIVERY_MS = 100
 /** As in a scene block, it marks a command that must fail. */
 const RE_FAILURE_MARK = /^\s*!\s+/
+/** A simulated container ignores `kill`, so the slide would claim that it has no effect. */
+const RE_KILL = /(?:^|-c +['"]?|[;&|] *)(?:\S*bin\/)?kill /
 
 function listWatchedCaches(cluster: Simulation, { watchers }: WatchInput) {
   const isWatched = (name: string) => watchers.some(({ resource }) => resource === getCachedResource(name))
@@ -121,6 +123,11 @@ async function runAction(
   const inputPath = `writes[${index}]`
   const text = input.writes[index]!
   const command = formatCommand(text)
+
+  if (action.verb === 'exec' && RE_KILL.test(action.target))
+    throw new SceneInputError(
+      `${inputPath}: not modelled: kill in a container. To restart one, make its liveness probe fail`,
+    )
 
   if (action.verb === 'exec')
     checkResult(text, await runCommand(expandLetters(text, podNames), inputPath), inputPath, false)

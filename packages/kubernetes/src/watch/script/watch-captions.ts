@@ -6,8 +6,8 @@ import type { NoRevision } from './describe-command.ts'
 import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
+import { parseSleepSeconds } from '#compiler/sleep'
 import { findResult } from './classify-revision.ts'
-import { parseSeconds } from './cluster-actions.ts'
 import { describeScaling, describeSender, summarizeStep } from './describe-revisions.ts'
 import { findCause } from './find-cause.ts'
 import { groupBy } from './group-by.ts'
@@ -231,7 +231,7 @@ export function explainStep(context: CommandContext, main: readonly Revision[]):
 }
 
 export function explainAction({ verb, target }: WatchAction): Phrase {
-  return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: parseSeconds(target) } : { target })
+  return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: parseSleepSeconds(target) } : { target })
 }
 
 export function explainNoRevision({ isFailure, request, status = '' }: NoRevision): Phrase {

@@ -8,7 +8,15 @@ import type { ColumnStage, ColumnTimes } from './timing.ts'
 import { centreLabel, fillBox, HIGHLIGHT } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn, LEAD, morph, wipe } from '../../view/draw/charts/motion-presets.ts'
 import { apiServerFill, getBoundingBox, getColour, ink, paper, red, soft } from '../../view/draw/shapes.ts'
-import { drawDot, drawRoute, drawTrack, getRouteBox, getRouteDirection, getServerProgram } from './line-shapes.ts'
+import {
+  drawDot,
+  drawRoute,
+  drawTrack,
+  getRouteBox,
+  getRouteDirection,
+  getServerProgram,
+  isDisconnected,
+} from './line-shapes.ts'
 import { drawText } from './text-block.ts'
 
 interface ColumnContext {
@@ -141,7 +149,7 @@ function drawTracks(context: ColumnContext): void {
   const { canvas, chart, layout } = context
 
   for (const [lane, { track }] of layout.cells.entries()) {
-    const isOffline = layout.column.cells[lane]!.missReason === 'offline'
+    const isOffline = isDisconnected(layout.column.cells[lane]!)
     if (!isOffline && !canvas.isPortrait) continue
 
     const shapes = drawTrack(chart, track, { isOffline, isVertical: canvas.isPortrait })

@@ -13,7 +13,7 @@ import { createSymbol, getActorId, getColour, ink } from '../../view/draw/shapes
 import { drawColumn } from './draw-column.ts'
 import { describeColumn } from './labels.ts'
 import { layOutLandscape } from './landscape-layout.ts'
-import { drawTrack } from './line-shapes.ts'
+import { drawTrack, isDisconnected } from './line-shapes.ts'
 import { listVisibleColumns } from './plan-columns.ts'
 import { planTimeline } from './plan-timeline.ts'
 import { layOutPortrait } from './portrait-layout.ts'
@@ -62,8 +62,8 @@ function drawLaneBand(
   const latest = columns.at(-1)
   if (!latest || canvas.isPortrait) return
 
-  const { missReason, error } = latest.column.cells[lane]!
-  if (missReason !== 'offline' && !error) return
+  const cell = latest.column.cells[lane]!
+  if (!isDisconnected(cell) && !cell.error) return
 
   const { x } = latest.cells[lane]!.track
   const rest = createBox(x, band.y, canvas.width - x, band.h)

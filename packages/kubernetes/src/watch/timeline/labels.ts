@@ -69,7 +69,7 @@ export function fitLaneName(lane: LocalizedLane, size: number, width?: number, m
 /** A range would claim the revisions in between, so only consecutive ones get a dash. */
 function formatHeading({ translate }: TimelineContext, { kind, revisions }: LocalizedColumn): string {
   const first = revisions[0]
-  if (first === undefined) return (kind === 'failure' ? '× ' : '') + translate({ key: 'scene.chart.no-revision' })
+  if (first === undefined) return (kind === 'failure' ? '× ' : '') + translate({ key: 'scene.timeline.no-revision' })
 
   const last = revisions.at(-1)!
   const separator = revisions.length === 2 ? ', ' : '…'
@@ -146,8 +146,10 @@ function groupEvents(events: readonly TimelineEvent[]): TimelineEvent[][] {
 export function listCellLabels({ translate }: TimelineContext, column: LocalizedColumn, lane: number): CellLabel[] {
   const { events, error, missReason } = column.cells[lane]!
   if (error) return [{ kind: 'error', text: error }]
-  if (missReason && events.length === 0)
-    return [{ kind: 'note', text: translate({ key: `scene.chart.${missReason}` }) }]
+  if (missReason && events.length === 0) {
+    const key = missReason === 'canceled' ? 'scene.timeline.canceled' : `scene.chart.${missReason}`
+    return [{ kind: 'note', text: translate({ key }) }]
+  }
 
   return groupEvents(events).map(group => {
     const { type, revision } = group[0]!

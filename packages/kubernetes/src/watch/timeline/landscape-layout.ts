@@ -16,7 +16,7 @@ import {
   listCellLabels,
   toBold,
 } from './labels.ts'
-import { CELL_INDENT, COLUMN_GAP, ELLIPSIS_WIDTH, getAreaWidth, LABEL_GAP, listVisibleColumns } from './plan-columns.ts'
+import { COLUMN_GAP, ELLIPSIS_WIDTH, getAreaWidth, LABEL_GAP, listVisibleColumns } from './plan-columns.ts'
 import { CELL_LINES, COMMAND_SIZE } from './plan-rows.ts'
 import { fitText, getLineHeight, sum } from './text-block.ts'
 
@@ -27,7 +27,7 @@ const TRACK_HEIGHT = 16
 const CARD_INSET = 3
 const LABEL_PADDING = 10
 /** From a column's left edge. The arrows spread out if the cells leave room. */
-const ARROWS = { request: 7, event: 17, maxSpread: 30 }
+const ARROWS = { request: 7, event: 17, eventOnLabel: 28, maxSpread: 30 }
 
 function getTrack({ y, h }: Pick<Box, 'y' | 'h'>, x: number, w: number): Box {
   return { x, y: y + (h - TRACK_HEIGHT) / 2, w, h: TRACK_HEIGHT }
@@ -43,12 +43,12 @@ function createVerticalRoute(x: number, from: number, to: number): Point[] {
 function fitCellLabels(
   context: TimelineContext,
   { sizes }: TimelinePlan,
-  { column, width }: PlannedColumn,
+  { column, width, cellIndent }: PlannedColumn,
   lane: number,
 ) {
   return listCellLabels(context, column, lane).map(label => ({
     kind: label.kind,
-    text: fitText(formatCellLabel(label), sizes.fontSize, width - CELL_INDENT - LABEL_GAP, CELL_LINES),
+    text: fitText(formatCellLabel(label), sizes.fontSize, width - cellIndent - LABEL_GAP, CELL_LINES),
   }))
 }
 
@@ -64,30 +64,33 @@ function layOutCell(context: TimelineContext, plan: TimelinePlan, placed: Placed
     return label
   })
 
-  return {
-    track: getTrack(row, placed.x, placed.width),
-    route: [...createVerticalRoute(placed.eventX, placed.serverBottom, middle), [placed.indent, middle]],
-    labels,
-  }
+  const { eventX, serverBottom, indent } = placed
+  const route: Point[] =
+    eventX > indent
+      ? createVerticalRoute(eventX, serverBottom, labels[0]?.y ?? middle)
+      : [...createVerticalRoute(eventX, serverBottom, middle), [indent, middle]]
+
+  return { track: getTrack(row, placed.x, placed.width), route, labels }
 }
 
 function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: PlannedColumn, x: number): ColumnLayout {
-  const { index, column, width, cardMargin } = planned
+  const { index, column, width, cardMargin, cellIndent } = planned
   const { fontSize, cardLines, writerLines } = plan.sizes
   const { etcd, api, lanes, writer } = plan.rows
 
   const cellWidths = lanes.map((_, lane) =>
     sum(fitCellLabels(context, plan, planned, lane).map(({ text }) => text.w + LABEL_GAP)),
   )
-  const spread = Math.min(ARROWS.maxSpread, width - CELL_INDENT - Math.max(...cellWidths))
+  const spread = Math.min(ARROWS.maxSpread, width - cellIndent - Math.max(...cellWidths))
   const requestX = x + ARROWS.request + Math.round(spread / 3)
-  const eventX = x + ARROWS.event + Math.round((2 * spread) / 3)
+  const eventX =
+    x + (cellIndent > ARROWS.event ? ARROWS.event + Math.round((2 * spread) / 3) : ARROWS.eventOnLabel + spread)
 
   const card = { x, y: etcd.y + CARD_INSET, w: width - cardMargin, h: etcd.h - 2 * CARD_INSET }
   const cardText = fitCard(context, column, fontSize, card.w, cardLines)
   const cardBottom = card.y + card.h
   const serverBottom = api ? api.y + api.h : cardBottom
-  const placed = { ...planned, x, eventX, serverBottom, indent: x + CELL_INDENT + spread }
+  const placed = { ...planned, x, eventX, serverBottom, indent: x + cellIndent + spread }
   const writerName = fitText(formatWriters(column), fontSize, width - COLUMN_GAP, writerLines)
   const writerHeight = writer.h - writerLines * getLineHeight(fontSize) + writerName.h
 

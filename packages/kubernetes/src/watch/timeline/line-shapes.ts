@@ -2,6 +2,7 @@
 import type { Point } from '../../view/draw/edge-routing.ts'
 import type { Box, Shape } from '../../view/draw/shapes.ts'
 import type { LocalizedTimeline } from './layout-types.ts'
+import type { TimelineCell } from './timeline-types.ts'
 import { createBox, drawArrow, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { createPath, getBoundingBox, getColour, paper, soft } from '../../view/draw/shapes.ts'
 
@@ -36,6 +37,10 @@ export function drawRoute(route: readonly Point[], colour: string, isCurrent: bo
 /** Marks the lane in which a request starts, since its arrow also crosses others. */
 export function drawDot(point: Point, fill: string): Shape {
   return fillBox(surroundPoint(point), { r: DOT_RADIUS, fill })
+}
+
+export function isDisconnected({ missReason }: TimelineCell): boolean {
+  return missReason === 'offline' || missReason === 'canceled'
 }
 
 /** A stretch of a lane. An offline one covers the open lane below it. */

@@ -14,6 +14,8 @@ export interface PlannedColumn {
   width: number
   /** Between its card and the next, within its width. */
   cardMargin: number
+  /** From its left edge to its cells' labels. */
+  cellIndent: number
 }
 
 interface PlanContext extends TimelineContext {
@@ -24,12 +26,14 @@ interface PlanContext extends TimelineContext {
 export const COLUMN_GAP = 5
 export const ELLIPSIS_WIDTH = 20
 /** The request's and the event's arrows are left of a cell's labels. */
-export const CELL_INDENT = 29
+const CELL_INDENT = 29
+/** Only the request's arrow is. */
+const COMPACT_INDENT = 14
 export const LABEL_GAP = 3
 
-const MIN_WIDTH = 112
+const MIN_WIDTH = 90
 /** A shorter text stays on one line. */
-const MIN_WRAP_WIDTH = 108
+const MIN_WRAP_WIDTH = 100
 /** A longer word may break. */
 const MAX_WORD_WIDTH = 280
 const MAX_STRETCH = 90
@@ -68,25 +72,32 @@ function measureCell(context: PlanContext, column: LocalizedColumn, lane: number
     return findWidth(context, formatCellLabel(label), size, maxLines) + LABEL_GAP
   })
 
-  return CELL_INDENT + sum(widths)
+  return sum(widths)
+}
+
+/** With labels in several lanes, an arrow that came straight down would pass through the upper ones. */
+function getCellIndent(context: PlanContext, { isCompact }: TimelineSizes, column: LocalizedColumn): number {
+  const labelled = column.cells.filter((_, lane) => listCellLabels(context, column, lane).length > 0)
+  return isCompact && labelled.length === 1 && !labelled[0]!.error ? COMPACT_INDENT : CELL_INDENT
 }
 
 function measureColumn(
   context: PlanContext,
   sizes: TimelineSizes,
-  planned: Omit<PlannedColumn, 'width'>,
+  planned: Omit<PlannedColumn, 'width' | 'cellIndent'>,
 ): PlannedColumn {
   const { fontSize, cardLines, writerLines } = sizes
   const { column, cardMargin } = planned
+  const cellIndent = getCellIndent(context, sizes, column)
 
   const width = Math.max(
     MIN_WIDTH,
     findWidth(context, formatCard(context, column, cardLines), fontSize, cardLines) + cardMargin,
     findWidth(context, formatWriters(column), fontSize, writerLines) + COLUMN_GAP,
     context.chart.server === 'api' ? fitText(formatVerbs(column), fontSize).w : 0,
-    ...column.cells.map((_, lane) => measureCell(context, column, lane, fontSize)),
+    ...column.cells.map((_, lane) => cellIndent + measureCell(context, column, lane, fontSize)),
   )
-  return { ...planned, width: Math.min(width, getAreaWidth(sizes, true)) }
+  return { ...planned, cellIndent, width: Math.min(width, getAreaWidth(sizes, true)) }
 }
 
 function mergeColumns(first: LocalizedColumn, second: LocalizedColumn): LocalizedColumn {

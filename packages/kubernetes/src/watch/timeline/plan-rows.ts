@@ -11,6 +11,8 @@ export interface TimelineSizes {
   headerWidth: number
   cardLines: number
   writerLines: number
+  /** Columns are narrower where an event's arrow can end on top of its label. */
+  isCompact: boolean
 }
 
 interface Row {

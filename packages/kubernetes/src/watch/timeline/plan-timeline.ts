@@ -16,7 +16,11 @@ export interface TimelinePlan {
   printed: LocalizedTimeline[]
 }
 
-const FONT_SIZES = [20, 18]
+const DENSITIES = [
+  { fontSize: 20, isCompact: false },
+  { fontSize: 18, isCompact: false },
+  { fontSize: 18, isCompact: true },
+]
 const LINE_COUNTS = [
   { cardLines: 3, writerLines: 1 },
   { cardLines: 3, writerLines: 2 },
@@ -34,7 +38,7 @@ const HEADER_PADDING = 4
 const plans = new WeakMap<readonly LocalizedFrame[], TimelinePlan>()
 
 function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
-  return FONT_SIZES.flatMap(fontSize => {
+  return DENSITIES.flatMap(({ fontSize, isCompact }) => {
     const names = ['kube-apiserver', ...lanes.map(({ name }) => name)].flatMap(toBold)
     const minWidth = Math.min(measureLongestWord(names, fontSize), MAX_HEADER_WIDTHS[1]!)
     const widths = MAX_HEADER_WIDTHS.map(maxWidth => {
@@ -43,7 +47,7 @@ function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
     })
 
     return LINE_COUNTS.flatMap(lineCounts =>
-      [...new Set(widths)].map(headerWidth => ({ fontSize, headerWidth, ...lineCounts })),
+      [...new Set(widths)].map(headerWidth => ({ fontSize, isCompact, headerWidth, ...lineCounts })),
     )
   })
 }
@@ -81,6 +85,7 @@ function listCosts(context: TimelineContext, { sizes, rows, columns, printed }: 
     rows.cutCount,
     printed.length,
     hiddenCount,
+    Number(sizes.isCompact),
     rows.nameForm,
     lineCount,
     -fontSize,

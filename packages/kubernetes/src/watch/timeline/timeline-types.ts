@@ -26,7 +26,7 @@ export interface TimelineCell {
   /** In order. The picture groups those of one type. */
   events: readonly TimelineEvent[]
   /** Why it receives nothing, unless it doesn't watch the column's resource. */
-  missReason?: 'no-match' | 'other-namespace' | 'offline'
+  missReason?: 'no-match' | 'other-namespace' | 'offline' | 'canceled'
   /** Why its watch was refused. */
   error?: Text
 }

@@ -33,8 +33,8 @@ describe('watchers', () => {
 
     expect(cells).toEqual([
       [COMPACTED, 'PUT 3', ''],
-      ['offline', 'PUT 4', ''],
-      ['offline', 'PUT 5', 'PUT 5'],
+      ['canceled', 'PUT 4', ''],
+      ['canceled', 'PUT 5', 'PUT 5'],
     ])
     expect(captions[0]).toContain(COMPACTED)
     expect(captions[1]).toContain('w5 waits for revision 5.')

@@ -67,6 +67,7 @@ function predictLane(watcher: EtcdWatcherInput, writes: readonly Write[]): { cel
   let next = fromRevision ?? 2
   let isCanceled = false
   const isOffline = (write: number) => isCanceled || offline.includes(write)
+  const getMissReason = () => (isCanceled ? 'canceled' : 'offline')
 
   function takeEvents(writeCount: number): string {
     const history = writes.slice(0, writeCount).flatMap(({ changes }) => changes)
@@ -77,7 +78,7 @@ function predictLane(watcher: EtcdWatcherInput, writes: readonly Write[]): { cel
 
   function predictResume(done: number): { cell: string; hasColumn: boolean } {
     if (done > 0 && !isOffline(done)) return { cell: '', hasColumn: false }
-    if (isOffline(done + 1)) return { cell: 'offline', hasColumn: false }
+    if (isOffline(done + 1)) return { cell: getMissReason(), hasColumn: false }
 
     isCanceled = next < (writes[done - 1]?.compactRevision ?? 0)
     const cell = isCanceled ? 'etcdserver: mvcc: required revision has been compacted' : takeEvents(done)
@@ -87,7 +88,7 @@ function predictLane(watcher: EtcdWatcherInput, writes: readonly Write[]): { cel
   const first = predictResume(0)
   const rest = writes.flatMap(({ changes }, index) => {
     const isMiss = changes.length > 0 && !changes.some(isMatch)
-    const cell = isOffline(index + 1) ? 'offline' : isMiss ? 'no-match' : takeEvents(index + 1)
+    const cell = isOffline(index + 1) ? getMissReason() : isMiss ? 'no-match' : takeEvents(index + 1)
     return [{ cell, hasColumn: true }, predictResume(index + 1)]
   })
   return [first, ...rest]

@@ -1,0 +1,77 @@
+import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
+import { expect, it } from 'vitest'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import { prepareAndPlay } from '../../src/scenes/play.ts'
+import { drawScene } from '../../src/view/draw/scene.ts'
+import scene from '../../src/watch/etcd-watch.ts'
+import { playEtcdWatch } from './etcd/play-etcd-watch.ts'
+import { playColumns } from './play-watch-steps.ts'
+import { listTexts } from './watch-texts.ts'
+
+async function drawLastStep(input: object, language: 'en' | 'fr'): Promise<StepDrawing['parts']> {
+  const frames = await prepareAndPlay(scene, input)
+  return drawScene(frames, createTranslator(language, readMessages(language))).at(-1)!.parts
+}
+
+it.each(['en', 'fr'] as const)('keeps the delete on the last step of self-healing (%s)', async language => {
+  const input = {
+    watchers: [{ name: 'ReplicaSet controller' }],
+    setup: ['kubectl create deployment web --image=nginx'],
+    writes: ['kubectl delete pod -l app=web'],
+  }
+  const cards = (await drawLastStep(input, language)).filter(({ id }) => id.endsWith('/card'))
+
+  expect(cards).toHaveLength(6)
+  expect(cards[0]!.marks).toContain('Terminating')
+})
+
+it('fits five columns without a revision in French', async () => {
+  const input = { watchers: [{ name: 'A', key: 'a' }], writes: Array.from({ length: 5 }, () => 'etcdctl get a') }
+
+  expect((await drawLastStep(input, 'fr')).filter(({ id }) => id.endsWith('/card'))).toHaveLength(5)
+})
+
+it('labels a watch that compaction has canceled, and keeps its lane dashed', async () => {
+  const input = {
+    watchers: [{ name: 'A', key: 'a', fromRevision: 2 }],
+    setup: ['etcdctl put a 1', 'etcdctl put a 2', 'etcdctl compact 3'],
+    writes: ['etcdctl put a 3'],
+  }
+  const parts = await drawLastStep(input, 'en')
+
+  expect(listTexts(parts.find(({ id }) => id === 'column/1/cell/0')!)).toMatchObject([{ text: 'canceled' }])
+  expect(parts.map(({ id }) => id)).toContain('lane/0/offline')
+})
+
+it('names the revision of an old value', async () => {
+  const { cards } = await playEtcdWatch({ writes: ['etcdctl put a 1', 'etcdctl del a', 'etcdctl get a --rev=2'] })
+
+  expect(cards.at(-1)).toBe('command: get a --rev=2 = 1')
+})
+
+it('lists the fields that fit on a card, and counts a batch of conditions', async () => {
+  const columns = await playColumns({
+    watchers: [{ name: 'audit', resource: 'namespaces' }],
+    setup: ['kubectl create ns mon'],
+    writes: [
+      'kubectl label ns mon part-of=monitoring team=sre',
+      `kubectl label ns mon a=${'x'.repeat(30)} b=${'y'.repeat(30)}`,
+      'kubectl delete ns mon',
+    ],
+  })
+
+  expect(columns[0]).toContain('label part-of=monitoring, label team=sre |')
+  expect(columns[1]).toContain('x, … |')
+  expect(columns.at(-2)).toContain('5 conditions')
+})
+
+it.each(['kill 1', 'sh -c "kill -TERM 1"'])('says that %s is not modelled', async command => {
+  const input = {
+    watchers: [{ name: 'audit' }],
+    setup: ['kubectl run a --image=nginx'],
+    writes: [`kubectl exec a -- ${command}`],
+  }
+
+  await expect(playColumns(input)).rejects.toThrow('writes[0]: not modelled: kill')
+})

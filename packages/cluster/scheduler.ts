@@ -2,6 +2,7 @@
 export type { AffinityTerm } from './src/scheduler/affinity-terms.ts'
 export { matchesAffinityTerm } from './src/scheduler/affinity-terms.ts'
 export type { NodeVerdict, SchedulingDecision } from './src/scheduler/decision-types.ts'
+export { isForeignVolume } from './src/scheduler/foreign-volumes.ts'
 export { addKubeScheduler, getKubeScheduler, schedulerHandlers } from './src/scheduler/kube-scheduler.ts'
 export type { NodeInfo, PodInfo } from './src/scheduler/node-info.ts'
 export { addPod, createPodInfo } from './src/scheduler/node-info.ts'

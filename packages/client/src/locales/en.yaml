@@ -154,7 +154,6 @@ scene:
     one-watch: one watch
     each: each
     no-revision: no revision
-    resume: resume at rv {revision}
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: ReplicaSet controller

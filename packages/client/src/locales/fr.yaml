@@ -154,7 +154,6 @@ scene:
     one-watch: un watch
     each: chacun
     no-revision: aucune révision
-    resume: reprend à rv {revision}
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: contrôleur de ReplicaSet

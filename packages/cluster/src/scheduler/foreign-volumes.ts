@@ -3,15 +3,18 @@ import type { SchedulerState } from './scheduler.ts'
 import type { SchedulerVolume } from './snapshot.ts'
 import { isReachable } from './plugins/volume-binding.ts'
 
+export function isForeignVolume({ spec }: SchedulerVolume, nodes: Pick<SchedulerVolume, 'metadata'>[]): boolean {
+  const required = spec?.nodeAffinity?.required
+  return required ? !nodes.some(({ metadata }) => isReachable(required, metadata.labels ?? {})) : false
+}
+
 /** Returns the volume to cache, without a node affinity that no node has matched. Upstream has no such exception. */
 export function relaxForeignVolume({ config, cluster }: SchedulerState, volume: SchedulerVolume): SchedulerVolume {
-  const required = volume.spec?.nodeAffinity?.required
-  if (!required || config.strictVolumeAffinity) return volume
+  if (config.strictVolumeAffinity || !isForeignVolume(volume, Object.values(cluster.nodes))) return volume
 
   // A volume stays tied to a node that is deleted later.
   const cached: SchedulerVolume[] = Object.values(cluster.others.volumes ?? {})
   const hadNode = cached.some(({ metadata, spec }) => metadata.uid === volume.metadata.uid && spec?.nodeAffinity)
-  const hasNode = Object.values(cluster.nodes).some(({ metadata }) => isReachable(required, metadata.labels ?? {}))
 
-  return hadNode || hasNode ? volume : { ...volume, spec: {} }
+  return hadNode ? volume : { ...volume, spec: {} }
 }

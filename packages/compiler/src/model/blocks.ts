@@ -150,6 +150,10 @@ const RE_FIGURE = /^(?:figure|fig\.|abbildung|abb\.|bild|figura|afbeelding|ри�
 const RE_CREDIT =
   /^(?:header |cover |title )?(?:photo|photograph|image|picture|illustration|cover|credits?|source|foto|bild|crédit|quelle|fuente|imagen)s?\b.{0,24}(?:\bby\b|\bcourtesy\b|\bcredits?\b|\bfrom\b|\bvia\b|\bvon\b|\bde\b|\bpor\b|:)/i
 
+/** Narrower than `isCredit`, because nothing else marks the line as a caption. */
+export const RE_PLAIN_CREDIT =
+  /^(?:(?:image |photo )?(?:source|cr[eé]dit|quelle|fuente|photo|foto)s?\s?:|(?:photo|image|illustration) (?:by|courtesy)\b).{2,160}$/i
+
 /** Whether a paragraph below an image is its caption: numbered, emphasized, or marked as one in HTML. */
 export function isCaption(block: RootContent): block is Paragraph {
   return (

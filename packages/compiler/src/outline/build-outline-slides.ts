@@ -6,6 +6,7 @@ import type { Slide } from '../model/slide.ts'
 import { layOutBlocks } from '../layout/fit/fit-slide.ts'
 import { isChoiceList } from '../layout/layouts/question.ts'
 import { getRole } from '../layout/layouts/registry.ts'
+import { hasImageOrCode } from '../layout/sections/find-final-claim.ts'
 import { normalizeBlocks, toNoteBlock } from '../layout/sections/normalize-blocks.ts'
 import { buildSlidesWithNotes } from '../layout/slides/attach-speaker-notes.ts'
 import { isLabelOnly } from '../layout/slides/build-section-slides.ts'
@@ -20,7 +21,6 @@ import { isParagraph } from '../model/slide.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
 import { parseQuiz } from '../transform/quiz/expand-quizzes.ts'
-import { hasImageOrCode } from '../layout/sections/find-final-claim.ts'
 
 /** The article's alt text, by resolved image URL. */
 export type AltTexts = ReadonlyMap<string, string>
@@ -103,7 +103,10 @@ function reportDroppedFigures({ closingBlocks }: ArticleStructure, { article, il
   const message =
     'slide: end leaves this figure or code off the slides. Move it above the directive, ' +
     'or make this the last slide, with the directive right below its heading'
-  for (const block of closingBlocks.filter(block => !isNotesOnly(block) && hasImageOrCode(block)))
+  // A missing or remote image has a warning of its own.
+  for (const block of closingBlocks.filter(
+    block => !isNotesOnly(block) && !block.data?.missing && hasImageOrCode(block),
+  ))
     article.report.warn(getStartLine(block, article), message, 'content-omitted')
 }
 

@@ -4,6 +4,7 @@ import type { Simulation } from '#cluster/simulation'
 import type { SceneCommand } from '#compiler'
 import type { CommandRecord } from './record-command.ts'
 import { isKnownImage } from '#cluster/kubelet'
+import { isForeignVolume } from '#cluster/scheduler'
 import { list } from '#cluster/simulation'
 
 /** A command that has run, and the cluster's objects afterwards. */
@@ -16,6 +17,8 @@ export interface ExecutedCommand {
   claims: (KubernetesObject & { spec?: { storageClassName?: string }; status?: { phase?: string } })[]
   autoscalers: KubernetesObject[]
   services: KubernetesObject[]
+  /** No node matches their node affinity. */
+  foreignVolumes: KubernetesObject[]
 }
 
 /** `isVisible`: a slide shows its effect. */
@@ -34,12 +37,15 @@ const RE_INSPECTION = /\b(?:exec|logs|curl)\b/
 
 export function listObjects(
   cluster: Simulation,
-): Pick<ExecutedCommand, 'pods' | 'claims' | 'autoscalers' | 'services'> {
+): Pick<ExecutedCommand, 'pods' | 'claims' | 'autoscalers' | 'services' | 'foreignVolumes'> {
   return structuredClone({
     pods: list<Pod>(cluster, 'pods'),
     claims: list(cluster, 'persistentvolumeclaims'),
     autoscalers: list(cluster, 'horizontalpodautoscalers'),
     services: list(cluster, 'services'),
+    foreignVolumes: list(cluster, 'persistentvolumes').filter(volume =>
+      isForeignVolume(volume, list(cluster, 'nodes')),
+    ),
   })
 }
 
@@ -69,6 +75,15 @@ const findUnboundClaims: Rule = ({ claims }, later) =>
           (record.output.includes(`${name}  `) ||
             pods.some(({ spec }) => spec.volumes?.some(volume => volume.persistentVolumeClaim?.claimName === name))),
       ),
+    ])
+
+/** Its pods run, as they do in the cluster that it was written for. */
+const findForeignVolumes: Rule = ({ foreignVolumes, record }) =>
+  foreignVolumes
+    .filter(({ metadata }) => record.writes.some(({ name }) => name === metadata.name))
+    .map(({ metadata }) => [
+      `a volume on another cluster's node: the node affinity of "${metadata.name}" is ignored. Name a node such as node-1`,
+      false,
     ])
 
 /** Probes pass in a healthy program too, so this matters only if the scene is about the pod, or waits for it. */
@@ -133,6 +148,7 @@ const findAmbiguousServices: Rule = ({ services }, later) => {
 const RULES = [
   findIgnoredFields,
   findUnboundClaims,
+  findForeignVolumes,
   findUnknownProbes,
   findStaleVolumes,
   findAutoscalers,

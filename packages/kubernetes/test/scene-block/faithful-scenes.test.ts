@@ -204,6 +204,13 @@ describe('what the simulator lacks', () => {
     capacity: { storage: '1Gi' },
     hostPath: { path: '/data' },
   })
+  const onMinikube = { key: 'kubernetes.io/hostname', operator: 'In', values: ['minikube'] }
+  const foreignVolume = createObject('v1', 'PersistentVolume', 'disk', {
+    ...storage,
+    capacity: { storage: '1Gi' },
+    local: { path: '/data' },
+    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [onMinikube] }] } },
+  })
   const mount = (source: object) =>
     createPod({ volumeMounts: [{ name: 'v', mountPath: '/v' }] }, { volumes: [{ name: 'v', ...source }] })
   const claimed = apply(claim, mount({ persistentVolumeClaim: { claimName: 'data' } }))
@@ -222,6 +229,7 @@ describe('what the simulator lacks', () => {
   it.each([
     ['warning', 'a default StorageClass', [claimed]],
     ['notice', 'a default StorageClass', [apply(claim)]],
+    ['notice', "a volume on another cluster's node", [apply(foreignVolume)]],
     ['warning', 'the program in example.com/app', [apply(createPod(probed))]],
     ['notice', 'the program in example.com/app', [apply(createWorkload('Deployment', probed))]],
     ['warning', 'updates of a mounted volume', [...patched, 'kubectl exec p -- cat /v/a']],

@@ -82,7 +82,7 @@ describe('any timeline', () => {
         for (const { id, events, error, missReason } of cells) {
           const drawn = drawings.map(step => readPart(step, id)).find(Boolean) ?? ''
           const note = missReason && french({ key: `scene.chart.${missReason}` })
-          const words = (error ?? note)?.split(' ') ?? events.map(({ type }) => type)
+          const words = (error ? french(error) : note)?.split(' ') ?? events.map(({ type }) => type)
 
           expect(drawn === '', id).toBe(words.length === 0)
           for (const word of words) expect(drawn.replaceAll(' ', ''), id).toContain(word)

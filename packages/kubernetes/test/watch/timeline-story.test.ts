@@ -27,7 +27,7 @@ it.each(['en', 'fr'] as const)('keeps the delete on the last step of self-healin
 })
 
 it('fits five columns without a revision in French', async () => {
-  const input = { watchers: [{ name: 'A', key: 'a' }], writes: Array.from({ length: 5 }, () => 'etcdctl get a') }
+  const input = { watchers: [{ name: 'A', key: 'a' }], writes: Array.from({ length: 5 }).fill('etcdctl get a') }
 
   expect((await drawLastStep(input, 'fr')).filter(({ id }) => id.endsWith('/card'))).toHaveLength(5)
 })

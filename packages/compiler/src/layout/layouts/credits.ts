@@ -1,8 +1,7 @@
 import type { PhrasingContent, RootContent } from 'mdast'
-import { isCredit, isItalic, isText } from '../../model/blocks.ts'
+import { isCredit, isItalic, isText, RE_PLAIN_CREDIT } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
-import { RE_PLAIN_CREDIT } from '../sections/normalize-blocks.ts'
 
 /** What marks a sentence of a caption as a credit: a label, a licence, or a chain of agencies such as NASA/JPL. */
 const RE_CREDIT_MARK =

@@ -1,5 +1,5 @@
 import type { Blockquote, Paragraph, RootContent, Table } from 'mdast'
-import { isCaption, isCredit, isImageBlock, isNotesOnly, isProse } from '../../model/blocks.ts'
+import { isCaption, isCredit, isImageBlock, isNotesOnly, isProse, RE_PLAIN_CREDIT } from '../../model/blocks.ts'
 import { createText, toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes } from '../../model/tree.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
@@ -91,10 +91,6 @@ function isPlot(block: RootContent, previous: RootContent | undefined): boolean 
     side.group === previousSide.group
   )
 }
-
-/** Narrower than `isCredit`, because nothing else marks the line as a caption. */
-export const RE_PLAIN_CREDIT =
-  /^(?:(?:image |photo )?(?:source|cr[eé]dit|quelle|fuente|photo|foto)s?\s?:|(?:photo|image|illustration) (?:by|courtesy)\b).{2,160}$/i
 
 /** Marks a line such as "Source: …" below an image, or below its caption, as a caption. */
 function markPlainCredits(blocks: RootContent[]): RootContent[] {

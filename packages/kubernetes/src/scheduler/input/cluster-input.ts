@@ -1,8 +1,8 @@
 /** Converts the short forms of nodes and pods to manifests. Each function throws a SceneInputError. */
 import type { Node, Pod, Taint, TaintEffect } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { InputWarn } from './input-warn.ts'
 import type { Resources } from './field-input.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { Placement } from './placement-input.ts'
 import { isValidLabelValue } from '#cluster/apiserver'
 import { isObject } from '../../scenes/field-filters.ts'

@@ -1,8 +1,8 @@
 /** Reads the manifests of nodes and pods, after `stripSchedulerProp`. Each function throws a SceneInputError. */
 import type { Node, Pod, Taint } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { InputWarn } from './input-warn.ts'
 import type { Resources } from './field-input.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { parseQuantity } from '#cluster/quantity'
 import { isObject } from '../../scenes/field-filters.ts'

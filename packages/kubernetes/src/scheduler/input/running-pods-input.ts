@@ -1,8 +1,8 @@
 /** Reads the `pods` prop, and selects the pods that occupy one of the input's nodes. */
 import type { Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { InputWarn } from './input-warn.ts'
 import type { InputDocument } from './document-input.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { createInputError, readString } from '../../scenes/input.ts'
 import { readShortRunningPod } from './cluster-input.ts'

@@ -1,8 +1,8 @@
 /** Reads the input of `scheduler-decision`. Short forms become manifests, so nothing after this tells them apart. */
 import type { Node, Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
-import type { InputWarn } from './input-warn.ts'
 import type { InputDocument } from './document-input.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { ListedWorkload } from './listed-workloads-input.ts'
 import type { Located } from './running-pods-input.ts'
 import type { Workload } from './workload-input.ts'

@@ -1,7 +1,7 @@
 /** Reads a short form, a Pod, or a workload with its pod template. */
 import type { LabelSelector, NodeSelector, Pod } from '#cluster/objects'
-import type { InputWarn } from './input-warn.ts'
 import type { InputDocument } from './document-input.ts'
+import type { InputWarn } from './input-warn.ts'
 import type { PriorityClass } from './priority-input.ts'
 import { createInputError, readInteger, readString } from '../../scenes/input.ts'
 import { readShortPod } from './cluster-input.ts'

@@ -3,7 +3,7 @@ import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { LABEL_SIZES } from '../../view/draw/text-metrics.ts'
 
-const RE_POD_SUFFIX = /(?<=\w)…[a-z\d]{5}(?= |$)/
+const RE_POD_SUFFIX = /\b…[a-z\d]{5}(?= |$)/
 const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
 
 /** The first text that fits at the smallest size, or else the last one. */

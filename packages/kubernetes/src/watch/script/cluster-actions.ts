@@ -12,7 +12,7 @@ export interface WatchAction {
   target: string
 }
 
-const RE_BUILTIN = /^(?:\$ )?(sleep|stop|start)(?:\s+([^#]*).*)?$/
+const RE_BUILTIN = /^(?:\$ )?(sleep|stop|start)(?:\s([^#]*)|$)/
 const RE_EXEC = /^(?:\$ )?(?:(?:kubectl|k) +)?(?:-[^\s=]+(?:=| +)\S+ +)*exec .*? -- +(.+)/
 
 export function parseAction(text = ''): WatchAction | undefined {

@@ -141,5 +141,5 @@ export function describeTimeline(context: TimelineContext, frames: readonly Loca
 /** The fewest frames that show every column. */
 export function selectTimelinePages(frames: readonly LocalizedFrame[], translate: Translate): LocalizedFrame[] {
   const { printed } = planTimeline(frames, translate)
-  return frames.filter(frame => printed.some(chart => chart === frame.chart))
+  return frames.filter(({ chart }) => chart?.type === 'watch-timeline' && printed.includes(chart))
 }

@@ -1,4 +1,5 @@
 import type { SpawnSyncReturns } from 'node:child_process'
+import { Buffer } from 'node:buffer'
 import { spawnSync } from 'node:child_process'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'

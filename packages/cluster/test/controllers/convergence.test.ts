@@ -83,6 +83,16 @@ it('a cluster converges after any sequence of faults', () => {
             [server, 20],
           ],
         ],
+        // The API server stops between the two writes of a pod's deletion.
+        [
+          [
+            [{ do: 'apply', name: 'web', image: 'nginx:1.28', replicas: 1 }, 500],
+            [{ do: 'kill a pod', nth: 0 }, 500],
+            [{ do: 'delete', name: 'web', policy: 'Background' }, 500],
+            [server, 20],
+            [{ do: 'apply', name: 'web', image: 'nginx:1.28', replicas: 0 }, 20],
+          ],
+        ],
         // The API server restarts while a partitioned node can't see that its watches closed.
         [
           [

@@ -25,6 +25,8 @@ export function markGracefulDeletion(
   const override = requested !== undefined && requested < 0 ? 1 : requested
   if (metadata.deletionTimestamp) {
     const before = metadata.deletionGracePeriodSeconds
+    // An earlier delete may have failed between its two writes.
+    if (!before) return 0
     if (override === undefined || override >= before) return 'pending'
     metadata.deletionTimestamp = formatTimestamp(Date.parse(metadata.deletionTimestamp) + (override - before) * 1000)
     metadata.deletionGracePeriodSeconds = override

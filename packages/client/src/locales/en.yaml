@@ -244,6 +244,8 @@ scene:
       created: '{writer} {writers, plural, one {creates} other {create}} {object}.'
       bound: '{writer} binds {object}{hasDetail, select, true { to {detail}} other {}}.'
       changed: '{writer} {writers, plural, one {changes} other {change}} {hasDetail, select, true {{detail} of } other {}}{object}.'
+      tainted: '{writer} taints {object}.'
+      untainted: '{writer} removes a taint from {object}.'
       rolled-out: '{writer} creates a new ReplicaSet with {replicas, plural, one {one replica} other {# replicas}}.'
       scaled: '{writer} scales {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}} {direction, select, down {down} other {up}} to {replicas}.'
       ready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} Ready.'
@@ -307,9 +309,11 @@ scene:
       crash: A container keeps exiting
       image: The image can’t be pulled
       probe: A probe fails
+      readiness: The readiness probe fails
       silent: The node’s heartbeats have stopped
       node-back: The node is back
       node-state: The node’s state has changed
+      node-unready: Pods must avoid a node that isn’t Ready
       taint: The node has a NoExecute taint
       owner: The owner was deleted
       namespace: The namespace is being deleted

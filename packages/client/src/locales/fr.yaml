@@ -243,6 +243,8 @@ scene:
       created: '{writer} {writers, plural, one {crée} other {créent}} {object}.'
       bound: '{writer} affecte {object}{hasDetail, select, true { à {detail}} other {}}.'
       changed: '{writer} {writers, plural, one {modifie} other {modifient}} {hasDetail, select, true {{detail} de } other {}}{object}.'
+      tainted: '{writer} pose un taint sur {object}.'
+      untainted: '{writer} retire un taint de {object}.'
       rolled-out: '{writer} crée un nouveau ReplicaSet à {replicas, plural, one {# réplica} other {# réplicas}}.'
       scaled: '{writer} {direction, select, down {réduit} other {augmente}} {age, select, new {le nouveau ReplicaSet} old {l’ancien ReplicaSet} other {{object}}} à {replicas}.'
       ready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} Ready.'
@@ -306,9 +308,11 @@ scene:
       crash: Un conteneur s’arrête sans cesse
       image: L’image est inaccessible
       probe: Une sonde échoue
+      readiness: La sonde readiness échoue
       silent: Le nœud ne donne plus signe de vie
       node-back: Le nœud est de retour
       node-state: L’état du nœud a changé
+      node-unready: Les pods doivent éviter un nœud non Ready
       taint: Le nœud porte un taint NoExecute
       owner: Le propriétaire a été supprimé
       namespace: Le namespace va disparaître

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { prepareAndPlay } from '../../src/scenes/play.ts'
+import { getSceneCaptions } from '../../src/scenes/presenter-cues.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { playEtcdWatch } from './etcd/play-etcd-watch.ts'
@@ -74,4 +75,38 @@ it.each(['kill 1', 'sh -c "kill -TERM 1"'])('says that %s is not modelled', asyn
   }
 
   await expect(playColumns(input)).rejects.toThrow('writes[0]: not modelled: kill')
+})
+
+it('says on the last step that a readiness probe fails', async () => {
+  const readinessProbe = { httpGet: { path: '/index.html', port: 80 }, periodSeconds: 2, failureThreshold: 1 }
+  const spec = { containers: [{ name: 'app', image: 'nginx', readinessProbe }] }
+  const input = {
+    watchers: [{ name: 'audit' }],
+    files: { 'web.json': JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec }) },
+    setup: ['kubectl apply -f web.json'],
+    writes: ['kubectl exec web -- mv /usr/share/nginx/html/index.html /tmp/'],
+  }
+  const captions = await getSceneCaptions('etcd-watch', input, 'en')
+
+  expect(captions.at(-1)).toBe('The readiness probe fails, so audit gets MODIFIED.')
+})
+
+it('says why a node is tainted', async () => {
+  const input = {
+    watchers: [{ name: 'audit', resource: 'nodes' }],
+    writes: ['stop node-2', 'start node-2', 'kubectl cordon node-1'],
+  }
+  const captions = await getSceneCaptions('etcd-watch', input, 'en')
+
+  expect(captions.filter(caption => caption.includes('taint'))).toEqual([
+    'Pods must avoid a node that isn’t Ready, so the node controller taints node-2.',
+    'The node’s state has changed, so the node controller removes a taint from node-2.',
+    'The node’s state has changed, so the node controller taints node-1.',
+  ])
+})
+
+it('gives the card of an empty key a title', async () => {
+  const { cards } = await playEtcdWatch({ writes: ['etcdctl get "" --prefix', 'etcdctl del "" --prefix'] })
+
+  expect(cards).toEqual(['command: "" not found', 'command: "" nothing to delete'])
 })

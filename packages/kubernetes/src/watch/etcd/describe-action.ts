@@ -10,6 +10,9 @@ interface ActionDescription {
   card?: TimelineColumn['changes']
 }
 
+/** As in `get "" --prefix`, whose card would have no title. */
+const EMPTY_KEY = '""'
+
 export function describeKey({ key, value, lease }: KeyState): TimelineColumn['changes'][number] {
   if (value === undefined) return { subject: key, change: createPhrase('cards.deleted') }
 
@@ -33,14 +36,14 @@ export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseN
     }
 
     case 'del':
-      return describe(action.key)
+      return describe(action.key || EMPTY_KEY)
 
     case 'get': {
       // Without its revision, an old value would pass for the current one.
       const at = Math.max(action.atRevision ?? 0, 0)
       const flag = at > 0 ? ` --rev=${at}` : ''
 
-      const { sentence, card } = describe(action.key + flag, { at })
+      const { sentence, card } = describe((action.key || EMPTY_KEY) + flag, { at })
       const found = action.found.map(({ key, value }) => ({
         ...describeKey({ key, value }),
         subject: `get ${key}${flag}`,

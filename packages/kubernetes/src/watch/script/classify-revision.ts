@@ -13,6 +13,11 @@ export function isScaleDown({ object, previous }: Revision): boolean {
   return object.spec?.replicas < previous?.spec?.replicas
 }
 
+/** Negative if a node loses taints. */
+export function countAddedTaints({ object, previous = object }: Revision): number {
+  return object.kind === 'Node' ? (object.spec?.taints?.length ?? 0) - (previous.spec?.taints?.length ?? 0) : 0
+}
+
 function hasCondition(status: Unstructured | undefined, type: string): boolean {
   return status?.conditions?.some((condition: Unstructured) => condition.type === type && condition.status === 'True')
 }

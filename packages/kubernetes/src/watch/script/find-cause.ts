@@ -3,7 +3,7 @@ import type { Unstructured } from '#cluster/apiserver'
 import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
-import { isScaleDown, isUnschedulable } from './classify-revision.ts'
+import { countAddedTaints, isReady, isScaleDown, isUnschedulable } from './classify-revision.ts'
 
 /** Each pattern matches `WRITER OUTCOME KIND FIELD VALUE`. */
 const CAUSES: readonly [write: RegExp, cause: string][] = [
@@ -54,8 +54,12 @@ export function findCause(
 
   if (writer === 'kubelet' && outcome === 'unready') {
     const isRunning = object.status.containerStatuses?.every(({ state }: Unstructured) => state?.running)
-    if (isRunning) return 'probe'
+    // Until a container has started, it is the startup probe that fails.
+    const isReadiness = object.status.containerStatuses?.some(({ started, ready }: Unstructured) => started && !ready)
+    if (isRunning) return isReadiness ? 'readiness' : 'probe'
   }
+
+  if (writer === 'node-controller' && countAddedTaints(revision) > 0 && !isReady(object)) return 'node-unready'
 
   const write = `${writer} ${outcome} ${object.kind} ${fields[0]?.path} ${fields[0]?.value}`
   return CAUSES.find(([pattern]) => pattern.test(write))?.[1]

@@ -7,7 +7,7 @@ import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import { parseSleepSeconds } from '#compiler/sleep'
-import { findResult } from './classify-revision.ts'
+import { countAddedTaints, findResult } from './classify-revision.ts'
 import { describeScaling, describeSender, summarizeStep } from './describe-revisions.ts'
 import { findCause } from './find-cause.ts'
 import { groupBy } from './group-by.ts'
@@ -20,6 +20,8 @@ interface Sentence {
   length: number
   /** It says why a selector has changed an event's type, which the caption always has room for. */
   isConversion?: boolean
+  /** It only says who gets an event. */
+  canFollowCause?: boolean
   /** It says why something was written. */
   hasCause?: boolean
 }
@@ -105,6 +107,15 @@ function explainWrite(context: CommandContext, main: readonly Revision[]): Sente
   )
 }
 
+/** Returns a key below `scene.watch.writes`. */
+function getWriteKey({ outcome }: StepSummary, main: readonly Revision[], isRollout: boolean): string {
+  if (outcome === 'created' && isRollout) return 'rolled-out'
+  if (outcome !== 'changed') return outcome
+
+  if (main.every(revision => countAddedTaints(revision) > 0)) return 'tainted'
+  return main.every(revision => countAddedTaints(revision) < 0) ? 'untainted' : outcome
+}
+
 function formatWrite(
   { label }: CommandContext,
   main: readonly Revision[],
@@ -115,7 +126,6 @@ function formatWrite(
   const { name, program } = describeSender(main, [])
   const objects = new Set(main.map(({ key }) => key)).size
   const writers = new Set(main.map(({ request }) => request.client)).size
-  const outcome = step.outcome === 'created' && labels.age ? 'rolled-out' : step.outcome
 
   const params = {
     writer: createPhrase(cause ? 'later-writer' : 'writer', { name, program, writers }),
@@ -134,11 +144,14 @@ function formatWrite(
   }
 
   const length = estimateWriteLength(step.outcome, program) + estimateLength(labels.name) + detail.length
-  const write = createPhrase(`writes.${outcome}`, params)
-  if (!cause) return { phrase: write, length }
+  const write = createPhrase(`writes.${getWriteKey(step, main, Boolean(labels.age))}`, params)
+  const sentence = { phrase: write, length }
+  return cause ? addCause(sentence, cause) : sentence
+}
 
+function addCause({ phrase, length }: Sentence, cause: string): Sentence {
   return {
-    phrase: createPhrase('because', { cause: createPhrase(`causes.${cause}`), write }),
+    phrase: createPhrase('because', { cause: createPhrase(`causes.${cause}`), write: phrase }),
     length: length + LENGTH.cause,
     hasCause: true,
   }
@@ -180,7 +193,9 @@ function explainWatchers(context: CommandContext, main: readonly Revision[], isB
     const params = { subject, count, object, type }
     const phrase = SCENE_REASONS.includes(reason) ? { key: `reasons.${reason}`, params } : createPhrase(reason, params)
     const restLength = ['received', 'offline'].includes(reason) ? LENGTH.brief : LENGTH.reason + estimateLength(object)
-    return { phrase, length: length + restLength, isConversion: CONVERSIONS.includes(reason) }
+    // "One watcher", which replaces a long name, can only start a sentence.
+    const canFollowCause = reason === 'received' && (count > 1 || typeof subject === 'string')
+    return { phrase, length: length + restLength, isConversion: CONVERSIONS.includes(reason), canFollowCause }
   })
 }
 
@@ -211,9 +226,13 @@ export function explainStorage(context: CommandContext, main: readonly Revision[
   return { write, type, revision: String(number), writer: 'kubectl', object, revisions: 1, objects: 1 }
 }
 
-/** The caption of a step that only delivers a revision. */
+/** The caption of a step that only delivers a revision. A component's cause says more than "it has changed". */
 export function explainDelivery(context: CommandContext, main: readonly Revision[]): Phrase {
-  return fitSentences(explainWatchers(context, main, false))
+  const cause = findCause(context, main.at(-1)!, summarizeStep(main, context.write.command, context.input))
+  const [first, ...others] = explainWatchers(context, main, true)
+  if (!cause || !first?.canFollowCause) return fitSentences(explainWatchers(context, main, false))
+
+  return fitSentences([addCause(first, cause), ...others])
 }
 
 /** The caption of a step that writes and delivers. The write gives way to a conversion, since the chart shows it. */

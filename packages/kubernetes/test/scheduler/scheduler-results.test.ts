@@ -59,7 +59,16 @@ describe('nodeName', () => {
 
     expect([status.phase, status.reason, status.message]).toEqual([phase, reason, decision.message])
     expect(failureReason).toBe(reason)
-    expect(readPart(draw(props).at(-1)!, 'pod')).toContain(phase)
+    expect(readPart(draw(props).at(-1)!, reason ? 'pod' : 'pod/phase/db')).toContain(phase)
+  })
+
+  it('says Running only when the pod has landed', () => {
+    const { parts } = draw({ pod: createPod('db', { nodeName: 'a' }) }).at(-1)!
+    const moves = parts.flatMap(({ motion }) => motion?.tweens ?? []).filter(([property]) => property === 'transform')
+    const { tweens, overlays } = parts.find(({ marks }) => marks.includes('Running'))!.motion!
+
+    expect(tweens![0]![3]).toBe(Math.max(...moves.map(move => move[4])))
+    expect(overlays![0]!.marks).toContain('Pending')
   })
 
   it('fails at a NoExecute taint, and never runs on an unknown node', () => {

@@ -12,7 +12,7 @@ import { isDecidedByResources, isShown, listJarContents, SLOT } from './jar-cont
 import { wrapNodeName } from './layout.ts'
 import { pickFittingText } from './text.ts'
 import { ACCENT, ACCENT_TINT, DIVIDER_STYLE, FAILURE_TINT, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
-import { ARRIVED_AT, POD_MOVES_AT, WRITTEN_AT } from './timing.ts'
+import { ARRIVED_AT, POD_LANDS_AT, POD_MOVES_AT, WRITTEN_AT } from './timing.ts'
 
 const JAR = {
   maxWidth: 190,
@@ -182,7 +182,7 @@ function getMotion(
   if (kind === 'bound') {
     // Its dashed outline stays until it lands.
     const move = slideIn(round(card.x - box.x), round(card.y - box.y), POD_MOVES_AT, TRIP)
-    return { ...move, replaces: [POD_MOVES_AT + TRIP - CHANGE, POD_MOVES_AT + TRIP] }
+    return { ...move, replaces: [POD_LANDS_AT - CHANGE, POD_LANDS_AT] }
   }
   if (kind === 'evicted') return slideFromRim(-from / 2, LEAD)
   if (kind === 'victim') return fadeIn(WRITTEN_AT)

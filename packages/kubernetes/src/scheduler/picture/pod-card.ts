@@ -10,7 +10,7 @@ import { getTargetLabel, isAdmission } from '../script/scheduler-filters.ts'
 import { isBoundTo } from '../script/scheduler-plugins.ts'
 import { pickFittingText, wrapAnywhere } from './text.ts'
 import { ACCENT, ON_ACCENT } from './theme.ts'
-import { WRITTEN_AT } from './timing.ts'
+import { POD_LANDS_AT, WRITTEN_AT } from './timing.ts'
 
 /** A scene's fields, wrapped to its card. */
 export interface CardContent {
@@ -150,14 +150,22 @@ function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, box: Bo
   const maxWidth = right - measureLabel(pod.phase) - TITLE.gap - box.x - TITLE.indent
   const name = pickFittingText([`Pod ${pod.name}`, pod.name], maxWidth, TITLE.style)
   const hexagon = getHexagonPathData(box.x + TITLE.indent / 2, box.y + TITLE.height / 2, TITLE.radius)
+  const createPhase = (phase: string) => [createLabel(right, baseline, phase, { anchor: 'end', fill: soft })]
+  const isRunning = pod.phase === 'Running'
 
   const shapes = [
     fillBox(box, { r: 6, fill: paper }),
     createPath(hexagon, { fill: getColour('kubelet') }),
     createLabel(box.x + TITLE.indent, baseline, name, { ...TITLE.style, maxWidth }),
-    createLabel(right, baseline, pod.phase, { anchor: 'end', fill: soft }),
+    ...(isRunning ? [] : createPhase(pod.phase)),
   ]
   canvas.add('pod', box, shapes, stage === 'next' && fadeIn(0))
+  if (!isRunning) return
+
+  // A pod is Pending until it has landed on its node.
+  const titleBox = { ...box, h: TITLE.height }
+  const overlays = [createOverlay(titleBox, createPhase('Pending'), [0, POD_LANDS_AT])]
+  canvas.add(`pod/phase/${pod.name}`, titleBox, createPhase(pod.phase), { ...fadeIn(POD_LANDS_AT), overlays })
 }
 
 function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, style: LabelStyle): void {

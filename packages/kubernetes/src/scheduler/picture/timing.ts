@@ -9,6 +9,7 @@ export const ARRIVED_AT = LEAD + TRIP
 export const WRITE_SENT_AT = LEAD + TRIP
 export const WRITTEN_AT = WRITE_SENT_AT + TRIP
 export const POD_MOVES_AT = WRITTEN_AT + CHANGE
+export const POD_LANDS_AT = POD_MOVES_AT + TRIP
 
 const ROW_DURATION = 450
 

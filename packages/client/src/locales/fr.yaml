@@ -325,10 +325,10 @@ scene:
       exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
     later-writer: '{writers, plural, one {le {name}} other {les {name}s}}'
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
-    quoted-error: '{status} : « {error} ». Ni révision ni événement.'
+    quoted-error: '{status} : « {error} ». Ni révision ni événement.'
     resume: reprise après {revision}
     unwatched: Ces watches ne portent que sur les {resources}.
-    skipped: '« … » signale des révisions omises : autres ressources et autres événements MODIFIED.'
+    skipped: '« … » signale des révisions omises : autres ressources et autres événements MODIFIED.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
   timeline:

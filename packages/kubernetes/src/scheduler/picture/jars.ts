@@ -164,7 +164,8 @@ function createItem({ kind, texts, isBlank, isLabel }: JarItem, box: Box): Shape
   const block = boxStyle && !isLabel ? [fillBox(box, { r: BLOCK.radius, ...boxStyle })] : []
   if (isBlank) return block
 
-  const maxWidth = box.w - 2 * BLOCK.gap
+  // The capacity is above the jar, so it may be as wide as its walls.
+  const maxWidth = box.w + (kind === 'capacity' ? 2 : -2) * BLOCK.gap
   const label = centreLabel(box, pickFittingText(texts, maxWidth, style), { ...style, maxWidth })
   return [...block, isStruck ? { ...label, struck: true } : label] as Shape[]
 }

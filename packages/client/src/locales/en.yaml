@@ -332,6 +332,9 @@ scene:
     skipped: '“…” marks skipped revisions: other resources, and further MODIFIED events.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
+    # For copies of a released watch script.
+    repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
+    counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
   timeline:
     revision: rev {numbers}
     no-revision: no revision

@@ -331,6 +331,9 @@ scene:
     skipped: '« … » signale des révisions omises : autres ressources et autres événements MODIFIED.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
+    # For copies of a released watch script.
+    repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
+    counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'
   timeline:
     revision: rév. {numbers}
     no-revision: sans rév.

@@ -8,7 +8,7 @@ import { createProject, readProject, runPodium } from './run-podium.ts'
 
 /** Parses a command line with a real command's arguments, without running that command. */
 async function parseCommand(line: string): Promise<unknown> {
-  const [name = '', ...argv] = line.split(' ')
+  const [name = '', ...argv] = line.match(/"[^"]*"|\S+/g) ?? []
   let parsed: unknown
   await defineSubcommand({ ...(await loadCommand(name)), run: async args => void (parsed = { ...args }) }).execute(argv)
   return parsed

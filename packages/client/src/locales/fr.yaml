@@ -375,7 +375,7 @@ scene:
       later: '{seconds, number} s plus tard'
       sleep: '{lease, select, none {sans effet} other {encore {left, number} s}}'
     reasons:
-      compacted: '{subject} ne {count, plural, one {peut} other {peuvent}} pas partir de {from} : « {message} ».'
+      compacted: 'Impossible pour {subject} de partir de {from} : « {message} ».'
       resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à la révision {from} : etcd rejoue les événements manqués.'
       replayed: '{subject} {count, plural, one {part} other {partent}} de la révision {from} : etcd rejoue l’historique.'
       caught-up: '{subject} {count, plural, one {part de la révision {from} et n’a} other {partent de la révision {from} et n’ont}} rien manqué.'

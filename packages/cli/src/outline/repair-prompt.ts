@@ -48,7 +48,7 @@ Podium found these problems:
 ${formatList(listRepairs(answer))}
 
 ${formatCaptions(answer)}Fix them, and change nothing else. Correct a fact, cite its paragraph or remove it. Use \`adds:\` only for an example or a
-value that you derived, and never \`from: none\` to silence a warning: the author is told about both.
+value that you derived, and never \`from: none\` to silence a warning: Podium reports both to the author.
 
 Print the whole outline again, with all of its drawings, and end with the line \`${END_MARKER}\`.
 `

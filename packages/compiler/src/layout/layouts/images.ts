@@ -199,7 +199,7 @@ function labelRemoteImage(block: Paragraph, language: string): Paragraph {
   return { ...block, children: [createText(label), { type: 'break' }, link] }
 }
 
-/** Stands in for images that are missing or on another site. */
+/** Shows a placeholder for images that are missing or on another site. */
 export function arrangePlaceholder(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const { lead, figures, closing } = content
   if (figures.length === 0 || !figures.every(({ data }) => data?.missing)) return undefined

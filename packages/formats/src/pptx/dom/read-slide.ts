@@ -41,7 +41,7 @@ const SECONDARY_TEXT =
   '.slide-kicker, .claim-link > p, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .code-title, .bar-chart p, .item-number > p'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */
 const DEFAULT_FONT = 'Arial'
-/** Stands in for the journal theme's Newsreader. */
+/** Replaces the journal theme's Newsreader. */
 const SERIF_FONT = 'Georgia'
 /** Keeps strokes and shadows that extend beyond an element. */
 const REGION_MARGIN = 4

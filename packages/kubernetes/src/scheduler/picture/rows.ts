@@ -41,7 +41,7 @@ function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
   const nodes = chart.nodes.filter(({ name }) => name === chart.target!.node)
   if (nodes.length === 0) return { rows: [], fields: [] }
 
-  // A failure's message takes the room of the controller's row.
+  // A failure's message replaces the controller's row.
   const leading = isAdmission(chart) || chart.failure ? [] : [createEligibilityRow(canvas.t, chart)]
   const filters = listFilterRows(canvas.t, { ...chart, nodes }, isAdmission(chart) ? chart.labels : undefined)
   const table = fitTable(canvas, chart, filters, MAX_ROWS - leading.length)

@@ -38,7 +38,7 @@ const MIN_WRAP_WIDTH = 100
 const MAX_WORD_WIDTH = 280
 const MAX_STRETCH = 90
 
-/** The room for columns. Once they have scrolled, an ellipsis comes before them. */
+/** The space for columns. Once they have scrolled, an ellipsis comes before them. */
 export function getAreaWidth({ headerWidth }: TimelineSizes, isScrolled: boolean): number {
   return VIEW_SIZE.width - headerWidth - (isScrolled ? ELLIPSIS_WIDTH : COLUMN_GAP)
 }
@@ -144,7 +144,7 @@ export function planColumns(
   const ends = [...new Set(charts.map(({ current }) => current.last + 1))]
   const columns = ends.flatMap((end, step) => fitStep(context, sizes, measured.slice(ends[step - 1], end)))
 
-  // Columns grow into the room that every step has to spare.
+  // Columns grow into the space that every step has to spare.
   const spareWidths = charts.map(chart => {
     const visible = listVisibleColumns(columns, sizes, chart)
     return (getAreaWidth(sizes, visible[0] !== columns[0]) - sumWidths(visible)) / visible.length

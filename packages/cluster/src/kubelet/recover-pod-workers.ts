@@ -35,6 +35,8 @@ function restoreWorker(
   containers: readonly RuntimeContainer[],
   context: ActorContext,
 ): void {
+  // A lost call or response may have left the sandbox running, or its stop unreported.
+  if (worker.ending === 'over' && (sandbox.ready || worker.sandbox?.ready)) delete worker.ending
   worker.sandbox = sandbox
   for (const container of getAllContainers(worker.pod)) {
     const runs = containers.filter(({ config }) => config.name === container.name).sort((a, b) => a.attempt - b.attempt)

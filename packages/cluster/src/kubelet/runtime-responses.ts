@@ -130,6 +130,7 @@ export function handleRuntimeDisconnect(kubelet: Kubelet, context: ActorContext)
   for (const worker of Object.values(kubelet.workers)) {
     delete worker.sync
     delete worker.call
+    delete worker.sidecar
     if (worker.ending === 'containers') delete worker.ending
   }
   context.setTimer('runtime', 1_000)

@@ -97,6 +97,7 @@ export interface PodWorker {
   ending?: 'containers' | 'over'
   /** The sidecar being stopped. */
   sidecar?: string
+  isDeleteScheduled?: boolean
   /** The most recently computed status. */
   status?: PodStatus
   /** The status patch in flight. `again` means that another one must follow. */

@@ -63,15 +63,18 @@ export function requestContainerStop(
   { uid, container, id, timeout }: StopContainerRequest,
   context: ActorContext,
 ): void {
+  // If the container exited during its preStop hook, the pod may already be removed.
+  if (!kubelet.workers[uid]) return
   sendRuntimeCall(kubelet, 'StopContainer', { container: id, timeout }, { uid, container }, context)
 }
 
 /** Advances a pod's termination. Called again each time one of its containers exits. */
 export function syncTerminatingPod(kubelet: Kubelet, worker: PodWorker, context: ActorContext): void {
   const { pod, containers } = worker
-  // The pod had already finished and was only deleted now.
-  if (worker.ending === 'over' && worker.gone && !worker.sandbox?.ready)
-    return removePodFromRuntime(kubelet, worker, context)
+  // The pod had already finished and was only deleted now. It has a grace period if its status hadn't arrived.
+  const needsCleanup = worker.gone || (pod.metadata.deletionGracePeriodSeconds && !worker.isDeleteScheduled)
+  if (worker.ending === 'over' && needsCleanup && !worker.sandbox?.ready)
+    return syncTerminatedPod(kubelet, worker, context)
   const running = getAllContainers(pod).filter(({ name }) => containers[name]?.current?.state === 'running')
   const sidecars = running.filter(each => isSidecar(each) && pod.spec.initContainers?.includes(each))
   const others = running.filter(each => !sidecars.includes(each))
@@ -97,7 +100,9 @@ export function syncTerminatedPod(kubelet: Kubelet, worker: PodWorker, context: 
   if (worker.sandbox) worker.sandbox = { ...worker.sandbox, ready: false }
   if (worker.gone) return removePodFromRuntime(kubelet, worker, context)
   updatePodStatus(kubelet, worker, context)
-  if (worker.pod.metadata.deletionTimestamp) context.setTimer(`delete ${worker.uid}`, DELETE_DELAY_MS, worker.uid)
+  if (!worker.pod.metadata.deletionTimestamp) return
+  worker.isDeleteScheduled = true
+  context.setTimer(`delete ${worker.uid}`, DELETE_DELAY_MS, worker.uid)
 }
 
 /** Deletes a terminated pod with a grace period of 0. Retries until it is gone. */

@@ -89,6 +89,7 @@ it('refuses to merge into invalid front matter', () => {
 it.each([
   ['a formatter', DECK.replaceAll('\n---\nrouteAlias', '\n---\n\nrouteAlias'), 'routeAlias: a'],
   ['an unclosed code block', DECK.replace('body=a', '```js').replace('body=d', '```js\n```'), 'routeAlias: b'],
+  ['unquoted emphasis', DECK.replace('routeAlias: b', '$&\ntitle: **Two** pods'), 'title: **Two** pods'],
   ['a Git conflict', DECK.replace('body=b', '<<<<<<< HEAD\nMine\n=======\nTheirs\n>>>>>>> main'), '<<<<<<< HEAD'],
 ])('reports the damage from %s instead of keeping it as an edit', (_, saved, text) => {
   expect(() => merge(saved, ARTICLE)).toThrow(expect.objectContaining({ line: saved.split('\n').indexOf(text) + 1 }))

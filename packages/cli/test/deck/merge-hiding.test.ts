@@ -109,6 +109,20 @@ it('removes a hidden slide that is pasted back, but not one that replaces it', a
   expect(warnings).toEqual([expect.stringContaining('slide "exam" is removed')])
 })
 
+it.each([SECRET, 'canary'])('hides %j again if its slide is pasted back, but keeps a new edit', async secret => {
+  const findExam = (deck: string) => splitDeck(deck).find(({ alias }) => alias === 'exam')!.raw!
+  const saved = addDeckChecksum(addPartChecksums(await generate(ARTICLE))).replace('# Exam', '# My exam')
+  const generated = await generate(ARTICLE.replace(secret, '%% $& %%'))
+  const reset = mergeDecks(saved, generated, 'slides.md').text
+
+  const pasted = mergeDecks(reset.replace(findExam(reset), findExam(saved)), generated, 'slides.md')
+  expect(pasted.text).not.toContain('canary')
+  expect(pasted.warnings).toEqual([expect.stringContaining('slide "exam" now has the article\'s version')])
+
+  const editedAgain = reset.replace('# Exam', '# Final exam').replace('routeAlias: exam', `$&\n# ${SECRET}`)
+  expect(mergeDecks(editedAgain, generated, 'slides.md')).toMatchObject({ text: editedAgain, warnings: [] })
+})
+
 it('never shows a slide that was hidden by hand', async () => {
   const saved = (await createEditedDeck()).replace('routeAlias: nodes', '$&\nhide: true')
   const { text } = mergeDecks(saved, await generate(`${ARTICLE}\n%% New comment %%\n`), 'slides.md')

@@ -1,4 +1,6 @@
 import type { SlideVersions } from './match-slides.ts'
+import { parseSync } from '@slidev/parser'
+import { parseDocument, visit } from 'yaml'
 import { getSlideId } from './merge-base.ts'
 
 interface Damage {
@@ -16,6 +18,7 @@ const UNRESOLVED_CONFLICT =
   'this Git conflict is unresolved. Keep one side, and for the "# Parts" comment keep your own'
 const UNREAD_FRONT_MATTER =
   'this front matter is read as text. Close the code block above it, or put "---" directly before its first key. If a formatter changed the file, undo that'
+const UNRESOLVED_ALIAS = 'YAML reads a value that starts with "*" as an alias. Put quotes around the value'
 
 /** Keeps the line numbers. */
 function splitWithout(deck: string, pattern: RegExp): string[] {
@@ -40,4 +43,19 @@ export function findDamage(deck: string, slides: SlideVersions[]): Damage | unde
     return alias !== undefined && missingIds.has(getSlideId({ alias }))
   })
   return unread >= 0 ? { line: unread + 1, message: UNREAD_FRONT_MATTER } : undefined
+}
+
+/** Finds a value such as `**Bold** text`. Slidev's parser throws on it, without a line. */
+export function findUnresolvedAlias(deck: string): Damage | undefined {
+  const lines: number[] = []
+  for (const { start, raw, frontmatterRaw = '' } of parseSync(deck, 'slides.md', { noParseYAML: true }).slides) {
+    const document = parseDocument(frontmatterRaw)
+    visit(document, {
+      Alias(_, alias) {
+        const offset = raw.indexOf(frontmatterRaw) + alias.range![0]
+        if (!alias.resolve(document)) lines.push(start + raw.slice(0, offset).split('\n').length)
+      },
+    })
+  }
+  return lines.length > 0 ? { line: lines[0]!, message: UNRESOLVED_ALIAS } : undefined
 }

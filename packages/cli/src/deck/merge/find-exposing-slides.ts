@@ -15,6 +15,7 @@ const COPIED_SHARE = 1 / 3
 const RE_WORD = /[\p{L}\p{N}]+/gu
 /** What only the article or only the deck has: inline tags, entities, link targets and heading IDs. */
 const RE_MARKUP = /<\/?[a-z]+>|&#?\w+;|\]\([^()\s]*\)|\{#[^{}]*\}/g
+const RE_YAML_COMMENT = /^#.*/gm
 const RE_PUBLIC_NOTE = new RegExp(`^${ARTICLE_START}$[^]*?^${ARTICLE_END}$`, 'gm')
 
 function listWords(text: string): string[] {
@@ -32,7 +33,8 @@ function listPublicPhrases(
 ): string[] {
   return names.flatMap(name => {
     const text = name === COMMENT ? '' : (slide?.parts.get(name)?.text ?? '')
-    return (name === NOTE ? [...(text.match(RE_PUBLIC_NOTE) ?? [])] : [text]).flatMap(listPhrases)
+    if (name === NOTE) return [...(text.match(RE_PUBLIC_NOTE) ?? [])].flatMap(listPhrases)
+    return listPhrases(name === BODY ? text : text.replace(RE_YAML_COMMENT, ''))
   })
 }
 
@@ -104,6 +106,20 @@ export function findRestoredSlides(slides: SlideVersions[], hidden: HiddenText[]
 
     // By part, so that a long diagram doesn't outweigh the captions.
     return [BODY, NOTE, 'captions'].some(name => isCopiedFrom(listPublicPhrases(edited, [name]), hiddenPhrases))
+  })
+}
+
+/** Finds the slides whose edits repeat their own section's hidden text, as a paste from the backup does. */
+export function findRestoredText(slides: SlideVersions[], hidden: HiddenText[]): SlideVersions[] {
+  const publicPhrases = collectArticlePhrases(slides)
+
+  return slides.filter(({ edited, base }) => {
+    if (!edited?.alias) return false
+
+    const inSection = hidden.filter(({ aliases }) => aliases.includes(edited.alias!))
+    const hiddenPhrases = new Set(inSection.flatMap(({ text }) => listPhrases(text)))
+    const edits = [...edited.parts.keys()].filter(name => !base || !matchesBase(edited, name, base))
+    return listPublicPhrases(edited, edits).some(phrase => hiddenPhrases.has(phrase) && !publicPhrases.has(phrase))
   })
 }
 

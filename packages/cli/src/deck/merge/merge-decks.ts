@@ -6,8 +6,8 @@ import type { SplitSlide } from './slide-parts.ts'
 import { ArticleError } from '#compiler'
 import { RE_CHECKSUM_LINE } from '../../slidev/checksum-line.ts'
 import { addDeckChecksum } from '../deck-checksum.ts'
-import { findDamage } from './find-damage.ts'
-import { findExposingSlides, findRestoredSlides } from './find-exposing-slides.ts'
+import { findDamage, findUnresolvedAlias } from './find-damage.ts'
+import { findExposingSlides, findRestoredSlides, findRestoredText } from './find-exposing-slides.ts'
 import { matchSlides } from './match-slides.ts'
 import { addMergeBase, getSlideId, hashParts, readMergeBase, removeMergeBase } from './merge-base.ts'
 import { mergeSlide, resetSlide } from './merge-slide.ts'
@@ -48,6 +48,15 @@ export function addPartChecksums(deck: GeneratedDeck): string {
   return addMergeBase(deck.text, createMergeBase(deck))
 }
 
+function splitEditedDeck(deck: string, file: string): SplitSlide[] {
+  try {
+    return splitDeck(removeMergeBase(deck).replace(RE_CHECKSUM_LINE, ''))
+  } catch (error) {
+    const damage = findUnresolvedAlias(deck)
+    throw damage ? new ArticleError(file, damage.line, damage.message, 'deck-edited') : error
+  }
+}
+
 function getFileLine({ line }: SplitSlide): number {
   return line === 1 ? line : line + CHECKSUM_LINES
 }
@@ -78,18 +87,21 @@ function findMalformedSlide(
 export function mergeDecks(saved: string, generated: GeneratedDeck, file: string): MergedDeck {
   const base = readMergeBase(saved)!
   const normalized = saved.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
-  const edited = splitDeck(removeMergeBase(normalized).replace(RE_CHECKSUM_LINE, ''))
+  const edited = splitEditedDeck(normalized, file)
   const slides = matchSlides(edited, splitDeck(generated.text), base)
 
   const damage = findDamage(normalized, slides)
   if (damage) throw new ArticleError(file, damage.line, damage.message, 'deck-edited')
 
   const newlyHidden = generated.hidden.filter(({ checksum }) => !base.hidden.has(checksum))
-  const exposing = findExposingSlides(slides, newlyHidden)
-  const restored = findRestoredSlides(slides, generated.hidden)
+  const restored = [...findRestoredSlides(slides, generated.hidden), ...findRestoredText(slides, generated.hidden)]
+  const exposing = new Map([
+    ...restored.map(slide => [slide, slide.generated] as const),
+    ...findExposingSlides(slides, newlyHidden),
+  ])
   const outcomes = slides.map(slide => ({
     ...slide,
-    ...(exposing.has(slide) || restored.includes(slide) ? resetSlide(slide, exposing.get(slide)) : mergeSlide(slide)),
+    ...(exposing.has(slide) ? resetSlide(slide, exposing.get(slide)) : mergeSlide(slide)),
   }))
 
   const ordered = orderSlides(

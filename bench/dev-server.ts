@@ -113,8 +113,8 @@ export async function startDevServer({ file, route, sentence, ...command }: DevS
     },
     async save() {
       await wait(PAUSE_MS)
-      // Like most edits, each one changes the file's size.
-      const next = `${sentence} Edit ${++times}${times % 2 === 0 ? ' is done' : ''}.`
+      // Like most edits, each one changes the file's size. A second sentence could get a paragraph of its own.
+      const next = sentence.replace(/\.$/, ` ${++times}${times % 2 === 0 ? ' times' : ''}.`)
       const text = (await readFile(file, 'utf8')).replace(written, next)
       written = next
       const savedAt = performance.now()

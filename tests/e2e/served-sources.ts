@@ -79,9 +79,9 @@ export async function findAlteredLiterals(url: string): Promise<string[]> {
     if (/from '(?:node:|selfsigned)/.test(code) || /(?:render-static|render-portrait|locales.catalogs)\.ts$/.test(file))
       continue
     const original = file.endsWith('.vue') ? (/<script setup[^>]*>([\s\S]*?)<\/script>/.exec(code)?.[1] ?? '') : code
-    const served = new Set(
-      collectLiterals('served.js', await (await fetch(`${url}${file}`, { headers: { accept: '*/*' } })).text()),
-    )
+    // A server that is busy for longer than its keep-alive timeout resets a reused connection.
+    const response = await fetch(`${url}${file}`, { headers: { accept: '*/*', connection: 'close' } })
+    const served = new Set(collectLiterals('served.js', await response.text()))
     differences.push(
       ...collectLiterals('own.ts', original)
         .filter(text => !served.has(text))

@@ -13,7 +13,14 @@ export {
   SLIDEV_SELECTORS,
 } from './src/shared/slidev-internals.ts'
 export { SLIDEV_LAYOUTS } from './src/shared/slidev-layouts.ts'
-export type { PositionUpdate, ScreenState, SlidePosition } from './src/shared/talk-position.ts'
+export type {
+  JoinRequest,
+  PositionUpdate,
+  ScreenState,
+  SlidePosition,
+  StepUpdate,
+  VideoState,
+} from './src/shared/talk-position.ts'
 export { mapPositionAfterEdit } from './src/shared/talk-position.ts'
 export { findMissingFont, formatMissingFontWarning } from './src/slidev/missing-font.ts'
 

@@ -1,7 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
 import type { Session } from '../../packages/kubernetes/src/live/ui/session-state.ts'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createRelayedState } from '../../packages/kubernetes/src/vite/slidev-hooks.ts'
 
 type Listener = (payload: unknown, client: { send: (event: string, data: unknown) => void }) => void
@@ -108,7 +108,18 @@ describe('relaying between windows', () => {
     expect(connect().received.map(([event]) => event)).toEqual(['podium:joined'])
   })
 
-  it('drops malformed messages and those with extra fields', async () => {
+  it('relays a scene’s controls, also to a late window', async () => {
+    const { connect, presenter, audience } = await connectPair('/talk/controls.md')
+    const controls = { slideStep: 0, state: [`kubectl annotate pod B a=${'x'.repeat(2000)}`], typed: 'kubectl' }
+    const message = { type: 'controls', scene: '14/etcd-watch', controls }
+    presenter.send('podium:interactive', message)
+    expect(audience.received).toEqual([['podium:interactive', message]])
+    expect(connect().received[0]).toEqual(['podium:interactive', message])
+  })
+
+  it('drops malformed messages and those with extra fields, and logs each kind once', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
     const { presenter, audience } = await connectPair('/talk/invalid.md')
     for (const data of [
       null,
@@ -120,5 +131,13 @@ describe('relaying between windows', () => {
       presenter.send('podium:interactive', data)
     presenter.send('podium:look', { isBlack: true, note: 'private' })
     expect(audience.received).toEqual([])
+
+    const lines = warn.mock.calls.map(([line]) => /dropped a window's message \((.*)\)/.exec(line)?.[1])
+    expect(lines).toEqual([
+      'invalid_type at podium:interactive',
+      'unrecognized_keys at podium:interactive.session',
+      'too_small at podium:interactive.session.term',
+      'unrecognized_keys at podium:look',
+    ])
   })
 })

@@ -5,6 +5,7 @@
 import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
+import type { ZodType } from 'zod'
 import type { StepPlayer, StepView } from '#client/pictures'
 import type { PrintDeck } from '#client/slidev'
 import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, Slide, TextLookup } from '#compiler'
@@ -109,11 +110,13 @@ export interface PresentHooks {
 }
 
 /** State that the presentation server relays between windows, and replays to a window that joins. */
-export interface RelayedState {
+export interface RelayedState<Message = unknown> {
   event: string
-  /** Returns false for an invalid or outdated message. */
-  apply: (message: unknown) => boolean
-  listMessages: () => unknown[]
+  schema: ZodType<Message>
+  /** Returns false for an outdated message. */
+  // eslint-disable-next-line ts/method-signature-style -- a method lets the server use any message type
+  apply(message: Message): boolean
+  listMessages: () => Message[]
 }
 
 export interface SlidevHooks {

@@ -1,31 +1,10 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, WebSocketServer } from 'vite'
+import type { ZodType } from 'zod'
 import type { PositionUpdate, ScreenState, SlidePosition } from '#client/slidev'
 import type { RelayedState } from '../extension.ts'
-import { z } from 'zod'
 import { mapPositionAfterEdit } from '#client/slidev'
-
-const positionShape = { slide: z.string().max(1000), steps: z.int().min(0) }
-const joinSchema = z.strictObject({
-  ...positionShape,
-  isPresenter: z.boolean(),
-  isReloaded: z.boolean(),
-  isAhead: z.boolean(),
-})
-const stepSchema = z.strictObject({ ...positionShape, isPresented: z.boolean(), step: z.string().max(100) })
-const videoSchema = z.strictObject({
-  slide: z.int().min(1),
-  index: z.int().min(0),
-  time: z.number().min(0),
-  isPlaying: z.boolean(),
-  isHeard: z.boolean(),
-})
-const percentSchema = z.number().min(0).max(100)
-const screenSchema = z.strictObject({
-  isBlack: z.boolean().optional(),
-  part: z.strictObject({ x: percentSchema, y: percentSchema }).optional(),
-  again: z.int().min(0).optional(),
-})
+import { joinSchema, onValidMessage, screenSchema, stepSchema, videoSchema } from './window-messages.ts'
 
 /** How many deck edits a window can lag behind and still find its slide. */
 const MAX_SLIDE_LISTS = 50
@@ -68,20 +47,22 @@ function createPositionResolver(
   }
 }
 
-/** Passes the black screen, zoom, videos and interactive mode on to the other windows. Drops invalid messages. */
+/** Passes the black screen, zoom, videos and interactive mode on to the other windows. */
 function relayMessages(ws: WebSocketServer, state: SyncState): void {
-  function relay(event: string, accept: (data: unknown) => boolean) {
-    ws.on(event, (data, sender) => {
-      if (accept(data)) [...ws.clients].filter(client => client !== sender).forEach(client => client.send(event, data))
+  function relay<Message>(event: string, schema: ZodType<Message>, accept: (message: Message) => boolean): void {
+    onValidMessage(ws, event, schema, (message, sender) => {
+      if (!accept(message)) return
+      for (const client of ws.clients) if (client !== sender) client.send(event, message)
     })
   }
-  relay('podium:look', data => {
-    const parsed = screenSchema.safeParse(data)
-    state.screen = parsed.data ?? state.screen
-    return parsed.success
+
+  relay('podium:look', screenSchema, screen => {
+    state.screen = screen
+    return true
   })
-  relay('podium:video', data => videoSchema.safeParse(data).success)
-  if (state.relayed) relay(state.relayed.event, data => state.relayed?.apply(data) ?? false)
+  relay('podium:video', videoSchema, () => true)
+  // A new talk replaces `state.relayed`.
+  if (state.relayed) relay(state.relayed.event, state.relayed.schema, message => state.relayed!.apply(message))
 }
 
 /**
@@ -114,9 +95,7 @@ export function createWindowSyncPlugin(
     configureServer({ ws }) {
       if (mode !== 'dev') return
       ws.on('vite:client:disconnect', (_, client) => windows.delete(client))
-      ws.on('podium:join', (payload, client) => {
-        const request = joinSchema.safeParse(payload).data
-        if (!request) return
+      onValidMessage(ws, 'podium:join', joinSchema, (request, client) => {
         windows.add(client)
         // A window opened after all others were closed starts a new talk instead of resuming the last one.
         if (windows.size === 1 && !request.isReloaded && Date.now() > reconnectDeadline)
@@ -140,9 +119,8 @@ export function createWindowSyncPlugin(
         client.send('podium:joined', { slide, steps, isPresented, isNew: !talk })
         if (state.talk && (isFirstPresenter || isNewest)) ws.send('podium:place', state.talk)
       })
-      ws.on('podium:step', payload => {
-        const update = stepSchema.safeParse(payload).data
-        const position = update && resolvePosition(update)
+      onValidMessage(ws, 'podium:step', stepSchema, update => {
+        const position = resolvePosition(update)
         if (!position) return
         state.talk = {
           slide: position.slide,

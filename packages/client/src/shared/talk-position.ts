@@ -25,6 +25,11 @@ export interface PositionUpdate extends SlidePosition {
   step?: string
 }
 
+/** What a window sends when someone navigates in it. */
+export interface StepUpdate extends Omit<PositionUpdate, 'isNew'> {
+  step: string
+}
+
 /** Effects on the audience's screen. An empty object shows the slide normally. */
 export interface ScreenState {
   isBlack?: boolean
@@ -32,6 +37,19 @@ export interface ScreenState {
   part?: { x: number; y: number }
   /** Counter that is incremented to replay a scene's last step. */
   again?: number
+}
+
+/** Playback state of a video in the presenter view. */
+export interface VideoState {
+  /** Slide number, 1-based. */
+  slide: number
+  /** Index of the video on its slide. */
+  index: number
+  /** Playback position in seconds. */
+  time: number
+  isPlaying: boolean
+  /** Whether the presenter view plays the audio, in which case other windows are muted. */
+  isHeard: boolean
 }
 
 export function isSamePosition(a: SlidePosition, b: SlidePosition): boolean {

@@ -1,55 +1,78 @@
-import type { OutputLine, ShellState } from '../live/ui/protocol.ts'
-import type { OpenControls, SessionMessage } from '../live/ui/session-state.ts'
+/** The server drops a message that doesn't match, so `z.toZod` makes the type checker compare each schema with its type. */
+import type { ClusterAction } from '../live/action-history.ts'
+import type { ShellState } from '../live/ui/protocol.ts'
+import type { OpenControls, Session, SessionMessage } from '../live/ui/session-state.ts'
 import { z } from 'zod'
 
 const name = z.string().max(1000)
-const request = z.looseObject({ method: z.string(), path: z.string() })
-const turn = z.strictObject({ verb: z.string(), id: z.string() })
-const terminalChange = z.strictObject({ terminal: z.record(name, z.record(z.string(), z.string().nullable())) })
-const action = z.strictObject({
-  at: z.number(),
-  name: z.string().optional(),
-  does: z.union([request, turn, terminalChange]),
-})
-const shown = z.strictObject({
-  moment: z.strictObject({ history: z.strictObject({ beginning: name, actions: z.array(action) }), now: z.number() }),
-  pace: z.literal([0, 1, 10]),
-})
-// A field that is missing here would make the server drop every message, so the type checker requires all of them.
-type Fields<T> = Record<keyof T, z.ZodType>
-const shell = z.strictObject({
-  typed: z.string(),
-  asked: z.string(),
-  printed: z.array(z.strictObject({ text: z.string(), isError: z.boolean() } satisfies Fields<OutputLine>)),
-  ahead: z.array(z.string()),
-  isOpen: z.boolean(),
-  commandCount: z.int().min(0).optional(),
-  editor: z.strictObject({ name: z.string(), text: z.string() }).optional(),
-  hint: z.int().min(0).optional(),
-} satisfies Fields<ShellState>)
-const session = z.strictObject({
-  id: name,
-  scene: name,
-  beginning: name,
-  isRest: z.boolean(),
-  leader: name,
-  term: z.int().min(0),
-  shown,
-  shell: shell.optional(),
-})
-const controls = z.strictObject({
-  slideStep: z.int().min(0),
-  state: z.record(name, z.array(name)),
-  step: z.int().min(0).optional(),
-} satisfies Fields<OpenControls>)
-const message = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('controls'), scene: name, controls: controls.optional() }),
-  z.strictObject({ type: z.literal('update'), session }),
-  z.strictObject({ type: z.literal('shell'), scene: name, id: name, shell }),
-  z.strictObject({ type: z.literal('end'), scene: name, id: name }),
-])
+const count = z.int().min(0)
 
-/** Validates without copying: windows compare histories as JSON, so the order of keys must not change. */
-export function isSessionMessage(data: unknown): data is SessionMessage {
-  return message.safeParse(data).success
-}
+const request = z.object({
+  method: z.string(),
+  path: z.string(),
+  headers: z.record(z.string(), z.string()).optional(),
+  body: z.unknown().optional(),
+})
+const switchCommand = z.strictObject({ verb: z.enum(['stop', 'start', 'cut', 'heal']), id: z.string() })
+const terminalSection = z.record(z.string(), z.string().nullable()).optional()
+const terminalChange = z.strictObject({
+  terminal: z.strictObject({
+    files: terminalSection,
+    variables: terminalSection,
+    aliases: terminalSection,
+    settings: terminalSection,
+  }),
+})
+
+const action = z.toZod<ClusterAction>()(
+  z.strictObject({
+    at: z.number(),
+    name: z.string().optional(),
+    does: z.union([request, switchCommand, terminalChange]),
+  }),
+)
+
+const shell = z.toZod<ShellState>()(
+  z.strictObject({
+    typed: z.string(),
+    asked: z.string(),
+    printed: z.array(z.strictObject({ text: z.string(), isError: z.boolean() })).readonly(),
+    ahead: z.array(z.string()).readonly(),
+    isOpen: z.boolean(),
+    commandCount: count.optional(),
+    editor: z.strictObject({ name: z.string(), text: z.string() }).optional(),
+    hint: count.optional(),
+  }),
+)
+
+const history = z.strictObject({ beginning: name, actions: z.array(action).readonly() })
+const session = z.toZod<Session>()(
+  z.strictObject({
+    id: name,
+    scene: name,
+    beginning: name,
+    isRest: z.boolean(),
+    leader: name,
+    term: count,
+    shown: z.strictObject({ moment: z.strictObject({ history, now: z.number() }), pace: z.literal([0, 1, 10]) }),
+    shell: shell.optional(),
+  }),
+)
+
+const controls = z.toZod<OpenControls>()(
+  z.strictObject({
+    slideStep: count,
+    state: z.array(z.string()).readonly(),
+    step: count.optional(),
+    typed: z.string().optional(),
+  }),
+)
+
+export const sessionMessageSchema = z.toZod<SessionMessage>()(
+  z.discriminatedUnion('type', [
+    z.strictObject({ type: z.literal('controls'), scene: name, controls: controls.optional() }),
+    z.strictObject({ type: z.literal('update'), session }),
+    z.strictObject({ type: z.literal('shell'), scene: name, id: name, shell }),
+    z.strictObject({ type: z.literal('end'), scene: name, id: name }),
+  ]),
+)

@@ -1,6 +1,7 @@
 import type { MarkdownTransformer, ResolvedSlidevOptions } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { RelayedState, SlideScriptGenerator } from '#cli/extension'
+import type { SessionMessage } from '../live/ui/session-state.ts'
 import process from 'node:process'
 import { applySessionMessage, createSessionState, toSessionMessages } from '../live/ui/session-state.ts'
 import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
@@ -13,7 +14,7 @@ import { findBlockRequests, findLiveSceneNames, findSceneRequests, importScenes 
 import { createSceneWrappersPlugin } from './scene-wrappers-plugin.ts'
 import { createScenesPlugin } from './scenes-plugin.ts'
 import { createServedClusterPlugin } from './served-cluster-plugin.ts'
-import { isSessionMessage } from './session-schema.ts'
+import { sessionMessageSchema } from './session-schema.ts'
 import { transformSceneTags } from './transform-scene-tags.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
@@ -46,11 +47,12 @@ export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[
 }
 
 /** The sessions of interactive mode. */
-export function createRelayedState(): RelayedState {
+export function createRelayedState(): RelayedState<SessionMessage> {
   const sessions = createSessionState()
   return {
     event: 'podium:interactive',
-    apply: message => isSessionMessage(message) && applySessionMessage(sessions, message),
+    schema: sessionMessageSchema,
+    apply: message => applySessionMessage(sessions, message),
     listMessages: () => toSessionMessages(sessions),
   }
 }

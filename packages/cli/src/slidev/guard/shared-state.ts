@@ -2,6 +2,7 @@ import type { Buffer } from 'node:buffer'
 import type { IncomingMessage } from 'node:http'
 import type { ZodType } from 'zod'
 import { z } from 'zod'
+import { isValidMessage } from '../window-messages.ts'
 
 /** How vite-plugin-vue-server-ref serializes undefined. */
 const serializedUndefined = z.literal('__UNDEFINED___')
@@ -20,7 +21,8 @@ function createEnvelopeSchema(content: { data: ZodType } | { patch: ZodType }): 
 
 /**
  * Schemas of the state that windows share through the server, as written by `@slidev/client/state` and by window sync:
- * navigation and timer, drawings, and thumbnails.
+ * navigation and timer, drawings, and thumbnails. Slidev's types for them don't compile under our options, so the type
+ * checker can't compare them.
  */
 function createStateSchemas(slideCount: number): Record<string, ZodType> {
   const nav = z.strictObject({
@@ -84,7 +86,7 @@ export async function isValidStateUpdate(request: IncomingMessage, slideCount: n
   if (request.method !== 'POST' || !schema) return false
   const body = await peekBody(request)
   try {
-    return body !== undefined && schema.safeParse(JSON.parse(body)).success
+    return body !== undefined && isValidMessage(key!, schema, JSON.parse(body))
   } catch {
     return false
   }

@@ -6,7 +6,7 @@ import { watch } from 'vue'
 import { getMessages } from '../../locales/messages.ts'
 import { SLIDEV_SELECTORS } from '../../shared/slidev-internals.ts'
 import { readAfterReload, saveForReload } from './reload-storage.ts'
-import { canLead } from './sync-settings.ts'
+import { canFollow, canLead } from './sync-settings.ts'
 import { createTransport } from './transport.ts'
 
 const SCREEN_STATE_KEY = 'podium:look'
@@ -56,6 +56,7 @@ export function createAudienceScreen(message: (message: DeckMessage) => void, la
   }
   const toggleBlack = () => updateState({ ...state, isBlack: !state.isBlack })
   listen(received => {
+    if (!canFollow(router.currentRoute.value)) return
     isShared = true
     applyState(received)
   })

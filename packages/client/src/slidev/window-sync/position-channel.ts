@@ -1,5 +1,5 @@
 import type { ViteHotContext } from 'vite/types/hot.d.ts'
-import type { JoinRequest, PositionUpdate } from '../../shared/talk-position.ts'
+import type { JoinRequest, PositionUpdate, StepUpdate } from '../../shared/talk-position.ts'
 import { slidesTitle } from '@slidev/client'
 
 /** Carries the talk's position between windows. */
@@ -7,7 +7,7 @@ export interface PositionChannel {
   /** Requests the current position. Sends this window's position, which is used if no other window is open. */
   join: (request: JoinRequest) => Promise<PositionUpdate>
   /** Broadcasts a user's navigation to all windows, including this one. */
-  publish: (update: PositionUpdate) => void
+  publish: (update: StepUpdate) => void
   listen: (onUpdate: (update: PositionUpdate) => void) => void
 }
 

@@ -1,6 +1,6 @@
 import type { SlideInfo } from '@slidev/types'
 import type { RouteLocationNormalized as Route, RouteLocationRaw } from 'vue-router'
-import type { PositionUpdate, SlidePosition } from '../../shared/talk-position.ts'
+import type { PositionUpdate, SlidePosition, StepUpdate } from '../../shared/talk-position.ts'
 import type { PositionChannel } from './position-channel.ts'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
@@ -118,14 +118,15 @@ class SyncedWindow {
 
     const hasMoved = this.talk !== undefined && !isSamePosition(this.talk, position)
     const isPresented = this.talk?.isPresented || isPresenterRoute(to)
-    this.talk = { ...position, isPresented, step: `${this.id}-${++this.stepCount}` }
+    const update = { ...position, isPresented, step: `${this.id}-${++this.stepCount}` }
+    this.talk = update
 
     if (hasMoved && isPresenterRoute(to)) startTimer()
     this.onUserStep({ hasChangedSlide: toPosition(from, this.slideNames)?.slide !== position.slide, isPresented })
-    if (canLead(to)) this.publish(this.talk)
+    if (canLead(to)) this.publish(update)
   }
 
-  private publish(update: PositionUpdate): void {
+  private publish(update: StepUpdate): void {
     this.pendingStepId = update.step
     this.channel.publish(update)
 

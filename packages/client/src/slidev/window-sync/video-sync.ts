@@ -1,21 +1,9 @@
+import type { VideoState } from '../../shared/talk-position.ts'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { getSlideSelector } from '../../shared/slidev-internals.ts'
 import { autoplayVideos } from '../autoplay-videos.ts'
 import { createTransport, isLocalhost } from './transport.ts'
-
-/** Playback state of a video in the presenter view. */
-export interface VideoState {
-  /** Slide number, 1-based. */
-  slide: number
-  /** Index of the video on its slide. */
-  index: number
-  /** Playback position in seconds. */
-  time: number
-  isPlaying: boolean
-  /** Whether the presenter view plays the audio, in which case other windows are muted. */
-  isHeard: boolean
-}
 
 const findParentSlide = (video: Element) => video.closest<HTMLElement>('[data-slidev-no]')
 const findVideos = (slide: Element | null) => [...(slide?.querySelectorAll('video') ?? [])]

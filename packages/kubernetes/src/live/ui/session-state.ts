@@ -15,7 +15,7 @@ export interface Session {
   leader: string
   /** Increases with each new leader, so that the previous leader's late updates can be ignored. */
   term: number
-  shown: PlaybackState
+  shown: Omit<PlaybackState, 'resumes'>
   shell?: ShellState | undefined
 }
 
@@ -26,6 +26,8 @@ export interface OpenControls {
   state: ControlState
   /** The step of the changed scene. Defaults to the one with the result. */
   step?: number | undefined
+  /** The text in the command field. */
+  typed?: string | undefined
 }
 
 export type SessionMessage =

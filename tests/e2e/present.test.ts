@@ -293,20 +293,22 @@ it('applies recent clicks to a slide that is still loading, and drops older ones
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Space', 'Space'])
     await presenter.keyboard.press(key)
   await presenter.locator('#slide-loading').waitFor()
-  await expect.poll(() => new URL(presenter.url()).searchParams.get('clicks')).toBeNull()
-  // Holds the one-second timer, so that a busy machine can't drop the next clicks too.
-  await presenter.evaluate(() => {
-    const schedule = window.setTimeout
-    window.setTimeout = ((run: () => void, delay?: number, ...rest: unknown[]) => {
-      if (delay !== 1_000 || run.name !== 'dropQueuedClicks') return schedule(run, delay, ...rest)
-      return schedule(() => {})
-    }) as typeof schedule
+  await expect.poll(() => getPosition(projector)).toBe('5.0')
+  // Lets the first clicks expire, then stops the clock, so that a busy machine can't drop the next ones too.
+  await presenter.evaluate(async () => {
+    await new Promise(resolve => setTimeout(resolve, 1_000))
+    const now = performance.now()
+    performance.now = () => now
   })
   for (const key of ['Space', 'Space']) await presenter.keyboard.press(key)
+  // A click that may still be dropped must move no window, or it would have to move back.
+  expect(new URL(presenter.url()).searchParams.get('clicks')).toBeNull()
+  expect(await getPosition(projector)).toBe('5.0')
   arrive()
   await waitForSlide(presenter)
   await expect.poll(() => getPosition(presenter)).toBe('5.2')
   await expect.poll(() => getPosition(projector)).toBe('5.2')
+  await presenter.evaluate(() => Reflect.deleteProperty(performance, 'now'))
 })
 
 /** Versions differ in the second slide, because a change to the cover would reload every window. */

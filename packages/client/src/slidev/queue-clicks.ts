@@ -1,4 +1,5 @@
 import type { ClicksContext } from '@slidev/types'
+import type { RouteLocationNormalized as Route } from 'vue-router'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { useMessages } from '../slide/useMessages.ts'
@@ -11,60 +12,35 @@ const MAX_QUEUE_MS = 1_000
 /** For shorter loads, the notice would only flash. */
 const NOTICE_DELAY_MS = 700
 
-/**
- * Queues clicks made while a slide is loading and applies them once it is mounted. Slidev assumes a loading slide has
- * no clicks, so Space would skip a whole scene and going back would land on its first step. If loading takes long,
- * a notice says so and the clicks are dropped.
- */
-export function queueClicksWhileLoading(): void {
-  const { clicksContext, currentSlideNo, getPrimaryClicks, go, isPrintMode, queryClicks, router, slides } = useNav()
+/** Slidev assumes that a loading slide has no clicks, so Space would skip a scene, and going back would land on its first step. */
+function assumeClicksWhileLoading(): void {
+  const { currentSlideNo, getPrimaryClicks, queryClicks, slides } = useNav()
   const patchedContexts = new WeakSet<ClicksContext>()
 
-  function getPatchedContext(no: number): ClicksContext {
+  function patchContext(no: number): void {
     const context = getPrimaryClicks(slides.value[no - 1]!)
-    if (patchedContexts.has(context)) return context
+    if (patchedContexts.has(context)) return
     patchedContexts.add(context)
+
     const getTotal = Object.getOwnPropertyDescriptor(context, 'total')!.get!
     const getProvisionalTotal = () =>
       currentSlideNo.value !== no ? CLICKS_MAX : queryClicks.value < CLICKS_MAX ? queryClicks.value + 1 : 0
-    return Object.defineProperty(context, 'total', {
+    Object.defineProperty(context, 'total', {
       get: () => getTotal() || (context.isMounted ? 0 : getProvisionalTotal()),
     })
   }
 
-  /** Clicks made on a slide that isn't mounted yet. */
-  let queuedClicks = 0
-  let isReplaying = false
-  /**
-   * The initial URL may have more clicks than its slide, for example if it is outdated. It should open the last click,
-   * not the next slide.
-   */
+  // Patch the previous slide too, since going back opens its last click.
+  watch([currentSlideNo, queryClicks], ([no]) => [no - 1, no].filter(near => near > 0).forEach(patchContext), {
+    flush: 'sync',
+    immediate: true,
+  })
+}
+
+function showNoticeWhileLoading(): void {
+  const { clicksContext, currentSlideNo, isPrintMode, router } = useNav()
   let isRouterReady = false
   void router.isReady().then(() => (isRouterReady = true))
-
-  /** Steps that only follow another window are never dropped. */
-  let hasLocalInput = false
-  for (const type of ['keydown', 'pointerdown']) window.addEventListener(type, () => (hasLocalInput = true), true)
-  let dropTimer: ReturnType<typeof setTimeout> | undefined
-  function dropQueuedClicks() {
-    dropTimer = undefined
-    if (!clicksContext.value.isMounted) queryClicks.value -= queuedClicks
-  }
-
-  watch(
-    [currentSlideNo, queryClicks],
-    ([no, step], [previousNo, previousStep]) => {
-      // Patch the previous slide too, since going back opens its last click.
-      ;[no - 1, no].filter(near => near > 0).forEach(getPatchedContext)
-      if (!isRouterReady) queuedClicks = 0
-      else if (no !== previousNo) queuedClicks = isReplaying ? step : 0
-      else if (!clicksContext.value.isMounted) queuedClicks = Math.max(0, queuedClicks + step - previousStep!)
-      if (queuedClicks === 0) dropTimer = void clearTimeout(dropTimer)
-      else if (hasLocalInput) dropTimer ??= setTimeout(dropQueuedClicks, MAX_QUEUE_MS)
-      hasLocalInput = false
-    },
-    { flush: 'sync', immediate: true },
-  )
 
   watch(
     () => (clicksContext.value.isMounted || isPrintMode.value ? undefined : currentSlideNo.value),
@@ -75,28 +51,46 @@ export function queueClicksWhileLoading(): void {
       onCleanup(() => clearTimeout(timer))
     },
   )
+}
 
-  watch(
-    () => clicksContext.value.isMounted,
-    isMounted => {
-      if (!isMounted || queuedClicks === 0) return
-      let [no, steps] = [currentSlideNo.value, queryClicks.value]
-      queuedClicks = 0
-      dropTimer = void clearTimeout(dropTimer)
-      for (
-        let context = getPatchedContext(no);
-        context.isMounted && steps > context.total && no < slides.value.length;
-        context = getPatchedContext(++no)
-      ) {
-        steps -= context.total + 1
-      }
-      if (no === currentSlideNo.value) return
-      // Wait until Slidev has clamped the click count.
-      setTimeout(() => {
-        isReplaying = true
-        void Promise.resolve(go(no, steps)).finally(() => (isReplaying = false))
-      })
-    },
-    { flush: 'sync' },
-  )
+function isNextClick(to: Route, from: Route): boolean {
+  return to.path === from.path && Number(to.query.clicks) === Number(from.query.clicks ?? 0) + 1
+}
+
+/**
+ * Queues the clicks that are made while a slide is loading, and applies the recent ones once it is mounted. They stay
+ * out of the route until then, so dropping one moves no window backwards.
+ */
+export function queueClicksWhileLoading(): void {
+  const { clicksContext, currentSlideNo, next, queryClicks, router } = useNav()
+  /** When each click was made. A busy page handles an event much later. */
+  let queue: number[] = []
+  /** Undefined if the next navigation only follows another window. */
+  let inputTime: number | undefined
+  let isReplaying = false
+
+  function guardNavigation(to: Route, from: Route): boolean {
+    const clickTime = !clicksContext.value.isMounted && isNextClick(to, from) ? inputTime : undefined
+    if (clickTime !== undefined) queue.push(clickTime)
+    else if (!isReplaying) queue = []
+
+    inputTime = undefined
+    isReplaying = false
+    return clickTime === undefined
+  }
+
+  /** Takes one step, which triggers this again. */
+  function replayClick(): void {
+    if (!clicksContext.value.isMounted) return
+
+    queue = queue.filter(time => performance.now() - time < MAX_QUEUE_MS)
+    isReplaying = queue.shift() !== undefined
+    if (isReplaying) void next()
+  }
+
+  assumeClicksWhileLoading()
+  showNoticeWhileLoading()
+  for (const type of ['keydown', 'pointerdown']) addEventListener(type, event => (inputTime = event.timeStamp), true)
+  router.beforeEach(guardNavigation)
+  watch([() => clicksContext.value.isMounted, currentSlideNo, queryClicks], replayClick, { flush: 'post' })
 }

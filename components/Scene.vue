@@ -12,6 +12,7 @@ import { findOnlyPrintedStep } from '../packages/client/src/slide/find-only-prin
 import { printClicksBySlide } from '../packages/client/src/slide/print-clicks.ts'
 import { usePortrait } from '../packages/client/src/slide/usePortrait.ts'
 import { LiveCluster, PortraitCluster } from '../packages/kubernetes/src/live/ui/lazy-components.ts'
+import { startTypeAhead } from '../packages/kubernetes/src/live/ui/type-ahead.ts'
 import { useInteractiveMode } from '../packages/kubernetes/src/live/ui/useInteractiveMode.ts'
 import { getMaxSteps, isReactiveScene } from '../packages/kubernetes/src/scenes/reactive-scenes.ts'
 import { replaceCaptions } from '../packages/kubernetes/src/scenes/replace-captions.ts'
@@ -129,10 +130,13 @@ const zoom = computed(() => scale.value * (isControlled.value && !isPortrait.val
 
 const areControlsRequested = shallowRef(false)
 
-/** The T key opens a scene's controls first, and the terminal if they are open. */
+/** The T key opens a scene's controls first, and the terminal if they are open and have no text field. */
 function requestControls(): boolean {
-  areControlsRequested.value = Boolean(canChange.value && !isControlled.value)
-  return areControlsRequested.value
+  if (!canChange.value || isControlled.value) return false
+
+  areControlsRequested.value = true
+  startTypeAhead(() => (areControlsRequested.value = false))
+  return true
 }
 </script>
 

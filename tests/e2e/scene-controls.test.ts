@@ -58,6 +58,14 @@ function trackSimulator(page: Page): () => Promise<boolean> {
   }
 }
 
+/** Delays a chunk until the returned function is called. */
+async function holdScript(page: Page, name: string): Promise<() => void> {
+  let release = () => {}
+  const released = new Promise<void>(resolve => (release = resolve))
+  await page.route(new RegExp(`/${name}-[^/]*\\.js`), route => released.then(() => route.continue()))
+  return release
+}
+
 const findField = (scope: Page | Locator) => scope.getByLabel('Any kubectl write')
 const findPicture = (scope: Page | Locator) => scope.locator('.view-picture:visible > :not([data-away])')
 const findCaption = (page: Page) => page.locator('.view-caption[aria-live]')
@@ -136,7 +144,6 @@ it('takes a write without triggering a shortcut, and leaves other commands to th
   await openSlide(page, 'watch')
   const url = page.url()
   await page.keyboard.press('t')
-  await findField(page).click()
 
   await page.keyboard.type('kubectl get pods\n')
   await expectText(page.locator('.control-panel [role=status]'), 'Terminal')
@@ -152,6 +159,43 @@ it('takes a write without triggering a shortcut, and leaves other commands to th
   await page.keyboard.press('PageDown')
   await page.locator('.control-panel').waitFor({ state: 'detached' })
   await expect.poll(() => page.url()).toContain('clicks=1')
+})
+
+it('holds what is typed while the controls or the terminal load, and stops loading on Escape', async () => {
+  const page = await openPage(LAPTOP)
+  const hasShortcutActed = async () =>
+    /dark|black-screen|part-enlarged/.test((await page.locator('html').getAttribute('class')) ?? '')
+
+  const releaseControls = await holdScript(page, 'SlideControls')
+  const releaseTerminal = await holdScript(page, 'LiveCluster')
+  await page.goto(`${server.url}en/#/watch`, { waitUntil: 'commit' })
+  await page.locator('#prerendered').waitFor({ state: 'detached' })
+  await findCaption(page).waitFor()
+  const url = page.url()
+
+  await page.keyboard.type('tkubectl label pod B a.b=dfgortzx')
+  await page.keyboard.press('Backspace')
+  await page.keyboard.type('\nkubectl lab')
+  expect(await findField(page).count()).toBe(0)
+  releaseControls()
+  await expectText(findPicture(page), 'a.b=dfgortz')
+  await page.keyboard.type('el')
+  expect(await findField(page).inputValue()).toBe('kubectl label')
+
+  await findButton(page, 'Terminal').click()
+  await page.keyboard.press('Escape')
+  await page.locator('.control-panel').waitFor({ state: 'detached' })
+  await page.keyboard.press('t')
+  await findButton(page, 'Terminal').click()
+  await page.keyboard.type('kubectl get deploy web\nkubectl de')
+  releaseTerminal()
+  await expect
+    .poll(() => page.getByRole('log').textContent())
+    .toMatch(/^(?:(?!kubectl).)*kubectl get deploy web.*READY/s)
+  expect(await page.getByLabel('Command line').inputValue()).toBe('kubectl de')
+
+  expect(await hasShortcutActed()).toBe(false)
+  expect(page.url()).toBe(url)
 })
 
 it('keeps the pictures legible on a short phone, and links a step without a cluster to the terminal', async () => {

@@ -2,12 +2,13 @@
 import type { ClusterClient } from './cluster-client.ts'
 import type { FormatMessage } from './i18n.ts'
 import type { ShellState } from './protocol.ts'
-import { computed, nextTick, ref, toRaw, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onMounted, ref, toRaw, useTemplateRef, watch } from 'vue'
 import CompletionBar from './CompletionBar.vue'
 import TerminalButtons from './TerminalButtons.vue'
 import TerminalEditor from './TerminalEditor.vue'
 import TerminalOutput from './TerminalOutput.vue'
 import TerminalPrompt from './TerminalPrompt.vue'
+import { cancelTypeAhead, finishTypeAhead } from './type-ahead.ts'
 import { usePromptFocus } from './usePromptFocus.ts'
 import { useShell } from './useShell.ts'
 import { useShellSync } from './useShellSync.ts'
@@ -49,7 +50,8 @@ const box = useTemplateRef('box')
 const prompt = useTemplateRef<{ input: HTMLTextAreaElement | null }>('prompt')
 const input = computed(() => prompt.value?.input)
 const output = useTemplateRef('output')
-const focus = usePromptFocus(input, onKey)
+const focus = usePromptFocus(input, { onKey })
+onMounted(() => (input.value ? finishTypeAhead(input.value) : cancelTypeAhead()))
 
 /** Shrinks the font for wide tables, down to a legible minimum. */
 const fontSize = computed(() => {

@@ -4,6 +4,7 @@ import { onMounted, onUnmounted, ref, watch } from 'vue'
 import { DEFAULT_CHECKPOINT } from '../../scenes/default-checkpoint.ts'
 import { isRealCluster } from './host-connection.ts'
 import { loadLiveCluster } from './lazy-components.ts'
+import { cancelTypeAhead, startTypeAhead } from './type-ahead.ts'
 import { useClicker } from './useClicker.ts'
 import { useSession } from './useSession.ts'
 
@@ -53,18 +54,31 @@ export function useInteractiveMode(
 
   const getBeginning = () => (isActive.value ? (getStep() ?? DEFAULT_CHECKPOINT) : undefined)
 
-  async function take() {
-    // The scene stays visible until its replacement has loaded.
-    if (getBeginning() && !activeSession.value) {
-      const indicatorTimer = setTimeout(() => (isStarting.value = true), LOADING_INDICATOR_DELAY_MS)
-      await load(getOptions()).finally(() => {
-        clearTimeout(indicatorTimer)
-        isStarting.value = false
-      })
+  async function loadWithIndicator(): Promise<void> {
+    const indicatorTimer = setTimeout(() => (isStarting.value = true), LOADING_INDICATOR_DELAY_MS)
+    try {
+      await load(getOptions())
+    } catch (error) {
+      cancelTypeAhead()
+      throw error
+    } finally {
+      clearTimeout(indicatorTimer)
+      isStarting.value = false
     }
+  }
+
+  async function take() {
+    if (!getBeginning() || activeSession.value) return
+
+    let isCancelled = false
+    // A real cluster has no terminal.
+    if (!isRealCluster || loader) startTypeAhead(() => (isCancelled = true))
+    // The scene stays visible until its replacement has loaded.
+    await loadWithIndicator()
+
     const now = getBeginning()
     // An exercise restores its own state.
-    if (now && !activeSession.value) start(now, getStep() === undefined, !loader)
+    if (now && !isCancelled && !activeSession.value) start(now, getStep() === undefined, !loader)
   }
 
   function onKey(event: KeyboardEvent) {
@@ -107,6 +121,7 @@ export function useInteractiveMode(
     },
     { immediate: true },
   )
+  watch(isActive, active => active || cancelTypeAhead())
   useClicker(() => activeSession.value !== undefined, suspend)
   onMounted(() => document.addEventListener('keydown', onKey))
   onUnmounted(() => document.removeEventListener('keydown', onKey))

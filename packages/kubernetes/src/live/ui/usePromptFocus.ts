@@ -1,6 +1,12 @@
 import type { Ref } from 'vue'
 import { onMounted, onUnmounted } from 'vue'
 
+interface PromptFocusOptions {
+  /** Gets a key that was pressed outside the prompt, and so misses the prompt's own listener. */
+  onKey?: (event: KeyboardEvent) => void
+  autofocus?: boolean
+}
+
 /**
  * Whether a key pressed outside the prompt should go to it. Other fields keep their keys, and focused buttons keep
  * Space and Enter.
@@ -22,9 +28,8 @@ function isMeantForShell(event: KeyboardEvent): boolean {
 
 /** Sends typing to the prompt, wherever the focus is. Returns a function that focuses the prompt. */
 export function usePromptFocus(
-  input: Readonly<Ref<HTMLTextAreaElement | null | undefined>>,
-  onKey: (event: KeyboardEvent) => void,
-  { autofocus = true } = {},
+  input: Readonly<Ref<HTMLElement | null | undefined>>,
+  { onKey, autofocus = true }: PromptFocusOptions,
 ): () => void {
   const focus = () => input.value?.focus({ preventScroll: true })
 
@@ -33,7 +38,7 @@ export function usePromptFocus(
     if (!input.value || event.target === input.value || !isMeantForShell(event)) return
     event.stopPropagation()
     focus()
-    onKey(event)
+    onKey?.(event)
   }
 
   onMounted(() => {

@@ -6,8 +6,10 @@ import type { DrawnChange } from './draw-change.ts'
 import type { ControlsOptions, ControlState } from './types.ts'
 import { computed, onMounted, onUnmounted, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue'
 import { getMessages } from '#client/messages'
+import { startTypeAhead } from '../../live/ui/type-ahead.ts'
 import { isRefusal, mountControlPanel, renderControlPanel } from './control-panel.ts'
 import { createControls } from './create-controls.ts'
+import { useCommandField } from './useCommandField.ts'
 import { useSharedControls } from './useSharedControls.ts'
 import './control-panel.css'
 
@@ -44,6 +46,9 @@ const status = ref<PanelStatus>('idle')
 const stepCount = computed(() => change.value?.drawings.length ?? props.drawings.length)
 const step = computed(() => clampStep(shared.value?.step ?? change.value?.resultStep ?? props.slideStep))
 
+const panelElement = useTemplateRef<HTMLElement>('panel-element')
+const panel = computed(() => panelElement.value && mountControlPanel(panelElement.value, controls, applyChange))
+
 function clampStep(target: number): number {
   return Math.max(Math.min(target, stepCount.value - 1), 0)
 }
@@ -52,8 +57,12 @@ function go(target: number): void {
   if (shared.value) shared.value = { ...shared.value, step: clampStep(target) }
 }
 
+/** The last state that was set in this window. */
+let ownState: ControlState | undefined
+
 function setState(next: ControlState): void {
-  shared.value = { slideStep: props.slideStep, state: next }
+  ownState = next
+  shared.value = { slideStep: props.slideStep, state: next, typed: panel.value?.input?.value }
 }
 
 async function simulate(next?: ControlState): Promise<DrawnChange | undefined> {
@@ -65,9 +74,15 @@ async function simulate(next?: ControlState): Promise<DrawnChange | undefined> {
 }
 
 function handleError(error: Error): void {
-  status.value = isRefusal(error, controls) ? 'refused' : 'failed'
-  if (status.value === 'refused') setState(state.value!.slice(0, -1))
-  else console.error(error)
+  if (!isRefusal(error, controls)) {
+    status.value = 'failed'
+    return console.error(error)
+  }
+
+  // Only the window that made a change undoes it. A slower one would also undo what came after it.
+  const isOwnChange = JSON.stringify(state.value) === JSON.stringify(ownState)
+  status.value = isOwnChange ? 'refused' : 'idle'
+  if (isOwnChange) setState(state.value!.slice(0, -1))
 }
 
 // Another window sends a new object with every step.
@@ -94,10 +109,10 @@ watchEffect(() => {
   emit('update', isOpen.value ? { changed } : undefined)
 })
 
-const panelElement = useTemplateRef<HTMLElement>('panel-element')
-const panel = computed(() => panelElement.value && mountControlPanel(panelElement.value, controls, applyChange))
 watchEffect(() => panel.value?.update(state.value ?? []))
 watchEffect(() => panel.value?.setStatus(status.value))
+
+const fieldListeners = useCommandField(panel, shared)
 
 function applyChange(next: ControlState): void {
   status.value = 'idle'
@@ -105,8 +120,13 @@ function applyChange(next: ControlState): void {
 }
 
 function toggle(): void {
-  if (isOpen.value) shared.value = undefined
-  else applyChange([])
+  if (isOpen.value) {
+    shared.value = undefined
+    return
+  }
+
+  if (controls.acceptsCommand) startTypeAhead()
+  applyChange([])
 }
 
 watch(
@@ -123,11 +143,6 @@ watchEffect(onCleanup => {
   onCleanup(() => document.documentElement.classList.remove(OPEN_CLASS))
 })
 
-/** Slidev ignores its shortcuts in a text field, but a clicker must still continue the talk. */
-function releaseClicker({ key, target }: KeyboardEvent): void {
-  if (key === 'PageDown' || key === 'PageUp') (target as HTMLElement).blur()
-}
-
 function closeOnEscape({ key }: KeyboardEvent): void {
   if (key === 'Escape' && isOpen.value) toggle()
 }
@@ -142,9 +157,9 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
       class="slide-controls"
       :class="{ open: isOpen, below: isPortrait }"
       :style="isPortrait ? undefined : { zoom }"
+      v-on="fieldListeners"
       @pointerdown.stop
       @click.stop
-      @keydown="releaseClicker"
     >
       <div class="control-actions toggle">
         <button v-if="isOpen" type="button" @click="emit('terminal')">

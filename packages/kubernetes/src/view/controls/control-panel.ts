@@ -7,7 +7,9 @@ type FormatMessage = (key: string, params?: Record<string, string>) => string
 /** `refused` is for a command that the field doesn't run. */
 export type PanelStatus = 'idle' | 'loading' | 'failed' | 'refused'
 
-interface ControlPanel {
+export interface ControlPanel {
+  /** The command field, if the controls have one. */
+  input: HTMLInputElement | null
   update: (state: ControlState) => void
   setStatus: (status: PanelStatus) => void
 }
@@ -113,6 +115,7 @@ export function mountControlPanel(
   }
 
   return {
+    input,
     update(newState) {
       state = newState
       const items = [...controls.listGroups(state).flatMap(group => group.items), ...listActions(controls, state)]

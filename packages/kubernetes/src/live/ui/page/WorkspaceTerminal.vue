@@ -30,7 +30,7 @@ const { typed, command, scrollback, commandCount, queued, completions, isRunning
 
 const prompt = useTemplateRef<{ input: HTMLTextAreaElement | null }>('prompt')
 const input = computed(() => prompt.value?.input)
-const focus = usePromptFocus(input, onKey, { autofocus: !props.isTouch })
+const focus = usePromptFocus(input, { onKey, autofocus: !props.isTouch })
 const { openFile, closeEditor } = useTerminalEditor(props.cluster, () => props.isTouch || focus())
 
 const log = useTemplateRef('log')

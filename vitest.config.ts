@@ -30,6 +30,7 @@ const SLOW_FILES = [
   'full/hidden-slides',
   ...[
     'decks',
+    'rehearsal',
     'present',
     'guard',
     'hostile-articles',

@@ -70,6 +70,7 @@ export const TEST_PARTS: Record<string, string[]> = {
   'dev-server': [
     'tests/e2e/present.',
     'tests/e2e/reactive-props.',
+    'tests/e2e/rehearsal.',
     'tests/e2e/slidev',
     'tests/e2e/watch-cluster.',
     'tests/e2e/window-sync.',

@@ -123,6 +123,17 @@ export const getSceneSite = (): Promise<string> =>
     }),
   )
 
+/** Returns the folder of the English talk's site, built with speaker notes but without PDFs. */
+export function getSiteWithNotes(): Promise<string> {
+  return buildCached('notes-site', out =>
+    buildSite({
+      decks: [{ entry: join(projectRoot, 'slides.md'), language: 'en', title: 'Kubernetes', pdf: false }],
+      out,
+      notes: true,
+    }),
+  )
+}
+
 /** The built site, served under a base path for the tests of one file. */
 export interface SiteFixture {
   folder: () => string

@@ -33,6 +33,11 @@ function componentOpener(actor: string, nth: number): SlideConfig {
   }
 }
 
+/** Marks a scene whose nodes aren't the story's. There, node-3 is full. */
+function onTestCluster(actor: string): SlideConfig {
+  return { actor, kicker: { en: `Test cluster · ${actor}`, fr: `Cluster de test · ${actor}` } }
+}
+
 /** A vote on the first step of a scene. The scene computes the answer, and the next slide shows it. */
 function question(scene: string): SlideConfig {
   return { layout: 'question', scene }
@@ -189,14 +194,15 @@ const slides: Record<string, SlideConfig> = {
   'own-nodes': { ...illustration('EtcdQuorum', 2), minutes: 1, keyStep: 2 },
   'three-machines': { diagram: 'own-nodes', wide: true, minutes: 1 },
   'static-pods': { ...illustration('StaticPods', 1), minutes: 1 },
-  'bad-rollout': {
-    kicker: { en: 'Test cluster · kube-controller-manager', fr: 'Cluster de test · kube-controller-manager' },
-    actor: 'kube-controller-manager',
-    minutes: 1.5,
-    keyStep: 4,
+  'bad-rollout': { ...onTestCluster('kube-controller-manager'), minutes: 1.5, keyStep: 4 },
+  'twelve-pods': {
+    ...onTestCluster('kube-scheduler'),
+    scene: 'scheduler-unschedulable',
+    wide: true,
+    minutes: 2,
+    keyStep: 2,
   },
-  'twelve-pods': { scene: 'scheduler-unschedulable', wide: true, actor: 'kube-scheduler', minutes: 2, keyStep: 2 },
-  'preemption': { scene: 'preemption', wide: true, actor: 'kube-scheduler', minutes: 1.5 },
+  'preemption': { ...onTestCluster('kube-scheduler'), scene: 'preemption', wide: true, minutes: 1.5 },
   'load-balancer': {
     scene: 'load-balancer',
     input: { part: true },

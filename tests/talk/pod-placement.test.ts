@@ -50,6 +50,17 @@ it.each([
   expect(filterStoryPods(frames.flatMap(frame => readPlacements(frame, /^node-\d$/)))).toEqual(STORY)
 })
 
+it('a scene has pods on node-3, which is full in the story, only on the test cluster', async () => {
+  const kickers: Record<string, unknown> = {}
+  for (const [id, { scene, kicker }] of Object.entries(config.decks[0]!.slides!)) {
+    const nodes = scene ? playScene(await loadScene(scene)).flatMap(frame => frame.nodes ?? []) : []
+    if (nodes.some(node => node.id === 'node-3' && node.pods?.length)) kickers[id] = kicker
+  }
+
+  const label = { en: 'Test cluster · kube-scheduler', fr: 'Cluster de test · kube-scheduler' }
+  expect(kickers).toEqual({ 'twelve-pods': label, 'preemption': label })
+})
+
 it('the street follows the story', () => {
   const steps = Object.values(STREET_STEPS).flat()
   const placements = steps.flatMap(({ pods }) => pods.map((pod, index) => `${pod?.letter} on ${STREET_NODES[index]}`))

@@ -16,7 +16,7 @@ import {
 } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
 import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
-import { getColour } from '../../packages/kubernetes/src/view/draw/shapes.ts'
+import { getColour, soft } from '../../packages/kubernetes/src/view/draw/shapes.ts'
 import { measureText } from '../../packages/kubernetes/src/view/draw/text-metrics.ts'
 import watch from '../../packages/kubernetes/src/watch/etcd-watch.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
@@ -261,4 +261,40 @@ it('shows the offerings, then a managed one, then who runs each kind', () => {
     ['The provider'],
     ['The provider', 'You alone'],
   ])
+})
+
+const NODE_BOXES = ['API', 'kubelet', 'runtime', 'B', 'plugin', 'client', 'CoreDNS', 'kube-proxy', 'kernel rules']
+
+it('reveals each box of the worker node when the story reaches it', () => {
+  expect(listShownLabels('workerNode', NODE_BOXES)).toEqual([4, 5, 7, 9].map(count => NODE_BOXES.slice(0, count)))
+})
+
+it('dims the boxes of the worker node that the story has left', () => {
+  const dimmed = illustrations.workerNode!('en').map(frame => {
+    const greyLabels = listTexts(frame).flatMap(({ text, fill }) => (fill === soft ? [text] : []))
+    return NODE_BOXES.filter(label => greyLabels.includes(label))
+  })
+
+  expect(dimmed).toEqual([
+    [],
+    ['API', 'kubelet'],
+    ['API', 'kubelet', 'runtime', 'plugin'],
+    ['kubelet', 'runtime', 'plugin', 'CoreDNS'],
+  ])
+})
+
+it.each([
+  ['en', /^These four /],
+  ['fr', /^Tous les quatre /],
+] as const)('says only of the boxes around the API server that they never talk (%s)', (language, subject) => {
+  const { parts, caption } = illustrations.wrongChain!(language).at(-1)!
+
+  expect(caption).toMatch(subject)
+  expect(parts.filter(({ id }) => id.startsWith('lines-'))).toHaveLength(4)
+})
+
+it.each(['en', 'fr'] as const)('gives the most common products as the author’s experience (%s)', language => {
+  const { caption, altText } = illustrations.frenchMarket!(language).at(-1)!
+
+  for (const text of [caption, altText]) expect(text).toMatch(/Baconnier’s experience|expérience de Pierre Baconnier/)
 })

@@ -7,6 +7,7 @@ import {
   createText,
   createTick,
   edge,
+  faint,
   getActorId,
   getColour,
   measureText,
@@ -18,8 +19,8 @@ import { drawArrow, drawLines, middle } from './shapes.ts'
 
 type Point = readonly [x: number, y: number]
 
-/** `active` acts in this step, and `upcoming` hasn't been introduced yet. */
-type ComponentState = 'active' | 'idle' | 'upcoming' | 'failed'
+/** `active` acts in this step, `upcoming` hasn't been introduced yet, and the story has left a `dimmed` one. */
+export type ComponentState = 'active' | 'idle' | 'upcoming' | 'dimmed' | 'failed'
 
 export const DASH = '7 5'
 
@@ -32,8 +33,8 @@ export function getStateAt(step: number, ...activeSteps: [number, ...number[]]):
 export function drawBox(hue: Hue, { x, y, w, h }: Box, state: ComponentState): { shape: Shape; colour: string } {
   const shown = state === 'failed' ? 'failure' : hue
   const [fill, stroke, colour] =
-    state === 'upcoming'
-      ? [paper, edge, soft]
+    state === 'upcoming' || state === 'dimmed'
+      ? [paper, state === 'dimmed' ? faint : edge, soft]
       : state === 'active'
         ? [getColour(shown), getColour(shown), getColour(shown, 'on')]
         : [getColour(shown, 'soft'), getColour(shown), getColour(shown)]

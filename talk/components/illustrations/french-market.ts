@@ -54,7 +54,7 @@ function drawMachines({ x, y, w, h }: Box, kind: keyof typeof MACHINES, name: st
   return [createRect(x, y, w, h, { fill }), ...drawName(symbol, [x + w / 2, y + h / 2], name, colour, 23)]
 }
 
-/** What OVH offered in 2019, and then the products that led on bare metal in France in 2021. */
+/** What OVH offered in 2019, and then the bare-metal products that the article’s author saw most in 2021. */
 export function drawFrenchMarket(language: Language, isPortrait = false): IllustrationFrame[] {
   const { top, pitch, stack, heading } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.french-market', language)

@@ -3,6 +3,7 @@ import type { CourseIndex, SiteDeck } from '../site/site.ts'
 import { relative, resolve } from 'node:path'
 import process from 'node:process'
 import { shareBrowser } from '../browser/shared-browser.ts'
+import { mergeCodeSummaries } from '../deck/summarize-code-files.ts'
 import { summarizeDownloads } from '../deck/summarize-downloads.ts'
 import { listArticles, withDecks } from '../deck/with-decks.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
@@ -54,8 +55,8 @@ export default defineSubcommand({
             `${folder}/  ${deck.title}, ${formatCount(deck.slides, 'slide')}${course ? `, from ${deck.article}` : ''}`,
           )
           if (!course) [...deck.textSummary, ...summarizeDownloads(deck)].forEach(logSummary)
-          deck.codeSummary?.forEach(logSummary)
         }
+        mergeCodeSummaries(decks).forEach(logSummary)
       })
     assertCanWriteSite(out, paths.length > 0 ? paths : await listArticles(source))
     const compileAndBuild = async () => {

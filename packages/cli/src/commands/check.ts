@@ -17,6 +17,7 @@ import { listMessages } from '../deck/deck-problems.ts'
 import { formatOmitted } from '../deck/list-omitted.ts'
 import { parseMinutes } from '../deck/parse-options.ts'
 import { loadProject, selectDecks } from '../deck/project-config.ts'
+import { mergeCodeSummaries } from '../deck/summarize-code-files.ts'
 import { reportNotices } from '../deck/with-decks.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 import { formatError, toProblems } from '../log/format-error.ts'
@@ -214,7 +215,7 @@ export default defineSubcommand({
     reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))
     summary.forEach(logSummary)
-    for (const deck of decks) deck.codeSummary?.forEach(logSummary)
+    mergeCodeSummaries(decks).forEach(logSummary)
     if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)
     logSummary(
       problems.length === 0

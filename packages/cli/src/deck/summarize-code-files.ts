@@ -1,13 +1,52 @@
 import type { Deck } from '#compiler'
 import type { DeckSources } from './load-deck-sources.ts'
+import type { ArticleSource } from './project-config.ts'
+import { dirname, resolve } from 'node:path'
+import { resolveProjectPath } from '#base/paths'
+import { formatCount } from '../log/log.ts'
 
-function formatCodeFiles(article: string, { codeFiles }: Pick<Deck, 'codeFiles'>): string[] {
-  const names = new Set(codeFiles.map(({ path, isPart }) => (isPart ? `part of ${path}` : path)))
-  return names.size > 0 ? [`Code in ${article}: ${[...names].join(', ')}`] : []
+/** The snippets that come with the talk. A file that you add to their folder is yours, and is named like any other. */
+const TALK_SNIPPETS = new Set(
+  [
+    'apply-web.console',
+    'bad-image.console',
+    'cluster-info.console',
+    'delete-pods.console',
+    'drain-node.console',
+    'etcd-keys.txt',
+    'failed-scheduling.console',
+    'mend-image.console',
+    'nodes.yaml',
+    'requests.txt',
+    'svc.yaml',
+    'web.yaml',
+    'workshop.yaml',
+  ].map(name => resolveProjectPath(`snippets/${name}`)),
+)
+
+function formatCodeFiles(source: Pick<ArticleSource, 'article' | 'path'>, codeFiles: Deck['codeFiles']): string[] {
+  const isFromTalk = (path: string): boolean => TALK_SNIPPETS.has(resolve(dirname(source.path), path))
+  const fromTalk = new Set(codeFiles.map(({ path }) => path).filter(isFromTalk))
+  const own = codeFiles.filter(({ path }) => !fromTalk.has(path))
+  const names = new Set(own.map(({ path, isPart }) => (isPart ? `part of ${path}` : path)))
+
+  return [
+    ...(fromTalk.size > 0 ? [`Code from the talk: ${formatCount(fromTalk.size, 'file')} in snippets/`] : []),
+    ...(names.size > 0 ? [`Code in ${source.article}: ${[...names].join(', ')}`] : []),
+  ]
 }
 
-/** Names each file that a code block publishes. An outline's reading view also has those of its article. */
-export function summarizeCodeFiles(deck: Deck, { article, cited }: DeckSources): string[] {
-  const fromArticle = cited ? formatCodeFiles(cited.article, cited.cited) : []
-  return [...formatCodeFiles(article, deck), ...fromArticle]
+/**
+ * Names each file that a code block publishes, and counts the talk's own. An outline's reading view also has those of
+ * its article.
+ */
+export function summarizeCodeFiles(deck: Deck, sources: DeckSources): string[] {
+  const { cited, citedArticle } = sources
+  const fromArticle = cited && citedArticle ? formatCodeFiles(citedArticle, cited.cited.codeFiles) : []
+  return [...formatCodeFiles(sources, deck.codeFiles), ...fromArticle]
+}
+
+/** Lists the lines of several decks. Translations share the line about the talk's snippets. */
+export function mergeCodeSummaries(decks: readonly { codeSummary?: string[] }[]): string[] {
+  return [...new Set(decks.flatMap(({ codeSummary = [] }) => codeSummary))]
 }

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { findAxeViolations } from './axe.ts'
 import { launchBrowser } from './browser.ts'
 import { getBuiltSite } from './built-site.ts'
@@ -258,6 +259,18 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     expect(
       await open(`${language}/read/`, { javaScriptEnabled: false }, page => page.locator(answer).isVisible()),
     ).toBe(true)
+  })
+
+  it('prints one step of every figure and every answer, in at most 55 pages', async () => {
+    await open(`${language}/read/`, {}, async page => {
+      expect((await readPdfText(await page.pdf({ format: 'A4' }))).length).toBeLessThanOrEqual(55)
+
+      await page.emulateMedia({ media: 'print' })
+      await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
+      expect(await page.locator('.key-step > svg:visible').count()).toBe(await page.locator('.player').count())
+      expect(await page.locator(':is(.stage, button, .prompt):visible').count()).toBe(0)
+      expect(await page.locator(':is(.answer, .lab > .session):not(:visible)').count()).toBe(0)
+    })
   })
 
   it.each(['light', 'dark'] as const)('has no axe violations in the %s scheme', async colorScheme => {

@@ -21,7 +21,8 @@ import { markKeySteps } from './mark-key-steps.ts'
 import { renderReadingPage } from './page.ts'
 import { removeUnusedTokens } from './remove-unused-tokens.ts'
 import { removeShownCaptions } from './shown-captions.ts'
-import { findReadingAssets, writeClient } from './write-client.ts'
+import { findReadingAssets, writeClient, writePrintStyles } from './write-client.ts'
+import { writeKeySteps } from './write-key-steps.ts'
 import { writePictures } from './write-pictures.ts'
 
 /** A diagram or drawing that is in the page itself, and so needs its styles without JavaScript. */
@@ -122,26 +123,28 @@ export async function writeReadingView(
   out: string,
 ): Promise<void> {
   await writePictures(around.pictures, join(out, 'scenes'))
-  const html = renderReadingPage(reading, around).replace(
-    '<html ',
-    () => `<html data-words="${JSON.stringify(getClientMessages(language)).replaceAll('"', '&quot;')}" `,
-  )
+  const keySteps = await writeKeySteps(reading.passages, around, out)
+  const words = JSON.stringify(getClientMessages(language)).replaceAll('"', '&quot;')
+  const data = `data-words="${words}"${keySteps ? ` data-key-steps="${keySteps}"` : ''}`
+  const html = renderReadingPage(reading, around).replace('<html ', () => `<html ${data} `)
   await copyFile(join(projectRoot, 'public/favicon.svg'), join(out, 'favicon.svg'))
   // The fonts must also cover the pictures, which load later.
   const frames = [...around.pictures.values()].flatMap(({ steps }) => steps.map(({ frame }) => frame.wide))
   await writeClient(out, 'read', html + frames.join(''))
   const { script, pictureStyles } = await findReadingAssets(out)
+  const print = await writePrintStyles(out)
 
   // The CSS is inlined to save a render-blocking request. Pictures load the remaining tokens with their styles.
   const css = await readFile(join(out, 'read.css'), 'utf8')
   const headerCss = await readFile(join(projectRoot, 'packages/client/src/site/header.css'), 'utf8')
-  const style = removeUnusedTokens(css.trim(), html + headerCss, around.brandingCss)
+  const style = removeUnusedTokens(css.trim(), html + headerCss + print.css, around.brandingCss)
   const link = RE_INLINE_PICTURE.test(html) ? `<link rel="stylesheet" href="${pictureStyles}">` : ''
+  const printLink = `<link rel="stylesheet" media="print" href="${print.path}">`
   await writeFile(
     join(out, 'index.html'),
     html
       .replace('<script type="module" src="read.js">', () => `<script type="module" src="${script}">`)
-      .replace('<link rel="stylesheet" href="read.css">', () => `${link}<style>${style}</style>`),
+      .replace('<link rel="stylesheet" href="read.css">', () => `${link}<style>${style}</style>${printLink}`),
   )
   await rm(join(out, 'read.css'))
 }

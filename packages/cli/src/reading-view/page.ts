@@ -13,7 +13,7 @@ import { getPagePassages, groupByChapter, renderChoices } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 import { renderFirstStep, renderPicture } from './render-picture.ts'
 import { getExerciseUrl, renderSidebar } from './render-sidebar.ts'
-import { findPictureAfterQuestion, posesQuestion, splitAtQuestion } from './split-at-question.ts'
+import { findPosingPicture, splitAtQuestion } from './split-at-question.ts'
 
 /** File name of the link preview image, next to the page. */
 export const SHARE_IMAGE = 'share.png'
@@ -138,8 +138,7 @@ function renderQuestion(
 /** Renders a passage's text and pictures, with its question before the picture that answers it. */
 function renderContent(item: PagePassage, context: PageContext): string {
   const { pictures } = context
-  const following = findPictureAfterQuestion(item, pictures)
-  const posing = following && posesQuestion(item, following, pictures) ? following : undefined
+  const posing = findPosingPicture(item, pictures)
 
   const { above, below } = splitAtQuestion(item, pictures, picture =>
     picture === posing && picture.steps.length === 1 ? '' : renderPicture(picture, context),
@@ -209,6 +208,15 @@ function renderGlossary({ glossary = [], translate }: PageContext, ownIds: Reado
   )
 }
 
+/** Shown only in print, for which the script spells out the link's URL. */
+function renderPrintHint({ links, translate }: PageContext): string {
+  if (!links.paper) return ''
+
+  const label = escapeHtml(translate({ key: 'reading.paper' }))
+  const hint = escapeHtml(translate({ key: 'reading.print-handout' }))
+  return `<p class="print-hint" hidden>${hint} <a href="${links.paper}">${label}</a></p>`
+}
+
 /** Renders an article as one scrolling page that is complete without JavaScript. */
 export function renderReadingPage(reading: ReadingView, context: PageContext): string {
   const { title, language, meta } = reading
@@ -268,6 +276,7 @@ ${context.cover ?? ''}
 <h1>${escapeHtml(title)}</h1>
 ${meta.subtitle ? `<p class="subtitle">${escapeHtml(meta.subtitle)}</p>` : ''}
 <p class="byline">${byline ? `<bdi>${escapeHtml(byline)}</bdi><br>` : ''}<bdi>${duration}</bdi></p>
+${renderPrintHint(context)}
 </header>
 ${preventHyphenBreaks(renderChapters(passages, language, context) + renderGlossary(context, ownIds))}
 </main>

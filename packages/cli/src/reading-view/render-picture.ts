@@ -26,7 +26,7 @@ function renderAltText({ frame, altText }: PageStep): string {
   return altText ? escapeHtml(altText) : (RE_DESCRIPTION.exec(frame.wide)?.[1] ?? '')
 }
 
-/** Each caption has an image of its frame, which is displayed only in print and without JavaScript. */
+/** Each caption has an image of its frame, which is displayed only without JavaScript. */
 function renderStepList(steps: readonly PageStep[], file: string, still: number): string {
   const items = steps.map((step, index) => {
     const attributes = index === still ? ' class="now"' : ''
@@ -104,9 +104,14 @@ export function renderPicture(picture: PagePicture, context: PageContext): strin
   ])
 }
 
-/** Renders the step that poses a question, without controls. A longer picture follows in full, and keeps its URLs. */
+/** The ID of the figure that poses a question. A longer picture follows in full, and keeps its URLs. */
+export function getPosingFigureId(picture: PagePicture, context: PageContext): string {
+  return findPictureId(picture, context) + (picture.steps.length > 1 ? '~question' : '')
+}
+
+/** Renders the step that poses a question, without controls. */
 export function renderFirstStep(picture: PagePicture, context: PageContext, question: string): string {
-  const id = findPictureId(picture, context) + (picture.steps.length > 1 ? '~question' : '')
+  const id = getPosingFigureId(picture, context)
   const step = getPosingStep(picture, question)
   return renderFigure(picture, id, [renderStage(step, renderStepList([step], getPictureFile(picture), 0), context)])
 }

@@ -26,6 +26,12 @@ export function findPictureAfterQuestion(passage: ReadingPassage, pictures: Pict
   return hasAnswer && canAnswer && RE_QUESTION_MARK.test(title) ? picture : undefined
 }
 
+/** Returns the picture whose first step is shown with a passage's question. */
+export function findPosingPicture(passage: ReadingPassage, pictures: Pictures): PagePicture | undefined {
+  const following = findPictureAfterQuestion(passage, pictures)
+  return following && posesQuestion(passage, following, pictures) ? following : undefined
+}
+
 /** Returns the HTML above and below a passage's question, with each picture rendered by `render`. */
 export function splitAtQuestion(
   passage: ReadingPassage,

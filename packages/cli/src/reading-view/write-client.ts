@@ -1,5 +1,6 @@
-import { readdir } from 'node:fs/promises'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { hashContent } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { LICENSES_FILE } from '../slidev/strip-unused-client.ts'
 import { createSubsetFontsPlugin, listPageCodePoints } from '../slidev/subset-fonts.ts'
@@ -45,6 +46,14 @@ async function bundleClient(outDir: string, entry: ClientEntry, text: string): P
 export async function writeClient(out: string, entry: ClientEntry, text: string): Promise<void> {
   const inputs = await listPageCodePoints([text])
   await copyCachedBuild({ name: entry, inputs, build: folder => bundleClient(folder, entry, text) }, out)
+}
+
+/** Writes the reading view's styles for paper, which no script imports. Returns them, and their path in its folder. */
+export async function writePrintStyles(folder: string): Promise<{ css: string; path: string }> {
+  const css = await readFile(join(CLIENT_FOLDER, 'print.css'), 'utf8')
+  const path = `assets/print-${hashContent(css).slice(0, 8)}.css`
+  await writeFile(join(folder, path), css)
+  return { css, path }
 }
 
 /** Returns the paths of the reading view's script and of its pictures' styles, relative to its folder. */

@@ -626,6 +626,7 @@ reading:
   extra-minutes: ', plus {count, number} for further study'
   slide: Slide
   paper: Handout
+  print-handout: 'The handout is made for paper, with space for notes:'
   notes: Slides with notes
   question: Question
   answer: Answer

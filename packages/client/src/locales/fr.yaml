@@ -625,6 +625,7 @@ reading:
   extra-minutes: ', et {count, number} pour aller plus loin'
   slide: Diapositive
   paper: Polycopié
+  print-handout: 'Le polycopié est conçu pour le papier, avec de la place pour vos notes :'
   notes: Diapositives avec notes
   question: Question
   answer: Réponse

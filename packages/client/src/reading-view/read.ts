@@ -2,10 +2,11 @@ import { loadTableOfContents } from '../site/page-state.ts'
 import { setupGlossaryTooltips } from './glossary-tooltips.ts'
 import { setupLightbox } from './lightbox.ts'
 import pictureStylesUrl from './picture-styles.css?url'
+import { setupPrinting } from './print-page.ts'
 import { setupQuestions } from './reveal-answers.ts'
 import { setupTableOfContents } from './table-of-contents.ts'
 import { waitForPlayer } from './wait-for-player.ts'
-/** Entry point of the reading view: contents, progress, questions and pictures. */
+/** Entry point of the reading view: contents, progress, questions, pictures and printing. */
 // Its styles come first, so that the page's override them.
 import '#extension/reading'
 import '@fontsource-variable/inter/opsz.css'
@@ -28,6 +29,7 @@ setupTableOfContents(words, section => void progress.then(({ setPlace }) => setP
 setupGlossaryTooltips()
 setupQuestions(words)
 setupLightbox(words)
+setupPrinting(pictureStylesUrl)
 
 waitForPlayer()
   .then(() => import('./step-player.ts'))

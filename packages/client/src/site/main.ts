@@ -42,7 +42,8 @@ function syncColourScheme(): void {
     const choice = readPreference(COLOUR_SCHEME_KEY)
     classList.toggle('dark', choice === 'dark' || (choice !== 'light' && fallback))
   }
-  systemDark.addEventListener('change', () => applyChoice(systemDark.matches))
+  // Printing reports a light scheme, but the page chooses its own colours for paper.
+  systemDark.addEventListener('change', () => matchMedia('print').matches || applyChoice(systemDark.matches))
   addEventListener('storage', ({ key, oldValue }) => {
     // Slidev stores `auto` on its first visit, which isn't a choice.
     if (key === COLOUR_SCHEME_KEY && oldValue !== null) applyChoice(systemDark.matches)

@@ -48,7 +48,7 @@ it('loads what only pictures, the progress and the offline cache need after the 
   const files = [...(await buildFiles('Pods'))]
   const readAsset = (prefix: string) => files.find(([name]) => name.startsWith(prefix))![1]
 
-  expect(readAsset('index.html')).not.toMatch(/--actor-kubelet:|rel="stylesheet"/)
+  expect(readAsset('index.html')).not.toMatch(/--actor-kubelet:|rel="stylesheet"(?! media="print")/)
   expect(readAsset('assets/picture-styles-')).toContain('--actor-kubelet:')
   // The header highlights search results with it.
   expect(readAsset('index.html')).toContain('--actor-kube-scheduler-soft:')

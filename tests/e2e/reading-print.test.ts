@@ -117,9 +117,24 @@ it('prints a dark page in dark ink and the page’s font, and turns it dark agai
   expect(await page.locator('html.dark').count()).toBe(1)
 })
 
+it.each(['offline', 'with data saver'])('prints the key step %s', async condition => {
+  const page = await openPage()
+  if (condition === 'offline') {
+    await page.waitForLoadState('networkidle')
+    await page.context().setOffline(true)
+  } else {
+    await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
+    await page.reload()
+  }
+
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
+  expect(await page.locator('.key-step > svg').count()).toBe(1)
+})
+
 it('still prints the text and the key captions if the figures fail to load', async () => {
   const page = await openPage()
   await page.route('**/key-steps-*.json', route => route.abort())
+  await page.reload()
 
   const text = await printText(page)
   expect(text).toContain('Thevisitorgetstheoldcopy.')

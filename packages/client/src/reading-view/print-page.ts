@@ -1,5 +1,12 @@
-/** The browser lays out the pages as soon as `beforeprint` returns, so it can't wait for `fetch`. */
+const preloaded = new Map<string, string>()
+
+/**
+ * The browser lays out the pages as soon as `beforeprint` returns, so this can't wait for `fetch`. A synchronous request
+ * bypasses the service worker, so only a preloaded file works offline.
+ */
 function loadText(url: string): string {
+  if (preloaded.has(url)) return preloaded.get(url)!
+
   const request = new XMLHttpRequest()
   request.open('GET', url, false)
   request.send()
@@ -24,6 +31,7 @@ function insertKeySteps(url: string, stylesUrl: string): Element[] {
 /** Prepares the page for paper, and restores it afterwards. print.css does the rest. */
 export function setupPrinting(pictureStylesUrl: string): void {
   const { classList, dataset } = document.documentElement
+  const { keySteps } = dataset
   let wasDark = false
   let inserted: Element[] = []
 
@@ -35,7 +43,7 @@ export function setupPrinting(pictureStylesUrl: string): void {
     handoutLink?.replaceChildren(handoutLink.href)
 
     // Last, because it throws if the reader is offline without a copy of the site.
-    if (dataset.keySteps && inserted.length === 0) inserted = insertKeySteps(dataset.keySteps, pictureStylesUrl)
+    if (keySteps && inserted.length === 0) inserted = insertKeySteps(keySteps, pictureStylesUrl)
   })
 
   addEventListener('afterprint', () => {
@@ -45,6 +53,10 @@ export function setupPrinting(pictureStylesUrl: string): void {
     inserted = []
   })
 
-  // Printing doesn't wait for a font that only a figure uses.
-  if (dataset.keySteps) addEventListener('load', () => document.fonts.forEach(font => void font.load().catch(() => {})))
+  if (!keySteps) return
+  addEventListener('load', () => {
+    void import('./preload-for-print.ts').then(({ preloadForPrint }) =>
+      preloadForPrint([keySteps, pictureStylesUrl], preloaded),
+    )
+  })
 }

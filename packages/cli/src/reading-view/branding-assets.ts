@@ -48,21 +48,21 @@ export async function createTitleFontAssets(branding: BrandingConfig, text: stri
   }
 }
 
+/** Returns the colours for paper, which keep the theme's accent and drop its dark areas. */
+export function generatePrintColourCss({ theme, colours, tokens }: BrandingConfig): string {
+  return generateTokenCss('html:root', { ...resolveTheme(theme, colours).print, ...tokens?.light, paper: '#ffffff' })
+}
+
 /**
  * Converts the branding in a deck's headmatter.
  * @param branding its `look`
  * @param folder the folder that its paths are relative to
- * @param isHandout always uses the colours for paper, which keep the theme's type and accent and drop its dark areas
+ * @param isHandout uses the colours for paper
  */
 export function createBrandingAssets(branding: BrandingConfig, folder: string, isHandout = false): BrandingAssets {
-  const { theme, colours, logoShape = 1, font } = branding
+  const { logoShape = 1, font } = branding
   const { family, faces, hasBold } = createFontFaces(font, toAssetPath)
   const logo = branding.logo ? readTrimmedLogo(join(folder, branding.logo), logoShape) : undefined
-  const printCss = generateTokenCss('html:root', {
-    ...resolveTheme(theme, colours).print,
-    ...branding.tokens?.light,
-    paper: '#ffffff',
-  })
   const style = [
     ...faces,
     // Images and code keep their font. The custom font is scaled to the same x-height.
@@ -72,7 +72,7 @@ html body :is(pre, code, svg, .picture) { font-size-adjust: none }
 html body :is(svg, .picture) { font-family: var(--font-sans) }`,
     !hasBold && `html ${HEADINGS} { font-synthesis-weight: none }`,
     generateThemeCss(branding),
-    isHandout ? printCss : `@media print { ${printCss} }`,
+    isHandout && generatePrintColourCss(branding),
     logo &&
       `html header::before { display: block; width: min(240px, 48px * ${logo.shape}); aspect-ratio: ${logo.shape}; margin: 0 0 24px auto; content: ''; ${paintLogo(logo)} }`,
   ]

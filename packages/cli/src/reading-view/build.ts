@@ -132,19 +132,20 @@ export async function writeReadingView(
   const frames = [...around.pictures.values()].flatMap(({ steps }) => steps.map(({ frame }) => frame.wide))
   await writeClient(out, 'read', html + frames.join(''))
   const { script, pictureStyles } = await findReadingAssets(out)
-  const print = await writePrintStyles(out)
+  const print = await writePrintStyles(out, around.printColourCss)
 
   // The CSS is inlined to save a render-blocking request. Pictures load the remaining tokens with their styles.
   const css = await readFile(join(out, 'read.css'), 'utf8')
   const headerCss = await readFile(join(projectRoot, 'packages/client/src/site/header.css'), 'utf8')
   const style = removeUnusedTokens(css.trim(), html + headerCss + print.css, around.brandingCss)
   const link = RE_INLINE_PICTURE.test(html) ? `<link rel="stylesheet" href="${pictureStyles}">` : ''
+  // After the branding, whose colours it overrides.
   const printLink = `<link rel="stylesheet" media="print" href="${print.path}">`
   await writeFile(
     join(out, 'index.html'),
     html
-      .replace('<script type="module" src="read.js">', () => `<script type="module" src="${script}">`)
-      .replace('<link rel="stylesheet" href="read.css">', () => `${link}<style>${style}</style>${printLink}`),
+      .replace('<script type="module" src="read.js">', () => `${printLink}<script type="module" src="${script}">`)
+      .replace('<link rel="stylesheet" href="read.css">', () => `${link}<style>${style}</style>`),
   )
   await rm(join(out, 'read.css'))
 }

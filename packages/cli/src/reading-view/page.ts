@@ -54,6 +54,8 @@ export interface PageContext {
   /** The chapters whose durations the home page adds up. In a course, it lists whole lessons instead. */
   listedChapters?: readonly Chapter[]
   brandingCss?: string
+  /** The theme's colours when the reading view is printed. */
+  printColourCss?: string
   /** The page's public URL, needed for the link preview image. */
   address?: string
   /** Shown at the end of the page. */

@@ -18,7 +18,7 @@ import { readSource } from '../deck/read-source.ts'
 import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
 import { loadSlides, readSlides } from '../slidev/restore-deck.ts'
 import { loadArticleDiagrams } from './article-diagrams.ts'
-import { createBrandingAssets, createTitleFontAssets } from './branding-assets.ts'
+import { createBrandingAssets, createTitleFontAssets, generatePrintColourCss } from './branding-assets.ts'
 import { prepareReading } from './build.ts'
 import { indexSlides } from './index-slides.ts'
 import { insertSlideFigures } from './insert-slide-figures.ts'
@@ -116,7 +116,11 @@ export async function prepareDeckReading(
     reading,
     slides,
     visibleSlides,
-    context: { ...prepared.context, brandingCss: branding.style + titleFont.style },
+    context: {
+      ...prepared.context,
+      brandingCss: branding.style + titleFont.style,
+      printColourCss: generatePrintColourCss(look),
+    },
     files: new Map([...images, ...(added?.images ?? []), ...branding.files, ...titleFont.files]),
   }
 }

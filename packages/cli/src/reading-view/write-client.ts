@@ -27,6 +27,8 @@ async function bundleClient(outDir: string, entry: ClientEntry, text: string): P
       emptyOutDir: false,
       target: 'es2022',
       cssCodeSplit: false,
+      // No lazy chunk is urgent, and the lists of their imports would add to the first screen.
+      modulePreload: false,
       rollupOptions: {
         input: join(CLIENT_FOLDER, `${entry}.ts`),
         output: {
@@ -49,8 +51,8 @@ export async function writeClient(out: string, entry: ClientEntry, text: string)
 }
 
 /** Writes the reading view's styles for paper, which no script imports. Returns them, and their path in its folder. */
-export async function writePrintStyles(folder: string): Promise<{ css: string; path: string }> {
-  const css = await readFile(join(CLIENT_FOLDER, 'print.css'), 'utf8')
+export async function writePrintStyles(folder: string, colourCss = ''): Promise<{ css: string; path: string }> {
+  const css = (await readFile(join(CLIENT_FOLDER, 'print.css'), 'utf8')) + colourCss
   const path = `assets/print-${hashContent(css).slice(0, 8)}.css`
   await writeFile(join(folder, path), css)
   return { css, path }

@@ -40,12 +40,12 @@ async function readText(locator: Locator): Promise<string> {
 }
 
 function expectText(locator: Locator, text: string): Promise<void> {
-  return expect.poll(() => readText(locator), { timeout: PAGE_LOAD_TIMEOUT }).toContain(text)
+  return expect.poll(() => readText(locator)).toContain(text)
 }
 
 async function expectSlide(title: string, pages = [presenter, audience]): Promise<void> {
   for (const page of pages) {
-    await expectText(findSlide(page).locator('h1'), title)
+    await findSlide(page).locator('h1', { hasText: title }).waitFor({ timeout: PAGE_LOAD_TIMEOUT })
     await waitForSlide(page)
   }
 }
@@ -228,7 +228,7 @@ function rehearse(): void {
     await presenter.keyboard.press('Escape')
     await expectStep(0)
     await presenter.keyboard.press('t')
-    await expectText(findCard(audience, 'Deployment/web'), 'replicas: 3')
+    await expectText(findCard(audience, 'Deployment/web'), '3 of 3 ready')
     await presenter.keyboard.press('Escape')
     await expectStep(0)
   })

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { parseSync, stringify } from '@slidev/parser'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { projectRoot } from '../../packages/cli/src/log/run-command.ts'
 import { findFreePort } from '../../packages/cli/test/free-port.ts'
@@ -22,13 +22,13 @@ import { getPosition } from './window-scenario.ts'
 const shortDeck = `slides.${process.pid}.short.md`
 let folder: string
 
-/** Four slides of the talk: the cover, a diagram, a scene and the last one. */
+/** Four slides of the talk: the cover, a diagram, a scene and the last one, then the checksums. */
 async function createShortDeck(): Promise<string> {
   const deck = parseSync(await readFile(join(projectRoot, 'slides.md'), 'utf8'), shortDeck)
   const findSlide = (tag: string) => deck.slides.find(({ content }) => content.includes(tag))!
   return stringify({
     ...deck,
-    slides: [deck.slides[0]!, findSlide('```mermaid'), findSlide('<Scene '), deck.slides.at(-1)!],
+    slides: [deck.slides[0]!, findSlide('```mermaid'), findSlide('<Scene '), ...deck.slides.slice(-2)],
   })
 }
 
@@ -45,6 +45,15 @@ async function presentWithClicker(page: Page): Promise<void> {
     await expect.poll(() => getPosition(page), { message: title }).not.toBe(position)
     await waitForSlide(page)
   }
+}
+
+/** Returns the slides that Go to lists for a text. */
+async function searchGoTo(page: Page, text: string): Promise<string> {
+  await page.keyboard.press('g')
+  await page.locator('#slidev-goto-input').fill(text)
+  const listed = await page.locator('#slidev-goto-dialog').textContent()
+  await page.keyboard.press('Escape')
+  return listed ?? ''
 }
 
 beforeAll(async () => {
@@ -66,6 +75,38 @@ describe('the standard Slidev commands', () => {
     const slides = await readSourceSlides(join(projectRoot, shortDeck))
     expect(pages.slice(0, slides.length).filter(text => text === '')).toEqual([])
     expect(pages.length).toBeGreaterThanOrEqual(slides.length)
+  })
+
+  it('slidev shows edited headings in Go to, but neither the checksums nor the side editor', async () => {
+    const path = join(projectRoot, shortDeck)
+    const deck = await createShortDeck()
+    onTestFinished(() => writeFile(path, deck))
+    const saved = `${deck.replace('editor: false', 'editor: true').replace(/^# The life.*/m, '# Orchard')}\n# Meadow\n`
+    await writeFile(path, saved)
+
+    const { url, output, end } = await startTalk('slidev', [shortDeck, '--port', `${await findFreePort()}`])
+    const browser = await launchBrowser()
+    try {
+      const page = await browser.newPage()
+      page.setDefaultNavigationTimeout(PAGE_LOAD_TIMEOUT)
+      await page.goto(`${url}presenter/4`)
+      await waitForSlide(page)
+      await page.getByText('The official overview is the best place to start').waitFor()
+      expect(await page.content()).not.toMatch(/checksums|hidden:[\w+/]{6}:/)
+      expect(await page.getByTitle('Show editor').count()).toBe(0)
+      expect(output()).toContain('"editor: true" is ignored')
+
+      await page.goto(`${url}5`)
+      await waitForSlide(page)
+      expect(await page.locator('#slide-content h1:visible').textContent()).toBe('Meadow')
+      await expect.poll(() => searchGoTo(page, 'Orchard')).toContain('Orchard')
+
+      await writeFile(path, saved.replace('# Orchard', '# Vineyard'))
+      await expect.poll(() => searchGoTo(page, 'Vineyard')).toContain('Vineyard')
+    } finally {
+      await browser.close()
+      await end()
+    }
   })
 
   it.each(

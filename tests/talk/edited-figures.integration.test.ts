@@ -9,6 +9,7 @@ import process from 'node:process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import config from '../../deck.config.ts'
+import { removeChecksums } from '../../packages/cli/src/deck/deck-checksum.ts'
 import { renderHandout } from '../../packages/cli/src/reading-view/handout.ts'
 import { renderReadingPage } from '../../packages/cli/src/reading-view/page.ts'
 import { prepareDeckReading } from '../../packages/cli/src/reading-view/prepare-from-deck.ts'
@@ -25,7 +26,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const fence = (source: string, options = '') => `\`\`\`mermaid${options}\n${source}\n\`\`\`\n\n`
 const flow = (lines: string, options?: string) => fence(`flowchart LR\n${lines}`, options)
 const slide = (alias: string, body: string, keys = '') => `\n---\nrouteAlias: ${alias}\n${keys}\n---\n\n${body}\n`
-const removeParts = (text: string) => text.replace(/^# Parts: .*\n/m, '')
+const removeParts = (text: string) => removeChecksums(text).replace('checksums: true\n', '')
 
 /** Leaves out the config's scenes, which are slow to simulate. */
 function prepare(text: string, deck: DeckEntry = config.decks[0]!): Promise<DeckReading> {

@@ -38,13 +38,19 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
 
     await save(deck, /routeAlias: hub[^]*/, '')
     await save(article, '{#exams}', '$&\\n\\n<!-- slide: hide -->')
+    copyFileSync(deck, 'truncated.txt')
     await save(deck, /[^]*/, () => readFileSync('merged.txt', 'utf8'))
 
-    await save(deck, '# Parts: ', '# Earlier release: ')
+    copyFileSync(deck, 'current.txt')
+    await save(deck, /# hidden:.*/, '')
+    await save(deck, /[^]*/, () => readFileSync('current.txt', 'utf8'))
+    await compile([], () => {})
+
+    await save(deck, /checksums: true\\n([^]*)---\\nhide: true[^]*/, '$1')
     await save(article, 'draft = false', '$&\\nauthor = "Ada"')
     await save(article, '"Ada"', '"Ada Lovelace"')
     copyFileSync(deck, 'unmerged.txt')
-    await save(deck, '# Earlier release: ', '# Parts: ')
+    await save(deck, /[^]*/, () => readFileSync('current.txt', 'utf8'))
     await save(article, '', '')`
   writeFileSync(join(clone, 'saves.mjs'), SETUP + saves)
   const { status, stderr } = run('saves.mjs')
@@ -52,7 +58,9 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
 
   expect(readText(clone, 'merged.txt')).toMatch(/- A container holds an application[\s\S]*# Vocabulary/)
   expect(readText(clone, 'after-own-save.txt')).toBe(readText(clone, 'stale.txt'))
-  expect(stderr).toContain('slides.md: more than half of the file was removed')
+  expect(stderr).toContain('the checksums at the end of this file are missing')
+  expect(readText(clone, 'truncated.txt')).not.toContain('routeAlias: hub')
+  expect(stderr.match(/these checksums are damaged/g)).toHaveLength(1)
 
   expect(stderr).toContain('slide "exams" is removed')
   expect(readText(clone, 'slides.backup.md')).toContain('class: mine')
@@ -66,4 +74,20 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
   expect(check.status, check.stderr).toBe(0)
   expect(check.stderr).toMatch(/\.fr\.md: note: it still shows what \S+\.en\.md hides: exams/)
   expect(check.stderr).toMatch(/\.fr\.md: note: only \S+\.en\.md names an author/)
+
+  const deck = readText(clone, 'slides.md')
+  writeFileSync(join(clone, 'slides.md'), deck.replace('routeAlias: hub', '$&\nhide: true').concat('\n# Mine\n'))
+  const edited = run('packages/cli/src/podium.ts', 'check', '--lang', 'en', '--strict')
+  expect(edited.status, edited.stderr).toBe(0)
+  expect(edited.stderr).toMatch(/slides\.md: note: the reading view and the handout keep .*\(hub\)/)
+  expect(edited.stderr).toMatch(/slides\.md: note: the reading view and the handout lack .*"Mine"/)
+
+  const truncated = deck.replace(/---\nrouteAlias: sources-links[\s\S]*/, '')
+  writeFileSync(join(clone, 'slides.md'), truncated)
+  for (const command of ['build', 'export']) {
+    const stopped = run('packages/cli/src/podium.ts', command, '--lang', 'en')
+    expect(stopped.status).toBe(1)
+    expect(stopped.stderr).toMatch(/^slides\.md:\d+: .*checksums at the end of this file are missing.*npm run deck/m)
+  }
+  expect(readText(clone, 'slides.md')).toBe(truncated)
 })

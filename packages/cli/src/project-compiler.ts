@@ -53,7 +53,6 @@ export function createProjectCompiler(
   const outdated = new Set(decks)
   /** The text of each edited deck when it was last compiled. */
   const checkedTexts = new Map<ProjectDeck, string | undefined>()
-  const deckGuards = new Map<ProjectDeck, typeof waitForCompleteSave>()
   const outcomes = new Map<ProjectDeck, string[] | Error>()
 
   const getOutputPath = ({ config }: ProjectDeck) => getDeckOutputPath(config, options)
@@ -80,7 +79,6 @@ export function createProjectCompiler(
     // A save of the deck itself never rewrites it, because its editor may be about to save again.
     const edits = outdated.has(deck) ? 'merge' : 'keep'
     await waitForCompleteSave(deck.path)
-    if (edits === 'merge' && findEditedDeck(deck)?.isMergeable) await deckGuards.get(deck)?.(output)
 
     const writing = compiler.compile({ output: deck.config.output, options: { ...options, edits } })
     const sources = hashSources(deck)
@@ -89,12 +87,8 @@ export function createProjectCompiler(
     reportNotices([compiled])
     checkedTexts.set(deck, editedText)
 
-    if (outdated.delete(deck)) {
-      // A new guard, so that the slides that the article removed don't look like a partial save.
-      deckGuards.set(deck, createPartialSaveGuard())
-      await deckGuards.get(deck)!(output)
-      if (!editedText) writeCache(getCacheKey(deck), sources, { deck: hashFiles([output]), warnings })
-    }
+    if (outdated.delete(deck) && !editedText)
+      writeCache(getCacheKey(deck), sources, { deck: hashFiles([output]), warnings })
     return warnings
   }
 
@@ -105,8 +99,8 @@ export function createProjectCompiler(
 
   const reportIgnoredSave = (deck: ProjectDeck, path: string) => {
     const edited = findEditedDeck(deck)
-    if (edited?.isMergeable !== false) return
-    const reason = 'which was edited by hand and has no "# Parts" checksums to merge with'
+    if (!edited || edited.isMergeable || edited.damage) return
+    const reason = 'which was edited by hand and has no checksums to merge with'
     logProgress(`${relative('.', path)}: note: this save doesn't change ${edited.file}, ${reason}. ${REGENERATE_HINT}`)
   }
 
@@ -122,7 +116,9 @@ export function createProjectCompiler(
   let isWarm = false
   const compile: CompileFunction = async (paths, again) => {
     // The deck is watched only to check the tags and draw the diagrams that are written in it by hand.
-    if (paths.includes(entry) && findEditedDeck(shown)?.text !== checkedTexts.get(shown)) stale.add(shown)
+    const isChecked = () =>
+      !(outcomes.get(shown) instanceof Error) && findEditedDeck(shown)?.text === checkedTexts.get(shown)
+    if (paths.includes(entry) && !isChecked()) stale.add(shown)
     const changed = paths.filter(path => path !== entry)
 
     if (changed.some(path => !folders.has(dirname(path)))) compiler.restart()

@@ -92,8 +92,11 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
         )
       } catch (error) {
         errors.push(error)
+        if (!isCommitted || typeof source === 'string') continue
+
         // An edited deck that is out of date fails before its tags are checked.
-        if (isCommitted && typeof source !== 'string' && findCommittedDeck(source)?.isEdited)
+        const committed = findCommittedDeck(source)
+        if (committed?.isEdited && !committed.damage)
           decks.push(await compileProjectDeck(source, { ...options, isCommitted: false, edits: 'keep' }))
       }
     }

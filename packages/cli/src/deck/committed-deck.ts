@@ -1,8 +1,10 @@
+import type { Damage } from './merge/find-damage.ts'
 import type { ArticleSource } from './project-config.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { isEditedDeck } from './deck-checksum.ts'
+import { findChecksumDamage } from './merge/find-damage.ts'
 import { readMergeBase } from './merge/merge-base.ts'
 
 /** A deck of the built-in project, such as slides.md. */
@@ -13,8 +15,10 @@ export interface CommittedDeck {
   /** Empty if the file is missing. */
   text: string
   isEdited: boolean
-  /** False for a deck of an earlier release, which lacks the checksums of its parts. */
+  /** False without the checksums of its parts, as in a deck from before 0.11.0. */
   isMergeable: boolean
+  /** Set if it has lost its checksums, or some of them. */
+  damage?: Damage
 }
 
 export const REGENERATE_HINT = 'To regenerate it and keep a backup, run "npm run deck"'
@@ -31,5 +35,6 @@ export function findCommittedDeck({ path: article, config }: ArticleSource): Com
     text,
     isEdited: isEditedDeck(text),
     isMergeable: readMergeBase(text) !== undefined,
+    damage: findChecksumDamage(text),
   }
 }

@@ -8,6 +8,7 @@ import { resolveProjectPath } from '#base/paths'
 import { getSlideMinutes, serializeDeck } from '#compiler'
 import { readNamedSources } from '../named-diagrams.ts'
 import { findCaptionsOfTag } from '../slidev/borrow-captions.ts'
+import { NEEDS_CHECKSUMS } from '../slidev/checksum-block.ts'
 import { convertTagsToFences } from '../slidev/fences/named-fences.ts'
 import { DRAWS_FENCES } from '../slidev/fences/restore-fences.ts'
 import { ARTICLE_END, ARTICLE_START, CONFIG_REFERENCE, listRunningTimes } from '../slidev/restore-deck.ts'
@@ -41,6 +42,7 @@ function compactHeadmatter(
     title,
     ...CONFIG_REFERENCE,
     ...DRAWS_FENCES,
+    ...NEEDS_CHECKSUMS,
     look: isDeepStrictEqual(look, shared.look) ? undefined : look,
     moved: ownMoved.length > 0 ? Object.fromEntries(ownMoved) : undefined,
     ...rest,

@@ -2,7 +2,7 @@ import type { Problem } from '../log/format-problems.ts'
 import type { ArticleSource } from './project-config.ts'
 import { UserError } from '#base/errors'
 import { ArticleError, readArticleMeta } from '#compiler'
-import { RE_HEADING, readHiddenLines } from './merge/hidden-text.ts'
+import { RE_HEADING, readSplitText } from './merge/hidden-text.ts'
 import { readSource } from './read-source.ts'
 
 interface Translation {
@@ -22,7 +22,7 @@ function listHeadingIds(lines: string[]): string[] {
 async function readTranslation({ article, path }: ArticleSource): Promise<Translation[]> {
   try {
     const { source } = await readSource(path, article)
-    const hiddenLines = readHiddenLines(source, path).filter(({ isWhole }) => isWhole)
+    const hiddenLines = readSplitText(source, path).hiddenLines.filter(({ isWhole }) => isWhole)
     const hiddenIds = listHeadingIds(hiddenLines.map(({ text }) => text))
     const shownIds = listHeadingIds(source.split('\n')).filter(id => !hiddenIds.includes(id))
     return [{ article, hasAuthor: readArticleMeta(source, article).authors.length > 0, hiddenIds, shownIds }]

@@ -3,13 +3,13 @@ import type { DiagramMessages } from './draw-named-diagrams.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { projectRoot } from '#base/paths'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
 import { findIgnoredDirectives, keepDirectives } from '../slidev/fences/directives.ts'
-import { findFences, maskCommentedArrows } from '../slidev/fences/find-fences.ts'
+import { findFences } from '../slidev/fences/find-fences.ts'
 import { findNamedTag } from '../slidev/fences/named-fences.ts'
 import { createFenceContext, isDrawnByPodium } from '../slidev/fences/restore-fences.ts'
+import { parseDeck } from '../slidev/parse-deck.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
 
 const FALLBACK = 'left to Slidev, without steps'
@@ -17,8 +17,7 @@ const IGNORED_DIRECTIVE = "this line is read as a comment, because the diagram d
 
 /** Lists the fences of the visible slides that Podium draws, with their 1-based lines in the deck. */
 function listFences(text: string, path: string): (MermaidFence & { isEdited: boolean })[] {
-  const deck = maskCommentedArrows(text.replace(/^\uFEFF/, ''))
-  const { slides } = parseSync(deck, path)
+  const slides = parseDeck(text, path)
   const context = createFenceContext(slides[0]!.frontmatter, path)
 
   return slides

@@ -9,10 +9,13 @@ import { existsSync, readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
+import { ArticleError } from '#compiler'
+import { normalizeDeck } from '../slidev/checksum-block.ts'
 import { findCommittedDeck, REGENERATE_HINT } from './committed-deck.ts'
 import { compactDeck } from './compact-deck.ts'
 import { addDeckChecksum } from './deck-checksum.ts'
 import { parseProblems } from './deck-problems.ts'
+import { compareReadingView } from './merge/compare-reading-view.ts'
 import { listHiddenText } from './merge/hidden-text.ts'
 import { addPartChecksums, mergeDecks } from './merge/merge-decks.ts'
 import { writeMergedDeck } from './merge/write-merged-deck.ts'
@@ -26,13 +29,25 @@ interface SavedDeck {
   problems: Problem[]
 }
 
+function trimLines(deck: string): string {
+  return normalizeDeck(deck)
+    .replace(/[ \t]+$/gm, '')
+    .trimEnd()
+}
+
 function assertFresh(path: string, text: string): void {
-  if (!existsSync(path) || readFileSync(path, 'utf8').replaceAll('\r\n', '\n') !== addDeckChecksum(text))
+  if (!existsSync(path) || trimLines(readFileSync(path, 'utf8')) !== trimLines(addDeckChecksum(text)))
     throw new UserError(`${relative(projectRoot, path)} is out of date. Run "npm run deck" and commit the result`)
 }
 
 function reportEdits({ file }: CommittedDeck, effect: string): Problem[] {
   return parseProblems('warning', 'deck-edited', [`${file}: edited by hand, so ${effect}. ${REGENERATE_HINT}`])
+}
+
+/** Reports on an edited deck that stays as it is. */
+function reportKeptDeck(deck: CommittedDeck, generated: GeneratedDeck): Problem[] {
+  if (!deck.isMergeable) return reportEdits(deck, 'Podium uses it as it is and ignores changes to the article')
+  return parseProblems('notice', 'deck-edited', compareReadingView(deck.text, generated.text, deck.file))
 }
 
 async function generateCommittedDeck({ sources, deck, resolved, lookups }: CompiledSources): Promise<GeneratedDeck> {
@@ -59,7 +74,7 @@ async function saveMergedDeck(
     throw new UserError(`${file} is out of date. To merge the article's changes, run "npm start" or "npm run export"`)
 
   const problems = [
-    ...parseProblems('notice', 'deck-edited', notices),
+    ...parseProblems('notice', 'deck-edited', [...notices, ...compareReadingView(text, generated.text, file)]),
     ...parseProblems('warning', 'deck-edited', warnings),
   ]
   return { text: generated.text, editedText: text, problems }
@@ -78,17 +93,13 @@ export async function saveDeck(
   // Read again, because it may have been saved in the meantime.
   const committed = findCommittedDeck(compiled.sources)
   const edited = committed?.isEdited && edits !== 'replace' ? committed : undefined
+  if (generated && edited?.damage)
+    throw new ArticleError(edited.file, edited.damage.line, edited.damage.message, 'deck-edited')
   if (generated && edited?.isMergeable && edits === 'merge') return saveMergedDeck(edited, generated, files, options)
   if (check && isCommitted) assertFresh(files.path, text)
 
-  if (generated && (edited || edits === 'keep')) {
-    const effect = 'Podium uses it as it is and ignores changes to the article'
-    return {
-      text,
-      editedText: edited?.text,
-      problems: edited && !edited.isMergeable ? reportEdits(edited, effect) : [],
-    }
-  }
+  if (generated && (edited || edits === 'keep'))
+    return { text, editedText: edited?.text, problems: edited ? reportKeptDeck(edited, generated) : [] }
 
   if (!check) await writeDecks([{ ...files, text }])
   const effect = 'this version of the talk is compiled from the article, without your edits'

@@ -5,7 +5,6 @@ import type { DiagramProps } from '../slidev/fences/directives.ts'
 import type { FenceContext } from '../slidev/fences/restore-fences.ts'
 import type { SvgFrame } from './page-picture.ts'
 import { basename } from 'node:path'
-import { parseSync } from '@slidev/parser'
 import { parseDocument } from 'yaml'
 import { parseCaptions } from '#client/pictures'
 import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
@@ -15,9 +14,10 @@ import { formatProblem, parseProblem } from '../log/format-problems.ts'
 import { logProgress } from '../log/log.ts'
 import { findNamedDiagram } from '../named-diagrams.ts'
 import { formatDiagramTag, readProps } from '../slidev/fences/directives.ts'
-import { findFences, maskCommentedArrows, replaceFences } from '../slidev/fences/find-fences.ts'
+import { findFences, replaceFences } from '../slidev/fences/find-fences.ts'
 import { findNamedTag } from '../slidev/fences/named-fences.ts'
 import { createFenceContext, readPublicSource } from '../slidev/fences/restore-fences.ts'
+import { parseDeck } from '../slidev/parse-deck.ts'
 import { loadArticleDiagrams } from './article-diagrams.ts'
 import { inheritPortraitRows } from './inherit-portrait-rows.ts'
 
@@ -100,7 +100,7 @@ export async function readSlideFigures(
   entry: string,
   { language, includePortrait }: { language: string; includePortrait: boolean },
 ): Promise<DeckFigures> {
-  const deck = parseSync(maskCommentedArrows(text.replace(/^\uFEFF/, '')), entry).slides
+  const deck = parseDeck(text, entry)
   const context = createFenceContext(deck[0]!.frontmatter, entry)
   const visible = deck.filter(({ frontmatter: { routeAlias, hide, disabled } }) => routeAlias && !hide && !disabled)
 

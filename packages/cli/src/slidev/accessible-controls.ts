@@ -49,7 +49,12 @@ export const CLIENT_PATCHES: readonly [file: string, written: string, amended: s
   [
     'internals/Goto.vue',
     'i => i.meta?.slide)',
-    'i => i.meta?.slide && { ...i.meta.slide, number: getSlideNumber(slides.value, i.no).number })',
+    // A hot update changes only the front matter, so the search takes the title from there.
+    `i => i.meta?.slide && {
+      ...i.meta.slide,
+      title: i.meta.slide.frontmatter.title ?? i.meta.slide.title,
+      number: getSlideNumber(slides.value, i.no).number,
+    })`,
   ],
   ['internals/Goto.vue', "keys: ['no', 'title']", "keys: ['number', 'no', 'title']"],
   ['internals/Goto.vue', '{{ item.no }}', '{{ item.number }}'],

@@ -6,8 +6,9 @@ import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
 import extension from '#extension'
-import { maskCommentedArrows } from './fences/find-fences.ts'
 import { createFenceContext, restoreFences } from './fences/restore-fences.ts'
+import { followEditedHeadings } from './follow-edited-headings.ts'
+import { parseDeck } from './parse-deck.ts'
 
 /** The headmatter of a deck that takes its theme tokens and redirects from the config. */
 export const CONFIG_REFERENCE = { config: 'deck.config.ts' }
@@ -27,7 +28,7 @@ async function findDeckEntry(path: string, language: string): Promise<DeckEntry 
 
 /** Returns the headmatter with the config's theme tokens and redirects. */
 export async function restoreHeadmatter(headmatter: Record<string, any>, path: string): Promise<Record<string, any>> {
-  const { config, diagrams, ...own } = headmatter
+  const { config, diagrams, checksums, ...own } = headmatter
   if (config !== CONFIG_REFERENCE.config) return headmatter
   const { look, moved } = (await findDeckEntry(path, own.lang))?.headmatter ?? {}
   return { look, ...own, moved: { ...(moved as object), ...own.moved } }
@@ -77,7 +78,8 @@ export async function listRunningTimes(slides: readonly Record<string, any>[]): 
 /** Restores a committed deck's theme, redirects, titles, running times and diagrams. Returns any other deck as it is. */
 export async function restoreDeck(text: string, path: string): Promise<string> {
   if (!isCompactDeck(text)) return text
-  const { slides } = parseSync(maskCommentedArrows(text.replace(/^\uFEFF/, '')), path)
+  const slides = parseDeck(text, path)
+  followEditedHeadings(slides, text)
 
   const context = createFenceContext(slides[0]!.frontmatter, path)
   for (const slide of slides) slide.content = restoreFences(slide.content, context)

@@ -1,7 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { readFileSync } from 'node:fs'
-import { matchesChecksum } from './checksum-line.ts'
+import { matchesChecksums } from '../deck/deck-checksum.ts'
 
 interface UnocssApi {
   getContext: () => { extract: (code: string, id: string) => Promise<void> }
@@ -23,7 +23,7 @@ export function createScanEditedDeckPlugin({ data, entry }: Pick<ResolvedSlidevO
   // Slidev replaces `data.entry` whenever it loads the deck.
   const editedVersions = new WeakMap<object, boolean>()
   const isEdited = () => {
-    if (!editedVersions.has(data.entry)) editedVersions.set(data.entry, !matchesChecksum(readFileSync(entry, 'utf8')))
+    if (!editedVersions.has(data.entry)) editedVersions.set(data.entry, !matchesChecksums(readFileSync(entry, 'utf8')))
     return editedVersions.get(data.entry)
   }
 

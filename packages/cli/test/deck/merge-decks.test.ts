@@ -1,20 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sampleRuns } from '../../../compiler/test/sweep.ts'
-import { addDeckChecksum, isEditedDeck } from '../../src/deck/deck-checksum.ts'
+import { isEditedDeck, removeChecksums } from '../../src/deck/deck-checksum.ts'
 import { addPartChecksums, mergeDecks } from '../../src/deck/merge/merge-decks.ts'
 import { splitDeck } from '../../src/deck/merge/slide-parts.ts'
 
 const formatSlide = (id: string) =>
   `---\nrouteAlias: ${id}\nask: ask=${id}\ncaptions:\n  - captions=${id}\n---\n\nbody=${id}\n\n<!--\nnote=${id}\n-->\n`
 const formatDeck = (...ids: string[]) => ['cover', ...ids].map(formatSlide).join('\n')
-const generate = (text: string) => addDeckChecksum(addPartChecksums({ text, hidden: [] }))
+const generate = (text: string) => addPartChecksums({ text, hidden: [] })
 const merge = (saved: string, text: string) => mergeDecks(saved, { text, hidden: [] }, 'slides.md')
-const listAliases = (deck: string) => splitDeck(deck).map(({ alias }) => alias!)
+const getChecksums = (deck: string) => /^---\nhide: true[\s\S]*/m.exec(deck)?.[0] ?? []
+const listAliases = (deck: string) => splitDeck(removeChecksums(deck)).map(({ alias }) => alias!)
 
 const ARTICLE = formatDeck('a', 'b', 'c', 'd')
 const DECK = generate(ARTICLE)
-const arrange = (...ids: string[]) => [splitDeck(DECK)[0]!.raw, ...ids.map(formatSlide)].join('\n')
+const arrange = (...ids: string[]) => [formatDeck(...ids)].concat(getChecksums(DECK)).join('\n')
 
 it('merges the parts of one slide, and still counts as edited', () => {
   const article = ARTICLE.replace('captions=b', 'New caption').replace('ask: ask=b\n', 'night: true\n')
@@ -44,7 +45,7 @@ it('keeps comments, slides without front matter and Windows line endings', () =>
 
   const { text } = merge(saved, ARTICLE.replace('captions=b', 'New'))
   expect(text).toContain('ask=b # why\r\ncaptions:\r\n  - New\r\n')
-  expect(text).toMatch(/-->\r\n\r\n---\r\n\r\n# Mine\r\n$/)
+  expect(text).toMatch(/-->\r\n\r\n---\r\n\r\n# Mine\r\n\r\n---\r\nhide: true\r\n(?:#.*\r\n)+---\r\n$/)
 })
 
 it.each([
@@ -124,7 +125,7 @@ describe('any sequence of edits to both files', () => {
 
   /** Returns the changed deck, and the slide that changed. */
   function applyEdit(deck: string, { action, from, to }: { action: string; from: number; to: number }, word: string) {
-    const slides = splitDeck(deck).map(({ raw }) => raw!)
+    const slides = splitDeck(removeChecksums(deck)).map(({ raw }) => raw!)
     const index = from % slides.length
     const insert = (slide: string) => slides.splice(1 + (to % slides.length), 0, slide)
 
@@ -134,7 +135,10 @@ describe('any sequence of edits to both files', () => {
     else if (action === 'move') insert(slides.splice(index, 1)[0]!)
     else slides.splice(index, 1)
 
-    return { text: slides.join('\n'), id: action === 'add' ? word : listAliases(deck)[index]! }
+    return {
+      text: slides.concat(getChecksums(deck)).join('\n'),
+      id: action === 'add' ? word : listAliases(deck)[index]!,
+    }
   }
 
   function readParts(deck: string): Map<string, string> {

@@ -1,10 +1,7 @@
-import { expect, it } from 'vitest'
-import { compile } from '#compiler'
-import { compactDeck } from '../../src/deck/compact-deck.ts'
-import { addDeckChecksum } from '../../src/deck/deck-checksum.ts'
-import { listHiddenText } from '../../src/deck/merge/hidden-text.ts'
-import { addPartChecksums, mergeDecks } from '../../src/deck/merge/merge-decks.ts'
+import { describe, expect, it } from 'vitest'
+import { mergeDecks } from '../../src/deck/merge/merge-decks.ts'
 import { BODY, splitDeck } from '../../src/deck/merge/slide-parts.ts'
+import { createDeck, generate } from './sample-deck.ts'
 
 const SECRET = 'The exam asks about canary releases this year.'
 const EXAM = `## Exam {#exam}\n\nRead chapter two first.\n\n${SECRET}\n`
@@ -24,18 +21,9 @@ ${EXAM}
 A node runs pods.
 `
 
-async function generate(source: string, included = '') {
-  const deck = compile(source, { file: 'a.md', language: 'en', findText: () => included })
-  const hidden = listHiddenText(deck, [
-    ['a.md', source],
-    ['part.md', included],
-  ])
-  return { text: await compactDeck(deck, { article: 'a.md', language: 'en', output: 'none.md' }), hidden }
-}
-
 /** Edits every slide, and adds three copies of the exam's slide and a slide of its own. */
 async function createEditedDeck(source = ARTICLE, included?: string) {
-  const deck = addDeckChecksum(addPartChecksums(await generate(source, included)))
+  const deck = await createDeck(source, included)
   const edited = deck.replace(/^# (Pods|Exam|Nodes)$/gm, '$&\n\nEdited $1')
   const { raw } = splitDeck(edited).find(({ alias }) => alias === 'exam')!
   const renamed = raw!.replace('routeAlias: exam', 'routeAlias: again').replace('# Exam', '# Again')
@@ -111,7 +99,7 @@ it('removes a hidden slide that is pasted back, but not one that replaces it', a
 
 it.each([SECRET, 'canary'])('hides %j again if its slide is pasted back, but keeps a new edit', async secret => {
   const findExam = (deck: string) => splitDeck(deck).find(({ alias }) => alias === 'exam')!.raw!
-  const saved = addDeckChecksum(addPartChecksums(await generate(ARTICLE))).replace('# Exam', '# My exam')
+  const saved = (await createDeck(ARTICLE)).replace('# Exam', '# My exam')
   const generated = await generate(ARTICLE.replace(secret, '%% $& %%'))
   const reset = mergeDecks(saved, generated, 'slides.md').text
 
@@ -125,8 +113,76 @@ it.each([SECRET, 'canary'])('hides %j again if its slide is pasted back, but kee
 
 it('never shows a slide that was hidden by hand', async () => {
   const saved = (await createEditedDeck()).replace('routeAlias: nodes', '$&\nhide: true')
-  const { text } = mergeDecks(saved, await generate(`${ARTICLE}\n%% New comment %%\n`), 'slides.md')
+  const { text } = mergeDecks(saved, await generate(`${ARTICLE}\n%% Edited later %%\n`), 'slides.md')
 
   expect(text).not.toContain('Edited Nodes')
   expect(splitDeck(text).find(({ alias }) => alias === 'nodes')!.raw).toContain('hide: true')
+})
+
+describe('a comment that changes no slide', () => {
+  const SOURCE = ARTICLE.replace('A node runs pods.', '<!-- note: Mention Zephyr. -->\n\nA node runs 1 or 37 pods.')
+
+  async function addComment(comment: string, edit: (deck: string) => string, source = SOURCE) {
+    const generated = await generate(`${source}\n<!-- ${comment} -->\n`)
+    return { ...mergeDecks(edit(await createDeck(SOURCE)), generated, 'slides.md'), generated }
+  }
+  const addLine = (line: string) => (deck: string) => deck.replace('# Nodes', `$&\n\nMine: ${line}`)
+
+  it.each([
+    ['TODO', 'A worker'],
+    ['TODO: a node runs 37 pods?', 'Each node runs 37 pods'],
+    ['TODO: Zephyr', 'A worker'],
+  ])('<!-- %s --> keeps the edit "%s", with one notice', async (comment, line) => {
+    const { text, notices, warnings, generated } = await addComment(comment, addLine(line))
+
+    expect(text).toContain(`Mine: ${line}`)
+    expect(warnings).toEqual([])
+    expect(notices).toEqual([expect.stringMatching(/^slides\.md:\d+: slide "nodes" keeps your edits/)])
+    expect(mergeDecks(text, generated, 'slides.md')).toEqual({ text, notices: [], warnings: [] })
+  })
+
+  it.each([
+    ['TODO: Acme leaves', 'ACME’s cluster'],
+    ['TODO: Zoé', 'Ask Zoe'],
+    ['TODO: 980', 'It costs 980'],
+    ['TODO: 42,000', 'It costs 42000'],
+    ['TODO: 1.37', 'Upgrade to 1\\.37'],
+    ['TODO: Acme', '[A link](https://acme.example)'],
+    ['TODO: Zephyr', 'Zephyr'],
+    ['TODO: wait', 'Wait'],
+  ])('<!-- %s --> resets the edit "%s"', async (comment, line) => {
+    const { text, notices, warnings } = await addComment(comment, addLine(line))
+
+    expect(text).not.toContain('Mine')
+    expect(notices).toEqual([])
+    expect(warnings).toEqual([expect.stringContaining('slide "nodes" now has the article\'s version')])
+  })
+
+  it('resets a note whose edit publishes a private word of it', async () => {
+    const publish = (deck: string) => deck.replace('Mention Zephyr.', '<article>\n$&\n</article>')
+    expect((await addComment('TODO: Zephyr', publish)).warnings).toHaveLength(1)
+  })
+
+  it('resets the edits if the article changes the slide too', async () => {
+    const { text, warnings } = await addComment('TODO', addLine('A worker'), SOURCE.replace('Mention', 'Name'))
+
+    expect(text).not.toContain('Mine')
+    expect(warnings).toHaveLength(1)
+  })
+
+  it.each([
+    ['A worker', 0],
+    ['Acme', 2],
+  ])('treats the copy that says "%s" like its original', async (line, resets) => {
+    const { warnings, notices } = await addComment('TODO: Acme', deck => {
+      const { raw } = splitDeck(deck).find(({ alias }) => alias === 'nodes')!
+      return `${addLine('A machine')(deck)}\n${addLine(line)(raw!)}`
+    })
+    expect([warnings.length, notices.length]).toEqual([resets, 2 - resets])
+  })
+
+  it('says nothing about a section without edits', async () => {
+    const merged = await addComment('TODO', deck => deck.replace('# Pods', '# Mine'))
+    expect(merged).toMatchObject({ notices: [], warnings: [] })
+  })
 })

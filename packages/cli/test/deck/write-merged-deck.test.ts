@@ -22,7 +22,7 @@ it('merges again if the rest of a save arrives during the merge', async () => {
     return merge(saved)
   })
 
-  expect(readFileSync(path, 'utf8')).toContain('# New\nThe rest\n')
+  expect(readFileSync(path, 'utf8')).toBe(`${DECK.replace('# Old', '# New')}The rest\n`)
   expect(readFileSync(backup, 'utf8')).toBe(`${DECK}The rest\n`)
   expect(readdirSync(folder)).toHaveLength(2)
 })

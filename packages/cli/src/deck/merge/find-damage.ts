@@ -1,9 +1,10 @@
 import type { SlideVersions } from './match-slides.ts'
 import { parseSync } from '@slidev/parser'
 import { parseDocument, visit } from 'yaml'
+import { readChecksumBlock } from '../../slidev/checksum-block.ts'
 import { getSlideId } from './merge-base.ts'
 
-interface Damage {
+export interface Damage {
   /** 1-based. */
   line: number
   message: string
@@ -14,21 +15,37 @@ const RE_COMMENT = /<!--[\s\S]*?-->/g
 const RE_CONFLICT_MARKER = /^<{7} /
 const RE_ALIAS_LINE = /^\s*routeAlias: ["']?([^\s"']+)/
 
-const UNRESOLVED_CONFLICT =
-  'this Git conflict is unresolved. Keep one side, and for the "# Parts" comment keep your own'
+const UNRESOLVED_CONFLICT = 'this Git conflict is unresolved. Keep one side, and for the checksums keep your own'
 const UNREAD_FRONT_MATTER =
   'this front matter is read as text. Close the code block above it, or put "---" directly before its first key. If a formatter changed the file, undo that'
 const UNRESOLVED_ALIAS = 'YAML reads a value that starts with "*" as an alias. Put quotes around the value'
+const RESTORE_CHECKSUMS =
+  'Hiding needs them. Restore them with Undo or from Git, or run "npm run deck", which keeps your edits only in a backup'
 
 /** Keeps the line numbers. */
 function splitWithout(deck: string, pattern: RegExp): string[] {
   return deck.replace(pattern, text => text.replace(/.+/g, '')).split('\n')
 }
 
+function findConflict(deck: string): Damage | undefined {
+  const index = splitWithout(deck, RE_FENCE).findIndex(text => RE_CONFLICT_MARKER.test(text))
+  return index < 0 ? undefined : { line: index + 1, message: UNRESOLVED_CONFLICT }
+}
+
+/** Finds nothing in a deck of an earlier release, which ends without checksums. */
+export function findChecksumDamage(deck: string): Damage | undefined {
+  const block = readChecksumBlock(deck)
+  if (!block || block.entries) return undefined
+
+  const line = block.line ?? deck.trimEnd().split('\n').length
+  const state = block.line ? 'these checksums are damaged' : 'the checksums at the end of this file are missing'
+  return findConflict(deck) ?? { line, message: `${state}. ${RESTORE_CHECKSUMS}` }
+}
+
 /** Finds an accident that a merge would mistake for an edit, or for removed slides. */
 export function findDamage(deck: string, slides: SlideVersions[]): Damage | undefined {
-  const conflict = splitWithout(deck, RE_FENCE).findIndex(text => RE_CONFLICT_MARKER.test(text))
-  if (conflict >= 0) return { line: conflict + 1, message: UNRESOLVED_CONFLICT }
+  const conflict = findConflict(deck)
+  if (conflict) return conflict
 
   const missingIds = new Set(slides.filter(({ base }) => base).map(({ id }) => id))
   for (const { edited } of slides) {

@@ -27,15 +27,20 @@ function listPhrases(text: string): string[] {
   return words.slice(PHRASE_LENGTH - 1).map((_, index) => words.slice(index, index + PHRASE_LENGTH).join(' '))
 }
 
+/** Returns what some parts of a slide publish. */
+export function listPublicTexts(slide: SplitSlide | undefined, names: string[]): string[] {
+  return names.flatMap(name => {
+    const text = name === COMMENT ? '' : (slide?.parts.get(name)?.text ?? '')
+    if (name === NOTE) return text.match(RE_PUBLIC_NOTE) ?? []
+    return name === BODY ? text : text.replace(RE_YAML_COMMENT, '')
+  })
+}
+
 function listPublicPhrases(
   slide: SplitSlide | undefined,
   names: string[] = [...(slide?.parts.keys() ?? [])],
 ): string[] {
-  return names.flatMap(name => {
-    const text = name === COMMENT ? '' : (slide?.parts.get(name)?.text ?? '')
-    if (name === NOTE) return [...(text.match(RE_PUBLIC_NOTE) ?? [])].flatMap(listPhrases)
-    return listPhrases(name === BODY ? text : text.replace(RE_YAML_COMMENT, ''))
-  })
+  return listPublicTexts(slide, names).flatMap(listPhrases)
 }
 
 /** Whether the article has moved text that the slide publishes to a speaker note. */

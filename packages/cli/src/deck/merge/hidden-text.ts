@@ -1,7 +1,7 @@
-import type { Deck, HiddenLine } from '#compiler'
+import type { Deck, HiddenLine, SplitText } from '#compiler'
 import { basename, extname } from 'node:path'
-import { listHiddenLines } from '#compiler'
-import { hashValue } from './merge-base.ts'
+import { splitHiddenText } from '#compiler'
+import { hashValue } from '../../slidev/checksum-block.ts'
 
 /** A line of the article that is hidden, whole or in part. */
 export interface HiddenText {
@@ -11,16 +11,33 @@ export interface HiddenText {
   text: string
   /** The route aliases of its section's slides. A hidden section has none. */
   aliases: string[]
+  /** The route alias of the last slide that starts above it. */
+  follows?: string
+  /** Its words and numbers that the article publishes nowhere. */
+  secrets: string[]
 }
 
 export const RE_HEADING = /^ {0,3}#{1,6}[ \t]/
 
-const memoized = new Map<string, { source: string; lines: HiddenLine[] }>()
+const RE_WORD = /[\p{L}\p{N}]+/gu
+const RE_NUMBER = /\p{N}+(?:[.,:]\p{N}+)*/gu
+const RE_NUMBER_SEPARATOR = /[.,:]/g
+/** Markdown's escapes, accents and invisible characters. */
+const RE_IGNORED = /[\\\p{M}\p{Cf}]/gu
+
+const memoized = new Map<string, { source: string; split: SplitText }>()
 
 /** Memoized, because each deck also reads its translations. */
-export function readHiddenLines(source: string, path: string): HiddenLine[] {
-  if (memoized.get(path)?.source !== source) memoized.set(path, { source, lines: listHiddenLines(source, path) })
-  return memoized.get(path)!.lines
+export function readSplitText(source: string, path: string): SplitText {
+  if (memoized.get(path)?.source !== source) memoized.set(path, { source, split: splitHiddenText(source, path) })
+  return memoized.get(path)!.split
+}
+
+/** Lists words and numbers. `1.37` is a term of its own, and `42,000` matches `42000`. */
+export function listTerms(text: string): string[] {
+  const plain = text.normalize('NFKD').replace(RE_IGNORED, '').toLowerCase()
+  const numbers = plain.match(RE_NUMBER) ?? []
+  return [...(plain.match(RE_WORD) ?? []), ...numbers, ...numbers.map(text => text.replace(RE_NUMBER_SEPARATOR, ''))]
 }
 
 /** Returns the hidden lines of an included file, as if each were on the line that includes it. */
@@ -28,7 +45,7 @@ function listIncludedLines(article: string, path: string, source: string): Hidde
   const lines = article.split('\n')
   const findLine = (name: string) => lines.findIndex(text => text.includes(name)) + 1
   const line = findLine(basename(path)) || findLine(basename(path, extname(path)))
-  return readHiddenLines(source, path).map(hidden => ({ ...hidden, line, followsPublicText: true }))
+  return readSplitText(source, path).hiddenLines.map(hidden => ({ ...hidden, line, followsPublicText: true }))
 }
 
 /**
@@ -40,7 +57,9 @@ export function listHiddenText(deck: Deck, files: [string, string][]): HiddenTex
   const { blocks, slides } = deck
   const [article, ...included] = files
   const [path, source] = article!
-  const lines = [...readHiddenLines(source, path), ...included.flatMap(file => listIncludedLines(source, ...file))]
+  const { hiddenLines, publicText } = readSplitText(source, path)
+  const published = new Set(listTerms(publicText))
+  const lines = [...hiddenLines, ...included.flatMap(file => listIncludedLines(source, ...file))]
   const headings = blocks.filter(({ depth }) => depth !== undefined).map(({ line }) => line)
 
   const listAliases = (line: number) => {
@@ -58,6 +77,12 @@ export function listHiddenText(deck: Deck, files: [string, string][]): HiddenTex
     const aliases = isInHiddenSection || line === 0 ? [] : listAliases(line)
     const key = [aliases[0], ...words.toSorted()].join(' ')
     counts.set(key, (counts.get(key) ?? 0) + 1)
-    return { checksum: hashValue(`${key} ${counts.get(key)}`), text, aliases }
+    return {
+      checksum: hashValue(`${key} ${counts.get(key)}`),
+      text,
+      aliases,
+      follows: slides.findLast(({ source }) => source.first <= line)?.alias,
+      secrets: listTerms(text).filter(term => !published.has(term)),
+    }
   })
 }

@@ -1,12 +1,14 @@
 /**
  * The checksums of a deck's generated parts, which show whether the deck or the article has changed a part.
  *
- * They are one comment at the end of the headmatter: `# Parts: SLIDE,SLIDE;HIDDEN.` A slide is the checksum of its route
- * alias, then of each part's name and value. Users store this format, so every later version must read it.
+ * They are the entries of the checksum block. A slide is `ID:PARTS:TEXT`, the checksums of its route alias, of each
+ * part's name and value, and of its whole text. A hidden line is `hidden:CHECKSUM`. Release 0.11.0 wrote one comment in
+ * the headmatter instead: `# Parts: SLIDE,SLIDE;HIDDEN.` Users store both formats, so every later version must read them.
  */
 import type { SplitSlide } from './slide-parts.ts'
-import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { addChecksumBlock, hashValue, readChecksumBlock } from '../../slidev/checksum-block.ts'
+import { splitRawSlides } from './slide-parts.ts'
 
 /** The checksums of values, by the checksum of the part's name. */
 export type PartChecksums = Map<string, string>
@@ -14,18 +16,20 @@ export type PartChecksums = Map<string, string>
 export interface MergeBase {
   /** By the checksum of the route alias, in the article's order. */
   slides: Map<string, PartChecksums>
-  /** The checksums of the article's hidden lines. */
-  hidden: Set<string>
+  /** The checksum of each generated slide's whole text, by the same key. */
+  texts: Map<string, string>
+  /** The checksums of the article's hidden lines, each with the key of the slide that it follows. */
+  hidden: Map<string, string | undefined>
 }
 
 const NAME_LENGTH = 3
 const VALUE_LENGTH = 6
+/** The headmatter has more, and continues on further lines. */
+const PARTS_PER_LINE = 18
+const HIDDEN_LABEL = 'hidden'
+/** Two spaces after text are a line break in Markdown, so they count. */
+const RE_IGNORED_SPACE = /^[ \t]+$|(?<=\S)[ \t]$/gm
 const RE_PARTS_LINE = /^[ \t]*# Parts: ([\w+/,]+);([\w+/]*)\.[ \t]*\r?\n/m
-
-/** Not base64url, because three dashes would end the headmatter. */
-export function hashValue(value: string): string {
-  return createHash('sha256').update(value).digest('base64').slice(0, VALUE_LENGTH)
-}
 
 export function hashName(name: string): string {
   return hashValue(name).slice(0, NAME_LENGTH)
@@ -39,6 +43,11 @@ export function hashParts({ parts }: SplitSlide): PartChecksums {
   return new Map([...parts].map(([name, { value }]) => [hashName(name), hashValue(value)]))
 }
 
+/** Hashes the whole text of each slide, so that text outside its parts counts too. */
+export function hashSlides(deck: string): string[] {
+  return splitRawSlides(deck).map(raw => hashValue(raw.replace(RE_IGNORED_SPACE, '').trimEnd()))
+}
+
 /** Whether a part is as it was generated. A part that was absent and still is counts too. */
 export function matchesBase({ parts }: SplitSlide, name: string, base: PartChecksums): boolean {
   const part = parts.get(name)
@@ -49,31 +58,60 @@ function splitEvery(text: string, length: number): string[] {
   return text.match(new RegExp(`.{${length}}`, 'g')) ?? []
 }
 
-function parseSlideChecksums(text: string): [string, PartChecksums] {
-  const parts = splitEvery(text.slice(VALUE_LENGTH), NAME_LENGTH + VALUE_LENGTH)
+function parseParts(text: string): [string, string][] {
+  return splitEvery(text, NAME_LENGTH + VALUE_LENGTH).map(part => [part.slice(0, NAME_LENGTH), part.slice(NAME_LENGTH)])
+}
+
+function parseEntries(entries: string[]): MergeBase {
+  const base: MergeBase = { slides: new Map(), texts: new Map(), hidden: new Map() }
+
+  for (const entry of entries) {
+    const [id = '', checksums = '', text] = entry.split(':')
+    if (id === HIDDEN_LABEL) base.hidden.set(checksums, [...base.slides.keys()].at(-1))
+    else base.slides.set(id, new Map([...(base.slides.get(id) ?? []), ...parseParts(checksums)]))
+    if (text) base.texts.set(id, text)
+  }
+  return base
+}
+
+function readPartsLine(deck: string): string[] | undefined {
+  const [, slides, hidden = ''] = RE_PARTS_LINE.exec(deck) ?? []
+  if (!slides) return undefined
+
   return [
-    text.slice(0, VALUE_LENGTH),
-    new Map(parts.map(part => [part.slice(0, NAME_LENGTH), part.slice(NAME_LENGTH)])),
+    ...slides.split(',').map(slide => `${slide.slice(0, VALUE_LENGTH)}:${slide.slice(VALUE_LENGTH)}`),
+    ...splitEvery(hidden, VALUE_LENGTH).map(checksum => `${HIDDEN_LABEL}:${checksum}`),
   ]
 }
 
-/** Returns undefined for a deck of an earlier release. */
-export function readMergeBase(deck: string): MergeBase | undefined {
-  const [, slides, hidden = ''] = RE_PARTS_LINE.exec(deck) ?? []
-  if (!slides) return undefined
-  return {
-    slides: new Map(slides.split(',').map(parseSlideChecksums)),
-    hidden: new Set(splitEvery(hidden, VALUE_LENGTH)),
-  }
-}
-
-export function addMergeBase(deck: string, { slides, hidden }: MergeBase): string {
-  const formatted = [...slides].map(([id, parts]) => id + [...parts].flat().join(''))
-  return deck.replace(/\n---/, `\n# Parts: ${formatted.join(',')};${[...hidden].join('')}.$&`)
-}
-
-export function removeMergeBase(deck: string): string {
+export function removePartsLine(deck: string): string {
   return deck.replace(RE_PARTS_LINE, '')
+}
+
+/** Returns undefined if the checksums are missing or damaged, as they are in a deck from before 0.11.0. */
+export function readMergeBase(deck: string): MergeBase | undefined {
+  const block = readChecksumBlock(deck)
+  const entries = block ? block.entries : readPartsLine(deck)
+  return entries && parseEntries(entries)
+}
+
+function formatSlideEntries(id: string, parts: PartChecksums, text: string | undefined): string[] {
+  const lineLength = PARTS_PER_LINE * (NAME_LENGTH + VALUE_LENGTH)
+  const lines =
+    [...parts]
+      .flat()
+      .join('')
+      .match(new RegExp(`.{1,${lineLength}}`, 'g')) ?? []
+  return lines.map((line, index) => (index === 0 && text ? `${id}:${line}:${text}` : `${id}:${line}`))
+}
+
+/** Each hidden line follows its slide, so that Git can merge changes to different sections. */
+export function addMergeBase(deck: string, { slides, texts, hidden }: MergeBase): string {
+  const groups = new Map([...slides].map(([id, parts]) => [id, formatSlideEntries(id, parts, texts.get(id))]))
+  const [first = []] = groups.values()
+
+  for (const [checksum, id = ''] of hidden) (groups.get(id) ?? first).push(`${HIDDEN_LABEL}:${checksum}`)
+  return addChecksumBlock(deck, [...groups.values()].flat())
 }
 
 /** Every generated slide has a route alias, so a base without one can mark a slide that has left the article. */

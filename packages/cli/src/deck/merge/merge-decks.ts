@@ -4,15 +4,16 @@ import type { MergeBase } from './merge-base.ts'
 import type { SlideOutcome } from './merge-slide.ts'
 import type { SplitSlide } from './slide-parts.ts'
 import { ArticleError } from '#compiler'
-import { RE_CHECKSUM_LINE } from '../../slidev/checksum-line.ts'
-import { addDeckChecksum } from '../deck-checksum.ts'
-import { findDamage, findUnresolvedAlias } from './find-damage.ts'
+import { normalizeDeck } from '../../slidev/checksum-block.ts'
+import { findDamage } from './find-damage.ts'
 import { findExposingSlides, findRestoredSlides, findRestoredText } from './find-exposing-slides.ts'
+import { findHarmlessEdits } from './find-harmless-edits.ts'
 import { matchSlides } from './match-slides.ts'
-import { addMergeBase, getSlideId, hashParts, readMergeBase, removeMergeBase } from './merge-base.ts'
+import { addMergeBase, getSlideId, hashParts, hashSlides, readMergeBase } from './merge-base.ts'
 import { mergeSlide, resetSlide } from './merge-slide.ts'
 import { orderSlides } from './order-slides.ts'
 import { joinDeck, listDifferentParts, splitDeck } from './slide-parts.ts'
+import { splitEditedDeck } from './split-edited-deck.ts'
 
 /** A committed deck as the article gives it. */
 export interface GeneratedDeck {
@@ -23,23 +24,24 @@ export interface GeneratedDeck {
 
 export interface MergedDeck {
   text: string
-  /** `file:line: message`, for each slide that both files changed. */
+  /** `file:line: message`, for each slide that both files changed, or that keeps its edits despite hiding. */
   notices: string[]
   /** The same, for each slide that lost an edit to hiding. */
   warnings: string[]
 }
 
-/** The lines of the headmatter that are left out of the merge. */
-const CHECKSUM_LINES = 2
-
 const HIDING_REASON = 'because it could show text that the article now hides. Your version is in the backup'
+const KEPT_DESPITE_HIDING =
+  "keeps your edits, because they share no private word with its section's new hidden text. Check that they don't reveal it"
 const MALFORMED_SLIDE =
   "the article's changes can't be merged. Fix this slide's front matter, and close its code blocks and comments"
 
-function createMergeBase({ text, hidden }: GeneratedDeck): MergeBase {
+function createMergeBase({ text, hidden }: GeneratedDeck, slides: SplitSlide[] = splitDeck(text)): MergeBase {
+  const texts = hashSlides(text)
   return {
-    slides: new Map(splitDeck(text).map(slide => [getSlideId(slide), hashParts(slide)])),
-    hidden: new Set(hidden.map(({ checksum }) => checksum)),
+    slides: new Map(slides.map(slide => [getSlideId(slide), hashParts(slide)])),
+    texts: new Map(slides.map((slide, index) => [getSlideId(slide), texts[index]!])),
+    hidden: new Map(hidden.map(({ checksum, follows }) => [checksum, getSlideId({ alias: follows })])),
   }
 }
 
@@ -48,17 +50,10 @@ export function addPartChecksums(deck: GeneratedDeck): string {
   return addMergeBase(deck.text, createMergeBase(deck))
 }
 
-function splitEditedDeck(deck: string, file: string): SplitSlide[] {
-  try {
-    return splitDeck(removeMergeBase(deck).replace(RE_CHECKSUM_LINE, ''))
-  } catch (error) {
-    const damage = findUnresolvedAlias(deck)
-    throw damage ? new ArticleError(file, damage.line, damage.message, 'deck-edited') : error
-  }
-}
-
-function getFileLine({ line }: SplitSlide): number {
-  return line === 1 ? line : line + CHECKSUM_LINES
+/** A slide's own `line` doesn't count the checksums above it. */
+function findFileLine(deck: string, { raw = '', line }: SplitSlide): number {
+  const offset = deck.indexOf(raw.trimEnd())
+  return offset < 0 ? line : deck.slice(0, offset).split('\n').length
 }
 
 function nameSlide({ edited, generated }: SlideVersions): string {
@@ -77,6 +72,28 @@ function findMalformedSlide(
   )
 }
 
+/** Returns the slides that take the article's version, and the edited ones that only just escape that. */
+function applyHiding(
+  slides: SlideVersions[],
+  hidden: HiddenText[],
+  base: MergeBase,
+): { exposing: Map<SlideVersions, SplitSlide | undefined>; spared: SlideVersions[] } {
+  const newlyHidden = hidden.filter(({ checksum }) => !base.hidden.has(checksum))
+  const suspects = findExposingSlides(slides, newlyHidden)
+  const harmless = new Set(findHarmlessEdits(slides, newlyHidden, suspects))
+
+  const restored = [...findRestoredSlides(slides, hidden), ...findRestoredText(slides, hidden)]
+  for (const slide of restored) harmless.delete(slide)
+
+  return {
+    exposing: new Map([
+      ...restored.map(slide => [slide, slide.generated] as const),
+      ...[...suspects].filter(([slide]) => !harmless.has(slide)),
+    ]),
+    spared: [...harmless].filter(slide => resetSlide(slide, suspects.get(slide)).hasLostEdits),
+  }
+}
+
 /**
  * Applies the article's changes to a deck that was edited by hand. Returns the same text if there are none.
  * @param saved the edited deck, which has the checksums of its parts
@@ -86,21 +103,18 @@ function findMalformedSlide(
  */
 export function mergeDecks(saved: string, generated: GeneratedDeck, file: string): MergedDeck {
   const base = readMergeBase(saved)!
-  const normalized = saved.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+  const normalized = normalizeDeck(saved)
   const edited = splitEditedDeck(normalized, file)
-  const slides = matchSlides(edited, splitDeck(generated.text), base)
+  const generatedSlides = splitDeck(generated.text)
+  const slides = matchSlides(edited, generatedSlides, base)
 
   const damage = findDamage(normalized, slides)
   if (damage) throw new ArticleError(file, damage.line, damage.message, 'deck-edited')
 
-  const newlyHidden = generated.hidden.filter(({ checksum }) => !base.hidden.has(checksum))
-  const restored = [...findRestoredSlides(slides, generated.hidden), ...findRestoredText(slides, generated.hidden)]
-  const exposing = new Map([
-    ...restored.map(slide => [slide, slide.generated] as const),
-    ...findExposingSlides(slides, newlyHidden),
-  ])
+  const { exposing, spared } = applyHiding(slides, generated.hidden, base)
   const outcomes = slides.map(slide => ({
     ...slide,
+    isSpared: spared.includes(slide),
     ...(exposing.has(slide) ? resetSlide(slide, exposing.get(slide)) : mergeSlide(slide)),
   }))
 
@@ -109,30 +123,35 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     [...base.slides.keys()],
   )
   const joined = joinDeck(ordered.map(({ merged }) => merged!))
+  // With the checksums of the article's texts, any kept edit makes the deck count as edited.
   const text = addMergeBase(joined, {
+    ...createMergeBase(generated, generatedSlides),
     slides: new Map(outcomes.flatMap(({ id, nextBase }) => (nextBase ? [[id, nextBase] as const] : []))),
-    hidden: new Set(generated.hidden.map(({ checksum }) => checksum)),
   })
 
   const reread = splitDeck(joined)
   const describe = (slide: (typeof outcomes)[number], message: string) => {
     const written = reread[ordered.indexOf(slide)]
-    return `${file}${written ? `:${getFileLine(written)}` : ''}: ${nameSlide(slide)} ${message}`
+    return `${file}${written ? `:${written.line}` : ''}: ${nameSlide(slide)} ${message}`
   }
-  const notices = outcomes
-    .filter(({ conflict }) => conflict)
-    .map(slide => describe(slide, `${slide.conflict}, or run "npm run deck" to replace all edits`))
+  const notices = outcomes.flatMap(slide => [
+    ...(slide.conflict ? [describe(slide, `${slide.conflict}, or run "npm run deck" to replace all edits`)] : []),
+    ...(slide.isSpared ? [describe(slide, KEPT_DESPITE_HIDING)] : []),
+  ])
   if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: [] }
 
   const malformed = findMalformedSlide(ordered, reread)
   if (malformed)
-    throw new ArticleError(file, getFileLine(malformed.edited ?? edited[0]!), MALFORMED_SLIDE, 'deck-edited')
+    throw new ArticleError(
+      file,
+      findFileLine(normalized, malformed.edited ?? edited[0]!),
+      MALFORMED_SLIDE,
+      'deck-edited',
+    )
 
   const warnings = outcomes
     .filter(({ hasLostEdits }) => hasLostEdits)
     .map(slide => describe(slide, `${slide.merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`))
 
-  // With the checksum of the article's version, any kept edit makes the deck count as edited.
-  const marked = addDeckChecksum(text, addPartChecksums(generated))
-  return { text: saved.includes('\r\n') ? marked.replaceAll('\n', '\r\n') : marked, notices, warnings }
+  return { text: saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text, notices, warnings }
 }

@@ -26,6 +26,7 @@ export interface SplitSlide {
   /** The whole slide as it is written. Undefined once a part has changed. */
   raw?: string
   hasInvalidYaml?: boolean
+  isHidden?: boolean
 }
 
 function createTextPart(name: string, text: string | undefined): [string, Part][] {
@@ -46,10 +47,22 @@ function splitKeys({ frontmatter, frontmatterDoc, frontmatterRaw: yaml = '' }: S
   return [...createTextPart(COMMENT, yaml.slice(0, starts[0]).trim()), ...keys]
 }
 
-export function splitDeck(deck: string): SplitSlide[] {
+/** Slidev's `raw` lacks the separator of a slide without front matter, and no slide has those at the end of the file. */
+function sliceSlides(deck: string, slides: SourceSlideInfo[]): string[] {
   const lines = deck.split('\n')
+  const starts = [0, ...slides.slice(0, -1).map(({ end }) => end)]
+  return starts.map((start, index) => lines.slice(start, starts[index + 1]).join('\n'))
+}
+
+/** Splits a deck into its slides as they are written. Every line belongs to one of them. */
+export function splitRawSlides(deck: string): string[] {
+  return sliceSlides(deck, parseSync(maskCommentedArrows(deck), 'slides.md', { noParseYAML: true }).slides)
+}
+
+export function splitDeck(deck: string): SplitSlide[] {
   const masked = maskCommentedArrows(deck)
   const { slides } = parseSync(masked, 'slides.md')
+  const raws = sliceSlides(deck, slides)
   const unmask = (text = '') => {
     const start = masked === deck ? -1 : masked.indexOf(text)
     return start < 0 ? text : deck.slice(start, start + text.length)
@@ -64,9 +77,9 @@ export function splitDeck(deck: string): SplitSlide[] {
       ...createTextPart(BODY, unmask(slide.content)),
       ...createTextPart(NOTE, unmask(slide.note)),
     ]),
-    // Slidev's `raw` lacks the separator of a slide without front matter.
-    raw: lines.slice(slides[index - 1]?.end ?? 0, slide.end).join('\n'),
+    raw: raws[index],
     hasInvalidYaml: Boolean(slide.frontmatterDoc?.errors.length),
+    isHidden: Boolean(slide.frontmatter.hide || slide.frontmatter.disabled),
   }))
 }
 

@@ -13,7 +13,7 @@ import extension from '#extension'
 import { formatProblem } from '../../log/format-problems.ts'
 import { getComponentName, toPascalCase } from '../../slidev/component-names.ts'
 import { findDrawingFiles } from '../../slidev/drawing-imports.ts'
-import { maskCommentedArrows } from '../../slidev/fences/find-fences.ts'
+import { parseDeck } from '../../slidev/parse-deck.ts'
 import { isCompactDeck } from '../../slidev/restore-deck.ts'
 import { createTextLookup } from '../include-lookup.ts'
 import { extractTemplate } from './extract-template.ts'
@@ -95,8 +95,7 @@ function findPublishedKeys(written: string, published: string): TagProblem[] {
 }
 
 function parseSlides(text: string, path: string): SourceSlideInfo[] {
-  const markdown = isCompactDeck(text) ? maskCommentedArrows(text) : text
-  return parseSync(markdown.replace(RE_BOM, ''), path).slides
+  return isCompactDeck(text) ? parseDeck(text, path) : parseSync(text.replace(RE_BOM, ''), path).slides
 }
 
 async function checkSlide(markdown: string, context: SlideContext): Promise<TagProblem[]> {

@@ -16,6 +16,12 @@ export interface HiddenLine {
   followsPublicText: boolean
 }
 
+export interface SplitText {
+  /** The lines that have text which isn't public. A `note:` comment or a directive doesn't count. */
+  hiddenLines: HiddenLine[]
+  publicText: string
+}
+
 const RE_NOTE_OR_DIRECTIVE = /<!--\s*(?:notes?|answer|slide)\s*:[\s\S]*?(?:-->|$)/gi
 const RE_COMMENT_OR_NEWLINE = /%%.*?%%|\n/g
 /** A public line still has the comments that start on it. */
@@ -38,15 +44,16 @@ function subtractWords(words: string[], removed: string[]): string[] {
   })
 }
 
-/** Lists the lines that have text which isn't public. A `note:` comment or a directive doesn't count. */
-export function listHiddenLines(source: string, file: string): HiddenLine[] {
+export function splitHiddenText(source: string, file: string): SplitText {
   const split = splitFrontMatter(normalizeSource(source), file)
-  const publicLines = readPublicLines(split.body, createReadContext(split, file))
+  const publicLines = readPublicLines(split.body, createReadContext(split, file)).map(line =>
+    line.replace(RE_HTML_COMMENT, ''),
+  )
 
   const hidden: HiddenLine[] = []
   let followsPublicText = false
   for (const [index, text] of splitWithoutDirectives(normalizeMarkerSpaces(split.body)).entries()) {
-    const publicWords = publicLines[index]?.replace(RE_HTML_COMMENT, '').match(RE_WORD) ?? []
+    const publicWords = publicLines[index]?.match(RE_WORD) ?? []
     const words = subtractWords(text.match(RE_WORD) ?? [], publicWords)
     followsPublicText ||= publicWords.length > 0
     if (words.length === 0) continue
@@ -54,5 +61,5 @@ export function listHiddenLines(source: string, file: string): HiddenLine[] {
     hidden.push({ line: split.bodyLine + index, text, words, isWhole: publicWords.length === 0, followsPublicText })
     followsPublicText = false
   }
-  return hidden
+  return { hiddenLines: hidden, publicText: publicLines.join('\n') }
 }

@@ -63,9 +63,14 @@ beforeAll(async () => {
 afterAll(() => Promise.all([rm(folder, { recursive: true }), rm(join(projectRoot, shortDeck))]))
 
 describe('the standard Slidev commands', () => {
-  it('slidev build writes a site', async () => {
+  it('slidev build writes a site without the checksums', async () => {
     await runCommand('slidev', ['build', shortDeck, '--out', join(folder, 'dist')])
     expect(await readdir(join(folder, 'dist'))).toEqual(expect.arrayContaining(['assets', 'index.html', 'favicon.svg']))
+
+    const [, checksum] = /^# hidden:([\w+/]+)/m.exec(await readFile(join(projectRoot, shortDeck), 'utf8'))!
+    const files = await readdir(join(folder, 'dist'), { recursive: true })
+    for (const file of files.filter(name => /\.(?:js|html|json)$/.test(name)))
+      expect((await readFile(join(folder, 'dist', file), 'utf8')).includes(checksum!), file).toBe(false)
   })
 
   it('slidev export writes a PDF with the installed browser', async () => {

@@ -82,7 +82,7 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
   expect(edited.stderr).toMatch(/slides\.md: note: the reading view and the handout keep .*\(hub\)/)
   expect(edited.stderr).toMatch(/slides\.md: note: the reading view and the handout lack .*"Mine"/)
 
-  const truncated = deck.replace(/---\nrouteAlias: sources-links[\s\S]*/, '')
+  const truncated = deck.slice(0, deck.lastIndexOf('---\nlayout: '))
   writeFileSync(join(clone, 'slides.md'), truncated)
   for (const command of ['build', 'export']) {
     const stopped = run('packages/cli/src/podium.ts', command, '--lang', 'en')

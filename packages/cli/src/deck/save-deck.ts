@@ -47,7 +47,7 @@ function reportEdits({ file }: CommittedDeck, effect: string): Problem[] {
 /** Reports on an edited deck that stays as it is. */
 function reportKeptDeck(deck: CommittedDeck, generated: GeneratedDeck): Problem[] {
   if (!deck.isMergeable) return reportEdits(deck, 'Podium uses it as it is and ignores changes to the article')
-  return parseProblems('notice', 'deck-edited', compareReadingView(deck.text, generated.text, deck.file))
+  return compareReadingView(deck.text, generated.text, deck.file)
 }
 
 async function generateCommittedDeck({ sources, deck, resolved, lookups }: CompiledSources): Promise<GeneratedDeck> {
@@ -74,7 +74,8 @@ async function saveMergedDeck(
     throw new UserError(`${file} is out of date. To merge the article's changes, run "npm start" or "npm run export"`)
 
   const problems = [
-    ...parseProblems('notice', 'deck-edited', [...notices, ...compareReadingView(text, generated.text, file)]),
+    ...parseProblems('notice', 'deck-edited', notices),
+    ...compareReadingView(text, generated.text, file),
     ...parseProblems('warning', 'deck-edited', warnings),
   ]
   return { text: generated.text, editedText: text, problems }

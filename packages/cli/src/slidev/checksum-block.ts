@@ -15,9 +15,9 @@ const CHECK_LENGTH = 3
 const KEY_LENGTH = 10
 
 const RE_NEEDS_CHECKSUMS = /^checksums: true\b/m
-const RE_ENTRY = /^# ([\w+/]{6}:[\w+/]{6,}(?::[\w+/]{6})?):[\w+/]{3}/
-const LINE_END = String.raw`[ \t]*(?:\n|(?![\s\S]))`
-const COMMENT_OR_CONFLICT = `(?:[#<=>|].*${LINE_END})`
+const RE_ENTRY = /# ([\w+/]{6}:[\w+/]{6,}(?::[\w+/]{6})?):[\w+/]{3}/
+const LINE_END = String.raw`[ \t]*\n`
+const COMMENT_OR_CONFLICT = String.raw`(?:[#<=>|].*\n)`
 /** Also matches what is left of a damaged block. */
 const RE_BLOCK = new RegExp(
   `^(?:---${LINE_END})?(?:hide: true${LINE_END}${COMMENT_OR_CONFLICT}*?)?` +
@@ -30,6 +30,10 @@ const RE_FIRST_KEY = /^[\w-]+:\s/
 /** An editor or Git may add a BOM or change the line endings, which isn't an edit. */
 export function normalizeDeck(deck: string): string {
   return deck.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+}
+
+function endWithNewline(deck: string): string {
+  return deck.endsWith('\n') ? deck : `${deck}\n`
 }
 
 /** Not base64url, because three dashes would end the front matter. */
@@ -59,7 +63,7 @@ interface ChecksumBlock {
 
 /** Returns undefined for a deck that never had a block. */
 export function readChecksumBlock(text: string): ChecksumBlock | undefined {
-  const deck = normalizeDeck(text)
+  const deck = endWithNewline(normalizeDeck(text))
   const getLine = ({ index }: RegExpExecArray) => deck.slice(0, index).split('\n').length
 
   const [block, second] = deck.matchAll(RE_BLOCK)
@@ -82,7 +86,7 @@ function getSeparator(below: string): string {
 
 /** Returns a normalized deck without the block. With `keepsLineNumbers`, empty lines take its place. */
 export function removeChecksumBlock(text: string, { keepsLineNumbers = false } = {}): string {
-  const deck = normalizeDeck(text)
+  const deck = endWithNewline(normalizeDeck(text))
 
   return deck.replace(RE_BLOCK, (block, _, offset: number) => {
     const separator = getSeparator(deck.slice(offset + block.length))

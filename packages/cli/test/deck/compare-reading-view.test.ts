@@ -5,7 +5,7 @@ import { createDeck, generate, SAMPLE_ARTICLE } from './sample-deck.ts'
 
 const DECK = await createDeck(SAMPLE_ARTICLE)
 const { text } = await generate(SAMPLE_ARTICLE)
-const compare = (deck: string) => compareReadingView(deck, text, 'slides.md')
+const compare = (deck: string) => compareReadingView(deck, text, 'slides.md').map(({ message }) => message)
 
 it('names the slides that were deleted, hidden or added by hand', () => {
   const pods = splitDeck(text).find(({ alias }) => alias === 'pods')!.raw!

@@ -1,3 +1,4 @@
+import type { Problem } from '../../log/format-problems.ts'
 import type { SplitSlide } from './slide-parts.ts'
 import { findDamage } from './find-damage.ts'
 import { matchSlides } from './match-slides.ts'
@@ -25,7 +26,7 @@ function formatName({ title, alias, parts }: SplitSlide): string {
  * @param generated what the article gives now
  * @param file the deck's name in messages
  */
-export function compareReadingView(saved: string, generated: string, file: string): string[] {
+export function compareReadingView(saved: string, generated: string, file: string): Problem[] {
   const slides = matchSlides(splitEditedDeck(saved, file), splitDeck(generated), readMergeBase(saved)!)
   if (findDamage(saved, slides)) return []
 
@@ -35,10 +36,10 @@ export function compareReadingView(saved: string, generated: string, file: strin
   )
   const added = slides.flatMap(({ edited, generated }) => (!generated && isShown(edited) ? edited : []))
 
-  const describe = (differing: SplitSlide[], difference: string, fix: string) =>
-    differing.length > 0
-      ? [`${file}: the reading view and the handout ${difference}: ${differing.map(formatName).join(', ')}. ${fix}`]
-      : []
+  const describe = (differing: SplitSlide[], difference: string, fix: string): Problem[] => {
+    const message = `the reading view and the handout ${difference}: ${differing.map(formatName).join(', ')}. ${fix}`
+    return differing.length > 0 ? [{ severity: 'notice', code: 'deck-edited', file, message }] : []
+  }
   return [
     ...describe(removed, 'keep the slides that you deleted or hid here', KEEPS_REMOVED),
     ...describe(added, 'lack the slides that only this file has', LACKS_ADDED),

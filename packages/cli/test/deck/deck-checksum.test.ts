@@ -11,6 +11,8 @@ import { splitRawSlides } from '../../src/deck/merge/slide-parts.ts'
 import { restoreDeck } from '../../src/slidev/restore-deck.ts'
 import { createDeck, generate, SAMPLE_ARTICLE } from './sample-deck.ts'
 
+type Case = [name: string, lines: string[]]
+
 const DECK = await createDeck(SAMPLE_ARTICLE)
 const BLOCK = DECK.slice(DECK.indexOf('---\nhide: true'))
 const SLIDES = splitRawSlides(removeChecksums(DECK))
@@ -86,16 +88,20 @@ describe('lost checksums', () => {
     })
   })
 
-  it.each([
-    ...BLOCK_LINES.map((_, index) => [`line ${index + 1} is deleted`, BLOCK_LINES.toSpliced(index, 1)] as const),
-    ...BLOCK_LINES.map((_, index) => [`they end before line ${index + 1}`, BLOCK_LINES.slice(0, index)] as const).slice(
-      3,
-    ),
+  const deletions = BLOCK_LINES.map((_, index): Case => [
+    `line ${index + 1} is deleted`,
+    BLOCK_LINES.toSpliced(index, 1),
+  ])
+  const cuts = BLOCK_LINES.map((_, index): Case => [`they end after line ${index}`, BLOCK_LINES.slice(0, index)])
+
+  it.each<Case>([
+    ...deletions,
+    ...cuts.slice(3),
     ['a line is repeated', BLOCK_LINES.toSpliced(6, 0, BLOCK_LINES[6]!)],
     ['a line is cut', BLOCK_LINES.with(6, BLOCK_LINES[6]!.slice(0, -1))],
     ['they are copied', [...BLOCK_LINES, '', ...BLOCK_LINES]],
   ])('reports damage, and still shows none of them, if %s', async (_, lines) => {
-    const deck = withBlock([...lines])
+    const deck = withBlock(lines)
 
     expect(findChecksumDamage(deck)?.message).toContain('damaged')
     expect(readMergeBase(deck)).toBeUndefined()

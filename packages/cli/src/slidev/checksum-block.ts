@@ -17,11 +17,14 @@ const KEY_LENGTH = 10
 const RE_NEEDS_CHECKSUMS = /^checksums: true\b/m
 const RE_ENTRY = /# ([\w+/]{6}:[\w+/]{6,}(?::[\w+/]{6})?):[\w+/]{3}/
 const LINE_END = String.raw`[ \t]*\n`
-const COMMENT_OR_CONFLICT = String.raw`(?:[#<=>|].*\n)`
+/** Stricter than `RE_ENTRY`, which also matches a slide's own `# system:controller:job`. */
+const RE_FIRST_ENTRY = /# (?:hidden|[\w+/]{6}:(?:[\w+/]{9})+):[\w+/]{6}:[\w+/]{3}/
+/** A comment, a Git conflict marker, or empty lines before more checksums, as `slidev format` writes. */
+const INNER_LINE = String.raw`(?:[#<=>|].*\n|(?:${LINE_END})+(?=${HEADING}|# [\w+/]{6}:))`
 /** Also matches what is left of a damaged block. */
 const RE_BLOCK = new RegExp(
-  `^(?:---${LINE_END})?(?:hide: true${LINE_END}${COMMENT_OR_CONFLICT}*?)?` +
-    `(?:${HEADING}|${RE_ENTRY.source})${LINE_END}${COMMENT_OR_CONFLICT}*(?:---${LINE_END})?(?:\\n+(?=---))?`,
+  `^(?:---${LINE_END})?(?:hide: true${LINE_END}${INNER_LINE}*?)?` +
+    `(?:${HEADING}|${RE_FIRST_ENTRY.source})${LINE_END}${INNER_LINE}*(?:---${LINE_END})?(?:\\n+(?=---))?`,
   'gm',
 )
 const RE_END_OR_SEPARATOR = /^(?:\s*$|(?:[ \t]*\n)*---)/
@@ -74,8 +77,9 @@ export function readChecksumBlock(text: string): ChecksumBlock | undefined {
   const entries = lines.flatMap(line => RE_ENTRY.exec(line)?.[1] ?? [])
   if (entries.length === 0) return { line: getLine(block) }
 
-  const damage = formatBlock(entries).findIndex((line, index) => line !== lines[index])
-  return damage < 0 ? { entries } : { line: getLine(block) + Math.min(damage, lines.length - 1) }
+  const filled = [...lines.keys()].filter(index => lines[index] !== '')
+  const damage = formatBlock(entries).findIndex((line, index) => line !== lines[filled[index]!])
+  return damage < 0 ? { entries } : { line: getLine(block) + (filled[damage] ?? lines.length - 1) }
 }
 
 /** Text below the block is a new slide, even without a separator. Otherwise it would follow the last slide's note. */
@@ -88,7 +92,7 @@ function getSeparator(below: string): string {
 export function removeChecksumBlock(text: string, { keepsLineNumbers = false } = {}): string {
   const deck = endWithNewline(normalizeDeck(text))
 
-  return deck.replace(RE_BLOCK, (block, _, offset: number) => {
+  return deck.replace(RE_BLOCK, (block, offset: number) => {
     const separator = getSeparator(deck.slice(offset + block.length))
     const padding = keepsLineNumbers ? block.split('\n').length - separator.split('\n').length : 0
     return '\n'.repeat(Math.max(padding, 0)) + separator

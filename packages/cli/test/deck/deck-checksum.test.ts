@@ -1,4 +1,4 @@
-import { parseSync } from '@slidev/parser'
+import { parseSync, prettify, stringify } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -37,6 +37,8 @@ describe('whether a deck is edited', () => {
     ['as it was written', DECK],
     ['with CRLF and a BOM', `\uFEFF${DECK.replaceAll('\n', '\r\n')}`],
     ['without a final newline', DECK.trimEnd()],
+    ['after "slidev format"', stringify(prettify(parseSync(DECK, 'slides.md')))],
+    ['with empty lines among the checksums', DECK.replaceAll('# hidden', '\n$&')],
     ['with trailing spaces', `${DECK.replaceAll('\n', ' \n')}\n\n`],
   ])('is not, %s', (_, deck) => {
     expect(isEditedDeck(deck)).toBe(false)
@@ -107,6 +109,23 @@ describe('lost checksums', () => {
     expect(readMergeBase(deck)).toBeUndefined()
     expect(await restoreDeck(deck, 'slides.md')).toBe(await restoreDeck(DECK, 'slides.md'))
   })
+
+  it('names the damaged line, below empty ones too', () => {
+    const lines = BLOCK_LINES.with(6, '# Mine').toSpliced(7, 0, BLOCK_LINES[6]!).toSpliced(2, 0, '', '')
+    const deck = withBlock(lines)
+    expect(findChecksumDamage(deck)?.line).toBe(deck.split('\n').indexOf('# Mine') + 1)
+  })
+
+  it.each(['# system:serviceaccounts:dev', '# system:controller:job', '# system:bootstrap:abc'])(
+    'does not take the line %j of a slide for them',
+    line => {
+      const slides = `${SLIDES.join('\n')}\n---\n\n~~~yaml\n${line}\n~~~\n`
+
+      expect(findChecksumDamage(`${slides}\n${BLOCK}`)).toBeUndefined()
+      expect(findChecksumDamage(slides.replace('checksums: true\n', ''))).toBeUndefined()
+      expect(removeChecksums(`${slides}\n${BLOCK}`)).toBe(slides)
+    },
+  )
 
   it('names a Git conflict among them', () => {
     const deck = withBlock(BLOCK_LINES.toSpliced(6, 0, '<<<<<<< HEAD', BLOCK_LINES[6]!, '=======', '>>>>>>> main'))

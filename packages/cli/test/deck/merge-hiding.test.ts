@@ -158,6 +158,11 @@ describe('a comment that changes no slide', () => {
     expect(warnings).toEqual([expect.stringContaining('slide "nodes" now has the article\'s version')])
   })
 
+  it('does not count the words of an unused link definition as published', async () => {
+    const source = `${SOURCE}\n[customer]: https://acme.example\n`
+    expect((await addComment('TODO: Acme', addLine('Acme'), source)).warnings).toHaveLength(1)
+  })
+
   it('resets a note whose edit publishes a private word of it', async () => {
     const publish = (deck: string) => deck.replace('Mention Zephyr.', '<article>\n$&\n</article>')
     expect((await addComment('TODO: Zephyr', publish)).warnings).toHaveLength(1)

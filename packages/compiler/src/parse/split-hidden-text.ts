@@ -19,6 +19,7 @@ export interface HiddenLine {
 export interface SplitText {
   /** The lines that have text which isn't public. A `note:` comment or a directive doesn't count. */
   hiddenLines: HiddenLine[]
+  /** Without link definitions, because no output has an unused one. */
   publicText: string
 }
 
@@ -26,6 +27,7 @@ const RE_NOTE_OR_DIRECTIVE = /<!--\s*(?:notes?|answer|slide)\s*:[\s\S]*?(?:-->|$
 const RE_COMMENT_OR_NEWLINE = /%%.*?%%|\n/g
 /** A public line still has the comments that start on it. */
 const RE_HTML_COMMENT = /<!--.*?(?:-->|$)/g
+const RE_LINK_DEFINITION = /^ {0,3}\[(?!\^)[^\]]+\]:/
 const RE_WORD = /[\p{L}\p{N}]+/gu
 
 /** Keeps the line numbers, and the comments inside a directive's text. */
@@ -61,5 +63,7 @@ export function splitHiddenText(source: string, file: string): SplitText {
     hidden.push({ line: split.bodyLine + index, text, words, isWhole: publicWords.length === 0, followsPublicText })
     followsPublicText = false
   }
-  return { hiddenLines: hidden, publicText: publicLines.join('\n') }
+
+  const publicText = publicLines.filter(line => !RE_LINK_DEFINITION.test(line)).join('\n')
+  return { hiddenLines: hidden, publicText }
 }

@@ -227,8 +227,8 @@ function rehearse(): void {
 
     await presenter.keyboard.press('Escape')
     await expectStep(0)
-    await presenter.keyboard.press('t')
-    await expectText(findCard(audience, 'Deployment/web'), '3 of 3 ready')
+    await presenter.keyboard.type('tkubectl get deploy web -o jsonpath=wanted:{.spec.replicas}\n')
+    await expectText(audience.getByRole('log'), 'wanted:3')
     await presenter.keyboard.press('Escape')
     await expectStep(0)
   })
@@ -270,6 +270,24 @@ describe('two browsers and the dev server', () => {
   })
 
   rehearse()
+
+  it('holds the T key and a command while the slide loads', async () => {
+    let release = () => {}
+    const released = new Promise<void>(resolve => (release = resolve))
+    await presenter.route(/slides\/14\/md|__slidev_14\.md/, route => released.then(() => route.continue()))
+    await presenter.reload({ waitUntil: 'commit' })
+    await presenter.getByTitle('Go to next slide').waitFor({ timeout: PAGE_LOAD_TIMEOUT })
+
+    await presenter.keyboard.type('tku')
+    await presenter.mouse.click(1100, 500)
+    await presenter.keyboard.type('bectl label pod B late=yes\n')
+    release()
+    await expectText(findSlide(audience), 'kubectl label pod B late=yes')
+    await expectBlack(false)
+
+    await presenter.keyboard.press('Escape')
+    await findField(audience).waitFor({ state: 'detached' })
+  })
 
   it('has dropped no message', () => {
     expect(talk.output()).not.toContain('dropped')

@@ -1,5 +1,6 @@
 import type { SessionMessage } from './session-state.ts'
 import { createTransport, readAfterReload, saveForReload } from '#client/window-sync'
+import { deferOpenKeyWhileLoading } from './open-key.ts'
 import { getSessionMessages, receiveMessage, setPresentation } from './session-store.ts'
 
 const WINDOW_ID_KEY = 'podium:window-id'
@@ -19,4 +20,5 @@ export function syncInteractiveMode(options: InteractiveSyncOptions): void {
   saveForReload(WINDOW_ID_KEY, windowId)
   setPresentation({ windowId, canSend, send, toggleBlackScreen })
   listen(message => canReceive() && receiveMessage(message))
+  deferOpenKeyWhileLoading()
 }

@@ -9,6 +9,15 @@ function isTyping(target: Element): boolean {
   return Boolean(prompt?.value.trim() || (field && field !== prompt))
 }
 
+/** A clicker's blank button sends a full stop, which starts no command. Call this for the keys of a command field. */
+export function handleBlankButton(event: KeyboardEvent): void {
+  const field = document.activeElement as HTMLInputElement | HTMLTextAreaElement
+  if (event.key !== '.' || field.value.trim()) return
+
+  event.preventDefault()
+  if (!event.repeat) getPresentation().toggleBlackScreen?.()
+}
+
 /**
  * Keeps a presentation clicker working in interactive mode, where the prompt takes all keys and Slidev's shortcuts are
  * off. PageDown and PageUp leave interactive mode and take a step; `b` and `.` toggle the black screen.

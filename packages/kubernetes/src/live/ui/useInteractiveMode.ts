@@ -4,6 +4,7 @@ import { onMounted, onUnmounted, ref, watch } from 'vue'
 import { DEFAULT_CHECKPOINT } from '../../scenes/default-checkpoint.ts'
 import { isRealCluster } from './host-connection.ts'
 import { loadLiveCluster } from './lazy-components.ts'
+import { isOpenKey } from './open-key.ts'
 import { cancelTypeAhead, startTypeAhead } from './type-ahead.ts'
 import { useClicker } from './useClicker.ts'
 import { useSession } from './useSession.ts'
@@ -72,7 +73,8 @@ export function useInteractiveMode(
 
     let isCancelled = false
     // A real cluster has no terminal.
-    if (!isRealCluster || loader) startTypeAhead(() => (isCancelled = true))
+    if (isRealCluster && !loader) cancelTypeAhead()
+    else startTypeAhead(() => (isCancelled = true))
     // The scene stays visible until its replacement has loaded.
     await loadWithIndicator()
 
@@ -82,21 +84,13 @@ export function useInteractiveMode(
   }
 
   function onKey(event: KeyboardEvent) {
-    const { key, altKey, ctrlKey, metaKey, target } = event
-    if (key === 'Escape') {
-      leave()
-    } else if (
-      key === 't' &&
-      !altKey &&
-      !ctrlKey &&
-      !metaKey &&
-      !(target as HTMLElement).closest?.('input, textarea, select')
-    ) {
-      // Don't type the letter into the terminal that is opening.
-      event.preventDefault()
-      // A real cluster is what `--context` was passed for.
-      if (!event.repeat && (isRealCluster || !interceptKey?.())) void take()
-    }
+    if (event.key === 'Escape') return leave()
+    if (!isActive.value || !isOpenKey(event)) return
+
+    // Don't type the letter into the terminal that is opening.
+    event.preventDefault()
+    // A real cluster is what `--context` was passed for.
+    if (!event.repeat && (isRealCluster || !interceptKey?.())) void take()
   }
 
   // A session from another window, or from before a reload, may arrive before anything is loaded.

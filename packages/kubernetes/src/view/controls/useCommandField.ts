@@ -2,9 +2,9 @@ import type { Ref } from 'vue'
 import type { OpenControls } from '../../live/ui/session-state.ts'
 import type { ControlPanel } from './control-panel.ts'
 import { computed, watch, watchEffect } from 'vue'
-import { getPresentation } from '../../live/ui/session-store.ts'
 import { cancelTypeAhead, finishTypeAhead } from '../../live/ui/type-ahead.ts'
 import { useButtonFocus } from '../../live/ui/useButtonFocus.ts'
+import { handleBlankButton } from '../../live/ui/useClicker.ts'
 import { usePromptFocus } from '../../live/ui/usePromptFocus.ts'
 
 /**
@@ -23,13 +23,10 @@ export function useCommandField(
     if (shared.value) shared.value = { ...shared.value, typed: input.value?.value }
   }
 
-  /** Slidev ignores its shortcuts in a text field, but a clicker must still work. Its blank button sends a full stop. */
+  /** Slidev ignores its shortcuts in a text field, but a clicker must still work. */
   function handleClicker(event: KeyboardEvent): void {
     if (event.key === 'PageDown' || event.key === 'PageUp') (event.target as HTMLElement).blur()
-    if (event.key !== '.' || document.activeElement !== input.value || input.value?.value) return
-
-    event.preventDefault()
-    if (!event.repeat) getPresentation().toggleBlackScreen?.()
+    else if (document.activeElement === input.value) handleBlankButton(event)
   }
 
   watch(panel, opened => {

@@ -73,6 +73,16 @@ async function reload(page: Page): Promise<void> {
   await waitForSlide(page)
 }
 
+/** Delays the presenter's requests for a slide until the returned function is called. */
+async function holdSlide(no: number): Promise<() => void> {
+  let release = () => {}
+  const released = new Promise<void>(resolve => (release = resolve))
+  await presenter.route(new RegExp(`slides/${no}/md|__slidev_${no}\\.md`), route =>
+    released.then(() => route.continue()),
+  )
+  return release
+}
+
 async function setSyncMode(page: Page, mode: string): Promise<void> {
   await page.mouse.move(200, 690)
   await page.getByTitle('Change sync settings').click()
@@ -272,9 +282,7 @@ describe('two browsers and the dev server', () => {
   rehearse()
 
   it('holds the T key and a command while the slide loads', async () => {
-    let release = () => {}
-    const released = new Promise<void>(resolve => (release = resolve))
-    await presenter.route(/slides\/14\/md|__slidev_14\.md/, route => released.then(() => route.continue()))
+    const release = await holdSlide(14)
     await presenter.reload({ waitUntil: 'commit' })
     await presenter.getByTitle('Go to next slide').waitFor({ timeout: PAGE_LOAD_TIMEOUT })
 
@@ -293,8 +301,11 @@ describe('two browsers and the dev server', () => {
     expect(talk.output()).not.toContain('dropped')
   })
 
-  it('resumes at the presenter’s step when the server restarts', async () => {
+  it('resumes at the presenter’s step when the server restarts, even if a slide was still loading', async () => {
+    const release = await holdSlide(15)
+    await reload(presenter)
     await talk.end()
+    await Promise.all([presenter.waitForEvent('requestfailed'), release()])
     await presenter.locator('#connection-lost').waitFor()
     await presenter.keyboard.press('Space')
 

@@ -15,9 +15,14 @@ async function existsOnServer(url: string): Promise<boolean> {
 /** Vite reports a transform error before the browser reports the failed import. */
 let hasServerError = false
 
-/** Reloads the page, unless the failure was a server error. */
+let isWaitingForServer = false
+
+/** Reloads the page, unless the failure was a server error. Waits for a stopped server, or the slide would be gone. */
 export function reloadAfterDroppedRequest(): void {
-  if (!hasServerError) globalThis.podiumDropped?.()
+  if (hasServerError || isWaitingForServer) return
+
+  isWaitingForServer = true
+  void existsOnServer(location.href).then(() => globalThis.podiumDropped?.())
 }
 
 /**

@@ -302,7 +302,7 @@ describe('two browsers and the dev server', () => {
   })
 
   it('resumes at the presenter’s step when the server restarts, even if a slide was still loading', async () => {
-    const release = await holdSlide(15)
+    const release = await holdSlide(30)
     await reload(presenter)
     await talk.end()
     await Promise.all([presenter.waitForEvent('requestfailed'), release()])

@@ -23,7 +23,8 @@ export const ClusterView = defineComponent({
   setup(props, { expose }) {
     const root = shallowRef<HTMLElement>()
     const motion = createTransitionPlayer()
-    const first = renderDrawingMarkup(props.drawing)
+    const firstDrawing = props.drawing
+    const firstMarkup = renderDrawingMarkup(firstDrawing)
     const mounted = new Map<StepDrawing, MountedDrawing>()
     let previous: MountedDrawing | undefined
 
@@ -41,23 +42,19 @@ export const ClusterView = defineComponent({
         mounted.set(drawing, (neighbour = mountDrawing(root.value!, drawing, neighbour, 'earlier')))
     }
 
-    watch(
-      () => props.drawing,
-      (now, before) => {
-        motion.stop()
-        const old = mounted.get(before)!
-        if (!mounted.has(now)) mountAll(props.sequence?.includes(now) ? props.sequence : [now], old)
-        showDrawing(mounted.get(now)!, old)
+    function replaceDrawing(now: StepDrawing, before: StepDrawing) {
+      motion.stop()
+      const old = mounted.get(before)!
+      if (!mounted.has(now)) mountAll(props.sequence?.includes(now) ? props.sequence : [now], old)
+      showDrawing(mounted.get(now)!, old)
 
-        // A changed scene can have another layout, so its step starts from its own previous one.
-        const transition = props.wayTo?.(now, before)
-        const ownPrevious = props.sequence?.[props.sequence.indexOf(now) - 1]
-        const start = (transition === 'messages' && ownPrevious && mounted.get(ownPrevious)) || old
-        previous = transition === 'messages' ? start : undefined
-        motion.start(start, mounted.get(now)!, transition)
-      },
-      { flush: 'post' },
-    )
+      // A changed scene can have another layout, so its step starts from its own previous one.
+      const transition = props.wayTo?.(now, before)
+      const ownPrevious = props.sequence?.[props.sequence.indexOf(now) - 1]
+      const start = (transition === 'messages' && ownPrevious && mounted.get(ownPrevious)) || old
+      previous = transition === 'messages' ? start : undefined
+      motion.start(start, mounted.get(now)!, transition)
+    }
 
     /** Replays the last step, `slowness` times slower. */
     function again(slowness: number) {
@@ -73,7 +70,11 @@ export const ClusterView = defineComponent({
     expose({ again, open })
 
     onMounted(() => {
-      mounted.set(props.drawing, adoptDrawing(root.value!, props.drawing))
+      mounted.set(firstDrawing, adoptDrawing(root.value!, firstDrawing))
+      // A sibling's setup can change the drawing between the first render and this hook.
+      if (props.drawing !== firstDrawing) replaceDrawing(props.drawing, firstDrawing)
+      watch(() => props.drawing, replaceDrawing, { flush: 'post' })
+
       watch(
         () => props.sequence,
         (sequence, _, onCleanup) => {
@@ -97,7 +98,7 @@ export const ClusterView = defineComponent({
         'role': 'img',
         'aria-label': props.drawing.altText || props.drawing.caption,
         'style': { width: `${VIEW_SIZE.width}px`, height: `${VIEW_SIZE.height}px` },
-        'innerHTML': first,
+        'innerHTML': firstMarkup,
       })
   },
 })

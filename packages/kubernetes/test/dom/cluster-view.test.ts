@@ -2,6 +2,7 @@ import type { StepDrawing } from '../../src/view/draw/drawing-pieces.ts'
 import { mount } from '@vue/test-utils'
 import fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { defineComponent, h, nextTick, shallowRef } from 'vue'
 import { ClusterView } from '../../src/view/ClusterView.ts'
 import { createPiece, renderPiece } from '../../src/view/draw/drawing-pieces.ts'
 import { createText } from '../../src/view/draw/shapes.ts'
@@ -50,6 +51,23 @@ it('renders user input as text and in order, regardless of earlier or preloaded 
       },
     ),
   )
+})
+
+it('shows a drawing that replaced the first one before it was mounted', async () => {
+  const drawing = shallowRef(createDrawing(new Map([['a', 'changed']])))
+  const Controls = defineComponent(() => {
+    drawing.value = createDrawing(new Map([['a', 'original']]))
+    return () => null
+  })
+  const Scene = defineComponent(() => () => [h(ClusterView, { drawing: drawing.value }), h(Controls)])
+  const isShown = shallowRef(false)
+  const wrapper = mount(defineComponent(() => () => h('div', isShown.value ? h(Scene) : [])))
+
+  isShown.value = true
+  await nextTick()
+
+  expect(wrapper.findAll('[data-part]:not([data-away])').map(part => part.text())).toEqual(['original'])
+  wrapper.unmount()
 })
 
 it('plays a step of a changed scene from that scene’s previous step', async () => {

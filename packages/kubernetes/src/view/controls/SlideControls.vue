@@ -4,7 +4,17 @@ import type { ControlledScene } from '../scene-registry.ts'
 import type { PanelStatus } from './control-panel.ts'
 import type { DrawnChange } from './draw-change.ts'
 import type { ControlsOptions, ControlState } from './types.ts'
-import { computed, onMounted, onUnmounted, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue'
+import {
+  computed,
+  onBeforeUnmount,
+  onMounted,
+  onUnmounted,
+  ref,
+  shallowRef,
+  useTemplateRef,
+  watch,
+  watchEffect,
+} from 'vue'
 import { getMessages } from '#client/messages'
 import { startTypeAhead } from '../../live/ui/type-ahead.ts'
 import { isRefusal, mountControlPanel, renderControlPanel } from './control-panel.ts'
@@ -108,6 +118,9 @@ watchEffect(() => {
   const changed = drawings && { drawings, step: step.value, go }
   emit('update', isOpen.value ? { changed } : undefined)
 })
+
+// Otherwise the scene would show the changes again when it returns from the terminal.
+onBeforeUnmount(() => emit('update', undefined))
 
 watchEffect(() => panel.value?.update(state.value ?? []))
 watchEffect(() => panel.value?.setStatus(status.value))

@@ -49,7 +49,7 @@ export default defineScene<SchedulingInput>({
 
   script(input, show, warn) {
     const [first, ...others] = shortenPodNames(recordScheduling(input, warn))
-    const firstSteps = explainFirstPod(first!, input.points)
+    const firstSteps = explainFirstPod(first!, input.points ?? true)
     const isShortForm = input.kind === 'short'
     const steps = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm))]
 

@@ -11,6 +11,7 @@ import { isObject } from '../../scenes/field-filters.ts'
 import { createInputError, readBoolean, readFields, readInteger } from '../../scenes/input.ts'
 import { readShortNode, rejectReplicas, splitNodes } from './cluster-input.ts'
 import { readDocuments, selectKinds } from './document-input.ts'
+import { readOptional } from './field-input.ts'
 import { readListedWorkloads, selectsPod } from './listed-workloads-input.ts'
 import { readNodeManifest } from './manifest-input.ts'
 import { readPriorityClass } from './priority-input.ts'
@@ -27,8 +28,8 @@ export interface InputPod extends Located<Pod> {
 }
 
 export interface SchedulingInput extends Omit<Workload, 'replicas'> {
-  /** If false, and free resources alone explain the choice, the other scores are left out. */
-  points: boolean
+  /** True shows every score. False shows only free resources, if they explain the choice. Undefined if it is not set. */
+  points?: boolean
   podPath: string
   /** The display name of each pod to schedule. */
   replicaNames: string[]
@@ -93,7 +94,7 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
 
   return {
     ...workload,
-    points: readBoolean(fields.points, true),
+    points: readOptional(fields.points, field => readBoolean(field, true)),
     podPath: document.path,
     replicaNames,
     nodes,

@@ -33,7 +33,6 @@ const HARMLESS_KINDS = [
   'Secret',
   'Service',
   'ServiceAccount',
-  'StorageClass',
 ]
 
 function flatten(input: InputValue): InputDocument[] {

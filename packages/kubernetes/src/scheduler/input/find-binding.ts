@@ -6,6 +6,11 @@ export interface StrippedDocument {
   value: unknown
 }
 
+export interface ClaimBinding<T = StrippedDocument> {
+  claim?: T
+  volume?: T
+}
+
 /** Unlike `getField`, this accepts any shape, since the manifest may have nothing to do with the pod. */
 export function findValue({ value }: StrippedDocument, ...names: string[]): unknown {
   return names.reduce((parent, name) => (isObject(parent) ? parent[name] : undefined), value)
@@ -16,7 +21,7 @@ export function findBinding<T extends StrippedDocument>(
   name: unknown,
   namespace: unknown,
   documents: readonly T[],
-): { claim?: T; volume?: T } {
+): ClaimBinding<T> {
   const isClaim = (reference: unknown): boolean =>
     isObject(reference) &&
     reference.name === name &&

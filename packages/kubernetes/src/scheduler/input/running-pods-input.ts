@@ -1,5 +1,5 @@
 /** Reads the `pods` prop, and selects the pods that occupy one of the input's nodes. */
-import type { Pod } from '#cluster/objects'
+import type { Node, Pod } from '#cluster/objects'
 import type { InputValue } from '../../scenes/input.ts'
 import type { InputDocument } from './document-input.ts'
 import type { InputWarn } from './input-warn.ts'
@@ -7,8 +7,10 @@ import type { PriorityClass } from './priority-input.ts'
 import { createInputError, readString } from '../../scenes/input.ts'
 import { readShortRunningPod } from './cluster-input.ts'
 import { getField, readOptional } from './field-input.ts'
+import { matchTolerations } from './listed-tolerations.ts'
 import { readIdentity, readPodTemplate } from './manifest-input.ts'
 import { isFinishedPod, MAX_RUNNING_PODS } from './scheduling-fields.ts'
+import { omitSpecFields } from './strip-scheduler-prop.ts'
 
 /** An object with the path of the input that describes it. */
 export interface Located<T> {
@@ -16,18 +18,24 @@ export interface Located<T> {
   path: string
 }
 
+export interface ListedPod extends Located<Pod> {
+  /** Whether its node has a NoExecute taint that it doesn't tolerate. A short form has no tolerations, and stays. */
+  isEvicted?: boolean
+}
+
 /** @throws SceneInputError */
 export function readRunningPods(
   documents: readonly InputDocument[],
-  nodeNames: readonly string[],
+  nodes: readonly Node[],
   classes: readonly PriorityClass[],
   warn: InputWarn,
-): Located<Pod>[] {
+): ListedPod[] {
+  const findNode = (pod: InputDocument) => nodes.find(({ metadata }) => metadata.name === readNodeName(pod))
   const active = documents.filter(pod => !isFinishedPod(pod.value))
 
   const pending = active.filter(pod => !readNodeName(pod))
-  const running = active.filter(pod => nodeNames.includes(readNodeName(pod)))
-  const elsewhere = active.filter(pod => readNodeName(pod) && !nodeNames.includes(readNodeName(pod)))
+  const running = active.filter(findNode)
+  const elsewhere = active.filter(pod => readNodeName(pod) && !findNode(pod))
 
   if (running.length > MAX_RUNNING_PODS) {
     const problem = `expected at most ${MAX_RUNNING_PODS} running pods, but got ${running.length}`
@@ -36,10 +44,11 @@ export function readRunningPods(
   warnAboutOmitted(pending, () => 'it has no node yet', warn)
   warnAboutOmitted(elsewhere, pod => `its node ${readNodeName(pod)} is not in "nodes"`, warn)
 
-  return running.map(input => ({
-    object: input.kind ? readPodManifest(input, classes, warn) : readShortRunningPod(input, warn),
-    path: input.path,
-  }))
+  return running.map(input =>
+    input.kind
+      ? readPodManifest(input, findNode(input)!, classes, warn)
+      : { object: readShortRunningPod(input, warn), path: input.path },
+  )
 }
 
 /** Returns `''` for a pod that has no node. */
@@ -66,22 +75,32 @@ function warnAboutOmitted(
   )
 }
 
-function readPodManifest(input: InputDocument, classes: readonly PriorityClass[], warn: InputWarn): Pod {
+function readPodManifest(
+  input: InputDocument,
+  node: Node,
+  classes: readonly PriorityClass[],
+  warn: InputWarn,
+): ListedPod {
   // The API server has already merged a running pod's matchLabelKeys into its selectors.
   const warnUnlessMerged: InputWarn = (path, message, ignored) => {
     if (!path.endsWith('LabelKeys')) warn(path, message, ignored)
   }
-  const pod = readPodTemplate(input, readIdentity(input), classes, warnUnlessMerged)
+
+  // Hashed tolerations would fail the template's validation.
+  const { tolerations, isEvicted } = matchTolerations(input, node)
+  const template = { ...input, value: omitSpecFields(input.value, ['tolerations']) }
+  const pod = readPodTemplate(template, readIdentity(input), classes, warnUnlessMerged)
 
   const deletion = getField(input, 'metadata', 'deletionTimestamp')
-  if (deletion.value)
+  if (deletion.value && !isEvicted)
     warn(deletion.path, `the pod ${pod.metadata.name} is terminating, but counts as running here`, 'deletionTimestamp')
 
-  return {
+  const object = {
     ...pod,
-    spec: { ...pod.spec, nodeName: readNodeName(input) },
+    spec: { ...pod.spec, nodeName: readNodeName(input), tolerations },
     status: { startTime: readOptional(getField(input, 'status', 'startTime'), readTime) },
   }
+  return { object, path: input.path, isEvicted }
 }
 
 function readTime(input: InputValue): string {

@@ -16,6 +16,11 @@ import {
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
 
+export const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror'
+/** Deprecated, but it still overrides `storageClassName`. */
+export const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
+export const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
+
 export const MAX_NODES = 50
 /** Further replicas aren't scheduled. */
 export const MAX_REPLICAS = 5
@@ -23,7 +28,7 @@ export const MAX_REPLICAS = 5
 export const MAX_RUNNING_PODS = 300
 
 export const WORKLOAD_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']
-export const STORAGE_KINDS = ['PersistentVolume', 'PersistentVolumeClaim']
+export const STORAGE_KINDS = ['PersistentVolume', 'PersistentVolumeClaim', 'StorageClass']
 /** What `pod` can be. Beside a kind of an earlier group, a later one is ignored, as in earlier releases. */
 export const SCHEDULED_KINDS = [['Pod', 'Deployment'], ['StatefulSet'], ['DaemonSet', 'ReplicaSet']]
 
@@ -91,6 +96,16 @@ function keepPodImage(image: unknown): unknown {
 
 function keepHostIp(address: unknown): unknown {
   return address === '0.0.0.0' || address === '' ? address : keepDigest(address)
+}
+
+/** An empty string has a meaning of its own, such as any key or no class. YAML reads an unquoted `true` as a boolean. */
+export function keepDigestUnlessEmpty(value: unknown): unknown {
+  if (value === '') return value
+  return keepDigest(typeof value === 'object' ? value : String(value))
+}
+
+function keepAnnotation(name: string, filter: FieldFilter): FieldFilter {
+  return value => (isObject(value) && typeof value[name] === 'string' ? { [name]: filter(value[name]) } : undefined)
 }
 
 const keepStrings = keepEach(keepScalar)
@@ -185,14 +200,32 @@ const keepStatefulSet = keepWorkload({
   volumeClaimTemplates: keepEach(redact),
 })
 
-/** The rules that placed a running pod no longer matter, except for its affinity to other pods. */
+const keepHashedToleration = keepFields({
+  ...keepScalars('operator', 'effect', 'tolerationSeconds'),
+  key: keepDigestUnlessEmpty,
+  value: keepDigestUnlessEmpty,
+})
+
+function keepNoExecuteTolerations(tolerations: unknown): unknown {
+  return [tolerations]
+    .flat()
+    .filter(toleration => isObject(toleration) && (!toleration.effect || toleration.effect === 'NoExecute'))
+    .map(keepHashedToleration)
+}
+
+/** Of the rules that placed a running pod, only its affinity to other pods and what prevents its eviction matter. */
 const keepActivePod = keepFields({
-  metadata: keepFields({ ...POD_METADATA, deletionTimestamp: redact }),
+  metadata: keepFields({
+    ...POD_METADATA,
+    annotations: keepAnnotation(MIRROR_ANNOTATION, redact),
+    deletionTimestamp: redact,
+  }),
   spec: keepFields({
     ...POD_SPEC,
     containers: keepEach(keepFields(CONTAINER)),
     initContainers: keepEach(keepFields(CONTAINER)),
     affinity: keepFields(POD_AFFINITIES),
+    tolerations: keepNoExecuteTolerations,
   }),
   status: keepFields(keepScalars('phase', 'startTime')),
 })
@@ -241,23 +274,42 @@ const ZONE_LABELS = ['topology.kubernetes.io', 'failure-domain.beta.kubernetes.i
   `${prefix}/region`,
 ])
 
-const keepClaimName = keepFields({ name: keepDigest, namespace: keepDigest })
+const CLAIM_NAME = { name: keepDigest, namespace: keepDigest }
+const STORAGE_SPEC = { accessModes: keepStrings, storageClassName: keepDigestUnlessEmpty, volumeMode: keepScalar }
+
+const keepSize = keepFields({ storage: keepScalar })
+const keepClassAnnotation = keepAnnotation(CLASS_ANNOTATION, keepDigestUnlessEmpty)
 const keepVolume = keepFields(
   {
     metadata: keepFields({
       name: keepDigest,
+      annotations: keepClassAnnotation,
       labels: keepFields(Object.fromEntries(ZONE_LABELS.map(key => [key, redact]))),
     }),
     spec: keepFields(
-      { claimRef: keepClaimName, nodeAffinity: keepOnlyFields({ required: keepNodeSelector }) },
+      {
+        ...STORAGE_SPEC,
+        capacity: keepSize,
+        claimRef: keepFields(CLAIM_NAME),
+        nodeAffinity: keepOnlyFields({ required: keepNodeSelector }),
+      },
       isMisplaced,
     ),
   },
   isMisplaced,
 )
 const keepClaim = keepFields({
-  metadata: keepClaimName,
-  spec: keepFields({ volumeName: name => (name === '' ? name : keepDigest(name)), accessModes: keepStrings }),
+  metadata: keepFields({ ...CLAIM_NAME, annotations: keepClassAnnotation }),
+  spec: keepFields({
+    ...STORAGE_SPEC,
+    volumeName: keepDigestUnlessEmpty,
+    resources: keepFields({ requests: keepSize }),
+  }),
+})
+const keepStorageClass = keepFields({
+  metadata: keepFields({ name: keepDigest }),
+  provisioner: name => (name === NO_PROVISIONER ? name : redact(name)),
+  volumeBindingMode: keepScalar,
 })
 
 /** Keeps only whether there is a status, which shows that the object comes from a cluster. */
@@ -274,6 +326,7 @@ const SHARED_MANIFESTS = {
   PriorityClass: keepPriorityClass,
   PersistentVolume: keepVolume,
   PersistentVolumeClaim: keepClaim,
+  StorageClass: keepStorageClass,
 }
 
 const SHORT_POD = { ...keepScalars('name', 'priority'), labels: keepMap }

@@ -4,7 +4,7 @@ import type { InputValue } from '../../scenes/input.ts'
 import type { InputDocument } from './document-input.ts'
 import type { InputWarn } from './input-warn.ts'
 import type { ListedWorkload } from './listed-workloads-input.ts'
-import type { Located } from './running-pods-input.ts'
+import type { ListedPod, Located } from './running-pods-input.ts'
 import type { Workload } from './workload-input.ts'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { isObject } from '../../scenes/field-filters.ts'
@@ -36,6 +36,10 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   nodes: Located<Node>[]
   /** The pods that already run. */
   pods: InputPod[]
+  /** The listed pods that a NoExecute taint evicts before the scene starts. */
+  evictedPods: InputPod[]
+  /** Whether the listed pods that `selector` matches are replicas. A Deployment manifest starts a new rollout instead. */
+  ownsListedPods: boolean
   /** Their replicas are placed before the scene starts. */
   workloads: ListedWorkload[]
   warnings: Parameters<InputWarn>[]
@@ -74,19 +78,23 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   const selected = selectKinds(omitAppliedControllers(runningDocuments), ['Pod', ...WORKLOAD_KINDS], warn)
   const running = readRunningPods(
     selected.filter(({ kind = 'Pod' }) => kind === 'Pod'),
-    nodeNames,
+    nodes.map(({ object }) => object),
     classes,
     warn,
   )
-  const workloads = readListedWorkloads(selected, { ...workload, replicas }, { classes, documents }, warn)
 
-  const listed = omitScheduledPod(running, workload, warn).map((pod): InputPod => ({ ...pod, origin: 'pods' }))
+  // A workload replaces its evicted pods.
+  const remaining = selected.filter(({ path }) => !running.some(pod => pod.isEvicted && pod.path === path))
+  const workloads = readListedWorkloads(remaining, { ...workload, replicas }, { classes, documents }, warn)
+
+  const listed = omitScheduledPod(running, workload, warn).map(pod => ({ ...pod, origin: 'pods' as const }))
+  const staying = listed.filter(pod => !pod.isEvicted)
   const replicaNames = nameReplicas({ ...workload, replicas }, listed, message =>
     warn(`${document.path}.spec.replicas`, message),
   )
 
   // A Deployment's pods are spread whether or not they have a Service.
-  const others = [...listed.map(({ object }) => object), ...workloads.map(({ pod }) => pod)]
+  const others = [...staying.map(({ object }) => object), ...workloads.map(({ pod }) => pod)]
   if (workload.kind === 'Pod' && others.some(other => mayShareService(workload.pod, other))) {
     for (const { path } of listKind('Service'))
       warn(path, "the Service is ignored, so its pods aren't spread", 'Service')
@@ -98,10 +106,16 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
     podPath: document.path,
     replicaNames,
     nodes,
-    pods: [...loads, ...listed],
+    pods: [...loads, ...staying],
+    evictedPods: listed.filter(pod => pod.isEvicted),
+    ownsListedPods: workload.kind !== 'Deployment',
     workloads,
     warnings,
   }
+}
+
+export function isListedReplica(input: SchedulingInput, { object, origin }: InputPod): boolean {
+  return input.ownsListedPods && origin === 'pods' && selectsPod(input, object.metadata)
 }
 
 /** The controls set `shownReplicas` to schedule a short form like a Deployment, under the names that it already has. */
@@ -110,7 +124,7 @@ function readReplicatedInput({ shownReplicas, ...fields }: Record<string, unknow
   const input = readSchedulingInput(fields)
   if (input.kind !== 'short') return input
 
-  const takenNames = input.pods.map(({ object }) => object.metadata.name!)
+  const takenNames = [...input.pods, ...input.evictedPods].map(({ object }) => object.metadata.name!)
   return {
     ...input,
     kind: 'Deployment',
@@ -149,13 +163,14 @@ function selectWorkload(input: InputValue, documents: readonly InputDocument[], 
 }
 
 /** A Deployment's replicas are added to the running pods. Other workloads create only those that are missing. */
-function nameReplicas(workload: Workload, running: readonly Located<Pod>[], warn: (message: string) => void): string[] {
+function nameReplicas(workload: Workload, listed: readonly ListedPod[], warn: (message: string) => void): string[] {
   const {
     kind,
     pod: { metadata },
     selector,
     replicas,
   } = workload
+  const running = listed.filter(pod => !pod.isEvicted)
   const adopted = kind === 'ReplicaSet' ? running.filter(({ object }) => selectsPod(workload, object.metadata)) : []
   const members = kind === 'StatefulSet' ? listMembers(running, metadata, selector!) : []
   const missing = replicas - adopted.length - members.filter(member => getOrdinal(member, metadata)! < replicas).length
@@ -166,7 +181,8 @@ function nameReplicas(workload: Workload, running: readonly Located<Pod>[], warn
 
   // A DaemonSet uses as many of the names as it has nodes.
   const count = kind === 'DaemonSet' ? MAX_REPLICAS : Math.min(Math.max(missing, 1), MAX_REPLICAS)
-  const takenNames = running
+  // Only a StatefulSet reuses the name of an evicted pod.
+  const takenNames = (kind === 'StatefulSet' ? running : listed)
     .filter(({ object }) => object.metadata.namespace === metadata.namespace)
     .map(({ object }) => object.metadata.name!)
   const firstName = kind === 'StatefulSet' ? `${metadata.name}-0` : metadata.name!
@@ -195,11 +211,7 @@ function readNodeList(input: InputValue, warn: InputWarn): { nodes: Located<Node
 }
 
 /** A Pod that was copied from a cluster is in that cluster's list of pods too. */
-function omitScheduledPod(
-  pods: Located<Pod>[],
-  { kind, pod }: Omit<Workload, 'replicas'>,
-  warn: InputWarn,
-): Located<Pod>[] {
+function omitScheduledPod(pods: ListedPod[], { kind, pod }: Omit<Workload, 'replicas'>, warn: InputWarn): ListedPod[] {
   const { name, namespace } = pod.metadata
   const same = pods.find(({ object }) => object.metadata.name === name && object.metadata.namespace === namespace)
   if (kind !== 'Pod' || !same) return pods

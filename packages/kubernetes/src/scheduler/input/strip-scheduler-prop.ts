@@ -1,15 +1,26 @@
 /** Removes what scheduling doesn't read from the props of `<SchedulerDecision>`, so that a site doesn't publish it. */
-import type { StrippedDocument } from './find-binding.ts'
+import type { ClaimBinding, StrippedDocument } from './find-binding.ts'
 import type { PropFilters } from './scheduling-fields.ts'
 import { LineCounter, parseAllDocuments } from 'yaml'
 import { isObject, keepScalar, redact } from '../../scenes/field-filters.ts'
 import { removeIndent } from '../../scenes/remove-indent.ts'
 import { findBinding, findValue } from './find-binding.ts'
+import { matchClaim } from './match-claim.ts'
 import { findScheduledKinds, SCHEDULED_KINDS, SCHEDULING_FIELDS, STORAGE_KINDS } from './scheduling-fields.ts'
 
 export const MAX_YAML_LENGTH = 2_000_000
 /** A list of strings, each with several documents, each a List. YAML aliases could nest lists without end. */
 const MAX_DEPTH = 3
+
+/** The fields of a spec that only `matchClaim` reads. */
+const COMPARED_FIELDS = ['capacity', 'resources', 'storageClassName', 'volumeMode']
+
+interface UsedStorage {
+  /** The pods' claims, and the volumes that they are bound to. */
+  mounted: ReadonlySet<unknown>
+  /** What decides whether a claim stays unbound. */
+  compared: ReadonlySet<unknown>
+}
 
 /** Returns the only document, or a list of them. Invalid text becomes a `yamlError`, which doesn't quote it. */
 function parseYaml(text: string): unknown {
@@ -80,25 +91,41 @@ export function stripSchedulerProp(prop: string, value: unknown): unknown {
   return stripEntry(value, { ...filters, manifests }, 0)
 }
 
-function listUsedStorage(workload: StrippedDocument, documents: readonly StrippedDocument[]): unknown[] {
+function listBindings(workload: StrippedDocument, documents: readonly StrippedDocument[]): ClaimBinding[] {
   const sources = findValue(workload, 'spec', 'volumes') ?? findValue(workload, 'spec', 'template', 'spec', 'volumes')
   const namespace = findValue(workload, 'metadata', 'namespace') || 'default'
 
   return [sources].flat().flatMap(value => {
     const name = findValue({ value }, 'persistentVolumeClaim', 'claimName')
-    if (name === undefined) return []
-
-    const { claim, volume } = findBinding(name, namespace, documents)
-    return [claim?.value, volume?.value]
+    return name === undefined ? [] : findBinding(name, namespace, documents)
   })
 }
 
-function stripUnusedStorage(value: unknown, used: ReadonlySet<unknown>): unknown {
+function findUsedStorage(documents: readonly StrippedDocument[]): UsedStorage {
+  const bindings = documents.flatMap(document => listBindings(document, documents))
+  const compared = bindings.flatMap(binding => matchClaim(binding, documents).compared)
+
+  return {
+    mounted: new Set(bindings.flatMap(({ claim, volume }) => [claim?.value, volume?.value])),
+    compared: new Set(compared.map(({ value }) => value)),
+  }
+}
+
+function stripUnusedStorage(value: unknown, used: UsedStorage): unknown {
   if (Array.isArray(value)) return value.map(item => stripUnusedStorage(item, used))
   if (!isObject(value)) return value
   if (value.items) return { items: stripUnusedStorage(value.items, used) }
+  if (!STORAGE_KINDS.includes(value.kind as string)) return value
 
-  return STORAGE_KINDS.includes(value.kind as string) && !used.has(value) ? { kind: value.kind } : value
+  if (used.mounted.has(value)) return used.compared.has(value) ? value : omitSpecFields(value, COMPARED_FIELDS)
+  return used.compared.has(value) ? omitSpecFields(value, ['nodeAffinity']) : { kind: value.kind }
+}
+
+export function omitSpecFields(manifest: unknown, names: readonly string[]): unknown {
+  if (!isObject(manifest) || !isObject(manifest.spec)) return manifest
+
+  const kept = Object.entries(manifest.spec).filter(([name]) => !names.includes(name))
+  return { ...manifest, spec: Object.fromEntries(kept) }
 }
 
 /** Strips all props together, since a pod in one can use a volume in another. An unused one keeps only its kind. */
@@ -110,8 +137,7 @@ export function stripSchedulerInput(input: object): Record<string, unknown> {
   // A symbol stands for a variable, whose pod may use any volume.
   if (podEntries.some(([, value]) => typeof value === 'symbol')) return stripped
 
-  const documents = listDocuments([stripped.pod, stripped.pods])
-  const used = new Set(documents.flatMap(document => listUsedStorage(document, documents)))
+  const used = findUsedStorage(listDocuments([stripped.pod, stripped.pods]))
   for (const [prop] of podEntries) stripped[prop] = stripUnusedStorage(stripped[prop], used)
 
   return stripped

@@ -7,24 +7,40 @@ import { readOrIgnore } from './document-input.ts'
 import { getField, readOptional } from './field-input.ts'
 import { findBinding, findValue } from './find-binding.ts'
 import { rejectMisplacedFields } from './manifest-input.ts'
+import { matchClaim } from './match-claim.ts'
 import { readNodeSelector } from './placement-input.ts'
 import { listItems } from './unmodelled-scheduling.ts'
 
 const CLAIM = 'persistentVolumeClaim'
 const SINGLE_POD = 'ReadWriteOncePod'
 
-/** Returns the node affinity of each bound volume that has one, and warns about the claims that it can't follow. */
-export function readVolumeAffinities(
+export interface PodVolumes {
+  /** The node affinity of each bound volume that has one. */
+  volumes: NodeSelector[]
+  /** Whether a claim gets no volume, which keeps the pod Pending. */
+  hasUnboundClaim?: boolean
+}
+
+/** Warns about the claims that it can't follow. */
+export function readVolumes(
   spec: InputValue,
   namespace: string,
   documents: readonly InputDocument[],
   warn: InputWarn,
-): NodeSelector[] {
-  const sources = listItems(getField(spec, 'volumes')).filter(source => findValue(source, CLAIM) !== undefined)
+): PodVolumes {
+  const bindings = listItems(getField(spec, 'volumes'))
+    .filter(source => findValue(source, CLAIM) !== undefined)
+    .map(source => ({
+      ...findBinding(findValue(source, CLAIM, 'claimName'), namespace, documents),
+      path: `${source.path}.${CLAIM}`,
+    }))
 
-  return sources.flatMap(source => {
-    const path = `${source.path}.${CLAIM}`
-    const { claim, volume } = findBinding(findValue(source, CLAIM, 'claimName'), namespace, documents)
+  // The scheduler then checks no node, so the other claims can't change the result.
+  const isScheduled = !findValue(spec, 'nodeName')
+  if (isScheduled && bindings.some(binding => matchClaim(binding, documents).staysUnbound))
+    return { volumes: [], hasUnboundClaim: true }
+
+  const volumes = bindings.flatMap(({ claim, volume, path }) => {
     if (!claim || !volume) {
       warn(
         path,
@@ -38,11 +54,12 @@ export function readVolumeAffinities(
       warn(claim.path, `${SINGLE_POD} isn't modelled, so several pods can use this claim`, SINGLE_POD)
 
     const affinity = readOrIgnore(volume, warn, () => readAffinity(volume, warn))
-    if (!affinity || !findValue(spec, 'nodeName')) return affinity ?? []
+    if (!affinity || isScheduled) return affinity ?? []
 
     warn(path, "with nodeName, the volume is checked only when it is mounted, which isn't modelled", CLAIM)
     return []
   })
+  return { volumes }
 }
 
 function readAffinity(volume: InputDocument, warn: InputWarn): NodeSelector | undefined {

@@ -1,8 +1,9 @@
 /** Reads a short form, a Pod, or a workload with its pod template. */
-import type { LabelSelector, NodeSelector, Pod } from '#cluster/objects'
+import type { LabelSelector, Pod } from '#cluster/objects'
 import type { InputDocument } from './document-input.ts'
 import type { InputWarn } from './input-warn.ts'
 import type { PriorityClass } from './priority-input.ts'
+import type { PodVolumes } from './volume-input.ts'
 import { createInputError, readInteger, readString } from '../../scenes/input.ts'
 import { readShortPod } from './cluster-input.ts'
 import { getField, readOptional } from './field-input.ts'
@@ -11,17 +12,15 @@ import { DEFAULT_POD_NAME } from './replica-names.ts'
 import { readStatefulSetFields } from './stateful-set-input.ts'
 import { readLabelSelector } from './topology-input.ts'
 import { warnAboutUnmodelledFields } from './unmodelled-scheduling.ts'
-import { readVolumeAffinities } from './volume-input.ts'
+import { readVolumes } from './volume-input.ts'
 
-export interface Workload {
+export interface Workload extends PodVolumes {
   /** How `pod` was written. The short form has a second replica, which only illustrates the first one's effect. */
   kind: 'short' | 'Pod' | 'Deployment' | 'ReplicaSet' | 'StatefulSet' | 'DaemonSet'
   /** The pod, or the template with the workload's name. */
   pod: Pod
   /** Undefined for a Pod, which has no controller. */
   selector?: LabelSelector
-  /** The node affinity of each of the pod's bound volumes. */
-  volumes: NodeSelector[]
   replicas: number
   /** Whether a replica is created only once the one before it runs, as a StatefulSet does by default. */
   isOrdered?: boolean
@@ -49,14 +48,14 @@ export function readWorkload(input: InputDocument, { classes, documents }: Refer
   const nodeName = getField(spec, 'nodeName')
   if (nodeName.value) pod.spec.nodeName = readString(nodeName)
 
-  const volumes = readVolumeAffinities(spec, pod.metadata.namespace!, documents, warn)
-  if (input.kind === 'Pod') return { kind: 'Pod', pod, volumes, replicas: 1 }
+  const storage = readVolumes(spec, pod.metadata.namespace!, documents, warn)
+  if (input.kind === 'Pod') return { kind: 'Pod', pod, ...storage, replicas: 1 }
 
   const selector = getField(input, 'spec', 'selector')
   if (selector.value === undefined) throw createInputError(selector, "add matchLabels with the template's labels")
 
   const replicas = readOptional(getField(input, 'spec', 'replicas'), count => readInteger(count, 0, 2 ** 31 - 1)) ?? 1
-  const workload = { pod, selector: readLabelSelector(selector), volumes, replicas }
+  const workload = { pod, selector: readLabelSelector(selector), ...storage, replicas }
   if (input.kind !== 'StatefulSet') return { kind: input.kind as Workload['kind'], ...workload }
 
   return { kind: 'StatefulSet', ...workload, ...readStatefulSetFields(input, pod.metadata.name!, warn) }

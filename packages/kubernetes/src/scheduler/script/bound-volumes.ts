@@ -1,4 +1,4 @@
-/** Builds a claim and a volume for each node affinity, since the input keeps nothing else of them. */
+/** Builds a claim and a volume for each node affinity, or a claim without a volume. The input keeps nothing else. */
 import type { Pod } from '#cluster/objects'
 import type { RelatedObjects } from '#cluster/scheduler'
 import type { Workload } from '../input/workload-input.ts'
@@ -8,20 +8,27 @@ interface BoundVolumes extends Required<Pick<RelatedObjects, 'claims' | 'volumes
   sources: Pod['spec']['volumes']
 }
 
+const UNBOUND_CLAIM = 'unbound'
 const SIZE = { storage: '1Gi' }
 const ACCESS_MODES = ['ReadWriteMany']
 
-export function buildVolumes({ pod, volumes }: Pick<Workload, 'pod' | 'volumes'>): BoundVolumes {
+export function buildVolumes({
+  pod,
+  volumes,
+  hasUnboundClaim,
+}: Pick<Workload, 'pod' | 'volumes' | 'hasUnboundClaim'>): BoundVolumes {
   const names = volumes.map((_, index) => `volume-${index}`)
+  const claimNames = hasUnboundClaim ? [...names, UNBOUND_CLAIM] : names
+  const sources = claimNames.map(name => ({ name, persistentVolumeClaim: { claimName: name } }))
 
   return {
-    sources: names.length > 0 ? names.map(name => ({ name, persistentVolumeClaim: { claimName: name } })) : undefined,
-    claims: names.map(name => ({
+    sources: sources.length > 0 ? sources : undefined,
+    claims: claimNames.map((name, index) => ({
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       metadata: { name, namespace: pod.metadata.namespace },
-      spec: { volumeName: name, accessModes: ACCESS_MODES, resources: { requests: SIZE } },
-      status: { phase: 'Bound' },
+      spec: { volumeName: names[index], accessModes: ACCESS_MODES, resources: { requests: SIZE } },
+      status: { phase: name === UNBOUND_CLAIM ? 'Pending' : 'Bound' },
     })),
     volumes: names.map((name, index) => ({
       apiVersion: 'v1',

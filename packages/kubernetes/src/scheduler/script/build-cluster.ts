@@ -2,7 +2,7 @@
  * Builds the cluster of `scheduler-decision` from its input. The kubelets are paused once their nodes have registered,
  * because they would report every node as healthy and reject or replace what the input says is running.
  */
-import type { KubernetesObject, Node, Pod } from '#cluster/objects'
+import type { KubernetesObject, Node, Pod, Toleration } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { Located } from '../input/running-pods-input.ts'
 import type { SchedulingInput } from '../input/scheduling-input.ts'
@@ -30,6 +30,7 @@ import { isCordoned, listConditions } from './node-conditions.ts'
 const DEPLOYMENT_NAME = 'web'
 /** Suffixes by `generateName`, so that objects have the same names as in the other scenes. */
 const GENERATED_NAMES = { 'web-': ['rwwm2'], 'web-5cc9cc9585-': WEB_POD_SUFFIXES }
+const HASH_LABEL = 'pod-template-hash'
 /** Long enough for the controllers to react. */
 const SETTLE_MS = 1000
 
@@ -73,6 +74,18 @@ export function startCluster(input: SchedulingInput): Simulation {
 export function addRunningPods(cluster: Simulation, input: SchedulingInput, pods: readonly Located<Pod>[]): void {
   for (const { object, path } of pods) blameRefusal(path, () => createRunningPod(cluster, object, input))
   if (pods.length > 0) pass(cluster, SETTLE_MS)
+}
+
+/** Default spreading counts the pods that the ReplicaSet selects, so a Deployment's replicas need its template's hash. */
+export function labelReplicas(cluster: Simulation, replicas: readonly Located<Pod>[]): void {
+  const replicaSet = list(cluster, 'replicasets').find(({ metadata }) => metadata.ownerReferences?.length)
+  if (!replicaSet) return
+
+  const labels = { [HASH_LABEL]: replicaSet.metadata.labels![HASH_LABEL] }
+  for (const { object } of replicas) {
+    const ownerReferences = buildOwnerReferences(findNode(cluster, object.spec.nodeName)!)
+    patch(cluster, object, { metadata: { labels, ownerReferences } })
+  }
 }
 
 /** Creates the Pod, or scales the workload up. Returns the new pod as soon as it exists. @throws SceneInputError */
@@ -193,26 +206,28 @@ function setNodeState(cluster: Simulation, node: Node): void {
   patch(cluster, node, { spec: { unschedulable: isCordoned(node), taints: node.spec!.taints } })
 }
 
+/** Without a controller, the workload would adopt a pod that has its labels, and then delete it. */
+function buildOwnerReferences({ metadata }: Node): Pod['metadata']['ownerReferences'] {
+  return [{ apiVersion: 'v1', kind: 'Node', name: metadata.name!, uid: metadata.uid!, controller: true }]
+}
+
+function tolerateNoExecuteTaints({ spec }: Node): Toleration[] | undefined {
+  return spec?.taints
+    ?.filter(({ effect }) => effect === 'NoExecute')
+    .map(({ key, effect }) => ({ key, effect, operator: 'Exists' }))
+}
+
 function createRunningPod(cluster: Simulation, pod: Pod, { kind }: SchedulingInput): void {
   const node = findNode(cluster, pod.spec.nodeName)!
-  const { name, uid } = node.metadata
-  const isAdoptable = kind === 'StatefulSet' || kind === 'ReplicaSet' || pod.metadata.labels?.['pod-template-hash']
+  const isAdoptable = kind === 'StatefulSet' || kind === 'ReplicaSet' || pod.metadata.labels?.[HASH_LABEL]
 
   create(cluster, {
     ...pod,
-    // Without a controller, the workload would adopt a pod that has its labels, and then delete it.
-    metadata: {
-      ...pod.metadata,
-      ownerReferences: isAdoptable
-        ? [{ apiVersion: 'v1', kind: 'Node', name: name!, uid: uid!, controller: true }]
-        : undefined,
-    },
+    metadata: { ...pod.metadata, ownerReferences: isAdoptable ? buildOwnerReferences(node) : undefined },
     spec: {
       ...withPriorityClass(pod.spec),
-      // It runs there, so it tolerates the taints that would evict it.
-      tolerations: node.spec?.taints
-        ?.filter(({ effect }) => effect === 'NoExecute')
-        .map(({ key, effect }) => ({ key, effect, operator: 'Exists' })),
+      // A short form has no such field, and stays where the author put it.
+      tolerations: pod.spec.tolerations ?? tolerateNoExecuteTaints(node),
       // A preempted pod can't wait for its paused kubelet.
       terminationGracePeriodSeconds: 0,
     },

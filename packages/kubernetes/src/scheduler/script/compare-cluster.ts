@@ -52,8 +52,9 @@ function compareAmounts({ object: node, path }: Located<Node>, { decision }: Sch
 }
 
 /** A short form's labels are often left out, so its author may expect others. */
-function compareSelectors({ pod, pods, podPath }: SchedulingInput, warn: Warn): void {
-  const allLabels = [pod, ...pods.map(({ object }) => object)].map(({ metadata }) => metadata.labels)
+function compareSelectors({ pod, pods, evictedPods, podPath }: SchedulingInput, warn: Warn): void {
+  const listed = [...pods, ...evictedPods].map(({ object }) => object)
+  const allLabels = [pod, ...listed].map(({ metadata }) => metadata.labels)
   const selectsNoPod = (selector?: LabelSelector) =>
     selector !== MATCH_NOTHING && !allLabels.some(labels => matchesSelector(compileLabelSelector(selector), labels))
   if (!listTopologyRules(pod.spec).some(rule => selectsNoPod(rule.labelSelector))) return

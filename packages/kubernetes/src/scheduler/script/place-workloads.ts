@@ -46,16 +46,17 @@ export function placeWorkloads(input: SchedulingInput, cluster: ClusterState, wa
     if (!first) continue
 
     const names = `${first.pod.metadata.name}${others.length > 0 ? ` +${others.length}` : ''}`
+    const fix = workload.hasUnboundClaim ? 'Add a volume that matches their claim' : 'Add nodes, or lower replicas'
     warn(
       workload.path,
-      `replicas that fit on no node are left out, and preempt nothing: ${names}. Add nodes, or lower replicas`,
+      `replicas that fit on no node are left out, and preempt nothing: ${names}. ${fix}`,
       `Pod ${names}`,
     )
   }
   return placed
 }
 
-/** The rules that placed it no longer matter, except for its affinity to other pods. */
+/** The rules that placed it no longer matter, except for its affinity to other pods and its tolerations. */
 function bindPod(pod: Pod, nodeName: string): Pod {
   return { ...pod, spec: { ...pod.spec, nodeName, nodeSelector: undefined } }
 }
@@ -79,7 +80,11 @@ function listReplicas(input: SchedulingInput, { nodes, pods }: ClusterState, war
     }
     for (const warning of workload.warnings) warn(...warning)
 
-    const usedNames = [...pods, ...replicas.map(replica => replica.pod)].map(({ metadata }) => metadata.name!)
+    // Only a StatefulSet reuses the name of an evicted pod.
+    const evicted = kind === 'StatefulSet' ? [] : input.evictedPods.map(({ object }) => object)
+    const usedNames = [...pods, ...evicted, ...replicas.map(replica => replica.pod)].map(
+      ({ metadata }) => metadata.name!,
+    )
     const firstName = `${pod.metadata.name}-${kind === 'StatefulSet' ? 0 : 1}`
     for (const [index, name] of listReplicaNames(
       firstName,

@@ -6,13 +6,14 @@ import type { SchedulingChart } from '../../scenes/chart-types.ts'
 import type { Warn } from '../../scenes/scene.ts'
 import type { Snapshot, Story } from '../../scenes/story.ts'
 import type { InputWarn } from '../input/input-warn.ts'
-import type { SchedulingInput } from '../input/scheduling-input.ts'
+import type { InputPod, SchedulingInput } from '../input/scheduling-input.ts'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { clusterHandlers, list, runUntil } from '#cluster/simulation'
 import { observeCluster } from '#scene'
 import { createCard, getCardId } from '../../scenes/object-cards.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
-import { addRunningPods, createReplica, forkCluster, startCluster } from './build-cluster.ts'
+import { isListedReplica } from '../input/scheduling-input.ts'
+import { addRunningPods, createReplica, forkCluster, labelReplicas, startCluster } from './build-cluster.ts'
 import { checkAdmission } from './check-admission.ts'
 import { compareCluster } from './compare-cluster.ts'
 import { isEligible, listDaemonNodes, pinPod } from './daemon-pods.ts'
@@ -26,6 +27,8 @@ export interface RunningPod {
   name: string
   /** `requested` is the one pod that stands for a node's `requested` field, and `replica` an earlier recorded pod. */
   origin: 'pods' | 'requested' | 'replica'
+  /** Whether it is a replica of the scheduled pod, listed or recorded earlier. Default spreading counts only these. */
+  isReplica?: boolean
   nodeName: string
   pod: Pod
 }
@@ -63,6 +66,8 @@ export interface RecordedPod extends SchedulingAttempt, Pick<SchedulingChart, 't
   written: Snapshot
   /** The node that the pod was bound to. */
   nodeName?: string
+  /** The listed pods that a NoExecute taint has evicted, so they take no resources. All records have the same. */
+  evictedPods: RunningPod[]
   /** The nodes to draw, if there are too many. All records have the same. */
   drawnNodes?: string[]
   daemonSet?: { template: Pod; ineligibleNodes: string[] }
@@ -72,7 +77,8 @@ interface Recorder {
   input: SchedulingInput
   cluster: Simulation
   /** How each pod is shown, by `namespace/name`. */
-  identities: Map<string, Pick<RunningPod, 'name' | 'origin'>>
+  identities: Map<string, Pick<RunningPod, 'name' | 'origin' | 'isReplica'>>
+  evictedPods: RunningPod[]
 }
 
 /** Returns one entry for each of `input.replicaNames` that is created. @throws SceneInputError */
@@ -119,10 +125,21 @@ function createRecorder(input: SchedulingInput, warn: InputWarn): Recorder {
   addRunningPods(cluster, input, placed)
 
   const pods = [...input.pods, ...placed]
-  const identities = new Map(
-    pods.map(({ object, origin }) => [getKey(object), { name: object.metadata.name!, origin }]),
-  )
-  return { input: { ...input, pods }, cluster, identities }
+  const replicas = pods.filter(pod => isListedReplica(input, pod))
+  labelReplicas(cluster, replicas)
+
+  return {
+    input: { ...input, pods },
+    cluster,
+    identities: new Map(pods.map(pod => [getKey(pod.object), describeInputPod(input, pod)])),
+    evictedPods: input.evictedPods.map(pod => describeInputPod(input, pod)),
+  }
+}
+
+function describeInputPod(input: SchedulingInput, inputPod: InputPod): RunningPod {
+  const { object: pod, origin } = inputPod
+  const isReplica = isListedReplica(input, inputPod)
+  return { name: pod.metadata.name!, origin, isReplica, nodeName: pod.spec.nodeName!, pod }
 }
 
 function recordReplicas(recorder: Recorder): RecordedPod[] {
@@ -183,12 +200,12 @@ function waitFor(cluster: Simulation, description: string, isDone: () => unknown
 }
 
 function recordPod(recorder: Recorder, name: string, replicas: number): RecordedPod {
-  const { cluster, input } = recorder
+  const { cluster, input, evictedPods } = recorder
   const story = observeCluster(cluster, { actors: ['kube-scheduler'], cards: [], nodes: [] })
   const pod = createReplica(cluster, input, replicas)
   const key = getKey(pod)
   const podId = getCardId(pod)
-  recorder.identities.set(key, { name, origin: 'replica' })
+  recorder.identities.set(key, { name, origin: 'replica', isReplica: true })
 
   const notified = { ...takeStep(story, `${podId} notifies kube-scheduler`), cards: [{ ...createCard(pod), name }] }
   if (pod.spec.nodeName) return recordAdmission(recorder, pod, name, { ...notified, messages: [] })
@@ -207,7 +224,7 @@ function recordPod(recorder: Recorder, name: string, replicas: number): Recorded
     cards: [{ ...createCard(getCachedPod()), name, by: 'kube-scheduler' }],
   }
 
-  return { ...attempt, name, pod, notified, preemption, written, nodeName: getCachedPod().spec.nodeName }
+  return { ...attempt, name, pod, evictedPods, notified, preemption, written, nodeName: getCachedPod().spec.nodeName }
 }
 
 /** The scheduler only counts a pod that already has a node. */
@@ -224,6 +241,7 @@ function recordAdmission(recorder: Recorder, pod: Pod, name: string, snapshot: S
     ...admission,
     name,
     pod,
+    evictedPods: recorder.evictedPods,
     target: { node: pod.spec.nodeName!, by: 'nodeName' },
     notified: snapshot,
     written: snapshot,

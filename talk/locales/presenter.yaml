@@ -67,8 +67,8 @@ en:
   scheduler-decision:
     pending: 'Grey is what other pods requested: actual load never counts.'
     filter: If no node passes, kubectl describe pod lists these reasons.
-    free: Each plugin scores each remaining node from 0 to 100.
-    total: Only the plugins whose points differ decide the winner.
+    free: Shares count, not amounts, and they include the new pod.
+    total: The slide leaves out scores that don’t change the winner.
     bound: '{pod} stays Pending until that node’s kubelet has started it.'
     spread: Without spreading, one failure would take out both pods.
   scheduler-unschedulable:
@@ -196,8 +196,8 @@ fr:
   scheduler-decision:
     pending: 'En gris, les requests des autres pods : la charge ne compte pas.'
     filter: Si aucun nœud ne passe, kubectl describe pod liste ces motifs.
-    free: Chaque plugin note chaque nœud restant de 0 à 100.
-    total: Seuls les points qui diffèrent départagent les nœuds.
+    free: On compare des parts, pas des quantités, nouveau pod compris.
+    total: Les scores qui ne changent pas le gagnant sont omis.
     bound: '{pod} reste Pending tant que le kubelet ne l’a pas démarré.'
     spread: Sans répartition, une seule panne emporterait les deux pods.
   scheduler-unschedulable:

@@ -56,9 +56,9 @@ describe('the filter step', () => {
     expect(readStep(frames, 'filter')).toMatchObject({
       'caption': 'Filter: a lacks memory; b lacks GPUs; c has too many pods.',
       'a/pod/train': 'train: 6 GiB',
-      'a/row/memory': '4 GiB free',
-      [`b/row/${GPU}`]: '0 GPUs free',
-      'c/row/pods': '0 pods free',
+      'a/row/verdict': 'only 4 GiB free',
+      'b/row/verdict': 'no free GPU',
+      'c/row/verdict': 'no room',
     })
   })
 
@@ -67,10 +67,10 @@ describe('the filter step', () => {
       { name: 'a', cpu: 8, memory: '8Gi', taints: ['gpu=yes:NoSchedule', 'repair=yes:NoSchedule'] },
       { name: 'b', cpu: 8, memory: '8Gi', taints: ['gpu=yes:NoSchedule'] },
     ]
-    const frames = playScene(scene, { nodes, pod: { tolerations: [{ key: 'gpu', value: 'yes' }] } })
+    const frames = playScene(scene, { nodes, points: true, pod: { tolerations: [{ key: 'gpu', value: 'yes' }] } })
 
     expect(readStep(frames, 'filter')).toMatchObject({
-      'a/taint': 'taint: repair=yes',
+      'a/taint': 'taint: repair=yes NoSchedule',
       'b/row/taints': 'gpu=yes tolerated',
       'pod/field/0': 'tolerations: gpu=yes',
     })
@@ -83,13 +83,58 @@ it('shows a toleration that matches nothing, and the effect that it misses', () 
 
   expect(readStep(frames, 'filter')).toMatchObject({
     'pod/field/0': 'tolerations: team=db:NoSchedule',
-    'a/row/taints': 'team=db:NoExecute',
+    'a/taint': 'taint: team=db NoExecute',
+  })
+})
+
+it.each([
+  ['pending', []],
+  ['filter', ['Can B run here?']],
+  ['free', ['CPU left free', 'Memory left free']],
+  ['total', ['CPU left free', 'Memory left free', 'Free resources: the mean']],
+  ['bound', ['CPU left free', 'Memory left free', 'Free resources: the mean']],
+  ['spread', ['Away from replicas', 'Free resources', 'Sum']],
+])('shows only what decides in the talk’s step %s', (key, headings) => {
+  const parts = Object.entries(readStep(playScene(scene), key))
+  expect(parts.filter(([id]) => id.startsWith('row/')).map(([, text]) => text)).toEqual(headings)
+})
+
+describe('the last page', () => {
+  it('has the pod that tolerates NoExecute, and names the evicted one', () => {
+    const nodes = [createNode('a', {}, { taints: [{ key: 'repair', effect: 'NoExecute' }] }), createNode('b')]
+    const spec = { ...createSpec({}), nodeName: 'a' }
+    const pods = [createPod('logs', spec), createPod('agent', { ...spec, tolerations: [{ operator: 'Exists' }] })]
+    const step = readStep(playScene(scene, { nodes, pods }), 'bound')
+
+    expect(step).toMatchObject({
+      'a/taint': 'taint: repair NoExecute',
+      'a/pod/agent': 'agent',
+      'a/evicted': 'logs evicted',
+    })
+    expect(step).not.toHaveProperty(['a/pod/logs'])
+  })
+
+  it('names and counts pods that are too small to draw', () => {
+    const pods = Array.from({ length: 12 }, (_, index) => ({ name: `job-${index}`, node: 'a', cpu: '10m' }))
+    expect(readStep(playScene(scene, { nodes: [createNode('a')], pods }), 'bound')['a/covered/label']).toBe(
+      '+ job-0, job-1 +10',
+    )
+  })
+
+  it('blames an unbound claim, not the nodes', () => {
+    const claim = { kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: { storageClassName: '' } }
+    const pod = createPod('db', { ...createSpec({}), volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] })
+
+    expect(readStep(playScene(scene, { pod: [claim, pod] }), 'nothing-fits')).toMatchObject({
+      caption: 'db stays Pending: the pod’s claim is unbound, because no volume matches it.',
+      failure: expect.stringContaining('pod has unbound immediate PersistentVolumeClaims'),
+    })
   })
 })
 
 describe('the totals', () => {
-  it('merge equal scores into one row on the talk’s slide', () => {
-    const step = readStep(playScene(scene), 'total')
+  it('merge equal scores into one row with `points`', () => {
+    const step = readStep(playScene(scene, { points: true }), 'total')
 
     expect(step).toMatchObject({
       'row/scores': 'Same for all',
@@ -106,7 +151,7 @@ describe('the totals', () => {
       { name: 'small', cpu: 7, memory: '32Gi' },
     ]
     expect(readStep(playScene(scene, { nodes }), 'total').caption).toMatch(
-      /^large wins .* fewer taints to avoid than spot/,
+      /^large wins: it has fewer taints to avoid than spot/,
     )
   })
 
@@ -115,7 +160,7 @@ describe('the totals', () => {
     const frames = playScene(scene, { pod: { affinity } })
 
     expect(readStep(frames, 'preferred').caption).toContain('none is preferred')
-    expect(readStep(frames, 'weighted').caption).toContain('a larger free share')
+    expect(readStep(frames, 'weighted').caption).toContain('would stay emptier')
   })
 })
 
@@ -128,7 +173,7 @@ describe('replicas', () => {
 
     expect(frames.slice(-3).map(getKey)).toEqual(['bound', 'next-only', 'next-pending'])
     expect(readStep(frames, 'next-pending').caption).toBe(
-      'Next, web-3 stays Pending, like 2 more replicas: every node already has a pod with app=web.',
+      'Replica web-3 stays Pending, like 2 more: every node already has a pod with app=web.',
     )
     expect(frames.filter(frame => frame.isStill)).toEqual([frames.at(-1)])
   })
@@ -145,7 +190,7 @@ describe('replicas', () => {
 
   it('of the short form show its anti-affinity', () => {
     const frames = playScene(scene, { nodes, pod: { name: 'web', ...createAntiAffinity('web', HOSTNAME) } })
-    expect(readStep(frames, 'next-only')['a/row/rule-0']).toBe('web is here')
+    expect(readStep(frames, 'next-only')['a/row/verdict']).toBe('web is here')
   })
 
   it('make the longest scene', () => {
@@ -212,12 +257,12 @@ describe('a rule about other pods', () => {
       'n0/pod/tea-1': 'tea-1',
     })
     expect(Object.keys(step).filter(id => id.endsWith('/name'))).toEqual(['n0/name', 'n2/name', 'n1/name'])
-    expect(Object.keys(step).filter(id => /other|capacity/.test(id))).toEqual([])
+    expect(Object.keys(step).filter(id => /other|capacity/.test(id))).toEqual(['n1/pod/other'])
   })
 
   it('shows how the skew is computed', () => {
     expect(
-      readStep(playScene(scene, { nodes, pods, pod: { ...pod, topologySpreadConstraints } }), 'filter'),
+      readStep(playScene(scene, { nodes, pods, points: true, pod: { ...pod, topologySpreadConstraints } }), 'filter'),
     ).toMatchObject({
       'caption': 'Filter: n0 and n2 would exceed maxSkew 1 per zone.',
       'n2/row/rule-0/count': '2',
@@ -232,7 +277,7 @@ describe('a rule about other pods', () => {
 
     expect(readStep(frames, 'filter')).toMatchObject({
       'caption': 'Filter: n0 and n2 already have a pod with app=tea in the same zone.',
-      'n2/row/rule-0': expect.stringMatching(/^tea-1/),
+      'n2/row/verdict': expect.stringMatching(/^tea-1/),
     })
   })
 
@@ -257,7 +302,7 @@ describe('a rule about other pods', () => {
 
   it('can be the anti-affinity of a running pod', () => {
     const running = [{ name: 'db', node: 'n1', ...createAntiAffinity('tea', HOSTNAME) }]
-    expect(readStep(playScene(scene, { nodes, pods: running, pod }), 'filter')['n1/row/rule-0']).toBe('refused by db')
+    expect(readStep(playScene(scene, { nodes, pods: running, pod }), 'filter')['n1/row/verdict']).toBe('refused by db')
   })
 })
 

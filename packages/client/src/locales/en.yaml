@@ -93,6 +93,10 @@ scene:
     already-has: '{rival} already has {pods}'
     avoided-pods: '{count, plural, one {{form, select, vowel {an} other {a}}} other {#}} {form, select, unnamed {matching} other {{app}}} {count, plural, one {pod} other {pods}}{topology, select, node {} other { in its {topology}}}'
     row:
+      verdict: 'Can {length, select, long {{pod}} other {it}} run here?'
+      replicas: Away from replicas
+      sum: Sum
+      equal: 'A tie{length, select, long {, so a random pick} other {}}'
       same: Same for all
       anti-affinity: Anti-affinity
       volume: Volume reachable?
@@ -124,13 +128,47 @@ scene:
       victims: Pods that must leave
       priority: Their highest priority
     rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Too many pods} other {Insufficient {resource}}}} NodeUnschedulable {cordoned} TaintToleration {untolerated taint} NodeAffinity {wrong labels} VolumeBinding {volume elsewhere} hostPort {port in use} spread {high skew} podAffinity {no affinity} podAntiAffinity {anti-affinity} refusal {anti-affinity} other {{cause}}}'
+    verdict: >-
+      {cause, select,
+      NodeUnschedulable {cordoned}
+      TaintToleration {{length, select, long {taint not tolerated} other {tainted}}}
+      NodeAffinity {{length, select, long {wrong labels} other {labels}}}
+      VolumeBinding {{length, select, long {volume elsewhere} other {no volume}}}
+      unboundClaim {{length, select, long {claim is unbound} other {no volume}}}
+      hostPort {port {length, select, long {{selector} } other {}}in use}
+      spread {skew {length, select, long {would be } other {}}{skew, number} > {maxSkew, number}}
+      podAffinity {no {length, select, long {{selector} pod} other {such pod}}}
+      podAntiAffinity {anti-affinity}
+      refusal {anti-affinity}
+      other {{cause}}}
+    fits: fits
+    no-room: no room
+    none-free: 'no {resource, select, cpu {CPU left free} gpu {free GPU} pods {room for more pods} other {free {resource}}}'
+    only: only {free}
+    equal: equal
+    lower: lower
+    evicted: '{pods} {count, plural, other {evicted}}'
+    it: it
+    other-candidates: the other candidates
+    reason: >-
+      {subject} {cause, select,
+      NodeResourcesFit {would stay emptier}
+      memory {has more free memory}
+      NodeResourcesBalancedAllocation {suits the pod’s mix of CPU and memory better}
+      replicas {has fewer replicas}
+      PodTopologySpread {spreads the pods better}
+      TaintToleration {has fewer taints to avoid}
+      NodeAffinity {matches the preferred labels better}
+      podAffinity {is near more of the preferred pods}
+      InterPodAffinity {suits the pod affinity rules better}
+      ImageLocality {has more of the images}
+      other {gets more {cause} points}} than {rival}
     skipped: skipped
     cordoned: cordoned
     is-tolerated: '{name} tolerated'
     unlabelled: no label
     no-pod: no such pod
     none: none
-    soft-taint: 'avoid: {name}'
     hidden-node: a node that isn’t drawn
     first-pod: it is the first
     nearby: '{kind, select, hostPort {used by {pods}} refusal {refused by {pods}} other {{pods} {count, plural, one {is} other {are}} {domain, select, node {here} other {in {domain}}}}}'
@@ -139,6 +177,7 @@ scene:
     lowest: '{value, number}, the lowest'
     with-priority: '{name}, priority {priority, number}'
     domain: '{name}: {count, number} {selector}{count, plural, one {pod} other {pods}}'
+    bound-domain: '{name}: {count, number} other {selector}{count, plural, one {pod} other {pods}}'
     more-nodes: 'Not drawn: {count, plural, one {# more node} other {# more nodes}}'
     more-filtered: 'Not drawn: {count, plural, one {# more node, {rejected, plural, =0 {feasible} other {ruled out}}} other {# more nodes, {rejected, plural, =0 {none} other {#}} ruled out}}'
     other-nodes: the others
@@ -175,6 +214,7 @@ scene:
       refusal {{count, plural, one {is} other {are}} ruled out by another pod’s anti-affinity}
       other {{count, plural, one {fails} other {fail}} {cause}}}
     none: every node passes
+    unbound-claim: the pod’s claim is unbound, because no volume matches it
     tolerates: '{pod} tolerates {form, select, single {{node}’s taint} other {the taints of {count, plural, one {one node} other {# nodes}}}}'
     other-filters: '{count, number} fail other filters'
     list: '{first}; {rest}'
@@ -433,9 +473,9 @@ scenes:
       daemon: 'The DaemonSet creates one pod for each eligible node. A node affinity pins {pod} to {node}.'
       daemon-filter: 'Filter: the scheduler checks only {node}{outcome, select, explained {, but {reasons}} other {, which passes}}.'
       next-daemon: 'Next, {pod} goes to {node}: the DaemonSet pinned it there.'
-      next-only: 'Next, {pod} goes to {node}: {outcome, select, explained {{reasons}} other {no other node passes the filters}}.'
-      next-preempt: 'Next, {pod} fits nowhere, so it preempts {victims} on {node}.'
-      next-pending: 'Next, {pod} stays Pending{others, plural, =0 {} one {, like one more replica} other {, like # more replicas}}{outcome, select, explained {: {reasons}} other {}}.'
+      next-only: 'Replica {pod} goes to {node}: {outcome, select, explained {{reasons}} other {no other node passes the filters}}.'
+      next-preempt: 'Replica {pod} fits nowhere, so it preempts {victims} on {node}.'
+      next-pending: 'Replica {pod} stays Pending{others, plural, =0 {} one {, like one more} other {, like # more}}{outcome, select, explained {: {reasons}} other {}}.'
       preempt: 'Preemption: {pod} has higher priority ({priority, number}), so {victims} must leave {node}.{outcome, select, lowest { Elsewhere, more important pods would have to go.} other {}}'
 scene-controls:
   title: Change the scene
@@ -456,6 +496,7 @@ scene-controls:
   cordon: Cordon a node (no new pods)
   tolerate: Tolerate the {taint} taint
   add-replica: Add a replica
+  points: All scores
   label: Label pod B
   create: Create a pod
   delete: Delete pod B

@@ -93,6 +93,10 @@ scene:
     already-has: '{rival} héberge déjà {pods}'
     avoided-pods: '{count, plural, one {un pod} other {# pods}} {form, select, unnamed {à éviter} other {{app}}}{topology, select, node {} other { (même {topology})}}'
     row:
+      verdict: '{length, select, long {{pod} peut} other {Peut-il}} tourner ici ?'
+      replicas: Loin des réplicas
+      sum: Somme
+      equal: 'Égalité{length, select, long {, tirage au sort} other {}}'
       same: Égal partout
       anti-affinity: Anti-affinité
       volume: Volume accessible ?
@@ -124,13 +128,47 @@ scene:
       victims: Pods à évincer
       priority: Leur priorité maximale
     rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} VolumeBinding {volume ailleurs} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
+    verdict: >-
+      {cause, select,
+      NodeUnschedulable {en cordon}
+      TaintToleration {taint{length, select, long { non toléré} other {}}}
+      NodeAffinity {{length, select, long {mauvais } other {}}labels}
+      VolumeBinding {volume{length, select, long { ailleurs} other {}}}
+      unboundClaim {PVC non lié}
+      hostPort {port {length, select, long {{selector} } other {}}pris}
+      spread {écart {length, select, long {prévu de } other {}}{skew, number} > {maxSkew, number}}
+      podAffinity {{length, select, long {aucun pod {selector}} other {pod absent}}}
+      podAntiAffinity {anti-affinité}
+      refusal {anti-affinité}
+      other {{cause}}}
+    fits: oui
+    no-room: sans place
+    none-free: '{resource, select, cpu {aucun CPU libre} gpu {aucun GPU libre} pods {trop de pods} memory {mémoire pleine} storage {stockage plein} other {pas de {resource} libre}}'
+    only: seulement {free}
+    equal: égal
+    lower: inférieur
+    evicted: '{pods} {count, plural, one {évincé} other {évincés}}'
+    it: il
+    other-candidates: les autres candidats
+    reason: >-
+      {subject} {cause, select,
+      NodeResourcesFit {resterait moins rempli}
+      memory {garde plus de mémoire}
+      NodeResourcesBalancedAllocation {convient mieux au rapport CPU–mémoire du pod}
+      replicas {a moins de réplicas}
+      PodTopologySpread {répartit mieux les pods}
+      TaintToleration {a moins de taints gênants}
+      NodeAffinity {répond mieux aux labels préférés}
+      podAffinity {est voisin de plus de pods préférés}
+      InterPodAffinity {respecte mieux les affinités entre pods}
+      ImageLocality {a moins d’images à télécharger}
+      other {a un meilleur score {cause}}} que {rival}
     skipped: non testé
     cordoned: cordon
     is-tolerated: '{name} toléré'
     unlabelled: absent
     no-pod: aucun pod visé
     none: aucun
-    soft-taint: 'à éviter : {name}'
     hidden-node: un nœud non dessiné
     first-pod: le premier
     nearby: '{kind, select, hostPort {pris par {pods}} refusal {refusé par {pods}} other {{pods} {count, plural, one {est} other {sont}} {domain, select, node {ici} other {dans {domain}}}}}'
@@ -139,6 +177,7 @@ scene:
     lowest: '{value, number}, la plus basse'
     with-priority: '{name}, priorité {priority, number}'
     domain: '{name} : {count, plural, one {# pod} other {# pods}} {selector}'
+    bound-domain: '{name} : {count, plural, one {# autre pod} other {# autres pods}} {selector}'
     more-nodes: '{count, plural, one {# autre nœud non dessiné} other {# autres nœuds non dessinés}}'
     more-filtered: '{count, plural, one {# autre nœud} other {# autres nœuds}} : {rejected, plural, =0 {aucun écarté} one {# écarté} other {# écartés}}'
     other-nodes: les autres
@@ -174,6 +213,7 @@ scene:
       refusal {anti-affinité d’un autre pod}
       other {échec à {cause}}} ({subject})
     none: tous les nœuds conviennent
+    unbound-claim: le PVC du pod n’est pas lié, car aucun volume ne lui correspond
     tolerates: '{pod} tolère {form, select, single {le taint du nœud {node}} other {les taints {count, plural, one {d’un nœud} other {de # nœuds}}}}'
     other-filters: 'autres filtres ({count, number})'
     list: '{first}, {rest}'
@@ -432,9 +472,9 @@ scenes:
       daemon: 'Le DaemonSet crée un pod par nœud éligible. Une affinité de nœud lie {pod} à {node}.'
       daemon-filter: 'Le scheduler n’examine que {node}{outcome, select, explained { : {reasons}} other {, qui passe les filtres}}.'
       next-daemon: 'Ensuite, {pod} va sur {node} : le DaemonSet l’a lié à ce nœud.'
-      next-only: 'Ensuite, {pod} va sur {node} : {outcome, select, explained {{reasons}} other {aucun autre nœud ne passe les filtres}}.'
-      next-preempt: 'Ensuite, faute de place, {pod} préempte {victims} sur {node}.'
-      next-pending: 'Ensuite, {pod} reste Pending{others, plural, =0 {} one {, comme un autre réplica} other {, comme # autres réplicas}}{outcome, select, explained { : {reasons}} other {}}.'
+      next-only: 'Le réplica {pod} va sur {node} : {outcome, select, explained {{reasons}} other {aucun autre nœud ne passe les filtres}}.'
+      next-preempt: 'Faute de place, le réplica {pod} préempte {victims} sur {node}.'
+      next-pending: 'Le réplica {pod} reste Pending{others, plural, =0 {} one {, comme un autre} other {, comme # autres}}{outcome, select, explained { : {reasons}} other {}}.'
       preempt: 'Préemption : {pod} est plus prioritaire ({priority, number}) et évince {victims} de {node}.{outcome, select, lowest { Ailleurs, des pods plus importants partiraient.} other {}}'
 scene-controls:
   title: Modifier la scène
@@ -455,6 +495,7 @@ scene-controls:
   cordon: Fermer un nœud aux nouveaux pods (cordon)
   tolerate: Tolérer le taint {taint}
   add-replica: Ajouter un réplica
+  points: Tous les scores
   label: Étiqueter B
   create: Créer un pod
   delete: Supprimer B

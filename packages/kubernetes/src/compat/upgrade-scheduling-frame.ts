@@ -17,7 +17,7 @@ export function upgradeSchedulingFrame(frame: SceneFrame): SceneFrame {
 
   const upgraded = {
     ...frame,
-    caption: { ...caption, params: { resource: 'cpu', outcome: '', ...caption.params } },
+    caption: { ...caption, params: { resource: 'cpu', outcome: '', detail: 'points', ...caption.params } },
   }
   if (chart?.type !== 'scheduling') return upgraded
 

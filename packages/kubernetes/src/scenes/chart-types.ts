@@ -151,9 +151,11 @@ export interface CandidateNode {
   /** Not drawn. Scenes of 0.9.0 set it. */
   pods?: readonly string[]
   occupants?: readonly NodePod[]
+  /** The names of the listed pods that its NoExecute taint evicts. */
+  evicted?: readonly string[]
   /** One for each of the chart's `podRules`. */
   ruleResults?: readonly PodRuleResult[]
-  /** The earlier replicas that are bound to it. */
+  /** The pod's other replicas that are bound to it. */
   replicas?: readonly string[]
   victims?: Victims
   /** The DaemonSet controller creates no pod for it. */
@@ -161,6 +163,11 @@ export interface CandidateNode {
   rejection?: Rejection
   /** Set if it is feasible. */
   score?: NodeScore
+}
+
+export interface ScorePlugin {
+  name: string
+  weight: number
 }
 
 interface NodeScore {
@@ -234,8 +241,10 @@ export interface SchedulingChart {
   podRules?: readonly PodRule[]
   /** For the stages `required` and `preferred`. */
   labels?: LabelComparison
-  /** The score plugins whose points are shown. Empty if the scheduler skipped scoring. */
-  plugins: readonly { name: string; weight: number }[]
+  /** The score plugins that give points. Empty if the scheduler skipped scoring. */
+  plugins: readonly ScorePlugin[]
+  /** Makes the chart brief: it shows only these scores, and the filters' result in one row. */
+  decidingPlugins?: readonly ScorePlugin[]
   chosen?: string
   /** The FailedScheduling message, or the kubelet's. */
   failure?: string

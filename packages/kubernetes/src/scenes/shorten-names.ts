@@ -6,14 +6,14 @@ const ELLIPSIS = '…'
 const RE_DOMAIN = /\.[a-z].*$/
 const RE_AFTER_SEPARATOR = /(?<=[-./])/
 
-/** Each one gets the result of the one before, and is skipped if it would make two names equal. */
+/** Each cuts a name in one place. The first whose labels fit and differ is used. */
 const SHORTENERS: Shortener[] = [
-  dropDomains,
+  names => [...names],
   dropSharedSuffix,
   dropSharedPrefix,
   dropMiddleWords,
   dropMiddles,
-  numberNames,
+  dropEnds,
 ]
 
 /**
@@ -26,14 +26,14 @@ export function shortenNames(names: readonly string[], maxLength: number): strin
   const distinctNames = [...new Set(names)]
   const shortNames = distinctNames.filter(name => name.length <= maxLength)
   const longNames = distinctNames.filter(name => name.length > maxLength)
-  let labels = longNames
+  const isUsable = (labels: readonly string[]) =>
+    labels.every(label => label.length <= maxLength) &&
+    new Set([...shortNames, ...labels]).size === distinctNames.length
 
-  for (const shorten of SHORTENERS) {
-    if (labels.every(label => label.length <= maxLength)) break
-
-    const shortened = shorten(labels, maxLength)
-    if (new Set([...shortNames, ...shortened]).size === distinctNames.length) labels = shortened
-  }
+  const candidates = [dropDomains(longNames), longNames].flatMap(list =>
+    SHORTENERS.map(shorten => shorten(list, maxLength)),
+  )
+  const labels = candidates.find(isUsable) ?? numberNames(longNames, maxLength)
 
   return names.map(name => labels[longNames.indexOf(name)] ?? name)
 }
@@ -81,6 +81,10 @@ function dropMiddleWords(names: readonly string[], maxLength: number): string[] 
 
 function dropMiddles(names: readonly string[], maxLength: number): string[] {
   return names.map(name => dropMiddle(name, maxLength))
+}
+
+function dropEnds(names: readonly string[], maxLength: number): string[] {
+  return names.map(name => (name.length > maxLength ? name.slice(0, maxLength - 1) + ELLIPSIS : name))
 }
 
 /** The last resort, for names that differ only in the middle. */

@@ -1,11 +1,9 @@
 import type { SchedulingInput } from './input/scheduling-input.ts'
 import type { Step } from './script/explain-decision.ts'
-import type { RecordedPod, RunningPod } from './script/record-scheduling.ts'
+import type { RecordedPod } from './script/record-scheduling.ts'
 import { defineScene } from '#scene'
 import { readSchedulingInput } from './input/scheduling-input.ts'
-import { MAX_NAME_LENGTH } from './script/describe-decision.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
-import { labelPods } from './script/label-pods.ts'
 import { recordScheduling } from './script/record-scheduling.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
@@ -48,10 +46,11 @@ export default defineScene<SchedulingInput>({
   ],
 
   script(input, show, warn) {
-    const [first, ...others] = shortenPodNames(recordScheduling(input, warn))
-    const firstSteps = explainFirstPod(first!, input.points ?? true)
+    const [first, ...others] = recordScheduling(input, warn)
+    const isBrief = !input.points
+    const firstSteps = explainFirstPod(first!, input.points, isBrief)
     const isShortForm = input.kind === 'short'
-    const steps = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm))]
+    const steps = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm), isBrief)]
 
     // The short form's second replica is an example, which the author didn't write.
     const still = (isShortForm ? firstSteps : steps).at(-1)
@@ -60,7 +59,7 @@ export default defineScene<SchedulingInput>({
       const { caption, params, chart, snapshot } = step
       show(
         caption,
-        { pod: chart.pod.name, ...params },
+        { pod: chart.pod.name, detail: isBrief ? 'brief' : 'points', ...params },
         {
           ...snapshot,
           actors: [{ id: 'kube-scheduler', state: 'works' }],
@@ -85,21 +84,4 @@ function selectReplicas(replicas: RecordedPod[], firstSteps: readonly Step[], is
 
 function isKeptApart({ decision }: RecordedPod): boolean {
   return decision.nodes.some(({ firstFailure }) => firstFailure && INTER_POD_FILTERS.includes(firstFailure.plugin))
-}
-
-/** A pod keeps the same name in every step. */
-function shortenPodNames(records: readonly RecordedPod[]): RecordedPod[] {
-  const running = records.flatMap(({ runningPods }) => runningPods.filter(({ origin }) => origin === 'pods'))
-  const names = [...records, ...running].map(({ name }) => name)
-  const labels = labelPods(names, MAX_NAME_LENGTH)
-  const rename = <T extends RecordedPod | RunningPod>(pod: T): T => ({
-    ...pod,
-    name: labels[names.indexOf(pod.name)] ?? pod.name,
-  })
-
-  return records.map(record => ({
-    ...rename(record),
-    runningPods: record.runningPods.map(rename),
-    preemption: record.preemption && { ...record.preemption, victims: record.preemption.victims.map(rename) },
-  }))
 }

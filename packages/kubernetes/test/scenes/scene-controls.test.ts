@@ -51,6 +51,8 @@ describe('the scheduler’s controls', () => {
     [['tolerate'], 'B tolerates the GPU taint, but node-2 still wins: better CPU–memory balance than gpu-1.'],
     [['tolerate', 'less-cpu'], 'B now requests 1 CPU, so gpu-1 wins: a larger free share than node-2.'],
     [['less-cpu', 'tolerate', 'tolerate'], 'B no longer tolerates the GPU taint, so node-2 wins.'],
+    [['points'], 'node-2 wins with 638: a larger free share than the others.'],
+    [['points', 'points'], 'node-2 wins: it would stay emptier than the other candidates.'],
     [['add-replica'], 'There are now 2 replicas, and C goes to node-4: better spreading than node-2.'],
     [['add-replica', 'add-replica'], 'There are now 3 replicas, and A goes to node-1: node-4 has no room.'],
     [['add-replica', 'node-4'], 'node-4 is cordoned, so C goes to node-1.'],
@@ -122,7 +124,8 @@ describe('the caption of any change to the scheduler', () => {
       const changes = [...listButtons(controls, state), ...controls.listActions(state)].flatMap(
         ({ change }) => change ?? [],
       )
-      state.push(changes[number % changes.length]!)
+      const decisive = changes.filter(change => change !== 'points')
+      state.push(decisive[number % decisive.length]!)
     }
     return state
   }

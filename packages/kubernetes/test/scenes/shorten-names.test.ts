@@ -13,7 +13,7 @@ it.each([
   ],
   [
     ['gke-prod-default-pool-3f2a1b4c-x7k2', 'gke-prod-gpu-pool-77d0c1aa-9qzt'],
-    ['…default…x7k2', '…gpu-pool…9qzt'],
+    ['gke-prod…x7k2', 'gke-prod…9qzt'],
   ],
   [
     ['aks-nodepool1-12345678-vmss000000', 'aks-nodepool1-12345678-vmss000001'],
@@ -40,6 +40,7 @@ it('keeps distinct names distinct and within the limit, and short names as they 
 
       expect(labels.map(label => labels.indexOf(label))).toEqual(names.map(each => names.indexOf(each)))
       expect(labels.filter(label => label.length === 0 || label.length > maxLength)).toEqual([])
+      expect(labels.filter(label => /….*…/.test(label))).toEqual([])
       expect(names.filter((each, index) => each.length <= maxLength && labels[index] !== each)).toEqual([])
     }),
     { seed: 96, numRuns: 300 },

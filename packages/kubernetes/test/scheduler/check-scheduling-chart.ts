@@ -28,6 +28,16 @@ const REASON_BY_RULE = {
   refusal: 'existing pods anti-affinity',
 }
 
+const WORDS_BY_FILTER: Record<string, RegExp> = {
+  NodeUnschedulable: /cordoned/,
+  TaintToleration: /taint/,
+  NodeAffinity: /label|zone=/,
+  NodePorts: /port/,
+  NodeResourcesFit: /free|room/,
+  PodTopologySpread: /skew|label/,
+  InterPodAffinity: /pod|anti-affinity|refused|label| (?:is|are) /,
+}
+
 export function readPart({ parts }: StepDrawing, id: string): string | undefined {
   const part = parts.find(candidate => candidate.id === id)
   return (
@@ -115,8 +125,61 @@ function checkPreemptionCells({ record }: DrawnStep, { name }: NodeVerdict, cell
   )
 }
 
+/** Reads the winners off the drawn numbers, as the audience would. */
+function checkBriefScores(step: DrawnStep, nodes: NodeVerdict[]): void {
+  const { chart, drawing, record } = step
+  const best = record.decision.best.filter(name => nodes.some(node => node.name === name))
+
+  const sums = nodes.map(node => {
+    const cells = listCells(drawing, node.name)
+    const values = Object.fromEntries(cells.map(({ row, text }) => [row, Number.parseInt(text)]))
+    const { 'free-cpu': cpu, 'free-memory': memory, mean, sum, tie, ...points } = values
+    if (cpu !== undefined) points.NodeResourcesFit = Math.floor((cpu + memory!) / 2)
+    const shownSum = Object.values(points).reduce((a, b) => a + b, 0)
+
+    expect(node.weighted).toMatchObject(Object.fromEntries(Object.entries(points).filter(([, value]) => value !== 0)))
+    expect(mean ?? sum ?? shownSum).toBe(shownSum)
+    expect(tie !== undefined).toBe(chart.stage !== 'score' && record.decision.best.length > 1)
+    if (tie === undefined) expect(sum !== undefined).toBe(Object.keys(points).length > 1)
+    else expect(cells.at(-1)!.text).toBe(best.includes(node.name) ? 'equal' : 'lower')
+    return shownSum
+  })
+  if (chart.stage === 'score') return
+
+  const leaders = nodes.filter((_, index) => sums[index] === Math.max(...sums))
+  expect(leaders.map(({ name }) => name).sort()).toEqual(best.sort())
+  expect(drawing.parts.map(({ id }) => id).filter(id => id.endsWith('/chosen'))).toEqual([`${record.nodeName}/chosen`])
+}
+
+function checkBriefTable(step: DrawnStep): void {
+  const { chart, drawing, record } = step
+  const nodes = record.decision.nodes.filter(({ name }) => listDrawnNodes(drawing).includes(name))
+  const isScored = !record.decision.scoringSkipped && chart.stage !== 'filter'
+  const feasible = nodes.filter(node => node.feasible)
+
+  for (const node of nodes.filter(candidate => !isScored || !candidate.feasible)) {
+    const [cell, ...others] = listCells(drawing, node.name)
+    const fits = node.feasible || (node.name === record.nodeName && ['bind', 'next'].includes(chart.stage))
+
+    expect([cell!.verdict, cell!.text === 'fits']).toEqual([fits ? 'passed' : 'failed', fits])
+    if (!fits) expect(cell!.text).toMatch(WORDS_BY_FILTER[node.firstFailure!.plugin]!)
+    if (others.length > 0) checkPreemptionCells(step, node, others)
+  }
+
+  if (chart.stage === 'preferred') feasible.forEach(node => checkScoreCells(step, node, listCells(drawing, node.name)))
+  else if (isScored) checkBriefScores(step, feasible)
+}
+
 /** Every row and cell. */
 export function checkTable(step: DrawnStep): void {
+  const { decidingPlugins, stage } = step.chart
+  if (decidingPlugins && stage !== 'pending' && stage !== 'required') checkBriefTable(step)
+  else checkFullTable(step)
+
+  checkFailure(step)
+}
+
+function checkFullTable(step: DrawnStep): void {
   const { chart, drawing, record } = step
   const rows = drawing.parts.filter(({ id }) => id.startsWith('row/')).map(({ id }) => id.slice('row/'.length))
   const isScored = ['mean', 'affinity', 'total'].includes(rows.at(-1)!)
@@ -153,7 +216,9 @@ export function checkTable(step: DrawnStep): void {
       ).toBe(!node.feasible)
     if (rows.includes('victims')) checkPreemptionCells(step, node, cells)
   }
+}
 
+function checkFailure({ chart, drawing, record }: DrawnStep): void {
   // Lines break anywhere, and only the end of a long message is cut.
   const failure = readPart(drawing, 'failure')?.replaceAll(/\s|…$/g, '') ?? ''
   const isPending = !record.nodeName && (chart.stage === 'unschedulable' || chart.stage === 'next')

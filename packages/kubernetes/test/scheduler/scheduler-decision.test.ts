@@ -53,7 +53,9 @@ describe("the scheduler's decision", () => {
 
   it('sends the next replica elsewhere because of spreading', () => {
     expect(getTotals(playScene(scene), 'next')).toEqual({ 'node-1': 602, 'node-2': 523, 'node-4': 607 })
-    expect(getCaptions(playScene(scene)).at(-1)).toBe('Spreading: node-2 already has a replica, so C goes to node-4.')
+    expect(getCaptions(playScene(scene)).at(-1)).toBe(
+      'Replica C avoids B’s node. node-4 has more free memory than node-1.',
+    )
   })
 
   it('doesn’t credit spreading when the same node wins again', () => {
@@ -61,7 +63,9 @@ describe("the scheduler's decision", () => {
       { name: 'a', cpu: 64, memory: '128Gi' },
       { name: 'b', cpu: 4, memory: '8Gi', taints: ['old:PreferNoSchedule'] },
     ]
-    expect(getCaptions(playScene(scene, { nodes })).at(-1)).toMatch(/^Next, C goes to a: fewer taints to avoid than b/)
+    expect(getCaptions(playScene(scene, { nodes })).at(-1)).toMatch(
+      /^Replica C goes to a: it has fewer taints to avoid than b/,
+    )
   })
 
   it('shows the pod on its node only after the binding has arrived', () => {
@@ -74,9 +78,7 @@ describe("the scheduler's decision", () => {
     const frames = playScene(scene, { nodes: ['b', 'a'].map(name => ({ name, cpu: 4, memory: '8Gi' })) })
     const { b, a } = getTotals(frames)
     expect(b).toBe(a)
-    expect(getCaptions(frames)).toContain(
-      `A tie at ${a} points. The scheduler picks ${getBoundNode(frames)} at random.`,
-    )
+    expect(getCaptions(frames)).toContain(`2 nodes are equal. The scheduler picks ${getBoundNode(frames)} at random.`)
   })
 
   it('finds the best node when it is listed last', () => {

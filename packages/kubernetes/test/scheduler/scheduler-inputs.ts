@@ -126,7 +126,7 @@ export const schedulerInputs = fc
     ),
     container: pickMostly<object>({}, HOST_PORT),
     rule: fc.nat(listPlacementRules('').length - 1),
-    points: fc.boolean(),
+    points: fc.constantFrom(undefined, false, true),
   })
   .map(({ shapes, getName, name, replicas, limits, container, rule, points }) => ({
     points,

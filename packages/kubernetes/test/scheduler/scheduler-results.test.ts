@@ -286,7 +286,7 @@ describe('wording', () => {
 
   it("drops a pod's hash, and keeps its workload", () => {
     const pods = [{ name: 'shop-cache-7d9f8b6c54-abcde', node: 'a', labels: WEB }]
-    expect(readPart(draw({ pods, pod: { affinity } })[0]!, 'a/pod/shop-cache…abcde')).toContain('shop-cache')
+    expect(readPart(draw({ pods, pod: { affinity } })[0]!, `a/pod/${pods[0]!.name}`)).toBe('shop-cache…abcde')
   })
 
   it('shows the capacity of a node that is too small', () => {

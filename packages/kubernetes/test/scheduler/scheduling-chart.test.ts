@@ -42,7 +42,12 @@ function listSteps(input: unknown): DrawnStep[] {
 /** The plugin that a caption credits gave the winner more points than each rival that it names. */
 function checkReason({ frame, chart }: DrawnStep, decision: SchedulingDecision): void {
   const reason = frame.caption.params!.reason as Phrase | ''
-  expect(reason === '').toBe(decision.best.length > 1)
+  // After "avoids its replicas", a brief caption compares the other nodes.
+  const avoidsReplicas = chart.decidingPlugins && frame.caption.key.endsWith('.spread')
+  const candidates = chart.nodes.filter(
+    ({ name, score, replicas }) => score && name !== decision.chosen && !(avoidsReplicas && replicas!.length > 0),
+  )
+  expect(reason === '').toBe(candidates.length === 0 || candidates.some(({ name }) => decision.best.includes(name)))
   if (reason === '') return
 
   const { plugin, rival } = reason.params!
@@ -54,9 +59,7 @@ function checkReason({ frame, chart }: DrawnStep, decision: SchedulingDecision):
       ),
     ).toBe(true)
 
-  const rivals = chart.nodes.filter(({ name, label, score }) =>
-    typeof rival === 'string' ? label === rival : score && name !== decision.chosen,
-  )
+  const rivals = candidates.filter(({ name, label }) => typeof rival !== 'string' || [name, label].includes(rival))
 
   expect(rivals.length).toBeGreaterThan(0)
   for (const { name } of rivals) expect(getPoints(decision.chosen!)).toBeGreaterThan(getPoints(name))
@@ -108,7 +111,8 @@ describe.each(inputs.map((input, index) => ({ input, index })))('random input $i
       checkTable(step)
       checkJars(step)
       checkPodRules(step)
-      if (stage === 'total' || (stage === 'next' && !decision.scoringSkipped)) checkReason(step, decision)
+      if (stage === 'total' || (stage === 'next' && !decision.scoringSkipped && !step.frame.caption.params!.reasons))
+        checkReason(step, decision)
     }
   })
 
@@ -128,7 +132,17 @@ describe.each(inputs.map((input, index) => ({ input, index })))('random input $i
 
     const hidden = first.chart.nodes.filter(({ name }) => !drawn.includes(name))
     const words = steps.flatMap(({ drawing }) => drawing.caption.replaceAll('\u2060', '').split(/[.,:]?(?:\s|$)/))
-    expect(hidden.filter(({ label }) => words.includes(label))).toEqual([])
+    expect(hidden.filter(({ name, label }) => words.includes(label) || words.includes(name))).toEqual([])
+  })
+
+  it('cuts no name twice, in a caption or on the card', () => {
+    for (const { drawing, record } of getSteps()) {
+      const texts = drawing.parts.flatMap(({ marks }) => listTextBounds(marks).map(({ text }) => text))
+
+      expect(drawing.caption).not.toContain('…')
+      expect(readPart(drawing, 'pod')!.replaceAll(' ', '')).toContain(record.name)
+      expect(texts.filter(text => /…\S*…/.test(text))).toEqual([])
+    }
   })
 
   it('keeps everything apart and inside the canvas, also on a phone', () => {

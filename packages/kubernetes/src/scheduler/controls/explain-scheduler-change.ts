@@ -3,7 +3,8 @@ import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts
 import type { SceneFrame } from '../../scenes/frame.ts'
 import type { Phrase } from '../../scenes/text-types.ts'
 import type { ControlState, SchedulerOptions } from '../../view/controls/types.ts'
-import { labelNodes } from './scheduler-controls.ts'
+import { getUncutName } from '../script/scheduler-filters.ts'
+import { getChosenNode, getPoints, listShownPlugins } from '../script/scheduler-plugins.ts'
 import { formatTaintKey, getSettings, parseChange } from './scheduler-settings.ts'
 
 /** The step in which a replica is bound, or stays Pending. */
@@ -33,19 +34,20 @@ function describeChange(options: SchedulerOptions, state: ControlState, pod: str
   const { name, value } = parseChange(state.at(-1)!)
   const { cordoned, isTolerating } = getSettings(options, state)
 
-  if (name === 'cordon')
-    return createPhrase(cordoned.includes(value) ? 'cordoned' : 'uncordoned', { node: labelNodes(options).get(value)! })
+  if (name === 'cordon') return createPhrase(cordoned.includes(value) ? 'cordoned' : 'uncordoned', { node: value })
   if (name === 'tolerate')
     return createPhrase(isTolerating ? 'tolerates' : 'no-toleration', { pod, taint: formatTaintKey(value) })
   return createPhrase(name, { pod, value, count: Number(value) || 1 })
 }
 
 /** Names the plugin that gave the winner its largest lead. */
-function describeLead(winner: CandidateNode, rival: CandidateNode): Phrase {
-  const getLead = (plugin: string) => winner.score!.plugins[plugin]! - (rival.score!.plugins[plugin] ?? 0)
-  const [plugin] = Object.keys(winner.score!.plugins).sort((a, b) => getLead(b) - getLead(a))
+function describeLead(chart: SchedulingChart, winner: CandidateNode, rival: CandidateNode): Phrase {
+  const getLead = (plugin: string) => getPoints(winner, plugin) - getPoints(rival, plugin)
+  const [plugin] = listShownPlugins(chart)
+    .map(({ name }) => name)
+    .sort((a, b) => getLead(b) - getLead(a))
 
-  return { key: 'scene.chart.advantage', params: { plugin: plugin!, rival: rival.label } }
+  return { key: 'scene.chart.advantage', params: { plugin: plugin!, rival: getUncutName(rival) } }
 }
 
 /** Returns undefined if the change itself is the reason, because it rules out the node that won before. */
@@ -61,11 +63,13 @@ function explainWin(chart: SchedulingChart, formerWinner?: string): Phrase | und
   const former = others.find(({ name }) => name === formerWinner)
   if (former?.rejection) {
     const { plugin } = former.rejection
-    return OBVIOUS_FILTERS.includes(plugin) ? undefined : createPhrase('ruled-out', { node: former.label, plugin })
+    return OBVIOUS_FILTERS.includes(plugin)
+      ? undefined
+      : createPhrase('ruled-out', { node: getUncutName(former), plugin })
   }
 
   const rival = former?.score ? former : runnerUp
-  if (rival) return describeLead(winner, rival)
+  if (rival) return describeLead(chart, winner, rival)
   return chart.plugins.length === 0 ? createPhrase('only') : undefined
 }
 
@@ -80,6 +84,12 @@ export function explainSchedulerChange(
   const before = listPlacements(frames.before, replicas)
   const after = listPlacements(frames.after, replicas)
 
+  if (state.at(-1) === 'points') {
+    const totalStep = frames.after.findIndex(({ chart }) => chart?.type === 'scheduling' && chart.stage === 'total')
+    const step = replicas === 1 && totalStep >= 0 ? totalStep : after.at(-1)!.step
+    return { step, caption: frames.after[step]!.caption }
+  }
+
   // Once one replica goes elsewhere, the later ones see another cluster, so only the first shows the change alone.
   const movedIndex = after.findIndex(({ chart }, index) => chart.chosen !== before[index]?.chart.chosen)
   const index = isAdded || movedIndex < 0 ? after.length - 1 : movedIndex
@@ -90,7 +100,7 @@ export function explainSchedulerChange(
   const effect = isAdded ? 'added' : movement
   if (!chart.chosen) return { step, caption: createPhrase('pending', { change, effect, pod }) }
 
-  const node = chart.nodes.find(({ name }) => name === chart.chosen)?.label ?? labelNodes(options).get(chart.chosen)!
+  const node = getUncutName(getChosenNode(chart))
   const reason = explainWin(chart, before[isAdded ? index - 1 : index]?.chart.chosen)
   const result = createPhrase(replicas > 1 ? 'goes-to' : 'wins', { change, effect, pod, node })
 

@@ -27,7 +27,7 @@ function createRequestGroup(
 }
 
 /** Returns a short label for each node, by its name. */
-export function labelNodes({ input }: SchedulerOptions): Map<string, string> {
+function labelNodes({ input }: SchedulerOptions): Map<string, string> {
   const names = input.nodes.map(({ name }) => name)
   return new Map(shortenNames(names, MAX_NAME_LENGTH).map((label, index) => [names[index]!, label]))
 }
@@ -47,16 +47,17 @@ function listGroups(options: SchedulerOptions, settings: SchedulerSettings): Con
 }
 
 function listActions({ taint, maxReplicas }: SchedulerOptions, settings: SchedulerSettings): ControlButton[] {
-  const { replicas, isTolerating } = settings
+  const { replicas, isTolerating, hasPoints } = settings
   const addReplica = { label: 'add-replica', change: replicas < maxReplicas ? `replicas=${replicas + 1}` : undefined }
-  if (!taint) return [addReplica]
+  const actions = [addReplica, { label: 'points', isPressed: hasPoints, change: 'points' }]
+  if (!taint) return actions
 
   const params = { taint: formatTaintKey(taint) }
-  return [{ label: 'tolerate', params, isPressed: isTolerating, change: `tolerate=${taint}` }, addReplica]
+  return [{ label: 'tolerate', params, isPressed: isTolerating, change: `tolerate=${taint}` }, ...actions]
 }
 
 function buildInput({ input, taint }: SchedulerOptions, settings: SchedulerSettings): object {
-  const { cpu, memory, replicas, cordoned, isTolerating } = settings
+  const { cpu, memory, replicas, cordoned, isTolerating, hasPoints } = settings
   const nodes = input.nodes.map(node => {
     const taints = (node.taints ?? []).filter(other => other !== CORDON_TAINT)
     return { ...node, taints: cordoned.includes(node.name) ? [...taints, CORDON_TAINT] : taints }
@@ -65,10 +66,11 @@ function buildInput({ input, taint }: SchedulerOptions, settings: SchedulerSetti
   const pod = { ...input.pod, cpu, memory }
   if (isTolerating) pod.tolerations = [...(pod.tolerations ?? []), { key: taint, operator: 'Exists' }]
 
-  return { ...input, nodes, pod, ...(replicas > 1 && { shownReplicas: replicas }) }
+  const points = hasPoints || (input.points === false ? false : undefined)
+  return { ...input, nodes, pod, points, ...(replicas > 1 && { shownReplicas: replicas }) }
 }
 
-/** Changes the pod's requests, its toleration and its replicas, and cordons or uncordons nodes. */
+/** Changes the pod's requests, its toleration and its replicas, cordons nodes, and shows all scores. */
 export function createSchedulerControls(options: SchedulerOptions): SceneControls {
   return {
     options,

@@ -1,4 +1,4 @@
-/** The scheduler's changes are `cpu=1`, `memory=4Gi`, `replicas=2`, and the toggles `cordon=NODE` and `tolerate=KEY`. */
+/** The changes are `cpu=1`, `memory=4Gi`, `replicas=2`, and the toggles `cordon=NODE`, `tolerate=KEY` and `points`. */
 import type { ControlState, SchedulerOptions } from '../../view/controls/types.ts'
 
 export interface SchedulerSettings {
@@ -7,6 +7,7 @@ export interface SchedulerSettings {
   replicas: number
   cordoned: string[]
   isTolerating: boolean
+  hasPoints: boolean
 }
 
 /** A cordoned node has this taint, and the scene reads it as `spec.unschedulable`. */
@@ -32,6 +33,7 @@ export function getSettings({ input, taint }: SchedulerOptions, state: ControlSt
       .filter(({ name, taints = [] }) => taints.includes(CORDON_TAINT) !== isToggled(`cordon=${name}`))
       .map(({ name }) => name),
     isTolerating: isToggled(`tolerate=${taint}`),
+    hasPoints: (input.points === true) !== isToggled('points'),
   }
 }
 

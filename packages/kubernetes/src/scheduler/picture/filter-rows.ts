@@ -90,6 +90,7 @@ function createPluginRow(t: Translate, plugin: string): FilterRow {
     id: plugin,
     plugin,
     labels: [isCordon ? t('row.cordon') : plugin],
+    fields: plugin === VOLUME_BINDING ? ['volumes'] : [],
     getCell(node) {
       const rejection = getRejection(node)
       if (rejection?.plugin !== plugin) return createVerdict(true)
@@ -109,12 +110,12 @@ function createVolumeRow(t: Translate): FilterRow {
   }
 }
 
-function formatTaint({ name, value }: NodeTaint): string {
+export function formatTaint({ name, value }: NodeTaint): string {
   return stripPrefix(name) + (value ? `=${value}` : '')
 }
 
 /** The effect is named only if it may be why a toleration for the same taint doesn't match. */
-export function listTaintTexts({ pod }: SchedulingChart, taint: NodeTaint): string[] {
+function listTaintTexts({ pod }: SchedulingChart, taint: NodeTaint): string[] {
   const text = formatTaint(taint)
   const name = stripPrefix(taint.name)
   const isNearMiss = taint.outcome === 'blocks' && pod.tolerations?.some(other => other.startsWith(`${text}:`))

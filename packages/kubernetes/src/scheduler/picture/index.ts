@@ -5,12 +5,13 @@
 import type { SchedulingChart } from '../../scenes/chart-types.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
 import type { LocalizedFrame } from '../../view/draw/drawing-pieces.ts'
-import type { Lane, Layout } from './layout.ts'
+import type { Layout } from './layout.ts'
 import type { Table } from './rows.ts'
-import { centreLabel, createBox, fillBox } from '../../view/draw/charts/chart-builder.ts'
+import { centreLabel, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
 import { getBoundingBox, raised, soft } from '../../view/draw/shapes.ts'
-import { findGroupingRule, stripPrefix } from '../script/scheduler-filters.ts'
+import { findGroupingRule, getDomain, stripPrefix } from '../script/scheduler-filters.ts'
+import { isBoundTo } from '../script/scheduler-plugins.ts'
 import { drawHeader } from './header.ts'
 import { drawIgnoredNote } from './ignored-note.ts'
 import { drawJar } from './jars.ts'
@@ -18,10 +19,9 @@ import { planScene } from './plan-scene.ts'
 import { drawPodCard, getCardHeight } from './pod-card.ts'
 import { drawTable } from './table.ts'
 import { pickFittingText } from './text.ts'
-import { ACCENT, CANVAS_MARGIN } from './theme.ts'
+import { ACCENT_TINT } from './theme.ts'
 import { getRowTime } from './timing.ts'
 
-const WINNER_PADDING = 4
 const WINNER_STAGES: readonly SchedulingChart['stage'][] = ['total', 'preempt', 'bind', 'next']
 
 export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart, frames: readonly LocalizedFrame[]): void {
@@ -38,13 +38,9 @@ export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart, fram
   if (layout.note) drawIgnoredNote(canvas, chart, layout.note)
   drawGroups(canvas, chart, layout)
   drawSummary(canvas, chart, layout)
+  drawWinner(canvas, chart, table, layout)
   drawTable(canvas, chart, table, layout)
-
-  for (const lane of layout.lanes) {
-    const jar = drawJar(canvas, chart, lane, scale, card)
-    const hasWon = lane.name === chart.chosen && WINNER_STAGES.includes(chart.stage)
-    if (hasWon) drawWinner(canvas, chart, table, layout, lane, jar.y)
-  }
+  for (const lane of layout.lanes) drawJar(canvas, chart, lane, scale, card)
 }
 
 /** A panel behind the nodes of each topology domain, which counts the pods that the rule matches there. */
@@ -56,13 +52,15 @@ function drawGroups(canvas: ChartCanvas, chart: SchedulingChart, { groups }: Lay
     const { domain, pods } = chart.nodes.find(node => node.name === name)!.ruleResults![index]!
     const key = stripPrefix(topologyKey!)
     const count = pods.length
+    const hasPod = chart.nodes.some(node => isBoundTo(chart, node) && getDomain(chart, node) === domain)
+    const message = hasPod ? 'bound-domain' : 'domain'
     const texts =
       domain === undefined
         ? [canvas.t('no-label', { name: key }), canvas.t('unlabelled')]
         : [
-            canvas.t('domain', { name: `${key}=${domain}`, count, selector: `${selector} ` }),
-            canvas.t('domain', { name: `${key}=${domain}`, count, selector: '' }),
-            canvas.t('domain', { name: domain, count, selector: '' }),
+            canvas.t(message, { name: `${key}=${domain}`, count, selector: `${selector} ` }),
+            canvas.t(message, { name: `${key}=${domain}`, count, selector: '' }),
+            canvas.t(message, { name: domain, count, selector: '' }),
             `${domain}: ${count}`,
           ]
 
@@ -82,19 +80,13 @@ function drawSummary(canvas: ChartCanvas, { nodes, stage, target }: SchedulingCh
   canvas.add('summary', summary, [centreLabel(summary, text, { fill: soft })], isFiltered && fadeIn(LEAD))
 }
 
-function drawWinner(
-  canvas: ChartCanvas,
-  chart: SchedulingChart,
-  table: Table,
-  layout: Layout,
-  lane: Lane,
-  jarTop: number,
-): void {
+/** Tints the winner's column, or on a phone its row. */
+function drawWinner(canvas: ChartCanvas, chart: SchedulingChart, table: Table, layout: Layout): void {
+  const lane = layout.lanes.find(({ name }) => name === chart.chosen)
+  if (!lane || !WINNER_STAGES.includes(chart.stage)) return
+
   const cells = layout.getRowBox(lane.cells, table, 0, table.rows.length)
-  const top = Math.max(CANVAS_MARGIN, jarTop - WINNER_PADDING)
-  const box = lane.rowLabel
-    ? getBoundingBox([lane.rowLabel, cells])
-    : createBox(cells.x, top, cells.w, cells.y + cells.h - top)
-  const outline = fillBox(box, { r: 10, fill: 'none', stroke: ACCENT, width: 2.5 })
-  canvas.add(`${lane.name}/chosen`, box, [outline], fadeIn(getRowTime(chart, table.rows.length)))
+  const box = getBoundingBox([lane.rowLabel ?? lane.jar, cells])
+  const tint = fillBox(box, { r: 10, fill: ACCENT_TINT })
+  canvas.add(`${lane.name}/chosen`, box, [tint], fadeIn(getRowTime(chart, table.rows.length)))
 }

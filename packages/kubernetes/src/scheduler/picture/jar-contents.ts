@@ -10,16 +10,35 @@ import {
   RESOURCES_FIT,
   TAINT_TOLERATION,
 } from '../script/scheduler-plugins.ts'
-import { listTaintTexts } from './filter-rows.ts'
+import { formatTaint } from './filter-rows.ts'
 import { isScored } from './rows.ts'
 import { listNameTexts } from './text.ts'
+import { LINE_HEIGHT } from './theme.ts'
 
 export interface JarItem {
   id: string
-  /** `trial` and `refused` are where the pod would go, and `evicted` is a victim that has left. */
-  kind: 'other' | 'match' | 'victim' | 'trial' | 'refused' | 'bound' | 'lid' | 'softLid' | 'capacity' | 'evicted'
+  /**
+   * `trial` and `refused` are where the pod would go, `evicted` is a victim that has left,
+   * and `intolerant` a pod that a taint evicts.
+   */
+  kind:
+    | 'other'
+    | 'match'
+    | 'victim'
+    | 'trial'
+    | 'refused'
+    | 'bound'
+    | 'lid'
+    | 'softLid'
+    | 'capacity'
+    | 'evicted'
+    | 'intolerant'
   /** From the fullest wording to the shortest. */
   texts: readonly string[]
+  /** The texts of a second line. */
+  details?: readonly string[]
+  /** The running pods that it stands for. */
+  names?: readonly string[]
   from: number
   to: number
   /** It is too small for its text. */
@@ -45,12 +64,12 @@ export interface JarScale {
   podCount: number
 }
 
-type Block = Pick<JarItem, 'id' | 'kind' | 'texts'> & { length: number }
+type Block = Pick<JarItem, 'id' | 'kind' | 'texts' | 'details' | 'names'> & { length: number }
 
 /** The length of a block that has room for a name. */
 export const SLOT = { landscape: 26, portrait: 76 }
 
-const PORTRAIT_TEXT = { maxWidth: 104, padding: 10 }
+const PORTRAIT_TEXT = { maxWidth: 104, maxLidWidth: 156, padding: 10 }
 const MIN_BLOCK_LENGTH = 6
 const MIN_RIM = 10
 /** How far a pod that doesn't fit is drawn above its jar, as a share of the largest jar. */
@@ -96,7 +115,7 @@ export function listJarContents(
 
   // On top of a pod that sticks out, a lid would suggest that it fits, and a bare capacity that it is that large.
   const sticksOut = unit !== undefined && items.some(({ kind, to }) => kind === 'refused' && to > rim)
-  const above = sticksOut ? [] : listLids(canvas, chart, node)
+  const above = sticksOut ? [] : listLids(canvas, node)
   const capacity = canvas.t('quantity', { unit: unitName, count: allocatable })
   if (unit !== undefined && !canvas.isPortrait)
     above.push({
@@ -105,16 +124,23 @@ export function listJarContents(
       texts: [sticksOut ? canvas.t('maximum', { quantity: capacity }) : capacity],
     })
   if (evicted.length > 0) above.push({ id: 'victims', kind: 'evicted', texts: listPodTexts(canvas, chart, evicted) })
+  if (node.evicted?.length)
+    above.push({ id: 'evicted', kind: 'intolerant', texts: listEvictedTexts(canvas, node.evicted) })
 
   const labelled = stack(items, listLabels(canvas, items))
-  const aboveBlocks = above.map(block => ({ ...block, length: getTextLength(canvas, block.texts[0]!) }))
+  const aboveBlocks = above.map(block => ({
+    ...block,
+    length: getTextLength(canvas, block.texts[0]!, block.id === 'taint') + (block.details ? LINE_HEIGHT : 0),
+  }))
   return { rim, unit, items: stack(labelled, aboveBlocks, rim) }
 }
 
 /** How much of a jar's length a text takes. On a phone, that is its width. */
-function getTextLength({ isPortrait }: ChartCanvas, text: string): number {
+function getTextLength({ isPortrait }: ChartCanvas, text: string, isLid = false): number {
   if (!isPortrait) return SLOT.landscape
-  return Math.min(PORTRAIT_TEXT.maxWidth, measureLabel(text, { size: 18, weight: 700 }) + PORTRAIT_TEXT.padding)
+
+  const maxWidth = isLid ? PORTRAIT_TEXT.maxLidWidth : PORTRAIT_TEXT.maxWidth
+  return Math.min(maxWidth, measureLabel(text, { size: 18, weight: 700 }) + PORTRAIT_TEXT.padding)
 }
 
 /** Adds blocks on top of the items, from `start` at the lowest. No block reaches much past `limit`. */
@@ -143,7 +169,7 @@ function listOccupants(
   }
 
   const amount = pods.reduce((rest, pod) => rest - pod.amount, resource.requested)
-  return [{ amount, priority: 0, isMatch: false }, ...pods]
+  return amount > 0 ? [{ amount, priority: 0, isMatch: false }, ...pods] : pods
 }
 
 function getKind({ victims }: CandidateNode, { isMatch, isVictim }: NodePod): JarItem['kind'] {
@@ -153,7 +179,8 @@ function getKind({ victims }: CandidateNode, { isMatch, isVictim }: NodePod): Ja
 
 function listPodTexts({ t }: ChartCanvas, chart: SchedulingChart, pods: readonly NodePod[]): string[] {
   const names = pods.flatMap(({ name }) => name ?? [])
-  if (names.length < pods.length) return [t('requested'), t('others')]
+  if (names.length === 0) return [t('requested'), t('others')]
+  if (names.length < pods.length) return listNameTexts([...names, t('others')])
 
   const [{ name, priority }] = pods as [NodePod]
   const hasPriority = pods.length === 1 && (chart.pod.priority || priority)
@@ -161,6 +188,10 @@ function listPodTexts({ t }: ChartCanvas, chart: SchedulingChart, pods: readonly
     ...(hasPriority ? [t('with-priority', { name: name!, priority }), `${name} (${priority})`] : []),
     ...listNameTexts(names),
   ]
+}
+
+function listEvictedTexts({ t }: ChartCanvas, names: readonly string[]): string[] {
+  return [...listNameTexts(names), String(names.length)].map(pods => t('evicted', { pods, count: names.length }))
 }
 
 function createPodBlock(
@@ -171,10 +202,17 @@ function createPodBlock(
   length: number,
 ): Block {
   const id = `pod/${pods.map(({ name }) => name ?? '').join()}`
-  return { id, kind: getKind(node, pods[0]!), texts: listPodTexts(canvas, chart, pods), length }
+  const names = pods.flatMap(({ name }) => name ?? [])
+  return { id, kind: getKind(node, pods[0]!), texts: listPodTexts(canvas, chart, pods), names, length }
 }
 
-/** Possible victims are on top. Among those and among the others, pods too small for their names share a block. */
+/** Groups pods by how they are drawn, from the floor: others, those that a rule matches, and possible victims. */
+function listLayers(pods: readonly NodePod[]): NodePod[][] {
+  const getLayer = ({ isVictim, isMatch }: NodePod) => (isVictim ? 2 : Number(isMatch))
+  return [0, 1, 2].map(layer => pods.filter(pod => getLayer(pod) === layer)).filter(layer => layer.length > 0)
+}
+
+/** In each layer, pods too small for their names share a block. */
 function listScaledBlocks(
   canvas: ChartCanvas,
   chart: SchedulingChart,
@@ -183,37 +221,20 @@ function listScaledBlocks(
   unit: number,
   { slot }: JarScale,
 ): Block[] {
-  const getLayer = ({ isVictim, isMatch }: NodePod) => (isVictim ? 2 : Number(isMatch))
-  const isLarge = ({ name, amount }: NodePod) => name !== undefined && amount * unit >= slot
+  const isLarge = ({ amount }: NodePod) => amount * unit >= slot
+  const getLength = (group: readonly NodePod[]) => group.reduce((sum, { amount }) => sum + amount * unit, 0)
 
-  return [0, 1, 2].flatMap(layer => {
-    const layerPods = pods.filter(pod => getLayer(pod) === layer && (layer > 0 || pod.amount > 0))
-    const groups = [layerPods.filter(pod => !isLarge(pod)), ...layerPods.filter(isLarge).map(pod => [pod])]
-
-    return groups
-      .filter(group => group.length > 0)
-      .map(group =>
-        createPodBlock(
-          canvas,
-          chart,
-          node,
-          group,
-          group.reduce((sum, { amount }) => sum + amount * unit, 0),
-        ),
-      )
-  })
-}
-
-/** Whether a jar that isn't to scale holds the pod. */
-export function isShown({ isMatch, isVictim = false }: NodePod): boolean {
-  return isMatch || isVictim
+  return listLayers(pods.filter(({ name, amount, isVictim }) => name || amount > 0 || isVictim))
+    .flatMap(layer => [...layer.filter(isLarge).map(pod => [pod]), layer.filter(pod => !isLarge(pod))])
+    .filter(group => group.length > 0)
+    .map(group => createPodBlock(canvas, chart, node, group, getLength(group)))
 }
 
 function getPodLength({ length, slot, podCount }: JarScale): number {
   return Math.max(slot, length / podCount)
 }
 
-/** Leaves room for the incoming pod. Those that don't fit share the lowest block. */
+/** Leaves room for the incoming pod. Those that don't fit share the lowest block of their layer. */
 function listPodBlocks(
   canvas: ChartCanvas,
   chart: SchedulingChart,
@@ -222,12 +243,17 @@ function listPodBlocks(
   scale: JarScale,
 ): Block[] {
   const length = getPodLength(scale)
-  const shown = pods.filter(isShown).sort((a, b) => Number(!!a.isVictim) - Number(!!b.isVictim))
-  const ownCount = Math.max(0, Math.floor(scale.length / length + 0.01) - 2)
-  const sharedCount = Math.max(1, shown.length - ownCount)
-  const groups = [shown.slice(0, sharedCount), ...shown.slice(sharedCount).map(pod => [pod])]
+  const layers = listLayers(pods)
+  const groups: NodePod[][] = []
+  let spareCount = Math.max(0, Math.floor(scale.length / length + 0.01) - 1 - layers.length)
 
-  return groups.filter(group => group.length > 0).map(group => createPodBlock(canvas, chart, node, group, length))
+  for (const layer of layers.toReversed()) {
+    const sharedCount = Math.max(1, layer.length - spareCount)
+    spareCount -= layer.length - sharedCount
+    groups.unshift(layer.slice(0, sharedCount), ...layer.slice(sharedCount).map(pod => [pod]))
+  }
+
+  return groups.map(group => createPodBlock(canvas, chart, node, group, length))
 }
 
 function createIncomingBlock(
@@ -240,11 +266,11 @@ function createIncomingBlock(
   const kind = getIncomingKind(chart, node)
   const { name } = chart.pod
   const id = `pod/${name}`
-  if (unit === undefined) return kind && { id, kind, texts: [name], length: getPodLength(scale) }
+  if (unit === undefined) return kind && { id, kind, texts: listNameTexts([name]), length: getPodLength(scale) }
 
   const { request } = node.resource
   const quantity = t('quantity', { unit: node.resource.unit, count: request })
-  const texts = request > 0 ? [t('pod-quantity', { pod: name, quantity }), name] : [name]
+  const texts = [...(request > 0 ? [t('pod-quantity', { pod: name, quantity })] : []), ...listNameTexts([name])]
   return kind && { id, kind, texts, length: request * unit }
 }
 
@@ -256,38 +282,44 @@ function getIncomingKind(chart: SchedulingChart, node: CandidateNode): JarItem['
   if (!node.rejection) return chart.stage === 'bind' || chart.stage === 'next' ? undefined : 'trial'
 
   const isPlaced = isScored(chart) || chart.stage === 'preempt' || chart.nodes.some(other => isBoundTo(chart, other))
-  return isPlaced || CLOSING_PLUGINS.includes(node.rejection.plugin) ? undefined : 'refused'
+  return isPlaced || node.rejection.isPreFilter || CLOSING_PLUGINS.includes(node.rejection.plugin)
+    ? undefined
+    : 'refused'
 }
 
-/** Names the small blocks on top. A name above a larger block would seem to belong to that one. */
+/** Names the blocks that are too small for their text. */
 function listLabels(canvas: ChartCanvas, items: readonly JarItem[]): (Block & { isLabel: true })[] {
-  return items
-    .slice(items.findLastIndex(({ isBlank }) => !isBlank) + 1)
-    .filter(({ kind }) => kind !== 'other')
-    .map(({ id, kind, texts }) => ({
-      id: `${id}/label`,
-      kind,
-      texts,
-      length: getTextLength(canvas, texts.at(-1)!),
-      isLabel: true,
-    }))
+  const topIndex = items.findLastIndex(({ isBlank }) => !isBlank) + 1
+  const labels: Omit<Block, 'length'>[] = items
+    .slice(topIndex)
+    .filter(({ kind, names }) => kind !== 'other' || names?.length)
+
+  // Above a larger block, a bare name would seem to belong to that one.
+  const covered = items.slice(0, topIndex).flatMap(({ isBlank, names = [] }) => (isBlank ? names : []))
+  const coveredTexts = [...listNameTexts(covered).map(text => `+ ${text}`), `+${covered.length}`]
+  if (covered.length > 0) labels.push({ id: 'covered', kind: 'other', texts: coveredTexts })
+
+  return labels.map(({ id, kind, texts }) => ({
+    id: `${id}/label`,
+    kind,
+    texts,
+    length: getTextLength(canvas, texts.at(-1)!),
+    isLabel: true,
+  }))
 }
 
-function listLids(
-  { t }: ChartCanvas,
-  chart: SchedulingChart,
-  { rejection, taint }: CandidateNode,
-): Omit<Block, 'length'>[] {
+/** A taint has its effect below it, or on a phone after it. */
+function listLids({ t, isPortrait }: ChartCanvas, { rejection, taint }: CandidateNode): Omit<Block, 'length'>[] {
   if (rejection?.plugin === NODE_UNSCHEDULABLE) return [{ id: 'taint', kind: 'lid', texts: [t('cordoned')] }]
   if (!taint) return []
-  if (taint.outcome !== 'discourages') return [{ id: 'taint', kind: 'lid', texts: listTaintTexts(chart, taint) }]
 
-  const name = stripPrefix(taint.name)
-  return [
-    {
-      id: 'taint',
-      kind: 'softLid',
-      texts: [`${name}:PreferNoSchedule`, 'PreferNoSchedule', t('soft-taint', { name }), name],
-    },
-  ]
+  const { name, effect } = taint
+  const kind = effect === 'PreferNoSchedule' ? 'softLid' : 'lid'
+  const keys = [formatTaint(taint), stripPrefix(name)]
+  const lid = { id: 'taint', kind, texts: keys.flatMap(key => [`taint: ${key}`, key]) } as const
+  if (!effect) return [lid]
+
+  const effects = kind === 'softLid' ? [effect, 'PreferNo…'] : [effect]
+  if (isPortrait) return [{ ...lid, texts: [...keys.map(key => `${key}:${effect}`), ...effects] }]
+  return [{ ...lid, details: effects }]
 }

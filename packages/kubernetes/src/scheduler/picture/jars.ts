@@ -7,15 +7,16 @@ import type { JarContents, JarItem, JarScale } from './jar-contents.ts'
 import type { Lane } from './layout.ts'
 import { centreLabel, createBox, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, morph, slideIn, TRIP } from '../../view/draw/charts/motion-presets.ts'
-import { createPath, edge, faint, getColour, ink, paper, red, round, soft } from '../../view/draw/shapes.ts'
-import { isDecidedByResources, isShown, listJarContents, SLOT } from './jar-contents.ts'
+import { createPath, edge, faint, getColour, ink, paper, raised, red, round, soft } from '../../view/draw/shapes.ts'
+import { getUncutName } from '../script/scheduler-filters.ts'
+import { isDecidedByResources, listJarContents, SLOT } from './jar-contents.ts'
 import { wrapNodeName } from './layout.ts'
 import { pickFittingText } from './text.ts'
 import { ACCENT, ACCENT_TINT, DIVIDER_STYLE, FAILURE_TINT, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
-import { ARRIVED_AT, POD_LANDS_AT, POD_MOVES_AT, WRITTEN_AT } from './timing.ts'
+import { POD_LANDS_AT, POD_MOVES_AT, WRITTEN_AT } from './timing.ts'
 
 const JAR = {
-  maxWidth: 190,
+  maxWidth: 224,
   margin: 5,
   wall: 3,
   padding: 3,
@@ -29,7 +30,7 @@ const MIN_GRID_SPACING = 12
 /** A pod that is tried on a node starts this far out. */
 const DROP_DISTANCE = 24
 
-const ON_TOP: readonly JarItem['kind'][] = ['lid', 'softLid', 'capacity']
+const ON_TOP: readonly JarItem['kind'][] = ['lid', 'softLid', 'capacity', 'intolerant']
 
 const POD = getColour('kubelet')
 const POD_TINT = getColour('kubelet', 'soft')
@@ -42,10 +43,18 @@ const STYLES: Record<JarItem['kind'], { box?: RectStyle; text: LabelStyle; isStr
   trial: { box: { fill: paper, stroke: POD, width: 2, dash: DASH }, text: { fill: POD, weight: 650 } },
   refused: { box: { fill: FAILURE_TINT, stroke: red, width: 2, dash: DASH }, text: { fill: red, weight: 650 } },
   bound: { box: { fill: POD }, text: { fill: getColour('kubelet', 'on'), weight: 700 } },
-  lid: { box: { fill: ink }, text: { fill: paper, weight: 550 } },
+  lid: { box: { fill: ink }, text: { fill: paper } },
   softLid: { box: { fill: paper, stroke: ink, width: 1.5, dash: DASH }, text: { fill: ink } },
   capacity: { text: { fill: soft } },
   evicted: { text: { fill: ACCENT, weight: 650 }, isStruck: true },
+  intolerant: { text: { fill: red, weight: 600 } },
+}
+
+/** What is solid on a node that is ruled out turns grey. */
+const REJECTED_STYLES: typeof STYLES = {
+  ...STYLES,
+  other: { box: { fill: raised, stroke: faint, width: 1.5 }, text: { fill: soft } },
+  lid: { box: { fill: faint }, text: { fill: ink } },
 }
 
 function getAvailableLength({ isPortrait }: ChartCanvas, { jar }: Lane): number {
@@ -64,10 +73,7 @@ export function fitJarScale(canvas: ChartCanvas, charts: readonly SchedulingChar
   const largest = isDecidedByResources(charts)
     ? new Map(resources.map(({ name, allocatable }) => [name, allocatable]))
     : undefined
-  const podCount = Math.max(
-    JAR.minPodCount,
-    ...jars.map(({ node }) => (node.occupants?.filter(isShown).length ?? 0) + 1),
-  )
+  const podCount = Math.max(JAR.minPodCount, ...jars.map(({ node }) => (node.occupants?.length ?? 0) + 1))
   const length = largest || canvas.isPortrait ? available : Math.min(available, JAR.maxUnscaledLength)
   const scale = { slot, largest, podCount, length }
   const minLength = available * JAR.minShare
@@ -82,24 +88,24 @@ export function fitJarScale(canvas: ChartCanvas, charts: readonly SchedulingChar
   return scale
 }
 
-/** Returns the box that the jar and its contents take. A pod moves to its node from `card`. */
-export function drawJar(canvas: ChartCanvas, chart: SchedulingChart, lane: Lane, scale: JarScale, card: Box): Box {
+/** A pod moves to its node from `card`. */
+export function drawJar(canvas: ChartCanvas, chart: SchedulingChart, lane: Lane, scale: JarScale, card: Box): void {
   const node = chart.nodes.find(({ name }) => name === lane.name)!
   const contents = listJarContents(canvas, chart, node, scale)
-  const isRejected = node.rejection !== undefined && chart.stage !== 'pending' && chart.stage !== 'required'
-  const verdictMotion = fadeIn(chart.stage === 'filter' ? ARRIVED_AT : LEAD)
+  const isRejected =
+    Boolean(node.rejection ?? node.isIneligible) && !['pending', 'required', 'filter'].includes(chart.stage)
+  const verdictMotion = chart.stage !== 'pending' && fadeIn(LEAD)
 
-  drawOutline(canvas, lane, contents, isRejected ? edge : ink, chart.stage !== 'pending' && verdictMotion)
-  drawName(canvas, node, lane, isRejected ? red : ink, chart.stage !== 'pending' && verdictMotion)
+  drawOutline(canvas, lane, contents, isRejected ? edge : ink, verdictMotion)
+  drawName(canvas, node, lane, isRejected ? soft : ink, verdictMotion)
 
   // On a crowded jar, the topmost labels have no room. The table repeats what they say.
   const items = contents.items.filter(({ to }) => to <= getAvailableLength(canvas, lane))
   for (const item of items) {
     const box = getItemBox(canvas, lane, item)
-    canvas.add(`${node.name}/${item.id}`, box, createItem(item, box), getMotion(canvas, chart, item, box, card))
+    const shapes = createItem(item, box, isRejected ? REJECTED_STYLES : STYLES)
+    canvas.add(`${node.name}/${item.id}`, box, shapes, getMotion(canvas, chart, item, box, card))
   }
-
-  return getSpan(canvas, lane, 0, Math.max(contents.rim, ...items.map(({ to }) => to)) + JAR.padding, 0)
 }
 
 /** The box between two distances from the floor. `inset` is the space on both sides, inside the walls. */
@@ -111,7 +117,7 @@ function getSpan({ isPortrait }: ChartCanvas, { jar }: Lane, from: number, to: n
 }
 
 function getItemBox(canvas: ChartCanvas, lane: Lane, { kind, from, to }: JarItem): Box {
-  const inset = ON_TOP.includes(kind) ? -JAR.wall : JAR.padding + 1
+  const inset = ON_TOP.includes(kind) ? -JAR.wall - 1 : JAR.padding + 1
   return getSpan(canvas, lane, from + JAR.padding, to + JAR.padding - BLOCK.gap, inset)
 }
 
@@ -149,25 +155,34 @@ function drawName(
   motion: Motion | false,
 ): void {
   const box = lane.label
-  const lines = canvas.isPortrait ? [label] : wrapNodeName(label, box.w)
+  const rowText = pickFittingText([label, getUncutName({ name, label })], box.w - 2 * JAR.margin, NODE_NAME_STYLE)
+  const lines = canvas.isPortrait ? [rowText] : wrapNodeName(label, box.w)
   const height = canvas.isPortrait ? box.h : LINE_HEIGHT
   const style = { ...NODE_NAME_STYLE, fill, ...(lines.length > 1 && { size: 18 }) }
 
   const labels = lines.map((line, row) => centreLabel({ ...box, y: box.y + row * height, h: height }, line, style))
   canvas.add(`${name}/name`, box, labels, motion)
-  if (lane.rowLabel) canvas.add(`${name}/row-name`, lane.rowLabel, [centreLabel(lane.rowLabel, label, style)], motion)
+  if (lane.rowLabel) canvas.add(`${name}/row-name`, lane.rowLabel, [centreLabel(lane.rowLabel, rowText, style)], motion)
 }
 
-function createItem({ kind, texts, isBlank, isLabel }: JarItem, box: Box): Shape[] {
-  const { text: textStyle, box: boxStyle, isStruck } = STYLES[kind]
+function createItem({ kind, texts, details, isBlank, isLabel }: JarItem, box: Box, styles: typeof STYLES): Shape[] {
+  const { text: textStyle, box: boxStyle, isStruck } = styles[kind]
   const style = isLabel && kind === 'bound' ? { ...textStyle, fill: POD } : textStyle
   const block = boxStyle && !isLabel ? [fillBox(box, { r: BLOCK.radius, ...boxStyle })] : []
   if (isBlank) return block
 
   // The capacity is above the jar, so it may be as wide as its walls.
-  const maxWidth = box.w + (kind === 'capacity' ? 2 : -2) * BLOCK.gap
-  const label = centreLabel(box, pickFittingText(texts, maxWidth, style), { ...style, maxWidth })
-  return [...block, isStruck ? { ...label, struck: true } : label] as Shape[]
+  const maxWidth = box.w + (kind === 'capacity' ? 1 : -2) * BLOCK.gap
+  const lines = details ? [texts, details] : [texts]
+  const height = box.h / lines.length
+  const labels = lines.map((line, row) =>
+    centreLabel({ ...box, y: box.y + row * height, h: height }, pickFittingText(line, maxWidth, style), {
+      ...style,
+      maxWidth,
+    }),
+  )
+
+  return [...block, ...labels.map(label => (isStruck ? { ...label, struck: true } : label))] as Shape[]
 }
 
 function getMotion(

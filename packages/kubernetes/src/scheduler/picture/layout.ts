@@ -8,6 +8,7 @@ import { getBoundingBox } from '../../view/draw/shapes.ts'
 import { VIEW_SIZE } from '../../view/draw/view-size.ts'
 import { findGroupingRule, getDomain } from '../script/scheduler-filters.ts'
 import { NOTE_HEIGHT } from './ignored-note.ts'
+import { MAX_ROWS } from './rows.ts'
 import { wrapAnywhere } from './text.ts'
 import { CANVAS_MARGIN, LINE_HEIGHT, NODE_NAME_STYLE } from './theme.ts'
 
@@ -40,7 +41,7 @@ export interface Layout {
   getBottom: (table: Table) => number
 }
 
-const ROW = { height: 34, minCount: 2 }
+const ROW = { height: 34, denseHeight: 27, minCount: 2 }
 /** The least, by the number of nodes. */
 const HEADER_WIDTHS = [340, 340, 340, 340, 300, 264]
 const MAX_HEADER_WIDTH = 480
@@ -124,7 +125,8 @@ interface Content {
 
 export function wrapNodeName(label: string, width: number): string[] {
   const lines = wrapAnywhere(label, width - 2 * LABEL_MARGIN, { ...NODE_NAME_STYLE, size: 18 })
-  return lines.length > MAX_NAME_LINES ? [lines[0]!, lines.slice(1).join('')] : lines
+  const middle = Math.ceil(label.length / 2)
+  return lines.length > MAX_NAME_LINES ? [label.slice(0, middle), label.slice(middle)] : lines
 }
 
 function layOutColumns(
@@ -133,7 +135,8 @@ function layOutColumns(
   headerWidth: number,
 ): Layout {
   const rowCount = Math.max(ROW.minCount, ...tables.map(({ rows, failure }) => rows.length + (failure?.rowCount ?? 0)))
-  const tableHeight = rowCount * ROW.height
+  const rowHeight = rowCount > MAX_ROWS ? ROW.denseHeight : ROW.height
+  const tableHeight = rowCount * rowHeight
   const tableTop = VIEW_SIZE.height - CANVAS_MARGIN - tableHeight
 
   const left = headerWidth + HEADER_GAP
@@ -159,8 +162,8 @@ function layOutColumns(
     }),
     note: noteHeight ? createBox(left, CANVAS_MARGIN, width * nodes.length, noteHeight) : undefined,
     summary: hasSummary ? createBox(left, noteHeight, width * nodes.length, TITLE_HEIGHT) : undefined,
-    getRowBox: ({ x, y, w }, _, index, count = 1) => createBox(x, y + index * ROW.height, w, count * ROW.height),
-    getBottom: ({ rows }) => tableTop + rows.length * ROW.height,
+    getRowBox: ({ x, y, w }, _, index, count = 1) => createBox(x, y + index * rowHeight, w, count * rowHeight),
+    getBottom: ({ rows }) => tableTop + rows.length * rowHeight,
   }
 }
 

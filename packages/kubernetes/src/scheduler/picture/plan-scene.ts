@@ -9,7 +9,7 @@ import type { Table } from './rows.ts'
 import { HEADER_SPACE } from './header.ts'
 import { fitJarScale } from './jars.ts'
 import { layOutChart } from './layout.ts'
-import { fitFields, getCardHeight, measureCard } from './pod-card.ts'
+import { fitFields, getCardHeight, measureCard, measureTitle } from './pod-card.ts'
 import { listPodFields } from './pod-fields.ts'
 import { createTable } from './rows.ts'
 import { CANVAS_MARGIN } from './theme.ts'
@@ -39,11 +39,14 @@ function createPlan(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): Sce
   const fields = charts.map(chart => listPodFields(chart, charts))
   const readIds = [...tables.values()].flatMap(table => table.fields)
   const fitCards = (width: number, height: number): CardContent[] =>
-    fields.map(own => fitFields(own, readIds, width - HEADER_SPACE.w, height))
+    charts.map(({ pod }, index) => fitFields(pod, fields[index]!, readIds, width - HEADER_SPACE.w, height))
   const portraitCards = fitCards(canvas.width - 2 * CANVAS_MARGIN, MAX_PORTRAIT_CARD_HEIGHT)
 
   const layout = layOutChart(canvas, charts[0]!, [...tables.values()], {
-    w: measureCard(fields.flat()) + HEADER_SPACE.w + CANVAS_MARGIN,
+    w:
+      Math.max(measureCard(fields.flat()), ...charts.map(({ pod }) => measureTitle(pod))) +
+      HEADER_SPACE.w +
+      CANVAS_MARGIN,
     h: Math.max(...portraitCards.map(getCardHeight)) + HEADER_SPACE.h,
   })
   const cards = fitCards(layout.header.w, layout.header.h - HEADER_SPACE.h)

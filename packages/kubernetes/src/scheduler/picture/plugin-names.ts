@@ -6,7 +6,7 @@ import { createLabel, measureLabel } from '../../view/draw/charts/chart-builder.
 import { fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
 import { soft } from '../../view/draw/shapes.ts'
 import { FILTER_ORDER, isAdmission } from '../script/scheduler-filters.ts'
-import { findDecidingAdvantage, NODE_AFFINITY, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
+import { findDecidingAdvantage, isBrief, NODE_AFFINITY, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
 import { isScored } from './rows.ts'
 import { LINE_HEIGHT } from './theme.ts'
 
@@ -26,7 +26,7 @@ export function drawPluginNames(canvas: ChartCanvas, chart: SchedulingChart, box
 
 function listNames(chart: SchedulingChart): string[] {
   const { stage, nodes, pod } = chart
-  if (stage === 'pending' || isAdmission(chart)) return []
+  if (stage === 'pending' || isAdmission(chart) || isBrief(chart)) return []
   if (stage === 'bind') return [`POST pods/${pod.name}/binding`]
   if (stage === 'required' || stage === 'preferred') return [NODE_AFFINITY]
   if (stage === 'score') return [RESOURCES_FIT]

@@ -6,14 +6,16 @@ import type { PodField } from './pod-fields.ts'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD } from '../../view/draw/charts/motion-presets.ts'
 import { createPath, getColour, getHexagonPathData, ink, paper, soft } from '../../view/draw/shapes.ts'
-import { getTargetLabel, isAdmission } from '../script/scheduler-filters.ts'
+import { getTargetLabel, getUncutName, isAdmission } from '../script/scheduler-filters.ts'
 import { isBoundTo } from '../script/scheduler-plugins.ts'
-import { pickFittingText, wrapAnywhere } from './text.ts'
+import { clampLines, pickFittingText, wrapAnywhere } from './text.ts'
 import { ACCENT, ON_ACCENT } from './theme.ts'
 import { POD_LANDS_AT, WRITTEN_AT } from './timing.ts'
 
 /** A scene's fields, wrapped to its card. */
 export interface CardContent {
+  /** The pod's name, if it needs lines of its own below the title. */
+  nameLines: string[]
   fields: PodField[]
   /** Without the title and `nodeName`. */
   lineCount: number
@@ -26,11 +28,27 @@ const TITLE = { height: 29, baseline: 22, radius: 10, indent: 31, gap: 8, style:
 const FIELD = { margin: 3, padding: 3, baseline: 0.78, indent: 10 }
 const LARGE = { size: 20, lineHeight: 25 }
 const SMALL = { size: 18, lineHeight: 21 }
+const NAME_STYLE = { ...TITLE.style, size: SMALL.size }
+const MAX_NAME_LINES = 3
 const NODE_NAME = 'nodeName: '
 const PADDING_BOTTOM = 3
 
-export function getCardHeight({ lineCount, lineHeight }: Pick<CardContent, 'lineCount' | 'lineHeight'>): number {
-  return TITLE.height + (lineCount + 1) * lineHeight + PADDING_BOTTOM
+export function getCardHeight(content: Omit<CardContent, 'fields'>): number {
+  return getTitleHeight(content) + (content.lineCount + 1) * content.lineHeight + PADDING_BOTTOM
+}
+
+function getTitleHeight({ nameLines }: Pick<CardContent, 'nameLines'>): number {
+  return TITLE.height + nameLines.length * SMALL.lineHeight
+}
+
+/** The width at which the name fits beside the phase. */
+export function measureTitle({ name, phase }: SchedulingChart['pod']): number {
+  return Math.ceil(TITLE.indent + measureLabel(name, NAME_STYLE) + measureLabel(phase) + 2 * TITLE.gap)
+}
+
+function wrapName(pod: SchedulingChart['pod'], width: number): string[] {
+  if (measureTitle(pod) <= width) return []
+  return clampLines(wrapAnywhere(pod.name, width - 2 * TITLE.gap, NAME_STYLE), MAX_NAME_LINES)
 }
 
 /**
@@ -38,6 +56,7 @@ export function getCardHeight({ lineCount, lineHeight }: Pick<CardContent, 'line
  * Requests that aren't in `readIds` are left out first.
  */
 export function fitFields(
+  pod: SchedulingChart['pod'],
   fields: readonly PodField[],
   readIds: readonly string[],
   width: number,
@@ -52,13 +71,17 @@ export function fitFields(
       ),
     }))
 
-  const large = { ...LARGE, fields: wrap(LARGE.size), lineCount: countLines(fields) }
+  const nameLines = wrapName(pod, width)
+  const large = { ...LARGE, nameLines, fields: wrap(LARGE.size), lineCount: countLines(fields) }
   if (countLines(large.fields) === large.lineCount && getCardHeight(large) <= height) return large
 
-  const maxLines = Math.floor((height - getCardHeight({ ...SMALL, lineCount: 0 })) / SMALL.lineHeight)
+  const maxLines = Math.max(
+    0,
+    Math.floor((height - getCardHeight({ ...SMALL, nameLines, lineCount: 0 })) / SMALL.lineHeight),
+  )
   const isUnread = ({ id, isRequest = false }: PodField) => isRequest && !readIds.includes(id)
   const kept = dropUntilFitting(wrap(SMALL.size), maxLines, isUnread)
-  return { ...SMALL, fields: kept, lineCount: Math.min(maxLines, countLines(kept)) }
+  return { ...SMALL, nameLines, fields: kept, lineCount: Math.min(maxLines, countLines(kept)) }
 }
 
 /** The width at which no line wraps in small type, or touches the edge. */
@@ -123,13 +146,13 @@ export function drawPodCard(
   const getFieldBox = (line: number, count: number) =>
     createBox(
       box.x + FIELD.margin,
-      box.y + TITLE.height + line * content.lineHeight,
+      box.y + getTitleHeight(content) + line * content.lineHeight,
       box.w - 2 * FIELD.margin,
       count * content.lineHeight,
     )
   const style = { mono: true, size: content.size }
 
-  drawTitle(canvas, chart, box)
+  drawTitle(canvas, chart, content, box)
 
   const fields = selectFields(content, isRead)
   for (const [index, field] of fields.entries()) {
@@ -144,11 +167,11 @@ export function drawPodCard(
   drawNodeName(canvas, chart, getFieldBox(content.lineCount, 1), style)
 }
 
-function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, box: Box): void {
+function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, { nameLines }: CardContent, box: Box): void {
   const baseline = box.y + TITLE.baseline
   const right = box.x + box.w - TITLE.gap
   const maxWidth = right - measureLabel(pod.phase) - TITLE.gap - box.x - TITLE.indent
-  const name = pickFittingText([`Pod ${pod.name}`, pod.name], maxWidth, TITLE.style)
+  const name = pickFittingText([`Pod ${pod.name}`, pod.name, 'Pod'], maxWidth, TITLE.style)
   const hexagon = getHexagonPathData(box.x + TITLE.indent / 2, box.y + TITLE.height / 2, TITLE.radius)
   const createPhase = (phase: string) => [createLabel(right, baseline, phase, { anchor: 'end', fill: soft })]
   const isRunning = pod.phase === 'Running'
@@ -157,6 +180,9 @@ function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, box: Bo
     fillBox(box, { r: 6, fill: paper }),
     createPath(hexagon, { fill: getColour('kubelet') }),
     createLabel(box.x + TITLE.indent, baseline, name, { ...TITLE.style, maxWidth }),
+    ...nameLines.map((line, row) =>
+      createLabel(box.x + TITLE.gap, baseline + (row + 1) * SMALL.lineHeight, line, NAME_STYLE),
+    ),
     ...(isRunning ? [] : createPhase(pod.phase)),
   ]
   canvas.add('pod', box, shapes, stage === 'next' && fadeIn(0))
@@ -185,7 +211,7 @@ function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, sty
   const node = chart.nodes.find(candidate => isBoundTo(chart, candidate))
   if (!node) return canvas.add('pod/node', box, emptyField)
 
-  const field = createField(box, format(node.label), { ...style, fill: ON_ACCENT }, ACCENT)
+  const field = createField(box, format(getUncutName(node)), { ...style, fill: ON_ACCENT }, ACCENT)
   if (chart.stage === 'bind') return canvas.add('pod/node', box, field, fadeIn(WRITTEN_AT))
 
   // A further replica's field is empty until its binding arrives, even if the last replica went to the same node.

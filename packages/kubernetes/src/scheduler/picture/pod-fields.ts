@@ -1,6 +1,6 @@
 /** The fields on the pod's card, by their names in a manifest. */
 import type { LabelRule, PodRule, SchedulingChart } from '../../scenes/chart-types.ts'
-import { stripPrefix } from '../script/scheduler-filters.ts'
+import { findRejectionCause, stripPrefix, UNBOUND_CLAIM } from '../script/scheduler-filters.ts'
 
 export interface PodField {
   /** Rows name the fields that they read by this. */
@@ -18,8 +18,10 @@ export function listPodFields(chart: SchedulingChart, charts: readonly Schedulin
   const { pod, nodes, podRules = [] } = chart.target ? chart : charts[0]!
   const labelRules = pod.labelRules ?? charts.flatMap(({ labels }) => labels?.rules ?? [])
   const tolerations = new Set(pod.tolerations ?? nodes.flatMap(({ taint }) => taint?.toleration ?? []))
+  const isUnbound = nodes.some(node => findRejectionCause(charts[0]!, node)?.id === UNBOUND_CLAIM)
 
   return [
+    ...(isUnbound ? [{ id: 'volumes', lines: ['PVC: Pending'] }] : []),
     ...podRules.flatMap((rule, index) =>
       rule.kind === 'refusal'
         ? []

@@ -4,8 +4,8 @@ import type { CandidateNode } from '../../scenes/chart-types.ts'
 export interface Cell {
   /** From the fullest wording to the shortest. */
   texts: readonly string[]
-  /** `best` is the value that the step is about, and `muted` one that decides nothing. */
-  state?: 'passed' | 'failed' | 'best' | 'muted'
+  /** `best` is the value that the step is about, `muted` one that decides nothing, and `rejected` a reason. */
+  state?: 'passed' | 'failed' | 'best' | 'muted' | 'rejected'
   /** The length of a bar behind the text, from 0 to 1. */
   share?: number
 }

@@ -10,12 +10,13 @@ import {
   NODE_UNSCHEDULABLE,
   stripPrefix,
 } from '../script/scheduler-filters.ts'
-import { getVictimPriority, hasLowestVictims, isBoundTo, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
+import { getVictimPriority, hasLowestVictims, isBoundTo, isBrief, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
 import { wrapFailure } from './failure.ts'
 import { fitFilterRows, listFilterRows } from './filter-rows.ts'
 import { listScoreRows } from './score-rows.ts'
 import { createEligibilityRow, restrictRow } from './target-rows.ts'
 import { listNameTexts } from './text.ts'
+import { createVerdictRow } from './verdict-row.ts'
 
 type Translate = ChartCanvas['t']
 
@@ -25,6 +26,8 @@ export interface Table {
   fields: string[]
   /** Among scores, one cell across all rows says why a node has none. */
   explainRejection?: (node: CandidateNode) => { title: string; value: readonly string[] }
+  /** Does the same in a brief chart, in one row. */
+  getVerdict?: Row['getCell']
   failure?: FailureMessage
 }
 
@@ -33,8 +36,20 @@ export const MAX_ROWS = 4
 export function createTable(canvas: ChartCanvas, chart: SchedulingChart, charts: readonly SchedulingChart[]): Table {
   if (chart.target) return createTargetTable(canvas, chart)
 
-  const filters = listFilterRows(canvas.t, chart, charts.find(({ stage }) => stage === 'required')?.labels)
-  return fitTable(canvas, chart, filters, MAX_ROWS)
+  const { t } = canvas
+  const findLabels = (stage: SchedulingChart['stage']) => charts.find(other => other.stage === stage)?.labels
+  const filters = listFilterRows(t, chart, findLabels('required'))
+  if (!isScored(chart)) return createFilterTable(canvas, chart, filters, MAX_ROWS)
+
+  const rows = listScoreRows(t, chart, MAX_ROWS, findLabels('preferred'))
+  const rules =
+    chart.stage === 'next'
+      ? chart.nodes.flatMap(node => findRejectionCause(chart, node) ?? []).filter(({ rule }) => rule)
+      : []
+  const table = { rows, fields: rules.length > 0 ? rules.map(({ id }) => id) : listFields(rows) }
+  return isBrief(chart)
+    ? { ...table, getVerdict: createVerdictRow(t, chart, filters).getCell }
+    : { ...table, explainRejection: node => explainRejection(t, chart, filters, node) }
 }
 
 function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
@@ -44,7 +59,7 @@ function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
   // A failure's message replaces the controller's row.
   const leading = isAdmission(chart) || chart.failure ? [] : [createEligibilityRow(canvas.t, chart)]
   const filters = listFilterRows(canvas.t, { ...chart, nodes }, isAdmission(chart) ? chart.labels : undefined)
-  const table = fitTable(canvas, chart, filters, MAX_ROWS - leading.length)
+  const table = createFilterTable(canvas, chart, filters, MAX_ROWS - leading.length)
 
   return {
     ...table,
@@ -53,33 +68,37 @@ function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
   }
 }
 
-function fitTable(canvas: ChartCanvas, chart: SchedulingChart, filters: FilterRow[], maxRows: number): Table {
+function createFilterTable(canvas: ChartCanvas, chart: SchedulingChart, filters: FilterRow[], maxRows: number): Table {
   const { t } = canvas
-
-  if (isScored(chart)) {
-    const rows = listScoreRows(t, chart, maxRows)
-    return { rows, fields: listFields(rows), explainRejection: node => explainRejection(t, chart, filters, node) }
-  }
+  const briefRows = isBrief(chart) ? listBriefRows(t, chart, filters, maxRows) : undefined
 
   if (chart.nodes.some(node => node.victims)) {
     const preemption = listPreemptionRows(t, chart)
-    const rows = fitFilterRows(t, filters, maxRows - preemption.length).map(row => withRetry(row, chart))
+    const rows = briefRows ?? fitFilterRows(t, filters, maxRows - preemption.length).map(row => withRetry(row, chart))
     return { rows: [...rows, ...preemption], fields: ['priority'] }
   }
 
   const failure = chart.failure === undefined ? undefined : wrapFailure(canvas, chart.failure, chart.failureReason)
-  const rows = fitFilterRows(t, filters, maxRows - (failure?.rowCount ?? 0))
+  const rows = briefRows ?? fitFilterRows(t, filters, maxRows - (failure?.rowCount ?? 0))
   const isChecked = (row: Row) =>
     chart.stage !== 'pending' && (chart.stage !== 'required' || row.id.startsWith('labels'))
 
   return {
     rows: rows.map(row => (isChecked(row) ? row : withoutVerdicts(row))),
     fields: [
-      ...listFields(chart.stage === 'pending' ? rows : rows.filter(isChecked)),
+      ...listFields(chart.stage === 'pending' ? filters : rows.filter(isChecked)),
       ...(failure ? ['preemptionPolicy'] : []),
     ],
     failure,
   }
+}
+
+/** Before the verdict, only the labels need rows, because the jars show the rest. */
+function listBriefRows(t: Translate, chart: SchedulingChart, filters: readonly FilterRow[], maxRows: number): Row[] {
+  if (chart.stage !== 'pending' && chart.stage !== 'required') return [createVerdictRow(t, chart, filters)]
+
+  const labelRows = filters.filter(({ id }) => id === 'labels')
+  return fitFilterRows(t, labelRows, maxRows)
 }
 
 export function isScored({ stage, plugins }: SchedulingChart): boolean {

@@ -1,18 +1,24 @@
 /** The rows of the scoring stages. The last one is the result of those above it. */
-import type { CandidateNode, LabelComparison, SchedulingChart } from '../../scenes/chart-types.ts'
+import type { CandidateNode, LabelComparison, SchedulingChart, ScorePlugin } from '../../scenes/chart-types.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
-import type { Row } from './row-types.ts'
+import type { Cell, Row } from './row-types.ts'
 import { PLUGIN_BY_RULE, stripPrefix } from '../script/scheduler-filters.ts'
 import {
   BALANCED_ALLOCATION,
   findDecidingAdvantage,
-  getMaxPoints,
+  getPointRange,
   getPoints,
+  isBrief,
   isEqualOnAllNodes,
   listFeasibleNodes,
+  listLeaders,
+  listShownPlugins,
   NODE_AFFINITY,
   RESOURCES_FIT,
+  showsOnlyFreeShare,
+  sumPoints,
   TAINT_TOLERATION,
+  TOPOLOGY_SPREAD,
 } from '../script/scheduler-plugins.ts'
 import { listLabelTexts } from './filter-rows.ts'
 
@@ -23,12 +29,57 @@ type GetValue = (node: CandidateNode) => number
 const MAX_SCORE = 100
 const MAX_LABEL_ROWS = 2
 
-/** `count` includes the sum. */
-export function listScoreRows(t: Translate, chart: SchedulingChart, count: number): Row[] {
+/** `count` includes the sum, and doesn't limit a brief chart. `labels` is from the scene's `preferred` step. */
+export function listScoreRows(t: Translate, chart: SchedulingChart, count: number, labels?: LabelComparison): Row[] {
   if (chart.stage === 'preferred') return listPreferenceRows(t, chart, chart.labels!)
+  if (chart.stage === 'score' && listShownPlugins(chart).length === 0) return listFreeShareRows(t, chart)
 
-  const isOnlyFreeShare = chart.plugins.length === 1 && chart.plugins[0]!.name === RESOURCES_FIT
-  return isOnlyFreeShare ? listFreeShareRows(t, chart) : listTotalRows(t, chart, count)
+  const tie = isBrief(chart) && chart.stage !== 'score' ? createTieRow(t, chart) : undefined
+  if (showsOnlyFreeShare(chart)) return [...listFreeShareRows(t, chart), tie ?? createMeanRow(t, chart)]
+  if (!isBrief(chart)) return listTotalRows(t, chart, count)
+
+  const rows = listDecidingRows(t, chart, labels)
+  const sum = createSumRow('sum', [t('row.sum')], chart, node => sumPoints(node, listShownPlugins(chart)))
+  return tie || rows.length > 1 ? [...rows, tie ?? sum] : rows
+}
+
+/** The score that the caption names comes first. */
+function listDecidingRows(t: Translate, chart: SchedulingChart, labels?: LabelComparison): Row[] {
+  const deciding = findDecidingAdvantage(chart)?.plugin
+
+  return listShownPlugins(chart)
+    .map(plugin => createPluginRow(t, chart, plugin, deciding))
+    .map(row => (row.id === NODE_AFFINITY && labels ? addNodeLabels(t, row, labels) : row))
+    .sort((a, b) => Number(b.isDeciding) - Number(a.isDeciding))
+}
+
+/** Nothing else on the last page shows the labels that earned the points. */
+function addNodeLabels(t: Translate, row: Row, { nodes }: LabelComparison): Row {
+  function getCell(node: CandidateNode): Cell {
+    const cell = row.getCell(node)!
+    const labels = nodes.find(({ name }) => name === node.name)?.labels ?? []
+    const texts = listLabelTexts(t, labels).slice(0, 2).filter(Boolean)
+    return { ...cell, texts: [...texts.map(text => `${cell.texts[0]} (${text})`), ...cell.texts] }
+  }
+
+  return { ...row, getCell }
+}
+
+function createTieRow(t: Translate, { nodes, plugins }: SchedulingChart): Row | undefined {
+  const leaders = listLeaders(nodes, plugins)
+  if (leaders.length === 1) return undefined
+
+  return {
+    id: 'tie',
+    labels: ['long', 'short'].map(length => t('row.equal', { length })),
+    isSum: true,
+    getCell: node =>
+      leaders.includes(node) ? { texts: [t('equal')], state: 'best' } : { texts: [t('lower')], state: 'muted' },
+  }
+}
+
+function createMeanRow(t: Translate, chart: SchedulingChart): Row {
+  return createSumRow('mean', [t('row.mean'), t('row.short-mean')], chart, node => getPoints(node, RESOURCES_FIT))
 }
 
 function createSumRow(id: string, labels: readonly string[], { nodes }: SchedulingChart, getValue: GetValue): Row {
@@ -58,11 +109,7 @@ function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
     }
   }
 
-  return [
-    createShareRow('cpu', node => node.score!.freeCpu),
-    createShareRow('memory', node => node.score!.freeMemory),
-    createSumRow('mean', [t('row.mean'), t('row.short-mean')], chart, node => getPoints(node, RESOURCES_FIT)),
-  ]
+  return [createShareRow('cpu', node => node.score!.freeCpu), createShareRow('memory', node => node.score!.freeMemory)]
 }
 
 function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: LabelComparison): Row[] {
@@ -99,9 +146,7 @@ function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: La
 function listTotalRows(t: Translate, chart: SchedulingChart, count: number): Row[] {
   const { nodes, plugins } = chart
   const deciding = findDecidingAdvantage(chart)?.plugin
-  const getRange = (plugin: string) =>
-    getMaxPoints(nodes, plugin) - Math.min(...listFeasibleNodes(nodes).map(node => getPoints(node, plugin)))
-  const getImportance = (plugin: string) => (plugin === deciding ? Infinity : getRange(plugin))
+  const getImportance = (plugin: string) => (plugin === deciding ? Infinity : getPointRange(nodes, plugin))
 
   const names = plugins.map(({ name }) => name)
   const differing = names.filter(name => !isEqualOnAllNodes(nodes, name))
@@ -124,7 +169,7 @@ function listTotalRows(t: Translate, chart: SchedulingChart, count: number): Row
 function createPluginRow(
   t: Translate,
   chart: SchedulingChart,
-  { name, weight }: SchedulingChart['plugins'][number],
+  { name, weight }: ScorePlugin,
   deciding: string | undefined,
 ): Row {
   const isDeciding = name === deciding
@@ -132,10 +177,12 @@ function createPluginRow(
     .filter(rule => !rule.isRequired && PLUGIN_BY_RULE[rule.kind] === name)
     .map(rule => rule.kind)
   const isAntiAffinity = kinds.length > 0 && kinds.every(kind => kind === 'podAntiAffinity')
+  const isDefaultSpread = name === TOPOLOGY_SPREAD && kinds.length === 0
+  const label = isDefaultSpread && isBrief(chart) ? t('row.replicas') : t('row.score', { name })
 
   return {
     id: name,
-    labels: isAntiAffinity ? [t('row.anti-affinity')] : [t('row.score', { name }), t('plugin-heading', { name })],
+    labels: isAntiAffinity ? [t('row.anti-affinity')] : [label, t('plugin-heading', { name })],
     fields: listScoredFields(chart, name, isDeciding),
     isDeciding,
     getCell: node => ({ texts: [String(getPoints(node, name))], share: getPoints(node, name) / (weight * MAX_SCORE) }),

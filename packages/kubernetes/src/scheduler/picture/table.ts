@@ -19,8 +19,10 @@ import {
   round,
   soft,
 } from '../../view/draw/shapes.ts'
+import { isBrief } from '../script/scheduler-plugins.ts'
 import { drawFailure } from './failure.ts'
-import { clampLines, pickLargeText, wrapAnywhere } from './text.ts'
+import { isScored } from './rows.ts'
+import { clampLines, pickFittingText, pickLargeText, wrapAnywhere } from './text.ts'
 import { ACCENT, CANVAS_MARGIN, DIVIDER_STYLE, FAILURE_TINT, LINE_HEIGHT, ON_ACCENT } from './theme.ts'
 import { getRowTime } from './timing.ts'
 
@@ -36,11 +38,11 @@ const DECIDING_BAR = `color-mix(in srgb, var(--score-mid) 50%, ${paper})`
 
 export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, table: Table, layout: Layout): void {
   const findNode = ({ name }: Lane) => chart.nodes.find(node => node.name === name)!
-  const rejectedLanes = layout.lanes.filter(lane => table.explainRejection && !findNode(lane).score)
+  const rejectedLanes = layout.lanes.filter(lane => isScored(chart) && !findNode(lane).score)
   const lanes = layout.lanes.filter(lane => !rejectedLanes.includes(lane))
 
   for (const [index, row] of table.rows.entries()) {
-    drawHeading(canvas, row, layout.getRowBox(layout.headings, table, index))
+    drawHeading(canvas, chart, row, layout.getRowBox(layout.headings, table, index))
 
     const boxes = lanes.map(lane => insetCell(layout.getRowBox(lane.cells, table, index)))
     const cells = matchWording(
@@ -56,8 +58,14 @@ export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, table: Ta
 
   if (canvas.isPortrait) drawLaneDividers(canvas, layout)
 
-  for (const lane of rejectedLanes)
-    drawRejection(canvas, table, findNode(lane), insetCell(layout.getRowBox(lane.cells, table, 0, table.rows.length)))
+  for (const lane of rejectedLanes) {
+    const verdict = table.getVerdict?.(findNode(lane))
+    const box = insetCell(layout.getRowBox(lane.cells, table, 0, verdict && !canvas.isPortrait ? 1 : table.rows.length))
+
+    // It has the ID of the filter's cell, so that it stays on screen.
+    if (verdict) canvas.add(`${lane.name}/row/verdict`, box, createReason(box, verdict.texts), fadeIn(LEAD))
+    else drawRejection(canvas, table, findNode(lane), box)
+  }
 
   const area = { x: CANVAS_MARGIN, y: layout.getBottom(table) + CELL.marginY, w: canvas.width - 2 * CANVAS_MARGIN }
   if (table.failure) drawFailure(canvas, table.failure, area)
@@ -70,11 +78,15 @@ function drawLaneDividers(canvas: ChartCanvas, { lanes }: Layout): void {
   }
 }
 
-/** If one cell of a row has no room for its fullest wording, none uses it. */
+/** If one cell of a row has no room for its fullest wording, none uses it. Reasons differ anyway. */
 function matchWording(cells: readonly (Cell | undefined)[], width: number): (Cell | undefined)[] {
   const isTooWide = ({ texts, state }: Cell) => {
     const iconWidth = state === 'passed' || state === 'failed' ? ICON_WIDTH : 0
-    return texts.length > 1 && measureLabel(texts[0]!, { weight: 650 }) > width - iconWidth - 2 * CELL.padding
+    return (
+      state !== 'rejected' &&
+      texts.length > 1 &&
+      measureLabel(texts[0]!, { weight: 650 }) > width - iconWidth - 2 * CELL.padding
+    )
   }
   if (!cells.some(cell => cell && isTooWide(cell))) return [...cells]
 
@@ -85,8 +97,13 @@ function insetCell({ x, y, w, h }: Box): Box {
   return createBox(x + CELL.marginX, y + CELL.marginY, w - 2 * CELL.marginX, h - 2 * CELL.marginY)
 }
 
-/** On a slide, it has the line above its row. On a phone, it wraps above its column. */
-function drawHeading(canvas: ChartCanvas, { id, labels, isDeciding, isQuiet, isSum }: Row, box: Box): void {
+/** On a slide, it has the line above its row, unless the chart is brief. On a phone, it wraps above its column. */
+function drawHeading(
+  canvas: ChartCanvas,
+  chart: SchedulingChart,
+  { id, labels, isDeciding, isQuiet, isSum }: Row,
+  box: Box,
+): void {
   const maxWidth = box.w - 2 * CELL.padding
   const plainFill = isQuiet ? soft : ink
   const style: LabelStyle = { weight: isDeciding || isSum ? 700 : 500, fill: isDeciding ? ACCENT : plainFill, maxWidth }
@@ -102,7 +119,7 @@ function drawHeading(canvas: ChartCanvas, { id, labels, isDeciding, isQuiet, isS
 
   const rowBox = { ...box, w: canvas.width - 2 * CANVAS_MARGIN }
   const shapes = [
-    createPath(`M${box.x} ${box.y}h${rowBox.w}`, isSum ? SUM_LINE : DIVIDER_STYLE),
+    isBrief(chart) ? [] : createPath(`M${box.x} ${box.y}h${rowBox.w}`, isSum ? SUM_LINE : DIVIDER_STYLE),
     createLabel(box.x, box.y + box.h / 2 + CELL.baseline, pickLargeText(labels, maxWidth, style), style),
   ]
   canvas.add(`row/${id}`, rowBox, shapes, fadeIn(LEAD))
@@ -115,9 +132,12 @@ function createLines(box: Box, lines: readonly string[], style: LabelStyle): Sha
 
 function createCell(row: Row, { texts, state, share }: Cell, box: Box): Shape[] {
   if (state === 'passed' || state === 'failed') return createVerdict(box, texts, state === 'passed')
+  if (state === 'rejected') return createReason(box, texts)
 
   const isBest = state === 'best'
   const style: LabelStyle = { ...(row.isSum && SUM_STYLE), ...(isBest && { weight: 700 }) }
+  if (share !== undefined) style.weight = 650
+
   const text = pickLargeText(texts, box.w - 2 * CELL.padding, style)
   if (isBest) {
     const width = Math.min(box.w, measureLabel(text, style) + 2 * PILL_PADDING)
@@ -132,10 +152,15 @@ function createCell(row: Row, { texts, state, share }: Cell, box: Box): Shape[] 
     { r: CELL.radius, fill: row.isDeciding ? DECIDING_BAR : faint },
   )
   return [
-    fillBox(box, { r: CELL.radius, fill: raised }),
+    fillBox(box, { r: CELL.radius, fill: raised, stroke: faint, width: 1 }),
     ...(share > 0 ? [bar] : []),
-    centreLabel(box, text, { weight: 650 }),
+    centreLabel(box, text, style),
   ]
+}
+
+function createReason(box: Box, texts: readonly string[]): Shape[] {
+  const style: LabelStyle = { weight: 600, fill: red, maxWidth: box.w - 2 * CELL.padding }
+  return [centreLabel(box, pickFittingText(texts, style.maxWidth!, style), style)]
 }
 
 /** A tick or a cross, and the value beside it. */

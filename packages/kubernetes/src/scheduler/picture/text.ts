@@ -2,8 +2,8 @@
 import type { LabelStyle } from '../../view/draw/charts/chart-builder.ts'
 import { measureLabel } from '../../view/draw/charts/chart-builder.ts'
 import { LABEL_SIZES } from '../../view/draw/text-metrics.ts'
+import { dropHash } from '../script/label-pods.ts'
 
-const RE_POD_SUFFIX = /\b…[a-z\d]{5}(?= |$)/
 const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
 
 /** The first text that fits at the smallest size, or else the last one. */
@@ -41,11 +41,12 @@ export function clampLines(lines: readonly string[], maxLines: number): string[]
 
 /** All names, and then fewer and fewer with a count of the rest: `a, b, c`, `a, b +1`, `a +2`. */
 export function listNameTexts(names: readonly string[]): string[] {
-  const counts = [names.length, ...[2, 1].filter(count => count < names.length)]
-  const texts = counts.map(
-    count => names.slice(0, count).join(', ') + (count < names.length ? ` +${names.length - count}` : ''),
-  )
+  const format = (shown: readonly string[]) =>
+    shown.join(', ') + (shown.length < names.length ? ` +${names.length - shown.length}` : '')
+  const lists = [names, names.slice(0, 2), names.slice(0, 1)]
+  const texts = new Set(lists.flatMap(list => [format(list), format(list.map(dropHash))]))
 
-  // A workload's name says more than a pod's random suffix.
-  return [...new Set([...texts, texts.at(-1)!.replace(RE_POD_SUFFIX, '')])]
+  // A label cuts the last text if none fits, so that one must be whole.
+  const last = format(lists.at(-1)!)
+  return [...texts].at(-1) === last ? [...texts] : [...texts, last]
 }

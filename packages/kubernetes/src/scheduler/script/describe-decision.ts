@@ -1,7 +1,7 @@
 /** Converts a decision of the simulated scheduler to the data of the scheduling chart. */
 import type { Node as KubeNode, Pod, Taint, Toleration } from '#cluster/objects'
 import type { RelatedObjects, SchedulingDecision } from '#cluster/scheduler'
-import type { CandidateNode, NodePod, NodeTaint, SchedulingChart } from '../../scenes/chart-types.ts'
+import type { CandidateNode, NodePod, NodeTaint, SchedulingChart, ScorePlugin } from '../../scenes/chart-types.ts'
 import type { RecordedPod, RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
 import { shortenNames } from '../../scenes/shorten-names.ts'
@@ -23,6 +23,7 @@ import {
   TAINT_TOLERATION,
   TOPOLOGY_SPREAD,
 } from './scheduler-plugins.ts'
+import { selectScores } from './select-scores.ts'
 
 /** What all stages of a decision's chart have in common. */
 export type DecisionChart = Omit<SchedulingChart, 'stage'>
@@ -37,13 +38,20 @@ const DEFAULT_TOLERATION_SECONDS = 300
 const PLUGIN_ORDER = [RESOURCES_FIT, BALANCED_ALLOCATION, TAINT_TOLERATION, TOPOLOGY_SPREAD]
 const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'unchecked', 'tolerated']
 
-export function describeRecord(record: RecordedPod): DecisionChart {
+export function describeRecord(record: RecordedPod, isBrief = false): DecisionChart {
   const { decision, pod, name, nodes, runningPods, related, drawnNodes, ignored, target } = record
   const described = { ...describeDecision(decision, pod, name, nodes, runningPods, related), ignored }
   const chart = target ? restrictToTarget(described, record) : described
-  if (!drawnNodes) return chart
 
-  return { ...chart, nodes: chart.nodes.map(node => ({ ...node, isHidden: !drawnNodes.includes(node.name) })) }
+  return {
+    ...chart,
+    decidingPlugins: isBrief ? selectScores(chart, listScorePlugins(decision)) : undefined,
+    nodes: chart.nodes.map(node => ({
+      ...node,
+      isHidden: drawnNodes && !drawnNodes.includes(node.name),
+      evicted: record.evictedPods.filter(({ nodeName }) => nodeName === node.name).map(other => other.name),
+    })),
+  }
 }
 
 /** No other node is checked, so none has a verdict. */
@@ -101,7 +109,9 @@ export function describeDecision(
     },
     nodes: candidates,
     podRules: rules,
-    plugins: decision.scoringSkipped ? [] : listScorePlugins(decision, candidates),
+    plugins: listScorePlugins(decision).filter(
+      ({ name }) => name === RESOURCES_FIT || getMaxPoints(candidates, name) > 0,
+    ),
     chosen: decision.chosen,
   }
 }
@@ -162,7 +172,7 @@ function describeNode(
     resource: describeResource(decision, name),
     resources: listResources(decision, name),
     taint: selectTaint(pod, node),
-    replicas: runningPods.filter(other => other.origin === 'replica').map(other => other.name),
+    replicas: runningPods.filter(other => other.isReplica).map(other => other.name),
     // A node that `matchFields` excludes in PreFilter is rejected without a plugin's name.
     rejection: firstFailure && {
       plugin: firstFailure.plugin || NODE_AFFINITY,
@@ -184,7 +194,7 @@ function describeNode(
 function describeOccupant(
   decision: SchedulingDecision,
   { name: nodeName, resource }: CandidateNode,
-  { name, origin, pod }: RunningPod,
+  { name, origin, pod, isReplica = false }: RunningPod,
   isMatch: boolean,
 ): NodePod {
   const { key, priority } = createPodInfo(pod)
@@ -194,7 +204,7 @@ function describeOccupant(
     name: origin === 'requested' ? undefined : name,
     amount: convertAmount(decision, resource.name, getRequest(pod, resource.name)),
     priority,
-    isMatch: isMatch || origin === 'replica',
+    isMatch: isMatch || isReplica,
     isVictim: candidate?.victims.includes(key),
   }
 }
@@ -205,7 +215,10 @@ function getRequest(pod: Pod, resource: string): number {
 
 function selectTaint(pod: Pod, { spec }: KubeNode): NodeTaint | undefined {
   const taints = (spec?.taints ?? []).map(taint => describeTaint(pod, taint))
-  return taints.sort((a, b) => TAINT_OUTCOMES.indexOf(a.outcome) - TAINT_OUTCOMES.indexOf(b.outcome))[0]
+  const outcome = TAINT_OUTCOMES.find(candidate => taints.some(taint => taint.outcome === candidate))
+  const relevant = taints.filter(taint => taint.outcome === outcome)
+
+  return relevant.find(({ effect }) => effect === 'NoExecute') ?? relevant[0]
 }
 
 function describeTaint({ spec }: Pod, taint: Taint): NodeTaint {
@@ -227,11 +240,11 @@ function formatToleration({ key = '', operator, value, effect }: Toleration): st
   return operator === 'Exists' ? `${taint} Exists`.trim() : taint
 }
 
-/** NodeResourcesFit, and every other plugin that gave a node points. */
-function listScorePlugins(decision: SchedulingDecision, nodes: readonly CandidateNode[]): SchedulingChart['plugins'] {
-  return decision.weights
+function listScorePlugins({ weights, scoringSkipped }: SchedulingDecision): ScorePlugin[] {
+  if (scoringSkipped) return []
+
+  return weights
     .map(({ plugin, weight }) => ({ name: plugin, weight }))
-    .filter(({ name }) => name === RESOURCES_FIT || getMaxPoints(nodes, name) > 0)
     .sort((a, b) => getPluginRank(a.name) - getPluginRank(b.name))
 }
 

@@ -1,27 +1,25 @@
 /** Chooses the steps and captions that explain a recorded scheduling decision. */
-import type { CandidateNode, LabelComparison, SchedulingChart, Victims } from '../../scenes/chart-types.ts'
+import type { LabelComparison, SchedulingChart, Victims } from '../../scenes/chart-types.ts'
 import type { Snapshot } from '../../scenes/story.ts'
-import type { Phrase, Text } from '../../scenes/text-types.ts'
+import type { Phrase } from '../../scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RecordedPod } from './record-scheduling.ts'
-import type { Advantage } from './scheduler-plugins.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { applyPreemption, describeRecord } from './describe-decision.ts'
 import { describeMainRequest } from './describe-resources.ts'
 import { describeAvoidedPods } from './explain-anti-affinity.ts'
 import { explainRejections, explainVerdicts } from './explain-rejections.ts'
-import { getTargetLabel, isAdmission } from './scheduler-filters.ts'
+import { describeSpreading, describeWin, getNodeName } from './explain-win.ts'
+import { findRejectionCause, getTargetLabel, getUncutName, isAdmission } from './scheduler-filters.ts'
 import {
-  findDecidingAdvantage,
+  getChosenNode,
   getMaxPoints,
-  getPoints,
   hasLowestVictims,
+  isBrief,
   isEqualOnAllNodes,
-  listFeasibleNodes,
+  listLeaders,
   NODE_AFFINITY,
-  POD_AFFINITY,
   RESOURCES_FIT,
-  TOPOLOGY_SPREAD,
 } from './scheduler-plugins.ts'
 
 /** What one click shows. */
@@ -40,8 +38,8 @@ const FILTER_REASONS = 3
 const OUTCOME_REASONS = 2
 
 /** Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. */
-export function explainFirstPod(record: RecordedPod, points: boolean): Step[] {
-  const chart = describeRecord(record)
+export function explainFirstPod(record: RecordedPod, points = true, brief = false): Step[] {
+  const chart = describeRecord(record, brief)
   if (isAdmission(chart)) return explainAdmission(record, chart)
   if (record.daemonSet) return explainDaemonPod(record, chart)
 
@@ -90,11 +88,11 @@ function explainDaemonPod(record: RecordedPod, chart: DecisionChart): Step[] {
 }
 
 /** One step for each further replica. Those that stay Pending at the end share one, unless each has its own node. */
-export function explainFurtherReplicas(records: readonly RecordedPod[]): Step[] {
+export function explainFurtherReplicas(records: readonly RecordedPod[], brief = false): Step[] {
   const shownCount = records[0]?.target ? records.length : records.findLastIndex(record => record.nodeName) + 2
 
   return records.slice(0, shownCount).map((record, index) => {
-    const described = describeRecord(record)
+    const described = describeRecord(record, brief)
     if (isAdmission(described)) return explainKubeletVerdict(record, { ...described, stage: 'next' })
 
     const chart = record.preemption ? applyPreemption(described, record.preemption) : described
@@ -162,20 +160,25 @@ function explainLabels(
 }
 
 function explainScores(record: RecordedPod, chart: DecisionChart, points: boolean): Step[] {
-  const winner = getChosenNode(chart)
-  const maxPoints = getMaxPoints(chart.nodes, RESOURCES_FIT)
-  const leaders = listFeasibleNodes(chart.nodes).filter(node => getPoints(node, RESOURCES_FIT) === maxPoints)
-  const freeShares = createDecidingStep(
-    record,
-    { caption: leaders.length > 1 ? 'free-tied' : 'free', params: { node: getNodeName(leaders[0]!) } },
-    { ...chart, stage: 'score', plugins: chart.plugins.filter(({ name }) => name === RESOURCES_FIT) },
-  )
-
+  const plugins = chart.plugins.filter(({ name }) => name === RESOURCES_FIT)
+  const leaders = listLeaders(chart.nodes, plugins)
   const feasibleNodes = record.nodes.filter((_, index) => chart.nodes[index]!.score)
   const preferences = explainLabels(record, chart, 'preferred', comparePreferredLabels(record.pod, feasibleNodes))
+
   const isTied = record.decision.best.length > 1
-  const isExplained = !isTied && preferences.length === 0 && leaders.length === 1 && leaders[0] === winner
-  if (isExplained && !points) return [freeShares]
+  const isExplained = !isTied && preferences.length === 0 && leaders.length === 1 && leaders[0]!.name === chart.chosen
+  const hasTotals = points || !isExplained
+
+  // If no other score follows, the mean is left for the next step.
+  const defersMean = hasTotals && chart.decidingPlugins?.every(({ name }) => name === RESOURCES_FIT)
+  const shownPlugins = defersMean ? [] : plugins
+  const params = { node: getNodeName(leaders[0]!), outcome: defersMean ? 'open' : '' }
+  const freeShares = createDecidingStep(
+    record,
+    { caption: leaders.length > 1 ? 'free-tied' : 'free', params },
+    { ...chart, stage: 'score', plugins, decidingPlugins: chart.decidingPlugins && shownPlugins },
+  )
+  if (!hasTotals) return [freeShares]
 
   const winCaption = preferences.length > 0 ? 'weighted' : 'total'
   const totals = explainUnmetPreference(chart) ?? { caption: isTied ? 'tied' : winCaption, params: describeWin(chart) }
@@ -195,7 +198,8 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
   }
 
   const finalChart = preemption ? applyPreemption(chart, preemption) : chart
-  const { label: node, victims } = getChosenNode(finalChart)
+  const winner = getChosenNode(finalChart)
+  const node = getUncutName(winner)
   const binding: Step = {
     caption: 'bound',
     params: { node },
@@ -207,7 +211,7 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
   const params = {
     node,
     priority: pod.spec.priority ?? 0,
-    victims: describeVictims(victims!),
+    victims: describeVictims(winner.victims!),
     outcome: hasLowestVictims(finalChart) ? 'lowest' : '',
   }
   return [
@@ -217,8 +221,9 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
 }
 
 function explainReplica(chart: DecisionChart): Caption {
-  const { label: node, victims, replicas } = getChosenNode(chart)
-  if (victims) return { caption: 'next-preempt', params: { node, victims: describeVictims(victims) } }
+  const winner = getChosenNode(chart)
+  const node = getUncutName(winner)
+  if (winner.victims) return { caption: 'next-preempt', params: { node, victims: describeVictims(winner.victims) } }
   if (chart.target) return { caption: 'next-daemon', params: { node } }
   if (chart.plugins.length === 0)
     return { caption: 'next-only', params: { node, ...explainRejections(chart, OUTCOME_REASONS) } }
@@ -226,17 +231,12 @@ function explainReplica(chart: DecisionChart): Caption {
   const despite = explainUnmetPreference(chart)
   if (despite) return despite
 
-  // "Already has a replica" explains the choice only if the winner has none, and would have lost otherwise.
-  const advantage = findDecidingAdvantage(chart)
-  const isSpread =
-    advantage?.plugin === TOPOLOGY_SPREAD &&
-    advantage.rivalLead > 0 &&
-    advantage.rival.replicas?.length &&
-    !replicas?.length
+  // The rule that the author wrote says more than the score that chose among the remaining nodes.
+  if (isBrief(chart) && chart.nodes.some(node => findRejectionCause(chart, node)?.rule))
+    return { caption: 'next-only', params: { node, ...explainRejections(chart, OUTCOME_REASONS) } }
 
-  return isSpread
-    ? { caption: 'spread', params: { ...describeWin(chart), other: advantage.rival.label } }
-    : { caption: 'next', params: describeWin(chart) }
+  const spreading = describeSpreading(chart)
+  return spreading ? { caption: 'spread', params: spreading } : { caption: 'next', params: describeWin(chart) }
 }
 
 function explainUnmetPreference(chart: DecisionChart): Caption | undefined {
@@ -244,39 +244,6 @@ function explainUnmetPreference(chart: DecisionChart): Caption | undefined {
   return pods && { caption: 'only-preferred', params: { ...describeWin(chart), pods } }
 }
 
-function describeWin(chart: DecisionChart): Phrase['params'] {
-  const { label, score } = getChosenNode(chart)
-  const advantage = findDecidingAdvantage(chart)
-  const reason = advantage ? explainAdvantage(chart, advantage) : ''
-
-  return { node: label, total: score!.total, outcome: advantage ? 'different' : 'equal', reason }
-}
-
-/** Names the plugin that decided, and the node that it put behind the winner. */
-function explainAdvantage(chart: DecisionChart, { plugin, rival, rivalLead }: Advantage): Phrase {
-  const pods = plugin === POD_AFFINITY && describeAvoidedPods(chart, rival, getChosenNode(chart))
-  if (pods) return { key: 'scene.chart.already-has', params: { plugin, rival: getNodeName(rival), pods } }
-
-  const feasibleNodes = listFeasibleNodes(chart.nodes)
-  const beatenCount = feasibleNodes.filter(
-    node => getPoints(node, plugin) < getPoints(getChosenNode(chart), plugin),
-  ).length
-  const leadsAll = beatenCount > 1 && beatenCount === feasibleNodes.length - 1 && rivalLead <= 0
-
-  return {
-    key: 'scene.chart.advantage',
-    params: { plugin, rival: leadsAll ? { key: 'scene.chart.other-nodes' } : getNodeName(rival) },
-  }
-}
-
 function describeVictims({ kind, names }: Victims): Phrase {
   return { key: 'scene.chart.victims', params: { kind, names } }
-}
-
-function getNodeName({ label, isHidden }: CandidateNode): Text {
-  return isHidden ? { key: 'scene.chart.hidden-node' } : label
-}
-
-function getChosenNode({ nodes, chosen }: DecisionChart): CandidateNode {
-  return nodes.find(node => node.name === chosen)!
 }

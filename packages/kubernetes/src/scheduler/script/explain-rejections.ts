@@ -3,7 +3,7 @@ import type { CandidateNode } from '../../scenes/chart-types.ts'
 import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RejectionCause } from './scheduler-filters.ts'
-import { findRejectionCause, stripPrefix } from './scheduler-filters.ts'
+import { findRejectionCause, getUncutName, stripPrefix, UNBOUND_CLAIM } from './scheduler-filters.ts'
 
 interface RejectedGroup {
   cause: RejectionCause
@@ -19,11 +19,12 @@ const MAX_NAMES_LENGTH = 26
 export function explainRejections(chart: DecisionChart, maxClauses: number): { outcome: string; reasons: Text } {
   const groups = groupByCause(chart)
   if (groups.length === 0) return { outcome: '', reasons: '' }
+  if (groups[0]!.cause.id === UNBOUND_CLAIM) return { outcome: 'explained', reasons: createPhrase('unbound-claim', {}) }
 
   const explained = groups.length > maxClauses ? groups.slice(0, maxClauses - 1) : groups
   const namesLength = explained
     .flatMap(({ nodes }) => (nodes.length > 2 ? [] : nodes))
-    .map(({ label }) => label)
+    .map(getUncutName)
     .join('').length
   const forms = explained.map(({ nodes }) => getSubjectForm(chart, nodes, namesLength <= MAX_NAMES_LENGTH))
 
@@ -48,7 +49,7 @@ export function explainVerdicts(chart: DecisionChart, maxClauses: number): { out
   const rest = createPhrase('tolerates', {
     pod: chart.pod.name,
     form,
-    node: tolerated[0]!.label,
+    node: getUncutName(tolerated[0]!),
     count: tolerated.length,
   })
   return {
@@ -81,11 +82,11 @@ function getSubjectForm(chart: DecisionChart, nodes: readonly CandidateNode[], i
 
 function explainGroup({ cause, nodes }: RejectedGroup, form: SubjectForm): Phrase {
   const { plugin, resource, rule, lacksDomain } = cause
-  const names = { first: nodes[0]!.label, second: nodes[1]?.label ?? '' }
+  const [first = '', second = ''] = nodes.map(getUncutName)
 
   return createPhrase('clause', {
     cause: lacksDomain ? 'noDomain' : (rule?.kind ?? plugin),
-    subject: createPhrase('subject', { form, count: nodes.length, ...names }),
+    subject: createPhrase('subject', { form, count: nodes.length, first, second }),
     count: form === 'every' ? 1 : nodes.length,
     resource: stripPrefix(resource ?? '').replace('ephemeral-', ''),
     selector: rule?.selector ?? '',

@@ -3,7 +3,12 @@ import { shortenNames } from '../../scenes/shorten-names.ts'
 /** A Deployment's name, the hash of its template and a random suffix. */
 const RE_GENERATED = /^(.+)-(?=[a-z]*\d|[bcdf]+-)[a-z\d]{8,10}-([a-z\d]{5})$/
 
-/** Like `shortenNames`, but a generated name loses its hash first, and keeps its workload's name. */
+/** Cuts the hash out of a generated name. */
+export function dropHash(name: string): string {
+  return name.replace(RE_GENERATED, '$1…$2')
+}
+
+/** @deprecated The chart shortens names where it draws them. Copies of released scenes import this. */
 export function labelPods(names: readonly string[], maxLength: number): string[] {
   const matches = names.map(name => RE_GENERATED.exec(name))
   const stems = shortenNames(

@@ -4,6 +4,8 @@ import { NODE_AFFINITY, POD_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION, TOPOLOGY_
 
 export const NODE_UNSCHEDULABLE = 'NodeUnschedulable'
 export const VOLUME_BINDING = 'VolumeBinding'
+/** The cause if VolumeBinding rejects the pod before any node is checked. */
+export const UNBOUND_CLAIM = 'unboundClaim'
 const NODE_PORTS = 'NodePorts'
 
 /** The order in which the default profile runs them. */
@@ -48,9 +50,15 @@ export function isAdmission({ target }: Pick<SchedulingChart, 'target'>): boolea
   return target?.by === 'nodeName'
 }
 
+/** A node's label if that only lacks its domain, and otherwise its name. */
+export function getUncutName({ name, label }: Pick<CandidateNode, 'name' | 'label'>): string {
+  return name.startsWith(label) ? label : name
+}
+
 /** The node may be missing from the input. */
 export function getTargetLabel({ target, nodes }: Pick<SchedulingChart, 'target' | 'nodes'>): string {
-  return nodes.find(({ name }) => name === target!.node)?.label ?? target!.node
+  const node = nodes.find(({ name }) => name === target!.node)
+  return node ? getUncutName(node) : target!.node
 }
 
 /** The filters' verdict on a node, even if preemption has made room on it since. */
@@ -73,6 +81,7 @@ export function findRejectionCause(
 
   const { plugin } = rejection
   if (plugin === RESOURCES_FIT) return { id: node.resource.name, plugin, resource: node.resource.name }
+  if (rejection.reasons.some(reason => reason.includes('unbound immediate'))) return { id: UNBOUND_CLAIM, plugin }
 
   const index = podRules.findIndex(({ kind }, at) => PLUGIN_BY_RULE[kind] === plugin && !node.ruleResults![at]!.isMet)
   const rule = podRules[index]

@@ -1,5 +1,5 @@
 /** Reads the scores of a scheduling chart. The captions and the drawing share this, so that they agree. */
-import type { CandidateNode, SchedulingChart } from '../../scenes/chart-types.ts'
+import type { CandidateNode, SchedulingChart, ScorePlugin } from '../../scenes/chart-types.ts'
 
 export const RESOURCES_FIT = 'NodeResourcesFit'
 export const BALANCED_ALLOCATION = 'NodeResourcesBalancedAllocation'
@@ -13,6 +13,23 @@ export function listFeasibleNodes(nodes: readonly CandidateNode[]): CandidateNod
   return nodes.filter(node => node.score)
 }
 
+export function isBrief({ decidingPlugins }: Pick<SchedulingChart, 'decidingPlugins'>): boolean {
+  return decidingPlugins !== undefined
+}
+
+export function listShownPlugins(chart: Omit<SchedulingChart, 'stage'>): readonly ScorePlugin[] {
+  return chart.decidingPlugins ?? chart.plugins
+}
+
+export function showsOnlyFreeShare(chart: Omit<SchedulingChart, 'stage'>): boolean {
+  const plugins = listShownPlugins(chart)
+  return plugins.length === 1 && plugins[0]!.name === RESOURCES_FIT
+}
+
+export function getChosenNode({ nodes, chosen }: Pick<SchedulingChart, 'nodes' | 'chosen'>): CandidateNode {
+  return nodes.find(node => node.name === chosen)!
+}
+
 /** Whether the chart's pod is bound to the node by the end of the step. */
 export function isBoundTo({ stage, chosen }: SchedulingChart, node: CandidateNode): boolean {
   return (stage === 'bind' || stage === 'next') && node.name === chosen
@@ -23,8 +40,23 @@ export function getPoints(node: CandidateNode, plugin: string): number {
   return node.score?.plugins[plugin] ?? 0
 }
 
+export function sumPoints(node: CandidateNode, plugins: readonly ScorePlugin[]): number {
+  return plugins.reduce((sum, { name }) => sum + getPoints(node, name), 0)
+}
+
+/** The feasible nodes that get the most points from these plugins. */
+export function listLeaders(nodes: readonly CandidateNode[], plugins: readonly ScorePlugin[]): CandidateNode[] {
+  const best = Math.max(...nodes.map(node => sumPoints(node, plugins)))
+  return listFeasibleNodes(nodes).filter(node => sumPoints(node, plugins) === best)
+}
+
 export function getMaxPoints(nodes: readonly CandidateNode[], plugin: string): number {
   return Math.max(0, ...nodes.map(node => getPoints(node, plugin)))
+}
+
+/** By how much a plugin's points differ among the feasible nodes. */
+export function getPointRange(nodes: readonly CandidateNode[], plugin: string): number {
+  return getMaxPoints(nodes, plugin) - Math.min(...listFeasibleNodes(nodes).map(node => getPoints(node, plugin)))
 }
 
 /** Whether a plugin gave every feasible node the same points, so that it can't have decided. */
@@ -50,7 +82,7 @@ export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Ad
   if (!winner || rivals.some(rival => rival.score!.total === winner.score!.total)) return undefined
 
   const advantages = (rivals.every(rival => rival.isHidden) ? rivals : rivals.filter(rival => !rival.isHidden))
-    .flatMap(rival => chart.plugins.flatMap(({ name }) => compareNodes(winner, rival, name) ?? []))
+    .flatMap(rival => listShownPlugins(chart).flatMap(({ name }) => compareNodes(winner, rival, name) ?? []))
     .sort((a, b) => b.rivalLead - a.rivalLead)
 
   // A further replica raises another question: why not the node that won before?

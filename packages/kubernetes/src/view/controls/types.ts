@@ -39,6 +39,7 @@ export interface SchedulerOptions {
   input: {
     nodes: { name: string; taints?: string[] }[]
     pod: { cpu: string; memory: string; tolerations?: object[] }
+    points?: boolean
   }
   /** The requests to choose from, in ascending order. They include the pod's own. */
   requests: Record<'cpu' | 'memory', string[]>

@@ -1,5 +1,5 @@
 /** The simulated kubelet and container runtime. */
-export { findPodRejection } from './src/kubelet/admit-pod.ts'
+export { findPodRejection, findShortages, isMissingExtendedResource } from './src/kubelet/admission-checks.ts'
 export { getContainerdState, killProgram } from './src/kubelet/containerd.ts'
 export type { RuntimeContainer, Sandbox } from './src/kubelet/cri.ts'
 export { createFakeDigest, isKnownImage } from './src/kubelet/image-registry.ts'

@@ -99,6 +99,7 @@ describe('fields without effect', () => {
 
 describe('a pod with nodeName', () => {
   const big = { resources: { requests: { cpu: '3' } } }
+  const critical = { nodeName: 'node-1', priorityClassName: 'system-node-critical' }
   const getStatus = 'get pod second -o jsonpath="{.status.phase} {.status.reason}"'
 
   it('fails with OutOfcpu if it does not fit, and stays so after the kubelet restarts', async () => {
@@ -125,12 +126,39 @@ describe('a pod with nodeName', () => {
     ['NodeAffinity', { nodeSelector: { disk: 'ssd' } }, {}],
     ['NodePorts', {}, { ports: [{ containerPort: 80, hostPort: 80 }] }],
     ['OutOfmemory', {}, { resources: { requests: { memory: '5Gi' } } }],
+    ['OutOfephemeral-storage', {}, { resources: { requests: { 'ephemeral-storage': '1Gi' } } }],
+    ['PodOSNotSupported', { os: { name: 'windows' } }, big],
+    ['NodeAffinity', { ...critical, nodeSelector: { disk: 'ssd' } }, big],
   ])('fails with %s', async (reason, spec, container) => {
     const { cluster, applyPod, read } = openCluster()
     await applyPod('first', { nodeName: 'node-1' }, container)
     await applyPod('second', { nodeName: 'node-1', ...spec }, container)
     cluster.pass(5_000)
     expect(await read(getStatus)).toBe(`Failed ${reason}`)
+  })
+
+  it('runs without an extended resource that the node lacks', async () => {
+    const { cluster, applyPod, read } = openCluster()
+    await applyPod('second', { nodeName: 'node-1' }, { resources: { limits: { 'example.com/licence': '1' } } })
+    cluster.pass(10_000)
+    expect(await read(getStatus)).toBe('Running')
+  })
+
+  it('waits for room if it is critical, and fails only if no eviction would help', async () => {
+    const { cluster, applyPod, read } = openCluster()
+    await applyPod('first', { nodeName: 'node-1' }, big)
+    expect((await applyPod('second', critical, big)).errors).toContain('not modelled: spec.priorityClassName')
+    cluster.pass(5_000)
+    expect(await read(getStatus)).toBe('Pending')
+    expect(await read('describe pod second')).toContain('not modelled: a real kubelet evicts')
+
+    await cluster.kubectl('delete pod first')
+    cluster.pass(20_000)
+    expect(await read(getStatus)).toBe('Running')
+
+    await applyPod('third', critical, big)
+    cluster.pass(5_000)
+    expect(await read('describe pod third')).toMatch(/UnexpectedAdmissionError.*\[\(res: cpu, q: 2000\), \]/)
   })
 
   it('is replaced only a few times', async () => {
@@ -142,6 +170,24 @@ describe('a pod with nodeName', () => {
     await cluster.kubectl('delete deployment web')
     cluster.pass(60_000)
     expect(cluster.list('pods')).toEqual([])
+  })
+})
+
+describe('a pod for another operating system', () => {
+  it('is scheduled and then rejected, for its field or its label', async () => {
+    const { cluster, applyPod, read } = openCluster()
+    await applyPod('field', { os: { name: 'windows' } })
+    await cluster.kubectl('run label --image=nginx --labels=kubernetes.io/os=windows')
+    await applyPod('linux', { os: { name: 'linux' } })
+    cluster.pass(10_000)
+    expect(await read('get pods')).toMatch(/PodOSNotSupported.*\n.*PodOSSelectorNodeLabelDoesNotMatch.*\n.*Running/)
+  })
+
+  it.each(['Deployment', 'StatefulSet', 'DaemonSet'])('is replaced only a few times by a %s', async kind => {
+    const { cluster, apply, read } = openCluster()
+    await apply(createWorkload(kind, createPodSpec({ os: { name: 'windows' } })))
+    cluster.pass(300_000)
+    expect(await read('get events')).toContain('keeps creating pods that fail with PodOSNotSupported')
   })
 })
 

@@ -1,15 +1,13 @@
 /**
- * The kubelet checks a new pod against its own node, because `spec.nodeName` bypasses the scheduler.
- * Models pkg/kubelet/lifecycle/predicate.go and rejectPod in pkg/kubelet/kubelet.go
+ * Admits or rejects a pod that is new on the node.
+ * Models HandlePodAdditions and rejectPod in pkg/kubelet/kubelet.go
  */
 import type { Node, Pod } from '../objects.ts'
 import type { NodeInfo, PodInfo } from '../scheduler/node-info.ts'
 import type { ActorContext } from '../simulation.ts'
 import type { Kubelet, PodRejection, PodWorker } from './state.ts'
 import { addPod, createNodeInfo, createPodInfo } from '../scheduler/node-info.ts'
-import { getRequiredNodeAffinity } from '../scheduler/node-selector.ts'
-import { hasPortConflict } from '../scheduler/plugins/node-ports.ts'
-import { findUntoleratedTaints } from '../scheduler/tolerations.ts'
+import { findPodRejection } from './admission-checks.ts'
 import { isPodFinished } from './pod-status.ts'
 import { recordPodEvent } from './runtime-client.ts'
 import { updatePodStatus } from './status-manager.ts'
@@ -41,62 +39,44 @@ function getNodeInfo({ informers, workers }: Kubelet, node: Node): NodeInfo {
   return info
 }
 
-function checkResources({ requests }: PodInfo, node: NodeInfo): PodRejection | undefined {
-  const amounts = { pods: 1, cpu: 0, memory: 0, ...requests.real }
-  for (const [name, requested] of Object.entries(amounts)) {
-    const used = name === 'pods' ? node.pods.length : (node.requested[name] ?? 0)
-    // Like upstream, ignore resources that the node doesn't report.
-    const capacity = node.allocatable[name] ?? Infinity
-    if (requested > 0 && used + requested > capacity) {
-      return {
-        reason: `OutOf${name}`,
-        message: `Node didn't have enough resource: ${name}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
-      }
+/** Leaves the pod Pending, says what isn't modelled, and checks it again later. */
+function deferPod(kubelet: Kubelet, { pod, uid }: PodWorker, message: string, context: ActorContext): void {
+  recordPodEvent(kubelet, pod, 'Warning', 'NotModelled', `not modelled: ${message}`, context)
+  context.setTimer(`sync ${uid}`, RETRY_DELAY_MS, uid)
+}
+
+function rejectPod(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  { reason, message }: PodRejection,
+  context: ActorContext,
+): void {
+  const owner = worker.pod.metadata.ownerReferences?.find(({ controller }) => controller)
+  if (owner) {
+    const count = kubelet.rejections?.[owner.uid] ?? 0
+    if (count >= MAX_REJECTIONS_PER_OWNER) {
+      const loop = `a real ${owner.kind} keeps creating pods that fail with ${reason}`
+      return deferPod(kubelet, worker, `${loop}. After ${count}, this one waits instead`, context)
     }
+    kubelet.rejections = { ...kubelet.rejections, [owner.uid]: count + 1 }
   }
-  return undefined
+
+  recordPodEvent(kubelet, worker.pod, 'Warning', reason, message, context)
+  worker.rejection = { reason, message: `Pod was rejected: ${message}` }
+  updatePodStatus(kubelet, worker, context)
 }
 
-function checkPredicates({ pod, ports }: PodInfo, node: NodeInfo): PodRejection | undefined {
-  const reject = (reason: string, cause: string) => ({ reason, message: `Predicate ${reason} failed: ${cause}` })
-  // The scheduler has checked labels and taints, and its view of the node may be newer than the kubelet's.
-  const wasScheduled = pod.status?.conditions?.some(({ type }) => type === 'PodScheduled')
-  if (!wasScheduled && !getRequiredNodeAffinity(pod)(node))
-    return reject('NodeAffinity', "node(s) didn't match Pod's node affinity/selector")
-  if (node.ports.some(used => ports.some(requested => hasPortConflict(requested, used))))
-    return reject('NodePorts', "node(s) didn't have free ports for the requested pod ports")
-  if (!wasScheduled && findUntoleratedTaints(node.node.spec?.taints, pod.spec.tolerations, ['NoExecute']).length)
-    return reject('TaintToleration', "node(s) had taints that the pod didn't tolerate")
-  return undefined
-}
-
-/** Returns the first reason why a kubelet refuses a new pod. */
-export function findPodRejection(pod: PodInfo, node: NodeInfo): PodRejection | undefined {
-  return checkResources(pod, node) ?? checkPredicates(pod, node)
-}
-
-/** Returns whether a pod may run. A new pod that may not is reported as Failed. */
+/** Returns whether a pod may run. A new pod that may not is reported as Failed, or waits. */
 export function admitPod(kubelet: Kubelet, worker: PodWorker, context: ActorContext): boolean {
   if (worker.rejection) return false
   const [node] = kubelet.informers.nodes!.store.objects.values()
   if (wasAdmitted(worker) || !node) return true
-  const nodeInfo = getNodeInfo(kubelet, node as Node)
-  const rejection = findPodRejection(getPodInfo(worker), nodeInfo)
+
+  const rejection = findPodRejection(getPodInfo(worker), getNodeInfo(kubelet, node as Node))
   if (!rejection) return true
-  const { pod, uid } = worker
-  const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller)
-  const count = owner ? (kubelet.rejections?.[owner.uid] ?? 0) : 0
-  if (owner && count >= MAX_REJECTIONS_PER_OWNER) {
-    const message =
-      `not modelled: a real ${owner.kind} keeps creating pods that fail with ${rejection.reason}. ` +
-      `After ${count}, this one waits instead`
-    recordPodEvent(kubelet, pod, 'Warning', 'NotModelled', message, context)
-    context.setTimer(`sync ${uid}`, RETRY_DELAY_MS, uid)
-    return false
-  }
-  if (owner) kubelet.rejections = { ...kubelet.rejections, [owner.uid]: count + 1 }
-  recordPodEvent(kubelet, pod, 'Warning', rejection.reason, rejection.message, context)
-  worker.rejection = { ...rejection, message: `Pod was rejected: ${rejection.message}` }
-  updatePodStatus(kubelet, worker, context)
+
+  if (rejection.needsEviction)
+    deferPod(kubelet, worker, 'a real kubelet evicts other pods for a critical pod. This one waits instead', context)
+  else rejectPod(kubelet, worker, rejection, context)
   return false
 }

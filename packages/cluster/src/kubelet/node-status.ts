@@ -104,7 +104,7 @@ function createInitialNode(kubelet: Kubelet, now: number): Node {
         containerRuntimeVersion: 'containerd://2.2.0',
         kubeletVersion: KUBELET_VERSION,
         kubeProxyVersion: '',
-        operatingSystem: 'linux',
+        operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
         architecture: 'amd64',
       },
     },

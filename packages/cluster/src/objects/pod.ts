@@ -48,6 +48,7 @@ export interface PodSpec {
   initContainers?: Container[]
   nodeName?: string
   nodeSelector?: Labels
+  os?: { name: string }
   affinity?: Affinity
   tolerations?: Toleration[]
   topologySpreadConstraints?: TopologySpreadConstraint[]

@@ -36,29 +36,38 @@ function compareResourceNames(a: string, b: string): number {
   return getRank(a) - getRank(b) || (a < b ? -1 : 1)
 }
 
+export interface InsufficientResource {
+  name: string
+  requested: number
+  used: number
+  capacity: number
+}
+
+/** Returns what the node has too little of, starting with `pods`. It has none of a resource that it doesn't report. */
+export function findInsufficientResources({ requests }: PodInfo, node: NodeInfo): InsufficientResource[] {
+  const names = Object.keys(requests.real).filter(isTrackedResource).sort(compareResourceNames)
+  const insufficient: InsufficientResource[] = []
+
+  for (const name of ['pods', ...names]) {
+    const requested = name === 'pods' ? 1 : requests.real[name]!
+    const used = name === 'pods' ? node.pods.length : (node.requested[name] ?? 0)
+    const capacity = node.allocatable[name] ?? 0
+    if (requested > 0 && requested > capacity - used) insufficient.push({ name, requested, used, capacity })
+  }
+  return insufficient
+}
+
 /** Rejects the node with one reason per insufficient resource, including `Too many pods`. */
 function checkResourcesFit(
   pod: PodInfo,
   node: NodeInfo,
-  isIgnored: (resource: string) => boolean = () => false,
+  isIgnored: (resource: string) => boolean,
 ): PluginStatus | undefined {
-  const reasons: string[] = []
-  let isUnresolvable = false
-  if (node.pods.length + 1 > (node.allocatable.pods ?? 0)) reasons.push('Too many pods')
-  for (const name of Object.keys(pod.requests.real).sort(compareResourceNames)) {
-    const request = pod.requests.real[name]!
-    const allocatable = node.allocatable[name] ?? 0
-    if (
-      request <= 0 ||
-      !isTrackedResource(name) ||
-      isIgnored(name) ||
-      request <= allocatable - (node.requested[name] ?? 0)
-    )
-      continue
-    reasons.push(`Insufficient ${name}`)
-    isUnresolvable ||= request > allocatable
-  }
-  if (!reasons.length) return undefined
+  const insufficient = findInsufficientResources(pod, node).filter(({ name }) => !isIgnored(name))
+  if (insufficient.length === 0) return undefined
+
+  const reasons = insufficient.map(({ name }) => (name === 'pods' ? 'Too many pods' : `Insufficient ${name}`))
+  const isUnresolvable = insufficient.some(({ name, requested, capacity }) => name !== 'pods' && requested > capacity)
   return isUnresolvable ? createUnresolvableStatus(...reasons) : createUnschedulableStatus(...reasons)
 }
 

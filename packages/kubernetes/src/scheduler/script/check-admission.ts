@@ -1,9 +1,8 @@
 /** Runs the kubelet's admission check for a pod with `nodeName`, since the scene's kubelets are paused. */
 import type { Node, Pod } from '#cluster/objects'
 import type { NodeInfo, NodeVerdict, PodInfo, SchedulingDecision } from '#cluster/scheduler'
-import { findPodRejection } from '#cluster/kubelet'
+import { findPodRejection, findShortages, isMissingExtendedResource } from '#cluster/kubelet'
 import { buildClusterSnapshot, createPodInfo, schedulePod } from '#cluster/scheduler'
-import { SYSTEM_PRIORITY_CLASSES } from '../input/priority-input.ts'
 import { RESOURCES_FIT } from './scheduler-plugins.ts'
 
 interface Admission {
@@ -14,8 +13,6 @@ interface Admission {
   /** What a real kubelet would also act on. */
   ignored: string[]
 }
-
-const RE_OUT_OF = /^OutOf(.+)/
 
 export function checkAdmission(pod: Pod, nodes: Node[], pods: Pod[]): Admission {
   const snapshot = buildClusterSnapshot({ nodes, pods })
@@ -36,15 +33,19 @@ export function checkAdmission(pod: Pod, nodes: Node[], pods: Pod[]): Admission 
     nodes: [...snapshot.byName.keys()].map(name => ({
       name,
       feasible: name === chosen,
-      firstFailure: rejection && name === node?.name ? describeFailure(rejection.reason) : undefined,
+      firstFailure: node && rejection && name === node.name ? describeFailure(info, node, rejection.reason) : undefined,
     })),
   }
-  return { decision, failureReason: rejection?.reason, ignored: node ? listIgnored(info, node, rejection?.reason) : [] }
+
+  const ignored = node ? listIgnored(info, node) : []
+  if (rejection?.needsEviction) ignored.push('priority')
+
+  return { decision, failureReason: rejection?.reason, ignored }
 }
 
-/** The kubelet's other reasons are the names of the scheduler's plugins. */
-function describeFailure(reason: string): NodeVerdict['firstFailure'] {
-  const resource = RE_OUT_OF.exec(reason)?.[1]
+/** The chart's first row is for resources, so it shows a shortage whichever reason the kubelet reports. */
+function describeFailure(pod: PodInfo, node: NodeInfo, reason: string): NodeVerdict['firstFailure'] {
+  const resource = findShortages(pod, node)[0]?.name
   return {
     plugin: resource ? RESOURCES_FIT : reason,
     code: 'Unschedulable',
@@ -52,18 +53,16 @@ function describeFailure(reason: string): NodeVerdict['firstFailure'] {
   }
 }
 
-/** A real kubelet refuses pods under pressure, allocates devices, and evicts others for a critical pod. */
-function listIgnored({ priority, requests }: PodInfo, { node, allocatable }: NodeInfo, reason = ''): string[] {
-  const conditions = (node.status?.conditions ?? []).filter(({ type, status }) =>
+/** A real kubelet refuses pods under pressure, and allocates devices. */
+function listIgnored({ requests }: PodInfo, nodeInfo: NodeInfo): string[] {
+  const conditions = (nodeInfo.node.status?.conditions ?? []).filter(({ type, status }) =>
     type === 'Ready'
       ? status !== 'True'
       : status === 'True' && (type.endsWith('Pressure') || type === 'NetworkUnavailable'),
   )
-  const mayEvict = RE_OUT_OF.test(reason) && SYSTEM_PRIORITY_CLASSES.some(({ value }) => value === priority)
 
   return [
     ...conditions.map(({ type, status }) => `${type}=${status}`),
-    ...Object.keys(requests.real).filter(name => allocatable[name] === undefined),
-    ...(mayEvict ? ['priority'] : []),
+    ...Object.keys(requests.real).filter(name => isMissingExtendedResource(name, nodeInfo)),
   ]
 }

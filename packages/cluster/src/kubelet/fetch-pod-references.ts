@@ -4,11 +4,12 @@
  * Models pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), pkg/volume/{configmap,secret}/… (SetUpAt) and
  * pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
  */
-import type { Container, Pod } from '../objects.ts'
+import type { Container, NodeSelector, Pod } from '../objects.ts'
 import type { EnvVarSource } from '../objects/container.ts'
 import type { ActorContext } from '../simulation.ts'
 import type { Kubelet, PodWorker } from './state.ts'
 import { getResourcePath, sendRequest } from '../informer/send-api-request.ts'
+import { isReachable } from '../scheduler/plugins/volume-binding.ts'
 import { getPodFieldValue, getResourceFieldValue } from './downward-api.ts'
 import { findImage } from './image-registry.ts'
 import { getAllContainers } from './pod-helpers.ts'
@@ -29,6 +30,16 @@ interface ReferenceSource {
   key?: string
   optional?: boolean
   items?: { key: string }[]
+}
+
+/** The fields that the kubelet reads of a ConfigMap, Secret, claim or PersistentVolume. */
+interface ReferencedObject {
+  kind: string
+  metadata: { name: string }
+  data?: Record<string, string>
+  binaryData?: Record<string, string>
+  spec?: { volumeName?: string; nodeAffinity?: { required?: NodeSelector } }
+  status?: { phase?: string }
 }
 
 const resourceLabels = {
@@ -79,6 +90,11 @@ function getEnvReferences({ env = [], envFrom = [] }: Container): PodReference[]
 
 const getReferenceKey = ({ resource, name }: PodReference) => `${resource}/${name}`
 
+function requestReference(kubelet: Kubelet, uid: string, key: string, path: string, context: ActorContext): void {
+  const request = sendRequest(kubelet.connection, { method: 'GET', path }, context)
+  kubelet.requests[request] = { about: `reference ${uid} ${key}`, at: context.now }
+}
+
 /** Requests everything that a pod references. Returns whether any request was sent. */
 export function fetchReferences(kubelet: Kubelet, worker: PodWorker, context: ActorContext): boolean {
   const { pod, uid } = worker
@@ -91,14 +107,20 @@ export function fetchReferences(kubelet: Kubelet, worker: PodWorker, context: Ac
   worker.sync!.asked = referenceKeys.size
   for (const referenceKey of referenceKeys) {
     const [resource = '', name] = referenceKey.split('/')
-    const request = sendRequest(
-      kubelet.connection,
-      { method: 'GET', path: getResourcePath(resource, pod.metadata.namespace, name) },
-      context,
-    )
-    kubelet.requests[request] = { about: `reference ${uid} ${referenceKey}`, at: context.now }
+    requestReference(kubelet, uid, referenceKey, getResourcePath(resource, pod.metadata.namespace, name), context)
   }
   return referenceKeys.size > 0
+}
+
+function readData({ kind, data = {}, binaryData }: ReferencedObject): Record<string, string> {
+  const entries = Object.entries(data).map(([key, value]) => [key, kind === 'Secret' ? atob(value) : value])
+  return { ...Object.fromEntries(entries), ...binaryData }
+}
+
+function isOnOtherNode({ informers }: Kubelet, { spec }: ReferencedObject): boolean {
+  const [node] = informers.nodes!.store.objects.values()
+  const required = spec?.nodeAffinity?.required
+  return required !== undefined && !isReachable(required, node?.metadata.labels ?? {})
 }
 
 /**
@@ -106,34 +128,33 @@ export function fetchReferences(kubelet: Kubelet, worker: PodWorker, context: Ac
  * missing until the next sync.
  */
 export function handleReferenceResponse(
-  { sync }: PodWorker,
+  kubelet: Kubelet,
+  { sync, uid }: PodWorker,
   referenceKey: string,
   response: { status: number; body: unknown } | undefined,
+  context: ActorContext,
 ): boolean {
   if (!sync?.found || referenceKey in sync.found) return false
-  const {
-    data = {},
-    binaryData = {},
-    status,
-  } = (response?.status === 200 ? response.body : {}) as {
-    data?: Record<string, string>
-    binaryData?: Record<string, string>
-    status?: { phase?: string }
+  const object = response?.status === 200 ? (response.body as ReferencedObject) : undefined
+
+  // A reference to a claim is resolved only by the claim's volume.
+  const isClaim = object?.kind === 'PersistentVolumeClaim'
+  if (isClaim && object.status?.phase === 'Bound' && object.spec?.volumeName) {
+    const path = getResourcePath('persistentvolumes', '', object.spec.volumeName)
+    requestReference(kubelet, uid, referenceKey, path, context)
+    return false
   }
-  const isAvailable =
-    response?.status === 200 && (!referenceKey.startsWith('persistentvolumeclaims/') || status?.phase === 'Bound')
-  const isSecret = referenceKey.startsWith('secrets/')
-  sync.found[referenceKey] = isAvailable
-    ? {
-        ...Object.fromEntries(Object.entries(data).map(([key, value]) => [key, isSecret ? atob(value) : value])),
-        ...binaryData,
-      }
-    : null
+  if (object && isOnOtherNode(kubelet, object)) sync.unreachableVolume = object.metadata.name
+
+  sync.found[referenceKey] = object && !isClaim ? readData(object) : null
   return Object.keys(sync.found).length === sync.asked
 }
 
 /** Returns the FailedMount event message, or undefined if all volumes can be mounted. */
 export function getMountError({ pod, sync }: PodWorker): string | undefined {
+  if (sync?.unreachableVolume)
+    return `MountVolume.NodeAffinity check failed for volume "${sync.unreachableVolume}" : no matching NodeSelectorTerms`
+
   for (const { volume, reference: each } of getVolumeReferences(pod)) {
     const { resource, name, keys = [], optional } = each
     const found = sync?.found?.[getReferenceKey(each)]

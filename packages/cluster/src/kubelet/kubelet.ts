@@ -119,7 +119,11 @@ function handleApiResponse(
   else if (purpose === 'node' && response?.status === 200) kubelet.node.writtenAt = at
   else if (purpose === 'lease') handleLeaseResponse(kubelet, response?.status ?? 0, response?.body as Lease, context)
   else if (purpose === 'status') handleStatusResponse(kubelet, uid, response, context)
-  else if (purpose === 'reference' && worker && handleReferenceResponse(worker, referenceKey, response))
+  else if (
+    purpose === 'reference' &&
+    worker &&
+    handleReferenceResponse(kubelet, worker, referenceKey, response, context)
+  )
     continueSync(kubelet, worker, context)
 }
 

@@ -62,6 +62,8 @@ interface SyncState {
   /** Number of referenced objects requested. `found` holds the responses, keyed like `configmaps/NAME`. */
   asked?: number
   found?: ReferencedData
+  /** A PersistentVolume of the pod whose node affinity excludes this node. */
+  unreachableVolume?: string
 }
 
 /** Data of the ConfigMaps, Secrets and claims that a pod references, by `resource/name`. Null if missing. */

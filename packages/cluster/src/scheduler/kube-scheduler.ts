@@ -23,7 +23,6 @@ import {
   createPreemptedEvent,
   createScheduledEvent,
 } from './api-requests.ts'
-import { relaxForeignVolume } from './foreign-volumes.ts'
 import { getPodClaimNames } from './plugins/volume-binding.ts'
 import { createScheduler, handleBindingFailure, handleWatchEvent, scheduleOne } from './scheduler.ts'
 import { getNextFlushTime } from './scheduling-queue.ts'
@@ -116,7 +115,7 @@ function handleChange(
     actor.scheduler,
     watchedStorage[resource] ?? watched[resource]!,
     !object ? 'DELETED' : before ? 'MODIFIED' : 'ADDED',
-    resource === 'persistentvolumes' && object ? relaxForeignVolume(actor.scheduler, object) : (object ?? before)!,
+    (object ?? before)!,
     now,
   )
 }

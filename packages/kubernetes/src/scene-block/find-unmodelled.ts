@@ -77,12 +77,12 @@ const findUnboundClaims: Rule = ({ claims }, later) =>
       ),
     ])
 
-/** Its pods run, as they do in the cluster that it was written for. */
+/** Its pods would run in the cluster that it was written for. */
 const findForeignVolumes: Rule = ({ foreignVolumes, record }) =>
   foreignVolumes
     .filter(({ metadata }) => record.writes.some(({ name }) => name === metadata.name))
     .map(({ metadata }) => [
-      `a volume on another cluster's node: the node affinity of "${metadata.name}" is ignored. Name a node such as node-1`,
+      `a volume on another cluster's node: no node matches "${metadata.name}", so its pods stay Pending. Name a node such as node-1`,
       false,
     ])
 

@@ -129,7 +129,7 @@ describe('a bound volume', () => {
   })
 
   it.each([
-    ['minikube', expect.any(String), expect.any(String)],
+    ['minikube', undefined, undefined],
     ['node-3', 'node-3', undefined],
   ])('on %s in other scenes, before and after node-3 is deleted', (node, before, after) => {
     const cluster = createExampleCluster()

@@ -30,6 +30,8 @@ export interface InputPod extends Located<Pod> {
 export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   /** True shows every score. False shows only free resources, if they explain the choice. Undefined if it is not set. */
   points?: boolean
+  /** Whether the author has written captions. */
+  hasCaptions?: boolean
   podPath: string
   /** The display name of each pod to schedule. */
   replicaNames: string[]
@@ -49,6 +51,7 @@ const FIELD_NAMES = Object.keys(SCHEDULER_PROPS) as (keyof typeof SCHEDULER_PROP
 
 /** The defaults are in snippets/. @throws SceneInputError */
 export function readSchedulingInput(input: unknown): SchedulingInput {
+  if (isObject(input) && 'hasCaptions' in input) return readCaptionedInput(input)
   if (isObject(input) && 'shownReplicas' in input) return readReplicatedInput(input)
 
   rejectReplicas({ value: input, path: '' })
@@ -116,6 +119,11 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
 
 export function isListedReplica(input: SchedulingInput, { object, origin }: InputPod): boolean {
   return input.ownsListedPods && origin === 'pods' && selectsPod(input, object.metadata)
+}
+
+/** `markOwnCaptions` adds `hasCaptions`, which is no field for authors. */
+function readCaptionedInput({ hasCaptions, ...fields }: Record<string, unknown>): SchedulingInput {
+  return { ...readSchedulingInput(fields), hasCaptions: hasCaptions === true }
 }
 
 /** The controls set `shownReplicas` to schedule a short form like a Deployment, under the names that it already has. */

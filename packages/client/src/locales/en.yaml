@@ -140,6 +140,8 @@ scene:
       podAffinity {no {length, select, long {{selector} pod} other {such pod}}}
       podAntiAffinity {anti-affinity}
       refusal {anti-affinity}
+      PodOSNotSupported {wrong OS}
+      PodOSSelectorNodeLabelDoesNotMatch {wrong OS}
       other {{cause}}}
     fits: fits
     no-room: no room
@@ -470,6 +472,7 @@ scenes:
       admission: 'The kubelet on {node} still checks that {pod} fits.{effect, select, none {} other { Only the scheduler obeys a {effect} taint.}}'
       admitted: 'The kubelet admits {pod} and runs it on {node}, without the scheduler.'
       not-admitted: 'The kubelet on {node} rejects {pod} ({reason}). The pod fails, and no other node is tried.'
+      needs-eviction: '{pod} is critical, so the kubelet on {node} would evict other pods to admit it. That isn’t modelled.'
       daemon: 'The DaemonSet creates one pod for each eligible node. A node affinity pins {pod} to {node}.'
       daemon-filter: 'Filter: the scheduler checks only {node}{outcome, select, explained {, but {reasons}} other {, which passes}}.'
       next-daemon: 'Next, {pod} goes to {node}: the DaemonSet pinned it there.'

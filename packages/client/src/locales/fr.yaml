@@ -140,6 +140,8 @@ scene:
       podAffinity {{length, select, long {aucun pod {selector}} other {pod absent}}}
       podAntiAffinity {anti-affinité}
       refusal {anti-affinité}
+      PodOSNotSupported {autre OS}
+      PodOSSelectorNodeLabelDoesNotMatch {autre OS}
       other {{cause}}}
     fits: oui
     no-room: sans place
@@ -469,6 +471,7 @@ scenes:
       admission: 'Le kubelet du nœud {node} vérifie quand même qu’il peut accueillir {pod}.{effect, select, none {} other { Un taint {effect} ne concerne que le scheduler.}}'
       admitted: 'Le kubelet admet {pod} et le lance sur {node}, sans le scheduler.'
       not-admitted: 'Le kubelet du nœud {node} refuse {pod} ({reason}). Le pod échoue, sans essai sur un autre nœud.'
+      needs-eviction: '{pod} est critique : pour l’admettre, le kubelet du nœud {node} évincerait d’autres pods. Ce n’est pas modélisé.'
       daemon: 'Le DaemonSet crée un pod par nœud éligible. Une affinité de nœud lie {pod} à {node}.'
       daemon-filter: 'Le scheduler n’examine que {node}{outcome, select, explained { : {reasons}} other {, qui passe les filtres}}.'
       next-daemon: 'Ensuite, {pod} va sur {node} : le DaemonSet l’a lié à ce nœud.'

@@ -40,6 +40,7 @@ export default defineScene<SchedulingInput>({
     'admission',
     'admitted',
     'not-admitted',
+    'needs-eviction',
     'daemon',
     'daemon-filter',
     'next-daemon',

@@ -51,6 +51,7 @@ describe('nodeName', () => {
     [{ containers: [{}] }, 'Running', undefined],
     [{ containers: [createContainer({ cpu: 3 })] }, 'Failed', 'OutOfcpu'],
     [{ nodeSelector: { disk: 'ssd' } }, 'Failed', 'NodeAffinity'],
+    [{ os: { name: 'windows' } }, 'Failed', 'PodOSNotSupported'],
   ])('shows what the running kubelet does with %j, in spite of NoSchedule', (spec, phase, reason) => {
     const props = { nodes: [{ ...A, taints: ['x:NoSchedule'] }, B], pod: createPod('db', { nodeName: 'a', ...spec }) }
     const { written, failureReason, decision } = record(props).pods[0]!
@@ -71,6 +72,14 @@ describe('nodeName', () => {
     expect(overlays![0]!.marks).toContain('Pending')
   })
 
+  it('doesn’t reject a critical pod for which the kubelet would evict', () => {
+    const pod = createPod('dns', { ...ONE_CPU, nodeName: 'a', priorityClassName: 'system-node-critical' })
+    const last = draw({ nodes: [FULL], pod }).at(-1)!
+
+    expect(last.caption).toContain('That isn’t modelled')
+    expect([readPart(last, 'pod'), readPart(last, 'failure')]).toEqual(['Pod dns Pending', undefined])
+  })
+
   it('fails at a NoExecute taint, and never runs on an unknown node', () => {
     const pod = createPod('db', { nodeName: 'a' })
     expect(readCaptions({ nodes: [{ ...A, taints: ['x:NoExecute'] }], pod })).toContain('rejects db (TaintToleration)')
@@ -83,6 +92,17 @@ describe('nodeName', () => {
       'b',
       undefined,
     ])
+  })
+})
+
+describe('os', () => {
+  it.each([
+    ['linux', ['os']],
+    ['windows', undefined],
+  ])('of a Windows pod on a %s node is reported as %j', (os, ignored) => {
+    const nodes = [{ ...A, labels: { 'kubernetes.io/os': os } }]
+    const pod = createPod('db', { os: { name: 'windows' } })
+    expect(record({ nodes, pod }).pods[0]!.ignored).toEqual(ignored)
   })
 })
 

@@ -126,6 +126,7 @@ export function readPodTemplate(
         limits: readResources(getField(resources, 'limits')),
       })),
       overhead: readOptional(getField(spec, 'overhead'), readResources),
+      os: readOptional(getField(spec, 'os', 'name'), name => ({ name: readString(name) })),
       hostNetwork: readBoolean(getField(spec, 'hostNetwork'), false),
       ...readPlacement(spec, warn),
       ...readPodPriority(spec, classes, warn),

@@ -161,6 +161,7 @@ const keepNewPodSpec = keepFields(
     ...POD_SPEC,
     ...PLACEMENT,
     ...keepScalars('preemptionPolicy', 'schedulerName'),
+    os: keepFields(keepScalars('name')),
     containers: keepNewContainers,
     initContainers: keepNewContainers,
     volumes: keepEach(

@@ -37,7 +37,7 @@ const SETTLE_MS = 1000
 /** Starts the nodes with their running pods, and creates the workload with zero replicas. @throws SceneInputError */
 export function startCluster(input: SchedulingInput): Simulation {
   const cluster = createExampleCluster({
-    scheduler: { explain: 'all', strictVolumeAffinity: true },
+    scheduler: { explain: 'all' },
     drawn: { names: GENERATED_NAMES },
     // A Service changes how its pods are spread, unless they have a controller anyway.
     serviceType: input.kind === 'short' ? 'ClusterIP' : 'none',

@@ -10,6 +10,7 @@ interface Admission {
   decision: SchedulingDecision
   /** Such as `OutOfcpu`. */
   failureReason?: string
+  needsEviction?: boolean
   /** What a real kubelet would also act on. */
   ignored: string[]
 }
@@ -40,7 +41,7 @@ export function checkAdmission(pod: Pod, nodes: Node[], pods: Pod[]): Admission 
   const ignored = node ? listIgnored(info, node) : []
   if (rejection?.needsEviction) ignored.push('priority')
 
-  return { decision, failureReason: rejection?.reason, ignored }
+  return { decision, failureReason: rejection?.reason, needsEviction: rejection?.needsEviction, ignored }
 }
 
 /** The chart's first row is for resources, so it shows a shortage whichever reason the kubelet reports. */

@@ -68,6 +68,8 @@ function explainAdmission(record: RecordedPod, chart: DecisionChart): Step[] {
 
 function explainKubeletVerdict(record: RecordedPod, chart: SchedulingChart): Step {
   const params = { node: getTargetLabel(chart), reason: record.failureReason ?? '' }
+  if (record.needsEviction) return createDecidingStep(record, { caption: 'needs-eviction', params }, chart)
+
   const pod = { ...chart.pod, phase: record.nodeName ? 'Running' : 'Failed' }
 
   return createDecidingStep(

@@ -71,6 +71,8 @@ export interface RecordedPod extends SchedulingAttempt, Pick<SchedulingChart, 't
   evictedPods: RunningPod[]
   /** The nodes to draw, if there are too many. All records have the same. */
   drawnNodes?: string[]
+  /** The kubelet would evict other pods to admit it, which isn't modelled. */
+  needsEviction?: boolean
   daemonSet?: { template: Pod; ineligibleNodes: string[] }
 }
 
@@ -226,7 +228,12 @@ function recordPod(recorder: Recorder, name: string, replicas: number): Recorded
     cards: [{ ...createCard(getCachedPod()), name, by: 'kube-scheduler' }],
   }
 
-  return { ...attempt, name, pod, evictedPods, notified, preemption, written, nodeName: getCachedPod().spec.nodeName }
+  // The scheduler doesn't read `os`, and the scene ends before the kubelet rejects the pod.
+  const { nodeName, os } = getCachedPod().spec
+  const node = attempt.nodes.find(({ metadata }) => metadata.name === nodeName)
+  const ignored = os && node && os.name !== node.status?.nodeInfo?.operatingSystem ? ['os'] : undefined
+
+  return { ...attempt, name, pod, evictedPods, notified, preemption, written, nodeName, ignored }
 }
 
 /** The scheduler only counts a pod that already has a node. */

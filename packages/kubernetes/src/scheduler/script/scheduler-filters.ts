@@ -21,7 +21,14 @@ export const FILTER_ORDER = [
 ]
 
 /** What a kubelet checks, in the order in which it reports a failure. */
-export const ADMISSION_ORDER = [RESOURCES_FIT, NODE_AFFINITY, NODE_PORTS, TAINT_TOLERATION]
+export const ADMISSION_ORDER = [
+  'PodOSSelectorNodeLabelDoesNotMatch',
+  'PodOSNotSupported',
+  RESOURCES_FIT,
+  NODE_AFFINITY,
+  NODE_PORTS,
+  TAINT_TOLERATION,
+]
 
 export const PLUGIN_BY_RULE: Readonly<Record<PodRule['kind'], string>> = {
   hostPort: NODE_PORTS,

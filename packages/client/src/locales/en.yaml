@@ -385,6 +385,7 @@ scene:
   etcdctl:
     key: key
     prefix: prefix
+    same-key: the key
     all-keys: all keys
     watch-from: '{subject} from rev {revision}'
     and: '{first} and {last}'
@@ -404,6 +405,7 @@ scene:
     cards:
       deleted: deleted
       leased: '{change} (lease)'
+      found: found
       lease-ended: lease {type, select, expire {expired} other {revoked}}
       del: nothing to delete
       get: not found

@@ -384,6 +384,7 @@ scene:
   etcdctl:
     key: clé
     prefix: préfixe
+    same-key: la clé
     all-keys: toutes les clés
     watch-from: '{subject} depuis la rév. {revision}'
     and: '{first} et {last}'
@@ -403,6 +404,7 @@ scene:
     cards:
       deleted: supprimée
       leased: '{change} (bail)'
+      found: trouvée
       lease-ended: bail {type, select, expire {expiré} other {révoqué}}
       del: rien à supprimer
       get: introuvable

@@ -1,7 +1,8 @@
 import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { TimelineColumn } from '../timeline/timeline-types.ts'
 import type { EtcdRecording, EtcdStep, KeyState } from './recording-types.ts'
-import { createPhrase, shortenText } from './phrases.ts'
+import { fitsInCaption } from '../script/phrases.ts'
+import { createPhrase } from './phrases.ts'
 
 interface ActionDescription {
   /** The first sentence of the caption. */
@@ -22,7 +23,8 @@ export function describeKey({ key, value, lease }: KeyState): TimelineColumn['ch
 
 export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseNames']): ActionDescription {
   const { action, changes, revision } = step
-  const common = { revision, count: changes.length, name: shortenText(changes[0]?.key ?? '') }
+  const name = changes[0]?.key ?? ''
+  const common = { revision, count: changes.length, name: fitsInCaption(name) ? name : createPhrase('same-key') }
   const createSentence = (key: string, params?: Phrase['params']) => createPhrase(key, { ...common, ...params })
   const describe = (subject: Text, params?: Phrase['params']): ActionDescription => ({
     sentence: createSentence(action.type, params),
@@ -32,7 +34,8 @@ export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseN
   switch (action.type) {
     case 'put': {
       const { lease } = changes[0]!
-      return { sentence: lease ? createSentence('put-leased', { lease: leaseNames[lease]! }) : createSentence('put') }
+      if (!lease || !fitsInCaption(name)) return { sentence: createSentence('put') }
+      return { sentence: createSentence('put-leased', { lease: leaseNames[lease]! }) }
     }
 
     case 'del':
@@ -45,16 +48,18 @@ export function describeAction(step: EtcdStep, leaseNames: EtcdRecording['leaseN
 
       const { sentence, card } = describe((action.key || EMPTY_KEY) + flag, { at })
       const found = action.found.map(({ key, value }) => ({
-        ...describeKey({ key, value }),
         subject: `get ${key}${flag}`,
+        change: action.isKeysOnly ? createPhrase('cards.found') : describeKey({ key, value }).change,
       }))
       return { sentence, card: found.length > 0 ? found : card }
     }
 
     case 'txn': {
       const { comparisons, succeeded } = action
-      const comparison = shortenText(comparisons[0] ?? '')
-      return describe('txn', { comparison, comparisons: comparisons.length, succeeded: String(succeeded) })
+      const [comparison = ''] = comparisons
+      // The wording for several comparisons quotes none.
+      const count = fitsInCaption(comparison) ? comparisons.length : 2
+      return describe('txn', { comparison, comparisons: count, succeeded: String(succeeded) })
     }
 
     case 'compact':

@@ -1,7 +1,8 @@
-import type { Phrase } from '../../scenes/text-types.ts'
+import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { EtcdWatcher } from './etcd-input.ts'
 import type { EtcdDelivery, EtcdStep } from './recording-types.ts'
-import { createPhrase, shortenText } from './phrases.ts'
+import { fitsInCaption } from '../script/phrases.ts'
+import { createPhrase } from './phrases.ts'
 
 /** The most surprising first, because a caption has room for only a few. */
 const REASONS = [
@@ -31,6 +32,13 @@ function findReason(step: EtcdStep, watcher: EtcdWatcher, delivery: EtcdDelivery
   return events.length > 0 ? 'notified' : 'future'
 }
 
+function formatNames(names: readonly string[]): Text {
+  if (!fitsInCaption(names.join(', '))) return { key: 'scene.watch.watchers', params: { count: names.length } }
+
+  const last = names.at(-1)!
+  return names.length > 1 ? createPhrase('and', { first: names.slice(0, -1).join(', '), last }) : last
+}
+
 /** Says why each client gets events or not. Those with the same reason share a sentence. */
 export function explainDeliveries(step: EtcdStep, watchers: readonly EtcdWatcher[]): Phrase[] {
   const explained = watchers.map((watcher, index) => {
@@ -49,9 +57,7 @@ export function explainDeliveries(step: EtcdStep, watchers: readonly EtcdWatcher
     const group = clients.filter(other => other.reason === reason && other.from === from)
     if (group[0] !== client) return []
 
-    const names = group.map(({ name }) => shortenText(name))
-    const last = names.pop()!
-    const subject = names.length > 0 ? createPhrase('and', { first: names.join(', '), last }) : last
+    const subject = formatNames(group.map(({ name }) => name))
     return createPhrase(`reasons.${reason}`, { subject, count: group.length, scope, from, message })
   })
 }

@@ -8,7 +8,7 @@ export interface KeyState {
 
 /** What etcd did. `lease` is an ID. */
 export type EtcdAction =
-  | { type: 'put' | 'del' | 'get'; key: string; found: KeyState[]; atRevision?: number }
+  | { type: 'put' | 'del' | 'get'; key: string; found: KeyState[]; isKeysOnly: boolean; atRevision?: number }
   | { type: 'txn'; succeeded: boolean; comparisons: string[] }
   | { type: 'compact'; revision: number }
   | { type: 'grant' | 'keep-alive'; lease: string; seconds: number }

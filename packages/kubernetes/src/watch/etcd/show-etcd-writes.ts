@@ -13,6 +13,8 @@ import { describeAction, describeKey } from './describe-action.ts'
 import { explainDeliveries } from './explain-deliveries.ts'
 import { createPhrase } from './phrases.ts'
 
+/** In characters. A longer name takes the room of a caption's last sentence. */
+const SHORT_NAME_LENGTH = 32
 const RE_SHELL_WORD = /^[\p{L}\d_./:-]+$/u
 
 /** Groups one item per watcher by the watchers' names. */
@@ -91,9 +93,13 @@ function createCaption(step: EtcdStep, { watchers }: EtcdInput, { leaseNames }: 
   const { sentence } = describeAction(step, leaseNames)
   // Only a plain write's sentence is short enough for two more.
   const isPlain = ['put', 'del'].includes(step.action.type) && !step.changes[0]?.lease
-  const sentences = [sentence ?? [], explainDeliveries(step, watchers)].flat().slice(0, isPlain ? 3 : 2)
+  const sentences = [sentence ?? [], explainDeliveries(step, watchers)].flat()
+  const hasLongName = sentences
+    .flatMap(({ params }) => [params?.name, params?.comparison, params?.subject])
+    .some(name => typeof name === 'string' && name.length > SHORT_NAME_LENGTH)
+  const count = (isPlain ? 3 : 2) - Number(hasLongName)
 
-  return sentences.reduce((first, last) => createPhrase('sentences', { first, last }))
+  return sentences.slice(0, count).reduce((first, last) => createPhrase('sentences', { first, last }))
 }
 
 /** Shows one step for each column. */

@@ -2,6 +2,7 @@
 import type { TracedMessage } from '#cluster/simulation'
 import type { CommandResult } from './watch-commands.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
+import { truncateWords } from './phrases.ts'
 import { RE_CONTINUATION } from './watch-commands.ts'
 
 /** Why a command ends without a revision. */
@@ -133,7 +134,7 @@ function describeError(text: string, result: CommandResult): string {
 
   // A rejected value can come from an object that an earlier command has read from a file.
   const [message = ''] = error.replace(RE_ERROR_PREFIX, '').replace(RE_PREAMBLE, '').split(RE_MESSAGE_END)
-  return message.replace(RE_WHITESPACE, ' ').slice(0, MAX_MESSAGE_LENGTH)
+  return truncateWords(message.replace(RE_WHITESPACE, ' '), MAX_MESSAGE_LENGTH)
 }
 
 function formatRequest({ summary: { verb, resource, name } }: TracedMessage): string {

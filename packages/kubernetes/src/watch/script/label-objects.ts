@@ -6,7 +6,7 @@ import { resourceTypes } from '#cluster/apiserver'
 import { getPodLetter } from '../../scenes/pod-letters.ts'
 import { shortenNames } from '../../scenes/shorten-names.ts'
 import { groupBy } from './group-by.ts'
-import { createPhrase } from './phrases.ts'
+import { createPhrase, nameInCaption } from './phrases.ts'
 
 export interface ObjectLabels {
   /** For a caption: `pod/web`, `pod vrmsb`, `3 pods`. */
@@ -22,7 +22,7 @@ export interface ObjectLabels {
 export type ObjectLabeller = (revisions: readonly Revision[]) => ObjectLabels
 
 /** In characters. */
-const MAX_LENGTH = { name: 30, shortName: 14, resource: 14 }
+const MAX_LENGTH = { shortName: 14, resource: 14 }
 const RANDOM_SUFFIX_LENGTH = 5
 export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision'
 
@@ -89,7 +89,7 @@ export function createObjectLabeller(
 ): ObjectLabeller {
   const firstRevisions = groupBy(allRevisions, ({ key }) => key).map(([first]) => first!)
   const objects = firstRevisions.map(({ object }) => object)
-  const names = listNames(objects, MAX_LENGTH.name)
+  const names = listNames(objects, Infinity)
   const shortNames = listNames(objects, MAX_LENGTH.shortName)
   const rollout = findRollout(commandRevisions)
 
@@ -100,9 +100,10 @@ export function createObjectLabeller(
     const { key, object, resource } = revisions[0]!
     const index = firstRevisions.findIndex(revision => revision.key === key)
     const kind = object.kind.toLowerCase()
-    const name = kind + names[index]
+    const label = kind + names[index]
+    const name = nameInCaption(label)
     const shortKind = kind === 'pod' ? kind : (findShortName(resource) ?? kind)
-    if (!rollout.includes(key)) return { name, label: name, shortLabel: shortKind + shortNames[index] }
+    if (!rollout.includes(key)) return { name, label, shortLabel: shortKind + shortNames[index] }
 
     const age = key === rollout[0] ? 'old' : 'new'
     const createLabel = (isShort: boolean) => createPhrase('replica-set', { age, isShort: String(isShort) })

@@ -3,13 +3,12 @@ import type { Text } from '../../scenes/text-types.ts'
 import type { ObjectLabeller } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { shortenNames } from '../../scenes/shorten-names.ts'
 import { groupBy } from './group-by.ts'
 import { countObjects, findRollout, findShortName, findSuffix, REVISION_ANNOTATION } from './label-objects.ts'
-import { createPhrase } from './phrases.ts'
+import { createPhrase, nameInCaption } from './phrases.ts'
 
 /** In characters. A longer subject has kubectl's short name for its kind. */
-const MAX_LENGTH = { subject: 17, name: 30 }
+const MAX_SUBJECT_LENGTH = 17
 const RE_GENERATED_PART = /-[^-]+$/
 
 /** The name without what Kubernetes has added to it. */
@@ -50,8 +49,6 @@ export function createSubjectLabeller(recording: readonly RecordedWrite[], write
   const objects = groupBy(allRevisions, ({ key }) => key).map(([first]) => first!)
   const letters = new Map(Array.from(write.podNames ?? [], ([letter, name]) => [name, letter]))
   const names = objects.map(revision => getName(revision, objects, letters))
-  const distinctNames = [...new Set(names)]
-  const shortNames = shortenNames(distinctNames, MAX_LENGTH.name)
 
   // Another command could make the old ReplicaSet the new one.
   const rollout = findRollout(write.revisions)
@@ -64,11 +61,11 @@ export function createSubjectLabeller(recording: readonly RecordedWrite[], write
     if (count > 1) return countObjects(revisions, count)
 
     const index = objects.findIndex(({ key }) => key === revisions[0]!.key)
-    const shortName = shortNames[distinctNames.indexOf(names[index]!)]!
-    const subject = formatSubject(objects[index]!, shortName, MAX_LENGTH.subject)
+    const name = names[index]!
+    const subject = formatSubject(objects[index]!, name, MAX_SUBJECT_LENGTH)
     const age = (['old', 'new'] as const)[rollout.indexOf(revisions[0]!.key)]
     const label: Text = age && isAgeFixed ? createPhrase('replica-set', { age, isShort: 'false' }) : subject
 
-    return { name: formatSubject(objects[index]!, shortName), label, shortLabel: label, age }
+    return { name: nameInCaption(formatSubject(objects[index]!, name)), label, shortLabel: label, age }
   }
 }

@@ -12,7 +12,7 @@ import { describeScaling, describeSender, summarizeStep } from './describe-revis
 import { findCause } from './find-cause.ts'
 import { groupBy } from './group-by.ts'
 import { listClients, listDeliveries } from './list-deliveries.ts'
-import { createPhrase, estimateLength } from './phrases.ts'
+import { createPhrase, estimateLength, truncateWords } from './phrases.ts'
 
 /** A sentence, and an estimate of its length in characters once translated. */
 interface Sentence {
@@ -264,8 +264,7 @@ export function explainError(noRevision: NoRevision): Phrase {
   const message = noRevision.message?.split(' is forbidden: ').at(-1)
   if (!message || status.endsWith('Conflict')) return explainNoRevision(noRevision)
 
-  const error = message.length > MAX_LENGTH.error ? `${message.slice(0, MAX_LENGTH.error)}…` : message
-  return createPhrase('quoted-error', { status, error })
+  return createPhrase('quoted-error', { status, error: truncateWords(message, MAX_LENGTH.error) })
 }
 
 export function explainResume(context: CommandContext, cells: readonly TimelineCell[]): Phrase {

@@ -1,6 +1,7 @@
 /** Runs commands in the simulator's shell, which handles quotes, variables, pipes and here-documents. */
 import type { ProgramCall } from '#cluster/terminal'
 import type { EtcdAction } from '../recording-types.ts'
+import type { EtcdctlArguments } from './parse-arguments.ts'
 import type { EtcdSession } from './run-etcdctl.ts'
 import { EtcdError, getRemainingSeconds, listLeasesByExpiry, serveLeaseRevoke } from '#cluster/etcd'
 import { applyTerminalChanges, createTerminalState, parseDurationMs, runTerminalLine } from '#cluster/terminal'
@@ -17,6 +18,8 @@ interface CommandContext {
   session: EtcdSession
   mustFail: boolean
   report: (action: EtcdAction) => void
+  /** The flag of each call that has written `UNMODELLED_OUTPUT`. */
+  unmodelledFormats: string[]
 }
 
 const RE_START = /^(?:#.*\n\s*)*(?:\$\s+)?(!\s+)?(?:\$\s+)?/
@@ -26,6 +29,10 @@ const RE_INPUT_BELOW = /\s*<<[^|\n]*\n.*/s
 const RE_PROGRAM = /(?:^|\/)(?:etcdctl|sleep)$/
 const RE_DURATION = /^\d{1,9}(?:\.\d+)?[smhd]?$/
 const RE_OLD_API = /\bETCDCTL_API=["']?2/
+/** A substitution, a redirection to a file, or a pipe that a later command depends on. */
+const RE_CAPTURE = /\$\(|`|>(?![>&]|\s*\/dev\/null)|\|.*\b(?:etcdctl|read|tee)\b/s
+/** Stands for output in another format. If it isn't printed, the script has consumed it. */
+const UNMODELLED_OUTPUT = '(output in a format that is not modelled)'
 
 /** Escapes what a here-document would expand, except for the variables that are set, such as a lease's. */
 function escapeInput(text: string, variables: Record<string, string>): string {
@@ -71,6 +78,14 @@ function runSleep(duration: string, { session, report }: CommandContext): void {
   report({ type: 'sleep', seconds: ms / 1000, nextExpiry })
 }
 
+function findUnmodelledFormat({ command, flags }: EtcdctlArguments): string | undefined {
+  const format = flags.get('write-out') ?? 'simple'
+  if (format !== 'simple') return `-w ${format}`
+
+  const printsKeys = command === 'get' || flags.has('prev-kv')
+  return printsKeys && flags.has('hex') ? '--hex' : undefined
+}
+
 /** Returns the exit code. */
 function runProgram({ argv: [path = '', ...argv], input, write }: ProgramCall, context: CommandContext): number {
   const { session, mustFail, report } = context
@@ -87,7 +102,10 @@ function runProgram({ argv: [path = '', ...argv], input, write }: ProgramCall, c
   try {
     const { action, output } = runEtcdctl(session, args, { input, mustFail })
     report(action)
-    write(output, false)
+
+    const format = findUnmodelledFormat(args)
+    if (format) context.unmodelledFormats.push(format)
+    write(format ? `${UNMODELLED_OUTPUT}\n` : output, false)
     return 0
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error
@@ -111,13 +129,19 @@ export function createEtcdShell(session: EtcdSession): EtcdShell {
     const mustFail = mark !== undefined
     const report = (action: EtcdAction) => onAction(action, toOneLine(script))
 
+    const context: CommandContext = { session, mustFail, report, unmodelledFormats: [] }
+    const printed: string[] = []
     const errors: string[] = []
     const result = await runTerminalLine(script, state, {
       isProgram: ([path = '']) => RE_PROGRAM.test(path),
-      runProgram: async call => (errors.length > 0 ? 1 : runProgram(call, { session, mustFail, report })),
-      print: (line, isError) => void (isError && errors.push(line)),
+      runProgram: async call => (errors.length > 0 ? 1 : runProgram(call, context)),
+      print: (line, isError) => void (isError ? errors : printed).push(...line.split('\n')),
       signal: new AbortController().signal,
     })
+
+    const capturedFormat = context.unmodelledFormats[printed.filter(line => line === UNMODELLED_OUTPUT).length]
+    if (capturedFormat && RE_CAPTURE.test(script))
+      rejectCommand(`not modelled: the output of ${capturedFormat}. Use --print-value-only, or write the value itself`)
     if (errors.length > 0) rejectCommand(errors[0]!)
     if (mustFail && result.code === 0) rejectCommand('the command succeeds. Remove the "! " before it')
 

@@ -5,7 +5,10 @@ import { SceneInputError } from '../../../scenes/scene.ts'
 const COMMANDS = {
   'put': { operands: ['KEY', '[VALUE]'], flags: ['lease=', 'prev-kv', 'ignore-value', 'ignore-lease'] },
   'del': { operands: ['KEY', '[END]'], flags: ['prefix', 'from-key', 'prev-kv'] },
-  'get': { operands: ['KEY', '[END]'], flags: ['prefix', 'from-key', 'rev=', 'limit='] },
+  'get': {
+    operands: ['KEY', '[END]'],
+    flags: ['prefix', 'from-key', 'rev=', 'limit=', 'keys-only', 'print-value-only'],
+  },
   'txn': { operands: [], flags: ['interactive'] },
   'compaction': { operands: ['REVISION'], flags: ['physical'] },
   'lease grant': { operands: ['SECONDS'], flags: [] },

@@ -41,7 +41,12 @@ function parseComparison(line: string, resolveLease: LeaseResolver): Compare {
 
 function parseRequest(line: string, resolveLease: LeaseResolver): RequestOp {
   if (!RE_OPERATION.test(line)) rejectCommand(`'${line}' is not put, del or get. ${LAYOUT}`)
-  return parseOperation(parseArguments(line.match(RE_WORD)!.map(unquote)), resolveLease)
+
+  const args = parseArguments(line.match(RE_WORD)!.map(unquote))
+  const outputFlag = ['keys-only', 'print-value-only'].find(name => args.flags.has(name))
+  if (outputFlag) rejectCommand(`not modelled: --${outputFlag} in a txn. Remove it`)
+
+  return parseOperation(args, resolveLease)
 }
 
 function splitSections(input: string): [string[], string[], string[]] {

@@ -22,10 +22,14 @@ interface EtcdctlResult {
   output: string
 }
 
-function formatResponse({ put, deleteRange, range }: ResponseOp): string {
+function formatResponse({ put, deleteRange, range }: ResponseOp, { flags }: EtcdctlArguments): string {
   const status = put ? 'OK\n' : deleteRange ? `${deleteRange.deleted}\n` : ''
   const pairs = range?.kvs ?? deleteRange?.prevKvs ?? (put?.prevKv ? [put.prevKv] : [])
-  const lines = pairs.map(decodeKeyValue).map(({ key, value }) => `${key}\n${value}\n`)
+  const lines = pairs.map(decodeKeyValue).map(({ key, value }) => {
+    const valueLine = flags.has('keys-only') ? '\n' : `${value}\n`
+    return flags.has('print-value-only') ? valueLine : `${key}\n${valueLine}`
+  })
+
   return status + lines.join('')
 }
 
@@ -45,14 +49,18 @@ export function runEtcdctl(
       const operation = parseOperation(args, resolveLease, input)
       const response = serveTxn(server, { success: [operation] }).responses[0]!
       const found = response.range?.kvs.map(decodeKeyValue) ?? []
-      const action = { type: args.command, key: operand, found, atRevision: operation.range?.revision }
-      return { action, output: formatResponse(response) }
+      const isKeysOnly = args.flags.has('keys-only')
+      const action = { type: args.command, key: operand, found, isKeysOnly, atRevision: operation.range?.revision }
+      return { action, output: formatResponse(response, args) }
     }
 
     case 'txn': {
       const { request, comparisons } = parseTxn(input ?? '', resolveLease)
       const { succeeded, responses } = serveTxn(server, request)
-      const output = [succeeded ? 'SUCCESS\n' : 'FAILURE\n', ...responses.map(formatResponse)].join('\n')
+      const output = [
+        succeeded ? 'SUCCESS\n' : 'FAILURE\n',
+        ...responses.map(response => formatResponse(response, args)),
+      ].join('\n')
       return { action: { type: 'txn', succeeded, comparisons }, output }
     }
 

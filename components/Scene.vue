@@ -14,6 +14,7 @@ import { usePortrait } from '../packages/client/src/slide/usePortrait.ts'
 import { LiveCluster, PortraitCluster } from '../packages/kubernetes/src/live/ui/lazy-components.ts'
 import { startTypeAhead } from '../packages/kubernetes/src/live/ui/type-ahead.ts'
 import { useInteractiveMode } from '../packages/kubernetes/src/live/ui/useInteractiveMode.ts'
+import { markOwnCaptions } from '../packages/kubernetes/src/scenes/mark-own-captions.ts'
 import { getMaxSteps, isReactiveScene } from '../packages/kubernetes/src/scenes/reactive-scenes.ts'
 import { replaceCaptions } from '../packages/kubernetes/src/scenes/replace-captions.ts'
 import { SCENE_SIZE, VIEW_SIZE } from '../packages/kubernetes/src/view/draw/view-size.ts'
@@ -65,7 +66,11 @@ function findPrebuiltScene(request: SceneId): ReturnType<typeof findScene> {
 }
 
 const { result, isPending } = useSimulatedScene<PlayedScene>(
-  () => ({ name: props.name, input: props.input, language: supportedLanguage.value }),
+  () => ({
+    name: props.name,
+    input: markOwnCaptions(props.name, props.input, props.captions),
+    language: supportedLanguage.value,
+  }),
   { find: findPrebuiltScene, simulate: request => browserSimulator.simulate!(request) },
 )
 const scene = computed(() => (result.value && 'player' in result.value ? result.value : undefined))

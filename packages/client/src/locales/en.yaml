@@ -334,6 +334,7 @@ scene:
     causes:
       too-few: There are too few pods
       too-many: There are too many pods
+      in-order: The previous pod is Ready
       ownership: A ReplicaSet owns the pods that match
       ready-count: The number of Ready pods has changed
       template: The pod template is new
@@ -366,12 +367,19 @@ scene:
       stop: '{target, select, scheduler {The scheduler stops} controllers {The controllers stop} other {{target} stops}}. That writes nothing to etcd, so no watcher hears of it.'
       start: '{target, select, scheduler {The scheduler starts, and lists} controllers {The controllers start, and list} other {{target} starts, and its kubelet lists}} the current objects to catch up.'
       exec: The command runs inside the container. That writes nothing to etcd, so no watcher hears of it.
+    unschedulable: 'No node fits {object}: “{reasons}”.'
+    not-modelled: 'Not modelled: {names}'
+    stalls:
+      provisioner: 'a provisioner{count, plural, one {, so the PersistentVolumeClaim stays unbound} other {}}'
+      election: 'leader election{count, plural, one {, so the scheduler and the controllers hold no Lease} other {}}'
+      cloud: 'a load balancer{count, plural, one {, so the Service gets no external IP} other {}}'
+      metrics: 'metrics{count, plural, one {, so the autoscaler only enforces its bounds} other {}}'
     later-writer: '{writers, plural, one {the {name}} other {the {name}s}}'
     received: '{subject} {count, plural, one {gets} other {get}} {type}.'
     quoted-error: '{status}: “{error}”. No revision, so no event.'
     resume: resume after {revision}
     unwatched: These watches are only for {resources}.
-    skipped: '“…” marks skipped revisions: other resources, and further MODIFIED events.'
+    skipped: '“…” marks skipped revisions: earlier steps, other resources, and further MODIFIED events.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
     # For copies of a released watch script.

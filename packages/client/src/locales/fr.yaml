@@ -333,6 +333,7 @@ scene:
     causes:
       too-few: Il manque des pods
       too-many: Il y a trop de pods
+      in-order: Le pod précédent est Ready
       ownership: Un ReplicaSet suit son sélecteur
       ready-count: Le nombre de pods Ready a changé
       template: Le modèle de pod est nouveau
@@ -365,12 +366,19 @@ scene:
       stop: '{target, select, scheduler {Le scheduler s’arrête} controllers {Les contrôleurs s’arrêtent} other {{target} s’arrête}}. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
       start: '{target, select, scheduler {Le scheduler démarre et relit} controllers {Les contrôleurs démarrent et relisent} other {{target} démarre, et son kubelet relit}} l’état actuel des objets.'
       exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
+    unschedulable: 'Aucun nœud pour {object} : « {reasons} ».'
+    not-modelled: 'Non simulé : {names}'
+    stalls:
+      provisioner: 'le provisionneur{count, plural, one {, donc le PersistentVolumeClaim reste sans volume} other {}}'
+      election: 'l’élection du leader{count, plural, one {, donc le scheduler et les contrôleurs n’ont pas de Lease} other {}}'
+      cloud: 'le load balancer{count, plural, one {, donc le Service n’a pas d’IP externe} other {}}'
+      metrics: 'les métriques{count, plural, one {, donc l’autoscaler n’applique que ses bornes} other {}}'
     later-writer: '{writers, plural, one {le {name}} other {les {name}s}}'
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
     quoted-error: '{status} : « {error} ». Ni révision ni événement.'
     resume: reprise après {revision}
     unwatched: Ces watches ne portent que sur les {resources}.
-    skipped: '« … » signale des révisions omises : autres ressources et autres événements MODIFIED.'
+    skipped: '« … » signale des révisions omises : étapes passées, autres ressources et autres MODIFIED.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
     # For copies of a released watch script.

@@ -2,6 +2,7 @@ import type { DiagnosticCode } from '#compiler'
 import { fitsCaption } from '../scene-block/format-caption.ts'
 import { checkCaptions } from '../scenes/replace-captions.ts'
 import { LIMIT_NOTICE } from '../scheduler/input/limit-notice.ts'
+import { isWatchNotice } from '../watch/input/watch-notices.ts'
 
 export interface InputProblem {
   code: DiagnosticCode
@@ -32,7 +33,9 @@ export function listSceneWarnings({ warnings = [], stepCount, captions }: Played
   const withCode = (code: DiagnosticCode, messages: readonly string[]) => messages.map(message => ({ code, message }))
   return [
     ...withCode('scene-not-modelled', warnings).map((problem): InputProblem =>
-      problem.message.includes(LIMIT_NOTICE) ? { ...problem, severity: 'notice' } : problem,
+      problem.message.includes(LIMIT_NOTICE) || isWatchNotice(problem.message)
+        ? { ...problem, severity: 'notice' }
+        : problem,
     ),
     ...withCode('caption-count', checkCaptions(captions, stepCount)),
     ...withCode('scene-text-cut', listLongCaptions(captions)),

@@ -2,6 +2,7 @@ import type { PropType } from 'vue'
 import type { Json, SlideConfig } from '#compiler/config'
 import { SCHEDULER_PROPS } from '../scheduler/input/scheduler-props.ts'
 import { WATCH_PROPS } from '../watch/input/watch-props.ts'
+import { markOwnCaptions } from './mark-own-captions.ts'
 import { isReactiveScene } from './reactive-scenes.ts'
 import { SINGLE_PART_INPUT } from './scene-sequences.ts'
 
@@ -46,18 +47,24 @@ export function listTagProps(name: string): string[] | undefined {
 
 /** The build and the browser must get the same JSON, because it identifies the simulated scene. */
 export function getTagInput(name: SceneTagName, values: Readonly<Record<string, unknown>> = {}): Json | undefined {
-  const { props = [], input }: SceneTag = SCENE_TAGS[name]
+  const { scene, props = [], input }: SceneTag = SCENE_TAGS[name]
   const entries = props.filter(prop => values[prop] !== undefined).map(prop => [prop, values[prop]])
-  return entries.length > 0 ? Object.fromEntries(entries) : input
+  return entries.length > 0 ? markOwnCaptions(scene, Object.fromEntries(entries), values.captions) : input
 }
 
-/** Moves `captions` from a scene's input to its props, where a component has them. No script reads them. */
+/** Moves `captions` from a scene's input to its props, where a component has them. No script reads their text. */
 export function withCaptionsProp(config: SlideConfig): SlideConfig {
   const { input, ...others } = config
-  if (!isReactiveScene(config.scene ?? '') || !Object.hasOwn(new Object(input), 'captions')) return config
+  if (!isReactiveScene(config.scene ?? '') || input === undefined) return config
+  if (!Object.hasOwn(new Object(input), 'captions'))
+    return { ...config, input: markOwnCaptions(config.scene, input, config.props?.captions) }
 
   const { captions = null, ...fields } = input as Record<string, Json>
-  return { ...others, props: { captions }, ...(Object.keys(fields).length > 0 && { input: fields }) }
+  return {
+    ...others,
+    props: { captions },
+    ...(Object.keys(fields).length > 0 && { input: markOwnCaptions(config.scene, fields, captions) }),
+  }
 }
 
 /** Adds the scene and the input that a slide's component stands for. */

@@ -1,6 +1,7 @@
 import type { SceneTag } from '../scenes/scene-tags.ts'
 import type { FoundSceneTag } from './find-scene-tags.ts'
 import type { SceneRequest } from './load-scene.ts'
+import { markOwnCaptions } from '../scenes/mark-own-captions.ts'
 import { isReactiveScene } from '../scenes/reactive-scenes.ts'
 import { getTagInput, isSceneTag, SCENE_TAGS } from '../scenes/scene-tags.ts'
 import { findSceneTags, getPropValues } from './find-scene-tags.ts'
@@ -25,11 +26,15 @@ export function parseSceneTag(tag: FoundSceneTag, deckLanguage = 'en'): ParsedSc
   if (inputProps.some(prop => values[prop] === DYNAMIC))
     return { request: undefined, isReactive: isReactiveScene(name) }
 
-  const input = isSceneTag(component) ? getTagInput(component, values) : values.input
+  const input = isSceneTag(component)
+    ? getTagInput(component, values)
+    : markOwnCaptions(name, values.input, values.captions)
+  // The variable may be undefined, and a watch without captions has other steps.
+  const mayLackCaptions = values.captions === DYNAMIC && Object.hasOwn(new Object(input), 'hasCaptions')
   const language = typeof values.lang === 'string' ? values.lang : deckLanguage
   return {
     request: { name, input: JSON.stringify(input), language },
-    isReactive: (hasUnknownProps || values.lang === DYNAMIC) && isReactiveScene(name),
+    isReactive: (hasUnknownProps || mayLackCaptions || values.lang === DYNAMIC) && isReactiveScene(name),
   }
 }
 

@@ -1,6 +1,7 @@
 import type { EtcdInput, EtcdRecording } from './etcd/index.ts'
 import type { WatchInput } from './input/watch-input.ts'
 import type { RecordedWrite } from './script/record-writes.ts'
+import { isObject } from '#cluster/json'
 import { defineScene } from '#scene'
 import { isEtcdInput, readEtcdInput, recordEtcdWrites, showEtcdWrites } from './etcd/index.ts'
 import { readWatchInput } from './input/watch-input.ts'
@@ -16,6 +17,17 @@ type EtcdWatchInput =
   | (EtcdInput & { recording?: EtcdRecording })
   | null
 
+/** `markOwnCaptions` adds `hasCaptions`, which is no field for authors. */
+function readInput(value: unknown): EtcdWatchInput {
+  if (!isObject(value)) return readWatchInput(value)
+
+  const { hasCaptions, ...fields } = value
+  if (isEtcdInput(fields)) return readEtcdInput(fields)
+
+  const input = readWatchInput(fields)
+  return input && { ...input, hasCaptions: hasCaptions === true }
+}
+
 /**
  * Watches: a write gets a revision in etcd, and the API server sends it to the watchers whose selector matches. The
  * captions are under `scenes.etcd-watch` in `talk/locales/`.
@@ -23,7 +35,7 @@ type EtcdWatchInput =
 export default defineScene<EtcdWatchInput>({
   name: 'etcd-watch',
   example: null,
-  read: value => (isEtcdInput(value) ? readEtcdInput(value) : readWatchInput(value)),
+  read: readInput,
   printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
 
   async prepare(input) {

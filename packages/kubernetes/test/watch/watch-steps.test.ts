@@ -7,6 +7,7 @@ import { createTranslator } from '#client/translate'
 import { playInput } from '../../src/scenes/play-input.ts'
 import { playScene, prepareAndPlay } from '../../src/scenes/play.ts'
 import { getSceneCaptions } from '../../src/scenes/presenter-cues.ts'
+import { getTagInput } from '../../src/scenes/scene-tags.ts'
 import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
 import { drawScene } from '../../src/view/draw/scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
@@ -28,9 +29,9 @@ describe('a rolling update', () => {
     expect(await playRollout([SETS, PODS])).toEqual([
       expect.stringContaining('kubectl changes Deployment tea.'),
       expect.stringContaining('creates a new ReplicaSet with one replica.'),
-      expect.stringMatching(/creates pod [A-Z]\./),
       expect.stringMatching(/reports that pod [A-Z] is Ready\./),
       expect.stringContaining('scales the old ReplicaSet down to 2.'),
+      expect.stringContaining('scales the old ReplicaSet down to 1.'),
       expect.stringContaining('scales the old ReplicaSet down to 0.'),
     ])
   })
@@ -83,7 +84,7 @@ describe('a rolling update', () => {
   })
 })
 
-// These are the numbers of 0.9.0. An author's `captions` and numbered clicks rely on them.
+// These are the numbers of 0.9.0. An author's `captions` rely on them.
 it.each([
   ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'deployments' }], 2],
   ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'replicasets' }, { offline: [1] }], 6],
@@ -98,7 +99,9 @@ it.each([
   ['kubectl cordon node-1', [{ resource: 'nodes' }], 2],
 ])('keeps the number of steps of %s for %j', async (command, selections, count) => {
   const watchers = selections.map((selection, index) => ({ name: `watcher ${index}`, ...selection }))
-  expect(await listCharts({ watchers, setup: [createDeployment(3)], writes: [command] })).toHaveLength(count)
+  const props = { watchers, setup: [createDeployment(3)], writes: [command], captions: ['First'] }
+
+  expect(await listCharts(getTagInput('EtcdWatch', props))).toHaveLength(count)
 })
 
 it.each([

@@ -3,6 +3,7 @@ import type { FoundSceneTag } from '../../vite/find-scene-tags.ts'
 import type { TextEdit } from '../../vite/strip-scene-props.ts'
 import type { ResolvedInput } from './types.ts'
 import { listInputPaths } from '#formats/files'
+import { markOwnCaptions } from '../../scenes/mark-own-captions.ts'
 import { getTagInput, isSceneTag, SCENE_TAGS } from '../../scenes/scene-tags.ts'
 import { findSceneTags, getPropValues } from '../../vite/find-scene-tags.ts'
 import { replaceAttribute } from '../../vite/strip-scene-props.ts'
@@ -14,7 +15,7 @@ function readTag(tag: FoundSceneTag): { scene: unknown; input: unknown } {
   const values = getPropValues(tag)
   return isSceneTag(component)
     ? { scene: SCENE_TAGS[component].scene, input: getTagInput(component, values) }
-    : { scene: values.name, input: values.input }
+    : { scene: values.name, input: markOwnCaptions(values.name, values.input, values.captions) }
 }
 
 /** Lists the paths that the tags in Markdown name. */

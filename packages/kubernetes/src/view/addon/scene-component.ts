@@ -8,6 +8,7 @@ import { resolveLanguage } from '#client/messages'
 import { CaptionText, getDeckLanguage as deckLanguage, provideSlidevClient } from '#client/slide'
 import { LOADING_CLASS } from '#client/slidev'
 import { MAX_CLICKS } from '../../scene-block/max-clicks.ts'
+import { markOwnCaptions } from '../../scenes/mark-own-captions.ts'
 import { getMaxSteps } from '../../scenes/reactive-scenes.ts'
 import { replaceCaptions } from '../../scenes/replace-captions.ts'
 import { ClusterView } from '../ClusterView.ts'
@@ -75,7 +76,7 @@ export function createSceneComponent(scenes: SceneCatalogue) {
     setup(props) {
       const getRequest = (): SimulationRequest => ({
         name: props.name,
-        input: props.input,
+        input: markOwnCaptions(props.name, props.input, props.captions),
         language: resolveLanguage(props.lang || deckLanguage()),
       })
       const { result, isPending } = useSimulatedScene<LoadedScene>(getRequest, {

@@ -19,7 +19,8 @@ export function countAddedTaints({ object, previous = object }: Revision): numbe
 }
 
 function hasCondition(status: Unstructured | undefined, type: string): boolean {
-  return status?.conditions?.some((condition: Unstructured) => condition.type === type && condition.status === 'True')
+  const conditions: Unstructured[] = status?.conditions ?? []
+  return conditions.some(condition => condition.type === type && condition.status === 'True')
 }
 
 export const isReady = (pod?: Unstructured): boolean => hasCondition(pod?.status, 'Ready')
@@ -56,10 +57,31 @@ export function isHeartbeat(revision: Revision): boolean {
   return object.kind === 'Node' && isStatusUpdate(revision) && listChangedFields(previous!, object).length === 0
 }
 
-export function isUnschedulable({ request, object }: Revision): boolean {
-  const conditions: Unstructured[] = request.client === 'kube-scheduler' ? (object.status?.conditions ?? []) : []
-  return conditions.some(({ reason }) => reason === 'Unschedulable')
+/** A timer causes it, not a command. */
+export function isPeriodic(revision: Revision): boolean {
+  const { type, object, request } = revision
+  return isHeartbeat(revision) || (object.kind === 'Lease' && type === 'MODIFIED' && request.client !== 'kubectl')
 }
+
+export function gainsNoExecuteTaint({ object, previous }: Revision): boolean {
+  const hasTaint = (node?: Unstructured) => JSON.stringify(node?.spec?.taints ?? []).includes('NoExecute')
+  return hasTaint(object) && !hasTaint(previous)
+}
+
+/** The scheduler's message, if no node fits the pod. */
+export function findFitError(pod?: Unstructured): string | undefined {
+  return pod?.status?.conditions?.find(({ reason }: Unstructured) => reason === 'Unschedulable')?.message
+}
+
+export function isUnschedulable({ request, object }: Revision): boolean {
+  return request.client === 'kube-scheduler' && findFitError(object) !== undefined
+}
+
+export function becomesUnschedulable(revision: Revision): boolean {
+  return isUnschedulable(revision) && findFitError(revision.previous) === undefined
+}
+
+export const becomesReady = (revision: Revision): boolean => changesReadiness(revision) && isReady(revision.object)
 
 /** How a pod or a Job has ended: `Succeeded`, `Complete` or `Failed`. */
 export function findResult({ kind, status }: Unstructured): string | undefined {

@@ -7,6 +7,7 @@ import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import { endsGracePeriod, findResult, isHeartbeat, isUnschedulable } from './classify-revision.ts'
 import { formatField, shortenPath, summarizeStep } from './describe-revisions.ts'
+import { abridgeFitReason, listFitReasons } from './fit-reasons.ts'
 import { groupBy } from './group-by.ts'
 import { createPhrase, estimateLength } from './phrases.ts'
 import { isConverted } from './rank-revisions.ts'
@@ -122,7 +123,7 @@ function describeFields(fields: readonly ChangedField[], revision: Revision): Te
 function describeProgress(revision: Revision, [field]: readonly ChangedField[]): Text | undefined {
   const { object, previous = object } = revision
   if (isHeartbeat(revision)) return 'heartbeat'
-  if (isUnschedulable(revision)) return 'Unschedulable'
+  if (isUnschedulable(revision)) return `Unschedulable (${abridgeFitReason(listFitReasons(revision)[0]!)})`
 
   const [before, after] = [previous, object].map(countReadyEndpoints)
   if (before !== after) return formatTransition('Ready', before, after)

@@ -7,7 +7,14 @@ import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import { CONTROLLER_EVENT_NAMES } from '../../scenes/match-trace.ts'
 import { writers } from '../../scenes/program-by-writer.ts'
-import { changesReadiness, findResult, finishes, isReady, isStatusUpdate } from './classify-revision.ts'
+import {
+  changesReadiness,
+  findResult,
+  finishes,
+  isReady,
+  isStatusUpdate,
+  isUnschedulable,
+} from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 import { createPhrase } from './phrases.ts'
@@ -179,6 +186,7 @@ export function describeScaling({ previous, object }: Revision): { direction: st
 
 /** The label of the request's arrow: `create pod/web`, `bind to node-2`, `labels.app removed`. */
 export function describeChange({ outcome, fields }: StepSummary, object: Text, last: Revision): Text {
+  if (isUnschedulable(last)) return 'Unschedulable'
   if (outcome === 'scaled') return createPhrase('scale', describeScaling(last))
   if (outcome === 'bound' && fields[0]?.value) return { key: 'bind', params: { node: fields[0].value } }
   if (['changed', 'status', 'unready', 'finished'].includes(outcome) && fields.length > 0) return describeFields(fields)

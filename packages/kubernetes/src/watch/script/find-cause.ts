@@ -3,7 +3,8 @@ import type { Unstructured } from '#cluster/apiserver'
 import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
-import { countAddedTaints, isReady, isScaleDown, isUnschedulable } from './classify-revision.ts'
+import { becomesReady, countAddedTaints, isReady, isScaleDown, isUnschedulable } from './classify-revision.ts'
+import { findTrigger } from './find-trigger.ts'
 
 /** Each pattern matches `WRITER OUTCOME KIND FIELD VALUE`. */
 const CAUSES: readonly [write: RegExp, cause: string][] = [
@@ -51,6 +52,11 @@ export function findCause(
   if (isUnschedulable(revision)) return 'no-fit'
   if (writer === 'deployment-controller' && outcome === 'scaled' && context.label([revision]).age)
     return findRolloutCause(context, revision)
+
+  if (writer === 'statefulset-controller') {
+    const trigger = findTrigger(revision, context.write.revisions)
+    if (trigger && becomesReady(trigger)) return 'in-order'
+  }
 
   if (writer === 'kubelet' && outcome === 'unready') {
     const isRunning = object.status.containerStatuses?.every(({ state }: Unstructured) => state?.running)

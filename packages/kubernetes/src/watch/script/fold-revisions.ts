@@ -149,9 +149,13 @@ function foldEffects(write: RecordedWrite, maxSteps: number): Fold[] {
   return foldAround(pickRevisions(ranked, Math.min(Math.max(count, 1), maxSteps)), ranked)
 }
 
-export function foldRevisions(write: RecordedWrite): Fold[] {
+export function getMaxFolds(write: RecordedWrite): number {
   const otherSteps = [write.action, write.noRevision, write.watchers.some(({ resumes }) => resumes)].filter(Boolean)
-  const maxSteps = MAX_STEPS_PER_COMMAND - otherSteps.length
+  return MAX_STEPS_PER_COMMAND - otherSteps.length
+}
+
+export function foldRevisions(write: RecordedWrite): Fold[] {
+  const maxSteps = getMaxFolds(write)
   if (write.action) return foldEffects(write, maxSteps)
 
   const ranked = rankRevisions(write)

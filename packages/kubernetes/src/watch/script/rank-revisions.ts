@@ -2,6 +2,7 @@
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import {
+  becomesUnschedulable,
   changesReadiness,
   findResult,
   finishes,
@@ -54,6 +55,7 @@ export function getRank(revision: Revision, write: RecordedWrite): RankedRevisio
   if (isScaleDown(revision)) return 'scale-down'
   if (finishes(revision)) return 'result'
   if (write.action && startsTerminating(revision)) return 'eviction'
+  if (becomesUnschedulable(revision)) return 'unready'
   if (changesReadiness(revision) && (write.action || !isCrashing(revision, write)))
     return isReady(revision.object) ? 'ready' : 'unready'
   // If the pods are watched too, they tell this themselves.

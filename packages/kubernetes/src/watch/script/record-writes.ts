@@ -2,6 +2,7 @@
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '../../live/short-names.ts'
 import type { WatchInput } from '../input/watch-input.ts'
+import type { Stall } from '../input/watch-notices.ts'
 import type { WatchAction } from './cluster-actions.ts'
 import type { NoRevision } from './describe-command.ts'
 import type { Revision } from './list-revisions.ts'
@@ -14,6 +15,7 @@ import { SceneInputError } from '../../scenes/scene.ts'
 import { isStoppedBy, parseAction, runBuiltin, waitForAction } from './cluster-actions.ts'
 import { expandPodLetters, startExample } from './continue-example.ts'
 import { checkResult, describeNoRevision, findUser, formatCommand, isReadOnly } from './describe-command.ts'
+import { findStalls } from './find-stalls.ts'
 import { findSwitchId } from './identify-clients.ts'
 import { assignLetters, expandLetters } from './letter-pods.ts'
 import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
@@ -51,6 +53,8 @@ export interface RecordedWrite {
   watchers: RecordedWatcher[]
   /** The first write also has those of the setup. */
   warnings: CommandWarning[]
+  /** What its effects wait for in vain. */
+  stalls?: Stall[]
   /** Simulation time in ms. */
   time: number
 }
@@ -261,5 +265,5 @@ export async function recordWrites(
   }
 
   recording[0]!.warnings.unshift(...setupWarnings)
-  return recording
+  return recording.map(write => ({ ...write, stalls: findStalls(cluster, input, write) }))
 }

@@ -2,24 +2,37 @@
 import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
-import { changesReadiness, getAction, isResize, isStatusUpdate, startsTerminating } from './classify-revision.ts'
+import {
+  becomesUnschedulable,
+  changesReadiness,
+  gainsNoExecuteTaint,
+  getAction,
+  isResize,
+  isStatusUpdate,
+  startsTerminating,
+} from './classify-revision.ts'
 import { createRequest } from './create-columns.ts'
 import { summarizeStep } from './describe-revisions.ts'
+import { addTriggers } from './find-trigger.ts'
 import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 import { listDeliveries } from './list-deliveries.ts'
 
+export interface SelectedStep {
+  /** The revisions of each column. */
+  columns: Revision[][]
+  /** Those that its caption is about. */
+  main: Revision[]
+}
+
 const RE_TELLING_FIELD = /\.(?:reason|phase|readyReplicas|succeeded|failed)$/
 
 function explainsOutage(revision: Revision): boolean {
-  const hasNoExecute = (node?: Revision['object']) => JSON.stringify(node?.spec?.taints ?? []).includes('NoExecute')
-  const isTainted = hasNoExecute(revision.object) && !hasNoExecute(revision.previous)
-
-  return changesReadiness(revision) || startsTerminating(revision) || isTainted
+  return changesReadiness(revision) || startsTerminating(revision) || gainsNoExecuteTaint(revision)
 }
 
 /** Whether the story would be incomplete without it. */
-function isEssential({ write }: CommandContext, revision: Revision): boolean {
+export function isEssential({ write }: CommandContext, revision: Revision): boolean {
   // An eviction first sets a condition, which says less than the deletion that follows.
   const { client, resource } = revision.request
   const isCommand = client === 'kubectl' && (resource !== 'pods/eviction' || startsTerminating(revision))
@@ -27,6 +40,7 @@ function isEssential({ write }: CommandContext, revision: Revision): boolean {
   return (
     isCommand ||
     isResize(revision) ||
+    becomesUnschedulable(revision) ||
     (write.action !== undefined && explainsOutage(revision)) ||
     write.watchers.some(({ events }) => (events.get(revision.number) ?? 'MODIFIED') !== 'MODIFIED')
   )
@@ -55,15 +69,16 @@ function getColumnKey(context: CommandContext, revision: Revision): string {
   return JSON.stringify([getAction(revision), createRequest(input, revision.request), outcome, types])
 }
 
-/** Returns the revisions of each column: the last main one of each object, and all that are essential. */
-export function selectColumns(context: CommandContext, { revisions, main }: Fold): Revision[][] {
+/** The last main revision of each object. */
+function listLatest({ main }: Fold): readonly Revision[] {
   const byObject = groupBy(prefer(main, isTelling), ({ key }) => key)
-  const latest = prefer(
+  return prefer(
     byObject.map(group => group.at(-1)!),
     revision => !isStarting(revision),
   )
-  const selected = revisions.filter(revision => latest.includes(revision) || isEssential(context, revision))
+}
 
+function groupColumns(context: CommandContext, selected: readonly Revision[]): Revision[][] {
   const columns: Revision[][] = []
   for (const revision of selected) {
     const column = columns.at(-1)
@@ -74,4 +89,17 @@ export function selectColumns(context: CommandContext, { revisions, main }: Fold
   }
 
   return columns
+}
+
+/** Each step shows its latest main revisions, those that are essential, and the triggers of any that are shown. */
+export function selectColumns(context: CommandContext, folds: readonly Fold[]): SelectedStep[] {
+  const all = folds.flatMap(({ revisions }) => revisions)
+  const essential = all.filter(revision => isEssential(context, revision))
+  const shown = addTriggers([...essential, ...folds.flatMap(listLatest)], all)
+  const isShown = (revision: Revision) => shown.has(revision)
+
+  return folds.map(({ revisions, main }) => ({
+    columns: groupColumns(context, revisions.filter(isShown)),
+    main: main.filter(isShown),
+  }))
 }

@@ -1,12 +1,13 @@
 /** The steps of a watch with its own input. Each adds columns to one timeline. */
 import type { Show } from '../../scenes/scene.ts'
-import type { Phrase } from '../../scenes/text-types.ts'
+import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { TimelineColumn, WatchTimelineChart } from '../timeline/timeline-types.ts'
-import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
+import type { SelectedStep } from './select-columns.ts'
+import { chooseSteps, omitPeriodicWrites } from './choose-steps.ts'
 import {
   createActionColumn,
   createLanes,
@@ -14,10 +15,9 @@ import {
   createResumeColumn,
   createRevisionColumn,
 } from './create-columns.ts'
-import { foldRevisions } from './fold-revisions.ts'
+import { addTriggers } from './find-trigger.ts'
 import { createSubjectLabeller } from './name-subjects.ts'
 import { createPhrase } from './phrases.ts'
-import { selectColumns } from './select-columns.ts'
 import {
   explainAction,
   explainDelivery,
@@ -35,13 +35,13 @@ interface TimelineStep {
   params: NonNullable<Phrase['params']>
 }
 
+type CommandStep = TimelineStep & { write: RecordedWrite }
+
 const createStep = (columns: TimelineColumn[], reasons: Phrase): TimelineStep => ({ columns, params: { reasons } })
 
 /** One step, or two if the command makes no other revision: etcd stores it, then the watchers get it. */
-function createRevisionSteps(context: CommandContext, fold: Fold): TimelineStep[] {
-  const groups = selectColumns(context, fold)
+function createRevisionSteps(context: CommandContext, { columns: groups, main }: SelectedStep): TimelineStep[] {
   const columns = groups.map(revisions => createRevisionColumn(context, revisions))
-  const main = groups.flat().filter(revision => fold.main.includes(revision))
   if (context.write.revisions.length > 1) return [createStep(columns, explainStep(context, main))]
 
   return [
@@ -52,7 +52,7 @@ function createRevisionSteps(context: CommandContext, fold: Fold): TimelineStep[
 
 function createCommandSteps(context: CommandContext, history: readonly Revision[]): TimelineStep[] {
   const { action, noRevision, watchers } = context.write
-  const steps = foldRevisions(context.write).flatMap(fold => createRevisionSteps(context, fold))
+  const steps = chooseSteps(context).flatMap(step => createRevisionSteps(context, step))
 
   if (action) steps.unshift(createStep([createActionColumn(context, action)], explainAction(action)))
   if (noRevision) steps.push(createStep([createNoRevisionColumn(context, noRevision)], explainError(noRevision)))
@@ -75,7 +75,34 @@ function markGaps(columns: readonly TimelineColumn[]): TimelineColumn[] {
   })
 }
 
-export function showTimeline(input: WatchInput, recording: readonly RecordedWrite[], show: Show): void {
+/** The columns that explain the last of these steps: its command's own, and then those of its triggers. */
+function listCauses(steps: readonly CommandStep[]): TimelineColumn[] {
+  const { write, columns } = steps.at(-1)!
+  const findColumn = (among: readonly TimelineColumn[], { number }: Revision) =>
+    among.find(({ revisions }) => revisions.includes(number))
+
+  // What happens during a `sleep` follows from the command before it.
+  const origin = steps.findLast(step => step.write.action?.verb !== 'sleep')?.write ?? write
+  const commands = [write, origin].map(command => steps.find(step => step.write === command)!.columns[0]!)
+
+  const shown = steps.flatMap(step => step.columns)
+  const effects = write.revisions.filter(revision => findColumn(columns, revision))
+  const triggers = [...addTriggers(effects, write.revisions)].flatMap(revision => findColumn(shown, revision) ?? [])
+
+  return [...new Set([...commands, ...triggers])]
+}
+
+/** Its one line has room for the effect of only one stall. */
+function createBanner(recording: readonly RecordedWrite[]): Phrase | undefined {
+  const stalls = [...new Set(recording.flatMap(write => write.stalls ?? []))]
+  if (stalls.length === 0) return undefined
+
+  const texts = stalls.map((stall): Text => createPhrase(`stalls.${stall}`, { count: stalls.length }))
+  return createPhrase('not-modelled', { names: texts.reduce((first, last) => createPhrase('list', { first, last })) })
+}
+
+export function showTimeline(input: WatchInput, writes: readonly RecordedWrite[], show: Show): void {
+  const recording = input.hasCaptions ? writes : writes.map(omitPeriodicWrites)
   const contexts = recording.map(write => ({ input, write, label: createSubjectLabeller(recording, write) }))
   const steps = contexts.flatMap((context, index) => {
     const history = recording.slice(0, index + 1).flatMap(({ revisions }) => revisions)
@@ -83,7 +110,7 @@ export function showTimeline(input: WatchInput, recording: readonly RecordedWrit
   })
 
   const allColumns = [...new Set(steps.flatMap(({ columns }) => columns))]
-  const timeline = { lanes: createLanes(contexts[0]!), columns: markGaps(allColumns) }
+  const timeline = { lanes: createLanes(contexts[0]!), columns: markGaps(allColumns), banner: createBanner(recording) }
 
   for (const [index, { columns, phase, params, write }] of steps.entries()) {
     const first = allColumns.indexOf(columns[0]!)
@@ -94,6 +121,7 @@ export function showTimeline(input: WatchInput, recording: readonly RecordedWrit
       command: write.command,
       ...timeline,
       current,
+      causes: listCauses(steps.slice(0, index + 1)).map(column => allColumns.indexOf(column)),
       phase,
     }
 

@@ -7,9 +7,10 @@ import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import { parseSleepSeconds } from '#compiler/sleep'
-import { countAddedTaints, findResult } from './classify-revision.ts'
+import { countAddedTaints, findResult, isUnschedulable } from './classify-revision.ts'
 import { describeScaling, describeSender, summarizeStep } from './describe-revisions.ts'
 import { findCause } from './find-cause.ts'
+import { listFitReasons } from './fit-reasons.ts'
 import { groupBy } from './group-by.ts'
 import { listClients, listDeliveries } from './list-deliveries.ts'
 import { createPhrase, estimateLength, truncateWords } from './phrases.ts'
@@ -55,6 +56,7 @@ const LENGTH = {
   reason: 40,
   brief: 20,
   cause: 44,
+  unschedulable: 36,
 }
 
 const joinSentences = (phrases: readonly Phrase[]) =>
@@ -96,8 +98,23 @@ function estimateWriteLength(outcome: StepSummary['outcome'], program?: string):
 
 const countType = (revisions: readonly Revision[], type: string) => revisions.filter(item => item.type === type).length
 
+/** Quotes all of the scheduler's reasons, then fewer and fewer. */
+function explainUnschedulable({ label }: CommandContext, main: readonly Revision[]): Sentence[] {
+  const reasons = listFitReasons(main.at(-1)!)
+  const alike = main.filter(revision => isUnschedulable(revision) && listFitReasons(revision).join() === reasons.join())
+  const object = label(alike).name
+
+  return reasons.map((_, omitted) => {
+    const quote = (omitted > 0 ? [...reasons.slice(0, -omitted), '…'] : reasons).join(', ')
+    const length = LENGTH.unschedulable + estimateLength(object) + quote.length
+    return { phrase: createPhrase('unschedulable', { object, reasons: quote }), length, hasCause: true }
+  })
+}
+
 /** Returns the ways to say what was written, the most complete first. */
 function explainWrite(context: CommandContext, main: readonly Revision[]): Sentence[] {
+  if (isUnschedulable(main.at(-1)!)) return explainUnschedulable(context, main)
+
   const summary = summarizeStep(main, context.write.command, context.input)
   const cause = findCause(context, main.at(-1)!, summary)
   const detail = getDetail(summary, main)

@@ -9,7 +9,7 @@ import type { TextBox, TextPaint } from './text-block.ts'
 import type { ColumnTimes } from './timing.ts'
 import { createBox, drawComponentBox, fillBox } from '../../view/draw/charts/chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn } from '../../view/draw/charts/motion-presets.ts'
-import { createSymbol, getActorId, getColour, ink } from '../../view/draw/shapes.ts'
+import { createSymbol, getActorId, getColour, ink, paper } from '../../view/draw/shapes.ts'
 import { drawColumn } from './draw-column.ts'
 import { describeColumn } from './labels.ts'
 import { layOutLandscape } from './landscape-layout.ts'
@@ -104,10 +104,17 @@ function drawLaneHeader(
   })
 }
 
+function drawBanner(canvas: ChartCanvas, box: TextBox): void {
+  const frame = fillBox(box, { r: 6, fill: paper, stroke: ink, width: 1.5, dash: '7 5' })
+  canvas.add('banner', box, [frame, drawText(box, { fill: ink, isCentred: true })])
+}
+
 export function drawTimeline(canvas: ChartCanvas, context: TimelineContext, frames: readonly LocalizedFrame[]): void {
   const { chart } = context
   const layout = layOutStep(canvas, context, frames)
   const timesByColumn = planColumnTimes(layout.columns, chart)
+
+  if (layout.banner) drawBanner(canvas, layout.banner)
 
   // The command has no box, so its text starts at the edge.
   const command = drawText({ ...layout.command, x: -TEXT_PADDING }, { fill: ink })
@@ -122,7 +129,8 @@ export function drawTimeline(canvas: ChartCanvas, context: TimelineContext, fram
   if (layout.api) drawServer(canvas, 'api', 'kube-apiserver', layout.api)
 
   for (const [position, column] of layout.columns.entries()) {
-    const hasGap = position === 0 ? column.index > 0 : Boolean(column.column.followsGap)
+    const previous = layout.columns[position - 1]
+    const hasGap = previous ? column.index > previous.end || Boolean(column.column.followsGap) : column.index > 0
     drawColumn({ canvas, chart, layout: column, times: timesByColumn.get(column), hasGap })
   }
 }
@@ -135,7 +143,7 @@ export function describeTimeline(context: TimelineContext, frames: readonly Loca
   const lines = listVisibleColumns(columns, sizes, chart).map(({ column, index }) =>
     describeColumn(context, column, index < chart.current.first || chart.phase !== 'stored'),
   )
-  return [chart.command, ...lines].filter(Boolean).join('\n')
+  return [chart.banner, chart.command, ...lines].filter(Boolean).join('\n')
 }
 
 /** The fewest frames that show every column. */

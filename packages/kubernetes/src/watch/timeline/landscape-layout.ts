@@ -16,8 +16,8 @@ import {
   listCellLabels,
   toBold,
 } from './labels.ts'
-import { COLUMN_GAP, ELLIPSIS_WIDTH, getAreaWidth, LABEL_GAP, listVisibleColumns } from './plan-columns.ts'
-import { CELL_LINES, COMMAND_SIZE } from './plan-rows.ts'
+import { COLUMN_GAP, ELLIPSIS_WIDTH, getColumnOffset, LABEL_GAP, listVisibleColumns } from './plan-columns.ts'
+import { BANNER_HEIGHT, CELL_LINES, COMMAND_SIZE, getCommandTop } from './plan-rows.ts'
 import { fitText, getLineHeight, sum } from './text-block.ts'
 
 /** `eventX` is where events come down, and `indent` where the cells' labels start. */
@@ -74,7 +74,7 @@ function layOutCell(context: TimelineContext, plan: TimelinePlan, placed: Placed
 }
 
 function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: PlannedColumn, x: number): ColumnLayout {
-  const { index, column, width, cardMargin, cellIndent } = planned
+  const { index, end, column, width, cardMargin, cellIndent } = planned
   const { fontSize, cardLines, writerLines } = plan.sizes
   const { etcd, api, lanes, writer } = plan.rows
 
@@ -96,6 +96,7 @@ function layOutColumn(context: TimelineContext, plan: TimelinePlan, planned: Pla
 
   return {
     index,
+    end,
     column,
     // Every text has the full height, so that the headings line up.
     card: { ...card, text: { ...cardText, h: cardLines * getLineHeight(fontSize) } },
@@ -124,16 +125,21 @@ export function layOutLandscape(context: TimelineContext, plan: TimelinePlan): T
   }
 
   const visible = listVisibleColumns(plan.columns, sizes, context.chart)
-  let x = width - getAreaWidth(sizes, visible[0] !== plan.columns[0])
-  const columns = visible.map(planned => {
+  let x = headerWidth
+  const columns = visible.map((planned, position) => {
+    x += getColumnOffset(planned, visible[position - 1])
     const column = layOutColumn(context, plan, planned, x)
     x += planned.width
     return column
   })
 
   const command = fitText(formatCommand(context.chart.command), COMMAND_SIZE, width, rows.commandLines)
+  const commandTop = getCommandTop(context.chart)
+  const banner = context.chart.banner ? fitText(toBold(context.chart.banner), COMMAND_SIZE, width - 2, 1) : undefined
+
   return {
-    command: { x: 0, y: 0, w: width, h: rows.etcd.y, text: command },
+    banner: banner && { x: 1, y: 1, w: width - 2, h: BANNER_HEIGHT, text: banner },
+    command: { x: 0, y: commandTop, w: width, h: rows.etcd.y - commandTop, text: command },
     etcd: layOutServer(rows.etcd, formatEtcdName(context)),
     api: rows.api && layOutServer(rows.api, toBold('kube-apiserver')),
     lanes: rows.lanes.map(row => ({

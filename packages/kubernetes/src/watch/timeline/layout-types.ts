@@ -29,6 +29,8 @@ export interface CellLayout {
 export interface ColumnLayout {
   /** In the chart's columns. */
   index: number
+  /** The index of the next column. */
+  end: number
   column: LocalizedColumn
   card: TextBox
   /** The place of the "…" before it. */
@@ -48,6 +50,7 @@ export interface HeaderLayout {
 }
 
 export interface TimelineLayout {
+  banner?: TextBox
   command: TextBox
   etcd: HeaderLayout
   api?: HeaderLayout

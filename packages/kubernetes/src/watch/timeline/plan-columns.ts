@@ -10,6 +10,8 @@ import { fitText, measureLongestWord, sum } from './text-block.ts'
 export interface PlannedColumn {
   /** In the chart's columns. */
   index: number
+  /** The index of the next column, since this one may stand for several. */
+  end: number
   column: LocalizedColumn
   width: number
   /** Between its card and the next, within its width. */
@@ -38,9 +40,14 @@ const MIN_WRAP_WIDTH = 100
 const MAX_WORD_WIDTH = 280
 const MAX_STRETCH = 90
 
-/** The space for columns. Once they have scrolled, an ellipsis comes before them. */
-export function getAreaWidth({ headerWidth }: TimelineSizes, isScrolled: boolean): number {
-  return VIEW_SIZE.width - headerWidth - (isScrolled ? ELLIPSIS_WIDTH : COLUMN_GAP)
+function getMaxColumnWidth({ headerWidth }: TimelineSizes): number {
+  return VIEW_SIZE.width - headerWidth - ELLIPSIS_WIDTH
+}
+
+/** The space before a visible column, which has an ellipsis if others have scrolled away there. */
+export function getColumnOffset({ index }: PlannedColumn, previous?: PlannedColumn): number {
+  if (!previous) return index > 0 ? ELLIPSIS_WIDTH : COLUMN_GAP
+  return index > previous.end ? ELLIPSIS_WIDTH - previous.cardMargin : 0
 }
 
 /** Bisects for the narrowest width at which nothing is cut. */
@@ -97,7 +104,7 @@ function measureColumn(
     context.chart.server === 'api' ? fitText(formatVerbs(column), fontSize).w : 0,
     ...column.cells.map((_, lane) => cellIndent + measureCell(context, column, lane, fontSize)),
   )
-  return { ...planned, cellIndent, width: Math.min(width, getAreaWidth(sizes, true)) }
+  return { ...planned, cellIndent, width: Math.min(width, getMaxColumnWidth(sizes)) }
 }
 
 function mergeColumns(first: LocalizedColumn, second: LocalizedColumn): LocalizedColumn {
@@ -114,13 +121,36 @@ function mergeColumns(first: LocalizedColumn, second: LocalizedColumn): Localize
   }
 }
 
-function sumWidths(columns: readonly PlannedColumn[]): number {
-  return sum(columns.map(({ width }) => width))
+function getSpareWidth({ headerWidth }: TimelineSizes, visible: readonly PlannedColumn[]): number {
+  const widths = visible.map((column, position) => getColumnOffset(column, visible[position - 1]) + column.width)
+  return VIEW_SIZE.width - headerWidth - sum(widths)
 }
 
-/** A column that scrolled away in its own step would never be seen, so a step that is too wide merges its narrowest. */
-function fitStep(context: PlanContext, sizes: TimelineSizes, columns: PlannedColumn[]): PlannedColumn[] {
-  if (sumWidths(columns) <= getAreaWidth(sizes, true)) return columns
+export function findCauses(columns: readonly PlannedColumn[], { causes = [] }: LocalizedTimeline): PlannedColumn[] {
+  return causes.flatMap(cause => columns.filter(({ index, end }) => index <= cause && cause < end))
+}
+
+/**
+ * A column that scrolled away in its own step would never be seen, so a step that is too wide merges its narrowest.
+ * It leaves room for the `pinned` columns.
+ */
+function fitStep(
+  context: PlanContext,
+  sizes: TimelineSizes,
+  pinned: readonly PlannedColumn[],
+  columns: PlannedColumn[],
+): PlannedColumn[] {
+  if (getSpareWidth(sizes, [...pinned, ...columns]) >= 0) return columns
+
+  if (columns.length === 1) {
+    const column = columns[0]!
+    const width = column.width + getSpareWidth(sizes, [...pinned, column])
+    const cellWidths = column.column.cells.map((_, lane) => measureCell(context, column.column, lane, sizes.fontSize))
+
+    // A card can count the changes that don't fit, but the events need their room.
+    const minWidth = Math.max(MAX_WORD_WIDTH, column.cellIndent + Math.max(...cellWidths))
+    return width >= minWidth ? [{ ...column, width }] : columns
+  }
 
   const pairWidths = columns.slice(1).map(({ width }, index) => width + columns[index]!.width)
   const position = pairWidths.indexOf(Math.min(...pairWidths))
@@ -128,7 +158,7 @@ function fitStep(context: PlanContext, sizes: TimelineSizes, columns: PlannedCol
   const second = columns[position + 1]!
 
   const merged = { ...second, index: first.index, column: mergeColumns(first.column, second.column) }
-  return fitStep(context, sizes, columns.toSpliced(position, 2, measureColumn(context, sizes, merged)))
+  return fitStep(context, sizes, pinned, columns.toSpliced(position, 2, measureColumn(context, sizes, merged)))
 }
 
 export function planColumns(
@@ -138,29 +168,53 @@ export function planColumns(
 ): PlannedColumn[] {
   const measured = context.chart.columns.map((column, index, all) => {
     const cardMargin = all[index + 1]?.followsGap ? ELLIPSIS_WIDTH : COLUMN_GAP
-    return measureColumn(context, sizes, { index, column, cardMargin })
+    return measureColumn(context, sizes, { index, end: index + 1, column, cardMargin })
   })
 
-  const ends = [...new Set(charts.map(({ current }) => current.last + 1))]
-  const columns = ends.flatMap((end, step) => fitStep(context, sizes, measured.slice(ends[step - 1], end)))
+  const columns: PlannedColumn[] = []
+  for (const chart of charts) {
+    const added = measured.slice(columns.at(-1)?.end, chart.current.last + 1)
+    const pinned = columns.filter(({ index }) => index === chart.causes?.[0])
+    columns.push(...fitStep(context, sizes, pinned, added))
+  }
 
   // Columns grow into the space that every step has to spare.
   const spareWidths = charts.map(chart => {
     const visible = listVisibleColumns(columns, sizes, chart)
-    return (getAreaWidth(sizes, visible[0] !== columns[0]) - sumWidths(visible)) / visible.length
+    return getSpareWidth(sizes, visible) / visible.length
   })
   const stretch = Math.floor(Math.min(MAX_STRETCH, ...spareWidths))
   return columns.map(column => ({ ...column, width: column.width + stretch }))
 }
 
-/** The latest columns up to a step's own, as many as fit. */
+/** A step's own columns, and as many others as fit: first its causes, then the latest. */
+export function selectVisibleColumns(
+  columns: readonly PlannedColumn[],
+  chart: LocalizedTimeline,
+  fits: (visible: readonly PlannedColumn[]) => boolean,
+): PlannedColumn[] {
+  const { first, last } = chart.current
+  const earlier = columns.filter(({ index }) => index < first)
+  let visible = columns.filter(({ index }) => index >= first && index <= last)
+
+  function tryToAdd(added: PlannedColumn): boolean {
+    const extended = columns.filter(column => column === added || visible.includes(column))
+    if (!fits(extended)) return false
+
+    visible = extended
+    return true
+  }
+
+  for (const cause of findCauses(earlier, chart)) tryToAdd(cause)
+  for (const column of earlier.toReversed()) if (!tryToAdd(column)) break
+
+  return visible
+}
+
 export function listVisibleColumns(
   columns: readonly PlannedColumn[],
   sizes: TimelineSizes,
-  { current }: LocalizedTimeline,
+  chart: LocalizedTimeline,
 ): PlannedColumn[] {
-  const visible = columns.filter(({ index }) => index <= current.last)
-  while (sumWidths(visible) > getAreaWidth(sizes, visible[0] !== columns[0])) visible.shift()
-
-  return visible
+  return selectVisibleColumns(columns, chart, visible => getSpareWidth(sizes, visible) >= 0)
 }

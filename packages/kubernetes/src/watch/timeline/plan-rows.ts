@@ -33,6 +33,8 @@ export interface TimelineRows {
 }
 
 export const COMMAND_SIZE = 18
+/** Four lanes leave no more room than this. */
+export const BANNER_HEIGHT = 23
 /** Every lane is high enough for this many. */
 export const CELL_LINES = 2
 
@@ -50,12 +52,16 @@ const SPACING = {
   writerPadding: [3, 8],
 } as const
 
+export function getCommandTop({ banner }: LocalizedTimeline): number {
+  return banner ? BANNER_HEIGHT + 2 : 0
+}
+
 /** `slack` goes from 0, the tightest spacing, to 1. */
 function stackRows(chart: LocalizedTimeline, sizes: TimelineSizes, lineCounts: readonly number[], slack: number) {
   const [commandLines = 0, ...laneLines] = lineCounts
   const lineHeight = getLineHeight(sizes.fontSize)
   const getSpace = ([min, max]: readonly [number, number]) => Math.floor(min + (max - min) * slack)
-  let bottom = commandLines * getLineHeight(COMMAND_SIZE)
+  let bottom = getCommandTop(chart) + commandLines * getLineHeight(COMMAND_SIZE)
 
   function addRow(margin: keyof typeof SPACING, lineCount: number, padding: keyof typeof SPACING): Row {
     const row = { y: bottom + getSpace(SPACING[margin]), h: lineCount * lineHeight + getSpace(SPACING[padding]) }

@@ -5,7 +5,7 @@ import type { LocalizedTimeline, TimelineContext } from './layout-types.ts'
 import type { PlannedColumn } from './plan-columns.ts'
 import type { TimelineRows, TimelineSizes } from './plan-rows.ts'
 import { fitCard, fitLaneName, toBold } from './labels.ts'
-import { listVisibleColumns, planColumns } from './plan-columns.ts'
+import { findCauses, listVisibleColumns, planColumns } from './plan-columns.ts'
 import { planRows } from './plan-rows.ts'
 import { measureLongestWord, sum } from './text-block.ts'
 
@@ -52,18 +52,22 @@ function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
   })
 }
 
-/** A step is printed if it is the last, or if the next one hides a column that is on no page yet. */
+/** A step is printed if it is the last, or the last to show a column that is on no page yet. */
 function listPrinted(
   charts: readonly LocalizedTimeline[],
   columns: readonly PlannedColumn[],
   sizes: TimelineSizes,
 ): LocalizedTimeline[] {
+  const visibleByStep = charts.map(chart => listVisibleColumns(columns, sizes, chart))
   const printed: LocalizedTimeline[] = []
+  const printedColumns: PlannedColumn[] = []
 
-  for (const [step, next] of charts.slice(1).entries()) {
-    const firstUnprinted = (printed.at(-1)?.current.last ?? -1) + 1
-    const [oldest] = listVisibleColumns(columns, sizes, next)
-    if (oldest && oldest.index > firstUnprinted) printed.push(charts[step]!)
+  for (const [step, visible] of visibleByStep.slice(0, -1).entries()) {
+    const elsewhere = new Set([...printedColumns, ...visibleByStep.slice(step + 1).flat()])
+    if (visible.every(column => elsewhere.has(column))) continue
+
+    printed.push(charts[step]!)
+    printedColumns.push(...visible)
   }
 
   return [...printed, charts.at(-1)!]
@@ -77,12 +81,16 @@ function listCosts(context: TimelineContext, { sizes, rows, columns, printed }: 
   )
 
   const mergedCount = context.chart.columns.length - columns.length
-  const hiddenCount = columns.length - listVisibleColumns(columns, sizes, printed.at(-1)!).length
+  const visible = listVisibleColumns(columns, sizes, context.chart)
+  const hiddenCauses = findCauses(columns, context.chart).map(cause => Number(!visible.includes(cause)))
+  const hiddenCount = columns.length - visible.length
   const lineCount = cardLines + sizes.writerLines + sum(rows.lanes.map(({ text }) => text.lines.length))
   return [
+    hiddenCauses[0] ?? 0,
     sum(cards.map(({ cutCount }) => cutCount)),
     mergedCount,
     rows.cutCount,
+    sum(hiddenCauses),
     printed.length,
     hiddenCount,
     Number(sizes.isCompact),

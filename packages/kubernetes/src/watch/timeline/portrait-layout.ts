@@ -17,8 +17,8 @@ import {
   listCellLabels,
   toBold,
 } from './labels.ts'
-import { ELLIPSIS_WIDTH, LABEL_GAP } from './plan-columns.ts'
-import { fitText } from './text-block.ts'
+import { ELLIPSIS_WIDTH, LABEL_GAP, selectVisibleColumns } from './plan-columns.ts'
+import { fitText, sum } from './text-block.ts'
 
 type PortraitContext = TimelineContext & { width: number }
 
@@ -73,7 +73,7 @@ function layOutCells(context: PortraitContext, column: LocalizedColumn, rowTop: 
   })
 }
 
-function layOutRow(context: PortraitContext, { index, column }: PlannedColumn, top: number): ColumnLayout {
+function layOutRow(context: PortraitContext, { index, end, column }: PlannedColumn, top: number): ColumnLayout {
   const hasApi = context.chart.server === 'api'
   const cardWidth = context.width - CARD_LEFT - 1
   const card = placeText(fitCard(context, column, FONT_SIZE, cardWidth, MAX_LINES.card), CARD_LEFT, top, cardWidth)
@@ -111,6 +111,7 @@ function layOutRow(context: PortraitContext, { index, column }: PlannedColumn, t
   const fromEtcd = createHorizontalRoute(verb.y + verb.h - PADDING, card.x, API_WIDTH)
   return {
     index,
+    end,
     column,
     card,
     writer,
@@ -126,17 +127,16 @@ function getRowBottom({ cells }: ColumnLayout): number {
   return y + h
 }
 
-/** The step's own columns, after as many earlier ones as fit. */
+/** The step's own columns, after its command's and as many others as fit. */
 function layOutRows(context: PortraitContext, columns: readonly PlannedColumn[], top: number): ColumnLayout[] {
-  const { first, last } = context.chart.current
-  const visible: PlannedColumn[] = []
-
-  let bottom = top
-  for (const column of columns.filter(({ index }) => index <= last).reverse()) {
-    bottom = getRowBottom(layOutRow(context, column, bottom))
-    if (bottom > MAX_HEIGHT && column.index < first) break
-    visible.unshift(column)
-  }
+  const { current, causes } = context.chart
+  const isRequired = ({ index }: PlannedColumn) => index >= current.first || index === causes?.[0]
+  const measureRow = (column: PlannedColumn) => getRowBottom(layOutRow(context, column, 0))
+  const visible = selectVisibleColumns(
+    columns,
+    context.chart,
+    rows => rows.every(isRequired) || top + sum(rows.map(measureRow)) <= MAX_HEIGHT,
+  )
 
   let y = top
   return visible.map(column => {
@@ -172,7 +172,11 @@ export function layOutPortrait(
   const { chart, width } = context
   const fitCommand = (command: string) => fitText(formatCommand(command), FONT_SIZE, width, MAX_LINES.command)
   const commandHeight = Math.max(...commands.map(command => fitCommand(command).h)) + 2 * PADDING
-  const headers = layOutLaneHeaders(context, commandHeight)
+  const banner = chart.banner
+    ? placeText(fitText(toBold(chart.banner), FONT_SIZE, width - 2), 1, 1, width - 2)
+    : undefined
+  const commandTop = banner ? banner.y + banner.h : 0
+  const headers = layOutLaneHeaders(context, commandTop + commandHeight)
 
   const serverTop = Math.max(...headers.map(({ y, h }) => y + h)) + 2 * PADDING
   const etcd = placeText(fitText([formatEtcdName(context).flat()], FONT_SIZE), CARD_LEFT, serverTop, width - CARD_LEFT)
@@ -185,7 +189,8 @@ export function layOutPortrait(
   })
 
   return {
-    command: { x: 0, y: 0, w: width, h: commandHeight, text: fitCommand(chart.command) },
+    banner,
+    command: { x: 0, y: commandTop, w: width, h: commandHeight, text: fitCommand(chart.command) },
     etcd: { header: etcd },
     api: chart.server === 'api' ? { header: api } : undefined,
     lanes,

@@ -63,6 +63,10 @@ export interface WatchTimelineChart {
   columns: readonly TimelineColumn[]
   /** The indexes of this step's first and last column. Later columns aren't drawn. */
   current: { first: number; last: number }
+  /** The indexes of the columns that stay when others scroll away: the command's own, then others if they fit. */
+  causes?: readonly number[]
+  /** Says what isn't modelled. Every step has it, so every page of the PDF has it too. */
+  banner?: Text
   /** Set if a column takes two steps: etcd stores it, and then the lanes receive it. */
   phase?: 'stored' | 'delivered'
 }

@@ -54,6 +54,8 @@ describe('pasted commands', () => {
   it.each([
     '$ ETCDCTL_API=3 etcdctl --endpoints=$ENDPOINTS put a "b c"',
     './etcdctl --endpoints $ENDPOINTS \\\n  put -w json a b\\ c --cacert ca.crt # a comment',
+    'etcdctl put a "$(echo b c)" -w json',
+    'etcdctl put a "b c" -w json > /dev/null',
     'export ETCDCTL_API=3\nprintf "b c" | etcdctl put a',
     'etcdctl txn\n\nput a "b c"',
     'etcdctl txn <<EOF\n    create("a") = "0"\n\n    put a "b c"\n    EOF\n  ',
@@ -82,6 +84,21 @@ describe('pasted commands', () => {
       '3: a lease expired, b lease expired',
       'failure: lease keep-alive requested lease not found',
     ])
+  })
+
+  it.each([
+    ['--print-value-only', ['command: get a = 1', '3: b = 1']],
+    ['--keys-only', ['command: get a found', '3: b = a']],
+  ])('captures the output of get %s', async (flag, cards) => {
+    const writes = [`etcdctl put b "$(etcdctl get a ${flag})"`]
+    expect(await playEtcdWatch({ setup: ['etcdctl put a 1'], writes })).toMatchObject({ cards })
+  })
+
+  it('cuts no key in a caption', async () => {
+    const key = '/registry/deployments/default/invoice-export'
+    const { captions } = await playEtcdWatch({ writes: [`etcdctl put ${key} 1`, `etcdctl put ${key}${key} 1`] })
+
+    expect(captions).toEqual([expect.stringContaining(`sets ${key}.`), expect.stringContaining('sets the key.')])
   })
 
   it('takes the lines below txn as typed', async () => {
@@ -116,6 +133,9 @@ describe('invalid input', () => {
     ['etcdctl --user root:secret put a 1', 'not modelled: authentication'],
     ['ETCDCTL_API=2 etcdctl get a', 'not modelled: the v2 API'],
     ['etcdctl lease keep-alive abc', '"lease keep-alive" never ends'],
+    ['REV=$(etcdctl get a -w fields | grep ModRevision)', 'not modelled: the output of -w fields'],
+    ['etcdctl get a --hex | etcdctl put b', 'not modelled: the output of --hex'],
+    ['etcdctl get a -w json > out', 'not modelled: the output of -w json'],
     ['etcdctl txn', 'txn needs lines below it'],
     ['etcdctl txn\nput a 1', `'put a 1' is not a comparison`],
     ['etcdctl txn\n\n\n\nput a 1', `txn ends before 'put a 1'`],

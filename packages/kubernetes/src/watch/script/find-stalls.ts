@@ -1,0 +1,68 @@
+/** Finds where a story stops because the simulator lacks a component that a real cluster has. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { Simulation } from '#cluster/simulation'
+import type { WatchInput } from '../input/watch-input.ts'
+import type { Stall } from '../input/watch-notices.ts'
+import type { WatchAction } from './cluster-actions.ts'
+import type { Revision } from './list-revisions.ts'
+import { list } from '#cluster/simulation'
+import { ALL_NAMESPACES } from '../input/watch-input.ts'
+
+const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
+
+const listObjects = (cluster: Simulation, resource: string): Unstructured[] => list(cluster, resource)
+
+function mountsClaim(pod: Unstructured, { metadata }: Unstructured): boolean {
+  if (pod.kind !== 'Pod' || pod.metadata.namespace !== metadata.namespace) return false
+
+  const volumes: Unstructured[] = pod.spec.volumes ?? []
+  return volumes.some(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === metadata.name)
+}
+
+/** Most clusters have a default class. A claim of a missing class stays Pending in a real cluster too. */
+function needsProvisioner(cluster: Simulation, claim: Unstructured): boolean {
+  const { storageClassName, volumeName } = claim.spec
+  if (volumeName) return false
+  if (storageClassName === undefined) return true
+
+  const storageClass = listObjects(cluster, 'storageclasses').find(({ metadata }) => metadata.name === storageClassName)
+  if (!storageClass || storageClass.provisioner === NO_PROVISIONER) return false
+
+  const waitsForPod = storageClass.volumeBindingMode === 'WaitForFirstConsumer'
+  return !waitsForPod || listObjects(cluster, 'pods').some(pod => mountsClaim(pod, claim))
+}
+
+/** `cluster` has run all writes, because a later one may end the wait. */
+export function findStalls(
+  cluster: Simulation,
+  { watchers }: WatchInput,
+  { revisions, action }: { revisions: readonly Revision[]; action?: WatchAction },
+): Stall[] {
+  const isWritten = ({ metadata }: Unstructured) => revisions.some(({ object }) => object.metadata.uid === metadata.uid)
+  const isWrittenOrOwned = (item: Unstructured) =>
+    isWritten(item) || item.metadata.ownerReferences?.some((metadata: Unstructured) => isWritten({ metadata }))
+  const stalls: Stall[] = []
+
+  const pods = listObjects(cluster, 'pods').filter(isWrittenOrOwned)
+  const claims = listObjects(cluster, 'persistentvolumeclaims').filter(
+    claim => isWritten(claim) || pods.some(pod => mountsClaim(pod, claim)),
+  )
+  if (claims.some(claim => needsProvisioner(cluster, claim))) stalls.push('provisioner')
+
+  const watchesLeaders = watchers.some(
+    ({ resource, namespace }) => resource === 'leases' && [ALL_NAMESPACES, 'kube-system'].includes(namespace),
+  )
+  const switchesLeader = ['scheduler', 'controllers'].includes(action?.target ?? '')
+  const awaitsRenewal =
+    action?.verb === 'sleep' &&
+    listObjects(cluster, 'leases').every(({ metadata }) => metadata.namespace !== 'kube-system')
+  if (watchesLeaders && (switchesLeader || awaitsRenewal)) stalls.push('election')
+
+  const watchesServices = watchers.some(({ resource }) => resource === 'services')
+  const lacksAddress = ({ spec, status }: Unstructured) =>
+    spec.type === 'LoadBalancer' && !status?.loadBalancer?.ingress
+  if (watchesServices && listObjects(cluster, 'services').filter(isWritten).some(lacksAddress)) stalls.push('cloud')
+
+  if (listObjects(cluster, 'horizontalpodautoscalers').some(isWritten)) stalls.push('metrics')
+  return stalls
+}

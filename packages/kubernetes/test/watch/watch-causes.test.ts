@@ -1,0 +1,153 @@
+/** The last step, which `--no-steps` prints, shows the outcome and its cause. */
+import { describe, expect, it } from 'vitest'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import { listSceneWarnings } from '../../src/deck/list-scene-warnings.ts'
+import { prepareAndPlay } from '../../src/scenes/play.ts'
+import { withCaptionsProp } from '../../src/scenes/scene-tags.ts'
+import { drawPortraitScene } from '../../src/view/draw/portrait/scene.ts'
+import { drawScene } from '../../src/view/draw/scene.ts'
+import { VIEW_SIZE } from '../../src/view/draw/view-size.ts'
+import { parseSceneTags } from '../../src/vite/parse-scene-tags.ts'
+import scene from '../../src/watch/etcd-watch.ts'
+import { drawInEnglish } from '../scenes/chart-timing.ts'
+import { playColumns } from './play-watch-steps.ts'
+import { findTextProblems } from './watch-texts.ts'
+
+const french = createTranslator('fr', readMessages('fr'))
+
+const watch = (...resources: string[]) => resources.map(resource => ({ name: resource, resource }))
+
+function applyStatefulSet(claim?: object) {
+  const labels = { app: 'queue' }
+  const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...claim }
+  const spec = {
+    replicas: 2,
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers: [{ name: 'broker', image: 'nginx' }] } },
+    volumeClaimTemplates: claim && [{ metadata: { name: 'data' }, spec: claimSpec }],
+  }
+  const manifest = JSON.stringify({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'queue' }, spec })
+
+  return { watchers: watch('pods'), files: { 'queue.json': manifest }, writes: ['kubectl apply -f queue.json'] }
+}
+
+async function playToEnd(input: object) {
+  const frames = await prepareAndPlay(scene, input)
+  const problems = listSceneWarnings({ warnings: frames[0]!.warnings, stepCount: frames.length, captions: undefined })
+  const { altText, caption } = drawInEnglish(frames).at(-1)!
+
+  return { frames, problems, altText, caption }
+}
+
+it('shows the Ready pod for which the next one has waited', async () => {
+  const { altText, caption } = await playToEnd(applyStatefulSet())
+
+  expect(altText).toMatch(/queue-0 Ready.*\n.*queue-1 created/)
+  expect(caption).toMatch(/^The previous pod is Ready/)
+})
+
+it('keeps the command and the trigger when columns scroll, and prints every column', async () => {
+  const { frames, altText } = await playToEnd({
+    watchers: [...watch('deployments', 'replicasets'), { name: 'scheduler', fieldSelector: 'spec.nodeName=' }],
+    setup: ['kubectl create deployment shop --image=nginx'],
+    writes: ['kubectl scale deployment shop --replicas=5'],
+  })
+  const slides = drawScene(frames, french)
+  const listCards = (steps: typeof slides) =>
+    new Set(steps.flatMap(({ parts }) => parts.map(({ id }) => id)).filter(id => id.endsWith('/card')))
+
+  expect(altText).toMatch(/Deployment shop replicas: 1 → 5.*\n.*ReplicaSet shop replicas: 1 → 5/)
+  expect(altText).not.toContain('pod B')
+  expect(listCards(slides.filter(({ isPrinted }) => isPrinted))).toEqual(listCards(slides))
+  for (const step of [...slides, ...drawPortraitScene(frames, french).drawings])
+    expect([...listCards([step])]).toContain('column/0/card')
+})
+
+it('ends with the replica that fits nowhere, and the reason', async () => {
+  const { altText, caption, problems } = await playToEnd({
+    watchers: watch('pods'),
+    setup: [
+      'kubectl create deployment a --image=nginx --replicas=0',
+      'kubectl set resources deployment a --requests=cpu=4',
+    ],
+    writes: ['kubectl scale deployment a --replicas=5'],
+  })
+
+  expect(altText).toContain('Unschedulable (Insufficient cpu)')
+  expect(caption).toMatch(/^No node fits pod [A-E]: “4 Insufficient cpu/)
+  expect(problems).toEqual([])
+})
+
+it('has a long name in full', async () => {
+  const name = 'invoice-export-nightly-for-accounting'
+  const { altText, caption } = await playToEnd({
+    watchers: watch('pods'),
+    writes: [`kubectl run ${name} --image=nginx`],
+  })
+
+  expect(altText).toContain(`pod ${name} Ready`)
+  expect(caption).toContain(name)
+})
+
+it.each([
+  ['kube-system', false, false],
+  ['kube-node-lease', false, true],
+  ['kube-system', true, true],
+])('shows node Leases to a watcher of %s, with captions %s: %s', async (namespace, hasCaptions, isShown) => {
+  const watchers = [{ name: 'audit', resource: 'leases', namespace }]
+  const columns = await playColumns({ watchers, writes: ['sleep 15'], hasCaptions })
+
+  expect(columns.join().includes('renewTime')).toBe(isShown)
+})
+
+describe('a story that stalls', () => {
+  it.each([
+    ['a provisioner', { ...applyStatefulSet({}), watchers: watch('pods', 'statefulsets', 'nodes', 'secrets') }],
+    [
+      'leader election',
+      { watchers: [{ name: 'a', resource: 'leases', namespace: '*' }], writes: ['stop scheduler', 'sleep 1'] },
+    ],
+    ['a load balancer', { watchers: watch('services'), writes: ['kubectl create service loadbalancer a --tcp=80'] }],
+  ])('has a banner and a notice for %s', async (name, input) => {
+    const { frames, altText, problems } = await playToEnd(input)
+    const last = drawScene(frames, french).at(-1)!
+
+    expect(altText).toContain(`Not modelled: ${name}`)
+    expect(problems).toMatchObject([{ severity: 'notice' }])
+    expect(last.parts.find(({ id }) => id === 'banner')!.marks).not.toContain('…')
+    expect(findTextProblems(last, [VIEW_SIZE.width, VIEW_SIZE.height])).toEqual([])
+  })
+
+  it('has neither if a real cluster would stall too', async () => {
+    const { altText, problems } = await playToEnd(applyStatefulSet({ storageClassName: '' }))
+
+    expect(altText).toMatch(/^kubectl.*Unschedulable \(unbound PVC\)/s)
+    expect(problems).toEqual([])
+  })
+})
+
+describe('an author’s captions', () => {
+  it('keep the last step of 0.11.0', async () => {
+    const { caption, problems } = await playToEnd({ ...applyStatefulSet(), hasCaptions: true })
+
+    expect(caption).toContain('binds pod queue-1')
+    expect(problems).toEqual([])
+  })
+
+  it('get a notice where a step was wrong', async () => {
+    const { problems } = await playToEnd({ ...applyStatefulSet({ storageClassName: '' }), hasCaptions: true })
+
+    expect(problems).toMatchObject([{ severity: 'notice', message: expect.stringContaining('no longer Ready') }])
+  })
+
+  it('reach the script from a tag and from a directive', () => {
+    const tags = parseSceneTags(
+      `<EtcdWatch :writes="[]" :captions="['a']" />\n\n<Scene name="etcd-watch" :input="{ writes: [] }" :captions="['a']" />`,
+    )
+    const { input } = withCaptionsProp({ scene: 'etcd-watch', input: { writes: [], captions: ['a'] } })
+
+    expect(input).toEqual({ writes: [], hasCaptions: true })
+    expect(tags.map(({ request }) => request?.input)).toEqual([JSON.stringify(input), JSON.stringify(input)])
+  })
+})

@@ -39,7 +39,7 @@ import { selectHostIndex } from './select-host.ts'
 export interface SchedulerConfig extends ProfileConfig {
   /** Which decisions to explain and store. Defaults to `failures`. */
   explain?: 'all' | 'failures'
-  /** Has no effect: a volume's node affinity always applies. */
+  /** @deprecated A volume's node affinity always applies. */
   strictVolumeAffinity?: boolean
 }
 

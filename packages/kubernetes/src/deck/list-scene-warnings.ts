@@ -1,6 +1,7 @@
 import type { DiagnosticCode } from '#compiler'
 import { fitsCaption } from '../scene-block/format-caption.ts'
 import { checkCaptions } from '../scenes/replace-captions.ts'
+import { CORRECTION_NOTICE } from '../scheduler/input/correction-notice.ts'
 import { LIMIT_NOTICE } from '../scheduler/input/limit-notice.ts'
 import { isWatchNotice } from '../watch/input/watch-notices.ts'
 
@@ -33,7 +34,8 @@ export function listSceneWarnings({ warnings = [], stepCount, captions }: Played
   const withCode = (code: DiagnosticCode, messages: readonly string[]) => messages.map(message => ({ code, message }))
   return [
     ...withCode('scene-not-modelled', warnings).map((problem): InputProblem =>
-      problem.message.includes(LIMIT_NOTICE) || isWatchNotice(problem.message)
+      [LIMIT_NOTICE, CORRECTION_NOTICE].some(notice => problem.message.includes(notice)) ||
+      isWatchNotice(problem.message)
         ? { ...problem, severity: 'notice' }
         : problem,
     ),

@@ -23,6 +23,7 @@ import { getReplacedCaptions } from '../compat/talk/captions.ts'
 import { listNodeNotices } from '../compat/talk/nodes.ts'
 import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
 import { getShadowedSceneWarning, listSceneNames } from '../scenes/find-scene-files.ts'
+import { isCaptionedExample } from '../scenes/mark-own-captions.ts'
 import { limitToOwnPart } from '../scenes/scene-sequences.ts'
 import { isSceneTag, withCaptionsProp, withTagScene } from '../scenes/scene-tags.ts'
 import { stripSceneInput } from '../scenes/strip-scene-input.ts'
@@ -126,7 +127,8 @@ export async function resolveConfigIllustrations(
       const { captions, chosenNode = 'no node' } = await summarizeSlide(scene, input, language)
       const source = `The captions are computed from scenes.${scene} in ${content.locales}/${language}.yaml:`
       comments.set(key, [source, ...captions.map(caption => `  ${caption}`)])
-      const isStory = key === STORY_PLACEMENT.slide && scene === key && input === undefined
+      const isStory =
+        key === STORY_PLACEMENT.slide && scene === key && (input === undefined || isCaptionedExample(input))
       if (isStory && chosenNode !== STORY_PLACEMENT.node) {
         problems.push(
           `snippets/nodes.yaml: the scheduler now picks ${chosenNode}, but the story continues on ` +

@@ -1,5 +1,16 @@
-/** Captions go by position, so a watch that has the author's must know to keep its released steps. */
+const MARK = { hasCaptions: true }
+
+function dependsOnCaptions(scene: unknown, input: unknown = {}): boolean {
+  if (typeof input !== 'object' || Array.isArray(input)) return false
+  return scene === 'scheduler-decision' || (scene === 'etcd-watch' && Object.hasOwn(input ?? {}, 'writes'))
+}
+
+/** An author's captions go by position and may quote numbers, so their scene keeps the steps and numbers of 0.11.0. */
 export function markOwnCaptions<Input>(scene: unknown, input: Input, captions: unknown): Input {
-  const isOwnWatch = scene === 'etcd-watch' && Object.hasOwn(new Object(input), 'writes')
-  return isOwnWatch && captions ? { ...input, hasCaptions: true } : input
+  return captions && dependsOnCaptions(scene, input) ? { ...input, ...MARK } : input
+}
+
+/** Whether the input is the scene's own example, with the author's captions. */
+export function isCaptionedExample(input: unknown): boolean {
+  return JSON.stringify(input) === JSON.stringify(MARK)
 }

@@ -1,6 +1,7 @@
 import type { SceneFrame } from './frame.ts'
 import type { Scene } from './scene.ts'
 import { gzipSync } from 'node:zlib'
+import { isCaptionedExample } from './mark-own-captions.ts'
 import { playInput, toFailedChapter } from './play-input.ts'
 import { playWithCheckpoints } from './play.ts'
 import { migrateSceneInput } from './upgrade/migrate-input.ts'
@@ -33,7 +34,8 @@ const compressCheckpoint = (text: string | undefined) => (text ? gzipSync(text, 
 export async function playChapter(scene: Scene, input?: unknown): Promise<RunningChapter> {
   try {
     const { input: currentInput, notice } = migrateSceneInput(scene, input)
-    if (currentInput !== undefined) return { chapter: await playInput(scene, input), clusters: [] }
+    if (currentInput !== undefined)
+      return { chapter: { ...(await playInput(scene, input)), isOwn: isCaptionedExample(input) }, clusters: [] }
 
     const { frames, clusters } = playWithCheckpoints(scene)
     return { chapter: { name: scene.name, frames, isOwn: true, notice }, clusters: clusters.map(compressCheckpoint) }

@@ -49,22 +49,19 @@ export function listTagProps(name: string): string[] | undefined {
 export function getTagInput(name: SceneTagName, values: Readonly<Record<string, unknown>> = {}): Json | undefined {
   const { scene, props = [], input }: SceneTag = SCENE_TAGS[name]
   const entries = props.filter(prop => values[prop] !== undefined).map(prop => [prop, values[prop]])
-  return entries.length > 0 ? markOwnCaptions(scene, Object.fromEntries(entries), values.captions) : input
+  return markOwnCaptions(scene, entries.length > 0 ? Object.fromEntries(entries) : input, values.captions)
 }
 
 /** Moves `captions` from a scene's input to its props, where a component has them. No script reads their text. */
 export function withCaptionsProp(config: SlideConfig): SlideConfig {
   const { input, ...others } = config
-  if (!isReactiveScene(config.scene ?? '') || input === undefined) return config
+  if (!isReactiveScene(config.scene ?? '')) return config
   if (!Object.hasOwn(new Object(input), 'captions'))
     return { ...config, input: markOwnCaptions(config.scene, input, config.props?.captions) }
 
   const { captions = null, ...fields } = input as Record<string, Json>
-  return {
-    ...others,
-    props: { captions },
-    ...(Object.keys(fields).length > 0 && { input: markOwnCaptions(config.scene, fields, captions) }),
-  }
+  const remaining = Object.keys(fields).length > 0 ? fields : undefined
+  return { ...others, props: { captions }, input: markOwnCaptions(config.scene, remaining, captions) }
 }
 
 /** Adds the scene and the input that a slide's component stands for. */

@@ -29,7 +29,7 @@ export function parseSceneTag(tag: FoundSceneTag, deckLanguage = 'en'): ParsedSc
   const input = isSceneTag(component)
     ? getTagInput(component, values)
     : markOwnCaptions(name, values.input, values.captions)
-  // The variable may be undefined, and a watch without captions has other steps.
+  // The variable may be undefined, and a scene without captions is drawn differently.
   const mayLackCaptions = values.captions === DYNAMIC && Object.hasOwn(new Object(input), 'hasCaptions')
   const language = typeof values.lang === 'string' ? values.lang : deckLanguage
   return {

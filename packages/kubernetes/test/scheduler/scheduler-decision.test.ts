@@ -1,7 +1,11 @@
 import type { SchedulingChart } from '../../src/scenes/chart-types.ts'
 import type { SceneFrame } from '../../src/scenes/frame.ts'
 import { describe, expect, it } from 'vitest'
+import { readFields } from '../../src/scenes/input.ts'
+import { playChapter } from '../../src/scenes/play-chapter.ts'
 import { playScene } from '../../src/scenes/play.ts'
+import { getTagInput } from '../../src/scenes/scene-tags.ts'
+import { migrateSceneInput } from '../../src/scenes/upgrade/migrate-input.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from '../scenes/chart-timing.ts'
 
@@ -117,5 +121,21 @@ describe("the scheduler's decision", () => {
     expect(listRejections({ pod: { cpu: '2', memory: '1Gi', tolerations: [{ operator: 'Exists' }] } })).toEqual([
       'NodeResourcesFit',
     ])
+  })
+})
+
+describe('with its own captions', () => {
+  const captions = ['Where does it go?']
+
+  it('keeps the totals, and the talk’s example its terminal', async () => {
+    const { chapter } = await playChapter(scene, getTagInput('SchedulerDecision', { captions }))
+
+    expect(drawInEnglish(chapter.frames)[3]!.parts.find(({ id }) => id === 'node-2/row/total')!.marks).toContain('638')
+    expect(chapter.isOwn).toBe(true)
+  })
+
+  it.each([undefined, { pod: { cpu: 1 } }])('passes %j to a copy of a released scene as it is', input => {
+    const copy = { name: scene.name, read: (value: unknown) => readFields({ value, path: '' }, ['pod', 'nodes']) }
+    expect(migrateSceneInput(copy, getTagInput('SchedulerDecision', { ...input, captions }))).toEqual({ input })
   })
 })

@@ -86,6 +86,13 @@ function accepts(scene: Pick<Scene, 'read'>, input: unknown): boolean {
   }
 }
 
+/** A copy of a released scene doesn't know the field that `markOwnCaptions` adds. */
+function migrateCaptionedInput(scene: Pick<Scene, 'name' | 'read'>, { hasCaptions, ...fields }: Fields): MigratedInput {
+  const migrated = migrateSceneInput(scene, Object.keys(fields).length > 0 ? fields : undefined)
+  const input = { ...(migrated.input as Fields), hasCaptions }
+  return accepts(scene, input) ? { ...migrated, input } : migrated
+}
+
 /**
  * Validates a slide's scene input and migrates it if necessary.
  * @throws SceneInputError if no release accepted it
@@ -97,6 +104,8 @@ export function migrateSceneInput(scene: Pick<Scene, 'name' | 'read'>, input: un
     scene.read(input)
     return { input }
   } catch (error) {
+    if (isObject(input) && 'hasCaptions' in input) return migrateCaptionedInput(scene, input)
+
     const { fields = [], nearest = (): ClosestInput[] => [{ instead: DEFAULT_EXPLANATION }] } = Object.hasOwn(
       RELEASED_INPUTS,
       scene.name,

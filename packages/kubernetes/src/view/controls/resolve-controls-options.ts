@@ -47,7 +47,7 @@ function insertRequest(requests: readonly string[], request: string): string[] {
   return [...smaller, request, ...larger]
 }
 
-function resolveSchedulerOptions(input: Record<string, unknown>): SchedulerOptions | undefined {
+function resolveSchedulerOptions({ hasCaptions, ...input }: Record<string, unknown>): SchedulerOptions | undefined {
   const nodes = input.nodes ?? readDefaultNodes()
   const pod = input.pod ?? readDefaultPod()
   if (!Array.isArray(nodes) || !nodes.every(isShortNode) || !isShortForm(pod)) return undefined
@@ -55,7 +55,7 @@ function resolveSchedulerOptions(input: Record<string, unknown>): SchedulerOptio
 
   const cpu = String(pod.cpu ?? DEFAULT_REQUESTS.cpu)
   const memory = String(pod.memory ?? DEFAULT_REQUESTS.memory)
-  const fullInput = { ...input, nodes, pod: { ...pod, cpu, memory } }
+  const fullInput = { points: hasCaptions ? true : undefined, ...input, nodes, pod: { ...pod, cpu, memory } }
 
   return {
     scene: 'scheduler-decision',

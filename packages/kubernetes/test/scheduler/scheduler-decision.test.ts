@@ -135,7 +135,7 @@ describe('with its own captions', () => {
   })
 
   it.each([undefined, { pod: { cpu: 1 } }])('passes %j to a copy of a released scene as it is', input => {
-    const copy = { name: scene.name, read: (value: unknown) => readFields({ value, path: '' }, ['pod', 'nodes']) }
+    const copy = { name: scene.name, read: (value: unknown = {}) => readFields({ value, path: '' }, ['pod', 'nodes']) }
     expect(migrateSceneInput(copy, getTagInput('SchedulerDecision', { ...input, captions }))).toEqual({ input })
   })
 })

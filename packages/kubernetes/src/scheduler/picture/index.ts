@@ -40,7 +40,8 @@ export function drawScheduling(canvas: ChartCanvas, chart: SchedulingChart, fram
   drawSummary(canvas, chart, layout)
   drawWinner(canvas, chart, table, layout)
   drawTable(canvas, chart, table, layout)
-  for (const lane of layout.lanes) drawJar(canvas, chart, lane, scale, card)
+  for (const lane of layout.lanes)
+    drawJar(canvas, chart, table.rows.length > 0 ? lane : { ...lane, rowLabel: undefined }, scale, card)
 }
 
 /** A panel behind the nodes of each topology domain, which counts the pods that the rule matches there. */

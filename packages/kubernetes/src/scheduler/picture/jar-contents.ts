@@ -69,7 +69,7 @@ type Block = Pick<JarItem, 'id' | 'kind' | 'texts' | 'details' | 'names'> & { le
 /** The length of a block that has room for a name. */
 export const SLOT = { landscape: 26, portrait: 76 }
 
-const PORTRAIT_TEXT = { maxWidth: 104, maxLidWidth: 156, padding: 10 }
+const PORTRAIT_TEXT = { maxWidth: 104, maxLidWidth: 170, padding: 10 }
 const MIN_BLOCK_LENGTH = 6
 const MIN_RIM = 10
 /** How far a pod that doesn't fit is drawn above its jar, as a share of the largest jar. */
@@ -308,8 +308,11 @@ function listLabels(canvas: ChartCanvas, items: readonly JarItem[]): (Block & { 
   }))
 }
 
-/** A taint has its effect below it, or on a phone after it. */
-function listLids({ t, isPortrait }: ChartCanvas, { rejection, taint }: CandidateNode): Omit<Block, 'length'>[] {
+/** A taint has its effect below it, or on a phone after it. There, its key gives way to the evicted pods. */
+function listLids(
+  { t, isPortrait }: ChartCanvas,
+  { rejection, taint, evicted }: CandidateNode,
+): Omit<Block, 'length'>[] {
   if (rejection?.plugin === NODE_UNSCHEDULABLE) return [{ id: 'taint', kind: 'lid', texts: [t('cordoned')] }]
   if (!taint) return []
 
@@ -320,6 +323,7 @@ function listLids({ t, isPortrait }: ChartCanvas, { rejection, taint }: Candidat
   if (!effect) return [lid]
 
   const effects = kind === 'softLid' ? [effect, 'PreferNo…'] : [effect]
+  if (isPortrait && evicted?.length) return [{ ...lid, texts: effects }]
   if (isPortrait) return [{ ...lid, texts: [...keys.map(key => `${key}:${effect}`), ...effects] }]
   return [{ ...lid, details: effects }]
 }

@@ -56,7 +56,7 @@ export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, table: Ta
     }
   }
 
-  if (canvas.isPortrait) drawLaneDividers(canvas, layout)
+  if (canvas.isPortrait && table.rows.length > 0) drawLaneDividers(canvas, layout)
 
   for (const lane of rejectedLanes) {
     const verdict = table.getVerdict?.(findNode(lane))

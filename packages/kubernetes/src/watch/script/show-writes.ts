@@ -13,9 +13,9 @@ function isFirstPodStatus(revision: Revision): boolean {
 }
 
 function reportNotices({ hasCaptions }: WatchInput, recording: readonly RecordedWrite[], warn: Warn): void {
-  for (const [stall, notice] of Object.entries(STALL_NOTICES)) {
-    const index = recording.findIndex(({ stalls }) => stalls?.some(name => name === stall))
-    if (index >= 0) warn(`writes[${index}]`, notice)
+  for (const stall of new Set(recording.flatMap(({ stalls }) => stalls ?? []))) {
+    const index = recording.findIndex(({ stalls }) => stalls?.includes(stall))
+    warn(`writes[${index}]`, STALL_NOTICES[stall])
   }
 
   if (hasCaptions && recording.some(({ revisions }) => revisions.some(isFirstPodStatus)))

@@ -43,6 +43,12 @@ function expectText(locator: Locator, text: string): Promise<void> {
   return expect.poll(() => readText(locator)).toContain(text)
 }
 
+/** The live cluster keeps running, and its card changes its wording once all replicas are ready. */
+function expectReplicas(count: number): Promise<void> {
+  const desired = new RegExp(`replicas: ${count}|of ${count} ready`)
+  return expect.poll(() => readText(findCard(audience, 'Deployment/web'))).toMatch(desired)
+}
+
 async function expectSlide(title: string, pages = [presenter, audience]): Promise<void> {
   for (const page of pages) {
     await findSlide(page).locator('h1', { hasText: title }).waitFor({ timeout: PAGE_LOAD_TIMEOUT })
@@ -208,13 +214,13 @@ function rehearse(): void {
     await goTo('27', 'node-2 stays silent')
     await presenter.keyboard.type('tkubectl scale deployment web --replicas=4\n')
     await expectText(audience.getByRole('log'), 'scaled')
-    await expectText(findCard(audience, 'Deployment/web'), 'replicas: 4')
+    await expectReplicas(4)
     await expectBlack(false)
 
     await findButton(presenter, 'Edit Deployment web').click()
     await presenter.getByRole('textbox', { name: 'replicas' }).click({ clickCount: 3 })
     await presenter.keyboard.type('2\n')
-    await expectText(findCard(audience, 'Deployment/web'), 'replicas: 2')
+    await expectReplicas(2)
 
     for (const name of ['node-1', 'scheduler']) {
       await presenter.getByRole('button', { name: `Stop ${name}` }).click()
@@ -222,9 +228,9 @@ function rehearse(): void {
     }
 
     await presenter.getByRole('slider', { name: 'History' }).press('Home')
-    await expectText(findCard(audience, 'Deployment/web'), 'replicas: 3')
+    await expectReplicas(3)
     await presenter.keyboard.press('End')
-    await expectText(findCard(audience, 'Deployment/web'), 'replicas: 2')
+    await expectReplicas(2)
   })
 
   it('keeps the cluster after a step, and discards it with Esc', async () => {
@@ -233,7 +239,7 @@ function rehearse(): void {
     await presenter.keyboard.press('PageUp')
     await expectStep(0)
     await presenter.keyboard.press('t')
-    await expectText(findCard(audience, 'Deployment/web'), 'replicas: 2')
+    await expectReplicas(2)
 
     await presenter.keyboard.press('Escape')
     await expectStep(0)

@@ -147,7 +147,7 @@ describe('a pod with nodeName', () => {
   it('waits for room if it is critical, and fails only if no eviction would help', async () => {
     const { cluster, applyPod, read } = openCluster()
     await applyPod('first', { nodeName: 'node-1' }, big)
-    expect((await applyPod('second', critical, big)).errors).toContain('not modelled: spec.priorityClassName')
+    expect((await applyPod('second', critical, big)).errors).toBe('')
     cluster.pass(5_000)
     expect(await read(getStatus)).toBe('Pending')
     expect(await read('describe pod second')).toContain('not modelled: a real kubelet evicts')

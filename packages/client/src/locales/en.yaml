@@ -171,6 +171,7 @@ scene:
     unlabelled: no label
     no-pod: no such pod
     none: none
+    soft-taint: 'avoid: {name}'
     hidden-node: a node that isn’t drawn
     first-pod: it is the first
     nearby: '{kind, select, hostPort {used by {pods}} refusal {refused by {pods}} other {{pods} {count, plural, one {is} other {are}} {domain, select, node {here} other {in {domain}}}}}'
@@ -179,7 +180,7 @@ scene:
     lowest: '{value, number}, the lowest'
     with-priority: '{name}, priority {priority, number}'
     domain: '{name}: {count, number} {selector}{count, plural, one {pod} other {pods}}'
-    bound-domain: '{name}: {count, number} other {selector}{count, plural, one {pod} other {pods}}'
+    bound-domain: '{name} had {count, number} {selector}{count, plural, one {pod} other {pods}}'
     more-nodes: 'Not drawn: {count, plural, one {# more node} other {# more nodes}}'
     more-filtered: 'Not drawn: {count, plural, one {# more node, {rejected, plural, =0 {feasible} other {ruled out}}} other {# more nodes, {rejected, plural, =0 {none} other {#}} ruled out}}'
     other-nodes: the others

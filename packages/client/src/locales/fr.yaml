@@ -171,6 +171,7 @@ scene:
     unlabelled: absent
     no-pod: aucun pod visé
     none: aucun
+    soft-taint: 'à éviter : {name}'
     hidden-node: un nœud non dessiné
     first-pod: le premier
     nearby: '{kind, select, hostPort {pris par {pods}} refusal {refusé par {pods}} other {{pods} {count, plural, one {est} other {sont}} {domain, select, node {ici} other {dans {domain}}}}}'
@@ -179,7 +180,7 @@ scene:
     lowest: '{value, number}, la plus basse'
     with-priority: '{name}, priorité {priority, number}'
     domain: '{name} : {count, plural, one {# pod} other {# pods}} {selector}'
-    bound-domain: '{name} : {count, plural, one {# autre pod} other {# autres pods}} {selector}'
+    bound-domain: '{name} avait {count, plural, one {# pod} other {# pods}} {selector}'
     more-nodes: '{count, plural, one {# autre nœud non dessiné} other {# autres nœuds non dessinés}}'
     more-filtered: '{count, plural, one {# autre nœud} other {# autres nœuds}} : {rejected, plural, =0 {aucun écarté} one {# écarté} other {# écartés}}'
     other-nodes: les autres

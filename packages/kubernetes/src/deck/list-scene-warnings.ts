@@ -1,8 +1,7 @@
 import type { DiagnosticCode } from '#compiler'
 import { fitsCaption } from '../scene-block/format-caption.ts'
 import { checkCaptions } from '../scenes/replace-captions.ts'
-import { CORRECTION_NOTICE } from '../scheduler/input/correction-notice.ts'
-import { LIMIT_NOTICE } from '../scheduler/input/limit-notice.ts'
+import { isSchedulerNotice } from '../scheduler/input/scheduler-notices.ts'
 import { isWatchNotice } from '../watch/input/watch-notices.ts'
 
 export interface InputProblem {
@@ -34,8 +33,7 @@ export function listSceneWarnings({ warnings = [], stepCount, captions }: Played
   const withCode = (code: DiagnosticCode, messages: readonly string[]) => messages.map(message => ({ code, message }))
   return [
     ...withCode('scene-not-modelled', warnings).map((problem): InputProblem =>
-      [LIMIT_NOTICE, CORRECTION_NOTICE].some(notice => problem.message.includes(notice)) ||
-      isWatchNotice(problem.message)
+      isSchedulerNotice(problem.message) || isWatchNotice(problem.message)
         ? { ...problem, severity: 'notice' }
         : problem,
     ),

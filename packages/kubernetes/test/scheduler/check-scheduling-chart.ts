@@ -131,7 +131,7 @@ function checkBriefScores(step: DrawnStep, nodes: NodeVerdict[]): void {
   const best = record.decision.best.filter(name => nodes.some(node => node.name === name))
 
   const sums = nodes.map(node => {
-    const cells = listCells(drawing, node.name)
+    const cells = listCells(drawing, node.name).filter(({ row }) => !row.startsWith('preferred/'))
     const values = Object.fromEntries(cells.map(({ row, text }) => [row, Number.parseInt(text)]))
     const { 'free-cpu': cpu, 'free-memory': memory, mean, sum, tie, ...points } = values
     if (cpu !== undefined) points.NodeResourcesFit = Math.floor((cpu + memory!) / 2)

@@ -1,5 +1,6 @@
 import type { SchedulingChart } from '../../src/scenes/chart-types.ts'
 import type { SceneFrame } from '../../src/scenes/frame.ts'
+import type { Scene } from '../../src/scenes/scene.ts'
 import { describe, expect, it } from 'vitest'
 import { readFields } from '../../src/scenes/input.ts'
 import { playChapter } from '../../src/scenes/play-chapter.ts'
@@ -128,7 +129,7 @@ describe('with its own captions', () => {
   const captions = ['Where does it go?']
 
   it('keeps the totals, and the talk’s example its terminal', async () => {
-    const { chapter } = await playChapter(scene, getTagInput('SchedulerDecision', { captions }))
+    const { chapter } = await playChapter(scene as Scene, getTagInput('SchedulerDecision', { captions }))
 
     expect(drawInEnglish(chapter.frames)[3]!.parts.find(({ id }) => id === 'node-2/row/total')!.marks).toContain('638')
     expect(chapter.isOwn).toBe(true)

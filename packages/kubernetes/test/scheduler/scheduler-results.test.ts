@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { createFromManifest, kubectl, list, pass } from '#cluster/simulation'
+import { listSceneWarnings } from '../../src/deck/list-scene-warnings.ts'
 import { createExampleCluster } from '../../src/scenes/example-cluster.ts'
 import { playScene } from '../../src/scenes/play.ts'
 import { stripSceneInput } from '../../src/scenes/strip-scene-input.ts'
@@ -96,6 +97,12 @@ describe('nodeName', () => {
 })
 
 describe('os', () => {
+  it.each([undefined, 'a'])('gives only a notice with own captions and the nodeName %s', nodeName => {
+    const pod = createPod('db', { os: { name: 'windows' }, nodeName })
+    const { warnings } = record({ nodes: [A], pod, hasCaptions: true })
+    expect(listSceneWarnings({ warnings, stepCount: 3, captions: [] })).toMatchObject([{ severity: 'notice' }])
+  })
+
   it.each([
     ['linux', ['os']],
     ['windows', undefined],

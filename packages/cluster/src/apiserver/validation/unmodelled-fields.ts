@@ -56,11 +56,6 @@ const POD_RULES: readonly FieldRule[] = [
   ['hostUsers', 'there are no user namespaces', isNot(true)],
   ['hostnameOverride|setHostnameAsFQDN', 'the hostname stays the same'],
   ['imagePullSecrets', 'registries ask for no credentials'],
-  [
-    'priorityClassName',
-    'if the node is full, this critical pod waits, but a real kubelet would evict others',
-    (name, { nodeName }) => Boolean(nodeName) && name.startsWith('system-'),
-  ],
   ['resourceClaims', 'no device is allocated'],
   ['resources.limits', "only a container's own memory limit is enforced"],
   ['runtimeClassName', 'the default runtime runs the pod on any node'],

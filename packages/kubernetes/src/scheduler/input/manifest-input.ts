@@ -19,7 +19,7 @@ import {
   readResources,
   TAINT_EFFECTS,
 } from './field-input.ts'
-import { LIMIT_NOTICE } from './limit-notice.ts'
+import { LIMIT_NOTICE } from './scheduler-notices.ts'
 import { readPlacement } from './placement-input.ts'
 import { readPodPriority } from './priority-input.ts'
 

@@ -319,7 +319,8 @@ function listLids(
   const { name, effect } = taint
   const kind = effect === 'PreferNoSchedule' ? 'softLid' : 'lid'
   const keys = [formatTaint(taint), stripPrefix(name)]
-  const lid = { id: 'taint', kind, texts: keys.flatMap(key => [`taint: ${key}`, key]) } as const
+  const format = (key: string) => (taint.outcome === 'discourages' ? t('soft-taint', { name: key }) : `taint: ${key}`)
+  const lid = { id: 'taint', kind, texts: keys.flatMap(key => [format(key), key]) } as const
   if (!effect) return [lid]
 
   const effects = kind === 'softLid' ? [effect, 'PreferNo…'] : [effect]

@@ -1,7 +1,7 @@
 /** The rows of the scoring stages. The last one is the result of those above it. */
 import type { CandidateNode, LabelComparison, SchedulingChart, ScorePlugin } from '../../scenes/chart-types.ts'
 import type { ChartCanvas } from '../../view/draw/charts/chart-builder.ts'
-import type { Cell, Row } from './row-types.ts'
+import type { Row } from './row-types.ts'
 import { PLUGIN_BY_RULE, stripPrefix } from '../script/scheduler-filters.ts'
 import {
   BALANCED_ALLOCATION,
@@ -38,31 +38,21 @@ export function listScoreRows(t: Translate, chart: SchedulingChart, count: numbe
   if (showsOnlyFreeShare(chart)) return [...listFreeShareRows(t, chart), tie ?? createMeanRow(t, chart)]
   if (!isBrief(chart)) return listTotalRows(t, chart, count)
 
-  const rows = listDecidingRows(t, chart, labels)
+  const scores = listDecidingRows(t, chart)
   const sum = createSumRow('sum', [t('row.sum')], chart, node => sumPoints(node, listShownPlugins(chart)))
-  return tie || rows.length > 1 ? [...rows, tie ?? sum] : rows
+  const rows = tie || scores.length > 1 ? [...scores, tie ?? sum] : scores
+
+  // Nothing else on the last page shows the labels that earned the points.
+  return labels && rows.length < count ? [...listLabelRows(t, labels, count - rows.length), ...rows] : rows
 }
 
 /** The score that the caption names comes first. */
-function listDecidingRows(t: Translate, chart: SchedulingChart, labels?: LabelComparison): Row[] {
+function listDecidingRows(t: Translate, chart: SchedulingChart): Row[] {
   const deciding = findDecidingAdvantage(chart)?.plugin
 
   return listShownPlugins(chart)
     .map(plugin => createPluginRow(t, chart, plugin, deciding))
-    .map(row => (row.id === NODE_AFFINITY && labels ? addNodeLabels(t, row, labels) : row))
     .sort((a, b) => Number(b.isDeciding) - Number(a.isDeciding))
-}
-
-/** Nothing else on the last page shows the labels that earned the points. */
-function addNodeLabels(t: Translate, row: Row, { nodes }: LabelComparison): Row {
-  function getCell(node: CandidateNode): Cell {
-    const cell = row.getCell(node)!
-    const labels = nodes.find(({ name }) => name === node.name)?.labels ?? []
-    const texts = listLabelTexts(t, labels).slice(0, 2).filter(Boolean)
-    return { ...cell, texts: [...texts.map(text => `${cell.texts[0]} (${text})`), ...cell.texts] }
-  }
-
-  return { ...row, getCell }
 }
 
 function createTieRow(t: Translate, { nodes, plugins }: SchedulingChart): Row | undefined {
@@ -112,10 +102,11 @@ function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
   return [createShareRow('cpu', node => node.score!.freeCpu), createShareRow('memory', node => node.score!.freeMemory)]
 }
 
-function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: LabelComparison): Row[] {
+function listLabelRows(t: Translate, comparison: LabelComparison, maxCount: number): Row[] {
   const keys = comparison.nodes[0]!.labels.map(({ name }) => name)
-  const keyGroups = keys.length > MAX_LABEL_ROWS || keys.length === 0 ? [keys] : keys.map(key => [key])
-  const labelRows = keyGroups.map((group): Row => ({
+  const keyGroups = keys.length > maxCount || keys.length === 0 ? [keys] : keys.map(key => [key])
+
+  return keyGroups.map((group): Row => ({
     id: `preferred/${group.join()}`,
     labels: [
       group.length === 1
@@ -124,14 +115,20 @@ function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: La
     ],
     fields: ['preferred'],
     getCell({ name }) {
-      const { isMatch, labels } = comparison.nodes.find(node => node.name === name)!
+      // A later replica may have a candidate that the first one didn't have.
+      const compared = comparison.nodes.find(node => node.name === name)
+      if (!compared) return undefined
+
+      const { isMatch, labels } = compared
       const own = labels.filter(label => group.includes(label.name))
       const met = own.filter(label => isMatch && label.isDeciding)
       const isMet = group.length > 0 ? met.length > 0 : isMatch
       return { texts: listLabelTexts(t, isMet ? met : own), state: isMet ? 'passed' : 'muted' }
     },
   }))
+}
 
+function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: LabelComparison): Row[] {
   const weightRow: Row = {
     id: 'weights',
     labels: [t('row.weights')],
@@ -139,7 +136,7 @@ function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: La
   }
   const hasWeights = chart.nodes.some(({ score }) => score?.affinityWeight !== undefined)
   const sumRow = createSumRow('affinity', [t('row.affinity-points')], chart, node => getPoints(node, NODE_AFFINITY))
-  return [...labelRows, ...(hasWeights ? [weightRow] : []), sumRow]
+  return [...listLabelRows(t, comparison, MAX_LABEL_ROWS), ...(hasWeights ? [weightRow] : []), sumRow]
 }
 
 /** The plugins whose points differ most have rows of their own, and the others share one. */

@@ -49,12 +49,12 @@ function listReasonTexts(
   return rule?.kind === 'podAntiAffinity' || rule?.kind === 'refusal' ? [findFigure(id), reasons].flat() : reasons
 }
 
-/** A full jar needs no figure. */
+/** A full jar needs no figure. Among scores, the reason is in the row for CPU, so other figures keep their unit. */
 function listShortageTexts(t: Translate, { resource }: CandidateNode): string[] {
   const { name, unit, allocatable, requested } = resource
   const count = allocatable - requested
   if (count <= 0) return [t('none-free', { resource: stripPrefix(name).replace('ephemeral-', '') }), t('no-room')]
 
   const free = t('free-quantity', { quantity: t('quantity', { unit, count }), count })
-  return [t('only', { free }), free, t('free', { count }), t('no-room')]
+  return [t('only', { free }), free, ...(unit === 'cpu' ? [t('free', { count })] : []), t('no-room')]
 }

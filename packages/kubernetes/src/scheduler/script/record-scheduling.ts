@@ -12,6 +12,7 @@ import { clusterHandlers, list, runUntil } from '#cluster/simulation'
 import { observeCluster } from '#scene'
 import { createCard, getCardId } from '../../scenes/object-cards.ts'
 import { SceneInputError } from '../../scenes/scene.ts'
+import { OS_NOTICE } from '../input/scheduler-notices.ts'
 import { isListedReplica } from '../input/scheduling-input.ts'
 import { addRunningPods, createReplica, forkCluster, labelReplicas, startCluster } from './build-cluster.ts'
 import { checkAdmission } from './check-admission.ts'
@@ -99,7 +100,7 @@ export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPo
   if (input.hasCaptions) reportCorrections(input, pods, warn)
 
   for (const name of pods.flatMap(record => record.ignored ?? []))
-    report(input.podPath, `the kubelet's admission check is modelled without ${name}`, name)
+    report(input.podPath, name === 'os' ? OS_NOTICE : `the kubelet's admission check is modelled without ${name}`, name)
 
   const relevant = [...ignored].filter(name => mayChangeResult(name, pods))
   const recording = pods.map(record => ({ ...record, ignored: relevant.length > 0 ? relevant : undefined }))

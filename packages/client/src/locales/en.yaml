@@ -345,6 +345,7 @@ scene:
       job: The Job isn’t complete
       schedule: The schedule is due
       no-node: A new pod needs a node
+      rejected: The kubelet has rejected the pod
       no-fit: No node fits
       running: The containers are up
       stopped: A container has stopped
@@ -363,18 +364,22 @@ scene:
       namespace: The namespace is being deleted
       service: A Service needs a list of its pods
       endpoints: The Service’s pods have changed
+      endpoint-ready: The Service has a new Ready pod
     actions:
       sleep: '{seconds, plural, one {One second passes} other {# seconds pass}}.'
       stop: '{target, select, scheduler {The scheduler stops} controllers {The controllers stop} other {{target} stops}}. That writes nothing to etcd, so no watcher hears of it.'
       start: '{target, select, scheduler {The scheduler starts, and lists} controllers {The controllers start, and list} other {{target} starts, and its kubelet lists}} the current objects to catch up.'
       exec: The command runs inside the container. That writes nothing to etcd, so no watcher hears of it.
     unschedulable: 'No node fits {object}: “{reasons}”.'
+    rejected: 'The kubelet rejects {object}: “{reason}”.'
+    replica-failure: 'No more pods can be created for {object}: “{reason}”.'
     not-modelled: 'Not modelled: {names}'
     stalls:
       provisioner: 'a provisioner{count, plural, one {, so the PersistentVolumeClaim stays unbound} other {}}'
       election: 'leader election{count, plural, one {, so the scheduler and the controllers hold no Lease} other {}}'
       cloud: 'a load balancer{count, plural, one {, so the Service gets no external IP} other {}}'
       metrics: 'metrics{count, plural, one {, so the autoscaler only enforces its bounds} other {}}'
+      admission: 'part of the kubelet’s admission{count, plural, one {, so a pod stays Pending} other {}}'
     later-writer: '{writers, plural, one {the {name}} other {the {name}s}}'
     received: '{subject} {count, plural, one {gets} other {get}} {type}.'
     quoted-error: '{status}: “{error}”. No revision, so no event.'

@@ -344,6 +344,7 @@ scene:
       job: Le Job n’est pas terminé
       schedule: C’est l’heure prévue
       no-node: Tout nouveau pod attend un nœud
+      rejected: Le kubelet a rejeté le pod
       no-fit: Aucun nœud ne convient
       running: Les conteneurs sont prêts
       stopped: Un conteneur s’est arrêté
@@ -362,18 +363,22 @@ scene:
       namespace: Le namespace va disparaître
       service: Un Service doit connaître ses pods
       endpoints: Les pods du Service ont changé
+      endpoint-ready: Le Service a un nouveau pod Ready
     actions:
       sleep: '{seconds, plural, one {# seconde s’écoule} other {# secondes s’écoulent}}.'
       stop: '{target, select, scheduler {Le scheduler s’arrête} controllers {Les contrôleurs s’arrêtent} other {{target} s’arrête}}. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
       start: '{target, select, scheduler {Le scheduler démarre et relit} controllers {Les contrôleurs démarrent et relisent} other {{target} démarre, et son kubelet relit}} l’état actuel des objets.'
       exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
     unschedulable: 'Aucun nœud pour {object} : « {reasons} ».'
+    rejected: 'Le kubelet rejette {object} : « {reason} ».'
+    replica-failure: 'Impossible de créer un pod pour {object} : « {reason} ».'
     not-modelled: 'Non simulé : {names}'
     stalls:
       provisioner: 'le provisionneur{count, plural, one {, donc le PersistentVolumeClaim reste sans volume} other {}}'
       election: 'l’élection du leader{count, plural, one {, donc le scheduler et les contrôleurs n’ont pas de Lease} other {}}'
       cloud: 'le load balancer{count, plural, one {, donc le Service n’a pas d’IP externe} other {}}'
       metrics: 'les métriques{count, plural, one {, donc l’autoscaler n’applique que ses bornes} other {}}'
+      admission: 'une partie de l’admission du kubelet{count, plural, one {, donc un pod reste Pending} other {}}'
     later-writer: '{writers, plural, one {le {name}} other {les {name}s}}'
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
     quoted-error: '{status} : « {error} ». Ni révision ni événement.'

@@ -32,6 +32,37 @@ function applyStatefulSet(claim?: object) {
   return { watchers: watch('pods'), files: { 'queue.json': manifest }, writes: ['kubectl apply -f queue.json'] }
 }
 
+const CREATE_WEB = 'kubectl create deployment web --image=nginx'
+
+const createManifest = (kind: string, name: string, spec: object) =>
+  JSON.stringify({ apiVersion: 'v1', kind, metadata: { name }, spec })
+
+function createPod(name: string, spec: object) {
+  const containers = [{ name, image: 'nginx', resources: { requests: { cpu: '4' } } }]
+  return createManifest('Pod', name, { containers, ...spec })
+}
+
+function apply(...manifests: string[]) {
+  return {
+    watchers: watch('pods'),
+    files: { 'a.yaml': manifests.join('\n---\n') },
+    writes: ['kubectl apply -f a.yaml'],
+  }
+}
+
+function applyLocalVolume(node: string) {
+  const accessModes = ['ReadWriteOnce']
+  const size = { storage: '1Gi' }
+  const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }]
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions }] } }
+
+  return apply(
+    createManifest('PersistentVolume', 'v', { accessModes, capacity: size, local: { path: '/a' }, nodeAffinity }),
+    createManifest('PersistentVolumeClaim', 'c', { accessModes, resources: { requests: size }, storageClassName: '' }),
+    createPod('p', { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }] }),
+  )
+}
+
 async function playToEnd(input: object) {
   const frames = await prepareAndPlay(scene, input)
   const problems = listSceneWarnings({ warnings: frames[0]!.warnings, stepCount: frames.length, captions: undefined })
@@ -79,6 +110,53 @@ it('ends with the replica that fits nowhere, and the reason', async () => {
   expect(problems).toEqual([])
 })
 
+it('says why the kubelet rejects a pod', async () => {
+  const { altText, caption } = await playToEnd(apply(createPod('p', { os: { name: 'windows' } })))
+
+  expect(altText).toContain('Failed (PodOSNotSupported)')
+  expect(caption).toBe('The kubelet rejects pod p: “PodOSNotSupported”.')
+})
+
+it('traces a replacement back to its node', async () => {
+  const { altText } = await playToEnd({
+    watchers: watch('nodes', 'pods'),
+    setup: [`${CREATE_WEB} --replicas=4`],
+    writes: ['stop node-1', 'sleep 400'],
+  })
+
+  expect(altText).toMatch(/stopped.*NoExecute.*Terminating.*E created.*E Ready/s)
+})
+
+it('keeps a creation rather than routine writes', async () => {
+  const { altText } = await playToEnd({
+    watchers: watch('pods', 'jobs'),
+    writes: ['kubectl create job hello --image=busybox -- echo hello', 'sleep 30'],
+  })
+
+  expect(altText).toMatch(/A created.*A Succeeded.*Complete/s)
+})
+
+it('ends with the quota that blocks a replica', async () => {
+  const { altText, caption } = await playToEnd({
+    watchers: watch('replicasets', 'pods'),
+    setup: ['kubectl create quota demo --hard=pods=2', CREATE_WEB],
+    writes: ['kubectl scale deployment web --replicas=3'],
+  })
+
+  expect(altText).toContain('ReplicaFailure (exceeded quota)')
+  expect(caption).toContain('exceeded quota')
+})
+
+it('names the trigger of an endpoint if pods aren’t watched', async () => {
+  const { caption } = await playToEnd({
+    watchers: watch('endpointslices'),
+    setup: [CREATE_WEB, 'kubectl expose deployment web --port=80'],
+    writes: ['kubectl scale deployment web --replicas=2'],
+  })
+
+  expect(caption).toMatch(/^The Service has a new Ready pod/)
+})
+
 it('has a long name in full', async () => {
   const name = 'invoice-export-nightly-for-accounting'
   const { altText, caption } = await playToEnd({
@@ -119,6 +197,14 @@ describe('a story that stalls', () => {
     expect(findTextProblems(last, [VIEW_SIZE.width, VIEW_SIZE.height])).toEqual([])
   })
 
+  it('has both for a critical pod that needs an eviction', async () => {
+    const critical = createPod('b', { nodeName: 'node-1', priorityClassName: 'system-node-critical' })
+    const { altText, problems } = await playToEnd(apply(createPod('a', { nodeName: 'node-1' }), critical))
+
+    expect(altText).toContain('Not modelled: part of the kubelet’s admission')
+    expect(problems.at(-1)).toMatchObject({ severity: 'notice', message: expect.stringContaining('stays Pending') })
+  })
+
   it('has neither if a real cluster would stall too', async () => {
     const { altText, problems } = await playToEnd(applyStatefulSet({ storageClassName: '' }))
 
@@ -135,10 +221,15 @@ describe('an author’s captions', () => {
     expect(problems).toEqual([])
   })
 
-  it('get a notice where a step was wrong', async () => {
-    const { problems } = await playToEnd({ ...applyStatefulSet({ storageClassName: '' }), hasCaptions: true })
+  it.each([
+    ['readiness', applyStatefulSet({ storageClassName: '' })],
+    ['an os', apply(createPod('p', { os: { name: 'windows' } }))],
+    ['a volume’s node', applyLocalVolume('node-3')],
+    ['a missing node', applyLocalVolume('minikube')],
+  ])('get a notice where a step was wrong about %s', async (_, input) => {
+    const { problems } = await playToEnd({ ...input, hasCaptions: true })
 
-    expect(problems).toMatchObject([{ severity: 'notice', message: expect.stringContaining('no longer Ready') }])
+    expect(problems).toMatchObject([{ severity: 'notice', message: expect.stringContaining('up to 0.11.0') }])
   })
 
   it('reach the script from a tag and from a directive', () => {

@@ -1,15 +1,18 @@
 /** The slide has a banner for each of these, so they are notices, not warnings. */
 export const STALL_NOTICES = {
-  provisioner: 'not modelled: a volume provisioner, so the claim stays unbound. Create a PersistentVolume in setup',
+  provisioner:
+    'not modelled: a volume provisioner, so the claim stays unbound. Create a matching PersistentVolume in setup',
   election: 'not modelled: the Leases of the scheduler and the controllers. Create and patch a Lease with kubectl',
   cloud: 'not modelled: a cloud load balancer, so the Service gets no external IP',
   metrics: 'not modelled: metrics, so the autoscaler only enforces its bounds. Show the scaling with kubectl scale',
+  admission:
+    'not modelled: evictions for a critical pod, or endless rejections, so a pod stays Pending. Make it fit its node',
 }
 
 export type Stall = keyof typeof STALL_NOTICES
 
-export const READINESS_NOTICE =
-  'up to 0.11.0, a pod that had never started was "no longer Ready". Check that your captions match the steps'
+export const CORRECTION_NOTICE =
+  'up to 0.11.0, the status or the node of a pod in this watch could be wrong. Check that your captions match the steps'
 
 /** A word that is also in one of the input's Secrets is masked, so it can be any word. */
 export function isWatchNotice(message: string): boolean {
@@ -17,5 +20,5 @@ export function isWatchNotice(message: string): boolean {
   const isEnding = (notice: string[]) =>
     words.slice(-notice.length).every((word, index) => word === notice[index] || word.includes('***'))
 
-  return [READINESS_NOTICE, ...Object.values(STALL_NOTICES)].some(notice => isEnding(notice.split(' ')))
+  return [CORRECTION_NOTICE, ...Object.values(STALL_NOTICES)].some(notice => isEnding(notice.split(' ')))
 }

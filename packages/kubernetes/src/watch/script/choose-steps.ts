@@ -4,7 +4,15 @@ import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import type { SelectedStep } from './select-columns.ts'
-import { becomesReady, finishes, isPeriodic, isStatusUpdate, isUnschedulable } from './classify-revision.ts'
+import {
+  becomesReady,
+  findRejection,
+  findReplicaFailure,
+  finishes,
+  isPeriodic,
+  isStatusUpdate,
+  isUnschedulable,
+} from './classify-revision.ts'
 import { addTriggers, findTrigger } from './find-trigger.ts'
 import { foldRevisions, getMaxFolds } from './fold-revisions.ts'
 import { getRank } from './rank-revisions.ts'
@@ -25,7 +33,7 @@ function isBackingOff({ object }: Revision): boolean {
   return containers.some(({ state }) => RE_BACK_OFF.test(state?.waiting?.reason ?? ''))
 }
 
-/** The pods that stay stuck, or else a Job's result, or else the last pod that has waited for its turn. */
+/** What stays stuck, or else a Job's result, or else the last pod that has waited for its turn. */
 function listOutcome({ revisions }: Fold, write: RecordedWrite): Revision[] {
   const latest = new Map(revisions.map(revision => [revision.key, revision]))
   const finalStatuses = revisions.filter(revision => latest.get(revision.key) === revision && isStatusUpdate(revision))
@@ -37,6 +45,8 @@ function listOutcome({ revisions }: Fold, write: RecordedWrite): Revision[] {
   const candidates = [
     finalStatuses.filter(isUnschedulable),
     finalStatuses.filter(isBackingOff),
+    finalStatuses.filter(({ object }) => findRejection(object)),
+    finalStatuses.filter(({ object }) => findReplicaFailure(object)).slice(-1),
     revisions.filter(revision => revision.object.kind === 'Job' && finishes(revision)).slice(-1),
     revisions.filter(hasWaited).slice(-1),
   ]

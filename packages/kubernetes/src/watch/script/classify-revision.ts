@@ -4,6 +4,8 @@ import type { Revision } from './list-revisions.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 
 const RESULTS = ['Succeeded', 'Complete', 'Failed']
+/** The rest of such a message may quote a file. */
+const RE_ADMISSION_ERROR = /(?:exceeded|failed) quota|violates PodSecurity/
 
 export function isStatusUpdate({ type, request }: Revision): boolean {
   return type === 'MODIFIED' && request.resource.endsWith('/status') && request.client !== 'kubectl'
@@ -79,6 +81,24 @@ export function isUnschedulable({ request, object }: Revision): boolean {
 
 export function becomesUnschedulable(revision: Revision): boolean {
   return isUnschedulable(revision) && findFitError(revision.previous) === undefined
+}
+
+/** Why the kubelet hasn't admitted a pod: `OutOfcpu`. */
+export function findRejection({ kind, status }: Unstructured): string | undefined {
+  return kind === 'Pod' && status?.message?.startsWith('Pod was rejected') ? status.reason : undefined
+}
+
+/** Why a ReplicaSet or a Deployment can't create a pod: `exceeded quota`. */
+export function findReplicaFailure(owner?: Unstructured): string | undefined {
+  if (!['ReplicaSet', 'Deployment'].includes(owner?.kind)) return undefined
+
+  const conditions: Unstructured[] = owner?.status?.conditions ?? []
+  const failure = conditions.find(({ type, reason }) => type === 'ReplicaFailure' && reason === 'FailedCreate')
+  return RE_ADMISSION_ERROR.exec(failure?.message ?? '')?.[0] ?? failure?.reason
+}
+
+export function gainsReplicaFailure({ object, previous = object }: Revision): boolean {
+  return findReplicaFailure(object) !== undefined && findReplicaFailure(previous) === undefined
 }
 
 export const becomesReady = (revision: Revision): boolean => changesReadiness(revision) && isReady(revision.object)

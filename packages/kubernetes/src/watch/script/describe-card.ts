@@ -5,7 +5,15 @@ import type { WatchInput } from '../input/watch-input.ts'
 import type { ChangedField } from './list-changed-fields.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
-import { endsGracePeriod, findResult, isHeartbeat, isUnschedulable } from './classify-revision.ts'
+import {
+  endsGracePeriod,
+  findRejection,
+  findReplicaFailure,
+  findResult,
+  gainsReplicaFailure,
+  isHeartbeat,
+  isUnschedulable,
+} from './classify-revision.ts'
 import { formatField, shortenPath, summarizeStep } from './describe-revisions.ts'
 import { abridgeFitReason, listFitReasons } from './fit-reasons.ts'
 import { groupBy } from './group-by.ts'
@@ -123,6 +131,7 @@ function describeFields(fields: readonly ChangedField[], revision: Revision): Te
 function describeProgress(revision: Revision, [field]: readonly ChangedField[]): Text | undefined {
   const { object, previous = object } = revision
   if (isHeartbeat(revision)) return 'heartbeat'
+  if (gainsReplicaFailure(revision)) return `ReplicaFailure (${findReplicaFailure(object)})`
   if (isUnschedulable(revision)) return `Unschedulable (${abridgeFitReason(listFitReasons(revision)[0]!)})`
 
   const [before, after] = [previous, object].map(countReadyEndpoints)
@@ -134,6 +143,12 @@ function describeProgress(revision: Revision, [field]: readonly ChangedField[]):
   return countRestarts(object) > countRestarts(previous) ? createCard('restarted') : undefined
 }
 
+function describeResult({ object }: Revision): string {
+  const result = findResult(object) ?? 'status'
+  const rejection = findRejection(object)
+  return rejection ? `${result} (${rejection})` : result
+}
+
 export function describeCard({ input, write }: CommandContext, revision: Revision): Text {
   const { outcome, fields } = summarizeStep([revision], write.command, input)
   const selectedPaths = listSelectedPaths(input, revision)
@@ -143,7 +158,7 @@ export function describeCard({ input, write }: CommandContext, revision: Revisio
   if (outcome === 'bound') return createCard('bound', { node: revision.object.spec.nodeName })
   if (outcome === 'terminating' && endsGracePeriod(revision))
     return createCard('grace', { seconds: revision.object.metadata.deletionGracePeriodSeconds ?? 0 })
-  if (outcome === 'finished') return findResult(revision.object) ?? 'status'
+  if (outcome === 'finished') return describeResult(revision)
   if (!selected && !['changed', 'scaled', 'status'].includes(outcome))
     return createCard(outcome, { kind: revision.object.kind })
 

@@ -3,7 +3,14 @@ import type { Unstructured } from '#cluster/apiserver'
 import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
-import { becomesReady, countAddedTaints, isReady, isScaleDown, isUnschedulable } from './classify-revision.ts'
+import {
+  becomesReady,
+  countAddedTaints,
+  findRejection,
+  isReady,
+  isScaleDown,
+  isUnschedulable,
+} from './classify-revision.ts'
 import { findTrigger } from './find-trigger.ts'
 
 /** Each pattern matches `WRITER OUTCOME KIND FIELD VALUE`. */
@@ -41,15 +48,22 @@ function findRolloutCause({ write, label }: CommandContext, revision: Revision):
   return newSet?.object.status?.readyReplicas > 0 ? 'replaced' : 'deployment'
 }
 
+/** Unlike an endpoint's `ready`, `serving` always follows its pod's readiness. */
+function countServing({ endpoints }: Unstructured): number {
+  return (endpoints ?? []).filter(({ conditions }: Unstructured) => conditions?.serving).length
+}
+
 /** Returns a key below `scene.watch.causes`. */
 export function findCause(
   context: CommandContext,
   revision: Revision,
   { outcome, fields }: StepSummary,
 ): string | undefined {
-  const { request, object } = revision
+  const { request, object, previous = object } = revision
   const writer = request.by ?? request.client.split('/')[0]
   if (isUnschedulable(revision)) return 'no-fit'
+  if (writer === 'kubelet' && findRejection(object)) return 'rejected'
+  if (writer === 'endpoint-slice-controller' && countServing(object) > countServing(previous)) return 'endpoint-ready'
   if (writer === 'deployment-controller' && outcome === 'scaled' && context.label([revision]).age)
     return findRolloutCause(context, revision)
 

@@ -32,6 +32,15 @@ function needsProvisioner(cluster: Simulation, claim: Unstructured): boolean {
   return !waitsForPod || listObjects(cluster, 'pods').some(pod => mountsClaim(pod, claim))
 }
 
+/** The kubelet has neither admitted nor rejected it. */
+function isDeferred(cluster: Simulation, { metadata, status }: Unstructured): boolean {
+  if (status?.phase !== 'Pending' || status.startTime) return false
+
+  return listObjects(cluster, 'events').some(
+    ({ reason, involvedObject }) => reason === 'NotModelled' && involvedObject?.uid === metadata.uid,
+  )
+}
+
 /** `cluster` has run all writes, because a later one may end the wait. */
 export function findStalls(
   cluster: Simulation,
@@ -48,6 +57,7 @@ export function findStalls(
     claim => isWritten(claim) || pods.some(pod => mountsClaim(pod, claim)),
   )
   if (claims.some(claim => needsProvisioner(cluster, claim))) stalls.push('provisioner')
+  if (pods.some(pod => isDeferred(cluster, pod))) stalls.push('admission')
 
   const watchesLeaders = watchers.some(
     ({ resource, namespace }) => resource === 'leases' && [ALL_NAMESPACES, 'kube-system'].includes(namespace),

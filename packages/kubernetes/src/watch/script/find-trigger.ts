@@ -3,9 +3,11 @@ import type { Revision } from './list-revisions.ts'
 import {
   becomesReady,
   changesReadiness,
+  findReplicaFailure,
   finishes,
   gainsNoExecuteTaint,
   gainsReadyPods,
+  gainsReplicaFailure,
   isScaleDown,
   isStatusUpdate,
   startsTerminating,
@@ -45,8 +47,17 @@ const TRIGGERS: Readonly<Record<string, TriggerTest>> = {
   'endpoint-slice-controller': changesEndpoint,
 }
 
+/** Both revisions are of the same object. */
+function isEarlierStage(earlier: Revision, effect: Revision): boolean {
+  if (effect.type === 'DELETED') return startsTerminating(earlier)
+  if (gainsNoExecuteTaint(effect)) return effect.request.by === 'node-controller' && changesReadiness(earlier)
+  if (findReplicaFailure(effect.object)) return isStatusUpdate(effect) && gainsReplicaFailure(earlier)
+
+  return earlier.type === 'ADDED' && (becomesReady(effect) || finishes(effect))
+}
+
 function isTrigger(earlier: Revision, effect: Revision): boolean {
-  if (effect.type === 'DELETED' && earlier.key === effect.key) return startsTerminating(earlier)
+  if (earlier.object.metadata.uid === effect.object.metadata.uid) return isEarlierStage(earlier, effect)
 
   const { by } = effect.request
   if (!by || (isStatusUpdate(effect) && !finishes(effect))) return false

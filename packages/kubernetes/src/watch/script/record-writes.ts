@@ -17,6 +17,7 @@ import { expandPodLetters, startExample } from './continue-example.ts'
 import { checkResult, describeNoRevision, findUser, formatCommand, isReadOnly } from './describe-command.ts'
 import { findStalls } from './find-stalls.ts'
 import { findSwitchId } from './identify-clients.ts'
+import { isCorrected } from './is-corrected.ts'
 import { assignLetters, expandLetters } from './letter-pods.ts'
 import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
 import { startWatchClient } from './watch-client.ts'
@@ -55,6 +56,8 @@ export interface RecordedWrite {
   warnings: CommandWarning[]
   /** What its effects wait for in vain. */
   stalls?: Stall[]
+  /** Whether 0.11.0 may have shown another result. */
+  isCorrected?: boolean
   /** Simulation time in ms. */
   time: number
 }
@@ -265,5 +268,9 @@ export async function recordWrites(
   }
 
   recording[0]!.warnings.unshift(...setupWarnings)
-  return recording.map(write => ({ ...write, stalls: findStalls(cluster, input, write) }))
+  return recording.map(write => ({
+    ...write,
+    stalls: findStalls(cluster, input, write),
+    isCorrected: isCorrected(cluster, write.revisions),
+  }))
 }

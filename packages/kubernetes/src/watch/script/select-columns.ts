@@ -6,6 +6,7 @@ import {
   becomesUnschedulable,
   changesReadiness,
   gainsNoExecuteTaint,
+  gainsReplicaFailure,
   getAction,
   isResize,
   isStatusUpdate,
@@ -41,6 +42,7 @@ export function isEssential({ write }: CommandContext, revision: Revision): bool
     isCommand ||
     isResize(revision) ||
     becomesUnschedulable(revision) ||
+    gainsReplicaFailure(revision) ||
     (write.action !== undefined && explainsOutage(revision)) ||
     write.watchers.some(({ events }) => (events.get(revision.number) ?? 'MODIFIED') !== 'MODIFIED')
   )

@@ -75,21 +75,38 @@ function markGaps(columns: readonly TimelineColumn[]): TimelineColumn[] {
   })
 }
 
-/** The columns that explain the last of these steps: its command's own, and then those of its triggers. */
-function listCauses(steps: readonly CommandStep[]): TimelineColumn[] {
-  const { write, columns } = steps.at(-1)!
+/** The columns of the latest step that has revisions, and then those of their triggers. */
+function listTriggerColumns(steps: readonly CommandStep[]): TimelineColumn[] {
   const findColumn = (among: readonly TimelineColumn[], { number }: Revision) =>
-    among.find(({ revisions }) => revisions.includes(number))
+    among.find(column => column.revisions.includes(number))
 
+  const revisions = [...new Set(steps.flatMap(({ write }) => write.revisions))]
+  const latest = steps.findLast(({ columns }) => columns[0]!.kind === 'revision')?.columns ?? []
+  const effects = revisions.filter(revision => findColumn(latest, revision))
+
+  const shown = steps.flatMap(({ columns }) => columns)
+  return [...addTriggers(effects, revisions)].flatMap(revision => findColumn(shown, revision) ?? [])
+}
+
+function hasEvent({ cells }: TimelineColumn, type: string): boolean {
+  return cells.some(({ events }) => events.some(event => event.type === type))
+}
+
+/** The columns that explain the last of these steps, the most important first. */
+function listCauses(steps: readonly CommandStep[]): TimelineColumn[] {
   // What happens during a `sleep` follows from the command before it.
-  const origin = steps.findLast(step => step.write.action?.verb !== 'sleep')?.write ?? write
-  const commands = [write, origin].map(command => steps.find(step => step.write === command)!.columns[0]!)
+  const origin = steps.findLast(({ write }) => write.action?.verb !== 'sleep') ?? steps.at(-1)!
+  const story = steps.slice(steps.findIndex(({ write }) => write === origin.write))
+  const command = story[0]!.columns[0]!
+  const latestFirst = story.flatMap(({ columns }) => columns).reverse()
 
-  const shown = steps.flatMap(step => step.columns)
-  const effects = write.revisions.filter(revision => findColumn(columns, revision))
-  const triggers = [...addTriggers(effects, write.revisions)].flatMap(revision => findColumn(shown, revision) ?? [])
+  const lifecycle = ['ADDED', 'DELETED'].flatMap(type => latestFirst.find(column => hasEvent(column, type)) ?? [])
+  const ranked = [command, ...listTriggerColumns(story), ...lifecycle]
+  const onePerLane = command.cells.flatMap(
+    (_, lane) => [...ranked, ...latestFirst].find(({ cells }) => cells[lane]!.events.length > 0) ?? [],
+  )
 
-  return [...new Set([...commands, ...triggers])]
+  return [...new Set([command, ...onePerLane, ...ranked])]
 }
 
 /** Its one line has room for the effect of only one stall. */

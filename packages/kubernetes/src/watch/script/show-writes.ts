@@ -1,16 +1,9 @@
 import type { Show, Warn } from '../../scenes/scene.ts'
 import type { WatchInput } from '../input/watch-input.ts'
-import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { READINESS_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
-import { isStatusUpdate } from './classify-revision.ts'
+import { CORRECTION_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
 import { showPipes } from './show-pipes.ts'
 import { showTimeline } from './show-timeline.ts'
-
-/** Up to 0.11.0, a pod's first conditions counted as a loss of readiness. */
-function isFirstPodStatus(revision: Revision): boolean {
-  return revision.object.kind === 'Pod' && isStatusUpdate(revision) && !revision.previous?.status?.conditions
-}
 
 function reportNotices({ hasCaptions }: WatchInput, recording: readonly RecordedWrite[], warn: Warn): void {
   for (const stall of new Set(recording.flatMap(({ stalls }) => stalls ?? []))) {
@@ -18,8 +11,7 @@ function reportNotices({ hasCaptions }: WatchInput, recording: readonly Recorded
     warn(`writes[${index}]`, STALL_NOTICES[stall])
   }
 
-  if (hasCaptions && recording.some(({ revisions }) => revisions.some(isFirstPodStatus)))
-    warn('captions', READINESS_NOTICE)
+  if (hasCaptions && recording.some(({ isCorrected }) => isCorrected)) warn('captions', CORRECTION_NOTICE)
 }
 
 /** The talk's controls continue its picture. Any other input is a timeline. */

@@ -7,7 +7,14 @@ import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import { parseSleepSeconds } from '#compiler/sleep'
-import { countAddedTaints, findResult, isUnschedulable } from './classify-revision.ts'
+import {
+  countAddedTaints,
+  findRejection,
+  findReplicaFailure,
+  findResult,
+  isStatusUpdate,
+  isUnschedulable,
+} from './classify-revision.ts'
 import { describeScaling, describeSender, summarizeStep } from './describe-revisions.ts'
 import { findCause } from './find-cause.ts'
 import { listFitReasons } from './fit-reasons.ts'
@@ -111,9 +118,24 @@ function explainUnschedulable({ label }: CommandContext, main: readonly Revision
   })
 }
 
+/** Quotes why a pod is rejected, or can't be created. */
+function explainFailure({ label }: CommandContext, main: readonly Revision[]): Sentence | undefined {
+  const findReason = ({ object }: Revision) => findRejection(object) ?? findReplicaFailure(object)
+  const last = main.at(-1)!
+  const reason = findReason(last)
+  if (!reason || !isStatusUpdate(last)) return undefined
+
+  const object = label(main.filter(revision => findReason(revision) === reason)).name
+  const phrase = createPhrase(last.object.kind === 'Pod' ? 'rejected' : 'replica-failure', { object, reason })
+  return { phrase, length: LENGTH.cause + estimateLength(object) + reason.length, hasCause: true }
+}
+
 /** Returns the ways to say what was written, the most complete first. */
 function explainWrite(context: CommandContext, main: readonly Revision[]): Sentence[] {
   if (isUnschedulable(main.at(-1)!)) return explainUnschedulable(context, main)
+
+  const failure = explainFailure(context, main)
+  if (failure) return [failure]
 
   const summary = summarizeStep(main, context.write.command, context.input)
   const cause = findCause(context, main.at(-1)!, summary)

@@ -133,9 +133,9 @@ describe('invalid input', () => {
     ['etcdctl --user root:secret put a 1', 'not modelled: authentication'],
     ['ETCDCTL_API=2 etcdctl get a', 'not modelled: the v2 API'],
     ['etcdctl lease keep-alive abc', '"lease keep-alive" never ends'],
-    ['REV=$(etcdctl get a -w fields | grep ModRevision)', 'not modelled: the output of -w fields'],
+    ['REV=$(etcdctl get a -w fields | grep ModRevision); etcdctl put b $REV', 'not modelled: the output of -w fields'],
     ['etcdctl get a --hex | etcdctl put b', 'not modelled: the output of --hex'],
-    ['etcdctl get a -w json > out', 'not modelled: the output of -w json'],
+    ['etcdctl get a -w json > out; etcdctl put b < out', 'not modelled: the output of -w json'],
     ['etcdctl txn', 'txn needs lines below it'],
     ['etcdctl txn\nput a 1', `'put a 1' is not a comparison`],
     ['etcdctl txn\n\n\n\nput a 1', `txn ends before 'put a 1'`],
@@ -143,6 +143,15 @@ describe('invalid input', () => {
     ['sleep infinity', 'sleep needs a number'],
   ])('refuses %j', async (command, problem) => {
     await expect(playEtcdWatch({ writes: [command] })).rejects.toThrow(`writes[0]: ${problem}`)
+  })
+
+  it.each([
+    ['etcdctl get a -w json > out.json', 'etcdctl put b "$(cat ./out.json)"'],
+    ['etcdctl get a -w json > a', 'etcdctl put b < a'],
+    ['REV=$(etcdctl get a -w fields | grep ModRevision)', 'etcdctl get a --rev=$REV'],
+  ])('accepts %j until a command reads it', async (capture, use) => {
+    await expect(playEtcdWatch({ writes: [capture, 'etcdctl put a 1'] })).resolves.toBeDefined()
+    await expect(playEtcdWatch({ writes: [capture, use] })).rejects.toThrow('writes[1]: not modelled: the output of -w')
   })
 
   it('limits the steps of a loop', async () => {

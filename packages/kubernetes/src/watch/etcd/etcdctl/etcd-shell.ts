@@ -7,6 +7,7 @@ import { EtcdError, getRemainingSeconds, listLeasesByExpiry, serveLeaseRevoke } 
 import { applyTerminalChanges, createTerminalState, parseDurationMs, runTerminalLine } from '#cluster/terminal'
 import { removeIndent } from '../../../scenes/remove-indent.ts'
 import { MIXED_INPUT } from '../etcd-input.ts'
+import { listCaptures, readsCapture, usesOwnOutput } from './captured-output.ts'
 import { assignLeaseVariables } from './lease-names.ts'
 import { parseArguments, rejectCommand } from './parse-arguments.ts'
 import { runEtcdctl } from './run-etcdctl.ts'
@@ -29,8 +30,6 @@ const RE_INPUT_BELOW = /\s*<<[^|\n]*\n.*/s
 const RE_PROGRAM = /(?:^|\/)(?:etcdctl|sleep)$/
 const RE_DURATION = /^\d{1,9}(?:\.\d+)?[smhd]?$/
 const RE_OLD_API = /\bETCDCTL_API=["']?2/
-/** A substitution, a redirection to a file, or a pipe that a later command depends on. */
-const RE_CAPTURE = /\$\(|`|>(?![>&]|\s*\/dev\/null)|\|.*\b(?:etcdctl|read|tee)\b/s
 /** Stands for output in another format. If it isn't printed, the script has consumed it. */
 const UNMODELLED_OUTPUT = '(output in a format that is not modelled)'
 
@@ -86,6 +85,10 @@ function findUnmodelledFormat({ command, flags }: EtcdctlArguments): string | un
   return printsKeys && flags.has('hex') ? '--hex' : undefined
 }
 
+function rejectFormat(format: string): void {
+  rejectCommand(`not modelled: the output of ${format}. Use --print-value-only, or write the value itself`)
+}
+
 /** Returns the exit code. */
 function runProgram({ argv: [path = '', ...argv], input, write }: ProgramCall, context: CommandContext): number {
   const { session, mustFail, report } = context
@@ -119,6 +122,8 @@ function runProgram({ argv: [path = '', ...argv], input, write }: ProgramCall, c
 export function createEtcdShell(session: EtcdSession): EtcdShell {
   // etcd's tutorials assume this variable.
   let state = applyTerminalChanges(createTerminalState(), { variables: { ENDPOINTS: 'etcd:2379' } })
+  /** Set for each file or variable that has unmodelled output. */
+  const formatByCapture = new Map<string, string | undefined>()
 
   return async (text, onAction) => {
     if (RE_OLD_API.test(text)) rejectCommand('not modelled: the v2 API. Use ETCDCTL_API=3')
@@ -129,6 +134,8 @@ export function createEtcdShell(session: EtcdSession): EtcdShell {
     const mustFail = mark !== undefined
     const report = (action: EtcdAction) => onAction(action, toOneLine(script))
 
+    for (const [capture, format] of formatByCapture) if (format && readsCapture(script, capture)) rejectFormat(format)
+
     const context: CommandContext = { session, mustFail, report, unmodelledFormats: [] }
     const printed: string[] = []
     const errors: string[] = []
@@ -137,11 +144,13 @@ export function createEtcdShell(session: EtcdSession): EtcdShell {
       runProgram: async call => (errors.length > 0 ? 1 : runProgram(call, context)),
       print: (line, isError) => void (isError ? errors : printed).push(...line.split('\n')),
       signal: new AbortController().signal,
+    }).finally(() => {
+      // This replaces any error that the missing value has caused.
+      const format = context.unmodelledFormats[printed.filter(line => line === UNMODELLED_OUTPUT).length]
+      if (format && usesOwnOutput(script)) rejectFormat(format)
+      for (const capture of listCaptures(script)) formatByCapture.set(capture, format)
     })
 
-    const capturedFormat = context.unmodelledFormats[printed.filter(line => line === UNMODELLED_OUTPUT).length]
-    if (capturedFormat && RE_CAPTURE.test(script))
-      rejectCommand(`not modelled: the output of ${capturedFormat}. Use --print-value-only, or write the value itself`)
     if (errors.length > 0) rejectCommand(errors[0]!)
     if (mustFail && result.code === 0) rejectCommand('the command succeeds. Remove the "! " before it')
 

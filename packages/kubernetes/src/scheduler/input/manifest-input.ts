@@ -19,9 +19,9 @@ import {
   readResources,
   TAINT_EFFECTS,
 } from './field-input.ts'
-import { LIMIT_NOTICE } from './scheduler-notices.ts'
 import { readPlacement } from './placement-input.ts'
 import { readPodPriority } from './priority-input.ts'
+import { LIMIT_NOTICE } from './scheduler-notices.ts'
 
 type Container = Pod['spec']['containers'][number]
 type NodeStatus = NonNullable<Node['status']>

@@ -8,7 +8,11 @@ export function dropHash(name: string): string {
   return name.replace(RE_GENERATED, '$1…$2')
 }
 
-/** @deprecated The chart shortens names where it draws them. Copies of released scenes import this. */
+/**
+ * Copies of the scene of 0.11.0 import this.
+ * @deprecated The chart shortens names where it draws them.
+ * @public
+ */
 export function labelPods(names: readonly string[], maxLength: number): string[] {
   const matches = names.map(name => RE_GENERATED.exec(name))
   const stems = shortenNames(

@@ -151,7 +151,8 @@ scene:
     lower: lower
     evicted: '{pods} {count, plural, other {evicted}}'
     it: it
-    other-candidates: the other candidates
+    other-candidates: its rivals
+    long-name: '[long name]'
     reason: >-
       {subject} {cause, select,
       NodeResourcesFit {would stay emptier}

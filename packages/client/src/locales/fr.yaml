@@ -151,7 +151,8 @@ scene:
     lower: inférieur
     evicted: '{pods} {count, plural, one {évincé} other {évincés}}'
     it: il
-    other-candidates: les autres candidats
+    other-candidates: ses rivaux
+    long-name: '[nom long]'
     reason: >-
       {subject} {cause, select,
       NodeResourcesFit {resterait moins rempli}

@@ -4,6 +4,7 @@ import type { RecordedPod } from './script/record-scheduling.ts'
 import { defineScene } from '#scene'
 import { readSchedulingInput } from './input/scheduling-input.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
+import { getCaptionName } from './script/label-pods.ts'
 import { recordScheduling } from './script/record-scheduling.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
@@ -60,7 +61,7 @@ export default defineScene<SchedulingInput>({
       const { caption, params, chart, snapshot } = step
       show(
         caption,
-        { pod: chart.pod.name, detail: isBrief ? 'brief' : 'points', ...params },
+        { pod: getCaptionName(chart.pod.name), detail: isBrief ? 'brief' : 'points', ...params },
         {
           ...snapshot,
           actors: [{ id: 'kube-scheduler', state: 'works' }],

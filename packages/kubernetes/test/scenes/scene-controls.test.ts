@@ -52,7 +52,7 @@ describe('the scheduler’s controls', () => {
     [['tolerate', 'less-cpu'], 'B now requests 1 CPU, so gpu-1 wins: a larger free share than node-2.'],
     [['less-cpu', 'tolerate', 'tolerate'], 'B no longer tolerates the GPU taint, so node-2 wins.'],
     [['points'], 'node-2 wins with 638: a larger free share than the others.'],
-    [['points', 'points'], 'node-2 wins: it would stay emptier than the other candidates.'],
+    [['points', 'points'], 'node-2 wins: it would stay emptier than its rivals.'],
     [['add-replica'], 'There are now 2 replicas, and C goes to node-4: better spreading than node-2.'],
     [['add-replica', 'add-replica'], 'There are now 3 replicas, and A goes to node-1: node-4 has no room.'],
     [['add-replica', 'node-4'], 'node-4 is cordoned, so C goes to node-1.'],

@@ -3,6 +3,7 @@ import type { CandidateNode } from '../../scenes/chart-types.ts'
 import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RejectionCause } from './scheduler-filters.ts'
+import { getCaptionName } from './label-pods.ts'
 import { findRejectionCause, getUncutName, stripPrefix, UNBOUND_CLAIM } from './scheduler-filters.ts'
 
 interface RejectedGroup {
@@ -47,7 +48,7 @@ export function explainVerdicts(chart: DecisionChart, maxClauses: number): { out
 
   const form = getSubjectForm(chart, tolerated, tolerated.length === 1)
   const rest = createPhrase('tolerates', {
-    pod: chart.pod.name,
+    pod: getCaptionName(chart.pod.name),
     form,
     node: getUncutName(tolerated[0]!),
     count: tolerated.length,

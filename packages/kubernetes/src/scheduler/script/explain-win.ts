@@ -4,6 +4,7 @@ import type { Phrase, Text } from '../../scenes/text-types.ts'
 import type { DecisionChart } from './describe-decision.ts'
 import type { Advantage } from './scheduler-plugins.ts'
 import { describeAvoidedPods } from './explain-anti-affinity.ts'
+import { getCaptionName } from './label-pods.ts'
 import { getUncutName } from './scheduler-filters.ts'
 import {
   findDecidingAdvantage,
@@ -50,7 +51,7 @@ export function describeSpreading(chart: DecisionChart): Params | undefined {
     ...win,
     choice: nodes.length > 1 ? win.outcome! : 'only',
     other: getNodeName(avoided),
-    replica: avoided.replicas![0]!,
+    replica: getCaptionName(avoided.replicas![0]!),
     replicas: occupied.flatMap(node => node.replicas).length,
   }
 }

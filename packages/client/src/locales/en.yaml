@@ -152,7 +152,7 @@ scene:
     evicted: '{pods} {count, plural, other {evicted}}'
     it: it
     other-candidates: its rivals
-    long-name: '[long name]'
+    long-name: '[name]'
     reason: >-
       {subject} {cause, select,
       NodeResourcesFit {would stay emptier}

@@ -152,7 +152,7 @@ scene:
     evicted: '{pods} {count, plural, one {évincé} other {évincés}}'
     it: il
     other-candidates: ses rivaux
-    long-name: '[nom long]'
+    long-name: '[nom]'
     reason: >-
       {subject} {cause, select,
       NodeResourcesFit {resterait moins rempli}

@@ -4,7 +4,7 @@ import { shortenNames } from '../../scenes/shorten-names.ts'
 /** A Deployment's name, the hash of its template and a random suffix. */
 const RE_GENERATED = /^(.+)-(?=[a-z]*\d|[bcdf]+-)[a-z\d]{8,10}-([a-z\d]{5})$/
 
-/** That of a generated name. Others can have 253 characters, which no caption holds. */
+/** Generated names have at most 63 characters. Other names can have 253, which no caption holds. */
 const MAX_CAPTION_NAME_LENGTH = 63
 
 export function getCaptionName(name: string): Text {

@@ -1,4 +1,4 @@
-/** Captions go by position, so their author is told where 0.11.0 showed another result. */
+/** Prints a notice where 0.11.0 showed another result, because captions go by position. */
 import type { Warn } from '../../scenes/scene.ts'
 import type { SchedulingInput } from '../input/scheduling-input.ts'
 import type { RecordedPod } from './record-scheduling.ts'

@@ -107,7 +107,7 @@ describe('an author with captions', () => {
     [{ nodes: [A] }, []],
     [{ pod: { name: 'db' } }, []],
     [{ pod: createStatefulSet(2) }, []],
-  ])('is told only about a corrected result (%#)', (props, faults) => {
+  ])('gets a notice only for a corrected result (%#)', (props, faults) => {
     const { warnings } = record({ nodes: [A, B], pods, hasCaptions: true, ...props })
     expect(warnings).toEqual(faults.map(fault => expect.stringContaining(fault)))
   })

@@ -13,7 +13,7 @@ import { describeAction, describeKey } from './describe-action.ts'
 import { explainDeliveries } from './explain-deliveries.ts'
 import { createPhrase } from './phrases.ts'
 
-/** In characters. A longer name takes the room of a caption's last sentence. */
+/** In characters. A longer name leaves no space for a caption's last sentence. */
 const SHORT_NAME_LENGTH = 32
 const RE_SHELL_WORD = /^[\p{L}\d_./:-]+$/u
 

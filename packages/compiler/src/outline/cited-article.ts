@@ -5,8 +5,9 @@ import type { Article } from '../model/article.ts'
 import type { CompileOptions, TextLookup } from '../model/compile-options.ts'
 import type { CodeFile } from '../model/deck.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
+import type { PositionedDirective } from '../model/directive.ts'
 import type { HiddenParts } from '../model/hidden-parts.ts'
-import type { FoundDrawing, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
+import type { FoundDrawing, FoundImage, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
 import { findHiddenParts } from '../compat/find-hidden-parts.ts'
 import { listReplacedImages } from '../compat/list-replaced-images.ts'
 import { removeHiddenParts } from '../compat/remove-hidden-parts.ts'
@@ -26,7 +27,7 @@ import { guessLanguage } from '../text/prose/guess-language.ts'
 import { foldText, getLeafText, listLeaves } from '../text/prose/words.ts'
 import { normalizeArticle } from '../transform/normalize-article.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
-import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
+import { createPublicFilter, listAnswers, listPublicBlocks } from '../transform/public-content.ts'
 
 /** A public block of the article. */
 export interface CitableBlock {
@@ -35,8 +36,10 @@ export interface CitableBlock {
   index: number
   /** Plain text, with a line for each list item, table row and line of code. */
   text: string
-  /** The text, followed by the titles of its images, links and code, and of an omitted image below it. */
+  /** The text, followed by the titles of its images, links and code, of an omitted image below it, and its answers. */
   fullText: string
+  /** The answers to its question, which the reading view shows too. */
+  answers?: string[]
   /** The folded text, in which citations are looked up. */
   key: string
   first: number
@@ -63,6 +66,8 @@ export interface CitedArticle {
   passages: Map<string, string>
   /** Each image's URL as an outline must write it, by its resolved URL. */
   imagePaths: Map<string, string>
+  /** By resolved URL. A drawing has no size. */
+  imageSizes: Map<string, Pick<FoundImage, 'width' | 'height'>>
   hiddenParts?: HiddenParts
   /** The images that an outline may show, although the article no longer does. */
   replacedImages: ReplacedImage[]
@@ -97,6 +102,17 @@ function listTitles(node: RootContent): string[] {
     ...[...findNodes(node, 'image'), ...findNodes(node, 'link')].flatMap(({ title }) => title || []),
     ...findNodes(node, 'code').flatMap(({ data }) => data?.title ?? []),
   ]
+}
+
+/** Adds a directive's answers to the block above it. A quiz's directive is on its heading, above the choices. */
+function attachAnswers(directive: PositionedDirective, [heading, ...body]: CitableBlock[]): void {
+  const block = body.findLast(({ first }) => first <= directive.line) ?? body[0] ?? heading!
+  const answers = listAnswers({ directives: [directive] })
+    .flatMap(listLeaves)
+    .map(getLeafText)
+
+  block.answers = [...(block.answers ?? []), ...answers]
+  block.fullText = [block.fullText, ...answers].join('\n')
 }
 
 /** Searches the source, because private images are removed before they are resolved. */
@@ -135,10 +151,12 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     return text
   }
   const imagePaths = new Map<string, string>()
+  const imageSizes: CitedArticle['imageSizes'] = new Map()
   const findImage: ImageLookup = url => {
     const found = options.findImage?.(url) ?? { problem: "can't be found" }
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.url, (!found.wholeUrl && found.relativePath) || url)
+    if ('url' in found && !found.drawing) imageSizes.set(found.url, { width: found.width, height: found.height })
     return found
   }
   const original = readArticle(source, file, findText, deckConfig?.slides)
@@ -154,7 +172,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const filterBlocks = createPublicFilter(article)
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const blocks: CitableBlock[] = []
-  for (const section of sections) {
+  for (const [position, section] of sections.entries()) {
     const content = filterBlocks(section.blocks)
     // The heading of a private section is private too.
     if (content.length === 0 && !section.hasChildren && section.blocks.length > 0) continue
@@ -177,11 +195,16 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
       })
     }
     const { firstLine, level } = section
+    const start = blocks.length
     addBlock({ type: 'heading', depth: 2, children: section.title }, firstLine, firstLine, level || TITLE_DEPTH)
     for (const node of content.filter(({ data }) => !data?.skipped || data.footnote !== undefined)) {
       if (node.data?.missing) blocks.at(-1)!.fullText += ['', ...listTitles(node)].join('\n')
       else addBlock(node, getStartLine(node, article), getEndLine(node, article))
     }
+
+    const end = sections[position + 1]?.firstLine ?? Infinity
+    const directives = article.directives.filter(({ line }) => line >= firstLine && line < end)
+    for (const directive of directives) attachAnswers(directive, blocks.slice(start))
   }
   reportExposedContent(article, { source, findText: options.findText })
   reportCodeBlocks(article)
@@ -197,6 +220,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     blocks,
     passages: mapAnchorsToPassages({ sections, coverAnchors }, filterBlocks),
     imagePaths,
+    imageSizes,
     codeFiles: listCodeFiles(article),
     hiddenParts,
     replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, hiddenParts }),

@@ -1,5 +1,6 @@
 /** Prints blocks as plain Markdown for people and models to read and copy. Slides use `serialize/`, which escapes far more. */
-import type { Code, Image, Link, Nodes } from 'mdast'
+import type { Code, Image, Link, List, Nodes } from 'mdast'
+import type { CitedArticle } from './cited-article.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { isParent } from '../model/tree.ts'
 import { formatLineSteps } from '../text/code/line-ranges.ts'
@@ -14,6 +15,10 @@ export interface PrintOptions {
   keepsAllLinks?: boolean
   /** Keeps the titles of images, links and code blocks. */
   keepsTitles?: boolean
+  /** Keeps the checkboxes of tasks, and marks a quiz's correct choices. */
+  keepsCheckboxes?: boolean
+  /** Adds a comment with its size after each of these images. */
+  imageSizes?: CitedArticle['imageSizes']
 }
 
 /** Brackets get entities, because `\[` and `\(` would start a formula. */
@@ -49,6 +54,17 @@ function formatTitle(title: string | null | undefined, { keepsTitles }: PrintOpt
 
 function formatTarget(url: string, { title }: Image | Link, options: PrintOptions): string {
   return (/[\s()]/.test(url) ? `<${url}>` : url) + formatTitle(title, options)
+}
+
+function formatSize({ url }: Image, { imageSizes }: PrintOptions): string {
+  const size = imageSizes?.get(url)
+  return size ? ` <!-- ${Math.round(size.width)}×${Math.round(size.height)} px -->` : ''
+}
+
+function formatCheckbox({ children, data }: List, index: number, { keepsCheckboxes }: PrintOptions): string {
+  const isChecked = data?.answerKey?.includes(true) ? data.answerKey[index] : children[index]!.checked
+  if (!keepsCheckboxes || typeof isChecked !== 'boolean') return ''
+  return isChecked ? '[x] ' : '[ ] '
 }
 
 export function printMarkdown(node: Nodes, options: PrintOptions): string {
@@ -88,7 +104,7 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
       const path = options.imagePaths.get(node.url)
       return path === undefined
         ? printText(node.alt ?? '')
-        : `![${printText(node.alt ?? '')}](${formatTarget(path, node, options)})`
+        : `![${printText(node.alt ?? '')}](${formatTarget(path, node, options)})${formatSize(node, options)}`
     }
     case 'code': {
       const fence = createFence(node.value, 3)
@@ -100,7 +116,8 @@ export function printMarkdown(node: Nodes, options: PrintOptions): string {
       return node.children
         .map((item, at) => {
           const marker = node.ordered ? `${(node.start ?? 1) + at}. ` : '- '
-          return marker + printMarkdown(item, options).replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)
+          const text = formatCheckbox(node, at, options) + printMarkdown(item, options)
+          return marker + text.replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)
         })
         .join('\n')
     case 'listItem':

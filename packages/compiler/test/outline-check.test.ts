@@ -478,3 +478,19 @@ it("fails on the article's possible leaks, and only notes its other problems", (
   expect(warnings).toMatchObject([{ code: 'not-hidden', file: 'builds.md' }])
   expect(notices).toMatchObject([{ code: 'html-omitted', file: 'builds.md' }])
 })
+
+describe("the article's title", () => {
+  const title = 'How we cleared the school pond'
+
+  it.each([
+    `---\ntitle: ${title}\nauthor: Jo\n---`,
+    `---\ntitle: >\n  ${title}\nauthor: Jo\n---`,
+    `---\ntitle: Ponds\n---\n\n# ${title}`,
+    `---\ntitle: Ponds\n---\n\n# ${title}\n\n## Start`,
+    `# ${title}\n\n<!-- author unknown -->`,
+  ])('is public in %j', head => {
+    const article = `${head}\n\nIt turned green.\n\n<!-- ${title} is a lie -->`
+    expect(listCodes(`**Title:** ${title}, author Jo`, 'none', article)).toEqual([])
+    expect(listCodes('The school pond is a lie', 'none', article)).toEqual(['private-text'])
+  })
+})

@@ -4,6 +4,9 @@ import { findRunEnd, foldText, getLeafText, splitWords } from '../text/prose/wor
 import { listDrawingLines, listLabelLines } from './slide-lines.ts'
 
 const RUN_WORDS = 5
+const RE_URL = /https?:\/\/[^\s)>"]+/g
+/** The front matter key, the tags or the attributes of a title or a byline. */
+const RE_TITLE_MARKUP = /^\s*"?(?:\w*title|description|authors?)"?\s*[:=]|<\/?h1\b[^<>]*>|\{#[\w-]+\}/gi
 
 function listPlainWords(text: string): string[] {
   return splitWords(
@@ -23,12 +26,31 @@ function listRuns(text: string): string[] {
   })
 }
 
+/** Splits the source at its public titles and byline, which would form runs with their keys and neighbouring lines. */
+function splitAtTitles({ title, meta, blocks, unfilteredText }: CitedArticle): string[] {
+  const headings = blocks.filter(({ depth }) => depth !== undefined).map(({ text }) => text)
+  const titles = [title, meta.subtitle ?? '', meta.description ?? '', ...meta.authors, ...headings].map(foldText)
+  const isTitle = (line: string) => {
+    const value = line.replace(RE_TITLE_MARKUP, '')
+    const key = foldText(value)
+    // A key's value may continue on the next line.
+    return value === line ? key !== '' && titles.includes(key) : titles.some(text => text.startsWith(key))
+  }
+
+  const parts: string[][] = [[]]
+  for (const line of unfilteredText.replace(RE_URL, '').split('\n')) {
+    if (isTitle(line)) parts.push([])
+    else parts.at(-1)!.push(line)
+  }
+  return parts.map(lines => lines.join('\n'))
+}
+
 /**
  * Returns a function that finds where a line repeats five consecutive words which the article has, but not in its public
  * text: in the line itself, or from one of its drawing's labels on. A private drawing counts whatever its labels.
  */
 export function createPrivateTextFinder(article: CitedArticle): (line: SlideLine) => SlideLine | undefined {
-  const { title, meta, blocks, unfilteredText, privateDrawings } = article
+  const { title, meta, blocks, privateDrawings } = article
   const drawingLines = blocks.flatMap(({ node, first }) => listDrawingLines(node, first))
   const publicText = [
     title,
@@ -38,7 +60,7 @@ export function createPrivateTextFinder(article: CitedArticle): (line: SlideLine
     ...blocks.map(({ fullText }) => fullText),
     ...drawingLines.map(({ text }) => text),
   ].join('\n')
-  const privateRuns = new Set(listRuns(unfilteredText.replace(/https?:\/\/[^\s)>"]+/g, '')))
+  const privateRuns = new Set(splitAtTitles(article).flatMap(listRuns))
   const privateLabels = privateDrawings.map(({ labels }) => labels.map(({ text }) => text).join('\n'))
   for (const run of privateLabels.flatMap(listRuns)) privateRuns.add(run)
   for (const run of listRuns(publicText)) privateRuns.delete(run)

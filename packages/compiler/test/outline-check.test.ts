@@ -300,7 +300,7 @@ describe('redrawn figures', () => {
     const slide = `## A title\n<!-- from: "A clean build took" -->\n\n${diagram}\n\n`
     const { notices } = compileSlides(slide.repeat(2) + slide.replace('DB-4', 'DB-5'))
     expect(notices.filter(({ code }) => code === 'labels-not-checked')).toMatchObject([
-      { message: expect.stringContaining(': "12 ms", "DB-4".') },
+      { message: expect.stringContaining(': "DB-4".') },
       { message: expect.stringContaining(': "DB-5".') },
     ])
   })
@@ -309,8 +309,16 @@ describe('redrawn figures', () => {
     const { warnings, notices } = check(`${diagram}\n\nIt took 19 minutes`, '"A clean build took"')
     expect(warnings).toMatchObject([{ message: expect.stringContaining('"19 minutes"') }])
     expect(notices.filter(({ code }) => code === 'labels-not-checked')).toMatchObject([
-      { line: 5, message: expect.stringContaining('"12 ms", "DB-4".') },
+      { line: 5, message: expect.stringContaining('"DB-4".') },
     ])
+  })
+
+  it('names the closest cited number, unless the slide declares its own', () => {
+    const listNotices = (body: string) =>
+      check(body, '"A clean build took"').notices.filter(({ code }) => code === 'number-in-drawing')
+
+    expect(listNotices(diagram)).toMatchObject([{ message: expect.stringMatching(/"12 ms".*"50ms".*adds: 12 ms/) }])
+    expect(listNotices(`<!-- adds: 12 ms -->\n\n${diagram}`)).toEqual([])
   })
 
   it('warns if the passage has no figure, or the slide shows it', () => {

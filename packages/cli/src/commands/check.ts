@@ -146,7 +146,8 @@ function describeMatches(notices: Problem[]): string {
   const labels = notices
     .filter(({ code }) => code === 'labels-not-checked')
     .flatMap(({ message }) => message.match(RE_QUOTED_LABEL) ?? [])
-  const exception = labels.length > 0 ? `, except for ${formatCount(labels.length, 'unchecked label')}` : ''
+  const count = labels.length + notices.filter(({ code }) => code === 'number-in-drawing').length
+  const exception = count > 0 ? `, except for ${formatCount(count, 'unchecked label')}` : ''
 
   return `Numbers, names, quotations and code occur in the article${exception}`
 }

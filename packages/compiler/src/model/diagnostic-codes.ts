@@ -60,6 +60,8 @@ export const DIAGNOSTIC_CODES = {
   'name-not-in-source':
     'Outline: an identifier isn’t in the cited passage, or a proper name or link isn’t in the article',
   'not-hidden': 'Content looks as if it should be private, but is public',
+  'number-in-drawing':
+    'Outline: a drawing or a diagram has a number that only a figure of the cited passage could confirm',
   'number-not-in-source': 'Outline: a number, version or unit isn’t in the cited passage',
   'outline-name': 'A file has citations, but its name doesn’t end with `.outline.md`',
   'over-minutes': '`--minutes` can’t remove enough slides',

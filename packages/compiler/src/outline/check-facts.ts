@@ -12,7 +12,7 @@ import { findNumbers, isSameNumber } from '../text/prose/numbers.ts'
 import { foldText, listStems } from '../text/prose/words.ts'
 import { indexArticleLinks, listUrlNumbers, normalizeUrl } from './article-links.ts'
 import { describeCitation } from './citations.ts'
-import { countsNamedItems, createSeriesRemover, createStepRemover, findStepBadges } from './counting.ts'
+import { countsNamedItems, createSeriesRemover, createStepRemover, findAxisTicks, findStepBadges } from './counting.ts'
 import { createNamePattern, findIdentifiers, findProperNames, flattenSubscripts, listSuffixes } from './find-names.ts'
 import { quoteSentence } from './quote-sentence.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
@@ -59,6 +59,8 @@ const RE_MODIFIER = /^(?:top|bottom|sub|under|over|pre|post|early|mid|late|mi)$/
 const RE_FILE_NAME = /\S*\.[a-z]\S*|(?<!\S)[a-z~./][\w.]*[/_-]\S*/gi
 /** Such as "Option 2" or "v2: cached". */
 const RE_NUMBERED_TITLE = /^\p{L}+ ?#?\d(?=$|\s?[:(–—])/u
+/** As in `stack[0]` and `grid[1][2]`, or alone above a cell. */
+const RE_INDEX = /(?<=[\p{L}\d_\]])\[-?\d+\]|^\[\d\d?\]$/gu
 /** A name that this many blocks use is known throughout the article. */
 const MIN_NAME_USES = 3
 
@@ -75,6 +77,21 @@ function findQuotations({ text, isQuoted }: SlideLine): string[] {
 
 function listWebLinks(node: Nodes): string[] {
   return findNodes(node, 'link').flatMap(({ url }) => (/^https?:/i.test(url) ? [url] : []))
+}
+
+/** Names the passage's closest number too, preferably one with the same unit. */
+function describeDrawnNumber(number: FoundNumber, cited: FoundNumber[]): string {
+  const getDistance = ({ value }: FoundNumber) => Math.abs(Number.parseFloat(value) - Number.parseFloat(number.value))
+  const candidates = cited.filter(other => !isPronoun(other)).sort((a, b) => getDistance(a) - getDistance(b))
+  const closest = candidates.find(({ unit }) => unit === number.unit) ?? candidates[0]
+
+  const problem = `"${number.text}" is not in the cited text${closest ? `, whose closest number is "${closest.text}"` : ''}`
+  return `${problem}. Correct it or, if you read it from a figure, declare it with <!-- adds: ${number.text} -->`
+}
+
+/** "One" is usually an article or a pronoun. */
+function isPronoun({ isSpelled, value }: FoundNumber): boolean {
+  return isSpelled && Number(value) < 2
 }
 
 function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
@@ -139,6 +156,7 @@ export function createFactChecker(
     const joinPassage = () => passage.map(({ text }) => text).join('\n')
     const removeSteps = createStepRemover(lines, texts)
     stepBadges = findStepBadges(lines, stepBadges)
+    const ticks = findAxisTicks(lines, language)
 
     // A passage without code of its own may discuss an earlier slide's. The cover's passage is the whole article.
     const codeBlocks = passage.flatMap(({ node }) => findNodes(node, 'code')).filter(node => !isDiagram(node))
@@ -182,10 +200,7 @@ export function createFactChecker(
     }
     const isAdded = (number: FoundNumber) => findNumbers(additions, language).some(added => isSameNumber(number, added))
     const isExempt = (number: FoundNumber) =>
-      // "One" is usually an article or a pronoun.
-      (number.isSpelled && Number(number.value) < 2) ||
-      (number.unit === undefined && counts.includes(Number(number.value))) ||
-      isAdded(number)
+      isPronoun(number) || (number.unit === undefined && counts.includes(Number(number.value))) || isAdded(number)
 
     /** A number that the passage doesn't give is part of a name after an identifier, or a word that the article numbers. */
     function isNumberedName(prefix: string, suffix: string): boolean {
@@ -219,7 +234,8 @@ export function createFactChecker(
       const withoutNames = prose.replace(RE_NUMBERED_NAME, name =>
         isUsedThroughout(name) || isDeclared(name) ? '' : name,
       )
-      for (const number of findNumbers(withoutNames, language)) {
+      const claimed = line.isDiagram ? withoutNames.replace(RE_INDEX, '[]') : withoutNames
+      for (const number of findNumbers(claimed, language)) {
         if (linkNumbers.includes(number.text)) {
           // The same number outside the link is a claim.
           linkNumbers.splice(linkNumbers.indexOf(number.text), 1)
@@ -228,6 +244,16 @@ export function createFactChecker(
 
         const isIn = (other: string) => getNumbers(other).some(known => isSameNumber(number, known))
         if (isExempt(number) || texts.some(isIn) || countsNamedItems(number, prose, passage, article.language)) continue
+        if (mayRedrawFigure && line.isDiagram) {
+          report.notify(
+            line.line,
+            describeDrawnNumber(number, getNumbers(joinPassage())),
+            'number-in-drawing',
+            line.file,
+          )
+          continue
+        }
+
         // A small number without its unit is in many passages.
         const isLikely = (other: string) =>
           number.value.length > 2 ||
@@ -274,7 +300,7 @@ export function createFactChecker(
         requireFact('code-not-in-source', `\`${text}\``, locate(offset), other => pattern.test(getCode(other)))
     }
 
-    for (const line of lines.filter(line => !stepBadges.includes(line))) {
+    for (const line of lines.filter(line => !stepBadges.includes(line) && !ticks.includes(line))) {
       const { node } = line
       if (node.type === 'code' && !isDiagram(node)) {
         checkCode(node, line)

@@ -125,6 +125,37 @@ export function findStepBadges(lines: readonly SlideLine[], previous: readonly S
   return badges.filter(({ text }) => Number(text) >= first && Number(text) <= last)
 }
 
+/** A number with at most a sign and a unit, or a full hour. */
+const RE_TICK = /^([-−])?\+?\p{Sc}?\d[\d.,\s]*(?::00)?[\p{L}\p{Sc}%°×/]{0,8}$/u
+
+function readTick({ text, isDiagram, isBadge }: SlideLine, language: string): number {
+  const match = isDiagram && !isBadge && RE_TICK.exec(text)
+  if (!match) return Number.NaN
+
+  const value = Number(findNumbers(text, language)[0]?.value)
+  return match[1] ? -value : value
+}
+
+/** Ticks are consecutive multiples of their step, or powers of ten. Measurements rarely are. */
+function areTicks(first: number, second: number, third: number): boolean {
+  const isClose = (value: number, expected: number) => Math.abs(value - expected) < 1e-9
+  const step = second - first
+  const isLinear = isClose(third - second, step) && isClose(first / step, Math.round(first / step))
+  const arePowers = [first, second, third].every(value => Number.isInteger(Math.log10(value)))
+
+  return isLinear || (arePowers && step !== 0 && isClose(third / second, second / first))
+}
+
+/** Finds the ticks of a drawing's axes: three or more labels in a row with evenly spaced numbers. */
+export function findAxisTicks(lines: readonly SlideLine[], language: string): SlideLine[] {
+  const values = lines.map(line => readTick(line, language))
+  return values
+    .slice(2)
+    .flatMap((third, start) =>
+      areTicks(values[start]!, values[start + 1]!, third) ? lines.slice(start, start + 3) : [],
+    )
+}
+
 /** Returns a function that removes the numbers of steps from a line's text, unless the passage numbers such steps itself. */
 export function createStepRemover(
   lines: readonly SlideLine[],

@@ -44,7 +44,7 @@ Composition:
 6. **To show a change, copy the file.** Keep things in place, change only what changes, and remove what the step no
    longer needs. To compare, use two aligned rows or halves with one scale. Give a new topic a different composition.
 7. **Mark invented values as examples.** If the article gives no values, invent a few. Write "example" beside them, and
-   list each value, or whole line of code, in the slide's \`<!-- adds: … -->\`. List an axis's ticks there too. Steps
+   list each value, or whole line of code, in the slide's \`<!-- adds: … -->\`. Steps
    numbered from 1, as digits in small circles, need no \`adds:\`.
 
 \`\`\`markdown

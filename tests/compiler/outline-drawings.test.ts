@@ -57,6 +57,18 @@ describe("a drawing's labels", () => {
     expect(check(svg, `<!-- adds: ${wrong} -->`).warnings).toEqual([])
   })
 
+  it.each([
+    ['0%, 25%, 50%', 0],
+    ['0.1, 0, −0.1', 0],
+    ['100 ms, 1,000 ms, 10,000 ms', 0],
+    ['stack[0], grid[7][8], [9]', 0],
+    ['2000, 2010, 2020, 52', 1],
+    ['17, 28, 39', 3],
+    ['25%, before, 50%, after, 75%', 3],
+  ])('skips only the ticks and indices among %s', (labels, count) => {
+    expect(check(draw(labels.split(', '))).warnings).toHaveLength(count)
+  })
+
   it.each(['solid focus', 'tint', 'box'])('compares code on a %s highlight bar as code', kind => {
     const bar = `<rect class="${kind}" x="200" y="20" width="468" height="40"/>`
     const highlight = (code: string) => draw([code], 'code').replace('<text', `${bar}<text`)

@@ -149,7 +149,10 @@ function describeMatches(notices: Problem[]): string {
   const count = labels.length + notices.filter(({ code }) => code === 'number-in-drawing').length
   const exception = count > 0 ? `, except for ${formatCount(count, 'unchecked label')}` : ''
 
-  return `Numbers, names, quotations and code occur in the article${exception}`
+  const isTranslation = notices.some(({ code }) => code === 'translation-not-checked')
+  const facts = isTranslation ? 'Comparable numbers, identifiers and code' : 'Numbers, names, quotations and code'
+
+  return `${facts} occur in the article${exception}`
 }
 
 export default defineSubcommand({

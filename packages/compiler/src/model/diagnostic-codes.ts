@@ -73,6 +73,8 @@ export const DIAGNOSTIC_CODES = {
   'private-text': 'Outline: a slide repeats five consecutive words of the article’s private text',
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',
   'labels-not-checked': 'Outline: a picture has labels that only a figure of the cited passage could confirm',
+  'translation-not-checked':
+    'Outline: its language isn’t the article’s, so names, quotations and some numbers in words can’t be compared',
   'layout-missed': 'Outline: a slide nearly has the shape of another layout',
   'layout-not-suitable': 'The content doesn’t suit the layout that you requested, so another is used',
   'legacy-format': 'A file has the format of an earlier release, so a newer feature doesn’t read it',

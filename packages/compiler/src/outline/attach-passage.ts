@@ -18,7 +18,7 @@ function detachFromArticle(node: Nodes): Nodes | Nodes[] | undefined {
 }
 
 /** Makes the cited blocks the slide's article text. The presenter sees the outline's private notes first. */
-export function attachPassage(slide: Slide, passage: readonly CitableBlock[]): Slide {
+export function attachPassage(slide: Slide, passage: readonly CitableBlock[], articleLang?: string): Slide {
   if (passage.length === 0) return slide
   const ownNotes = slide.notes.map(block =>
     block.data?.isSpeakerNote && !block.data.answer ? withData(block, { isSpeakerNote: false, private: true }) : block,
@@ -28,5 +28,9 @@ export function attachPassage(slide: Slide, passage: readonly CitableBlock[]): S
     .map(toNoteBlock)
     .filter(block => toPlainText(block) !== '')
   const cites = [...new Set(passage.map(({ sectionId }) => sectionId))]
-  return { ...slide, notes: [...ownNotes, ...text], props: { ...slide.props, cites } }
+  return {
+    ...slide,
+    notes: [...ownNotes, ...text],
+    props: { ...slide.props, cites, ...(articleLang && { articleLang }) },
+  }
 }

@@ -9,6 +9,7 @@ import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
 import { findNodes } from '../model/tree.ts'
 import { findNumbers, isSameNumber } from '../text/prose/numbers.ts'
+import { findTranslatedNumbers, isSameTranslatedNumber, mayBeInWords } from '../text/prose/translated-numbers.ts'
 import { foldText, listStems } from '../text/prose/words.ts'
 import { indexArticleLinks, listUrlNumbers, normalizeUrl } from './article-links.ts'
 import { describeCitation } from './citations.ts'
@@ -17,6 +18,7 @@ import { createNamePattern, findIdentifiers, findProperNames, flattenSubscripts,
 import { quoteSentence } from './quote-sentence.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
 import { normalizeCode, RE_CUT, splitCode, splitLabel } from './split-code.ts'
+import { isSameLanguage } from './translation.ts'
 
 /** A slide's content, and the sources to check it against. */
 export interface SlideClaims {
@@ -35,6 +37,8 @@ export interface UnconfirmedFacts {
   names: UnknownName[]
   /** The labels of a picture that may redraw a figure, each once per outline. */
   labels: string[]
+  /** The names, quotations and numbers that the article may have in its own language. */
+  translated: string[]
 }
 
 interface FactCheckerOptions {
@@ -61,6 +65,8 @@ const RE_FILE_NAME = /\S*\.[a-z]\S*|(?<!\S)[a-z~./][\w.]*[/_-]\S*/gi
 const RE_NUMBERED_TITLE = /^\p{L}+ ?#?\d(?=$|\s?[:(–—])/u
 /** As in `stack[0]` and `grid[1][2]`, or alone above a cell. */
 const RE_INDEX = /(?<=[\p{L}\d_\]])\[-?\d+\]|^\[\d\d?\]$/gu
+/** Unlike other identifiers, these are translated: the EU is "UE" in French. */
+const RE_ACRONYM = /^[A-Z][A-Z.]+[es]?$/
 /** A name that this many blocks use is known throughout the article. */
 const MIN_NAME_USES = 3
 
@@ -111,7 +117,10 @@ export function createFactChecker(
   const { title, meta, blocks } = article
   const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
   const wholeText = [byline, ...blocks.map(({ fullText }) => fullText)].join('\n')
-  const getNumbers = memoize((text: string) => findNumbers(text, article.language))
+  const isTranslation = !isSameLanguage(language, article.language)
+  const readNumbers = isTranslation ? findTranslatedNumbers : findNumbers
+  const isSame = isTranslation ? isSameTranslatedNumber : isSameNumber
+  const getNumbers = memoize((text: string) => readNumbers(text, article.language))
   const getKey = memoize(foldText)
   const getCode = memoize(normalizeCode)
   const getWords = memoize(
@@ -135,7 +144,7 @@ export function createFactChecker(
 
   /** Lists the numbers that a link's text takes from its URL, or from the article's link to the same page. */
   function listLinkNumbers(link: SlideLink): string[] {
-    const repeated = findNumbers(link.text, language).filter(({ value, unit }) =>
+    const repeated = readNumbers(link.text, language).filter(({ value, unit }) =>
       getNumbers(link.articleText).some(known => known.value === value && known.unit === unit),
     )
     const inUrl = listUrlNumbers(link)
@@ -152,7 +161,7 @@ export function createFactChecker(
         ...passage.flatMap(({ fullText, headings }) => [fullText, ...headings]),
       ]),
     ]
-    const unconfirmed: UnconfirmedFacts = { names: [], labels: [] }
+    const unconfirmed: UnconfirmedFacts = { names: [], labels: [], translated: [] }
     const joinPassage = () => passage.map(({ text }) => text).join('\n')
     const removeSteps = createStepRemover(lines, texts)
     stepBadges = findStepBadges(lines, stepBadges)
@@ -198,17 +207,23 @@ export function createFactChecker(
       if (code === 'name-not-in-source') unconfirmed.names.push({ label, problem, message, place })
       else report.warn(place.line, message, code, place.file)
     }
-    const isAdded = (number: FoundNumber) => findNumbers(additions, language).some(added => isSameNumber(number, added))
+    /** Like `requireFact`, for words that a translation changes. */
+    const requireWording: typeof requireFact = (code, label, place, isIn) => {
+      if (!isTranslation) requireFact(code, label, place, isIn)
+      else if (![...texts, allAdditions].some(isIn)) unconfirmed.translated.push(label)
+    }
+    const listShownNumbers = () => lines.flatMap(({ text }) => readNumbers(text, language))
+    const isAdded = (number: FoundNumber) => readNumbers(additions, language).some(added => isSame(number, added))
     const isExempt = (number: FoundNumber) =>
       isPronoun(number) || (number.unit === undefined && counts.includes(Number(number.value))) || isAdded(number)
 
     /** A number that the passage doesn't give is part of a name after an identifier, or a word that the article numbers. */
     function isNumberedName(prefix: string, suffix: string): boolean {
-      const [number] = findNumbers(suffix, language)
+      const [number] = readNumbers(suffix, language)
       if (!number || isAdded(number) || RE_MODIFIER.test(prefix)) return false
       if (isDeclared(`${prefix}-${suffix}`)) return true
 
-      const hasNumber = (text: string) => getNumbers(text).some(known => isSameNumber(number, known))
+      const hasNumber = (text: string) => getNumbers(text).some(known => isSame(number, known))
       // Beside DB-7, an unrelated 4 doesn't confirm DB-4.
       if (numberedPrefixes.has(prefix.toLowerCase()))
         return !texts.flatMap(text => listSuffixes(prefix, text)).some(hasNumber)
@@ -235,15 +250,19 @@ export function createFactChecker(
         isUsedThroughout(name) || isDeclared(name) ? '' : name,
       )
       const claimed = line.isDiagram ? withoutNames.replace(RE_INDEX, '[]') : withoutNames
-      for (const number of findNumbers(claimed, language)) {
+      for (const number of readNumbers(claimed, language)) {
         if (linkNumbers.includes(number.text)) {
           // The same number outside the link is a claim.
           linkNumbers.splice(linkNumbers.indexOf(number.text), 1)
           continue
         }
 
-        const isIn = (other: string) => getNumbers(other).some(known => isSameNumber(number, known))
+        const isIn = (other: string) => getNumbers(other).some(known => isSame(number, known))
         if (isExempt(number) || texts.some(isIn) || countsNamedItems(number, prose, passage, article.language)) continue
+        if (isTranslation && mayBeInWords(number, listShownNumbers(), joinPassage(), article.language)) {
+          unconfirmed.translated.push(`"${number.text}"`)
+          continue
+        }
         if (mayRedrawFigure && line.isDiagram) {
           report.notify(
             line.line,
@@ -257,7 +276,7 @@ export function createFactChecker(
         // A small number without its unit is in many passages.
         const isLikely = (other: string) =>
           number.value.length > 2 ||
-          getNumbers(other).some(known => isSameNumber(number, known) && known.unit && number.unit) ||
+          getNumbers(other).some(known => isSame(number, known) && known.unit && number.unit) ||
           areRelated(prose.replace(number.text, ''), other)
         requireFact('number-not-in-source', `"${number.text}"`, line, isIn, isLikely)
       }
@@ -275,14 +294,15 @@ export function createFactChecker(
         const isIn = (other: string) =>
           pattern.test(other) || (line.isDiagram && pattern.test(flattenSubscripts(other)))
         const isInLink = links.some(link => isIn(link.text) && isIn(link.articleText))
+        const requireName = RE_ACRONYM.test(name) && !inlineCode.includes(name) ? requireWording : requireFact
         if (!isInLink && !texts.some(isIn) && !isUsedThroughout(name))
-          requireFact('name-not-in-source', `"${name}"`, line, isIn)
+          requireName('name-not-in-source', `"${name}"`, line, isIn)
       }
       // A slide may name who or what the whole article is about.
       for (const name of findProperNames(prose, language)) {
         const stem = foldText(name).replace(/s$/, '')
         if (!getWords(wholeText).has(stem))
-          requireFact('name-not-in-source', `"${name}"`, line, other => getWords(other).has(stem))
+          requireWording('name-not-in-source', `"${name}"`, line, other => getWords(other).has(stem))
       }
     }
 
@@ -318,7 +338,7 @@ export function createFactChecker(
       }
       for (const quotation of line.isDiagram ? [] : findQuotations(line)) {
         const key = foldText(quotation)
-        requireFact('quote-not-in-source', `the quotation "${quotation.trim()}"`, line, other =>
+        requireWording('quote-not-in-source', `the quotation "${quotation.trim()}"`, line, other =>
           getKey(other).includes(key),
         )
       }

@@ -24,6 +24,8 @@ export interface CheckedSlide {
   repeatsPrivateText?: boolean
   /** Not reported yet, because one warning lists a name's uses on all slides. */
   unknownNames?: UnknownName[]
+  /** What can't be compared with an article in another language. One notice lists it for all slides. */
+  translated?: string[]
 }
 
 const MAX_WORDS = 45
@@ -192,18 +194,18 @@ export function createSlideChecker(
       const passage = getPassage(checkFigures(lines, indexes, additions))
       const counts = countItems([...shown, ...passage.map(({ node }) => node)])
       const mayRedrawFigure = hasUnshownFigure(lines, passage)
-      const { names, labels } = checkFacts({ lines: claims, passage, additions, counts, mayRedrawFigure })
+      const { names, labels, translated } = checkFacts({ lines: claims, passage, additions, counts, mayRedrawFigure })
       if (labels.length > 0) {
         const message = `not checked: ${labels.join(', ')}. The cited text lacks these labels, so compare them with its figure`
         report.notify(line, message, 'labels-not-checked')
       }
-      return { ...checked, passage, unknownNames: names }
+      return { ...checked, passage, unknownNames: names, translated }
     }
     // These need no citation, so the whole article is their source.
     if (role === 'cover' || role === 'divider' || isClosingSlide(slide)) {
       const counts = role === 'divider' ? [++dividers] : []
-      const { names } = checkFacts({ lines: claims, passage: blocks, additions, counts })
-      return { ...checked, passage: [], unknownNames: names }
+      const { names, translated } = checkFacts({ lines: claims, passage: blocks, additions, counts })
+      return { ...checked, passage: [], unknownNames: names, translated }
     }
 
     const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'

@@ -59,6 +59,8 @@ export interface CitedArticle {
   file: string
   title: string
   language: string
+  /** It is declared or detected. Otherwise, English is assumed. */
+  isLanguageKnown: boolean
   meta: ArticleMeta
   blocks: CitableBlock[]
   codeFiles: CodeFile[]
@@ -161,8 +163,9 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   }
   const original = readArticle(source, file, findText, deckConfig?.slides)
   const sample = original.tree.children.slice(0, 200).filter(({ type }) => type !== 'code')
-  const language =
-    deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample)) ?? 'en'
+  const knownLanguage =
+    deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample))
+  const language = knownLanguage ?? 'en'
   const whole = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage, diagrams: new Map() }),
   )
@@ -216,6 +219,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     file,
     title,
     language,
+    isLanguageKnown: knownLanguage !== undefined,
     meta,
     blocks,
     passages: mapAnchorsToPassages({ sections, coverAnchors }, filterBlocks),

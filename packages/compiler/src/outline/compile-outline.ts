@@ -26,6 +26,7 @@ import { createBlockLookup } from './drawing-blocks.ts'
 import { listOutlinePassages } from './list-outline-passages.ts'
 import { listUncitedSections, reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
+import { describeTranslation, isSameLanguage, resolveArticleLanguage } from './translation.ts'
 import { reportUnknownNames } from './unknown-names.ts'
 
 /** The content and citations of an outline's slide. */
@@ -45,6 +46,8 @@ export interface OutlineDeck extends Deck {
   passages: OutlinePassage[]
   /** The headings of the article's sections that no slide cites. */
   uncitedSections: string[]
+  /** Set if the outline is a translation. */
+  articleLanguage?: string
 }
 
 /** The outline's own `draft: true` only keeps site generators from publishing it. */
@@ -129,6 +132,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   }
   let findComments: (line: number) => OutlineComment[] = () => []
   let checkFinalSlides: (slides: Slide[]) => void = () => {}
+  let articleLanguage: string | undefined
   const results = new Map<string, CheckedSlide>()
   const getKey = ({ id, source }: Slide) => `${source.first} ${id}`
   const getResult = (slide: Slide) => results.get(getKey(slide)) ?? { lines: [], passage: [] }
@@ -152,7 +156,9 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
         const { slides, kickers } = buildOutlineSlides(structure, context, altTexts)
         const written = [...slides, ...kickers].sort((a, b) => a.source.first - b.source.first)
         const getComments = (slide: Slide) => (isClosingSlide(slide) ? [] : findComments(slide.source.first))
-        const check = createSlideChecker(article, { ...cited, imagePaths }, language, written.flatMap(getComments))
+        const source = { ...cited, imagePaths, language: resolveArticleLanguage(cited, article, language) }
+        articleLanguage = isSameLanguage(source.language, language) ? undefined : source.language
+        const check = createSlideChecker(article, source, language, written.flatMap(getComments))
         const checkSlide = (slide: Slide) => results.set(getKey(slide), check(slide, getComments(slide)))
         written.map(includeFooterLink).forEach(checkSlide)
 
@@ -163,12 +169,17 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
             article,
           )
           reportNearMisses(final, structure.sections, context)
+
+          if (articleLanguage) {
+            const labels = [...results.values()].flatMap(({ translated = [] }) => translated)
+            article.report.notify(1, describeTranslation(language, articleLanguage, labels), 'translation-not-checked')
+          }
         }
         return slides
       },
       finishSlides(slides) {
         checkFinalSlides(slides)
-        return completeTimings(slides).map(slide => attachPassage(slide, getResult(slide).passage))
+        return completeTimings(slides).map(slide => attachPassage(slide, getResult(slide).passage, articleLanguage))
       },
       getMinutes: countMinutes,
     },
@@ -197,6 +208,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   const fromArticle = summarizeArticleWarnings(cited)
   return {
     ...deck,
+    articleLanguage,
     linkTargets: mapLinkTargets(cited.passages, findCitingSlide),
     links: cited.blocks.flatMap(({ node }) => listRelativeLinks(node)),
     remoteImages: [...deck.remoteImages, ...cited.remoteImages],

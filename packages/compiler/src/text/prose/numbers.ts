@@ -9,6 +9,15 @@ export interface FoundNumber {
   isSpelled: boolean
 }
 
+/** A number without the scale and the unit that follow it. */
+export interface NumberToken extends FoundNumber {
+  before: string
+  after: string
+}
+
+/** How many characters a token has on each side. */
+const CONTEXT_LENGTH = 40
+
 /** From zero to twenty, then the tens. */
 const NUMERALS: Record<string, string> = {
   en: `zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen
@@ -68,7 +77,8 @@ const RE_TAIL = new RegExp(
   'uy',
 )
 
-function readTail(text: string, at: number): { text: string; scale?: number; unit?: string } {
+/** Reads the scale and the unit at an offset. */
+export function readTail(text: string, at: number): { text: string; scale?: number; unit?: string } {
   RE_TAIL.lastIndex = at
   const [tail = '', ...groups] = RE_TAIL.exec(text) ?? []
   return {
@@ -126,7 +136,12 @@ function parseDigits(digits: string, hasDecimalComma: boolean): string {
   return (isGrouped ? digits.replace(/[ .]/g, '') : digits).replace(',', '.')
 }
 
-export function findNumbers(rawText: string, language: string): FoundNumber[] {
+/** Whether numbers that are written as words are found in a language. */
+export function hasNumerals(language: string): boolean {
+  return language.slice(0, 2) in NUMERALS
+}
+
+export function scanNumbers(rawText: string, language: string): NumberToken[] {
   const syntax = syntaxes.get(language) ?? createSyntax(language)
   syntaxes.set(language, syntax)
   // NFKC alone would turn 10² into 102.
@@ -135,19 +150,32 @@ export function findNumbers(rawText: string, language: string): FoundNumber[] {
     .normalize('NFKC')
     .replace(/[\u0660-\u0669]/g, digit => String(digit.charCodeAt(0) - 0x660))
   return [...text.matchAll(syntax.pattern)].map(({ 0: written, 1: currency, 2: digits, 3: word = '', index }) => {
-    const tail = readTail(text, index + written.length)
+    const end = index + written.length
     const value = digits
       ? parseDigits(digits, syntax.hasDecimalComma)
       : String(parseNumeral(word.toLowerCase(), syntax.numerals))
     return {
-      text: written + tail.text,
-      value:
-        tail.scale && Number(value)
-          ? String(Math.round(Number(value) * tail.scale))
-          : value.replace(/(?:\.0+)+$/, '').replace(/^0{1,3}(?=\d+$)/, ''),
-      unit: currency ? readTail(currency, 0).unit : tail.unit,
+      text: written,
+      value,
+      unit: currency && readTail(currency, 0).unit,
       isSpelled: !digits,
+      before: text.slice(Math.max(0, index - CONTEXT_LENGTH), index),
+      after: text.slice(end, end + CONTEXT_LENGTH),
     }
+  })
+}
+
+/** Applies a scale to a token's value, and removes padding zeros. */
+export function scaleValue(value: string, scale?: number): string {
+  return scale && Number(value)
+    ? String(Math.round(Number(value) * scale))
+    : value.replace(/(?:\.0+)+$/, '').replace(/^0{1,3}(?=\d+$)/, '')
+}
+
+export function findNumbers(rawText: string, language: string): FoundNumber[] {
+  return scanNumbers(rawText, language).map(({ text, value, unit, isSpelled, after }) => {
+    const tail = readTail(after, 0)
+    return { text: text + tail.text, value: scaleValue(value, tail.scale), unit: unit ?? tail.unit, isSpelled }
   })
 }
 

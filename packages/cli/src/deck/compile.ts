@@ -113,7 +113,10 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     downloads: Object.fromEntries(downloads.published),
     slidevRoots: [...lookups.customSlides.roots],
     citedArticle: sources.citedArticle,
-    outline: 'passages' in deck ? { passages: deck.passages, diagrams: drawn } : undefined,
+    outline:
+      'passages' in deck
+        ? { passages: deck.passages, diagrams: drawn, articleLanguage: deck.articleLanguage }
+        : undefined,
     slideList: check ? listSlides(deck) : undefined,
     omitted: check ? listOmitted(deck, sources) : undefined,
     text: check ? deck.text : undefined,

@@ -16,6 +16,8 @@ export interface OutlineContent {
   passages: OutlinePassage[]
   /** Including those of hidden slides. */
   diagrams: ArticleDiagrams
+  /** Set if the outline is a translation. */
+  articleLanguage?: string
 }
 
 export interface CompiledSource extends ArticleSource {

@@ -6,7 +6,7 @@ import type { PagePassage } from './passages.ts'
 import { listPrintedSteps } from '#client/pictures'
 import { escapeHtml } from '../site/meta-tags.ts'
 import { getPosingStep, listShownSteps } from './page-picture.ts'
-import { getPagePassages, renderChoices } from './passages.ts'
+import { getPagePassages, renderChoices, renderLanguage } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 import { findPictureAfterQuestion, posesQuestion, splitAtQuestion } from './split-at-question.ts'
 
@@ -15,7 +15,7 @@ export const PAPER_SIZES = { a4: { width: 210, height: 297 }, letter: { width: 2
 export type PaperSize = keyof typeof PAPER_SIZES
 
 interface NumberedQuestion {
-  id: string
+  passage: ReadingPassage
   number: number
   question: string
   answerHtml: string
@@ -45,10 +45,10 @@ function collectQuestions(passages: readonly ReadingPassage[], pictures: PageCon
   return passages
     .flatMap(passage => {
       const lab = splitTerminalQuestion(passage)
-      if (lab) return [{ id: passage.id, question: passage.title, answerHtml: lab.answer }]
+      if (lab) return [{ passage, question: passage.title, answerHtml: lab.answer }]
       const sceneAnswer = pictures.get(passage.id)?.scene?.answer
       const answerHtml = passage.answerHtml || (sceneAnswer ? `<p>${escapeHtml(sceneAnswer)}</p>` : '')
-      return answerHtml ? [{ id: passage.id, question: passage.question ?? passage.title, answerHtml }] : []
+      return answerHtml ? [{ passage, question: passage.question ?? passage.title, answerHtml }] : []
     })
     .map((asked, index) => ({ ...asked, number: index + 1 }))
 }
@@ -118,53 +118,48 @@ function askBeforePicture(
   return above + renderAnswerSpace(passage, asked, translate, first) + below
 }
 
-function renderPassage(
-  passage: PagePassage,
-  asked: NumberedQuestion | undefined,
-  { pictures, translate }: Pick<PageContext, 'pictures' | 'translate'>,
-): string {
+function renderPassage(passage: PagePassage, asked: NumberedQuestion | undefined, context: PageContext): string {
+  const { pictures, translate } = context
   const { id, kind, level, titleHtml, isUntitled, question } = passage
   const heading = isUntitled
     ? `<span id="${escapeHtml(id)}"></span>`
     : `<h${level} id="${escapeHtml(id)}" class="${kind}">${titleHtml}</h${level}>`
   if (kind === 'name') return heading
 
+  const lang = renderLanguage(passage, context)
   const picture = findPictureAfterQuestion(passage, pictures)
   if (picture)
-    return `<section class="${kind}-passage">${heading}${askBeforePicture(passage, picture, asked, { pictures, translate })}</section>`
+    return `<section class="${kind}-passage"${lang}>${heading}${askBeforePicture(passage, picture, asked, context)}</section>`
 
   const commands = splitTerminalQuestion(passage)?.typed
   const { above, below } = commands ? { above: commands, below: '' } : splitAtQuestion(passage, pictures, renderPicture)
   const answerSpace = renderAnswerSpace(passage, asked, translate)
   if (answerSpace === '' || question)
-    return `<section class="${kind}-passage">${heading}${above}${answerSpace}${below}</section>`
+    return `<section class="${kind}-passage"${lang}>${heading}${above}${answerSpace}${below}</section>`
 
   // The heading asks. It stays on the page of the lines, which repeat it if text comes between them.
   const isApart = !commands && above !== '' && passage.choices.length === 0
   const lines = isApart ? renderAnswerSpace({ ...passage, question: passage.title }, asked, translate) : answerSpace
-  return `<section class="${kind}-passage asking">${heading}${above}${lines}${below}</section>`
+  return `<section class="${kind}-passage asking"${lang}>${heading}${above}${lines}${below}</section>`
 }
 
 /** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */
-export function renderHandout(
-  reading: ReadingView,
-  { translate, pictures, cover, brandingCss: look = '', glossary = [] }: PageContext,
-  paper: PaperSize,
-): string {
+export function renderHandout(reading: ReadingView, context: PageContext, paper: PaperSize): string {
+  const { translate, pictures, cover, brandingCss: look = '', glossary = [] } = context
   const { title, meta, language } = reading
   const passages = getPagePassages(reading)
   const formatMessage = (key: string) => escapeHtml(translate({ key: `reading.${key}` }))
   const asked = collectQuestions(passages, pictures)
   const body = passages
     .map(passage => {
-      const question = asked.find(({ id }) => id === passage.id)
-      return renderPassage(passage, question, { pictures, translate })
+      const question = asked.find(entry => entry.passage === passage)
+      return renderPassage(passage, question, context)
     })
     .join('\n')
   const answers = asked
     .map(
-      ({ number, question, answerHtml }) =>
-        `<li id="answer-${number}"><p class="question">${escapeHtml(question)}</p>${answerHtml}</li>`,
+      ({ passage, number, question, answerHtml }) =>
+        `<li id="answer-${number}"${renderLanguage(passage, context)}><p class="question">${escapeHtml(question)}</p>${answerHtml}</li>`,
     )
     .join('')
   const words = glossary.map(([word, meaning]) => `<p><b>${escapeHtml(word)}</b> ${escapeHtml(meaning)}</p>`).join('')

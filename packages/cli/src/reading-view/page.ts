@@ -9,7 +9,7 @@ import { renderInlineCode } from '#client/text'
 import { escapeHtml, renderMetaTags } from '../site/meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
 import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
-import { getPagePassages, groupByChapter, renderChoices } from './passages.ts'
+import { getPagePassages, groupByChapter, renderChoices, renderLanguage } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
 import { renderFirstStep, renderPicture } from './render-picture.ts'
 import { getExerciseUrl, renderSidebar } from './render-sidebar.ts'
@@ -30,6 +30,8 @@ export interface OfferedExercise {
 /** Everything a page needs besides the article. */
 export interface PageContext {
   translate: Translate
+  /** The language of an outline's passages, if it isn't the article's. */
+  outlineLanguage?: string
   /** SVG shown above the title. */
   cover?: string
   /** Starts in dark mode, whatever the system's setting. */
@@ -182,7 +184,7 @@ function renderChapters(passages: readonly PagePassage[], language: string, cont
       const articles = chapterPassages
         .map(
           item =>
-            `<article class="${getPassageClass(item)}"${item.kind === 'name' ? '' : ` data-section="${escapeHtml(item.id)}"`}>` +
+            `<article class="${getPassageClass(item)}"${renderLanguage(item, context)}${item.kind === 'name' ? '' : ` data-section="${escapeHtml(item.id)}"`}>` +
             `${renderPassage(item, context, language)}</article>`,
         )
         .join('\n')

@@ -2,7 +2,7 @@ import type { ReadingPassage, ReadingView } from '#compiler'
 import type { PagePicture } from './page-picture.ts'
 import type { OfferedExercise, PageContext } from './page.ts'
 import { PICTURE_POSITION, QUESTION_POSITION } from '#compiler'
-import { escapeHtml } from '../site/meta-tags.ts'
+import { escapeHtml, isRightToLeft } from '../site/meta-tags.ts'
 
 const RE_BEFORE_QUESTION = new RegExp(`(?=${QUESTION_POSITION})|$`)
 
@@ -33,6 +33,12 @@ export function getPagePassages({ passages, title }: ReadingView): PagePassage[]
     .map((passage, index) =>
       index === 0 && passage.kind !== 'chapter' && passage.title === title ? { ...passage, isUntitled: true } : passage,
     )
+}
+
+/** Returns the attributes of a passage whose language isn't the page's. */
+export function renderLanguage({ isFromOutline }: ReadingPassage, { outlineLanguage }: PageContext): string {
+  if (!isFromOutline || !outlineLanguage) return ''
+  return ` lang="${escapeHtml(outlineLanguage)}" dir="${isRightToLeft(outlineLanguage) ? 'rtl' : 'ltr'}"`
 }
 
 /** Starts a group at each chapter heading. Passages before the first one form a group too. */

@@ -58,7 +58,7 @@ async function loadDeckFigures(
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
 export async function prepareDeckReading(
-  { entry, language, citedArticle, outline, lesson, ...located }: ReadableDeck,
+  { entry, language: deckLanguage, citedArticle, outline, lesson, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
   const { article, path, config, hiddenParts }: CompiledSource =
@@ -66,6 +66,7 @@ export async function prepareDeckReading(
     (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
   const { source: saved, embedded } = await readSource(path, article)
   const source = hiddenParts?.source ?? saved
+  const language = outline?.articleLanguage ?? deckLanguage
   const page = join(dirname(entry), 'index.html')
   const { find, files, drawings } = createImageLookup(path, page, embedded)
   const extended = await loadBaseArticle(source, { article, config }, language)
@@ -118,6 +119,7 @@ export async function prepareDeckReading(
     visibleSlides,
     context: {
       ...prepared.context,
+      outlineLanguage: language === deckLanguage ? undefined : deckLanguage,
       brandingCss: branding.style + titleFont.style,
       printColourCss: generatePrintColourCss(look),
     },

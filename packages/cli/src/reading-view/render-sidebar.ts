@@ -1,7 +1,7 @@
 import type { PageContext } from './page.ts'
 import type { PagePassage } from './passages.ts'
 import { escapeHtml } from '../site/meta-tags.ts'
-import { groupByChapter, listFirstOffers } from './passages.ts'
+import { groupByChapter, listFirstOffers, renderLanguage } from './passages.ts'
 
 export function getExerciseUrl(id: string, { links }: PageContext): string {
   return `${links.cluster}#task/${encodeURIComponent(id)}`
@@ -35,7 +35,10 @@ export function renderSidebar(
       const { id, kind, level, title } = passage
       // The heading of an exercise would repeat the link to it.
       const isListed = (kind === 'name' || level === 3) && !offers.get(id)?.some(offer => offer.title === title)
-      return [...(isListed ? [`<li>${renderLink(`#${id}`, title)}</li>`] : []), ...renderExercises(passage)]
+      return [
+        ...(isListed ? [`<li${renderLanguage(passage, context)}>${renderLink(`#${id}`, title)}</li>`] : []),
+        ...renderExercises(passage),
+      ]
     })
     if (head.kind !== 'chapter' && unit < 0 && items.length === 0) return ''
     const below = items.length > 0 ? `<ul>${items.join('')}</ul>` : ''

@@ -28,10 +28,10 @@ const QUIZ = '## Publicquiz?\n<!-- from: "Publicafter" -->\n\n- [ ] Newts\n- [x]
 const PRIVATE_BLOCKS = [BLOCKS.drawing, '![X](X.svg)', BLOCKS.quiz, '- [x] X\n- [ ] no'].map(block => fill(block, 'ZQ'))
 
 /** Builds an outline with `slides` between a public picture and a public quiz. */
-async function publish(slides: string, article = createArticle('Text.')) {
+async function publish(slides: string, article = createArticle('Text.'), settings = '') {
   const folder = await mkdtemp(join(tmpdir(), 'podium-outline-'))
   onTestFinished(() => rm(folder, { recursive: true }))
-  const outline = ['---\nsource: ponds.md\n---', PICTURE, slides, QUIZ].join('\n\n')
+  const outline = [`---\nsource: ponds.md\n${settings}---`, PICTURE, slides, QUIZ].join('\n\n')
   for (const [name, text] of Object.entries({ ...FILES, 'ponds.md': article, 'ponds.outline.md': outline }))
     await writeFile(join(folder, name), text)
 
@@ -60,6 +60,19 @@ async function expectPrivate(slides: string, article?: string): Promise<void> {
   for (const text of [outputs.page, outputs.handout, outputs.search])
     expect.soft(text, slides).toMatch(/Publicpicture.*Publicquiz/s)
 }
+
+it.each([
+  ['es', ['en', 'es', 'es']],
+  ['en', ['en']],
+])('marks the text of an outline in %s only if the article has another language', async (language, expected) => {
+  const article = createArticle('This is the pond that we dug for you.')
+  const { page, handout } = await publish('', article, `lang: ${language}\n`)
+
+  for (const html of [page, handout]) {
+    const marked = html.matchAll(/<(?:html|article|section)[^>]* lang="(\w+)"/g)
+    expect(Array.from(marked, match => match[1])).toEqual(expected)
+  }
+})
 
 it('shows a drawing and a quiz after their passages, with links to their slides', async () => {
   const { page, handout, search } = await publish('')

@@ -16,9 +16,10 @@ const t = useMessages('reader.article')
 const { clicks, clicksContext, clicksTotal, currentSlideNo, currentSlideRoute, isPlaying, isPrintMode } = useNav()
 /** URL of the reading view. */
 const readingViewUrl: string | undefined = import.meta.env.VITE_PODIUM_READ
+const frontmatter = computed(() => (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter ?? {})
 /** A slide of an outline leads to the first passage that it cites. */
 const anchor = computed(() => {
-  const { cites, routeAlias } = (currentSlideRoute.value.meta.slide as SlideInfo | undefined)?.frontmatter ?? {}
+  const { cites, routeAlias } = frontmatter.value
   return (cites as string[] | undefined)?.[0] ?? currentSectionId.value ?? routeAlias ?? ''
 })
 const text = computed(() => articleTexts.get(currentSlideNo.value))
@@ -92,7 +93,7 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
         </p>
         <!-- This HTML comes from the compiler, which escapes the article's own tags. -->
         <!-- eslint-disable-next-line vue/no-v-html -->
-        <div v-else v-html="text ?? ''" />
+        <div v-else :lang="frontmatter.articleLang" :dir="frontmatter.articleLang && 'auto'" v-html="text ?? ''" />
         <p v-if="readingViewUrl">
           <a :href="`${readingViewUrl}#${anchor}`">{{ t('read-from-here') }}</a>
         </p>

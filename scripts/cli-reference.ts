@@ -171,8 +171,8 @@ export function renderDiagnosticsReference(): string {
       rows.filter(([, meaning]) => !meaning.startsWith(prefix)),
     ),
     '## Outlines only',
-    'See [Outlines](../guide/outlines.md). `source-not-found` is an error. `author-addition`, `figure-unused` and ' +
-      '`passage-not-covered` are notices.',
+    'See [Outlines](../guide/outlines.md). `source-not-found` is an error. `author-addition`, `figure-unused`, ' +
+      '`labels-not-checked`, `number-in-drawing`, `passage-not-covered` and `translation-not-checked` are notices.',
     formatTable(['Code', 'Meaning'], outlineRows),
   ]
   return `${blocks.join('\n\n')}\n`

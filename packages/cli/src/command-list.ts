@@ -28,10 +28,14 @@ function suggestCommand(name: string): string {
   return closest ? `Did you mean "${closest}"?` : 'Run "podium --help" to list the commands'
 }
 
+export function isCommand(nameOrAlias: string): boolean {
+  return Object.hasOwn(COMMANDS, nameOrAlias) || COMMAND_ALIASES.has(nameOrAlias)
+}
+
 /** @throws UserError if no command has this name or alias */
 export async function loadCommand(nameOrAlias: string): Promise<Command> {
   const name = COMMAND_ALIASES.get(nameOrAlias) ?? nameOrAlias
-  if (!Object.hasOwn(COMMANDS, name)) throw new UserError(`unknown command "${name}". ${suggestCommand(name)}`)
+  if (!isCommand(name)) throw new UserError(`unknown command "${name}". ${suggestCommand(name)}`)
   return (await COMMANDS[name]!()).default
 }
 

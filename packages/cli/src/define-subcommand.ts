@@ -1,4 +1,4 @@
-import type { ArgsDef, ParsedArgs } from 'citty'
+import type { ArgDef, ArgsDef, ParsedArgs } from 'citty'
 import type { ParseArgsConfig } from 'node:util'
 import { existsSync } from 'node:fs'
 import process from 'node:process'
@@ -7,6 +7,13 @@ import { runCommand } from 'citty'
 import { closestMatch } from 'leven'
 import { UserError } from '#base/errors'
 import { quoteArgument } from './format-shell-command.ts'
+
+interface ArgOptions {
+  /** The next argument is this option's value, even if it starts with a dash. */
+  allowsDash?: boolean
+}
+
+type CommandArgs = Record<string, ArgDef & ArgOptions>
 
 /** Option names from earlier releases, which still work. */
 const OPTION_ALIASES = new Map([
@@ -47,6 +54,19 @@ function toParseArgsOptions(args: ArgsDef): NonNullable<ParseArgsConfig['options
         },
       ]),
   )
+}
+
+/** Rewrites `--name -x` as `--name=-x` for the options with `allowsDash`, so that no parser reads the value as a flag. */
+export function inlineDashValues(argv: string[], args: CommandArgs): string[] {
+  const dashArgs = Object.fromEntries(Object.entries(args).filter(([, { allowsDash }]) => allowsDash))
+  const { tokens } = parseArgs({ args: argv, options: toParseArgsOptions(dashArgs), strict: false, tokens: true })
+
+  const inlined = [...argv]
+  for (const token of tokens.toReversed()) {
+    if (token.kind === 'option' && token.inlineValue === false)
+      inlined.splice(token.index, 2, `--${token.name}=${token.value}`)
+  }
+  return inlined
 }
 
 function getOptionValues(argv: string[], args: ArgsDef, option: string): string[] {
@@ -107,12 +127,12 @@ export interface Command {
   /** Paragraphs for the help. Inline code is the only Markdown allowed. */
   notes: readonly string[]
   examples: readonly Example[]
-  args: ArgsDef
+  args: CommandArgs
   maxPositionals: number
   execute: (argv: string[]) => Promise<void>
 }
 
-interface CommandDefinition<T extends ArgsDef> extends Pick<Command, 'name' | 'description' | 'examples'> {
+interface CommandDefinition<T extends CommandArgs> extends Pick<Command, 'name' | 'description' | 'examples'> {
   notes?: readonly string[]
   args: T
   /** Defaults to the number of positional arguments in `args`. */
@@ -121,14 +141,14 @@ interface CommandDefinition<T extends ArgsDef> extends Pick<Command, 'name' | 'd
   run: (args: ParsedArgs<T>, getValues: (option: keyof T & string) => string[]) => Promise<void>
 }
 
-export function defineSubcommand<const T extends ArgsDef>({ run, ...definition }: CommandDefinition<T>): Command {
+export function defineSubcommand<const T extends CommandArgs>({ run, ...definition }: CommandDefinition<T>): Command {
   const { args } = definition
   const command: Command = {
     notes: [],
     maxPositionals: Object.values(args).filter(({ type }) => type === 'positional').length,
     ...definition,
     async execute(argv) {
-      const rawArgs = normalizeArgs(argv)
+      const rawArgs = normalizeArgs(inlineDashValues(argv, args))
       assertNoNpmOptions(args)
       validateArgs(rawArgs, command)
       const getValues = (option: string) => getOptionValues(rawArgs, args, option)

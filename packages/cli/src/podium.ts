@@ -1,6 +1,7 @@
 import process from 'node:process'
 import { UserError } from '#base/errors'
-import { loadAllCommands, loadCommand } from './command-list.ts'
+import { isCommand, loadAllCommands, loadCommand } from './command-list.ts'
+import { inlineDashValues } from './define-subcommand.ts'
 import { formatCommandHelp, formatMainHelp } from './help.ts'
 import { formatError } from './log/format-error.ts'
 import { runAndReport } from './log/run-command.ts'
@@ -24,6 +25,12 @@ function extractGlobalFlags(argv: string[]) {
   return { ...flags, args: [...args, ...argv.slice(end)] }
 }
 
+/** Only the command knows whether `-h` is a flag, or the value of the option before it. */
+async function inlineCommandValues(argv: string[]): Promise<string[]> {
+  const [name = ''] = extractGlobalFlags(argv).args
+  return isCommand(name) ? inlineDashValues(argv, (await loadCommand(name)).args) : argv
+}
+
 async function printHelp(name: string | undefined): Promise<void> {
   const isMain = name === undefined || name === 'help'
   console.log(isMain ? formatMainHelp(await loadAllCommands()) : formatCommandHelp(await loadCommand(name)))
@@ -36,9 +43,12 @@ process.on('uncaughtException', error => {
 })
 
 await runAndReport(async () => {
-  const { debug, quiet, help, version, args } = extractGlobalFlags(process.argv.slice(2))
+  const argv = process.argv.slice(2)
+  // Set first, because the command may fail to load.
+  if (extractGlobalFlags(argv).debug) process.env.PODIUM_DEBUG = '1'
+
+  const { quiet, help, version, args } = extractGlobalFlags(await inlineCommandValues(argv))
   const [name, ...rest] = args
-  if (debug) process.env.PODIUM_DEBUG = '1'
   if (quiet) process.env.PODIUM_QUIET = '1'
   if (name?.startsWith('-')) throw new UserError(`unknown option "${name}". Usage: podium <command> [options]`)
   if (version) return console.log(readPackageJson().version)

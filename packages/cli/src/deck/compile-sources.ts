@@ -20,6 +20,8 @@ import { createDownloadLookup } from './download-lookup.ts'
 import { renderArticleDiagrams } from './render-diagrams.ts'
 
 export interface CompiledSources {
+  /** The path that the deck was compiled for. */
+  entry: string
   sources: DeckSources
   lookups: DeckLookups
   deck: Deck | OutlineDeck
@@ -77,7 +79,17 @@ export async function compileSources(
   for (const url of deck.links) {
     if (!options.findLink?.(url)) downloads.find(url, true)
   }
-  return { sources, lookups, deck, drawn, resolved, downloads }
+  return { entry: output, sources, lookups, deck, drawn, resolved, downloads }
+}
+
+/** The files to write beside a deck, by path. */
+export function collectAssets({ lookups, deck, drawn, downloads }: CompiledSources): Map<string, Uint8Array> {
+  return new Map([
+    ...lookups.listAssets(deck.text),
+    ...lookups.listDrawings(deck.text),
+    ...drawn.files,
+    ...downloads.files,
+  ])
 }
 
 /** Lists the problems of a deck's scenes and diagrams. */

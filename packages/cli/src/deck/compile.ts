@@ -14,7 +14,7 @@ import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { findCommittedDeck } from './committed-deck.ts'
 import { compareTranslations } from './compare-translations.ts'
-import { compileSources, listRenderProblems } from './compile-sources.ts'
+import { collectAssets, compileSources, listRenderProblems } from './compile-sources.ts'
 import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
 import { drawEditedFences } from './draw-edited-fences.ts'
@@ -60,12 +60,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const { sources, lookups, deck, drawn, resolved, downloads } = compiled
 
   const dependencies = [...lookups.listDependencies(), ...downloads.dependencies]
-  const assets = new Map([
-    ...lookups.listAssets(deck.text),
-    ...lookups.listDrawings(deck.text),
-    ...drawn.files,
-    ...downloads.files,
-  ])
+  const assets = collectAssets(compiled)
   const { stubs, warnings: stubWarnings } = createRootStubs(lookups.customSlides.roots, dirname(output))
   const files = { path: output, assets, stubs, inputs: [path, ...dependencies] }
   const { text, editedText, problems: editProblems } = await saveDeck(compiled, files, options)

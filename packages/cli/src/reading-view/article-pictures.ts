@@ -11,7 +11,7 @@ export interface ArticleSvgs {
   drawings?: ReadonlyMap<string, string>
 }
 
-function renderDrawingSteps(svg: string, captions?: readonly string[], altText?: string): PageStep[] {
+export function renderDrawingSteps(svg: string, captions?: readonly string[], altText?: string): PageStep[] {
   const label = escapeHtml(altText ?? '')
   const head = ` xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${label}"><title>${label}</title>`
   const labelled = altText === undefined ? svg : svg.replace('>', () => head)

@@ -12,7 +12,7 @@ const TEXT_CSS =
   ':is(.view-still,.picture-step,.street-picture){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
 
 /** Styles a file that is shown as an image, without JavaScript. Nested CSS has `&`, which XML allows only in CDATA. */
-async function createStyleTag(svg: string): Promise<string> {
+export async function createStyleTag(svg: string): Promise<string> {
   const readStyles = (name: string) => readFile(join(projectRoot, `packages/client/src/styles/${name}.css`), 'utf8')
   const sheet = RE_STYLE_SHEET.exec(svg)?.[1]
   const css = sheet

@@ -46,6 +46,10 @@ export interface PrintViewOptions extends PrintSourceOptions {
   address?: string
   /** Leaves videos and image files in place of their stills. */
   keepsVideos?: boolean
+  /** Blocks every request, except to the deck's own server. */
+  isOffline?: boolean
+  /** Called when the system has no font for some text. Defaults to printing the warning. */
+  onMissingFont?: (warning: string) => void
   /** Called when the output lacks content. Defaults to printing the warning. */
   onWarning?: (warning: string) => void
   /** Called after each page by the formats that capture pages one by one. */
@@ -113,6 +117,12 @@ function reloadAfterNetworkChange(page: Page): void {
   })
 }
 
+async function blockOtherHosts(page: Page, url: string): Promise<void> {
+  const isOtherHost = ({ host }: URL) => host !== new URL(url).host
+  await page.context().route(isOtherHost, route => route.abort())
+  await page.context().routeWebSocket(isOtherHost, socket => socket.close())
+}
+
 /** Returns the URL's `print` parameter. Slidev treats every value but `clicks` alike. */
 function getPrintMode({ withClicks, noSteps }: PrintViewOptions): string {
   if (withClicks) return 'clicks'
@@ -120,7 +130,11 @@ function getPrintMode({ withClicks, noSteps }: PrintViewOptions): string {
 }
 
 /** @returns the page's uncaught errors, a list that keeps growing */
-async function loadPrintView(page: Page, source: PrintSource, mode: string): Promise<string[]> {
+async function loadPrintView(page: Page, source: PrintSource, options: PrintViewOptions): Promise<string[]> {
+  const { isOffline, onMissingFont = logWarning } = options
+  const url = source.url(`print=${getPrintMode(options)}`)
+  if (isOffline) await blockOtherHosts(page, url)
+
   const failures: string[] = []
   page.on('pageerror', error => failures.push(error.message))
   page.setDefaultTimeout(0)
@@ -128,13 +142,13 @@ async function loadPrintView(page: Page, source: PrintSource, mode: string): Pro
   // Once the slides are there, this would compute their styles again.
   await page.emulateMedia({ media: 'screen' })
   await withIdleTimeout(page, async () => {
-    await gotoWithRetry(page, source.url(`print=${mode}`))
+    await gotoWithRetry(page, url)
     await source.waitUntilRendered(page)
   })
   const broken = formatSlideErrors(await findBrokenSlideNumbers(page), source.sources, source.errors)
   if (broken) throw new UserError(broken)
   const font = await page.evaluate(findMissingFont)
-  if (font) logWarning(formatMissingFontWarning(font))
+  if (font) onMissingFont(formatMissingFontWarning(font))
   return failures
 }
 
@@ -155,7 +169,7 @@ function openPrintView<T>(
       if (done === '0') onRendering?.()
       else onStatus?.(`${done} of ${source.slides} slides rendered`)
     })
-    const failures = await loadPrintView(page, source, getPrintMode(options))
+    const failures = await loadPrintView(page, source, options)
 
     if (!keepsVideos) {
       await replaceVideosWithStills(page)

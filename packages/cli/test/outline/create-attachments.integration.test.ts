@@ -1,0 +1,97 @@
+import type { Attachment } from '../../src/outline/attachments/create-attachments.ts'
+import { Buffer } from 'node:buffer'
+import { readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { join } from 'node:path'
+import { createCanvas, loadImage } from '@napi-rs/canvas'
+import { imageSize } from 'image-size'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { loadCitedArticle } from '../../src/deck/cited-article.ts'
+import { compileSources } from '../../src/deck/compile-sources.ts'
+import { loadDeckSources } from '../../src/deck/load-deck-sources.ts'
+import { createAttachments } from '../../src/outline/attachments/create-attachments.ts'
+import { startLocalServer } from '../../src/server/local-server.ts'
+import { createProject, readProject } from '../run-podium.ts'
+
+const RED = 0xff0000ff
+const BLUE = 0x0000ffff
+const WHITE = 0xffffffff
+
+/** The right half is transparent. */
+function createSvg(fill: string, width = 400): string {
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="200"><rect width="50%" height="200" fill="${fill}"/></svg>`
+}
+
+function locate(folder: string, name: string) {
+  return { article: name, path: join(folder, name) }
+}
+
+async function listColours({ data }: Attachment): Promise<number[]> {
+  const image = await loadImage(Buffer.from(data))
+  const context = createCanvas(image.width, image.height).getContext('2d')
+  context.drawImage(image, 0, 0)
+
+  const pixels = Buffer.from(context.getImageData(0, 0, image.width, image.height).data)
+  return [...new Set(Array.from({ length: pixels.length / 4 }, (_, index) => pixels.readUInt32BE(index * 4)))]
+}
+
+describe('createAttachments', () => {
+  it('has the public pixels of each image, once', async () => {
+    const paths = ['wide.svg', './wide.svg', 'broken.png', 'red.svg#xywh=percent:60,0,40,100', 'a.drawing.svg']
+    const images = paths.map(path => `![Chart](${path})`).join('\n\n')
+    const folder = createProject({
+      'post.md': `# Post\n\n${images}\n\n## Secret\n\n<!-- slide: this, hide -->\n\n![](red.svg)\n`,
+      'wide.svg': createSvg('blue', 3200),
+      'red.svg': createSvg('red'),
+      'a.drawing.svg': '<svg viewBox="0 0 868 330"><text x="99" y="99">Cache</text></svg>',
+    })
+    const png = await createCanvas(300, 300).encode('png')
+    writeFileSync(join(folder, 'broken.png'), png.fill(7, 24, 29))
+
+    const { attachments, omitted } = await createAttachments(await loadCitedArticle(locate(folder, 'post.md')))
+
+    expect(attachments.map(({ name }) => name)).toEqual(['figure-1.png', 'figure-2.png', 'figure-3.png'])
+    expect(attachments[2]!.description).toBe("the article's image a.drawing.svg")
+    expect(omitted).toEqual(["broken.png (can't be decoded)"])
+    expect(imageSize(attachments[0]!.data)).toMatchObject({ width: 1600, height: 100 })
+    expect(await listColours(attachments[0]!)).toEqual([BLUE, WHITE])
+    expect(await listColours(attachments[1]!)).toEqual([WHITE])
+  })
+
+  it('makes room for the selected slides, and renders them from memory without a network', async () => {
+    const names = Array.from({ length: 21 }, (_, index) => `${index + 1}.svg`)
+    const folder = createProject({
+      ...Object.fromEntries(names.map(name => [name, createSvg('blue')])),
+      'red.svg': createSvg('red'),
+      'post.md': `# Post\n\n${names.map(name => `![Chart](${name})`).join('\n\n')}\n`,
+      'post.outline.md': '---\nsource: post.md\n---\n\n## A\n\n![](red.svg)\n\n## B\n\n![](1.svg)\n\n## C\n\nREMOTE\n',
+    })
+    const parent = createProject()
+    const outDir = join(parent, 'deck')
+    const sources = await loadDeckSources(locate(folder, 'post.outline.md'))
+    const compiled = await compileSources(sources, join(outDir, 'slides.md'), { outDir, check: true })
+    rmSync(sources.path)
+    const files = readProject(folder)
+
+    const onRequest = vi.fn()
+    const server = createServer((_, response) => response.end()).on('request', onRequest)
+    const { url, close } = await startLocalServer(server, { base: '/' })
+    onTestFinished(close)
+    compiled.deck.text = compiled.deck.text.replaceAll('REMOTE', `![](${url}a.png)`)
+
+    const numbers = new Map([0, 2, 3].map(index => [index, index + 5]))
+    const { attachments, omitted } = await createAttachments(sources.cited!, { compiled, numbers })
+
+    expect(attachments).toHaveLength(20)
+    expect(attachments[19]).toMatchObject({ name: 'slides-1.png', description: 'slides 5, 7 and 8' })
+    expect(omitted).toEqual(['20.svg (more than 20 images)', '21.svg (more than 20 images)'])
+
+    const colours = await listColours(attachments[19]!)
+    expect(colours).toContain(BLUE)
+    expect(colours).not.toContain(RED)
+
+    expect(onRequest).not.toHaveBeenCalled()
+    expect(readProject(folder)).toEqual(files)
+    expect(readdirSync(parent)).toEqual([])
+  })
+})

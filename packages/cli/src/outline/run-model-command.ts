@@ -1,8 +1,10 @@
 import type { ChildProcess } from 'node:child_process'
+import type { Attachment } from './attachments/create-attachments.ts'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { delimiter, resolve } from 'node:path'
+import { delimiter, join, resolve } from 'node:path'
 import process from 'node:process'
 import { setTimeout as delay } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
@@ -11,12 +13,16 @@ import { MAX_ARTICLE_BYTES } from '#compiler/inputs'
 import { clearStatusLine } from '../log/log.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
 import { stopOnSignal } from '../signals.ts'
+import { appendAttachments } from './append-attachments.ts'
+import { escapeImagePaths } from './escape-image-paths.ts'
 import { resolveCommand } from './resolve-command.ts'
 
 export interface ModelCommand {
   command: string
   /** In seconds, for each call. */
   timeout: number
+  /** Appended to the command for each image, with `{}` as its path. Without it, no image is sent. */
+  attach?: string
 }
 
 export interface CommandResult {
@@ -33,6 +39,14 @@ const MAX_STDERR_LENGTH = 10_000
 const MAX_QUOTED_LENGTH = 300
 /** Of POSIX shells and of cmd.exe. */
 const NOT_FOUND_CODES = [127, 9009]
+/** Braille patterns, and the circles and blocks of other spinners and of progress bars. */
+const RE_SPINNER_FRAME = /[\u2800-\u28FF\u25D0-\u25D3\u25F0-\u25F7\u2580-\u259F]/g
+/**
+ * Ollama wraps a line by erasing its last word and printing it again. That can't be undone, because it repeats a very
+ * long word without erasing it. Other programs erase after a colour code, or to clear a status line.
+ */
+// eslint-disable-next-line no-control-regex
+const RE_WORD_WRAP = /(?<!^|\x1B\[[\d;]*[mG])\x1B\[K\n/m
 
 function killProcessTree({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   if (pid === undefined) return
@@ -60,16 +74,23 @@ function describeExit({ exitCode, signalCode }: ChildProcess, output: string): s
     : undefined
 }
 
-function quoteEnd(text: string): string {
+/** Quotes the end of a command's output, to follow a sentence. Returns an empty string if it has no text. */
+export function quoteOutput(text: string): string {
   const line = stripVTControlCharacters(text)
+    .replace(RE_SPINNER_FRAME, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
   return line && `. It printed: ${line.length > MAX_QUOTED_LENGTH ? '…' : ''}${line.slice(-MAX_QUOTED_LENGTH)}`
 }
 
-async function runInFolder({ command, timeout }: ModelCommand, prompt: string, folder: string): Promise<CommandResult> {
+async function runInFolder(
+  { command, timeout }: ModelCommand,
+  commandLine: string,
+  prompt: string,
+  folder: string,
+): Promise<CommandResult> {
   // A process group of its own lets one signal reach all of its children.
-  const child = spawn(resolveCommand(command, process.cwd()), {
+  const child = spawn(commandLine, {
     shell: true,
     cwd: folder,
     env: createEnvironment(folder),
@@ -92,6 +113,9 @@ async function runInFolder({ command, timeout }: ModelCommand, prompt: string, f
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     if (stdout.length + chunk.length <= MAX_ARTICLE_BYTES) stdout += chunk
     else stop.abort('printed more than 1 MB, which is too long for an outline')
+
+    if (chunk.includes('\n') && RE_WORD_WRAP.test(stdout))
+      stop.abort('wraps its lines, which damages the answer. For Ollama, add --nowordwrap')
   })
   // A command that fails may never read the prompt.
   child.stdin.on('error', () => {}).end(prompt)
@@ -115,11 +139,30 @@ async function runInFolder({ command, timeout }: ModelCommand, prompt: string, f
   const output = stripVTControlCharacters(stdout)
   const problem = stop.signal.aborted ? String(stop.signal.reason) : describeExit(child, output)
   // Some commands print their errors to stdout.
-  const ending = quoteEnd(stderr) || (child.exitCode ? quoteEnd(output) : '')
+  const ending = quoteOutput(stderr) || (child.exitCode ? quoteOutput(output) : '')
   return { output, failure: problem && `${JSON.stringify(command)} ${problem}${ending}` }
 }
 
-/** Runs the user's command through the shell, in an empty folder, with a prompt as its standard input. */
-export function runModelCommand(command: ModelCommand, prompt: string): Promise<CommandResult> {
-  return withTemporaryFolder(tmpdir(), folder => runInFolder(command, prompt, folder))
+/** Runs the user's command through the shell, in a folder with only the attachments, with a prompt as its standard input. */
+export function runModelCommand(
+  command: ModelCommand,
+  prompt: string,
+  attachments: readonly Attachment[] = [],
+): Promise<CommandResult> {
+  return withTemporaryFolder(tmpdir(), async folder => {
+    const { text, restore } = escapeImagePaths(prompt)
+    let input = text
+    let commandLine = resolveCommand(command.command, process.cwd())
+
+    if (command.attach && attachments.length > 0) {
+      for (const { name, data } of attachments) await writeFile(join(folder, name), data)
+      const paths = attachments.map(({ name }) => join(folder, name))
+      commandLine = appendAttachments(commandLine, command.attach, paths)
+      // Ollama appends its arguments to the last line, where a slash would become the start of the first path.
+      if (!input.endsWith('\n')) input += '\n'
+    }
+
+    const { output, failure } = await runInFolder(command, commandLine, input, folder)
+    return { output: restore(output), failure }
+  })
 }

@@ -4,7 +4,6 @@ export { isLocalPath } from './src/model/local-path.ts'
 export { getPlayerSize, isMediaFile } from './src/model/media.ts'
 export { isRemoteUrl, normalizeRemoteUrl } from './src/model/remote-url.ts'
 export { toSubscript, toSuperscript } from './src/model/superscripts-and-subscripts.ts'
-export { findNodes } from './src/model/tree.ts'
 /** Small helpers that don't load the Markdown parser. */
 export type { DecodedText } from './src/parse/decode-text.ts'
 export { decodeIncludedText, decodeText } from './src/parse/decode-text.ts'

@@ -1,8 +1,9 @@
 /** An article can contain instructions, so a model's answer gets only what its prompt has shown. */
 import type { ImageLookup } from '#compiler'
-import type { Allowlist, Refusal } from '#compiler/outline'
+import type { Allowlist, Refusal, RefusalFinder } from '#compiler/outline'
 import type { LoadedArticle } from '../deck/cited-article.ts'
 import type { DeckLookups } from '../deck/create-lookups.ts'
+import type { OutlineTarget } from './outline-target.ts'
 import { ArticleError } from '#compiler'
 import { listOutlineRequests, readOutline } from '#compiler/outline'
 import extension from '#extension'
@@ -77,5 +78,12 @@ export async function listRefusals(
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
     return { refusals, error }
+  }
+}
+
+export function createRefusalFinder(target: Pick<OutlineTarget, 'article' | 'output' | 'allowlist'>): RefusalFinder {
+  return async text => {
+    const { refusals } = await listRefusals(text, target.output, target.article, target.allowlist)
+    return refusals[0]
   }
 }

@@ -1,96 +1,86 @@
-import type { Allowlist, Answer, OutlineDeck, OutlineSettings, Refusal, Removal } from '#compiler/outline'
-import type { LoadedArticle } from '../deck/cited-article.ts'
+import type { DiagnosticCode } from '#compiler'
+import type { Answer, Draft, FormattedDraft, Rejection, Removal, SlideNumbers } from '#compiler/outline'
 import type { Problem } from '../log/format-problems.ts'
-import { Buffer } from 'node:buffer'
-import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import type { CompiledDraft } from './compile-draft.ts'
+import type { OutlineTarget } from './outline-target.ts'
 import { ArticleError } from '#compiler'
-import { decodeArticle } from '#compiler/inputs'
-import { createAllowlist, readOutline, restrictAnswer } from '#compiler/outline'
-import { compileSources, listRenderProblems } from '../deck/compile-sources.ts'
-import { createLookups } from '../deck/create-lookups.ts'
-import { collectProblems } from '../deck/deck-problems.ts'
+import { findScaffolding, formatDraft, formatPublicDraft, mergeAnswer, numberSlides } from '#compiler/outline'
 import { toProblems } from '../log/format-error.ts'
-import { compareLocations } from '../log/format-problems.ts'
-import { listRefusals, restrictLookups } from './answer-lookups.ts'
+import { createRefusalFinder } from './answer-lookups.ts'
+import { compileDraft } from './compile-draft.ts'
 
-/** The outline to write. */
-export interface OutlineTarget {
-  article: LoadedArticle
-  /** Its path, as messages name it. */
-  output: string
-  settings: OutlineSettings
-}
-
-export interface CheckedAnswer extends Pick<Answer, 'remark'> {
-  /** The outline, without its removals. */
-  text: string
-  removals: Removal[]
-  /** Its own errors and warnings, not the article's. */
+export interface CheckedVersion extends FormattedDraft {
+  /** Its errors, its warnings, and the notices that a model can repair. */
   problems: Problem[]
   /** Undefined if it has an error. */
-  deck?: OutlineDeck
+  compiled?: CompiledDraft
 }
 
-export function countSlides({ text }: CheckedAnswer): number {
-  return text.match(/^## /gm)?.length ?? 0
+export interface CheckedDraft extends Pick<Answer, 'remark' | 'lacksEndMarker'> {
+  draft: Draft
+  /** The public version. A prompt may use nothing of the other, apart from the slides' numbers. */
+  shown: CheckedVersion
+  saved: CheckedVersion
+  numbers: SlideNumbers
+  removals: Removal[]
+  /** Its answer was a whole outline instead of edits. */
+  isWhole?: boolean
+  isRepair?: boolean
 }
 
-function rejectAnswer(output: string, { reason }: Refusal): never {
-  throw new ArticleError(output, 1, reason)
+const REPAIRABLE_NOTICES: readonly (DiagnosticCode | undefined)[] = ['number-in-drawing']
+const UNSAFE_MERGE =
+  'a slide changes how the rest of the outline is read. Close each code block, comment and tag, ' +
+  'and write links inline, without definitions or footnotes'
+
+export function countSlides({ draft }: CheckedDraft): number {
+  return draft.sections.filter(({ publicText }) => publicText.startsWith('## ')).length
 }
 
-/** Compiles in memory, as `podium check` does. */
-async function compileAnswer(
-  text: string,
-  { article, output }: OutlineTarget,
-  allowlist: Allowlist,
-): Promise<Pick<CheckedAnswer, 'deck' | 'problems'>> {
-  const { refusals, error } = await listRefusals(text, output, article, allowlist)
-  if (error) throw error
-  if (refusals[0]) rejectAnswer(output, refusals[0])
-
-  const outline = readOutline(text, output)!
-  const sources = {
-    article: output,
-    path: resolve(output),
-    source: outline.markdown,
-    sourceWarnings: [],
-    outline,
-    cited: article,
+async function checkVersion(
+  formatted: FormattedDraft,
+  target: OutlineTarget,
+  isRestricted: boolean,
+): Promise<CheckedVersion> {
+  try {
+    const compiled = await compileDraft(formatted.text, target, isRestricted ? target.allowlist : undefined)
+    const problems = [
+      ...compiled.problems.filter(({ severity, code }) => severity !== 'notice' || REPAIRABLE_NOTICES.includes(code)),
+      ...findScaffolding(formatted.text).map((found): Problem => ({ severity: 'warning', ...found })),
+    ]
+    return { ...formatted, compiled, problems }
+  } catch (error) {
+    if (!(error instanceof ArticleError)) throw error
+    return { ...formatted, problems: toProblems(error) }
   }
-  const options = { outDir: join(tmpdir(), 'podium-check'), check: true }
-  const entry = join(options.outDir, 'slides.md')
+}
 
-  // The outline inherits these two images from the article's front matter.
-  const { image, look } = article.cited.meta
-  const hasImage = (url: string) => url === image || url === look?.logo?.address || allowlist.hasImage(url)
-  const lookups = createLookups(sources, entry)
-  const finders = { ...lookups.finders, ...restrictLookups(lookups.finders.findImage, hasImage, () => {}) }
+/** A revision must have passed `verifyMerge`. */
+export async function checkDraft(draft: Draft, target: OutlineTarget): Promise<CheckedDraft> {
+  const shown = await checkVersion(formatPublicDraft(draft), target, true)
+  const saved = draft.author && shown.compiled ? await checkVersion(formatDraft(draft), target, false) : shown
 
-  const compiled = await compileSources(sources, entry, options, { ...lookups, finders })
-  const problems = collectProblems(sources, compiled.deck, listRenderProblems(compiled), options)
-  return {
-    deck: compiled.deck as OutlineDeck,
-    problems: problems.filter(({ severity, file }) => severity !== 'notice' && file === output).sort(compareLocations),
-  }
+  return { draft, shown, saved, numbers: numberSlides(draft, saved, saved.compiled?.deck), removals: [] }
 }
 
 /** Restricts an answer first, because the messages of its check go back to the model. */
-export async function checkAnswer(answer: Answer, target: OutlineTarget): Promise<CheckedAnswer> {
-  const { article, output, settings } = target
-  const allowlist = createAllowlist(article.cited)
-  const { text, removals } = await restrictAnswer(answer, settings, async candidate => {
-    const { refusals } = await listRefusals(candidate, output, article, allowlist)
-    return refusals[0]
+export async function checkAnswer(
+  answer: Answer,
+  previous: CheckedDraft | undefined,
+  target: OutlineTarget,
+): Promise<CheckedDraft | Rejection> {
+  const { original, fixedFields } = target
+  const merged = await mergeAnswer(previous?.draft ?? target.draft, answer, {
+    numbers: previous?.numbers,
+    fixedFields,
+    findRefusal: createRefusalFinder(target),
   })
+  if ('reasons' in merged) return merged
+  if (original && !original.verifyMerge(merged.draft)) return { reasons: [UNSAFE_MERGE] }
 
-  try {
-    // This is how later commands read the file.
-    const decoded = decodeArticle(Buffer.from(text), output, () => {})
-    return { text, removals, remark: answer.remark, ...(await compileAnswer(decoded, target, allowlist)) }
-  } catch (error) {
-    if (!(error instanceof ArticleError)) throw error
-    return { text, removals, problems: toProblems(error) }
-  }
+  const checked = await checkDraft(merged.draft, target)
+  const { shown, saved } = checked
+  if (original && !saved.compiled) return { reasons: [shown.compiled ? UNSAFE_MERGE : shown.problems[0]!.message] }
+
+  return { ...checked, ...merged, remark: answer.remark, lacksEndMarker: answer.lacksEndMarker }
 }

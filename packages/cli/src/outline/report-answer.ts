@@ -1,12 +1,23 @@
-import type { OutlineDeck, Removal } from '#compiler/outline'
-import type { CheckedAnswer, OutlineTarget } from './check-answer.ts'
-import { listAdditions } from '#compiler/outline'
+import type { DiagnosticCode } from '#compiler'
+import type { Removal } from '#compiler/outline'
+import type { CheckedDraft } from './check-answer.ts'
+import type { SavedOutline } from './outline-file.ts'
+import type { ModelCommand } from './run-model-command.ts'
+import { END_MARKER, getStatus, listAdditions, listChangedKeys, listRemarks, listSlides } from '#compiler/outline'
 import { quoteArgument } from '../format-shell-command.ts'
 import { formatCount, logSummary, logWarning } from '../log/log.ts'
 import { countSlides } from './check-answer.ts'
 
+interface ReportContext extends SavedOutline {
+  /** Of all rounds. */
+  answers: CheckedDraft[]
+  original?: CheckedDraft
+  output: string
+  command: ModelCommand
+}
+
 const MAX_EXCERPT_LENGTH = 80
-const RE_NOTE = /^<!--\s*note:(.*?)(?:-->|$)/
+const UNCHECKED_CODES: readonly DiagnosticCode[] = ['labels-not-checked', 'translation-not-checked']
 
 export function quoteExcerpt(text: string): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
@@ -21,69 +32,102 @@ function logList(heading: string, items: string[]): void {
   if (items.length > 0) logSummary(`\n${heading}:\n${items.map(item => `  ${item}`).join('\n')}`)
 }
 
-function describeAddition({ title, value }: { title: string; value?: string }): string {
-  return value ?? `all of ${quoteExcerpt(title)} (from: none)`
+function listNewAdditions({ saved }: CheckedDraft, earlier?: CheckedDraft): { line: number; message: string }[] {
+  const known = listAdditions(earlier?.saved.text ?? '')
+  return listAdditions(saved.text)
+    .filter(addition => !known.some(({ title, value }) => title === addition.title && value === addition.value))
+    .map(({ line, title, value }) => ({ line, message: value ?? `all of ${quoteExcerpt(title)} (from: none)` }))
 }
 
 /** A repair can silence a warning by declaring the fact, or by dropping its slide. */
-function reportRepairs(answer: CheckedAnswer, first: CheckedAnswer, output: string): void {
-  const original = listAdditions(first.text)
-  for (const addition of listAdditions(answer.text)) {
-    if (original.some(({ title, value }) => title === addition.title && value === addition.value)) continue
-    logWarning(`${output}:${addition.line}: a repair exempted ${describeAddition(addition)} from the check. Verify it`)
+function reportRepairs(answer: CheckedDraft, { answers, output }: ReportContext): void {
+  const first = answers[0]!
+  const declared = answers.flatMap((round, index) =>
+    round.isRepair ? listNewAdditions(round, answers[index - 1]) : [],
+  )
+  for (const { line, message } of listNewAdditions(answer, first)) {
+    if (declared.some(addition => addition.message === message))
+      logWarning(`${output}:${line}: a repair exempted ${message} from the check. Verify it`)
   }
 
   const dropped = countSlides(first) - countSlides(answer)
   if (dropped > 0) logWarning(`a repair dropped ${formatCount(dropped, 'slide')}`)
+  if (first.lacksEndMarker) logWarning(`the answer lacks the line ${END_MARKER}, so check that the talk is complete`)
 }
 
-function listRemarks({ text, remark }: CheckedAnswer, output: string): string[] {
-  const notes = text.split('\n').flatMap((line, index) => {
-    const note = RE_NOTE.exec(line)?.[1]
-    return note ? `${output}:${index + 1}: ${note.trim()}` : []
+function listUnchecked(answer: CheckedDraft, { original, output }: ReportContext): string[] {
+  const { notices, slides } = answer.saved.compiled!.deck
+  const unchecked: { line?: number; message: string }[] = [
+    ...listNewAdditions(answer, original),
+    ...notices.filter(({ code }) => UNCHECKED_CODES.includes(code)),
+    ...slides
+      .filter(({ config }) => config.scene !== undefined)
+      .map(({ source }) => ({ line: source.first, message: "an animation's input and outcome" })),
+  ]
+  return unchecked.map(({ line = 1, message }) => `${output}:${line}: ${message}`)
+}
+
+function listNewRemarks({ saved, shown, remark }: CheckedDraft, output: string): string[] {
+  const remarks = listRemarks(saved.text)
+    .filter(({ source }) => shown.text.includes(source))
+    .map(({ line, text }) => `${output}:${line}: ${text}`)
+  return remark ? [...remarks, `Left out, after the drawings: ${quoteExcerpt(remark)}`] : remarks
+}
+
+function listChangedFields({ draft: { author, fields } }: CheckedDraft): string[] {
+  const keys = author ? listChangedKeys(author.fields, fields) : []
+  return keys.map(key => `${key}: ${fields.get(key) ?? '(removed)'}`)
+}
+
+/** Lists each slide with its number, and the labels that have changed. */
+function listTitles({ draft, numbers, saved }: CheckedDraft): string[] {
+  const titles = listSlides(saved.compiled!.deck).map(({ title }) => title)
+
+  return draft.sections.flatMap((section, index) => {
+    const status = getStatus(section, draft)
+    const formatRow = (number: string, title = '') =>
+      `${number.padStart(2)}  ${draft.author ? status.padEnd(9) : ''}${title}`
+
+    const own = numbers.bySection[index]!
+    if (own.length > 0) return own.map(number => formatRow(String(number), titles[number - 1]))
+
+    const heading = (section.publicText || section.origin!.publicText).split('\n')[0]!
+    return status === 'kept' || !draft.author ? [] : formatRow('', heading.replace(/^## /, ''))
   })
-  return remark ? [...notes, `Left out, after the drawings: ${quoteExcerpt(remark)}`] : notes
 }
 
-/**
- * Prints what the author must know about the saved answer.
- * @param answer the saved one
- * @param deck its slides
- * @param answers of all rounds
- */
-export function reportAnswer(
-  answer: CheckedAnswer,
-  deck: OutlineDeck,
-  answers: CheckedAnswer[],
-  { output }: OutlineTarget,
-): void {
+function logNextSteps({ output, command }: ReportContext): void {
+  const path = quoteArgument(output)
+  const attach = command.attach ? ` --attach ${quoteArgument(command.attach)}` : ''
+  const revise = `npx podium outline ${path} --with ${quoteArgument(command.command)}${attach} --ask "Simplify slide 2"`
+
+  logSummary(`\nMeaning is not checked. To compare the slides with the article, run: npx podium check ${path} --review`)
+  logSummary(`To ask for a change, run: ${revise}`)
+  logSummary(`To export a PDF, run: npx podium export ${path}`)
+  logSummary(`To present, run: npx podium present ${path}`)
+}
+
+/** Prints what the author must know about the saved answer. */
+export function reportAnswer(answer: CheckedDraft, context: ReportContext): void {
+  const { answers, output, action, backup } = context
+  const { deck } = answer.saved.compiled!
+
   const removed = answer.removals.map(describeRemoval)
   const removedElsewhere = new Set(answers.flatMap(({ removals }) => removals.map(describeRemoval)))
   for (const message of removed) {
     removedElsewhere.delete(message)
     logWarning(message)
   }
-  for (const { line = 1, message } of answer.problems) logWarning(`${output}:${line}: ${message}`)
-  reportRepairs(answer, answers[0]!, output)
+  for (const { file = output, line = 1, message } of answer.saved.problems) logWarning(`${file}:${line}: ${message}`)
+  reportRepairs(answer, context)
 
-  const unchecked = [
-    ...listAdditions(answer.text).map(addition => ({ line: addition.line, message: describeAddition(addition) })),
-    ...deck.notices.filter(({ code }) => code === 'labels-not-checked'),
-    ...deck.slides
-      .filter(({ config }) => config.scene !== undefined)
-      .map(({ source }) => ({ line: source.first, message: "an animation's input and outcome" })),
-  ]
-
-  logSummary(`Created ${output}: ${formatCount(deck.slides.length, 'slide')}, ${formatCount(deck.minutes, 'minute')}`)
+  logSummary(`${action} ${output}: ${formatCount(deck.slides.length, 'slide')}, ${formatCount(deck.minutes, 'minute')}`)
+  if (backup) logSummary(`The previous version is in ${backup}`)
   logList('In other rounds', [...removedElsewhere])
-  logList(
-    "Added to the article's facts",
-    unchecked.map(({ line, message }) => `${output}:${line}: ${message}`),
-  )
-  logList("The model's remarks", listRemarks(answer, output))
+  logList("Added to the article's facts", listUnchecked(answer, context))
+  logList("The model's remarks", listNewRemarks(answer, output))
   logList('Sections that no slide cites', deck.uncitedSections)
-
-  const path = quoteArgument(output)
-  logSummary(`\nMeaning is not checked. To compare the slides with the article, run: npx podium check ${path} --review`)
-  logSummary(`To present them, run: npx podium present ${path}`)
+  logList('Changed front matter', listChangedFields(answer))
+  logList('Slides', listTitles(answer))
+  logNextSteps(context)
 }

@@ -1,75 +1,102 @@
-import type { CheckedAnswer, OutlineTarget } from './check-answer.ts'
-import type { CommandResult } from './run-model-command.ts'
-import { END_MARKER, readAnswer } from '#compiler/outline'
-import { formatCount, logProgress } from '../log/log.ts'
+import type { createAttachments } from './attachments/create-attachments.ts'
+import type { CheckedDraft } from './check-answer.ts'
+import type { Conversation, RoundsResult, Task } from './run-rounds.ts'
+import { logProgress } from '../log/log.ts'
 import { withProgress } from '../log/progress.ts'
-import { checkAnswer, countSlides } from './check-answer.ts'
-import { createRepairPrompt, listRepairs, TRUNCATION_PROMPT } from './repair-prompt.ts'
+import { addsProblems, createScope, selectRenderedSlides } from './look-round.ts'
+import { createAttachmentPrompt, createLookPrompt, createRevisionPrompt, createWishPrompt } from './round-prompts.ts'
+import { countProblems, runRounds } from './run-rounds.ts'
 
-export interface OutlineResult {
+export interface OutlineRequest extends Conversation {
+  /** Set by `--attach`. */
+  attach?: typeof createAttachments
+  /** Called as soon as an answer is the best so far. */
+  onBest?: (best: CheckedDraft) => void
+}
+
+export interface OutlineResult extends RoundsResult {
   /** The complete answers, in order. */
-  answers: CheckedAnswer[]
-  /** The one with the fewest problems. */
-  best?: CheckedAnswer
-  /** The last output that wasn't empty. */
-  output: string
-  /** Why the last round gave no complete answer. */
-  failure?: string
+  answers: CheckedDraft[]
+  best?: CheckedDraft
 }
 
 const MAX_ROUNDS = 3
-const MIN_SHARE_OF_SLIDES = 2 / 3
-const TRUNCATED = `the answer is truncated: it lacks slides, or the line ${END_MARKER}. If it stops halfway, raise the model's output limit or lower --minutes`
-
-function countProblems({ problems, removals }: CheckedAnswer): number {
-  return problems.length + removals.length
-}
+const MAX_LOOK_ROUNDS = 2
 
 /** An error ends the check, so it is worse than any number of warnings. */
-function compareAnswers(a: CheckedAnswer, b: CheckedAnswer): number {
-  return Number(!a.deck) - Number(!b.deck) || countProblems(a) - countProblems(b)
+function compareAnswers(a: CheckedDraft, b: CheckedDraft, original?: CheckedDraft): number {
+  const errors = Number(!a.saved.compiled) - Number(!b.saved.compiled)
+  return errors || countProblems(a, original) - countProblems(b, original)
 }
 
-/** A model may print only the slides that it has repaired, which would have the fewest problems. */
-function isExcerpt(repair: CheckedAnswer, previous: CheckedAnswer, minutes = Infinity): boolean {
-  // A removal can cost its slide.
-  const expected = Math.min(countSlides(previous) - previous.removals.length, minutes)
-  return countSlides(repair) < Math.floor(expected * MIN_SHARE_OF_SLIDES)
-}
-
-/** Asks a model for an outline, and for repairs until it has no problems. */
-export async function requestOutline(
+async function attachImages(
   prompt: string,
-  target: OutlineTarget,
-  ask: (prompt: string) => Promise<CommandResult>,
-): Promise<OutlineResult> {
-  const result: OutlineResult = { answers: [], output: '' }
+  base: CheckedDraft | undefined,
+  { attach, target }: OutlineRequest,
+): Promise<Pick<Task, 'prompt' | 'attachments' | 'base'>> {
+  if (!attach) return { prompt, base, attachments: [] }
 
-  for (let round = 1; round <= MAX_ROUNDS; round++) {
-    const start = performance.now()
-    const label = `Round ${round} of ${MAX_ROUNDS}`
-    const previous = result.answers.at(-1)
-    const request = prompt + (previous ? createRepairPrompt(previous) : '') + (result.failure ? TRUNCATION_PROMPT : '')
+  const { attachments, omitted } = await withProgress(base ? 'Rendering the slides' : 'Preparing the images', () =>
+    attach(target.article, base && selectRenderedSlides(base)),
+  )
+  if (omitted.length > 0) logProgress(`Not attached: ${omitted.join(', ')}`)
+  return { prompt: createAttachmentPrompt(attachments, omitted) + prompt, base, attachments }
+}
 
-    const { output, failure } = await withProgress(`${label}: ${previous ? 'repairing' : 'writing'}`, () =>
-      ask(request),
-    )
-    if (output.trim() !== '') result.output = output
-    if (failure) return { ...result, failure }
+async function writeSlides(options: OutlineRequest): Promise<OutlineResult> {
+  const { request, original, onBest } = options
+  const answers: CheckedDraft[] = []
+  let best: CheckedDraft | undefined
 
-    // Some commands echo their input.
-    const answer = readAnswer(output.replace(request.trim(), ''))
-    const checked = answer && (await checkAnswer(answer, target))
-    const isComplete = checked && !(previous && isExcerpt(checked, previous, target.settings.minutes))
-    const outcome = isComplete ? formatCount(countProblems(checked), 'problem') : 'the answer is truncated'
-    logProgress(`${label}: ${outcome} (${Math.round((performance.now() - start) / 1000)} s)`)
-
-    result.failure = isComplete ? undefined : TRUNCATED
-    if (!isComplete) continue
-
-    result.answers.push(checked)
-    if (!result.best || compareAnswers(checked, result.best) < 0) result.best = checked
-    if (listRepairs(checked).length === 0) break
+  const prompt = original ? createRevisionPrompt(original, request!) : createWishPrompt(request)
+  const task: Task = {
+    ...(await attachImages(prompt, original, options)),
+    label: 'Round',
+    activity: original ? 'revising' : 'writing',
+    maxRounds: MAX_ROUNDS,
+    onAnswer(checked) {
+      answers.push(checked)
+      if (!best || compareAnswers(checked, best, original) < 0) best = checked
+      onBest?.(best)
+    },
   }
-  return result
+  return { ...(await runRounds(task, options)), answers, best }
+}
+
+async function lookAtSlides(
+  before: CheckedDraft,
+  earlier: OutlineResult,
+  options: OutlineRequest,
+): Promise<OutlineResult> {
+  const { request, original } = options
+  const scope = createScope(before, Boolean(original && request))
+  if (scope.slides.length === 0 && earlier.best) return earlier
+
+  const answers: CheckedDraft[] = []
+  const isGoodEnough = (checked: CheckedDraft) => !addsProblems(checked, before)
+  const task: Task = {
+    ...(await attachImages(createLookPrompt(before, request, scope.limit), before, options)),
+    label: 'Picture round',
+    activity: 'looking at the slides',
+    maxRounds: MAX_LOOK_ROUNDS,
+    checkScope: scope.check,
+    isGoodEnough,
+    onAnswer: checked => answers.push(checked),
+  }
+  const { output, failure = 'the answer to the pictures adds problems' } = await runRounds(task, options)
+
+  const best = answers.find(isGoodEnough)
+  return best ? { output, best, answers: [...earlier.answers, ...answers] } : { ...earlier, output, failure }
+}
+
+/** Asks a model for an outline or a revision, for repairs, and with `attach`, for a look at the result. */
+export async function requestOutline(options: OutlineRequest): Promise<OutlineResult> {
+  const { request, original, attach } = options
+  if (original && !request) return lookAtSlides(original, { answers: [], output: '' }, options)
+
+  const result = await writeSlides(options)
+  if (!attach || !result.best?.saved.compiled) return result
+
+  // The answer is worth keeping, whatever stops the browser.
+  return lookAtSlides(result.best, result, options).catch((error: Error) => ({ ...result, failure: error.message }))
 }

@@ -1,39 +1,73 @@
-import type { OutlineTarget } from './check-answer.ts'
+import type { CheckedDraft } from './check-answer.ts'
+import type { OutlineTarget } from './outline-target.ts'
+import type { OutlineResult } from './request-outline.ts'
 import type { ModelCommand } from './run-model-command.ts'
+import type { Conversation } from './run-rounds.ts'
 import { UserError } from '#base/errors'
-import { logWarning } from '../log/log.ts'
-import { createFile, describeExistingFile, saveUnusableAnswer } from './outline-file.ts'
+import { logProgress, logWarning } from '../log/log.ts'
+import { exitOnSignal } from '../signals.ts'
+import { describePromptSize } from './describe-prompt-size.ts'
+import { saveDotfile, saveOutline } from './outline-file.ts'
 import { describeRemoval, reportAnswer } from './report-answer.ts'
 import { requestOutline } from './request-outline.ts'
 import { runModelCommand } from './run-model-command.ts'
 
-/**
- * Has the user's command write an outline, and saves it.
- * @throws UserError if no answer is usable
- */
-export async function writeWithModel(prompt: string, target: OutlineTarget, command: ModelCommand): Promise<void> {
-  // Even with `--quiet`.
-  console.error(`Sending the public text of ${target.article.article} to: ${command.command}`)
-  const { answers, best, output, failure } = await requestOutline(prompt, target, text =>
-    runModelCommand(command, text),
-  )
-
+/** @throws UserError if no answer is usable */
+function selectAnswer({ best, output, failure }: OutlineResult, target: OutlineTarget): CheckedDraft {
   if (!best) {
-    const saved = output && `. Its unchecked output is in ${saveUnusableAnswer(target.output, output)}`
-    throw new UserError(`${failure}${saved}`)
+    const saved = output && `. Its unchecked output is in ${saveDotfile(target.output, 'answer', output)}`
+    throw new UserError(`${target.original ? `${target.original.file} is unchanged: ` : ''}${failure}${saved}`)
   }
-  if (failure) logWarning(`the last repair failed, so an earlier answer is kept: ${failure}`)
+  if (failure) logWarning(`the last round failed, so an earlier answer is kept: ${failure}`)
+  if (best.saved.compiled) return best
 
-  if (!best.deck) {
-    best.removals.map(describeRemoval).forEach(logWarning)
-    const { line = 1, message } = best.problems[0]!
-    const path = saveUnusableAnswer(target.output, best.text)
-    throw new UserError(`${path}:${line}: ${message}. This answer isn't fully checked, so read it before you use it`)
-  }
+  best.removals.map(describeRemoval).forEach(logWarning)
+  const { line = 1, message } = best.saved.problems[0]!
+  const path = saveDotfile(target.output, 'answer', best.saved.text)
+  throw new UserError(`${path}:${line}: ${message}. This answer isn't fully checked, so read it before you use it`)
+}
 
-  if (!createFile(target.output, best.text)) {
-    const path = saveUnusableAnswer(target.output, best.text)
-    throw new UserError(`${describeExistingFile(target.output)}. The answer is in ${path}`)
+/** Even with `--quiet`. */
+function announceRecipient({ prompt, target, original }: Omit<Conversation, 'ask'>, command: ModelCommand): void {
+  const files = [target.article.article, target.original?.file].filter(Boolean).join(' and ')
+  const images = command.attach ? ', with its public images and images of the slides,' : ''
+  console.error(`Sending the public text of ${files}${images} to: ${command.command}`)
+  logProgress(describePromptSize(prompt, original?.shown.text, Boolean(command.attach)))
+}
+
+/**
+ * Has the user's command write or revise an outline, and saves it.
+ * @throws UserError if no answer is usable, or the file has changed meanwhile
+ */
+export async function writeWithModel(conversation: Omit<Conversation, 'ask'>, command: ModelCommand): Promise<void> {
+  const { target, original } = conversation
+  announceRecipient(conversation, command)
+
+  let unsaved: CheckedDraft | undefined
+  function rescueAnswer(): void {
+    if (!unsaved?.saved.compiled) return
+
+    const path = saveDotfile(target.output, 'result', unsaved.saved.text)
+    console.error(`The best answer so far is in ${path}. To use it, rename it to ${target.output}`)
   }
-  reportAnswer(best, best.deck, answers, target)
+  // After an unexpected error, it stays subscribed until the exit.
+  const unsubscribe = exitOnSignal(rescueAnswer)
+
+  const result = await requestOutline({
+    ...conversation,
+    ask: (prompt, attachments) => runModelCommand(command, prompt, attachments),
+    attach: command.attach ? (await import('./attachments/create-attachments.ts')).createAttachments : undefined,
+    onBest: best => (unsaved = best),
+  })
+  const answer = selectAnswer(result, target)
+  unsaved = answer
+
+  const outcome = await saveOutline(answer.saved.text, target)
+  unsubscribe()
+  if ('conflict' in outcome)
+    throw new UserError(
+      `${outcome.conflict}. The result is in ${saveDotfile(target.output, 'result', answer.saved.text)}`,
+    )
+
+  reportAnswer(answer, { ...outcome, answers: result.answers, original, output: target.output, command })
 }

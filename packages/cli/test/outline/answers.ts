@@ -1,7 +1,11 @@
+import type { OutlineRequest } from '../../src/outline/request-outline.ts'
 import { join } from 'node:path'
 import { END_MARKER } from '#compiler/outline'
 import { ARTICLE } from '../../../compiler/test/outline-fixtures.ts'
 import { loadCitedArticle } from '../../src/deck/cited-article.ts'
+import { checkDraft } from '../../src/outline/check-answer.ts'
+import { createTarget } from '../../src/outline/create-outline.ts'
+import { loadOriginal, readOutlineFile } from '../../src/outline/load-original.ts'
 import { requestOutline } from '../../src/outline/request-outline.ts'
 import { createProject } from '../run-podium.ts'
 
@@ -25,20 +29,48 @@ export function createAnswer(slides = SLIDE, fields = 'theme: night'): string {
   return `---\n${fields}\n---\n\n${slides}\n\n${END_MARKER}\n`
 }
 
-/** Runs the loop with a model that gives these answers, and then repeats the last. */
-export async function requestWith(...outputs: string[]) {
-  const folder = createProject(FILES)
-  const path = join(folder, 'builds.md')
-  const target = {
-    article: await loadCitedArticle({ article: path, path }),
-    output: join(folder, 'builds.outline.md'),
-    settings: { source: 'builds.md', minutes: 10 },
-  }
+export const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\``
 
-  const prompts: string[] = []
-  const result = await requestOutline('PROMPT\n', target, async prompt => {
-    prompts.push(prompt)
-    return { output: outputs[prompts.length - 1] ?? outputs.at(-1)! }
-  })
-  return { ...result, prompts }
+/** An answer in the format of a revision. `keep 2` stands for its comment. */
+export function createEdits(...entries: string[]): string {
+  return [...entries.map(entry => entry.replace(/^(?:keep|drop|replace) [\d-]+/, '<!-- $& -->')), END_MARKER].join(
+    '\n\n',
+  )
+}
+
+/** Loads a project once. It revises `builds.outline.md` if that is among the files. */
+export async function openProject(files: Record<string, string> = {}) {
+  const folder = createProject({ ...FILES, ...files })
+  const path = join(folder, 'builds.md')
+  const output = join(folder, 'builds.outline.md')
+  const article = await loadCitedArticle({ article: path, path })
+  const file = 'builds.outline.md' in files ? readOutlineFile({ article: output, path: output }) : undefined
+  const target = {
+    ...createTarget(article, output, {}),
+    ...(file && { ...(await loadOriginal(file, article)), fixedFields: new Map() }),
+  }
+  const original = file && (await checkDraft(target.draft, target))
+
+  /** Runs the loop with a model that gives these answers, and then repeats the last. */
+  return async (outputs: string[], options: Partial<OutlineRequest> = {}) => {
+    const prompts: string[] = []
+    const sent: string[][] = []
+    const result = await requestOutline({
+      prompt: 'PROMPT\n',
+      request: file && 'REQUEST',
+      target,
+      original,
+      async ask(prompt, attachments) {
+        prompts.push(prompt)
+        sent.push(attachments.map(({ name }) => name))
+        return { output: outputs[prompts.length - 1] ?? outputs.at(-1)! }
+      },
+      ...options,
+    })
+    return { ...result, prompts, sent, text: result.best?.saved.text, deck: result.best?.saved.compiled?.deck }
+  }
+}
+
+export async function requestWith(...outputs: string[]) {
+  return (await openProject())(outputs)
 }

@@ -2,9 +2,9 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import process from 'node:process'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { createProject, PODIUM_CLI, readProject, runPodium } from '../run-podium.ts'
-import { createAnswer, FILES, SLIDE, WRONG_SLIDE } from './answers.ts'
+import { createAnswer, createEdits, FILES, SLIDE, WRONG_SLIDE } from './answers.ts'
 
 const ARGS = [PODIUM_CLI, 'outline', 'builds.md', '--with']
 
@@ -82,9 +82,10 @@ it.each([
 })
 
 it('keeps a truncated answer in a new hidden file', () => {
-  const { lastLine, files } = runWith([SLIDE, SLIDE, SLIDE], { '.builds.answer.txt': 'Mine' })
+  const cut = `${SLIDE}\n\n\`\`\`js`
+  const { lastLine, files } = runWith([cut, cut, cut], { '.builds.answer.txt': 'Mine' })
   expect(lastLine).toMatch(/truncated.* \.builds\.answer-2\.txt$/)
-  expect(files).toMatchObject({ '.builds.answer.txt': 'Mine', '.builds.answer-2.txt': `${SLIDE}\n` })
+  expect(files).toMatchObject({ '.builds.answer.txt': 'Mine', '.builds.answer-2.txt': `${cut}\n` })
 })
 
 it('checks the output before the first call', () => {
@@ -129,7 +130,57 @@ it("plays the prompt's animations, and sends back their errors and captions", ()
     article,
   )
   expect(examples).toHaveLength(3)
-  expect(files['prompt-1']).toMatch(/- Line \d+, "kubectl delete pod gone": scene: /)
+  expect(files['prompt-1']).toMatch(/- Slide \d+, "kubectl delete pod gone": scene: /)
   expect(files['prompt-2']!.match(/^"It runs"\n- \S/gm)).toHaveLength(3)
   expect(stderr).toContain('Round 3 of 3: 0 problems')
+})
+
+describe('revising an outline', () => {
+  const outline = `\uFEFF---\nsource: builds.md\n---\n\n${SLIDE}\n<!-- note: ZQ -->\n\n${SLIDE.replace('got', 'are')}\n`
+  const shorter = createEdits('keep 2', 'drop 3')
+
+  function revise(answers: string[], files = {}, args = ['--with', 'node model.cjs']) {
+    const model = { 'model.cjs': STAND_IN, 'answers.json': JSON.stringify(answers) }
+    const folder = createProject({ ...FILES, ...model, 'builds.outline.md': outline, ...files })
+    const command = [PODIUM_CLI, 'outline', 'builds.outline.md', '--ask', '--shorter', ...args]
+    return { ...spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' }), files: readProject(folder) }
+  }
+
+  it('replaces it after a backup, and lists the slides', () => {
+    const { stdout, files } = revise([shorter], { '.builds.backup-1.txt': 'Mine' })
+    expect(files['prompt-0']).toContain('<request>\n--shorter\n')
+    expect(files).toMatchObject({ '.builds.backup-1.txt': 'Mine', '.builds.backup-2.txt': outline })
+    expect(files['builds.outline.md']).toBe(outline.slice(0, outline.lastIndexOf('## ')))
+    expect(stdout).toMatch(/\.builds\.backup-2\.txt\n.* 2 {2}kept +Builds got faster\n +removed +Builds are faster\n/s)
+  })
+
+  it('leaves a file that was saved meanwhile', () => {
+    const model = `${STAND_IN}\nfs.appendFileSync(__dirname + '/builds.outline.md', 'Mine')`
+    const { status, stderr, files } = revise([shorter], { 'model.cjs': model })
+    expect({ status, outline: files['builds.outline.md'] }).toEqual({ status: 1, outline: `${outline}Mine` })
+    expect(stderr).toContain('.builds.result-1.txt')
+    expect(files['.builds.result-1.txt']).not.toContain('are faster')
+  })
+
+  it('rescues the best answer on Ctrl-C', () => {
+    const model = `${STAND_IN}\nif (round > 0) process.kill(process.ppid, 'SIGINT'), setInterval(Date)`
+    const answers = [createEdits('keep 2-3', WRONG_SLIDE), '']
+    const { status, stderr, files } = revise(answers, { 'model.cjs': model }, ['--with', 'exec node model.cjs'])
+    expect({ status, outline: files['builds.outline.md'] }).toEqual({ status: 130, outline })
+    expect(stderr).toContain('.builds.result-1.txt')
+    expect(files['.builds.result-1.txt']).toContain(WRONG_SLIDE)
+  })
+
+  it('sends nothing if it may leak', () => {
+    const { stderr, files } = revise([shorter], { 'builds.outline.md': `${outline}\n<!-- slide: hdie -->\n` })
+    expect(stderr).toContain('nothing was sent')
+    expect(files).not.toHaveProperty('prompt-0')
+  })
+
+  it('prints a prompt for a new file', () => {
+    const { stdout, stderr } = revise([], {}, ['--prompt'])
+    expect(stdout).toMatch(/slide 3 -->\n## Builds are faster.*builds-2\.outline\.md/s)
+    expect(stdout).not.toContain('ZQ')
+    expect(stderr).toContain('will lack the private parts')
+  })
 })

@@ -9,10 +9,15 @@ const LEAK_CODES: readonly DiagnosticCode[] = ['ambiguous-hide', 'not-hidden', '
 /** A marker that has no effect may have been meant to hide something. */
 const MARKER_CODES: readonly DiagnosticCode[] = ['ambiguous-note', 'hidden-range', 'invalid-directive', 'partly-hidden']
 
-/** Whether a warning is a reason not to send an article to a model, which can't be undone. */
-export function mayLeakToModel({ code, message }: Diagnostic): boolean {
+/** Whether a warning is a reason not to send an article or an outline to a model, which can't be undone. */
+export function mayLeakToModel({ code, message }: Pick<Diagnostic, 'code' | 'message'>): boolean {
   const isIgnored = code === 'directive-not-applied' || code === 'frontmatter-value'
-  return LEAK_CODES.includes(code) || MARKER_CODES.includes(code) || (isIgnored && /\bhid(?:e|den)\b/.test(message))
+  return (
+    code === 'private-text' ||
+    LEAK_CODES.includes(code) ||
+    MARKER_CODES.includes(code) ||
+    (isIgnored && /\bhid(?:e|den)\b/.test(message))
+  )
 }
 
 /** Reports the first of each kind, and without its own message, which may quote private text. */

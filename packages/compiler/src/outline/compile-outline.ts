@@ -130,6 +130,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
       imagePaths.set(found.wholeUrl ?? found.url, url.replace(RE_CROP, ''))
     return found
   }
+  const pace = outline.minutesPerSlide?.value
   let findComments: (line: number) => OutlineComment[] = () => []
   let checkFinalSlides: (slides: Slide[]) => void = () => {}
   let articleLanguage: string | undefined
@@ -179,7 +180,9 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
       },
       finishSlides(slides) {
         checkFinalSlides(slides)
-        return completeTimings(slides).map(slide => attachPassage(slide, getResult(slide).passage, articleLanguage))
+        return completeTimings(slides, pace).map(slide =>
+          attachPassage(slide, getResult(slide).passage, articleLanguage),
+        )
       },
       getMinutes: countMinutes,
     },
@@ -187,11 +190,12 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
 
   const checked = deck.slides.map(getResult)
   const limit = options.minutes ?? outline.minutes?.value ?? Infinity
+  const slideTime = pace ?? 'a minute, or half if it repeats a picture'
   const overTime: Diagnostic = {
     code: 'over-time',
     file: options.file,
     line: outline.minutes?.line ?? 1,
-    message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes a minute, or half if it repeats a picture, unless it has <!-- slide: minutes N -->`,
+    message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes ${slideTime}, unless it has <!-- slide: minutes N -->`,
   }
   const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
   const citedBlocks = new Set(checked.flatMap(({ passage }) => passage))

@@ -54,22 +54,22 @@ function repeatsPicture(slide: Slide, previous: Slide): boolean {
   return [...parts].filter(part => before.has(part)).length > Math.max(parts.size, before.size) / 2
 }
 
-/** A slide takes a minute, or half if it repeats the previous picture. The cover and dividers don't count. */
-function estimateMinutes(slide: Slide, previous?: Slide): number {
+/** Without a pace, a slide takes a minute, or half if it repeats the previous picture. The cover and dividers don't count. */
+function estimateMinutes(slide: Slide, previous?: Slide, pace?: number): number {
   if (isClosingSlide(slide) || ['cover', 'divider'].includes(getRole(slide))) return 0
-  return previous && repeatsPicture(slide, previous) ? 0.5 : 1
+  return pace ?? (previous && repeatsPicture(slide, previous) ? 0.5 : 1)
 }
 
-function addEstimates(slides: Slide[]): Slide[] {
+function addEstimates(slides: Slide[], pace?: number): Slide[] {
   return slides.map((slide, index) => {
-    const minutes = slide.config.minutes ?? estimateMinutes(slide, slides[index - 1])
+    const minutes = slide.config.minutes ?? estimateMinutes(slide, slides[index - 1], pace)
     return { ...slide, config: { ...slide.config, minutes } }
   })
 }
 
-/** Once the author times a slide, the notes show running times, which must add up to `countMinutes`. */
-export function completeTimings(slides: Slide[]): Slide[] {
-  return slides.some(({ config }) => config.minutes !== undefined) ? addEstimates(slides) : slides
+/** Once the author times a slide or sets a pace, the notes show running times, which must add up to `countMinutes`. */
+export function completeTimings(slides: Slide[], pace?: number): Slide[] {
+  return pace || slides.some(({ config }) => config.minutes !== undefined) ? addEstimates(slides, pace) : slides
 }
 
 /** Adds up the author's times, and estimates for the other slides. */

@@ -75,7 +75,7 @@ const RENDER_SLIDES = ' If you can render the slides, look at each one and fix w
 
 const PRINT_ANSWER = `Use no tools, and write no files. Print only the outline, starting with its front matter, and then each drawing in a code
 block with its file name, as in the example. Use only the article's images and links. Put any remark for the author in a
-\`<!-- note: … -->\` on its slide. End with this line:
+\`<!-- model: … -->\` on its slide. End with this line:
 
 ${END_MARKER}`
 

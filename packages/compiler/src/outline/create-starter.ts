@@ -12,7 +12,7 @@ import { printMarkdown } from './print-markdown.ts'
 import { isDiagram, RE_PART_COUNTER } from './slide-lines.ts'
 
 /** The front matter that the command line decides. */
-export interface OutlineSettings {
+interface OutlineSettings {
   /** The article's path, relative to the outline. */
   source: string
   minutes?: number
@@ -20,7 +20,7 @@ export interface OutlineSettings {
 }
 
 /** Hugo and Jekyll would otherwise publish the outline as a page. */
-export function formatOutlineFrontmatter(settings: OutlineSettings, fields: Record<string, string> = {}): string {
+export function formatOutlineFrontmatter(settings: OutlineSettings, fields: Record<string, unknown> = {}): string {
   return `---\n${stringify({ ...settings, draft: true, published: false, ...fields }, { lineWidth: 0 })}---`
 }
 

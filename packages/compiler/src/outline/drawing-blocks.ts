@@ -3,11 +3,15 @@ import type { Diagnostic } from '../model/diagnostics.ts'
 import type { ImageLookup } from '../model/image-lookup.ts'
 import { decodeUrl } from '../model/decode-url.ts'
 import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
+import { findBlockName, findDrawingName, getBaseName } from './drawing-names.ts'
 
 export interface DrawingBlock {
   source: string
   /** The line of the opening fence. */
   line: number
+  /** Its lines, with the name above it. */
+  first: number
+  last: number
 }
 
 interface Fence {
@@ -17,8 +21,6 @@ interface Fence {
 }
 
 export const RE_FENCE = /^ {0,3}(`{3,}|~{3,}(?!~))([^`]*)$/
-const RE_FILE_NAME = /(?<![\p{L}\p{M}\p{N}_./-])[\p{L}\p{M}\p{N}_./-]+\.drawing\.svg/iu
-const RE_CURRENT_FOLDER = /^\.\//
 const RE_HEADING = /^ {0,3}##?\s/
 const RE_HIDE_DIRECTIVE = /<!--\s*slide\s*:[^<>]*\bhide\b(?! start| end)/i
 const RE_SVG_TAG = /<svg[\s>]/
@@ -26,15 +28,6 @@ const RE_SVG_TAG = /<svg[\s>]/
 const RE_SLIDE_MARKUP = /!\[|<(?!!-- \S+ -->$)/
 /** A blank line, a rule, "## Drawings" or "Here are the files:". */
 const RE_LEAD_IN = /^(?:-{3,}|\*{3,}|#+ (?:\S+ )?(?:drawing|svg|file|dessin|fichier)s?:?|\**\p{L}[^<]*:\**)?$/iu
-
-/** Returns the key of a drawing's block, for a URL or a line that has its file name. */
-function findDrawingName(text: string): string | undefined {
-  return RE_FILE_NAME.exec(decodeUrl(text).normalize())?.[0].replace(RE_CURRENT_FOLDER, '')
-}
-
-function getBaseName(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
-}
 
 /** Returns the text of the slide that a 0-based line is in. */
 function getSlideText(lines: readonly string[], position: number): string {
@@ -88,10 +81,11 @@ export function extractDrawingBlocks(
 
     const hasCaption =
       getBaseName(findDrawingName(caption) ?? '') === getBaseName(name) && !RE_SLIDE_MARKUP.test(caption)
-    rest.fill('', hasCaption ? above : fence.index, end + 1)
+    const first = (hasCaption ? above : fence.index) + 1
+    rest.fill('', first - 1, end + 1)
 
     const isHiddenVersion = drawings.has(name) && RE_HIDE_DIRECTIVE.test(getSlideText(rest, fence.index))
-    if (!isHiddenVersion) drawings.set(name, { source, line: fence.index + 1 })
+    if (!isHiddenVersion) drawings.set(name, { source, line: fence.index + 1, first, last: end + 1 })
   }
 
   // What introduces the drawings after the last slide isn't part of that slide.
@@ -129,10 +123,7 @@ export function createBlockLookup(
   const unused = new Map(drawings)
 
   const find: ImageLookup = url => {
-    const path = findDrawingName(url) ?? ''
-    // Either the image or its block may omit the folder.
-    const similar = [...drawings.keys()].find(key => key === getBaseName(path) || getBaseName(key) === path)
-    const name = drawings.has(path) ? path : (similar ?? path)
+    const name = findBlockName(drawings, url)
     const block = drawings.get(name)
     unused.delete(name)
 

@@ -21,8 +21,11 @@ export interface Outline {
   sourceLine: number
   /** The speaking time that the slides must not exceed. */
   minutes?: { value: number; line: number }
+  /** The time of a slide that doesn't set its own. */
+  minutesPerSlide?: { value: number; line: number }
   /** The file without its citations, its drawings and the text around the outline. Line numbers are preserved. */
   markdown: string
+  markdownWithCitations: string
   comments: OutlineComment[]
   /** The drawings that its code blocks supply, by file name. */
   drawings: Map<string, DrawingBlock>
@@ -32,6 +35,7 @@ export interface Outline {
 
 const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
 const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
+const TIME_EXAMPLES = { minutes: 10, minutesPerSlide: 0.75 }
 const RE_DELIMITER = /^(?:---|\+\+\+)\s*$/
 
 /** Whether a text has citations, whatever its file's name. */
@@ -143,10 +147,12 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
     throw new ArticleError(file, frontmatter.close + 1, 'the outline has no slides. Start each slide with a ## heading')
 
   const remark = isEndKnown ? undefined : findClosingRemark(kept, drawings)
+  const markdownWithCitations = kept.slice(0, remark).join('\n')
   const outline: Outline = {
     source: source.value,
     sourceLine: source.line,
-    ...extractComments(kept.slice(0, remark).join('\n')),
+    ...extractComments(markdownWithCitations),
+    markdownWithCitations,
     drawings,
     warnings: [],
     notices: [],
@@ -162,12 +168,14 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
     outline.notices.push({ code: 'text-around-outline', file, line: remark + 1, message })
   }
 
-  const minutes = readKey(keys, 'minutes')
-  if (minutes && Number(minutes.value) > 0) {
-    outline.minutes = { value: Number(minutes.value), line: minutes.line }
-  } else if (minutes) {
-    const message = 'front matter: minutes is left out: use a number, such as 10'
-    outline.warnings.push({ code: 'frontmatter-value', file, line: minutes.line, message })
+  for (const key of ['minutes', 'minutesPerSlide'] as const) {
+    const time = readKey(keys, key)
+    if (time && Number(time.value) > 0) {
+      outline[key] = { value: Number(time.value), line: time.line }
+    } else if (time) {
+      const message = `front matter: ${key} is left out: use a number, such as ${TIME_EXAMPLES[key]}`
+      outline.warnings.push({ code: 'frontmatter-value', file, line: time.line, message })
+    }
   }
   return outline
 }

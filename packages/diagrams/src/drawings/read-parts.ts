@@ -37,6 +37,8 @@ interface DrawingContent {
   texts: TextPart[][]
   clicks: number
   problems: DrawingProblem[]
+  /** The elements that aren't hidden or left out. */
+  drawn: Map<Element, PartStyle>
 }
 
 interface ReadContext extends DrawingContent {
@@ -93,6 +95,7 @@ function enterNode(
     return undefined
   }
   context.clicks = Math.max(context.clicks, style.to === Infinity ? style.from : style.to)
+  context.drawn.set(node, style)
   return style
 }
 
@@ -170,6 +173,7 @@ export function readParts(root: Element, matrix: Matrix, findIcon?: IconLookup):
     texts: [],
     clicks: 0,
     problems: [],
+    drawn: new Map(),
     findIcon,
     elementsById: indexElements(root),
     checked: new Set(),

@@ -29,11 +29,13 @@ function normalizeLink(url: string): string {
   return (URL.canParse(url) ? new URL(url).href : url).replace(/\/?(?:#.*)?$/, '')
 }
 
-export function createAllowlist({ blocks, imagePaths }: CitedArticle): Allowlist {
+/** `outlineLinks` are those of the outline that the prompt shows too. */
+export function createAllowlist({ blocks, imagePaths }: CitedArticle, outlineLinks: readonly string[] = []): Allowlist {
   const nodes = blocks.map(({ node }) => node)
   // `imagePaths` also has the images of hidden slides.
   const images = findNodes(nodes, 'image').flatMap(({ url }) => imagePaths.get(url) ?? [])
   const links = [
+    ...outlineLinks,
     ...findNodes(nodes, 'link').map(({ url }) => url),
     ...blocks.flatMap(({ fullText }) => listAutolinks(fullText)),
   ]

@@ -1,7 +1,9 @@
 /** Takes an outline out of what a model has printed. */
 import { parseDocument } from 'yaml'
+import { isInHtmlComment } from '../../model/html-comments.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from '../drawing-blocks.ts'
 import { removeWrapper } from '../read-outline.ts'
+import { RE_EDIT_MARKER } from '../revision/parse-edits.ts'
 
 /** A model's outline, before anything in it is trusted. */
 export interface Answer {
@@ -12,13 +14,27 @@ export interface Answer {
   drawings: Map<string, string>
   /** Text between the drawings and the end marker, which is on no slide. */
   remark?: string
+  /** Nothing else suggests that it is truncated. */
+  lacksEndMarker?: true
+}
+
+/** An answer's lines, and the indexes of its front matter's delimiters. */
+interface LocatedOutline {
+  lines: string[]
+  open: number
+  close: number
 }
 
 export const END_MARKER = '<!-- end of outline -->'
 
-const RE_END_MARKER = /^\s*`?<!--\s*end of outline\s*-->`*\s*$/i
-const RE_MARKER_AFTER_TEXT = /(?<=.)<!-- end of outline -->\s*$/
+const MAX_MESSAGE_LENGTH = 2000
+/** With other dashes, brackets, emphasis or escapes too. */
+const RE_END_MARKER =
+  /^[\s`*\\]*(?:(?:<|&lt;)\\?!|\[)?[ –—-]*end[ _-](?:of[ _-])?(?:the )?outline\.?[ –—-]*(?:\\?>|&gt;|\])?[\s`*.]*$/i
+const RE_MARKER_AFTER_TEXT = /(?<=[^\n\\])<!-- end of outline -->\s*$/
 const RE_CITATION = /^<!--\s*from\s*:/i
+const RE_LEADING_COMMENT = /^<!--\s*(?:model|note|adds):/
+const RE_MARKDOWN_FENCE = /^(`{3,})(?:markdown|md)?\s*$/
 const RE_HEADING = /^ {0,3}##?\s/
 const RE_DELIMITER = /^\s*---\s*$/
 const RE_FIELD = /^([\w-]+)\s*:(.*)/s
@@ -26,14 +42,18 @@ const RE_CONTROL_CHARACTER = /[^\P{Cc}\n\t]|\uFEFF/gu
 const RE_REASONING_START = /^\s*(?:<(?:think|thinking|reasoning)>|Thinking\.\.\.$)/i
 const RE_REASONING_END = /(?<!`)<\/(?:think|thinking|reasoning)>|^\.\.\.done thinking\./im
 
+function isSlideStart(line: string): boolean {
+  return RE_HEADING.test(line) || RE_EDIT_MARKER.test(line)
+}
+
 function findContentStart(lines: string[]): number {
-  return lines.findIndex(line => RE_DELIMITER.test(line) || RE_HEADING.test(line))
+  return lines.findIndex(line => RE_DELIMITER.test(line) || isSlideStart(line))
 }
 
 /** Finds the first pair of delimiters around a key. Above it, a greeting may have a rule or a heading of its own. */
 function findFrontmatter(lines: string[]): { open: number; close: number } | undefined {
   for (const [open, line] of lines.entries()) {
-    if (RE_CITATION.test(line) || RE_END_MARKER.test(line)) break
+    if (RE_CITATION.test(line) || RE_EDIT_MARKER.test(line) || RE_END_MARKER.test(line)) break
     if (!RE_DELIMITER.test(line) || !RE_FIELD.test(lines[open + 1] || (lines[open + 2] ?? ''))) continue
 
     const close = lines.findIndex((other, index) => index > open && RE_DELIMITER.test(other))
@@ -49,7 +69,7 @@ function removeReasoning(text: string): string[] {
   const rest = end ? text.slice(end.index + end[0].length).split('\n') : []
 
   const isOpened = lines.slice(0, findContentStart(lines)).some(line => RE_REASONING_START.test(line))
-  return isOpened || findFrontmatter(rest) ? rest : lines
+  return isOpened || findFrontmatter(rest) || RE_EDIT_MARKER.test(rest.find(Boolean) ?? '') ? rest : lines
 }
 
 /** A model may correct itself after the marker, by starting again. */
@@ -76,23 +96,46 @@ function parseFields(lines: string[]): Answer['fields'] {
   return fields
 }
 
-/** The marker must follow every slide, and no drawing after it may be cut. */
+/** The marker must follow every slide, and no drawing may be cut. Without a marker, all fences and comments must be closed. */
 function findEnd(lines: string[]): number | undefined {
-  const end = lines.findLastIndex(line => RE_END_MARKER.test(line))
-  const after = lines.slice(end + 1)
+  const marker = lines.findLastIndex(line => RE_END_MARKER.test(line))
+  const after = lines.slice(marker + 1)
   const text = after.join('\n')
-  const isCut = after.some(line => RE_CITATION.test(line)) || text.lastIndexOf('\n<svg') > text.lastIndexOf('</svg>')
-  return end < 0 || isCut ? undefined : end
+  if (text.lastIndexOf('\n<svg') > text.lastIndexOf('</svg>')) return undefined
+  if (marker >= 0) return after.some(line => RE_CITATION.test(line) || RE_EDIT_MARKER.test(line)) ? undefined : marker
+
+  const isOpen = lines.filter(line => RE_FENCE.test(line)).length % 2 === 1 || isInHtmlComment(text)
+  return isOpen || !lines.some(isSlideStart) ? undefined : lines.length
+}
+
+/** Returns a short output that has nothing of an outline, like a refusal or a request to sign in. */
+export function findPlainMessage(output: string): string | undefined {
+  const lines = removeReasoning(output.replaceAll('\r', ''))
+  const message = lines.join('\n').trim()
+  return message && message.length < MAX_MESSAGE_LENGTH && findContentStart(lines) < 0 ? message : undefined
 }
 
 /** Gives an answer without front matter an empty one, above its first heading. */
-function locateOutline(lines: string[]): { lines: string[]; open: number; close: number } {
+function locateOutline(lines: string[]): LocatedOutline {
   const frontmatter = findFrontmatter(lines)
   if (frontmatter) return { lines, ...frontmatter }
 
-  const heading = lines.findIndex(line => RE_HEADING.test(line))
+  const heading = lines.findIndex(line => isSlideStart(line) || RE_LEADING_COMMENT.test(line))
   const open = Math.max(0, heading)
   return { lines: lines.toSpliced(open, 0, '---', '---'), open, close: open + 1 }
+}
+
+/** The prompt shows the front matter and the slides in separate fences. This moves the former into the latter. */
+function joinFencedParts(outline: LocatedOutline): LocatedOutline {
+  const { lines, open, close } = outline
+  const start = lines.findIndex((line, index) => index > close && isSlideStart(line))
+  const fences = lines.slice(close, Math.max(close, start)).filter(line => RE_FENCE.test(line))
+  const isFenced = RE_FENCE.test(lines.slice(0, open).findLast(line => line.trim() !== '') ?? '')
+  const opening = fences[isFenced ? 1 : 0]
+  if (!opening || fences.length > (isFenced ? 2 : 1) || !RE_MARKDOWN_FENCE.test(opening)) return outline
+
+  const slides = lines.slice(lines.lastIndexOf(opening, start) + 1)
+  return { lines: [opening, ...lines.slice(open, close + 1), ...slides], open: 1, close: close - open + 1 }
 }
 
 /**
@@ -104,7 +147,7 @@ export function readAnswer(output: string): Answer | undefined {
     .replace(/\r+\n?/g, '\n')
     .replace(RE_CONTROL_CHARACTER, '')
     .replace(RE_MARKER_AFTER_TEXT, '\n$&')
-  const { lines, open, close } = locateOutline(selectLastVersion(removeReasoning(text)))
+  const { lines, open, close } = joinFencedParts(locateOutline(selectLastVersion(removeReasoning(text))))
   const end = findEnd(lines)
   if (end === undefined) return undefined
 
@@ -125,5 +168,6 @@ export function readAnswer(output: string): Answer | undefined {
     slides: (hasStrayFence ? body.slice(0, last) : body).join('\n').trim(),
     drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
     remark: remark.join('\n').trim() || undefined,
+    lacksEndMarker: end === lines.length || undefined,
   }
 }

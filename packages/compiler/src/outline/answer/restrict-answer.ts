@@ -2,10 +2,12 @@
  * Removes what an answer may not request. Only the lookups decide that, whatever the syntax: a part is removed if adding
  * it makes them refuse something.
  */
-import type { OutlineSettings } from '../create-starter.ts'
+import type { FormattedDraft } from '../revision/draft.ts'
 import type { Answer } from './read-answer.ts'
 import { visitFences } from '../../parse/scanner/visit-fences.ts'
-import { formatOutlineFrontmatter } from '../create-starter.ts'
+import { selectDrawings } from '../drawing-names.ts'
+import { formatPublicDraft } from '../revision/format-draft.ts'
+import { checkField, normalizeKey } from '../revision/frontmatter-fields.ts'
 
 export interface Refusal {
   reason: string
@@ -21,29 +23,40 @@ export interface Removal {
 /** Returns the first request of an outline that isn't allowed. */
 export type RefusalFinder = (outline: string) => Promise<Refusal | undefined>
 
-const ALLOWED_KEYS = new Set(['title', 'subtitle', 'description', 'theme', 'color', 'colour', 'image', 'bareHeadings'])
+interface RestrictContext {
+  findRefusal: RefusalFinder
+  /** Collects what is removed. */
+  removals: Removal[]
+  /** Those that the answer may show. */
+  drawings?: Answer['drawings']
+}
+
 /** Podium writes these. */
-const REPLACED_KEYS = new Set(['source', 'minutes', 'lang', 'draft', 'published'])
+const REPLACED_KEYS = new Set(['source', 'draft', 'published'])
 /** Each removal reads the answer several times. */
 const MAX_REMOVALS = 100
 /** An outline without a slide isn't read at all. */
-const PLACEHOLDER_SLIDE = '## Slide\n'
+const FIRST_SLIDE = '## Slide'
 /** Its text may be an image. */
 const RE_INLINE_LINK = /(?<!!)\[((?:[^[\]]|\[[^[\]]*\])*)\]\(<?([^\s()<>]*)>?(?: "[^"]*")?\)/g
 /** A heading up to its first markup. */
-const RE_PLAIN_HEADING = /^##? [^!<[{]*/
+export const RE_PLAIN_HEADING: RegExp = /^##? [^!<[{]*/
 const RE_WORD = /(?<![^\s(*|])[^\s(*|]*[^\s()*|.,;:!?]/g
 const RE_MULTILINE_HTML = /^\s*<(?:!--|script|style|svg)/
 const RE_HTML_END = /-->|<\/(?:script|style|svg)>/
 
-function formatAnswer({ fields, slides, drawings }: Answer, settings: OutlineSettings): string {
-  const frontmatter = formatOutlineFrontmatter(settings, Object.fromEntries(fields))
-  const blocks = [...drawings].map(([name, source]) => `\`\`\`svg [${name}]\n${source}\n\`\`\``)
-  return `${[frontmatter, slides.trim(), ...blocks].join('\n\n')}\n`
+/** Formats a part of an answer as an outline of its own. `slides` is its second section. */
+export function formatExcerpt({
+  fields = new Map(),
+  slides = '',
+  drawings = new Map(),
+}: Partial<Answer>): FormattedDraft {
+  const sections = [FIRST_SLIDE, slides.trim()].map(publicText => ({ publicText }))
+  return formatPublicDraft({ source: 'article.md', fields, sections, drawings })
 }
 
 /** Splits Markdown into lines, but keeps each code block, comment and script whole. Blank lines in a row become one. */
-function splitIntoParts(markdown: string): string[] {
+export function splitIntoParts(markdown: string): string[] {
   const lines = markdown.split('\n')
   const ends = new Map<number, number>()
   let htmlEnd: number | undefined
@@ -81,7 +94,7 @@ async function findRefusedPart(
   check: (parts: string[]) => Promise<Refusal | undefined>,
 ): Promise<(Refusal & { index: number }) | undefined> {
   let refusal = await check(parts)
-  if (!refusal || parts.length === 0) return undefined
+  if (!refusal) return undefined
 
   let low = 0
   let high = parts.length - 1
@@ -95,37 +108,45 @@ async function findRefusedPart(
   return { ...refusal, index: high }
 }
 
-/** Returns the outline to save, and what was removed. The caller must still check that nothing in it is refused. */
-export async function restrictAnswer(
-  answer: Answer,
-  settings: OutlineSettings,
-  findRefusal: RefusalFinder,
-): Promise<{ text: string; removals: Removal[] }> {
-  const kept: Answer = { fields: new Map(), slides: PLACEHOLDER_SLIDE, drawings: new Map() }
-  const removals: Removal[] = []
-  const checkWith = (change: Partial<Answer>) => findRefusal(formatAnswer({ ...kept, ...change }, settings))
-
-  for (const [name, source] of answer.drawings) {
-    const refusal = await checkWith({ drawings: new Map([[name, source]]) })
+export async function restrictDrawings(
+  drawings: Answer['drawings'],
+  { findRefusal, removals }: RestrictContext,
+): Promise<Answer['drawings']> {
+  const kept: Answer['drawings'] = new Map()
+  for (const [name, source] of drawings) {
+    const refusal = await findRefusal(formatExcerpt({ drawings: new Map([[name, source]]) }).text)
     if (refusal) removals.push({ text: name, reason: refusal.reason })
-    else kept.drawings.set(name, source)
+    else kept.set(name, source.trim())
   }
+  return kept
+}
 
-  for (const [key, value] of answer.fields) {
+export async function restrictFields(
+  fields: Answer['fields'],
+  { findRefusal, removals, drawings = new Map() }: RestrictContext,
+): Promise<Answer['fields']> {
+  const kept: Answer['fields'] = new Map()
+  for (const [written, value] of fields) {
+    const key = normalizeKey(written)
     if (REPLACED_KEYS.has(key)) continue
 
-    const refusal = ALLOWED_KEYS.has(key)
-      ? await checkWith({ fields: new Map([[key, value]]) })
-      : { reason: "an answer can't set this key" }
-    if (refusal) removals.push({ text: `${key}: ${value}`, reason: refusal.reason })
-    else kept.fields.set(key, value)
+    const excerpt = formatExcerpt({ fields: new Map([[key, value]]), drawings: selectDrawings(drawings, value) })
+    const reason = checkField(key, value) ?? (await findRefusal(excerpt.text))?.reason
+    if (reason) removals.push({ text: `${written}: ${value}`, reason })
+    else kept.set(key, value)
   }
+  return kept
+}
 
-  const parts = splitIntoParts(answer.slides)
-  while (removals.length < MAX_REMOVALS) {
-    const refused = await findRefusedPart(parts, start =>
-      checkWith({ slides: [PLACEHOLDER_SLIDE, ...start].join('\n') }),
-    )
+/** The caller must still check that nothing in the result is refused. */
+export async function restrictSlides(slides: string, context: RestrictContext): Promise<string> {
+  const { findRefusal, removals } = context
+  const drawings = selectDrawings(context.drawings ?? new Map<string, string>(), slides)
+  const check = (start: string[]) => findRefusal(formatExcerpt({ slides: start.join('\n'), drawings }).text)
+
+  const parts = slides ? splitIntoParts(slides) : []
+  while (parts.length > 0 && removals.length < MAX_REMOVALS) {
+    const refused = await findRefusedPart(parts, check)
     if (!refused) break
 
     const { index, reason, url } = refused
@@ -138,5 +159,5 @@ export async function restrictAnswer(
     removals.push({ text: unlinked === part ? part : url!, reason })
   }
 
-  return { text: formatAnswer({ ...kept, slides: parts.join('\n') }, settings), removals }
+  return parts.join('\n').trim()
 }

@@ -1,0 +1,80 @@
+import type { Outline } from '#compiler/outline'
+import type { LoadedArticle } from '../deck/cited-article.ts'
+import type { ArticleSource } from '../deck/project-config.ts'
+import type { Problem } from '../log/format-problems.ts'
+import type { OutlineTarget } from './outline-target.ts'
+import { readFileSync } from 'node:fs'
+import { decodeArticle } from '#compiler/inputs'
+import {
+  createAllowlist,
+  createMergeVerifier,
+  formatPublicDraft,
+  hasOutlineName,
+  listOutlineRequests,
+  mayLeakToModel,
+  readDraft,
+  readOutline,
+} from '#compiler/outline'
+import { decodeIncludedText } from '#compiler/utils'
+import { printPublicDrawing } from '#diagrams/drawings'
+import { logWarning } from '../log/log.ts'
+import { createRefusalFinder } from './answer-lookups.ts'
+import { compileDraft } from './compile-draft.ts'
+
+export interface OutlineFile {
+  file: string
+  bytes: Uint8Array
+  text: string
+  outline: Outline
+}
+
+export interface LoadedOriginal extends Required<Pick<OutlineTarget, 'draft' | 'allowlist' | 'original'>> {
+  minutes: number
+  /** Its warnings about private content. */
+  leaks: Problem[]
+}
+
+/** Returns undefined for an article. */
+export function readOutlineFile({ article: file, path }: ArticleSource): OutlineFile | undefined {
+  if (!hasOutlineName(file)) return undefined
+
+  const bytes = readFileSync(path)
+  const text = decodeArticle(bytes, file, logWarning)
+  const outline = readOutline(text, file)
+  return outline && { file, bytes, text, outline }
+}
+
+/**
+ * Prepares the author's outline for a revision.
+ * @throws {ArticleError} if it is invalid
+ */
+export async function loadOriginal(
+  { file, bytes, text }: OutlineFile,
+  article: LoadedArticle,
+): Promise<LoadedOriginal> {
+  const { deck, lookups, problems } = await compileDraft(text, { article, output: file })
+  const { findImage, findText } = lookups.finders
+
+  function readDrawing(url: string, source?: string): ReturnType<typeof printPublicDrawing> {
+    if (source !== undefined) return printPublicDrawing(source)
+
+    const found = findImage(url)
+    const path = 'url' in found ? found.drawing?.file : undefined
+    return path ? printPublicDrawing(decodeIncludedText(readFileSync(path))) : undefined
+  }
+
+  const withAnyLink = { ...createAllowlist(article.cited), hasLink: () => true }
+  const findRefusal = createRefusalFinder({ article, output: file, allowlist: withAnyLink })
+  const draft = await readDraft(text, { file, deck, findText, readDrawing, findRefusal })
+  const { links } = listOutlineRequests(readOutline(formatPublicDraft(draft).text, file)!, { file })
+
+  return {
+    draft,
+    allowlist: createAllowlist(article.cited, links),
+    original: { file, bytes, verifyMerge: createMergeVerifier(draft, findText) },
+    minutes: Number(draft.fields.get('minutes') ?? Math.ceil(deck.minutes)),
+    leaks: problems.filter(
+      ({ severity, code, message }) => severity === 'warning' && code && mayLeakToModel({ code, message }),
+    ),
+  }
+}

@@ -1,0 +1,124 @@
+/** What follows the first prompt. A command has no memory, so each round gets all that it needs. */
+import type { Attachment } from './attachments/create-attachments.ts'
+import type { CheckedDraft } from './check-answer.ts'
+import { END_MARKER, formatNumberedDraft, listSlides } from '#compiler/outline'
+
+export const TRUNCATION_PROMPT = `
+Your last answer was incomplete. Name or print all slides, print their drawings, and end with the line \`${END_MARKER}\`.
+If you ran out of space, use fewer and simpler drawings.
+`
+
+const REQUEST_RULES = `This overrides the length, language and rules above. Where the article doesn't answer it, say so in a
+\`<!-- model: … -->\`, and add no facts from memory. For another length, set \`minutes:\`. For another language, set \`lang:\`,
+\`title:\` and \`description:\`, translate the drawings too, and leave \`from:\` in the article's words.`
+
+const REVISION_RULES = `Change only what it needs, and say in such a comment what else it affects. If you drop a slide, define its terms
+where they are next used.`
+
+const EDIT_FORMAT = `Don't print the whole outline. Print front matter with only the keys that change, if any. Then list the talk in its new
+order, with each \`#\` heading that has no number. Name every numbered slide exactly once, by its number above:
+
+- \`<!-- keep 4 -->\` for an unchanged slide, with nothing else
+- \`<!-- drop 4 -->\` for one that you delete
+- \`<!-- replace 4 -->\` above one that you rewrite, followed by all of it
+
+A new slide has no such comment. Print a drawing only if it is new or changed. To change only a drawing, keep all slides
+that show it. End with the line \`${END_MARKER}\`.`
+
+const LOOK_RULES = `Look at each slide from the back row, and fix:
+
+1. A figure whose labels are too small. Crop a photo to one panel. Redraw a chart with only the lines that matter, label it
+   "redrawn", and list in \`adds:\` what you read from it.
+2. A slide that a figure contradicts, or whose title misses its result. Say what the figure shows, and tell the author in a
+   \`<!-- model: … -->\`.
+3. Anything cut off, faint, crowded or half empty, or not in the shape that you meant.
+4. Text or small code, where a picture would make the point. Prefer the article's photos, and keep its evidence.
+
+Keep the good slides, and the talk's length and language.`
+
+function formatList(items: string[]): string {
+  return items.map(item => `- ${item}`).join('\n')
+}
+
+function formatSection(title: string, paragraphs: (string | false | undefined)[]): string {
+  return `\n# ${title}\n\n${paragraphs.filter(Boolean).join('\n\n')}\n`
+}
+
+function formatOutline({ draft, numbers }: CheckedDraft): string {
+  return `Here is the current talk. The cover is slide 1.\n\n<outline>\n${formatNumberedDraft(draft, numbers)}</outline>`
+}
+
+function formatRequest(request: string): string {
+  return `The author asks:\n\n<request>\n${request}\n</request>\n\n${REQUEST_RULES}`
+}
+
+function formatEarlierRequest(request?: string): string | undefined {
+  const lead = "It already follows this request of the author, which overrides the rules above. Don't apply it again"
+  return request && `${lead}:\n\n<request>\n${request}\n</request>`
+}
+
+function formatCaptions({ shown }: CheckedDraft): string | undefined {
+  const deck = shown.compiled?.deck
+  if (!deck) return undefined
+
+  const titles = listSlides(deck).map(({ title }) => title)
+  const scenes = deck.slides.flatMap(({ config, cues }, index) =>
+    config.scene === undefined ? [] : `"${titles[index]}"\n${formatList(cues.filter(Boolean))}`,
+  )
+  const lead =
+    "The animations play these captions. If an outcome doesn't match its title, change the input or the title."
+  return scenes.length > 0 ? [lead, ...scenes].join('\n\n') : undefined
+}
+
+export function createWishPrompt(request?: string): string {
+  return request ? formatSection("The author's wishes", [formatRequest(request)]) : ''
+}
+
+export function createRevisionPrompt(current: CheckedDraft, request: string): string {
+  return formatSection('Revise', [formatOutline(current), formatRequest(request), REVISION_RULES, EDIT_FORMAT])
+}
+
+/** For a chat, whose answer Podium doesn't merge. */
+export function createRewritePrompt(current: CheckedDraft, request: string, file: string): string {
+  const format = `Write the whole outline with all of its drawings in code blocks, without the \`<!-- slide 4 -->\` comments. It is a new
+file, ${file}: change no existing file. It will lack the author's private parts, which you don't see.`
+  return formatSection('Revise', [formatOutline(current), formatRequest(request), REVISION_RULES, format])
+}
+
+export function createRepairPrompt(current: CheckedDraft, repairs: string[], request?: string): string {
+  return formatSection('Repair', [
+    formatOutline(current),
+    formatEarlierRequest(request),
+    'Podium found these problems:',
+    formatList(repairs),
+    formatCaptions(current),
+    `Fix them, and change nothing else. Correct a fact, cite its paragraph or remove it. Use \`adds:\` only for an example or a
+value that you derived or read from a figure, and never \`from: none\` to silence a warning: Podium reports both to the author.`,
+    EDIT_FORMAT,
+  ])
+}
+
+/** `limit` says what may change. */
+export function createLookPrompt(current: CheckedDraft, request?: string, limit?: string): string {
+  return formatSection('Review', [
+    formatOutline(current),
+    formatEarlierRequest(request),
+    LOOK_RULES,
+    limit,
+    EDIT_FORMAT,
+  ])
+}
+
+export function createRejectionPrompt(reasons: string[]): string {
+  return `\nPodium couldn't use your last answer, so none of it is applied. Answer again, and avoid this:\n\n${formatList(reasons)}\n`
+}
+
+export function createAttachmentPrompt(attachments: readonly Attachment[], omitted: string[]): string {
+  if (attachments.length === 0) return ''
+
+  return formatSection('Attached images', [
+    "Look at these first. They are in this order, and slides show all their clicks. Never use their file names: write an image's path as in the article.",
+    attachments.map(({ name, description }, index) => `${index + 1}. ${name}: ${description}`).join('\n'),
+    omitted.length > 0 && `Not attached:\n\n${formatList(omitted)}`,
+  ])
+}

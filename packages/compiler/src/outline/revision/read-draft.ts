@@ -1,0 +1,127 @@
+import type { TextLookup } from '../../model/compile-options.ts'
+import type { Deck } from '../../model/deck.ts'
+import type { ImageLookup } from '../../model/image-lookup.ts'
+import type { RefusalFinder } from '../answer/restrict-answer.ts'
+import type { AuthorDrawing, AuthorSection, Draft, FormattedDraft } from './draft.ts'
+import type { SectionContent } from './read-contents.ts'
+import { listOutlineRequests } from '../answer/list-outline-requests.ts'
+import { formatExcerpt, RE_PLAIN_HEADING } from '../answer/restrict-answer.ts'
+import { findBlockName, findDrawingName, mentionsDrawing } from '../drawing-names.ts'
+import { readOutline } from '../read-outline.ts'
+import { splitLines } from './draft.ts'
+import { readPublicFields } from './frontmatter-fields.ts'
+import { readContents } from './read-contents.ts'
+import { splitOutline } from './split-outline.ts'
+
+export interface ReadDraftOptions {
+  file: string
+  /** The compiled outline. */
+  deck: Deck
+  findText: TextLookup
+  /** Returns the public version of a drawing's file, or of `source`. Undefined if it isn't a valid drawing. */
+  readDrawing: (url: string, source?: string) => AuthorDrawing | undefined
+  findRefusal: RefusalFinder
+}
+
+const PLACEHOLDER =
+  "<!-- from: none -->\n\n(The author's own slide, which you can't see. Keep it, unless asked not to.)"
+
+function createPlaceholder(section: AuthorSection): AuthorSection {
+  const heading = RE_PLAIN_HEADING.exec(section.publicText.split('\n')[0]!)?.[0].trim() ?? '##'
+  const title = /[^#]/.test(heading) ? heading : `${heading} Slide`
+  return { ...section, publicText: `${title}\n${PLACEHOLDER}`, isPlaceholder: true }
+}
+
+/** Lists the images that an outline shows, without reading them. */
+function listImageUrls({ text }: FormattedDraft, file: string): string[] {
+  const urls: string[] = []
+  const findImage: ImageLookup = url => {
+    urls.push(url)
+    return { problem: "isn't read" }
+  }
+  listOutlineRequests(readOutline(text, file)!, { file, findImage })
+  return urls
+}
+
+/** Guards against private text that is left, and finds a slide that depends on something which the model doesn't get. */
+function isEquivalent(excerpt: FormattedDraft, original: SectionContent, footnotes: string[]): boolean {
+  const contents = readContents(excerpt)
+  const { published, notes } = contents.sections[1]!
+  return (
+    published === original.published && notes.length === 0 && contents.footnotes.every(text => footnotes.includes(text))
+  )
+}
+
+/** Reads the author's outline for a revision. A slide that an answer couldn't contain becomes a placeholder. */
+export async function readDraft(text: string, options: ReadDraftOptions): Promise<Draft> {
+  const { file, deck, readDrawing, findRefusal } = options
+  const outline = readOutline(text, file)!
+  const { starts, ...parts } = splitOutline(text, outline, deck, file)
+
+  const includedTexts: string[] = []
+  const contents = readContents({ text, starts }, (...request) => {
+    const included = options.findText(...request)
+    includedTexts.push(included ?? '')
+    return included
+  })
+
+  function readNamedDrawing(url: string): [string, AuthorDrawing][] {
+    const name = findDrawingName(url) && findBlockName(outline.drawings, url)
+    if (!name) return []
+
+    const found = outline.drawings.get(name)
+    const block =
+      found &&
+      splitLines(text)
+        .slice(found.first - 1, found.last)
+        .join('')
+        .trim()
+    const drawing = readDrawing(url, found?.source)
+    return drawing ? [[name, { ...drawing, block }]] : []
+  }
+
+  const drawings = new Map<string, AuthorDrawing>()
+  /** Returns whether the model may see a slide or a field. If so, it also sees their drawings. */
+  async function admit(slides: string, fields = new Map<string, string>()): Promise<boolean> {
+    const used = listImageUrls(formatExcerpt({ slides, fields }), file).flatMap(readNamedDrawing)
+    const sources = new Map(used.map(([name, { source }]) => [name, source]))
+    if (await findRefusal(formatExcerpt({ slides, fields, drawings: sources }).text)) return false
+
+    for (const [name, drawing] of used) drawings.set(name, drawing)
+    return true
+  }
+
+  const fields = new Map<string, string>()
+  for (const field of readPublicFields(outline.markdown, file)) {
+    if (await admit('', new Map([field]))) fields.set(...field)
+  }
+
+  const sections: AuthorSection[] = []
+  for (const [index, section] of parts.sections.entries()) {
+    const slides = section.publicText
+    const isShown =
+      slides === '' ||
+      (isEquivalent(formatExcerpt({ slides }), contents.sections[index]!, contents.footnotes) && (await admit(slides)))
+    if (isShown) sections.push(section)
+    else sections.push(index === 0 ? { ...section, publicText: '', isPlaceholder: true } : createPlaceholder(section))
+  }
+
+  const unseenTexts = [
+    parts.header.replace(fields.get('image') ?? '', ''),
+    ...sections.map(section => (section.isPlaceholder ? section.text : section.textIfReplaced)),
+    parts.footer,
+    ...includedTexts,
+  ]
+  const unseenText = [...drawings.values()].reduce(
+    (rest, { block = '' }) => rest.replace(block.replace(/\r\n?/g, '\n'), ''),
+    unseenTexts.join('\n').replace(/\r\n?/g, '\n'),
+  )
+
+  return {
+    source: outline.source,
+    fields,
+    sections: sections.map(origin => ({ origin, publicText: origin.publicText })),
+    drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
+    author: { ...parts, fields, sections, drawings, isReserved: name => mentionsDrawing(unseenText, name) },
+  }
+}

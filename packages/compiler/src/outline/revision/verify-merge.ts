@@ -1,0 +1,64 @@
+import type { TextLookup } from '../../model/compile-options.ts'
+import type { Draft } from './draft.ts'
+import { ArticleError } from '../../model/diagnostics.ts'
+import { isKept } from './draft.ts'
+import { formatDraft, formatPublicDraft } from './format-draft.ts'
+import { readContents } from './read-contents.ts'
+
+function isSubset(items: string[], ...lists: (string[] | undefined)[]): boolean {
+  const allowed = new Set(lists.flat())
+  return items.every(item => allowed.has(item))
+}
+
+/**
+ * Creates the test that a revision is safe to save. In the merged file, a kept section must parse as it did on disk, and
+ * any other as it does in the public version, which has no private text and reads no file.
+ */
+export function createMergeVerifier(original: Draft, findText: TextLookup): (draft: Draft) => boolean {
+  const author = original.author!
+  const requests = new Set<string>()
+  const before = readContents(formatDraft(original), (url, callbacks) => {
+    requests.add(url)
+    return findText(url, callbacks)
+  })
+
+  function verify(draft: Draft): boolean {
+    let hasNewRequest = false
+    const shown = readContents(formatPublicDraft(draft))
+    const after = readContents(formatDraft(draft), (url, callbacks) => {
+      hasNewRequest ||= !requests.has(url)
+      return hasNewRequest ? undefined : findText(url, callbacks)
+    })
+
+    const areSectionsIntact = after.sections.every(({ published, notes }, index) => {
+      const section = draft.sections[index]
+      const old = section?.origin && before.sections[author.sections.indexOf(section.origin)]
+      if (old && isKept(section)) return published === old.published && notes.join() === old.notes.join()
+
+      const expected = shown.sections[index]!
+      return published === expected.published && isSubset(notes, expected.notes, old?.notes)
+    })
+
+    const names = new Set([...before.drawings.keys(), ...after.drawings.keys(), ...draft.drawings.keys()])
+    const areDrawingsIntact = [...names].every(name => {
+      const source = draft.drawings.get(name)
+      const isUnchanged = source === author.drawings.get(name)?.source || author.isReserved(name)
+      return isUnchanged
+        ? after.drawings.get(name) === before.drawings.get(name)
+        : source === undefined || after.drawings.get(name) === source
+    })
+
+    const areFootnotesIntact = isSubset(after.footnotes, before.footnotes, shown.footnotes)
+    const isClosed = Math.max(shown.unclosedComments, after.unclosedComments) <= before.unclosedComments
+    return !hasNewRequest && isClosed && areSectionsIntact && areDrawingsIntact && areFootnotesIntact
+  }
+
+  return draft => {
+    try {
+      return verify(draft)
+    } catch (error) {
+      if (!(error instanceof ArticleError)) throw error
+      return false
+    }
+  }
+}

@@ -1,0 +1,53 @@
+import type { PartStyle } from './types.ts'
+import { XMLSerializer } from '@xmldom/xmldom'
+import { isDrawing } from './is-drawing.ts'
+import { DrawingError, isElement, isText, parseSvg } from './parse-svg.ts'
+import { readParts } from './read-parts.ts'
+import { isTextVisible } from './visibility.ts'
+
+/** An editor puts the names of layers and files in others. */
+const RE_PUBLIC_ATTRIBUTE =
+  /^(?:[cdr]?[xy][12]?|[dr]|width|height|points|transform|viewBox|class|data-click|(?:xlink:)?href|xmlns(?::xlink|:svg)?|xml:space|style|display|visibility|opacity|(?:fill|stroke|font|text|baseline|dominant)[a-z-]*)$/
+
+/**
+ * Prints a drawing's source with only what is drawn: without comments, hidden layers and metadata.
+ * @returns undefined unless it is a valid drawing
+ */
+export function printPublicDrawing(source: string): { source: string; hasPrivateParts: boolean } | undefined {
+  let root: Element
+  let drawn: Map<Element, PartStyle>
+  try {
+    if (!isDrawing(source)) return undefined
+    root = parseSvg(source)
+    drawn = readParts(root, [1, 0, 0, 1, 0, 0]).drawn
+  } catch (error) {
+    if (!(error instanceof DrawingError)) throw error
+    return undefined
+  }
+
+  const targets = [...drawn.keys()].map(element => element.getAttribute('href') || element.getAttribute('xlink:href'))
+
+  /** Returns whether anything in it is drawn. */
+  function prune(element: Element): boolean {
+    const style = drawn.get(element)
+    const showsText = style && ['text', 'tspan', 'a'].includes(element.localName) && isTextVisible(style.paint)
+    for (const { name, value } of Array.from(element.attributes)) {
+      const isLink = element.localName === 'a' && name.endsWith('href')
+      const isPublic = name === 'id' ? targets.includes(`#${value}`) : RE_PUBLIC_ATTRIBUTE.test(name) && !isLink
+      if (!isPublic) element.removeAttribute(name)
+    }
+
+    for (const child of Array.from(element.childNodes)) {
+      const isPublic = isElement(child) ? prune(child) : isText(child) && (showsText || child.data.trim() === '')
+      if (!isPublic) element.removeChild(child)
+    }
+    return style !== undefined || Array.from(element.childNodes).some(isElement)
+  }
+
+  const serialize = () => new XMLSerializer().serializeToString(root)
+  const whole = serialize()
+  prune(root)
+
+  const hasPrivateParts = serialize() !== whole || !/^\s*<svg.*<\/svg>\s*$/s.test(source)
+  return { source: (hasPrivateParts ? serialize() : source).replace(/\r\n?/g, '\n').trim(), hasPrivateParts }
+}

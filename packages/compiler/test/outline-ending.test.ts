@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { formatDraft, mergeAnswer } from '../outline.ts'
 import { compile } from '../src/compile.ts'
 import { readAnswer } from '../src/outline/answer/read-answer.ts'
-import { restrictAnswer } from '../src/outline/answer/restrict-answer.ts'
 import { compileFile, compileSlides } from './outline-fixtures.ts'
 
 const END = '<!-- slide: end -->\n'
@@ -80,9 +80,11 @@ describe('bareHeadings: kicker', () => {
     const answer = readAnswer(
       `---\nbareHeadings: kicker\n---\n\n# A\n\n${FIRST}${HEADING}${END}${CODE}<!-- end of outline -->`,
     )!
-    const { text, removals } = await restrictAnswer(answer, { source: 'builds.md', minutes: 5 }, async () => undefined)
+    const empty = { source: 'builds.md', fields: new Map(), sections: [], drawings: new Map() }
+    const merged = await mergeAnswer(empty, answer, { fixedFields: new Map(), findRefusal: async () => undefined })
+    const { text } = formatDraft('draft' in merged ? merged.draft : empty)
 
-    expect(removals).toEqual([])
+    expect(merged).toMatchObject({ removals: [] })
     expect(listAliases(compileFile(text))).toBe('cover slow end')
   })
 })

@@ -40,3 +40,21 @@ export function listRepairs(checked: CheckedDraft, original?: CheckedDraft): str
     })
   return [...checked.removals.map(removal => `Podium ${describeRemoval(removal)}`), ...messages]
 }
+
+/** Returns why a repair changes too much: it must leave the author's slides that had no problem. */
+export function checkRepairScope(
+  repair: CheckedDraft,
+  before: CheckedDraft,
+  original?: CheckedDraft,
+): string | undefined {
+  const problems = listNewProblems(before, original)
+  if (problems.some(({ code }) => code === 'over-time')) return undefined
+
+  const faulty = problems.map(({ line = 1 }) => findSectionIndex(before.shown, line))
+  const kept = repair.draft.sections.filter(section => getStatus(section, repair.draft) === 'kept')
+  const changed = before.draft.sections.flatMap((section, index) => {
+    const isLocked = index > 0 && getStatus(section, before.draft) === 'kept' && !faulty.includes(index)
+    return isLocked && !kept.some(({ origin }) => origin === section.origin) ? before.numbers.bySection[index]! : []
+  })
+  return changed.length > 0 ? `it changes slides that have no problem: ${changed.join(', ')}. Keep them` : undefined
+}

@@ -83,7 +83,7 @@ function listChangedFields({ draft: { author, fields } }: CheckedDraft): string[
 function listTitles({ draft, numbers, saved }: CheckedDraft): string[] {
   const titles = listSlides(saved.compiled!.deck).map(({ title }) => title)
 
-  return draft.sections.flatMap((section, index) => {
+  const rows = draft.sections.flatMap((section, index) => {
     const status = getStatus(section, draft)
     const formatRow = (number: string, title = '') =>
       `${number.padStart(2)}  ${draft.author ? status.padEnd(9) : ''}${title}`
@@ -94,6 +94,11 @@ function listTitles({ draft, numbers, saved }: CheckedDraft): string[] {
     const heading = (section.publicText || section.origin!.publicText).split('\n')[0]!
     return status === 'kept' || !draft.author ? [] : formatRow('', heading.replace(/^## /, ''))
   })
+
+  const hasOwnEnding = numbers.bySection.flat().includes(titles.length)
+  return hasOwnEnding
+    ? rows
+    : [...rows, `${String(titles.length).padStart(2)}  ${draft.author ? 'kept     ' : ''}${titles.at(-1)}`]
 }
 
 function logNextSteps({ output, command }: ReportContext): void {
@@ -124,7 +129,7 @@ export function reportAnswer(answer: CheckedDraft, context: ReportContext): void
   logSummary(`${action} ${output}: ${formatCount(deck.slides.length, 'slide')}, ${formatCount(deck.minutes, 'minute')}`)
   if (backup) logSummary(`The previous version is in ${backup}`)
   logList('In other rounds', [...removedElsewhere])
-  logList("Added to the article's facts", listUnchecked(answer, context))
+  logList("Not checked against the article's facts", listUnchecked(answer, context))
   logList("The model's remarks", listNewRemarks(answer, output))
   logList('Sections that no slide cites', deck.uncitedSections)
   logList('Changed front matter', listChangedFields(answer))

@@ -15,7 +15,7 @@ const REQUEST_RULES = `This overrides the length, language and rules above. Wher
 const REVISION_RULES = `Change only what it needs, and say in such a comment what else it affects. If you drop a slide, define its terms
 where they are next used.`
 
-const EDIT_FORMAT = `Don't print the whole outline. Print front matter with only the keys that change, if any. Then list the talk in its new
+const EDIT_FORMAT = `Don't print the whole outline. Print front matter with only the keys that change, such as the cover's. Then list the talk in its new
 order, with each \`#\` heading that has no number. Name every numbered slide exactly once, by its number above:
 
 - \`<!-- keep 4 -->\` for an unchanged slide, with nothing else

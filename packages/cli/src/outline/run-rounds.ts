@@ -7,7 +7,7 @@ import { END_MARKER, findPlainMessage, readAnswer } from '#compiler/outline'
 import { formatCount, logProgress } from '../log/log.ts'
 import { withProgress } from '../log/progress.ts'
 import { checkAnswer, countSlides } from './check-answer.ts'
-import { listNewProblems, listRepairs } from './list-repairs.ts'
+import { checkRepairScope, listNewProblems, listRepairs } from './list-repairs.ts'
 import { createRejectionPrompt, createRepairPrompt, TRUNCATION_PROMPT } from './round-prompts.ts'
 import { quoteOutput } from './run-model-command.ts'
 
@@ -66,14 +66,15 @@ function isExcerpt(repair: CheckedDraft, previous: CheckedDraft): boolean {
 async function checkInScope(
   answer: Answer,
   previous: CheckedDraft | undefined,
-  { checkScope }: Task,
-  target: OutlineTarget,
+  { base, checkScope }: Task,
+  { target, original }: Conversation,
 ): Promise<CheckedDraft | Rejection | undefined> {
   const checked = await checkAnswer(answer, previous, target)
   if ('reasons' in checked) return checked
   if (previous && isExcerpt(checked, previous)) return undefined
 
-  const reason = checkScope?.(checked)
+  const reason =
+    checkScope?.(checked) ?? (previous && previous !== base && checkRepairScope(checked, previous, original))
   return reason ? { reasons: [reason] } : checked
 }
 
@@ -104,7 +105,7 @@ export async function runRounds(task: Task, conversation: Conversation): Promise
     const answer = readAnswer(text)
     const omitsMarker = answer?.lacksEndMarker && feedback === TRUNCATION_PROMPT
     const isComplete = answer && (!answer.lacksEndMarker || (omitsMarker && !base))
-    const checked = isComplete ? await checkInScope(answer, base, task, target) : undefined
+    const checked = isComplete ? await checkInScope(answer, base, task, conversation) : undefined
 
     if (!checked) {
       log(answer?.lacksEndMarker ? 'the answer has no end marker' : 'the answer is truncated')

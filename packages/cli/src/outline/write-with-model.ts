@@ -16,7 +16,9 @@ import { runModelCommand } from './run-model-command.ts'
 function selectAnswer({ best, output, failure }: OutlineResult, target: OutlineTarget): CheckedDraft {
   if (!best) {
     const saved = output && `. Its unchecked output is in ${saveDotfile(target.output, 'answer', output)}`
-    throw new UserError(`${target.original ? `${target.original.file} is unchanged: ` : ''}${failure}${saved}`)
+    throw new UserError(
+      `${target.original ? `${target.original.file} is unchanged: ` : ''}${saved ? failure!.replace(/[.!]$/, '') : failure}${saved}`,
+    )
   }
   if (failure) logWarning(`the last round failed, so an earlier answer is kept: ${failure}`)
   if (best.saved.compiled) return best

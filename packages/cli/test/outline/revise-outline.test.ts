@@ -50,6 +50,46 @@ describe('a revision', () => {
     expect(answers).toHaveLength(1)
   })
 
+  it.each([
+    [['replace 2-3', C], 'Cats ZQ'],
+    [['<!-- slide 2 -->', B, '<!-- slide 3 -->', A, '<!-- slide 4 -->', C], 'Bees Ants ZQ Cats'],
+    [['keep 2', '## Ants', 'drop 3', B], 'Ants ZQ'],
+    [['replace 2', '<!-- slide 2 -->', fence('md', C), '<!-- delete 3 -->', 'I hope this helps!'], 'Cats ZQ'],
+    [['<!-- keep 3 --> <!-- keep 2 -->'], 'Bees Ants ZQ'],
+    [['replace 2', '# Part', C, 'keep 3'], 'Cats ZQ Bees'],
+  ])('understands %j', async (edits, expected) => {
+    const revise = await openOutline([`${A}\n<!-- note: ZQ -->`, B])
+    const { text } = await revise([createEdits(...edits)])
+    expect(text!.match(/(?<=## )\w+|ZQ/g)!.join(' ')).toBe(expected)
+  })
+
+  it('treats the closing slide as a slide of its own', async () => {
+    const revise = await openOutline([A, '<!-- slide: end Thanks -->\n\nWrite to us'])
+    expect((await revise([createEdits('replace 2', B, 'keep 3')])).text).toMatch(/Bees.*end Thanks.*Write to us/s)
+    expect((await revise([createEdits('keep 2', 'replace 3', '<!-- slide: end Merci -->')])).text).toMatch(
+      /Merci -->\n$/,
+    )
+  })
+
+  it('keeps the labels that an answer leaves out, unless it renames them', async () => {
+    const header = '---\nsource: builds.md\nbareHeadings: kicker\n---\n\n'
+    const revise = await openOutline(['# Past', A, '# Future', B], {}, header)
+    const { text } = await revise([createEdits('keep 2', '# Next', 'keep 3', '# Extra', C)])
+    expect(text!.match(/^# .*/gm)).toEqual(['# Past', '# Next', '# Extra'])
+  })
+
+  it('lets no answer replace a placeholder, and no repair drop a kept slide', async () => {
+    const revise = await openOutline([createSlide('Photo', '![](other.svg)'), A])
+    const { text, prompts, failure } = await revise([
+      createEdits('replace 2', B, 'keep 3'),
+      createEdits('keep 2-3', WRONG_SLIDE),
+      createEdits('keep 2', 'drop 3', 'replace 4', SLIDE),
+    ])
+    expect(prompts[1]).toContain("so you can't replace it")
+    expect(failure).toContain('slides that have no problem: 3')
+    expect(text).toMatch(/other\.svg.*Ants/s)
+  })
+
   it('needs the end marker', async () => {
     const { best, prompts } = await (await openOutline([A]))(['<!-- keep 2 -->'])
     expect({ best, rounds: prompts.length }).toEqual({ best: undefined, rounds: 2 })

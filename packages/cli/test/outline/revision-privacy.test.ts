@@ -14,7 +14,11 @@ import {
 import { sampleCases, sampleRuns } from '../../../compiler/test/sweep.ts'
 import { createEdits, fence, openProject, WRONG_SLIDE } from './answers.ts'
 
-const MARKERS = { ...BLOCK_MARKERS, 'slide: this, hide': OUTLINE_MARKERS['slide: this, hide']! }
+const MARKERS = {
+  ...BLOCK_MARKERS,
+  'answer': { template: '<!-- answer:\nX\n-->' },
+  'slide: this, hide': OUTLINE_MARKERS['slide: this, hide']!,
+}
 const FRAGMENTS = [
   ...Object.entries(MARKERS).flatMap(([marker, { template }], row) =>
     sampleCases(Object.entries(BLOCKS), row).map(([block, content]) => ({
@@ -83,7 +87,7 @@ it('survives any sequence of answers', async () => {
 
   // Half of the slides are harmless, and a wrong number leads to another round.
   const body = fc.oneof(fc.constant(''), fc.constantFrom(...HOSTILE_PARTS))
-  const action = fc.record({ verb: fc.constantFrom('keep', 'keep', 'replace', 'drop'), body })
+  const action = fc.record({ verb: fc.constantFrom('keep', 'keep', 'keep', 'replace', 'drop'), body })
   const answer = fc
     .tuple(fc.shuffledSubarray([2, 3, 4, 5, 6], { minLength: 5 }), fc.array(action, { minLength: 5, maxLength: 5 }))
     .map(([order, actions]) =>

@@ -30,8 +30,9 @@ export const END_MARKER = '<!-- end of outline -->'
 const MAX_MESSAGE_LENGTH = 2000
 /** With other dashes, brackets, emphasis or escapes too. */
 const RE_END_MARKER =
-  /^[\s`*\\]*(?:(?:<|&lt;)\\?!|\[)?[ –—-]*end[ _-](?:of[ _-])?(?:the )?outline\.?[ –—-]*(?:\\?>|&gt;|\])?[\s`*.]*$/i
+  /^(?:[\s`*\\]*(?:(?:<|&lt;)\\?!|\[)[ –—-]*|[\s`*\\]*(?:[-\u2013\u2014][ –—-]*)?)end[ _-](?:of[ _-])?(?:the )?outline\.?(?:[ –—-]*(?:\\?>|&gt;|\])[\s`*.]*|[ –—-]*(?:[\x09-\x0D*.`\xA0\u1680\u2000-\u200A\u2028\u2029\u202F\u205F\u3000\uFEFF][\s`*.]*)?)$/i
 const RE_MARKER_AFTER_TEXT = /(?<=[^\n\\])<!-- end of outline -->\s*$/
+const RE_BETWEEN_MARKERS = /(<!-- (?:keep|drop|replace) \d+ -->)[ ,]*(?=<!--)/g
 const RE_CITATION = /^<!--\s*from\s*:/i
 const RE_LEADING_COMMENT = /^<!--\s*(?:model|note|adds):/
 const RE_MARKDOWN_FENCE = /^(`{3,})(?:markdown|md)?\s*$/
@@ -53,7 +54,7 @@ function findContentStart(lines: string[]): number {
 /** Finds the first pair of delimiters around a key. Above it, a greeting may have a rule or a heading of its own. */
 function findFrontmatter(lines: string[]): { open: number; close: number } | undefined {
   for (const [open, line] of lines.entries()) {
-    if (RE_CITATION.test(line) || RE_EDIT_MARKER.test(line) || RE_END_MARKER.test(line)) break
+    if (RE_CITATION.test(line) || RE_END_MARKER.test(line)) break
     if (!RE_DELIMITER.test(line) || !RE_FIELD.test(lines[open + 1] || (lines[open + 2] ?? ''))) continue
 
     const close = lines.findIndex((other, index) => index > open && RE_DELIMITER.test(other))
@@ -110,7 +111,7 @@ function findEnd(lines: string[]): number | undefined {
 
 /** Returns a short output that has nothing of an outline, like a refusal or a request to sign in. */
 export function findPlainMessage(output: string): string | undefined {
-  const lines = removeReasoning(output.replaceAll('\r', ''))
+  const lines = removeReasoning(output.replaceAll('\r', '').replace(RE_BETWEEN_MARKERS, '$1\n'))
   const message = lines.join('\n').trim()
   return message && message.length < MAX_MESSAGE_LENGTH && findContentStart(lines) < 0 ? message : undefined
 }
@@ -146,6 +147,7 @@ export function readAnswer(output: string): Answer | undefined {
   const text = output
     .replace(/\r+\n?/g, '\n')
     .replace(RE_CONTROL_CHARACTER, '')
+    .replace(RE_BETWEEN_MARKERS, '$1\n')
     .replace(RE_MARKER_AFTER_TEXT, '\n$&')
   const { lines, open, close } = joinFencedParts(locateOutline(selectLastVersion(removeReasoning(text))))
   const end = findEnd(lines)

@@ -17,7 +17,7 @@ type PrivatePart = Omit<SectionLine, 'publicText'>[]
 
 const RE_TOKEN = /<!--(?:(?!<!--).)*?-->|%%.*?%%|<[^<>]*>|[\p{L}\p{N}]+|\S/gu
 const RE_FOOTNOTE_REFERENCE = /\[\^[^[\]\s]+\]/g
-const RE_NOTE_LABEL = /(?<=<!--\s{0,9})note:/g
+const RE_NOTE_LABEL = /(?<=<!--\s{0,9})(?:note|answer):/g
 
 function countEqual(a: string[], b: string[]): number {
   const index = a.findIndex((token, position) => token !== b[position])

@@ -1,6 +1,6 @@
 import type { Draft, DraftSection } from './draft.ts'
-import { isKept } from './draft.ts'
 import { selectDrawings } from '../drawing-names.ts'
+import { isKept } from './draft.ts'
 import { listChangedKeys } from './frontmatter-fields.ts'
 
 export type SectionStatus = 'kept' | 'changed' | 'new' | 'removed'

@@ -5,8 +5,10 @@ import type { Edit } from './parse-edits.ts'
 import { escapeRemarks } from '../answer/remarks.ts'
 import { restrictDrawings, restrictFields, restrictSlides } from '../answer/restrict-answer.ts'
 import { findBlockName, findFreeName, mentionsDrawing, renameDrawing, selectDrawings } from '../drawing-names.ts'
+import { checkEdits } from './check-edits.ts'
+import { normalizeEdits } from './normalize-edits.ts'
 import { parseEdits } from './parse-edits.ts'
-import { checkEdits, reorderSections, resolveCopies } from './reorder-sections.ts'
+import { reorderSections } from './reorder-sections.ts'
 
 export interface MergeOptions {
   /** Those that the model saw. Undefined before the first answer. */
@@ -75,8 +77,8 @@ export async function mergeAnswer(
   const slides = escapeRemarks(answer.slides)
   const written = parseEdits(slides)
   const isWhole = !numbers || (!previous.author && written.every(({ action }) => action === 'add'))
-  const edits = isWhole ? [] : resolveCopies(written, previous.sections, numbers)
-  const reasons = isWhole ? [] : checkEdits(edits, numbers)
+  const edits = isWhole ? [] : normalizeEdits(written, previous.sections, numbers)
+  const reasons = isWhole ? [] : checkEdits(edits, previous.sections, numbers)
   if (reasons.length > 0) return { reasons }
 
   const removals: Removal[] = []

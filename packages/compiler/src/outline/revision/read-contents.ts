@@ -84,7 +84,7 @@ export function readContents(formatted: FormattedDraft, findText?: TextLookup): 
   for (const block of article.tree.children) addBlock(block, getStartLine(block, article), publicBlocks.has(block))
   for (const directive of [...article.directives, ...article.slideDirectives]) {
     getSection(directive.line).published += printDirective(directive)
-    for (const note of directive.notes ?? []) addBlock(note, directive.line, Boolean(note.data?.answer))
+    for (const note of directive.notes ?? []) addBlock(note, directive.line, false)
   }
 
   return {

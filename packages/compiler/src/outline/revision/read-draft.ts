@@ -24,7 +24,7 @@ export interface ReadDraftOptions {
 }
 
 const PLACEHOLDER =
-  "<!-- from: none -->\n\n(The author's own slide, which you can't see. Keep it, unless asked not to.)"
+  "<!-- from: none -->\n\n(The author's own slide, which you can't see or replace. Keep it, unless asked to drop it.)"
 
 function createPlaceholder(section: AuthorSection): AuthorSection {
   const heading = RE_PLAIN_HEADING.exec(section.publicText.split('\n')[0]!)?.[0].trim() ?? '##'

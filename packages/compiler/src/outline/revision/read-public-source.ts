@@ -1,5 +1,6 @@
 /** Removes from an outline's Markdown what the compiler treats as private. Line numbers are preserved. */
 import type { Nodes } from 'mdast'
+import type { Deck } from '../../model/deck.ts'
 import type { SourceBlock } from '../../parse/privacy/source-block.ts'
 import { visit } from 'unist-util-visit'
 import { parseHtmlComment } from '../../model/html-comments.ts'
@@ -17,6 +18,7 @@ import { findHiddenBlocks, flagSkippedBlocks } from '../../parse/privacy/visibil
 import { readBody } from '../../parse/read-body.ts'
 import { findInlineComments, scanSource } from '../../parse/scanner/scan-source.ts'
 import { readSpan } from '../../parse/scanner/spans.ts'
+import { isClosingSlide } from '../build-outline-slides.ts'
 
 /** 1-based lines of the file. */
 export interface LineRange {
@@ -34,11 +36,12 @@ export interface PublicSource {
 }
 
 const RE_RULE_OR_BLANK = /^(?:-{3,})?\s*$/
-const RE_CITATION = /^<!--\s*(?:from|adds)\s*:/i
+/** `From: Bob` is more likely a private remark. */
+const RE_CITATION = /^<!--\s*(?:from\s*:|[Aa]dds\s*:|(?:From|FROM)\s*:\s*(?:["“«]|none))/
 
 function isPublicComment(source: string): boolean {
   const { kind, content = '' } = parseHtmlComment(source) ?? {}
-  if (kind !== 'slide') return kind === 'answer' || RE_CITATION.test(source)
+  if (kind !== 'slide') return RE_CITATION.test(source)
 
   const { hide, skip } = parseDirective(content).directive
   return !hide && !skip
@@ -53,23 +56,29 @@ function removePrivateComments(text: string): string {
   return removeSpans(text, spans)
 }
 
-/** A hidden section stays in one piece with its subsections. */
-function splitIntoSections(blocks: SourceBlock[], hidden: Set<SourceBlock>): SourceBlock[][] {
+function hasContent({ nodes, directives }: SourceBlock): boolean {
+  return !nodes.every(isBlank) || directives.some(({ config }) => config.scene)
+}
+
+/** A hidden section stays in one piece with its subsections. The closing slide is a section too. */
+function splitIntoSections(blocks: SourceBlock[], hidden: Set<SourceBlock>, deck: Deck): SourceBlock[][] {
   const sections: SourceBlock[][] = [[]]
   for (const block of blocks) {
     const heading = sections.at(-1)![0]
     const depth = getHeadingDepth(block)
     const isInHidden = heading && hidden.has(heading) && hidden.has(block) && depth > getHeadingDepth(heading)
-    if ([1, 2].includes(depth) && !isInHidden) sections.push([])
+    const isEnd = block.directives.some(({ end }) => end) && block.nodes.length === 0 && !hidden.has(block)
+    const startsClosing = isEnd && deck.slides.some(isClosingSlide) && sections.at(-1)!.slice(1).some(hasContent)
+    if (([1, 2].includes(depth) && !isInHidden) || startsClosing) sections.push([])
     sections.at(-1)!.push(block)
   }
   return sections
 }
 
-/** Lists skipped text with its answers, and private code. */
-function listPrivatePositions({ nodes, speakerNotes, position }: SourceBlock): Nodes['position'][] {
+/** Lists skipped text and private code. */
+function listPrivatePositions({ nodes, position }: SourceBlock): Nodes['position'][] {
   const isSkipped = nodes.some(node => node.data?.private && !isBlank(node))
-  if (isSkipped || speakerNotes.some(({ data }) => data?.answer === false)) return [position]
+  if (isSkipped) return [position]
 
   const positions: Nodes['position'][] = []
   visit({ type: 'root', children: nodes }, 'code', code => {
@@ -85,8 +94,8 @@ function removeFinalRules(lines: string[], start: number, end: number): void {
   lines.fill('', start + last + 2, end)
 }
 
-/** `slideLines` has the first line of each compiled slide. A `##` section without one is private, whatever hides it. */
-export function readPublicSource(markdown: string, file: string, slideLines: readonly number[]): PublicSource {
+/** A `##` section without a slide in the compiled deck is private, whatever hides it. */
+export function readPublicSource(markdown: string, file: string, deck: Deck): PublicSource {
   const split = splitFrontMatter(normalizeSource(markdown), file)
   // An include needs some content to be a block, which a directive can make private.
   const context = { ...createReadContext(split, file), findText: () => 'Text' }
@@ -95,7 +104,7 @@ export function readPublicSource(markdown: string, file: string, slideLines: rea
 
   const blocks = createSourceBlocks({ text, tree, report: context.report, bodyLine: 1 })
   const hidden = findHiddenBlocks(blocks, context.report)
-  const sections = splitIntoSections(blocks, hidden)
+  const sections = splitIntoSections(blocks, hidden, deck)
   const starts = sections.map(([heading], index) => offset + (index === 0 ? 1 : heading!.position!.start.line))
 
   const lines = removePrivateComments(classified.text).split('\n')
@@ -112,7 +121,8 @@ export function readPublicSource(markdown: string, file: string, slideLines: rea
     if (position) lines.fill('', position.start.line - 1, position.end.line)
   }
 
-  const publicLines = [...Array.from({ length: offset }, () => ''), ...restoreConvertedLines(lines, classified)]
+  const slideLines = deck.slides.flatMap(slide => (isClosingSlide(slide) ? [] : slide.source.first))
+  const publicLines = [...Array.from({ length: offset }).fill(''), ...restoreConvertedLines(lines, classified)]
   for (const [index, section] of sections.entries()) {
     const start = starts[index]!
     const end = starts[index + 1] ?? Infinity

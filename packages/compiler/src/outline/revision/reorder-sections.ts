@@ -1,8 +1,8 @@
 import type { DraftSection, SlideNumbers } from './draft.ts'
 import type { Edit } from './parse-edits.ts'
-import { removeHtmlComments } from '../../model/html-comments.ts'
 import { listRemarks } from '../answer/remarks.ts'
 import { isDivider } from './number-slides.ts'
+import { getHeading } from './parse-edits.ts'
 
 /** A section of the new order, and its index in the old one. */
 interface Placement {
@@ -11,46 +11,6 @@ interface Placement {
 }
 
 const RE_COVER_COMMENT = /<!--\s*adds:.*?-->/gs
-const RE_RULE = /^-{3,}$/gm
-
-function checkEdit({ action, number, text }: Edit, { bySection, total }: SlideNumbers): string | undefined {
-  if (number === undefined) return undefined
-  if (number < 1 || number > total) return `there is no slide ${number}`
-
-  const owner = bySection.find(numbers => numbers.includes(number))?.[0]
-  if (action !== 'keep' && owner !== number)
-    return owner ? `slide ${number} is part of slide ${owner}` : `Podium adds slide ${number} itself, so leave it out`
-  if (number === 1) return action === 'drop' ? "the cover can't be dropped" : undefined
-  if (action === 'replace')
-    return text.startsWith('#') ? undefined : `replace ${number} needs the whole slide below it, with its heading`
-  return removeHtmlComments(text).replace(RE_RULE, '').trim()
-    ? `${action} ${number} has text below it. To change the slide, replace it`
-    : undefined
-}
-
-/** Lists why edits can't be applied. Each slide must be named exactly once. */
-export function checkEdits(edits: Edit[], numbers: SlideNumbers): string[] {
-  const counts = numbers.bySection.flatMap(([first]) => {
-    const count = edits.filter(({ number }) => number === first).length
-    if (first === undefined || count === 1) return []
-    if (count > 1) return `slide ${first} is named ${count} times`
-    return first === 1 ? [] : `slide ${first} is missing. Keep, drop or replace it`
-  })
-  return [...edits.flatMap(edit => checkEdit(edit, numbers) ?? []), ...counts]
-}
-
-/** A model may print an unchanged slide, such as a divider, instead of its `keep` or beside it. */
-export function resolveCopies(edits: Edit[], sections: DraftSection[], { bySection }: SlideNumbers): Edit[] {
-  return edits.flatMap((edit, position): Edit[] => {
-    const index = sections.findIndex(({ publicText }) => publicText === edit.text)
-    const number = edit.action === 'add' && index > 0 ? bySection[index]![0] : undefined
-    if (number === undefined) return [edit]
-
-    const marker = edits.findIndex(other => other.number === number)
-    if (marker < 0) return [{ action: 'keep', number, text: '' }]
-    return Math.abs(marker - position) === 1 && edits[marker]!.action === 'keep' ? [] : [edit]
-  })
-}
 
 /** A remark about a kept or a dropped slide goes above the first heading, because that slide can't change. */
 function updateCover(cover: DraftSection, [preamble, ...edits]: Edit[]): DraftSection {
@@ -61,13 +21,12 @@ function updateCover(cover: DraftSection, [preamble, ...edits]: Edit[]): DraftSe
   const comments = [...(preamble!.text.match(RE_COVER_COMMENT) ?? []), ...remarks]
 
   const appended = [...(cover.appended ?? []), ...comments].filter(comment => !text.includes(comment))
-  return { ...cover, publicText: cover.origin?.isPlaceholder ? '' : text, appended: [...new Set(appended)] }
+  return { ...cover, publicText: text, appended: [...new Set(appended)] }
 }
 
 /** A `#` heading that only labels slides has no number, so its text identifies it. */
 function placeEdits(edits: Edit[], sections: DraftSection[], { bySection }: SlideNumbers): Placement[] {
   const labels = new Set(sections.filter(({ publicText }, index) => publicText && bySection[index]!.length === 0))
-  const getHeading = (text: string) => text.split('\n')[0]!.trim()
 
   return edits.flatMap(({ action, number, text }): Placement[] => {
     const label = [...labels].find(({ publicText }) => action === 'add' && getHeading(publicText) === getHeading(text))
@@ -83,14 +42,20 @@ function placeEdits(edits: Edit[], sections: DraftSection[], { bySection }: Slid
   })
 }
 
-/** An answer that has no `#` heading keeps each label above the first of its slides. */
+/** An answer that repeats no label keeps each above the first of its slides, unless it has a new one there. */
 function restoreLabels(placements: Placement[], sections: DraftSection[], { bySection }: SlideNumbers): void {
-  for (const [index, section] of sections.entries()) {
-    if (!isDivider(section.publicText) || bySection[index]!.length > 0) continue
+  const isLabel = (index: number) => isDivider(sections[index]!.publicText) && bySection[index]!.length === 0
+  if (placements.some(({ index }) => index && isLabel(index))) return
 
+  for (const index of [...sections.keys()].filter(isLabel)) {
     const next = sections.findIndex(({ publicText }, other) => other > index && isDivider(publicText))
     const position = placements.findIndex(({ index: other = 0 }) => other > index && (next < 0 || other < next))
-    if (position >= 0) placements.splice(position, 0, { section, index })
+    if (position < 0) continue
+
+    const above = placements.slice(0, position)
+    const added = above.slice(above.findLastIndex(placement => placement.index !== undefined) + 1)
+    if (!added.some(({ section }) => isDivider(section.publicText)))
+      placements.splice(position, 0, { section: sections[index]!, index })
   }
 }
 
@@ -118,8 +83,7 @@ export function reorderSections(sections: DraftSection[], edits: Edit[], numbers
   const cover = { section: updateCover(sections[0]!, edits), index: 0 }
   const placements = [cover, ...placeEdits(edits.slice(1), sections, numbers)]
 
-  if (!edits.some(({ action, text }) => action === 'add' && isDivider(text)))
-    restoreLabels(placements, sections, numbers)
+  restoreLabels(placements, sections, numbers)
   restorePrivateSections(placements, sections)
 
   return placements.map(({ section }) => section)

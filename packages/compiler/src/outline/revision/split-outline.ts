@@ -5,7 +5,6 @@ import type { PublicSource } from './read-public-source.ts'
 import { LINE_JOINER } from '../../model/sentinel-characters.ts'
 import { normalizeMarkerSpaces, normalizeSource } from '../../parse/normalize-source.ts'
 import { splitIntoParts } from '../answer/restrict-answer.ts'
-import { isClosingSlide } from '../build-outline-slides.ts'
 import { joinBlocks, splitLines } from './draft.ts'
 import { extractPrivateParts } from './extract-private-parts.ts'
 import { readPublicSource } from './read-public-source.ts'
@@ -31,8 +30,7 @@ export function splitOutline(
   deck: Deck,
   file: string,
 ): Pick<AuthorOutline, 'header' | 'sections' | 'footer'> & { starts: number[] } {
-  const slideLines = deck.slides.flatMap(slide => (isClosingSlide(slide) ? [] : slide.source.first))
-  const source = readPublicSource(outline.markdownWithCitations, file, slideLines)
+  const source = readPublicSource(outline.markdownWithCitations, file, deck)
   const starts = [...source.starts, outline.markdown.trimEnd().split('\n').length + 1]
 
   const written = splitLines(text)

@@ -1,0 +1,68 @@
+/** Reads edits as a model means them, where it has strayed from the format. */
+import type { DraftSection, SlideNumbers } from './draft.ts'
+import type { Edit } from './parse-edits.ts'
+import { formatComment } from './draft.ts'
+import { isDivider } from './number-slides.ts'
+import { getHeading } from './parse-edits.ts'
+
+/** The public text of each slide, by number. */
+type Slides = Map<number, string>
+
+function isCopy(text: string, slide = ''): boolean {
+  return text !== '' && [slide, getHeading(slide)].some(other => other.replace(/\s/g, '') === text.replace(/\s/g, ''))
+}
+
+/** A `replace` above a label is meant for the slide below that. */
+function moveBelowLabels(edits: Edit[], slides: Slides): Edit[] {
+  const moved = [...edits]
+  for (const [position, edit] of edits.entries()) {
+    const next = edits[position + 1]
+    const isOnLabel = edit.action === 'replace' && isDivider(edit.text) && slides.get(edit.number!)?.startsWith('## ')
+    if (isOnLabel && next?.action === 'add')
+      moved.splice(position, 2, { ...next, text: edit.text }, { ...edit, text: next.text })
+  }
+  return moved
+}
+
+/** A slide may have its new number. Its title then tells which it is, and whose notes it gets. */
+function restoreOldNumbers(edits: Edit[], slides: Slides): Edit[] {
+  return edits.map((edit): Edit => {
+    const { action, number = 0, text } = edit
+    if (action !== 'replace' || !text.startsWith('#')) return edit
+
+    const isNamed = (other: number) => edits.some(({ action, number }) => number === other && action !== 'replace')
+    const matches = [...slides.keys()].filter(other => getHeading(slides.get(other)!) === getHeading(text))
+    if (matches.length === 1 && !isNamed(matches[0]!)) return { ...edit, number: matches[0] }
+    return number === Math.max(...slides.keys()) + 1 ? { action: 'add', text } : edit
+  })
+}
+
+/** An unchanged slide, such as a divider, may be printed instead of its marker or beside it. */
+function resolveCopies(edits: Edit[], slides: Slides): Edit[] {
+  return edits.flatMap((edit, position): Edit[] => {
+    if (edit.action !== 'add' || position === 0) return [edit]
+
+    const isItsMarker = (other?: Edit) => isCopy(edit.text, slides.get(other?.number ?? 0))
+    if (isItsMarker(edits[position - 1]) || isItsMarker(edits[position + 1])) return []
+
+    const isFree = (number: number) => !edits.some(other => other.number === number)
+    const number = [...slides.keys()].find(other => isFree(other) && isCopy(edit.text, slides.get(other)))
+    return [number ? { action: 'keep', number, text: '' } : edit]
+  })
+}
+
+/** A sentence after the last marker is for the author. */
+function readClosingRemark(edits: Edit[]): Edit[] {
+  const last = edits.at(-1)!
+  const isRemark = ['keep', 'drop'].includes(last.action) && /^\p{L}[^\n<]*$/u.test(last.text)
+  return isRemark ? edits.with(-1, { ...last, text: formatComment('model', last.text) }) : edits
+}
+
+const NORMALIZERS = [moveBelowLabels, restoreOldNumbers, resolveCopies, readClosingRemark]
+
+export function normalizeEdits(edits: Edit[], sections: DraftSection[], { bySection }: SlideNumbers): Edit[] {
+  const slides: Slides = new Map(
+    bySection.flatMap(([first], index) => (first ? [[first, sections[index]!.publicText]] : [])),
+  )
+  return NORMALIZERS.reduce((result, normalize) => normalize(result, slides), edits)
+}

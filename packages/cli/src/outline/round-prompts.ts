@@ -13,10 +13,10 @@ const REQUEST_RULES = `This overrides the length, language and rules above. Wher
 \`title:\` and \`description:\`, translate the drawings too, and leave \`from:\` in the article's words.`
 
 const REVISION_RULES = `Change only what it needs, and say in such a comment what else it affects. If you drop a slide, define its terms
-where they are next used.`
+where they are next used. If you add one, raise \`minutes:\` as needed.`
 
-const EDIT_FORMAT = `Don't print the whole outline. Print front matter with only the keys that change, such as the cover's. Then list the talk in its new
-order, with each \`#\` heading that has no number. Name every numbered slide exactly once, by its number above:
+const EDIT_FORMAT = `This time, don't print the whole outline. Print front matter with only the keys that change, such as the cover's. Then list the talk in its new
+order, and repeat the \`#\` headings that label its parts. Name every numbered slide exactly once, by its number above:
 
 - \`<!-- keep 4 -->\` for an unchanged slide, with nothing else
 - \`<!-- drop 4 -->\` for one that you delete
@@ -25,7 +25,7 @@ order, with each \`#\` heading that has no number. Name every numbered slide exa
 A new slide has no such comment. Print a drawing only if it is new or changed. To change only a drawing, keep all slides
 that show it. End with the line \`${END_MARKER}\`.`
 
-const LOOK_RULES = `Look at each slide from the back row, and fix:
+const LOOK_RULES = `The slides are attached, with their clicks shown. Look at each from the back row, and fix:
 
 1. A figure whose labels are too small. Crop a photo to one panel. Redraw a chart with only the lines that matter, label it
    "redrawn", and list in \`adds:\` what you read from it.
@@ -117,7 +117,7 @@ export function createAttachmentPrompt(attachments: readonly Attachment[], omitt
   if (attachments.length === 0) return ''
 
   return formatSection('Attached images', [
-    "Look at these first. They are in this order, and slides show all their clicks. Never use their file names: write an image's path as in the article.",
+    "Look at these first. They are in this order. Never use their file names: write an image's path as in the article.",
     attachments.map(({ name, description }, index) => `${index + 1}. ${name}: ${description}`).join('\n'),
     omitted.length > 0 && `Not attached:\n\n${formatList(omitted)}`,
   ])

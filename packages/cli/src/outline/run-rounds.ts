@@ -80,7 +80,7 @@ async function checkInScope(
 
 /** Sends a task to the model, and asks for repairs until the answer has no problems. */
 export async function runRounds(task: Task, conversation: Conversation): Promise<RoundsResult> {
-  const { request, target, original } = conversation
+  const { request, original } = conversation
   const result: RoundsResult = { output: '' }
   let { prompt, attachments, base, activity } = task
   let feedback = ''

@@ -83,7 +83,10 @@ it('survives any sequence of answers', async () => {
   const outline = createOutline(OWN_PARTS)
   const revise = await openProject({ 'builds.outline.md': outline })
   const { deck: before } = await revise([createEdits('keep 2-6')])
-  const ownSlides = outline.match(/^## Own.*?(?=\n+## |\n*(?![\s\S]))/gms)!
+  const ownSlides = outline
+    .trim()
+    .split(/\n\n(?=## )/)
+    .filter(slide => slide.startsWith('## Own'))
 
   // Half of the slides are harmless, and a wrong number leads to another round.
   const body = fc.oneof(fc.constant(''), fc.constantFrom(...HOSTILE_PARTS))

@@ -29,13 +29,12 @@ export const END_MARKER = '<!-- end of outline -->'
 
 const MAX_MESSAGE_LENGTH = 2000
 /** With other dashes, brackets, emphasis or escapes too. */
-const RE_END_MARKER =
-  /^(?:[\s`*\\]*(?:(?:<|&lt;)\\?!|\[)[ –—-]*|[\s`*\\]*(?:[-\u2013\u2014][ –—-]*)?)end[ _-](?:of[ _-])?(?:the )?outline\.?(?:[ –—-]*(?:\\?>|&gt;|\])[\s`*.]*|[ –—-]*(?:[\x09-\x0D*.`\xA0\u1680\u2000-\u200A\u2028\u2029\u202F\u205F\u3000\uFEFF][\s`*.]*)?)$/i
+const RE_END_MARKER = /^(?:&lt;|[\s`*\\<![–—-])*end[ _-](?:of[ _-])?(?:the )?outline(?:&gt;|[\s`*\\>\].–—-])*$/i
 const RE_MARKER_AFTER_TEXT = /(?<=[^\n\\])<!-- end of outline -->\s*$/
 const RE_BETWEEN_MARKERS = /(<!-- (?:keep|drop|replace) \d+ -->)[ ,]*(?=<!--)/g
 const RE_CITATION = /^<!--\s*from\s*:/i
 const RE_LEADING_COMMENT = /^<!--\s*(?:model|note|adds):/
-const RE_MARKDOWN_FENCE = /^(`{3,})(?:markdown|md)?\s*$/
+const RE_MARKDOWN_FENCE = /^`{3,}(?:markdown|md)?\s*$/
 const RE_HEADING = /^ {0,3}##?\s/
 const RE_DELIMITER = /^\s*---\s*$/
 const RE_FIELD = /^([\w-]+)\s*:(.*)/s

@@ -113,7 +113,7 @@ export function formatDraft(draft: Draft): FormattedDraft {
 
   const lineEnding = author.header.match(RE_LINE_ENDING)![0]
   // Without the blocks, a chat's remarks between them would be part of the last slide.
-  const hasOnlyBlocks = author.footer.replace(/^```.*?^```/gms, '').trim() === ''
+  const hasOnlyBlocks = author.footer.replace(/^```.+?^```/gms, '').trim() === ''
   const { text, starts } = joinParts(
     [
       { text: updateFrontmatter(author.header, author.fields, fields, lineEnding), position: -1 },

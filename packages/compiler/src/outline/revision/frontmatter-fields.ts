@@ -16,7 +16,7 @@ const KEY_ALIASES = new Map([
 const MAX_MINUTES = 1440
 const RE_KEY = /^["']?([\w-]+)["']?\s*[:=]/
 /** The first line of an entry, up to its comment. */
-const RE_SIMPLE_ENTRY = /^[^:=]+[:=]\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|#[\da-f]{3,6}\b|.*?)(?=\s+#|$)/i
+const RE_SIMPLE_ENTRY = /^[^:=]+[:=] *(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|\S+(?: +[^\s#]\S*)*)/
 
 export function normalizeKey(key: string): string {
   return KEY_ALIASES.get(key) ?? key

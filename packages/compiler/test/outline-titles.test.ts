@@ -72,3 +72,12 @@ describe("a code block's title", () => {
     expect(createOutlinePrompt(readCited(ARTICLE), 'a.md')).toContain('```js [Drains 8 tanks]\n')
   })
 })
+
+it("doesn't take a public image's path for private text", () => {
+  const article = '# Dams\n\nThe valley is deep here\n\n![](north-wall.png)\n\nIt holds 50 Billion litres.'
+  expect(listCodes(article, 'The valley is', 'It is deep here: north wall')).toEqual([])
+})
+
+it('reads a scale with a capital letter', () => {
+  expect(listCodes('# Dams\n\nIt holds 50 Billion litres.', 'It holds', 'All 50 billion litres')).toEqual([])
+})

@@ -1,10 +1,12 @@
 import type { CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
+import { findNodes } from '../model/tree.ts'
 import { findRunEnd, foldText, getLeafText, splitWords } from '../text/prose/words.ts'
 import { listDrawingLines, listLabelLines } from './slide-lines.ts'
 
 const RUN_WORDS = 5
 const RE_URL = /https?:\/\/[^\s)>"]+/g
+const RE_TARGET = /(?<=\]\(|src=["'])[^\s()"']+/g
 /** The front matter key, the tags or the attributes of a title or a byline. */
 const RE_TITLE_MARKUP = /^\s*"?(?:\w*title|description|authors?)"?\s*[:=]|<\/?h1\b[^<>]*>|\{#[\w-]+\}/gi
 
@@ -27,7 +29,7 @@ function listRuns(text: string): string[] {
 }
 
 /** Splits the source at its public titles and byline, which would form runs with their keys and neighbouring lines. */
-function splitAtTitles({ title, meta, blocks, unfilteredText }: CitedArticle): string[] {
+function splitAtTitles({ title, meta, blocks, unfilteredText, imagePaths }: CitedArticle): string[] {
   const headings = blocks.filter(({ depth }) => depth !== undefined).map(({ text }) => text)
   const titles = [title, meta.subtitle ?? '', meta.description ?? '', ...meta.authors, ...headings].map(foldText)
   const isTitle = (line: string) => {
@@ -37,8 +39,12 @@ function splitAtTitles({ title, meta, blocks, unfilteredText }: CitedArticle): s
     return value === line ? key !== '' && titles.includes(key) : titles.some(text => text.startsWith(key))
   }
 
+  // The path of a public image is neither private nor in the public text.
+  const paths = blocks.flatMap(({ node }) => findNodes(node, 'image')).map(({ url }) => imagePaths.get(url))
+  const source = unfilteredText.replace(RE_URL, '').replace(RE_TARGET, path => (paths.includes(path) ? '' : path))
+
   const parts: string[][] = [[]]
-  for (const line of unfilteredText.replace(RE_URL, '').split('\n')) {
+  for (const line of source.split('\n')) {
     if (isTitle(line)) parts.push([])
     else parts.at(-1)!.push(line)
   }

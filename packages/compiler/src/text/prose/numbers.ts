@@ -34,11 +34,11 @@ const HAN_DIGITS = '〇一二三四五六七八九十'
 /** Pattern → factor. */
 const SCALES = Object.entries({
   'hundred': 1e2,
-  '[kK]|thousand|mille|Tausend|mil|千': 1e3,
+  '[kK]|[tT]housand|mille|Tausend|mil|千': 1e3,
   '万': 1e4,
   'M|[mM]illions?|Millionen|millones|millón': 1e6,
   '[億亿]': 1e8,
-  'bn|billion|milliards?|Milliarden?': 1e9,
+  'bn|[bB]illion|milliards?|Milliarden?': 1e9,
 })
 
 /** One line for each unit, with its spellings. */

@@ -4,7 +4,14 @@ import type { Problem } from '../log/format-problems.ts'
 import type { CompiledDraft } from './compile-draft.ts'
 import type { OutlineTarget } from './outline-target.ts'
 import { ArticleError } from '#compiler'
-import { findScaffolding, formatDraft, formatPublicDraft, mergeAnswer, numberSlides } from '#compiler/outline'
+import {
+  checkRedrawnCredits,
+  findScaffolding,
+  formatDraft,
+  formatPublicDraft,
+  mergeAnswer,
+  numberSlides,
+} from '#compiler/outline'
 import { toProblems } from '../log/format-error.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
 import { compileDraft } from './compile-draft.ts'
@@ -28,7 +35,11 @@ export interface CheckedDraft extends Pick<Answer, 'remark' | 'lacksEndMarker'> 
   isRepair?: boolean
 }
 
-const REPAIRABLE_NOTICES: readonly (DiagnosticCode | undefined)[] = ['number-in-drawing']
+const REPAIRABLE_NOTICES: readonly (DiagnosticCode | undefined)[] = [
+  'image-enlarged',
+  'layout-missed',
+  'number-in-drawing',
+]
 const UNSAFE_MERGE =
   'a slide changes how the rest of the outline is read. Close each code block, comment and tag, ' +
   'and write links inline, without definitions or footnotes'
@@ -44,9 +55,10 @@ async function checkVersion(
 ): Promise<CheckedVersion> {
   try {
     const compiled = await compileDraft(formatted.text, target, isRestricted ? target.allowlist : undefined)
+    const findings = [...findScaffolding(formatted.text), ...checkRedrawnCredits(compiled.deck, target.article.cited)]
     const problems = [
       ...compiled.problems.filter(({ severity, code }) => severity !== 'notice' || REPAIRABLE_NOTICES.includes(code)),
-      ...findScaffolding(formatted.text).map((found): Problem => ({ severity: 'warning', ...found })),
+      ...findings.map((found): Problem => ({ severity: 'warning', ...found })),
     ]
     return { ...formatted, compiled, problems }
   } catch (error) {

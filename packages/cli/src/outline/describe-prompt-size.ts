@@ -2,8 +2,8 @@ import { Buffer } from 'node:buffer'
 
 /** Counting bytes gives other scripts the higher rate that tokenizers have for them. */
 const BYTES_PER_TOKEN = 3.5
-/** A talk of ten minutes, with its drawings. */
-const ANSWER_TOKENS = 12_000
+/** A talk of ten minutes, of about 30 kB. The coordinates of its drawings take many tokens. */
+const ANSWER_TOKENS = 15_000
 
 function estimateTokens(text: string): number {
   return Buffer.byteLength(text) / BYTES_PER_TOKEN

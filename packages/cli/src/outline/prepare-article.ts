@@ -56,5 +56,9 @@ export async function createPrompt(
   { minutes, command }: OutlineOptions,
 ): Promise<string> {
   const section = (await extension.loadOutline?.())?.getPromptSection(cited)
-  return createOutlinePrompt(cited, source, minutes, { section, isPrinted: Boolean(command) })
+  return createOutlinePrompt(cited, source, minutes, {
+    section,
+    isPrinted: Boolean(command),
+    isBlind: command && !command.attach,
+  })
 }

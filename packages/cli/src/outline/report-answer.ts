@@ -3,7 +3,15 @@ import type { Removal } from '#compiler/outline'
 import type { CheckedDraft } from './check-answer.ts'
 import type { SavedOutline } from './outline-file.ts'
 import type { ModelCommand } from './run-model-command.ts'
-import { END_MARKER, getStatus, listAdditions, listChangedKeys, listRemarks, listSlides } from '#compiler/outline'
+import {
+  END_MARKER,
+  getStatus,
+  listAdditions,
+  listChangedKeys,
+  listRedrawnSlides,
+  listRemarks,
+  listSlides,
+} from '#compiler/outline'
 import { quoteArgument } from '../format-shell-command.ts'
 import { formatCount, logSummary, logWarning } from '../log/log.ts'
 import { countSlides } from './check-answer.ts'
@@ -65,6 +73,14 @@ function listUnchecked(answer: CheckedDraft, { original, output }: ReportContext
       .map(({ source }) => ({ line: source.first, message: "an animation's input and outcome" })),
   ]
   return unchecked.map(({ line = 1, message }) => `${output}:${line}: ${message}`)
+}
+
+function listRedrawnTitles({ saved }: CheckedDraft): string[] {
+  const { deck, sources } = saved.compiled!
+  const redrawn = listRedrawnSlides(deck, sources.cited!.cited)
+  return listSlides(deck).flatMap(({ title }, index) =>
+    redrawn.includes(deck.slides[index]!) ? `${String(index + 1).padStart(2)}  ${title}` : [],
+  )
 }
 
 function listNewRemarks({ saved, shown, remark }: CheckedDraft, output: string): string[] {
@@ -130,6 +146,7 @@ export function reportAnswer(answer: CheckedDraft, context: ReportContext): void
   if (backup) logSummary(`The previous version is in ${backup}`)
   logList('In other rounds', [...removedElsewhere])
   logList("Not checked against the article's facts", listUnchecked(answer, context))
+  logList("Redrawn charts, to compare with the article's figures", listRedrawnTitles(answer))
   logList("The model's remarks", listNewRemarks(answer, output))
   logList('Sections that no slide cites', deck.uncitedSections)
   logList('Changed front matter', listChangedFields(answer))

@@ -27,8 +27,8 @@ that show it. End with the line \`${END_MARKER}\`.`
 
 const LOOK_RULES = `The slides are attached, with their clicks shown. Look at each from the back row, and fix:
 
-1. A figure whose labels are too small. Crop a photo to one panel. Redraw a chart with only the lines that matter, label it
-   "redrawn", and list in \`adds:\` what you read from it.
+1. A figure whose labels are too small. Crop a photo to one panel. Redraw a chart with only the lines that matter, credit it as
+   "Redrawn, approximate", and list in \`adds:\` what you read from it.
 2. A slide that a figure contradicts, or whose title misses its result. Say what the figure shows, and tell the author in a
    \`<!-- model: … -->\`.
 3. Anything cut off, faint, crowded or half empty, or not in the shape that you meant.

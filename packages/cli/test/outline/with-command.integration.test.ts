@@ -4,7 +4,7 @@ import { connect } from 'node:net'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
 import { createProject, PODIUM_CLI, readProject, runPodium } from '../run-podium.ts'
-import { createAnswer, createEdits, FILES, SLIDE, WRONG_SLIDE } from './answers.ts'
+import { createAnswer, createEdits, fence, FILES, SLIDE, WRONG_SLIDE } from './answers.ts'
 
 const ARGS = [PODIUM_CLI, 'outline', 'builds.md', '--with']
 
@@ -183,4 +183,19 @@ describe('revising an outline', () => {
     expect(stdout).not.toContain('ZQ')
     expect(stderr).toContain('will lack the private parts')
   })
+})
+
+it("asks for a redrawn chart's credit, and lists its slide", () => {
+  const points = Array.from({ length: 12 }, (_, index) => `${index * 70},${20 + index ** 2}`).join(' ')
+  const chart = fence(
+    'svg [a.drawing.svg]',
+    `<svg viewBox="0 0 868 330"><polyline class="line" points="${points}"/></svg>`,
+  )
+  const slide = `${SLIDE}\n\n![](a.drawing.svg)`
+  const repair = createEdits('replace 2', slide, '<!-- slide: credit Redrawn, approximate -->')
+
+  const { files, stdout, stderr } = runWith([createAnswer(`${slide}\n\n${chart}`), repair])
+  expect(files['prompt-1']).toContain('a redrawn chart needs')
+  expect(stderr).toContain('Round 2 of 3: 0 problems')
+  expect(stdout).toMatch(/Redrawn charts.*\n +2 +Builds got faster/)
 })

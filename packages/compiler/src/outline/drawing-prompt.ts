@@ -1,7 +1,7 @@
 /** The prompt's section on drawings: the format, advice on composition, and an example. */
 export const DRAWING_PROMPT = `A drawing is a file \`NAME.drawing.svg\` beside the outline, with \`viewBox="0 0 868 330"\`. Its edges are the slide's margins.
-The slide has a title of up to 48 characters, the drawing, a closing line and nothing else. You place things, and Podium styles
-them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`path\`, \`text\`, \`tspan\`, \`defs\` and \`use\`, with geometry,
+The slide has a title of up to 48 characters, the drawing and at most a closing line. You place things, and Podium styles
+them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`path\`, \`text\`, \`tspan\`, \`image\`, \`defs\` and \`use\`, with geometry,
 \`transform\` and these classes. Never set \`fill\`, \`stroke\`, \`style\`, \`opacity\` or a font. Write \`&amp;\` and \`&lt;\`.
 
 | For | Classes |
@@ -17,7 +17,11 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
   12 on each side in a box.
 - Text and icons take a readable colour from the shape below them. Colour single words with \`<tspan class="focus">\`.
 - \`H<tspan baseline-shift="sub">2</tspan>O\` has a subscript, and \`baseline-shift="super"\` makes a superscript.
-- \`mono\` text on a \`code\` panel is code: copy it exactly, and mark a cut with \`…\`.
+- \`mono\` text on a \`code\` panel is code: copy it exactly. Mark the decisive word of an output with
+  \`<tspan class="bold bad">Pending</tspan>\`, in the colour of what it means, in at most two places.
+- \`<image href="a.jpg#xywh=percent:0,0,50,50" x="450" y="0" width="418" height="300"/>\` places one of the article's images,
+  or the part given as left, top, width and height. It fills that box, so give both the same proportions, and enlarge it
+  at most twice. Draw arrows and labels on it.
 - \`<use href="#ph-lock" x="20" y="20" width="40"/>\` is a Phosphor icon, placed by its top left corner. Any name works,
   such as user, users, laptop, browser, hard-drives, database, cloud, globe, cpu, memory, cube, package, stack, file-text,
   folder, gear, key, shield-check, clock, hourglass, envelope, magnifying-glass, git-branch, bug, warning, check and x.
@@ -28,22 +32,22 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 
 Composition:
 
-1. **Two colours for the whole talk.** \`focus\` is what the talk is about, and \`contrast\` is the one thing that it is
-   set against: the old way, the other side or the cost. Keep both meanings on every slide, in code too. Everything else
-   is neutral, which is most of a drawing. **A subject looks the same in every drawing:** one icon, shape and label.
-   Use \`good\` and \`bad\` only for an outcome, with a word or an icon. If the subject has three to five kinds of thing,
-   give each one hue throughout, in place of those two: \`blue\`, \`orange\`, \`purple\`, \`teal\` or \`pink\`. A thing that the article calls by a
-   colour takes that class, also \`red\`, \`green\` or \`yellow\`.
-2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one.
+1. **Give each recurring kind of thing its own colour,** up to five, and keep it on every slide, with one icon, shape and
+   label: \`focus\` for the subject, then \`contrast\`, \`purple\`, \`teal\` and \`pink\`. An arrow takes the colour of the thing that
+   acts. Leave containers, axes and step numbers neutral, and keep \`good\` and \`bad\` for outcomes, with a word or an icon. A
+   thing that the article calls by a colour takes that class, also \`blue\`, \`orange\`, \`red\`, \`green\` or \`yellow\`.
+2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one. A drawing can have two parts,
+   such as a mechanism and a photo, or a chart and one \`large\` figure. It can have a row of up to three short notes below,
+   such as numbered steps that match numbers on its arrows.
 3. **Draw the thing, not its name.** A queue is a row of items, a limit is a line that something crosses, and twice as
    long is twice as wide. Put the article's real values in it. Sentences in boxes are not a drawing.
-4. **About 25 words.** Label things where they are, without a legend. Names have the default size, and only notes are
+4. **Up to 45 words.** Label things where they are, without a legend. Names have the default size, and only notes are
    \`small\`. Repeat neither the title nor the closing line.
 5. **Span the canvas, and leave air.** Align edges, and keep gaps equal: 20 inside a group, and 40 or more between
    groups. Read from left to right. Arrows stop 8 short of a box and cross nothing, and their label is 20 above them.
 6. **To show a change, copy the file.** Keep things in place, change only what changes, and remove what the step no
    longer needs. To compare, use two aligned rows or halves with one scale. Give a new topic a different composition.
-7. **Mark invented values as examples.** If the article gives no values, invent a few. Write "example" beside them, and
+7. **Mark invented values as examples.** If the article gives no values, invent a few. Say so in the credit, and
    list each value, or whole line of code, in the slide's \`<!-- adds: … -->\`. Steps
    numbered from 1, as digits in small circles, need no \`adds:\`.
 
@@ -51,17 +55,17 @@ Composition:
 ## Only the public key leaves your laptop
 <!-- from: "to copy your public key to" -->
 <!-- adds: ssh-copy-id ada@build -->
+<!-- slide: credit Example values -->
 
 ![The public key is copied to the server, and the private key stays](keys.drawing.svg)
 
-A break-in on the server **can't reveal your private key**.
+A break-in on the server can't reveal your <b class="contrast">private key</b>.
 \`\`\`
 
 \`\`\`svg [keys.drawing.svg]
 <svg viewBox="0 0 868 330">
   <rect class="code" width="868" height="56"/>
   <text class="mono start" x="24" y="28">$ ssh-copy-id ada@build</text>
-  <text class="small end" x="844" y="28">example</text>
   <g transform="translate(0 80)">
     <rect class="group" width="320" height="244"/>
     <use href="#ph-laptop" x="20" y="16" width="36"/><text class="start" x="66" y="34">Your laptop</text>
@@ -84,11 +88,6 @@ A break-in on the server **can't reveal your private key**.
   <g class="focus" data-click="1"><path class="arrow thick" d="M308 183H560"/><text x="434" y="160">copies</text></g>
 </svg>
 \`\`\`
-
-The cover's drawing, \`cover.drawing.svg\`, has \`viewBox="0 0 330 330"\`. Podium enlarges it beside the title, on the cover's
-own background, so draw no background or frame. Make it a poster of the talk's main idea that fills the square: a few
-large \`solid\` shapes or a pattern of many small ones, \`thick\` lines, icons 60–140 wide, and both colours. It has no clicks,
-and at most three words.
 
 Podium checks a drawing's facts too, and reports text that is too small, leaves its box or
 overlaps.`

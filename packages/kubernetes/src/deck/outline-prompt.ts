@@ -2,9 +2,10 @@ import type { CitedArticle } from '#compiler/outline'
 
 const KUBERNETES_PROMPT = `# Kubernetes animations
 
-Podium can run an example on a simulated Kubernetes cluster, and animate what really happens, with captions. Where the
-article explains one of these, prefer the animation to a drawing. Such a slide has a title, its citation and the
-animation, and nothing else. It counts as two slides. Use at most three, with the article's own names and values.
+Podium can run an example on a simulated Kubernetes cluster, and animate what really happens, with captions. Use one
+where the article explains that mechanism in general. It must not pass for the article's own demo, so draw the article's
+experiments instead. Such a slide has a title, its citation, \`<!-- slide: minutes 1.4, credit Simulated example -->\` and the
+animation, and nothing else. It counts as two slides. Use at most three.
 
 How the scheduler chooses a node, with 2 to 5 nodes. A node can also have \`labels\` and \`taints: ["key=value:NoSchedule"]\`,
 and the pod \`nodeSelector\`, \`tolerations\`, \`affinity\` and \`topologySpreadConstraints\` as in its spec:

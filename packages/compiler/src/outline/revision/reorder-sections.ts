@@ -10,7 +10,7 @@ interface Placement {
   index?: number
 }
 
-const RE_COVER_COMMENT = /<!--\s*adds:.*?-->/gs
+const RE_COVER_COMMENT = /<!--\s*(?:adds:|slide: credit ).*?-->/gs
 
 /** A remark about a kept or a dropped slide goes above the first heading, because that slide can't change. */
 function updateCover(cover: DraftSection, [preamble, ...edits]: Edit[]): DraftSection {

@@ -33,7 +33,8 @@ export function createMergeVerifier(original: Draft, findText: TextLookup): (dra
     const areSectionsIntact = after.sections.every(({ published, notes }, index) => {
       const section = draft.sections[index]
       const old = section?.origin && before.sections[author.sections.indexOf(section.origin)]
-      if (old && isKept(section)) return published === old.published && notes.join() === old.notes.join()
+      if (old && isKept(section) && (!section.appended?.length || section.origin!.isPlaceholder))
+        return published === old.published && notes.join() === old.notes.join()
 
       const expected = shown.sections[index]!
       return published === expected.published && isSubset(notes, expected.notes, old?.notes)

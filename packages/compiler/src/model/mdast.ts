@@ -61,6 +61,8 @@ export interface IncludeOrigin {
   isCode?: boolean
   /** The included lines have the values of a secret file. */
   hasSecrets: boolean
+  /** The warning to report if the included lines are published. */
+  leak?: string
   /** The line of the include, from 0. */
   line: number
   /** The block's lines in the included file, from 1. */
@@ -167,6 +169,8 @@ declare module 'mdast' {
     isTitle?: boolean
     /** The heading only names the slides below it, because its own is hidden. */
     hasNoSlide?: boolean
+    /** A marker such as `[TOC]` was right below the heading. */
+    hasTocMarker?: boolean
     /** The IDs of the headings on the page that became the cover. */
     coverIds?: string[]
     /** The ID that this text would have as a heading, whose URL still leads to it. */

@@ -13,8 +13,7 @@ import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { findNodes, isParent } from '../../model/tree.ts'
 import { describePublicSecrets, findSecretLines } from '../../parse/includes/secret-files.ts'
-import { privateQualifiers, privateTitles } from '../../text/word-lists/privacy.ts'
-import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
+import { RE_PRIVATE_TITLE, RE_QUALIFIED_TITLE } from '../../parse/privacy/private-titles.ts'
 import { listPublicBlocks } from '../../transform/public-content.ts'
 import { listPublicOrigins } from '../list-code-files.ts'
 import { findFileLeaks } from './find-file-leaks.ts'
@@ -22,13 +21,6 @@ import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
 import { listPublishedText } from './list-published-text.ts'
 import { reportLeftoverMarkers } from './report-leftover-markers.ts'
 
-const RE_PRIVATE_TITLE = new RegExp(
-  `^(?:\\p{L}+: )?\\P{L}{0,9}${buildWordPattern(privateTitles)}(?:\\s?[:(].*|\\P{L}{0,9})$`,
-  'iu',
-)
-const QUALIFIER = buildWordPattern(privateQualifiers)
-/** `Answers (teachers only)`, `Answers – do not publish` and `[Teachers only] Answers`. */
-const RE_QUALIFIED_TITLE = new RegExp(`(?:[([]|[:,–—-] )${QUALIFIER}[!.]?[)\\]]?\\s?:?$|^[([]${QUALIFIER}[)\\]]`, 'iu')
 const RE_SOLUTION_MARKER = /^\W{1,12}BEGIN (?:SOLUTION|HIDDEN TESTS)\W*$/m
 const PRIVATE_TITLE_WARNING =
   'the text below this title is public. To make it speaker notes, start it with "Speaker notes:"'
@@ -60,8 +52,9 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
     const [secret] = findSecretLines(path, text) ?? []
     if (secret !== undefined) report.warn(secret + 1, describePublicSecrets('this file'), 'possible-secret', file)
   }
-  for (const { address, line, hasSecrets } of listPublicOrigins(article)) {
+  for (const { address, line, hasSecrets, leak } of listPublicOrigins(article)) {
     if (hasSecrets) report.warn(line, describePublicSecrets(address), 'possible-secret')
+    if (leak) report.warn(line, leak, 'not-hidden')
   }
 
   const shown = findNodes(blocks, 'image').flatMap(({ data }) => data?.svgDrawing ?? [])

@@ -72,6 +72,19 @@ export function extractSection(text: string, path: string): RegionLine[] | undef
   return extractRegion(text, `${blocks[0]!.position!.start.line}:${blocks.at(-1)!.position!.end.line}`)
 }
 
+/** Lists the headings of the sections that contain a line, which counts from 1. */
+export function listEnclosingHeadings(text: string, line: number): RootContent[] {
+  let headings: RootContent[] = []
+
+  for (const block of parseCached(text).children) {
+    if (block.position!.start.line > line) break
+
+    const depth = getDepth(block)
+    if (depth !== Infinity) headings = [...headings.filter(heading => getDepth(heading) < depth), block]
+  }
+  return headings
+}
+
 function getDepth(block: RootContent): number {
   if (block.type === 'heading') return block.depth
   return Number((block.type === 'html' && /<h([1-6])\b/i.exec(block.value)?.[1]) || Infinity)

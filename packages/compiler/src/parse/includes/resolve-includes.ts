@@ -18,6 +18,7 @@ import { normalizeSource } from '../normalize-source.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
 import { balanceRangeMarkers } from '../privacy/range-markers.ts'
 import { reportTag } from '../report-problems.ts'
+import { checkInclude } from './check-include.ts'
 import { parseFenceFile } from './parse-fence-file.ts'
 import { describeUnreadable, getFileLanguage, parseInclude } from './parse-include.ts'
 import { readFileLines } from './read-file-lines.ts'
@@ -57,10 +58,11 @@ function includeBlocks(inclusion: Include, { position }: Nodes, context: Include
   if ('problem' in file) return [{ type: 'code', value: '', position, data: file }]
 
   const { address, lang } = inclusion
-  const { lines, isPart, origin } = file
+  const { lines, isPart } = file
   const content = joinLines(lines)
   const isMarkdown = RE_MARKDOWN.test(address) && !lang
   const markdown = isMarkdown && isPart ? balanceRangeMarkers(content) : content
+  const origin = checkInclude(file, isMarkdown ? 'parsed' : 'verbatim', context)
 
   // The lines of `markdown` and of the file count from 1.
   const addedLines = markdown.slice(0, markdown.indexOf(content)).split('\n').length - 1
@@ -102,7 +104,8 @@ function includeInFence(node: Code, context: IncludeContext): Code {
       { problem: `this code block is empty: ${file.problem}`, options: undefined },
     )
 
-  const { lines, options, origin } = file
+  const { lines, options } = file
+  const origin = checkInclude(file, 'verbatim', context)
   const lang = node.lang?.includes('=') && !node.lang.startsWith('{') ? getFileLanguage(origin.address) : node.lang
   const code = withData({ ...node, lang, value: joinLines(lines) }, { options, isNewlyRead: true })
 
@@ -123,7 +126,7 @@ function includeInText({ value }: Text, context: IncludeContext): Text {
       reportMissing(inclusion, describeUnreadable(inclusion.address), context)
       return ''
     }
-    used.push(file.origin)
+    used.push(checkInclude(file, 'verbatim', context))
     return content
   })
   return markIncluded(createText(text), used)
@@ -143,7 +146,7 @@ function includeInCode(node: Code, context: IncludeContext): Code[] {
     const file = loadLines(inclusion, context)
     if (!file || 'problem' in file) return { line, found: '', problem: file?.problem }
 
-    used.push({ ...file.origin, isCode: true })
+    used.push({ ...checkInclude(file, 'verbatim', context), isCode: true })
     return { line, found: joinLines(file.lines) }
   })
   const isEmpty = lines.every(({ line, found }) => found === '' || line.trim() === '')

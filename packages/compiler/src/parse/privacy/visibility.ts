@@ -2,6 +2,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
+import type { DirectiveScope } from './report-hiding-includes.ts'
 import type { SourceBlock } from './source-block.ts'
 import { SKIP, visit } from 'unist-util-visit'
 import { getHeadingId } from '../../model/headings.ts'
@@ -11,6 +12,7 @@ import { findFootnoteReferences } from '../resolve-references.ts'
 import { filterPublicMisses } from './near-misses.ts'
 import { extendHideToIncludes, flattenBlock } from './private-includes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'
+import { reportHidingIncludes } from './report-hiding-includes.ts'
 import { flagPrivate, getHeadingDepth, isBlank, isIncludedBy } from './source-block.ts'
 
 /** Removes hidden sections, and flags the blocks that are only for the presenter as `private`. */
@@ -22,6 +24,8 @@ export function applyVisibility(
   const hidden = findHiddenBlocks(blocks, report)
   const shown = blocks.filter(block => !hidden.has(block))
   reportMisplacedDirectives(shown, report)
+  if (blocks.some(({ includePath }) => includePath))
+    reportHidingIncludes([...listHideScopes(blocks), ...listSkipScopes(shown)], article)
 
   const linked = new Set(hidden.size > 0 ? shown.flatMap(findLinkLabels) : [])
   // Definitions are often at the end of the file, so a hidden last section can contain those of public text.
@@ -75,6 +79,35 @@ export function findSection(depths: number[], index: number): BlockSection | und
   return { heading, depth, end }
 }
 
+/** The author sees the section in their own file, where the headings of the files that it includes don't end it. */
+function extendToOwnSection(section: BlockSection, blocks: SourceBlock[], index: number): BlockSection {
+  const depths = blocks.map(block => (isIncludedBy(block, blocks[index]!) ? 0 : getHeadingDepth(block)))
+  const own = findSection(depths, index) ?? section
+  return { ...own, end: Math.max(section.end, own.end) }
+}
+
+function listHideScopes(blocks: SourceBlock[]): DirectiveScope[] {
+  const depths = blocks.map(getHeadingDepth)
+
+  return blocks.flatMap((owner, index) => {
+    const section = owner.directives.some(({ hide }) => hide) && findSection(depths, index)
+    if (!section) return []
+
+    const { heading, end } = extendToOwnSection(section, blocks, index)
+    return { name: 'hide', owner, blocks: blocks.slice(heading, end) }
+  })
+}
+
+function listSkipScopes(blocks: SourceBlock[]): DirectiveScope[] {
+  const scopes: DirectiveScope[] = []
+
+  for (const [index, block] of flagSkippedBlocks(blocks).entries()) {
+    if (block.directives.some(({ skip }) => skip)) scopes.push({ name: 'skip', owner: block, blocks: [] })
+    if (block !== blocks[index]) scopes.at(-1)?.blocks.push(blocks[index]!)
+  }
+  return scopes
+}
+
 export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBlock> {
   const depths = blocks.map(getHeadingDepth)
   const hasIncludes = blocks.some(({ includePath }) => includePath)
@@ -93,11 +126,8 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
     }
     sectionEnd = section.end
 
-    // The author sees the section in their own file, where the headings of the files that it includes don't end it.
-    const ownDepths = hasIncludes && depths.map((depth, other) => (isIncludedBy(blocks[other]!, block) ? 0 : depth))
-    const own = ownDepths ? findSection(ownDepths, index) : undefined
-    const end = Math.max(section.end, own?.end ?? 0)
-    for (const other of blocks.slice(own?.heading ?? section.heading, end)) hidden.add(other)
+    const { heading, end } = hasIncludes ? extendToOwnSection(section, blocks, index) : section
+    for (const other of blocks.slice(heading, end)) hidden.add(other)
 
     // A stray end marker has its own warning, and moving it would publish the text above it.
     if (!directive.isRangeEnd && isMeantForNextSection(blocks, index, section)) {

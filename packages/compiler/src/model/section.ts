@@ -32,6 +32,8 @@ export interface Section extends SectionOptions {
   hasChildren: boolean
   /** It contained only non-rendered content, such as link definitions or a style sheet. */
   isEmptied?: boolean
+  /** It had only a marker such as `[TOC]`, and has no subsections. */
+  isTocOnly?: boolean
   /** Its heading gets neither a divider nor an empty slide. */
   hasNoSlide?: boolean
   /** Its heading was generated for a quiz or an exercise. */

@@ -21,6 +21,7 @@ import { classifySource, restoreCommentLines } from './privacy/classify.ts'
 import { collectHiddenIds } from './privacy/collect-hidden-ids.ts'
 import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
 import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
+import { reportSlideBackgrounds } from './report-backgrounds.ts'
 import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 import { assignPanes } from './tree-passes/assign-panes.ts'
@@ -28,6 +29,7 @@ import { attachImageOptions } from './tree-passes/attach-image-options.ts'
 import { markEscapedHeadings, markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
 import { markLessonDivs } from './tree-passes/mark-lesson-divs.ts'
 import { markSummaries } from './tree-passes/mark-summaries.ts'
+import { markTocHeadings } from './tree-passes/mark-toc-headings.ts'
 import { removeLinePlaceholders } from './tree-passes/remove-line-placeholders.ts'
 import { unwrapBlockTables } from './tree-passes/unwrap-block-tables.ts'
 
@@ -55,6 +57,7 @@ const TREE_PASSES: TreePass[] = [
   removeLinePlaceholders,
   attachImageOptions,
   removePrivateFootnotes,
+  markTocHeadings,
   // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.
   resolveIncludes,
   applyCodeOptions,
@@ -100,6 +103,7 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
   const text = escapePlaceholders(markdown, source)
   const tree = text === markdown ? parseMarkdown(text) : markEscapedHeadings(parseMarkdown(text), markdown)
   reportTextProblems(warnings, context)
+  reportSlideBackgrounds(context)
 
   const treeContext: TreeContext = { ...context, text }
   const children = TREE_PASSES.reduce((blocks, pass) => pass(blocks, treeContext), tree.children)

@@ -14,6 +14,7 @@ import { hasPrivateText } from './has-private-text.ts'
 import { reportInlineLimits } from './markdown/inline-limits.ts'
 import { normalizeSource } from './normalize-source.ts'
 import { readBody } from './read-body.ts'
+import { reportCoverBackground } from './report-backgrounds.ts'
 import { reportFrontmatterValues, reportUnclosedFences } from './report-problems.ts'
 import { isDecksetFile } from './speaker-notes/is-deck.ts'
 import { inferHeadings } from './tree-passes/infer-headings.ts'
@@ -96,6 +97,7 @@ export function readArticle(
   article.tree = { ...tree, children }
 
   reportFrontmatterValues(article)
+  reportCoverBackground(source, context)
   reportUnclosedFences(article)
   return article
 }

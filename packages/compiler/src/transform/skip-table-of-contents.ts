@@ -1,13 +1,17 @@
-import type { Nodes, RootContent } from 'mdast'
+import type { Heading, Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { isLabel, isLeadIn } from '../model/blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
+import { agendaWords, navigationWords } from '../text/word-lists/headings.ts'
+import { buildWordPattern } from '../text/word-lists/word-pattern.ts'
 
 const RE_TO_TOP =
   /^\W*(?:back to (?:the )?top|to the top|top|nach oben|haut de (?:la )?page|retour en haut|volver arriba)\W*$/i
 const RE_CONTENTS =
   /^\W*(?:(?:table of )?contents?|toc|on this page|sommaire|table des matières|inhalt(?:sverzeichnis)?|índice|contenidos?)\W*$/i
+const RE_AGENDA = new RegExp(`(?<!\\p{L})${buildWordPattern(agendaWords)}(?!\\p{L})`, 'iu')
+const RE_NAVIGATION = new RegExp(`(?<!\\p{L})${buildWordPattern(navigationWords)}(?!\\p{L})`, 'iu')
 
 function countCharacters(nodes: Nodes[]): number {
   return nodes.reduce((sum, node) => sum + toPlainText(node).replace(/\s/g, '').length, 0)
@@ -28,10 +32,39 @@ function isContentsLabel(block: RootContent): boolean {
   return isLabel(block) && RE_CONTENTS.test(toPlainText(block))
 }
 
+/** Whether a list of anchors is for the audience: it is called an agenda, or has a section of its own. */
+function isAgenda(blocks: RootContent[], index: number): boolean {
+  const previous = blocks[index - 1]
+  if (blocks[index]!.type !== 'list' || !previous) return false
+
+  const label = isLeadIn(previous) || isLabel(previous) ? toPlainText(previous) : ''
+  if (RE_AGENDA.test(label)) return true
+
+  const heading = blocks.slice(0, index).findLast(block => block.type === 'heading')
+  if (!heading || isArticleTitle(heading, blocks)) return false
+
+  const title = toPlainText(heading)
+  const isAlone = heading === blocks[index - (label ? 2 : 1)] && endsSection(blocks.slice(index + 1), heading)
+  return RE_AGENDA.test(title) || (isAlone && !RE_NAVIGATION.test(`${title} ${label}`))
+}
+
+function isArticleTitle(heading: Heading, blocks: RootContent[]): boolean {
+  return blocks.every(block => block === heading || block.type !== 'heading' || block.depth > heading.depth)
+}
+
+function endsSection(following: RootContent[], { depth }: Heading): boolean {
+  const next = following.find(({ type }) => type !== 'thematicBreak')
+  return !next || (next.type === 'heading' && next.depth <= depth)
+}
+
 /** Skips a table of contents or a "back to top" link: a deck has its own overview. */
 export function skipTableOfContents(article: Article): Article {
   const blocks = article.tree.children
-  const isSkipped = blocks.map(block => !block.data?.skipped && isPageNavigation(block))
+  // 0.9.0 decides what `slide: this, hide` hides, and it has no slide for an agenda.
+  const showsAgenda = !article.slideDirectives.some(({ hide }) => hide)
+  const isSkipped = blocks.map(
+    (block, index) => !block.data?.skipped && isPageNavigation(block) && !(showsAgenda && isAgenda(blocks, index)),
+  )
 
   const children = blocks.map((block, index): RootContent => {
     const data = { ...block.data, skipped: true }

@@ -38,9 +38,10 @@ export function findMovedSections(
   bareHeadings: DeckEntry['bareHeadings'],
 ): Record<string, string> {
   const usedNames = new Set(slides.flatMap(({ id, alias }) => [id, alias]))
-  const entries = sections.flatMap(({ id, level, blocks, hasChildren, hasNoSlide, firstLine }, at) => {
-    // A heading with subsections was a divider in earlier releases.
-    const hadSlide = blocks.length > 0 || sections[at + 1]?.isActivity || (hasChildren && bareHeadings !== 'kicker')
+  const entries = sections.flatMap(({ id, level, blocks, hasChildren, hasNoSlide, isTocOnly, firstLine }, at) => {
+    // A heading with subsections, or with only `[TOC]`, was a divider in earlier releases.
+    const hadSlide =
+      blocks.length > 0 || isTocOnly || sections[at + 1]?.isActivity || (hasChildren && bareHeadings !== 'kicker')
     const name = slug(toRouteName(id))
     const isHidden =
       hasNoSlide && !slides.some(({ source, id: own }) => own !== 'end' && isInChapter(source.first, at, sections))

@@ -167,6 +167,7 @@ function createSection(entry: OutlineEntry, articleTitle: string, article: Artic
     above,
     hasChildren: hasSubsections(entry),
     ...(isEmptied(entry, article) && { isEmptied: true }),
+    ...(isTocOnly(entry) && { isEmptied: true, isTocOnly: true }),
     ...(heading?.data?.isActivity && { isActivity: true }),
     ...(heading?.data?.hasNoSlide && { hasNoSlide: true }),
     divs: heading?.data?.divs,
@@ -195,6 +196,10 @@ function hasSubsections({ isTitle, level, next }: OutlineEntry): boolean {
 function isEmptied({ heading, blocks, next }: OutlineEntry, article: Article): boolean {
   if (!heading || blocks.length > 0) return false
   return hasContent(article.text.slice(heading.position!.end.offset, findStartOffset(next)), heading)
+}
+
+function isTocOnly(entry: OutlineEntry): boolean {
+  return entry.heading?.data?.hasTocMarker === true && entry.blocks.length === 0 && !hasSubsections(entry)
 }
 
 function findSlideLevel(outline: OutlineEntry[]): number {

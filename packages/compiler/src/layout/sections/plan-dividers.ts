@@ -40,7 +40,8 @@ export function planDividers(
   const decisions = new Map<Section, boolean>()
   for (const siblings of groupSiblings(chapters)) {
     const hasDividers = needsDividers(siblings, isDivider)
-    for (const { head } of siblings) decisions.set(head, hasDividers || isFlatDivider(head, siblings))
+    for (const { head } of siblings)
+      decisions.set(head, !head.isTocOnly && (hasDividers || isFlatDivider(head, siblings)))
   }
 
   return sections.map((section, at) =>

@@ -233,20 +233,3 @@ export function readTheme(): PptxTheme {
     accents: [0, 1, 2, 3, 4].map(index => readColor(`--part-${index}`)),
   }
 }
-
-/** Converts rendered speaker notes to plain text, with formulas as TeX. ▸ marks a click. */
-export function convertNotesToText(html: string): string {
-  const { body } = new DOMParser().parseFromString(html, 'text/html')
-  body.querySelectorAll('.katex').forEach(math => math.replaceWith(math.querySelector('annotation')?.textContent ?? ''))
-  for (const list of body.querySelectorAll('ul, ol')) {
-    for (const [index, item] of [...list.children].entries()) {
-      const marker = list instanceof HTMLOListElement ? `${list.start + index}. ` : '• '
-      ;(item.querySelector(':scope > p:first-child') ?? item).prepend(marker)
-    }
-  }
-  body.querySelectorAll('p, pre, hr').forEach(block => block.after('\n'))
-  return body.textContent
-    .replaceAll(/\[click(?::[^\]]*)?\]/g, '▸')
-    .replaceAll(/\n{3,}/g, '\n\n')
-    .trim()
-}

@@ -1,0 +1,37 @@
+/** Converts rendered speaker notes to plain text, with formulas as TeX. ▸ marks a click. */
+export function convertNotesToText(html: string): string {
+  const { body } = new DOMParser().parseFromString(html, 'text/html')
+
+  // The slide shows the diagram, so its source only gets in the speaker's way.
+  for (const summary of body.querySelectorAll('details > summary')) {
+    if (summary.textContent === 'Mermaid') summary.parentElement!.remove()
+  }
+  for (const media of body.querySelectorAll('img, video, audio, iframe'))
+    media.replaceWith(media.getAttribute('alt') ?? media.ariaLabel ?? '')
+  body.querySelectorAll('.katex').forEach(math => math.replaceWith(math.querySelector('annotation')?.textContent ?? ''))
+
+  for (const list of body.querySelectorAll('ul, ol')) {
+    for (const [index, item] of [...list.children].entries()) {
+      const marker = list instanceof HTMLOListElement ? `${list.start + index}. ` : '• '
+      ;(item.querySelector(':scope > p:first-child') ?? item).prepend(marker)
+    }
+  }
+  body.querySelectorAll('p, pre, hr').forEach(block => block.after('\n'))
+  for (const table of body.querySelectorAll('table')) table.replaceWith(formatTable(table))
+
+  return body.textContent
+    .replaceAll(/\[click(?::[^\]]*)?\]/g, '▸')
+    .replaceAll(/\n{3,}/g, '\n\n')
+    .trim()
+}
+
+/** Returns one line per row. */
+function formatTable(table: Element): string {
+  const rows = Array.from(table.querySelectorAll('tr'), row => Array.from(row.children, formatCell).join(' | '))
+  return `${rows.join('\n')}\n`
+}
+
+function formatCell(cell: Element): string {
+  for (const lineBreak of cell.querySelectorAll('br')) lineBreak.replaceWith(' ')
+  return cell.textContent.replaceAll('\n', ' ').trim()
+}

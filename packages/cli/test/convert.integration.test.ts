@@ -79,7 +79,9 @@ it.each(['a.docx', 'a.ipynb', 'a.odt'])('refuses a damaged %s in one line', asyn
 })
 
 it.each(['a.doc', 'a.pdf', 'a.pptx'])('names the formats to use instead of %s', async name => {
-  await expect(compileFile(name, 'Text')).rejects.toThrow(/^\.\w+ files can't be imported: use a \.docx or Markdown/)
+  await expect(compileFile(name, 'Text')).rejects.toThrow(
+    /^\.\w+ files can't be imported: convert .* or Markdown first/,
+  )
 })
 
 it.each(['a.rst', 'a.tex', 'a.rtf'])('says in one line that %s needs pandoc', async name => {

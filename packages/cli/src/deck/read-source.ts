@@ -35,8 +35,14 @@ async function readBytes(path: string, file: string): Promise<Uint8Array> {
 export async function readSource(path: string, file: string): Promise<ArticleSource> {
   const bytes = await readBytes(path, file)
   if (isImported(file)) return (await import('../import/import-document.ts')).importDocument(file, bytes)
+
   const extension = RE_UNSUPPORTED_DOCUMENT.exec(file)?.[0]
-  if (extension) throw new ArticleError(file, 1, `${extension} files can't be imported: use a .docx or Markdown file`)
+  if (extension) {
+    const fix = 'convert the file to Word (.docx) or Markdown first'
+    const hint = extension.toLowerCase() === '.pdf' ? '. Word and Google Docs can open a PDF and save it as .docx' : ''
+    throw new ArticleError(file, 1, `${extension} files can't be imported: ${fix}${hint}`)
+  }
+
   const sourceWarnings: string[] = []
   return { source: decodeArticle(bytes, file, warning => sourceWarnings.push(warning)), sourceWarnings }
 }

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { DIRECTIVES } from '../src/parse/directives/definitions.ts'
 
-/** The value of `title` and `question` is the rest of the comment, so `hide` can't follow them. */
-const NEVER_BEFORE_HIDE = ['this', 'hide', 'title', 'question']
+/** The value of `title`, `question` and `credit` is the rest of the comment, so `hide` can't follow them. */
+const NEVER_BEFORE_HIDE = ['this', 'hide', 'title', 'question', 'credit']
 const VALUES: Record<string, string> = { minutes: ' 2' }
 
 const names = [...DIRECTIVES].filter(([, { scope }]) => scope === 'slide').map(([name]) => name)

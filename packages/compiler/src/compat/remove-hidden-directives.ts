@@ -3,7 +3,8 @@ import type { PositionedDirective } from '../model/directive.ts'
 import type { HiddenParts, HidingTarget, TargetedDirective } from '../model/hidden-parts.ts'
 import type { TrimmedLeaves } from './trim-blocks.ts'
 import { getStartLine } from '../model/nodes.ts'
-import { getLineId } from './leaves.ts'
+import { removeCredit } from '../model/slide-credits.ts'
+import { getLineId, listSourceLeaves } from './leaves.ts'
 
 interface RemainingDirectives extends Pick<Article, 'directives' | 'slideDirectives'> {
   /** Those of which nothing stays. */
@@ -22,7 +23,7 @@ export function findTargeted<T extends TargetedDirective>(
 /** Returns what a hidden directive still does for visible slides, if anything. `skip` keeps the text after it private. */
 function keepStructure(directive: PositionedDirective, hasSection: boolean): PositionedDirective | undefined {
   const { line, offset, end, file, skip, text, break: isBreak } = directive
-  if (end) return directive
+  if (end) return removeCredit(directive)
 
   const kept = hasSection ? { file, skip, text, break: isBreak } : { file }
   return Object.values(kept).some(Boolean) ? { ...kept, line, offset, config: {}, isOnHiddenSlide: true } : undefined
@@ -46,10 +47,25 @@ export function removeHiddenDirectives(
     return getStartLine(heading, article) <= closingLine && closingLine <= line
   }
 
+  /** A credit beside hidden content may be for that content, and would otherwise pass to the section's other slides. */
+  function removeHiddenCredit(directive: PositionedDirective): PositionedDirective {
+    const { config, line } = directive
+    if (!config.credit) return directive
+
+    const leaves = listSourceLeaves(article.tree.children, article).filter(({ block }) => !block.data?.footnote)
+    const above = directive.break || directive.end ? undefined : leaves.findLast(({ first }) => first <= line)
+    const below = leaves.find(({ first }) => first > line)
+    if (![above, below].some(leaf => leaf && leaf.node.type !== 'heading' && trimmed.has(leaf.node))) return directive
+
+    const message = 'this credit is beside a hidden slide, so it is hidden too. To show it, write slide: this, credit'
+    if (target === 'deck') article.report.notify(line, message, 'directive-not-applied')
+    return removeCredit(directive)
+  }
+
   function resolveDirective(directive: PositionedDirective): PositionedDirective | undefined {
     const isInSection = hasSection(directive.line)
     const isHidden = !isInSection || directiveLines.has(getLineId(article, directive.line))
-    return isHidden ? keepStructure(directive, isInSection) : directive
+    return isHidden ? keepStructure(directive, isInSection) : removeHiddenCredit(directive)
   }
 
   function resolveSlideDirective(directive: PositionedDirective): PositionedDirective | undefined {

@@ -3,7 +3,7 @@ import type { SlideConfig } from './deck-config.ts'
 import { isCaptionList } from './blocks.ts'
 import { getStartLine } from './nodes.ts'
 
-/** A slide of an outline that the reading view shows, because the article lacks its picture or its quiz. */
+/** A slide of an outline that the reading view shows, because the article lacks its picture, quiz or credit. */
 export interface OutlinePassage {
   /** The slide's route alias. */
   alias: string

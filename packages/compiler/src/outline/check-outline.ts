@@ -13,6 +13,7 @@ import { isClosingSlide } from './build-outline-slides.ts'
 import { createFactChecker } from './check-facts.ts'
 import { createFormulaChecker } from './check-formulas.ts'
 import { describeCitation, resolveCitations } from './citations.ts'
+import { listCreditLines, lowercaseStockWords } from './credit-lines.ts'
 import { createPrivateTextFinder } from './find-private-text.ts'
 import { isNone } from './read-outline.ts'
 import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.ts'
@@ -60,11 +61,12 @@ function listWrongChoices(blocks: readonly RootContent[]): Nodes[] {
  * @returns a function that takes a slide and the comments below its heading
  */
 export function createSlideChecker(
-  { report, bodyLine, tree }: Article,
+  outline: Article,
   cited: CitedArticle,
   language: string,
   allComments: readonly OutlineComment[],
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
+  const { report, bodyLine, tree } = outline
   const { blocks, imagePaths } = cited
   const headings = findNodes(tree, 'heading').map(heading => toPlainText(heading).trim())
   const checkFacts = createFactChecker(cited, {
@@ -140,13 +142,15 @@ export function createSlideChecker(
     const { subtitle } = slide.props
     const shown = getPlacedBlocks(slide)
     const titles = [slide.title, ...(typeof subtitle === 'string' ? [[createText(subtitle)]] : [])]
-    const lines = [
+    const content = [
       ...listSlideLines(
         titles.map(children => ({ type: 'paragraph', children })),
         line,
       ),
       ...listSlideLines(shown, bodyLine, slide.notes),
     ]
+    const credits = listCreditLines(slide, outline)
+    const lines = [...content, ...credits]
     const citations = comments.filter(({ name }) => name === 'from')
     const added = comments.filter(({ name }) => name === 'adds')
     const additions = joinAdditions(added)
@@ -162,8 +166,10 @@ export function createSlideChecker(
       )
     const checked = { lines, repeatsPrivateText: leaks.some(Boolean) }
     const wrongChoices = listWrongChoices(shown)
-    const claims = lines.filter(({ node }, index) => !leaks[index] && !wrongChoices.includes(node)).flatMap(listClaims)
-    const words = countSlideWords(lines)
+    const claims = lines
+      .filter(({ node }, index) => !leaks[index] && !wrongChoices.includes(node))
+      .flatMap(claim => (credits.includes(claim) ? lowercaseStockWords(claim) : listClaims(claim)))
+    const words = countSlideWords(content)
     if (words > MAX_WORDS && role !== 'cover')
       report.warn(line, `this slide has ${words} words, more than ${MAX_WORDS}. Aim for 25`, 'too-many-words')
     for (const comment of [...added, ...citations.filter(isNone)])

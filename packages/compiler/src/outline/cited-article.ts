@@ -15,6 +15,7 @@ import { mapAnchorsToPassages } from '../layout/links/link-targets.ts'
 import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { skipBoilerplate } from '../layout/selection/skip-boilerplate.ts'
 import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
+import { listCredits } from '../model/slide-credits.ts'
 import { findNodes } from '../model/tree.ts'
 import { listCodeFiles } from '../output/list-code-files.ts'
 import { listPublishedText } from '../output/privacy/list-published-text.ts'
@@ -40,6 +41,8 @@ export interface CitableBlock {
   fullText: string
   /** The answers to its question, which the reading view shows too. */
   answers?: string[]
+  /** The text of the `slide: credit` directives below it, which `fullText` has too. */
+  credits?: string[]
   /** The folded text, in which citations are looked up. */
   key: string
   first: number
@@ -115,6 +118,17 @@ function attachAnswers(directive: PositionedDirective, [heading, ...body]: Citab
 
   block.answers = [...(block.answers ?? []), ...answers]
   block.fullText = [block.fullText, ...answers].join('\n')
+}
+
+/** An outline may repeat a credit, which is public although it is in a comment. */
+function attachCredits(article: Article, blocks: CitableBlock[]): void {
+  for (const { text, line } of listCredits(article)) {
+    const block = blocks.findLast(({ first }) => first <= line) ?? blocks[0]
+    if (!block) continue
+
+    block.credits = [...(block.credits ?? []), text]
+    block.fullText += `\n${text}`
+  }
 }
 
 /** Searches the source, because private images are removed before they are resolved. */
@@ -209,6 +223,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     const directives = article.directives.filter(({ line }) => line >= firstLine && line < end)
     for (const directive of directives) attachAnswers(directive, blocks.slice(start))
   }
+  attachCredits(article, blocks)
   reportExposedContent(article, { source, findText: options.findText })
   reportCodeBlocks(article)
   const remoteImages = reportRemoteImages(article)

@@ -96,8 +96,8 @@ function readQuiz(slide: Slide): SlideContent | undefined {
   }
 }
 
-/** Returns a slide's content without the pictures in `shown`, or undefined if it has no other. Adds its own. */
-function takeNewPictures(slide: Slide, shown: Set<string>): RootContent[] | undefined {
+/** Returns a slide's content without the pictures in `shown`, or undefined if nothing is new. Adds its own. */
+function takeNewPictures(slide: Slide, shown: Set<string>, hasNewCredit: boolean): RootContent[] | undefined {
   const blocks = [...sortByOrder(getPlacedBlocks(slide)), ...(slide.footnotes ?? [])]
   const listKeys = (block: RootContent) => findNodes(block, 'image').map(image => getPictureKey(image, slide))
   const isRepeated = (block?: RootContent) => {
@@ -108,11 +108,11 @@ function takeNewPictures(slide: Slide, shown: Set<string>): RootContent[] | unde
   const kept = blocks.filter((block, index) => !isRepeated(isCaptionList(block) ? blocks[index - 1] : block))
   const keys = kept.flatMap(listKeys)
   for (const key of keys) shown.add(key)
-  return keys.length > 0 ? kept : undefined
+  return keys.length > 0 || hasNewCredit ? kept : undefined
 }
 
 /** Returns what a slide adds to the pictures and quizzes in `shown`, and records it there. */
-function takeNewContent(slide: Slide, shown: Set<string>): SlideContent | undefined {
+function takeNewContent(slide: Slide, shown: Set<string>, hasNewCredit: boolean): SlideContent | undefined {
   const { title, config, slots } = slide
   const quiz = readQuiz(slide)
 
@@ -122,13 +122,21 @@ function takeNewContent(slide: Slide, shown: Set<string>): SlideContent | undefi
   }
   if (quiz) {
     const key = getQuizKey(toPlainText(quiz.title), quiz.blocks.at(-1))
-    if (shown.has(key)) return undefined
+    if (shown.has(key) && !hasNewCredit) return undefined
     shown.add(key)
     return quiz
   }
 
-  const blocks = takeNewPictures(slide, shown)
+  const blocks = takeNewPictures(slide, shown, hasNewCredit)
   return blocks && { title, blocks, answer: [], config: {} }
+}
+
+function isCreditShown(credit: string, passages: OutlinePassage[], { blocks }: CitedArticle): boolean {
+  const texts = [
+    ...blocks.flatMap(({ text, credits = [] }) => [text, ...credits]),
+    ...passages.flatMap(({ config }) => config.credit ?? []),
+  ]
+  return texts.some(text => foldText(text).includes(foldText(credit)))
 }
 
 /** Returns the last block of the first run of consecutive ones. A footnote's lines are elsewhere. */
@@ -138,8 +146,8 @@ function findFirstPassageEnd(passage: readonly CitableBlock[]): CitableBlock | u
 }
 
 /**
- * Lists the slides whose pictures or quizzes the article lacks. Each follows its first cited passage, or else the
- * previous slide's. It reads only what the final slides show, so it has no hidden slide and no note.
+ * Lists the slides whose pictures, quizzes or credits the article lacks. Each follows its first cited passage, or else
+ * the previous slide's. It reads only what the final slides show, so it has no hidden slide and no note.
  */
 export function listOutlinePassages(
   slides: readonly Slide[],
@@ -153,11 +161,17 @@ export function listOutlinePassages(
   for (const [index, slide] of slides.entries()) {
     const { passage, repeatsPrivateText } = checked[index]!
     anchor = findFirstPassageEnd(passage) ?? anchor
-    if (!anchor || repeatsPrivateText || getRole(slide) === 'cover') continue
+    if (!anchor || repeatsPrivateText) continue
 
-    const content = takeNewContent(slide, shown)
+    const { credit } = slide.config
+    const hasNewCredit = credit !== undefined && !isCreditShown(credit, passages, cited)
+    const isCover = getRole(slide) === 'cover'
+    if (isCover && !hasNewCredit) continue
+
+    // The article's copy of the cover's picture may be far from this credit.
+    const content = takeNewContent(slide, isCover ? new Set() : shown, hasNewCredit)
     const after = { sectionId: anchor.sectionId, line: anchor.last }
-    if (content) passages.push({ ...content, alias: slide.alias, after })
+    if (content) passages.push({ ...content, config: { ...content.config, credit }, alias: slide.alias, after })
   }
   return passages
 }

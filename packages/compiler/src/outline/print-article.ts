@@ -29,10 +29,16 @@ function printAnswers({ answers = [] }: CitableBlock): string {
   return answers.length > 0 ? breakBeforeImagePaths(`<!-- answer: ${answers.join('\n')} -->`) : ''
 }
 
+function printCredits({ credits = [] }: CitableBlock): string {
+  return credits.map(text => breakBeforeImagePaths(`<!-- slide: credit ${text} -->`)).join('\n')
+}
+
 /** Prints the article's public text for a prompt. */
 export function printArticle(article: CitedArticle): string {
   const { title, meta, blocks } = article
-  const body = blocks.flatMap(block => [printBlock(block, article), printAnswers(block)]).filter(Boolean)
+  const body = blocks
+    .flatMap(block => [printBlock(block, article), printCredits(block), printAnswers(block)])
+    .filter(Boolean)
   const byline = [
     `Title: ${title}`,
     meta.description && `Summary: ${meta.description}`,

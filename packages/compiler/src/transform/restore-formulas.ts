@@ -1,5 +1,6 @@
 import type { Nodes, Paragraph, Parents, PhrasingContent, RootContent } from 'mdast'
 import type { Article, Macros, SourceFormula } from '../model/article.ts'
+import type { PositionedDirective } from '../model/directive.ts'
 import type { InlineMath, Math } from '../model/mdast.ts'
 import type { GuessedMacro } from '../text/math/render-formula.ts'
 import { countLineBreaks } from '../model/count-line-breaks.ts'
@@ -75,7 +76,20 @@ export function restoreFormulas(article: Article): Article {
   }
 
   const children = rewriteTree(article.tree.children, { exit: restoreNode })
-  return { ...article, tree: { ...article.tree, children } }
+  return {
+    ...article,
+    tree: { ...article.tree, children },
+    directives: article.directives.map(directive => restoreCredit(directive, formulas)),
+    slideDirectives: article.slideDirectives.map(directive => restoreCredit(directive, formulas)),
+  }
+}
+
+/** A credit is plain text, so it keeps a formula's source. */
+function restoreCredit(directive: PositionedDirective, formulas: SourceFormula[]): PositionedDirective {
+  const { config } = directive
+  if (!config.credit) return directive
+
+  return { ...directive, config: { ...config, credit: restoreFormulaSource(config.credit, formulas) } }
 }
 
 /** Parses a false positive as Markdown. Tags become text, because HTML has already been sanitized. */

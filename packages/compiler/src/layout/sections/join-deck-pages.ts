@@ -76,7 +76,9 @@ function listSlidevPages(article: Article): Page[] {
 
 /** Whether a directive needs the heading above it, or the next one, to stay a heading. */
 function needsHeadings({ skip, text, end, together, title, config }: PositionedDirective): boolean {
-  return Boolean(skip || text || end || together || title || config.layout || getIllustrationKey(config))
+  return Boolean(
+    skip || text || end || together || title || config.layout || config.credit || getIllustrationKey(config),
+  )
 }
 
 function toLabel(heading: Heading): Paragraph {

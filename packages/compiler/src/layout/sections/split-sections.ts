@@ -4,11 +4,13 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import type { Section, SectionOptions } from '../../model/section.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { createText, toPlainText, withData } from '../../model/nodes.ts'
+import { mergeCredits } from '../../model/slide-credits.ts'
 import { createParagraph } from '../../model/slide.ts'
 
 export function mergeDirectives(directives: PositionedDirective[]): SectionOptions {
+  const configs = directives.map(({ config }) => config)
   return {
-    config: Object.assign({}, ...directives.map(({ config }) => config)) as SlideConfig,
+    config: Object.assign({}, ...configs, mergeCredits(configs)) as SlideConfig,
     annotations: directives.filter(({ question, notes }) => question !== undefined || notes !== undefined),
     together: directives.find(({ together }) => together)?.line,
   }

@@ -5,6 +5,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from '../fit/context.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { mergeCredits } from '../../model/slide-credits.ts'
 import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
@@ -101,7 +102,7 @@ function stackSlides(slides: Slide[]): Slide | undefined {
   return fits ? beside : undefined
 }
 
-/** Adds up the minutes and joins the questions. */
+/** Adds up the minutes and joins the questions and the credits. */
 function mergeSlideConfigs(a: SlideConfig, b: SlideConfig): SlideConfig {
   const minutes =
     a.minutes === undefined && b.minutes === undefined ? {} : { minutes: (a.minutes ?? 0) + (b.minutes ?? 0) }
@@ -111,5 +112,11 @@ function mergeSlideConfigs(a: SlideConfig, b: SlideConfig): SlideConfig {
       a.ask?.[language] && b.ask?.[language] ? `${content} ${b.ask[language]}` : content,
     ]),
   )
-  return { ...a, ...minutes, ...(a.ask || b.ask ? { ask } : {}), ...(a.short || b.short ? { short: true } : {}) }
+  return {
+    ...a,
+    ...minutes,
+    ...mergeCredits([a, b]),
+    ...(a.ask || b.ask ? { ask } : {}),
+    ...(a.short || b.short ? { short: true } : {}),
+  }
 }

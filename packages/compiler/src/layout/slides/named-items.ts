@@ -5,6 +5,7 @@ import type { Slide, Slot } from '../../model/slide.ts'
 import type { GroupInput, SectionInput, SlideContext } from './create-slide.ts'
 import { parseNamedItems, stripNameMarkup } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
+import { mergeCredits } from '../../model/slide-credits.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
 import { removePlaceholders } from '../../transform/keep-heading-ids.ts'
 import { placeBlocks } from '../layouts/registry.ts'
@@ -92,7 +93,7 @@ function createNameList(items: NamedItem[]): List {
 
 function createItemSlide(item: NamedItem, listKey: string, { section, context }: SectionInput): Slide {
   const id = getItemId(section, item, context)
-  const config = getSlideConfig(context, id)
+  const config = { ...mergeCredits([section.config]), ...getSlideConfig(context, id) }
   const illustration = context.illustrations.get(id)
   const { shown, notes } = selectDescription(getDescription(item), context)
 

@@ -7,7 +7,7 @@ import { isProse } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { continuesParagraph, getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { getRole } from '../layouts/registry.ts'
-import { findDirectiveTitle } from '../sections/split-sections.ts'
+import { findDirectiveTitle, mergeDirectives } from '../sections/split-sections.ts'
 import { mergeOnRequest } from './merge-on-request.ts'
 import { moveToNotes } from './slide-to-notes.ts'
 
@@ -113,7 +113,7 @@ export function moveTextSlidesToNotes(slides: Slide[]): Slide[] {
 
 /** Merges the options of a slide's section with those of its own directives. */
 export function resolveSlideConfig({ config, directives = [] }: Slide): Slide['config'] {
-  return directives.reduce((merged, directive) => ({ ...merged, ...directive.config }), config)
+  return directives.length > 0 ? { ...config, ...mergeDirectives(directives).config } : config
 }
 
 const RE_PART = / \(\d+\/\d+\)$/

@@ -2,12 +2,14 @@ import type { AssetRequests } from '../../asset-requests.ts'
 import type { CompileOptions } from '../../model/compile-options.ts'
 import type { Outline } from '../read-outline.ts'
 import { listAssetRequests } from '../../asset-requests.ts'
+import { listCredits } from '../../model/slide-credits.ts'
 import { findNodes } from '../../model/tree.ts'
 import { createSourceBlocks } from '../../parse/directives/create-source-blocks.ts'
 import { reportInlineLimits } from '../../parse/markdown/inline-limits.ts'
 import { findRangeMarkers } from '../../parse/privacy/range-markers.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../../transform/normalize-article.ts'
+import { listCreditUrls } from '../credit-lines.ts'
 import { createBlockLookup } from '../drawing-blocks.ts'
 import { listAutolinks } from './allowlist.ts'
 
@@ -41,12 +43,13 @@ export function listOutlineRequests(
   )
   const notes = [...directives, ...slideDirectives].flatMap(directive => directive.notes ?? [])
   const links = findNodes([...tree.children, ...speakerNotes, ...notes], 'link')
+  const creditUrls = listCredits({ directives, slideDirectives }).flatMap(({ text }) => listCreditUrls(text))
   const { title, subtitle, description } = parsed.meta
   const written = createSourceBlocks(parsed).flatMap(block => block.directives)
 
   return {
     ...assets,
-    links: [...links.map(({ url }) => url), ...listAutolinks([title, subtitle, description].join(' '))],
+    links: [...links.map(({ url }) => url), ...creditUrls, ...listAutolinks([title, subtitle, description].join(' '))],
     hasOmittedHtml: parsed.report.warnings.some(({ code }) => code === 'html-omitted'),
     hidesContent: written.some(({ hide, skip }) => hide || skip) || findRangeMarkers(markdown).ranges.length > 0,
   }

@@ -2,6 +2,7 @@ import type { Data, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import { RE_MARKDOWN } from '../../model/markdown-name.ts'
 import { getEndLine, getStartLine } from '../../model/nodes.ts'
+import { listCredits } from '../../model/slide-credits.ts'
 import { isParent } from '../../model/tree.ts'
 import { isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { MASK } from '../../parse/scanner/spans.ts'
@@ -49,7 +50,7 @@ function listTexts(node: Nodes, parent: Origin, article: Article): PublishedText
   return isParent(node) ? node.children.flatMap(child => listTexts(child, origin, article)) : []
 }
 
-/** Lists the text of the public blocks, and of the answers, scenes and exercises that directives hold. */
+/** Lists the text of the public blocks, and of the answers, credits, scenes and exercises that directives hold. */
 export function listPublishedText(blocks: RootContent[], article: Article): PublishedText[] {
   const fromDirectives = article.directives.flatMap(({ code, notes = [], line }): PublishedText[] => {
     const answers = notes.filter(({ data }) => data?.answer)
@@ -57,5 +58,12 @@ export function listPublishedText(blocks: RootContent[], article: Article): Publ
     return [{ text: `\n${code}`, kind: 'code', first: line, last: line + code.split('\n').length }]
   })
 
-  return [...blocks.flatMap(block => listTexts(block, { first: 1, last: 1 }, article)), ...fromDirectives]
+  const credits = listCredits(article).map(({ text, line }): PublishedText => ({
+    text,
+    kind: 'prose',
+    first: line,
+    last: line,
+  }))
+
+  return [...blocks.flatMap(block => listTexts(block, { first: 1, last: 1 }, article)), ...fromDirectives, ...credits]
 }

@@ -11,6 +11,7 @@ import { isLabel } from '../../model/blocks.ts'
 import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
+import { listCredits } from '../../model/slide-credits.ts'
 import { findNodes, isParent } from '../../model/tree.ts'
 import { describePublicSecrets, findSecretLines } from '../../parse/includes/secret-files.ts'
 import { RE_PRIVATE_TITLE, RE_QUALIFIED_TITLE } from '../../parse/privacy/private-titles.ts'
@@ -72,6 +73,10 @@ function reportPrivateLookingText(blocks: RootContent[], article: Article, { ill
     const markup = illustrations?.get(getIllustrationKey(config) ?? '')?.markup
     const [secret] = findSecrets(code || (markup ?? JSON.stringify(config.input ?? '')))
     if (secret !== undefined) reportSecret(code ? line + code.slice(0, secret).split('\n').length : line, article)
+  }
+
+  for (const { text, line } of listCredits(article)) {
+    if (findSecrets(text).length > 0) reportSecret(line, article)
   }
 
   for (const [index, block] of blocks.entries()) {

@@ -5,6 +5,7 @@ import type { DeckEntry, SlideConfig } from '../../model/deck-config.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { OutlinePassage } from '../../model/outline-passage.ts'
 import type { Section } from '../../model/section.ts'
+import type { SlideCredit } from '../../model/slide-credits.ts'
 import type { PublicFilter } from '../../transform/public-content.ts'
 import type { SceneScript } from '../../transform/scene-blocks/parse-scene-block.ts'
 import type { ReadingFigure } from './find-pictures.ts'
@@ -14,12 +15,14 @@ import { getRole } from '../../layout/layouts/registry.ts'
 import { splitIntoSections } from '../../layout/sections/build-structure.ts'
 import { isImageBlock, isLeadIn } from '../../model/blocks.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
 import { countBlocksAbove, getOutlinePassageId } from '../../model/outline-passage.ts'
+import { listCredits } from '../../model/slide-credits.ts'
 import { createPublicFilter } from '../../transform/public-content.ts'
 import { SCENE_BLOCK } from '../../transform/scene-blocks/parse-scene-block.ts'
 import { getTranslation } from '../slidev/speaker-notes.ts'
 import { findFigures, findOwnCaptions, hasOwnPicture } from './find-pictures.ts'
+import { insertCredits, renderCredit } from './insert-credits.ts'
 import { renderHtml } from './render-html.ts'
 
 export const PICTURE_POSITION = '<!-- picture -->'
@@ -103,7 +106,7 @@ export function createReadingView(
     title,
     language,
     meta: article.meta,
-    passages: removeRepeatedScenes(passages),
+    passages: addCoverCredit(removeRepeatedScenes(passages), title, sections[0]?.firstLine ?? Infinity, context),
     words: toPlainText(sections.flatMap(({ blocks }) => blocks)).split(/\s+/).length,
   }
 }
@@ -118,14 +121,45 @@ interface ReadingContext {
   renderOptions: HtmlRenderOptions
 }
 
+/** Returns the credits from a line up to `end`, or else the deck config's. */
+function findCredits(
+  { id, firstLine }: Pick<Section, 'id' | 'firstLine'>,
+  end: number,
+  { article, deckConfig }: ReadingContext,
+): SlideCredit[] {
+  const credits = listCredits(article).filter(({ line }) => line >= firstLine && line < end)
+  const text = deckConfig?.slides?.[id]?.credit
+  return credits.length === 0 && text ? [{ text, line: firstLine, offset: Infinity }] : credits
+}
+
+/** Puts the cover's credit in the introduction, which it adds if necessary. `end` is the first section's line. */
+function addCoverCredit(
+  passages: ReadingPassage[],
+  title: string,
+  end: number,
+  context: ReadingContext,
+): ReadingPassage[] {
+  const credits = findCredits({ id: 'cover', firstLine: 0 }, end, context)
+  if (credits.length === 0) return passages
+
+  const heading = { id: 'cover~credit', level: 0, title: [createText(title)], hasChildren: false }
+  const [first, ...rest] =
+    passages[0]?.title === title ? passages : [buildPassage(heading, [], [], context), ...passages]
+  const creditHtml = credits.map(({ text }) => renderCredit(text)).join('')
+  const bodyHtml = first!.leadHtml ? first!.bodyHtml + creditHtml : creditHtml + first!.bodyHtml
+  return [{ ...first!, bodyHtml }, ...rest]
+}
+
 /** Returns the section's passage, and a second one for content after `slide: end`. */
 function buildPassages(section: Section, end: number, context: ReadingContext): ReadingPassage[] {
   const directives = context.article.directives.filter(
     ({ line }) => line >= (section.level === 0 ? 0 : section.firstLine) && line < end,
   )
-  const blocks = context.filterBlocks(section.blocks)
+  const content = context.filterBlocks(section.blocks)
   // A private section's heading is removed too.
-  if (blocks.length === 0 && section.blocks.length > 0 && !section.hasChildren) return []
+  if (content.length === 0 && section.blocks.length > 0 && !section.hasChildren) return []
+
+  const blocks = insertCredits(content, findCredits(section, end, context), context.article)
   const closing = directives.findIndex(directive => directive.end)
   const inserted = context.outlinePassages.filter(({ after }) => after.sectionId === section.id)
   if (closing < 0) return insertOutlinePassages(section, blocks, directives, inserted, context)
@@ -180,7 +214,8 @@ function buildOutlinePassage(
 ): ReadingPassage {
   const heading = { id: getOutlinePassageId(alias), level: 0, title, hasChildren: false }
   const passage = buildPassage(heading, blocks, [{ config, line: 0, offset: Infinity }], context)
-  return { ...passage, level, answerHtml: renderHtml(answer, context.renderOptions), isFromOutline: true }
+  const bodyHtml = passage.bodyHtml + renderCredit(config.credit)
+  return { ...passage, level, bodyHtml, answerHtml: renderHtml(answer, context.renderOptions), isFromOutline: true }
 }
 
 /** The text of a section below an outline's passage. It has the deepest level, which no table of contents lists. */
@@ -212,7 +247,7 @@ function buildContinuation(
 /** Drops an outline's scene if the article or an earlier slide has it. Unlike an image, it is in no block. */
 function removeRepeatedScenes(passages: ReadingPassage[]): ReadingPassage[] {
   const getKey = ({ config }: ReadingPassage) =>
-    JSON.stringify([config.scene, config.input, config.layout === 'question'])
+    JSON.stringify([config.scene, config.input, config.layout === 'question', config.credit])
   const isShownElsewhere = (passage: ReadingPassage, index: number) =>
     passages.some((other, position) => (position < index || !other.isFromOutline) && getKey(other) === getKey(passage))
 

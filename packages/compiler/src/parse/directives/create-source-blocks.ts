@@ -27,6 +27,8 @@ interface Extraction {
   isKeyNext: boolean
   /** All of a file that a note includes is a note, so its answers and titles aren't published. */
   isIncludedInNote: boolean
+  /** A credit in a note is as private as the note. */
+  noteDepth: number
 }
 
 const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tableCell'])
@@ -35,7 +37,7 @@ const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tab
 export function createSourceBlocks(body: BodyTree): SourceBlock[] {
   const blocks = moveHeadingsToSlideStart(body).flatMap(splitAtSkip)
   const found: Extraction['found'] = { directives: [], slideDirectives: [], speakerNotes: [] }
-  const state: Extraction = { body, found, isKeyNext: false, isIncludedInNote: false }
+  const state: Extraction = { body, found, isKeyNext: false, isIncludedInNote: false, noteDepth: 0 }
 
   return blocks.map((block, index): SourceBlock => {
     // A rule next to a heading doesn't start another slide.
@@ -77,10 +79,12 @@ function resolveNoteBlocks(children: RootContent[], { position }: Html): RootCon
 /** For a note in another tool's syntax, which is parsed already. */
 function extractNote(blocks: RootContent[], node: Html, state: Extraction): [] {
   const wasInNote = state.isIncludedInNote
+  state.noteDepth++
   for (const block of resolveNoteBlocks(blocks, node)) {
     state.isIncludedInNote = wasInNote || block.data?.includes !== undefined
     state.found.speakerNotes.push(...extractFromBlock(block, state))
   }
+  state.noteDepth--
   state.isIncludedInNote = wasInNote
   return []
 }
@@ -114,7 +118,7 @@ function addDirective(
   { start, source }: HtmlComment,
   node: Html,
   isBlock: boolean,
-  { body, found }: Extraction,
+  { body, found, noteDepth }: Extraction,
 ): Directive {
   const line = getStartLine(node, body) + node.value.slice(0, start).split('\n').length - 1
   const offset = getSpan(node).start + start
@@ -122,6 +126,7 @@ function addDirective(
   // The line breaks before `slide:` stay, because a scene's input has line numbers.
   const { directive, problems } = parseDirective(source.slice('<!--'.length, -'-->'.length).replace('slide:', ''))
   for (const problem of problems) body.report.warn(line, `slide: ${problem}`, 'invalid-directive')
+  if (noteDepth > 0) delete directive.config.credit
 
   if (directive.nthSlide)
     found.slideDirectives.push({ ...directive, line: (isBlock && findNextContentLine(offset, body)) || line, offset })

@@ -4,6 +4,7 @@ import type { PrivacyContext, SourceWarning } from './context.ts'
 import type { SourceLayers } from './near-misses.ts'
 import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { parseDirective } from '../directives/parse-directive.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { findInlineComments, scanSource } from '../scanner/scan-source.ts'
 import { MASK, maskSpans, mergeSpans, readSpan } from '../scanner/spans.ts'
@@ -96,7 +97,7 @@ function findHiddenSpans(text: string): FoundSpans {
 
 const RE_DIRECTIVE = new RegExp(`^<!--\\s*(slide:|note:|answer:|@include:|[${SENTINEL_RANGE}])`)
 /** The directives whose value is published as text. */
-const RE_TEXT_OPTION = /\b(?:title|question|break|end|story|recording)\b/i
+const RE_TEXT_OPTION = /\b(?:title|question|credit|break|end|story|recording)\b/i
 const RE_COMPLETE_ROW = /^.*\|\s*\n/
 
 /** GFM shows these rows, and their table may only be mentioning the delimiters. */
@@ -130,6 +131,9 @@ function findHiddenInComment(text: string, comment: Span, isSplit: boolean): Hid
     ]
   }
   if (directive === 'note:' || directive === 'answer:') return findNestedSpans(text, from, to)
+  // A credit hides all that a caption would.
+  if (directive === 'slide:' && parseDirective(text.slice(from, to)).directive.config.credit)
+    return findNestedSpans(text, from, to)
   if (directive === 'slide:' && RE_TEXT_OPTION.test(source)) return findInlineComments(text, from, to)
 
   return isText && !directive ? [comment] : []

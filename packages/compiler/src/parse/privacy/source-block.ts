@@ -14,6 +14,8 @@ export interface SourceBlock {
   position?: RootContent['position']
   /** Identifies the chain of includes that it comes from. Empty in the article itself. */
   includePath?: string
+  /** Its source has a `slide: credit` for skipped content, which its directives no longer have. */
+  hasPrivateCredit?: boolean
   directives: PositionedDirective[]
   slideDirectives: PositionedDirective[]
   speakerNotes: RootContent[]

@@ -10,6 +10,7 @@ import { toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { filterPublicMisses } from './near-misses.ts'
+import { removeBlockCredits, removePrivateCredits } from './private-credits.ts'
 import { extendHideToIncludes, flattenBlock } from './private-includes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'
 import { reportHidingIncludes } from './report-hiding-includes.ts'
@@ -208,7 +209,7 @@ function countUnmarkedSubsections(blocks: SourceBlock[]): number {
 export function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
   let isSkipping = false
   let skipper: SourceBlock | undefined
-  return blocks.map(block => {
+  const flagged = blocks.map(block => {
     // Neither a heading nor a directive in an included file makes the rest of that file public.
     if (isSkipping && skipper && isIncludedBy(block, skipper)) return flagBlock(flattenBlock(block))
     const isHeading = getHeadingDepth(block) > 0
@@ -221,11 +222,12 @@ export function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {
     const isPrivate = directives.some(({ skip }) => skip) || (wasSkipping && !endsBefore)
     return !isPrivate || block.nodes[0]?.type === 'heading' ? block : flagBlock(block)
   })
+  return removePrivateCredits(flagged)
 }
 
 function flagBlock(block: SourceBlock): SourceBlock {
   const speakerNotes = block.speakerNotes.map(node => withData(node, { answer: false }))
-  return { ...block, nodes: block.nodes.map(flagPrivate), speakerNotes }
+  return { ...removeBlockCredits(block), nodes: block.nodes.map(flagPrivate), speakerNotes }
 }
 
 /** Moves private code chunks out of lists and quotes: outputs check the flag on top-level blocks. */

@@ -6,6 +6,7 @@ import { breakUrls } from './break-urls.ts'
 import { useSlideContext } from './client.ts'
 import QrCode from './QrCode.vue'
 import SlideByline from './SlideByline.vue'
+import SlideCredit from './SlideCredit.vue'
 import SlideImprint from './SlideImprint.vue'
 import { splitTitle } from './split-title.ts'
 import { getTitleSlideStyle } from './title-slide.ts'
@@ -45,5 +46,6 @@ const LinkText: FunctionalComponent = () => slots.link?.().map(breakUrls)
       <LinkText />
       <SlideImprint />
     </div>
+    <SlideCredit />
   </div>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useSlideContext } from '../../slide/client.ts'
+import SlideCredit from '../../slide/SlideCredit.vue'
 import SlideEnding from '../../slide/SlideEnding.vue'
 import SlideFrame from '../../slide/SlideFrame.vue'
 
@@ -20,6 +21,7 @@ const { $frontmatter } = useSlideContext()
     <div class="end-text">
       <slot />
     </div>
+    <SlideCredit />
   </div>
   <SlideEnding v-else layout="end">
     <slot />

@@ -3,6 +3,7 @@ import type { SectionList } from '../../slide/title-slide.ts'
 import { computed } from 'vue'
 import { useSlideContext } from '../../slide/client.ts'
 import SectionLinks from '../../slide/SectionLinks.vue'
+import SlideCredit from '../../slide/SlideCredit.vue'
 import { getTitleSlideStyle } from '../../slide/title-slide.ts'
 
 defineOptions({ inheritAttrs: false })
@@ -22,6 +23,7 @@ const sections = computed(() => {
     <div class="section-text">
       <slot />
     </div>
+    <SlideCredit />
   </div>
   <div
     v-else
@@ -40,5 +42,6 @@ const sections = computed(() => {
       </div>
     </div>
     <SectionLinks :items="sections.after" :is-numbered="sections.isNumbered" />
+    <SlideCredit />
   </div>
 </template>

@@ -33,11 +33,11 @@ const CONTAINERS =
   '.slide-byline, .cover-image, .cover-agenda, .section-row, .end-link, .claim-link, ' +
   '.section-text, .end-text, .table-box, .slidev-code-wrapper, blockquote, div:not([class], [style]), ' +
   // A credit that lies on a photo is an image, so that it keeps its backdrop.
-  ':not(.photo-half) > .slide-foot, .slide-footnotes, ' +
+  ':not(.photo-half) > .slide-foot, .slide-footnotes, :not(.photo-half, .illustrated) > .slide-credit, ' +
   '.slide-caption, .slide-closing, .items, .items > li, .item-number, .bar-chart, .bar-chart > div, .quiz-answer, p:has(> img:only-child)'
 const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .items)'
 const SECONDARY_TEXT =
-  '.slide-footnotes > p, ' +
+  '.slide-footnotes > p, .slide-credit > p, ' +
   '.slide-kicker, .claim-link > p, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .code-title, .bar-chart p, .item-number > p'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */
 const DEFAULT_FONT = 'Arial'
@@ -162,7 +162,7 @@ function readChildren(parent: Element, context: SlideContext): SlideContent['sha
 function readFooter(context: SlideContext): Pick<SlideContent, 'shapes' | 'slideNumber'> {
   const page = context.slide.querySelector('.slide-footer .footer-page')
   if (!page || !isVisible(page)) return { shapes: [] }
-  const texts = [...context.slide.querySelectorAll('.footer-text, .footer-section')].filter(isVisible)
+  const texts = [...context.slide.querySelectorAll('.footer-text, .footer-credit, .footer-section')].filter(isVisible)
   for (const element of [...texts, page]) markExported(element, 'text')
   const { fontSize, color } = getComputedStyle(page)
   const { x, y, width, height } = page.getBoundingClientRect()

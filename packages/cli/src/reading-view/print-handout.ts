@@ -60,8 +60,18 @@ async function printWithFewestShortPages(page: Page, print: () => Promise<Uint8A
   return best!.printed
 }
 
+/** Chromium may print a lazy image far below the viewport as a blank area. */
+function loadLazyImages(page: Page): Promise<void> {
+  return page.evaluate(async () => {
+    const images = [...document.images].filter(image => !image.complete)
+    for (const image of images) image.loading = 'eager'
+    await Promise.allSettled(images.map(image => image.decode()))
+  })
+}
+
 /** Prints the open page. If it refers to page numbers, a first pass determines them. */
 async function printPage(page: Page): Promise<Uint8Array> {
+  await loadLazyImages(page)
   await replaceVideosWithStills(page)
   await replaceImagesWithStills(page)
   await addAltTexts(page)

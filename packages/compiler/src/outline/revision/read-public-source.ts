@@ -76,9 +76,9 @@ function splitIntoSections(blocks: SourceBlock[], hidden: Set<SourceBlock>, deck
 }
 
 /** Lists skipped text and private code. */
-function listPrivatePositions({ nodes, position }: SourceBlock): Nodes['position'][] {
+function listPrivatePositions({ nodes, position, hasPrivateCredit }: SourceBlock): Nodes['position'][] {
   const isSkipped = nodes.some(node => node.data?.private && !isBlank(node))
-  if (isSkipped) return [position]
+  if (isSkipped || hasPrivateCredit) return [position]
 
   const positions: Nodes['position'][] = []
   visit({ type: 'root', children: nodes }, 'code', code => {

@@ -5,7 +5,7 @@ import type { Article } from './model/article.ts'
 import type { CompileOptions } from './model/compile-options.ts'
 import type { DeckEntry } from './model/deck-config.ts'
 import type { Deck } from './model/deck.ts'
-import { findHiddenParts, hidesLastSection } from './compat/find-hidden-parts.ts'
+import { findHiddenParts, hidesEnding } from './compat/find-hidden-parts.ts'
 import { removeHiddenConfig } from './compat/remove-hidden-config.ts'
 import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { checkSlideOptions } from './layout/check-slide-options.ts'
@@ -77,8 +77,8 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   }
 
   const frontMatterImages = trackFrontMatterImages(article, findImage)
-  const allowsFinalClaim = hooks.allowsFinalClaim && !hidesLastSection(adapted.article)
-  const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, { ...hooks, allowsFinalClaim })
+  const hasCitation = hidesEnding(adapted.article) ? undefined : hooks.hasCitation
+  const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, { ...hooks, hasCitation })
   reportTemplateVariables(layout.slides, article, source)
 
   const fullText = removeHiddenParts(adapted.article, hiddenParts, 'text')

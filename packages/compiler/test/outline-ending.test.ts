@@ -28,6 +28,29 @@ describe('a final claim', () => {
     },
   )
 
+  it.each([
+    ['- **18 min** before\n- **6 min** after', 'figures'],
+    ['Cache **every build**.', 'statement'],
+    [CODE, 'code'],
+  ])('can be %j, and have an appendix', (body, layout) => {
+    const deck = compileSlides(`${HEADING}${END}\n${body}\n\n${FIRST}`)
+
+    expect(listAliases(deck)).toBe('cover end slow')
+    expect(deck).toMatchObject({ minutes: 1, warnings: [], slides: [{}, { layout }, {}] })
+  })
+
+  it.each([`${HEADING}${END}\n${LINK}`, `## Cache it\n${END}\nWrite to us.`])('is the closing slide for %j', ending => {
+    const { slides, warnings } = compileSlides(FIRST + ending)
+
+    expect(slides.at(-1)).toMatchObject({ layout: 'end', title: [{ value: 'Cache it' }] })
+    expect(warnings).toEqual([])
+  })
+
+  it.each([END + HIDE, HIDE + END, `${END}<!-- slide: skip -->\n`])('stays private before an appendix: %j', marks => {
+    const { slides } = compileSlides(`${FIRST}${HEADING}${marks}\n- ZQ\n\n${FIRST}`)
+    expect(JSON.stringify(slides.map(({ title, body }) => [title, body]))).not.toMatch(/ZQ|Cache it/)
+  })
+
   it('has its facts and its link checked', () => {
     const { warnings } = compileSlides(`${HEADING}${END}${CODE}In 97 days.\n\n[More](https://other.example/)`)
     expect(warnings.map(({ message }) => message).join()).toMatch(/97.*other\.example/)
@@ -42,7 +65,7 @@ describe('a final claim', () => {
     expect(listAliases(deck)).toBe('cover slow end cache-it')
   })
 
-  it.each([FIRST + END + IMAGE, HEADING + END + CODE + FIRST])('warns about the dropped figure of %j', slides => {
+  it.each([FIRST + END + IMAGE, `${FIRST}${END}\n- Pin it`])('warns about the dropped content of %j', slides => {
     expect(compileSlides(slides).warnings).toMatchObject([{ code: 'content-omitted' }])
   })
 

@@ -19,12 +19,13 @@ export interface SlideIndex {
 interface SlideFrontmatter {
   routeAlias?: string
   layout?: string
+  finalClaim?: boolean
   cites?: string[]
   moved?: Record<string, string>
 }
 
 export function indexSlides(deck: readonly SlideFrontmatter[], isOutline: boolean): SlideIndex {
-  const closing = deck.findIndex(({ layout }) => layout === 'end')
+  const closing = deck.findIndex(({ layout, finalClaim }) => layout === 'end' || finalClaim)
   const slides = new Map<string, SlidePosition>()
   for (const [index, { routeAlias, cites = [] }] of deck.entries()) {
     if (routeAlias === undefined) continue

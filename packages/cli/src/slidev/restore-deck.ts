@@ -67,9 +67,9 @@ export async function listRunningTimes(slides: readonly Record<string, any>[]): 
   if (slides.every(({ minutes }) => minutes === undefined)) return slides.map(() => '')
   const { formatTiming, listTimings } = await import('#compiler/timing')
   const timings = listTimings(
-    slides.map(({ minutes, layout, hide, disabled }) => ({
+    slides.map(({ minutes, layout, finalClaim, hide, disabled }) => ({
       minutes: hide || disabled ? 0 : typeof minutes === 'number' ? minutes : 1,
-      isEnding: layout === 'end',
+      isEnding: layout === 'end' || finalClaim === true,
     })),
   )
   return timings.map(timing => (timing.minutes ? formatTiming(timing, slides[0]!.lang ?? 'en') : ''))

@@ -4,7 +4,7 @@ import { computed, onMounted, onUnmounted, ref } from 'vue'
 import { activePlayer } from '../slide/active-player.ts'
 import { getDeckLanguage } from '../slide/deck-language.ts'
 import { getFrontmatter } from '../slide/frontmatter.ts'
-import { getPageCounter } from '../slide/page-counter.ts'
+import { getCountedLayout, getPageCounter } from '../slide/page-counter.ts'
 import { useMessages } from '../slide/useMessages.ts'
 import { useOtherLanguages } from './useOtherLanguages.ts'
 import { useSwipes } from './useSwipes.ts'
@@ -23,7 +23,7 @@ const isTouchScreen = ref(touchQuery.matches)
 const isVisible = computed(() => isTouchScreen.value && !isPresenter.value && !isPrintMode.value)
 const steps = computed(() => (clicksTotal.value > 0 ? clicks.value / clicksTotal.value : 0))
 
-const layouts = computed(() => slides.value.map(slide => getFrontmatter(slide).layout))
+const layouts = computed(() => slides.value.map(slide => getCountedLayout(getFrontmatter(slide))))
 const counter = computed(() => getPageCounter(layouts.value, currentSlideNo.value))
 
 /** Slides grouped by section, for the slide picker. */

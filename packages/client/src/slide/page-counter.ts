@@ -10,3 +10,8 @@ export function getPageCounter(layouts: readonly unknown[], page: number): { num
     ? { number: String(page), total: String(talkLength) }
     : { number: `A${page - talkLength}`, total: `A${layouts.length - talkLength}` }
 }
+
+/** An outline's final claim counts as the closing slide, whatever its layout. */
+export function getCountedLayout({ layout, finalClaim }: Record<string, unknown>): unknown {
+  return finalClaim ? 'end' : layout
+}

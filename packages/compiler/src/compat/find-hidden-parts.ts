@@ -66,10 +66,14 @@ function runBundle(source: string, { meta }: Article, options: HidingOptions): H
 }
 
 /** 0.9.0 has no slide for a final claim, so it can't remove one. Such a section must not become a slide today. */
-export function hidesLastSection(article: Article): boolean {
-  const heading = article.tree.children.findLast(({ type }) => type === 'heading')
-  const start = heading ? getStartLine(heading, article) : 0
-  return article.slideDirectives.some(({ hide, line }) => hide && line >= start)
+export function hidesEnding(article: Article): boolean {
+  const endLine = article.directives.find(({ end }) => end)?.line ?? Infinity
+  const headings = article.tree.children.filter(({ type }) => type === 'heading')
+  const starts = headings.map(heading => getStartLine(heading, article))
+  const start = starts.findLast(line => line <= endLine) ?? 0
+  const next = starts.find(line => line > endLine) ?? Infinity
+
+  return article.slideDirectives.some(({ hide, line }) => hide && line >= start && line < next)
 }
 
 /**

@@ -30,8 +30,8 @@ import { addCoverAndClosing } from './title-slides/cover-and-closing.ts'
 export interface LayoutHooks {
   /** Text that looks like a byline or a biography stays on its slide. */
   keepsBoilerplate?: boolean
-  /** `slide: end` can make the last section the ending. */
-  allowsFinalClaim?: boolean
+  /** Only an outline has citations. With this hook, its section with `slide: end` can be a final claim. */
+  hasCitation?: (line: number) => boolean
   createSlides?: (structure: ArticleStructure, context: DeckContext) => Slide[]
   /** Runs after all transforms. */
   finishSlides?: (slides: Slide[]) => Slide[]
@@ -104,10 +104,10 @@ function createDraft(deck: DeckContext, options: CompileOptions, hooks: LayoutHo
 /** Splits the article into sections, and moves a byline to its authors. */
 function prepareSections(
   article: Article,
-  { keepsBoilerplate, allowsFinalClaim }: LayoutHooks,
+  { keepsBoilerplate, hasCitation }: LayoutHooks,
   defaults: readonly ArticleDefaults[] = [],
 ): Pick<TransformContext, 'article' | 'structure'> {
-  const structure = buildStructure(article, allowsFinalClaim)
+  const structure = buildStructure(article, hasCitation)
   const isKept = (block: RootContent) => keepsBoilerplate || isMarked(block, { article })
   const { sections, authors } = skipBoilerplate(structure.sections, article.meta.authors, isKept)
   const meta = defaults.reduce(applyDefaults, { ...article.meta, authors })

@@ -96,18 +96,22 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
   return hasChoices ? { ...empty, layout: 'question', body: blocks } : slide
 }
 
-function reportDroppedFigures({ closingBlocks }: ArticleStructure, { article, illustrations }: DeckContext): void {
+/** The closing slide has room for only a few lines of text. */
+function reportDroppedBlocks(slides: Slide[], { closingBlocks }: ArticleStructure, context: DeckContext): void {
+  const { article, illustrations } = context
   // The deck config's illustration replaces them.
   if (illustrations.has('end')) return
 
   const message =
-    'slide: end leaves this figure or code off the slides. Move it above the directive, ' +
-    'or make this the last slide, with the directive right below its heading'
-  // A missing or remote image has a warning of its own.
-  for (const block of closingBlocks.filter(
-    block => !isNotesOnly(block) && !block.data?.missing && hasImageOrCode(block),
-  ))
-    article.report.warn(getStartLine(block, article), message, 'content-omitted')
+    'slide: end leaves this content off the slides. Move it above the directive, ' +
+    'or give it a ## heading, with a from: comment and <!-- slide: end --> right below'
+
+  for (const block of closingBlocks.slice(slides.find(isClosingSlide)?.body.length)) {
+    // A missing or remote image has a warning of its own.
+    if (isNotesOnly(block) || block.type === 'html' || block.data?.missing) continue
+    if (hasImageOrCode(block) || toPlainText(block) !== '')
+      article.report.warn(getStartLine(block, article), message, 'content-omitted')
+  }
 }
 
 /** Whether a slide is the closing slide that has no heading of its own. */
@@ -131,8 +135,6 @@ export function buildOutlineSlides(
   altTexts: AltTexts,
 ): { slides: Slide[]; kickers: Slide[] } {
   const { language, article } = context
-  reportDroppedFigures(structure, context)
-
   const sections = markActivityHeadings(structure.sections, context)
   const build = (section: Section) => buildSlide(section, context, altTexts)
   const kickers: Slide[] = []
@@ -151,5 +153,8 @@ export function buildOutlineSlides(
   }
 
   const body = applyActivityTitles(buildSlidesWithNotes(sections, language, buildSection), sections, language)
-  return { slides: addCoverAndClosing(body, structure, context), kickers }
+  const slides = addCoverAndClosing(body, structure, context)
+  reportDroppedBlocks(slides, structure, context)
+
+  return { slides, kickers }
 }

@@ -142,7 +142,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     { ...options, findImage, minutes: undefined },
     {
       keepsBoilerplate: true,
-      allowsFinalClaim: true,
+      hasCitation: line => findComments(line).some(({ name }) => name === 'from'),
       prepareArticle(article) {
         const tree = { ...article.tree, children: article.tree.children.map(demoteHeading) }
         findComments = groupComments(outline.comments, { ...article, tree })

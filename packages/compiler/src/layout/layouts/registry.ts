@@ -236,6 +236,11 @@ export function getRole({ layout }: { layout?: LayoutName }): LayoutRole {
   return (layout && LAYOUTS[layout].role) ?? 'content'
 }
 
+/** Whether a slide ends the talk. Any slides after it are the appendix. */
+export function isEnding(slide: Slide): boolean {
+  return getRole(slide) === 'ending' || slide.props.finalClaim === true
+}
+
 function findFallback(content: SlideContent): LayoutName {
   const name = LAYOUT_NAMES.find(name => LAYOUTS[name].matches?.(content)) ?? 'stack'
   return LAYOUTS[name].hasCaption && !LAYOUTS[name].slot && hasLongText(content) ? 'stack' : name

@@ -2,6 +2,7 @@ import type { Heading, PhrasingContent, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Section } from '../../model/section.ts'
 import type { AppliedDirectives } from './apply-directives.ts'
+import type { CitationTest } from './find-final-claim.ts'
 import GithubSlugger from 'github-slugger'
 import { locateLine } from '../../model/article.ts'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
@@ -30,10 +31,13 @@ export interface RawStructure {
 export type ArticleStructure = RawStructure & AppliedDirectives
 
 /** Splits an article at its headings and applies the directives. */
-export function buildStructure(article: Article, allowsFinalClaim = false): ArticleStructure {
+export function buildStructure(article: Article, hasCitation?: CitationTest): ArticleStructure {
   const cut = splitIntoSections(article)
-  const finalClaim = allowsFinalClaim ? findFinalClaim(cut.sections, article) : undefined
-  return { ...cut, ...applyDirectives(cut.sections, article, finalClaim?.id) }
+  const ending = hasCitation && findFinalClaim(cut.sections, article, hasCitation)
+  const applied = applyDirectives(cut.sections, article, ending?.finalClaimId)
+  applied.ends.end.title ??= ending?.closingTitle
+
+  return { ...cut, ...applied }
 }
 
 /** Comments, and the inline footnotes that `readArticle` appends. */

@@ -1,8 +1,9 @@
-import type { RootContent } from 'mdast'
+import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Section } from '../../model/section.ts'
-import { isNotesOnly } from '../../model/blocks.ts'
+import { findLinks, isNotesOnly, isText } from '../../model/blocks.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
+import { toPlainText } from '../../model/nodes.ts'
 import { hasNode } from '../../model/tree.ts'
 import { markIfSkipped } from './split-sections.ts'
 
@@ -11,21 +12,37 @@ export function hasImageOrCode(block: RootContent): boolean {
   return hasNode(block, ({ type, data }) => type === 'image' || type === 'code' || Boolean(data?.missing))
 }
 
-/** Returns an outline's last section, if `slide: end` is right below its heading, and a figure or code follows. */
-export function findFinalClaim(sections: Section[], { directives }: Article): Section | undefined {
+function isLineBreak(node: Nodes): boolean {
+  return node.type === 'text' && node.value.includes('\n')
+}
+
+/** Whether the outline's slide at this line has a `from:` comment. */
+export type CitationTest = (line: number) => boolean
+
+/**
+ * Finds an outline's section that has `slide: end` right below its heading. It is the final claim, unless it only signs
+ * off: the closing slide then shows its heading and text, and a QR code for its link.
+ */
+export function findFinalClaim(
+  sections: Section[],
+  { directives }: Article,
+  hasCitation: CitationTest,
+): { finalClaimId?: string; closingTitle?: string } {
   const end = directives.find(({ end }) => end)
-  const last = sections.at(-1)
-  if (!end || last?.level !== 2) return undefined
+  const index = sections.findLastIndex(({ firstLine }) => end && firstLine <= end.line)
+  const section = sections[index]
+  if (!end || section?.level !== 2) return {}
 
-  const own = directives.filter(({ line }) => line >= last.firstLine)
-  if (!own.includes(end) || own.some(directive => directive.break)) return undefined
+  const nextLine = sections[index + 1]?.firstLine ?? Infinity
+  const own = directives.filter(({ line }) => line >= section.firstLine && line < nextLine)
+  const scene = own.find(({ config }) => getIllustrationKey(config) !== undefined)
+  const shown = section.blocks.filter(block => block.type !== 'html' && !isNotesOnly(markIfSkipped(block, own)))
+  const start = Math.min(scene?.offset ?? Infinity, shown[0] ? (shown[0].position?.start.offset ?? 0) : Infinity)
+  if (start < end.offset || start === Infinity || own.some(directive => directive.break)) return {}
 
-  const shown = last.blocks.filter(block => block.type !== 'html' && !isNotesOnly(markIfSkipped(block, own)))
-  const hasFigure =
-    shown.some(block => block.type === 'table' || block.type === 'math' || hasImageOrCode(block)) ||
-    own.some(({ config }) => getIllustrationKey(config) !== undefined)
-  const followsEnd = ({ position, data }: RootContent) => !data?.footnote && (position?.start.offset ?? 0) > end.offset
+  const isOnlyText = !scene && shown.every(block => isText(block) && !hasImageOrCode(block))
+  const isOnlyLink = shown.length === 1 && findLinks(shown[0]!).length > 0 && !hasNode(shown[0]!, isLineBreak)
+  const signsOff = isOnlyText && (isOnlyLink || end.title !== undefined || !hasCitation(section.firstLine))
 
-  const followsScene = own.some(({ config, offset }) => offset < end.offset && getIllustrationKey(config))
-  return hasFigure && !followsScene && shown.slice(0, 1).every(followsEnd) ? last : undefined
+  return signsOff ? { closingTitle: toPlainText(section.title) } : { finalClaimId: section.id }
 }

@@ -1,12 +1,12 @@
 import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideTiming } from './running-times.ts'
-import { getRole, LAYOUTS } from '../layouts/registry.ts'
+import { isEnding, LAYOUTS } from '../layouts/registry.ts'
 import { listTimings, roundToHalf } from './running-times.ts'
 
 /** Whether a slide follows the closing slide, and is shown only on request. */
 export function isInAppendix(slides: Slide[], at: number): boolean {
-  return slides.slice(0, at).some(slide => getRole(slide) === 'ending')
+  return slides.slice(0, at).some(isEnding)
 }
 
 /** Total speaking time without the appendix, rounded to half a minute. */
@@ -19,7 +19,7 @@ export function getTotalMinutes(slides: Slide[]): number {
 /** Returns undefined for every slide if none has `minutes`. */
 export function getSlideTimings(slides: Slide[]): (SlideTiming | undefined)[] {
   if (slides.every(({ config }) => config.minutes === undefined)) return slides.map(() => undefined)
-  return listTimings(slides.map(slide => ({ minutes: getSlideMinutes(slide), isEnding: getRole(slide) === 'ending' })))
+  return listTimings(slides.map(slide => ({ minutes: getSlideMinutes(slide), isEnding: isEnding(slide) })))
 }
 
 export function getSlideMinutes({ config, estimatedMinutes, layout }: Slide): number {

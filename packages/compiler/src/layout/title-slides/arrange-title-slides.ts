@@ -1,6 +1,6 @@
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
-import { getRole } from '../layouts/registry.ts'
+import { getRole, isEnding } from '../layouts/registry.ts'
 import { arrangeCover } from './cover.ts'
 import { arrangeDivider } from './dividers.ts'
 import { arrangeClosing } from './ending.ts'
@@ -14,7 +14,7 @@ export function arrangeTitleSlides(
   slides: Slide[],
   { article, structure: { sections }, options: { findImage } }: TransformContext,
 ): Slide[] {
-  const end = slides.findIndex(slide => getRole(slide) === 'ending')
+  const end = slides.findIndex(isEnding)
   // The appendix has its own numbers, and isn't on the agenda.
   const [talk, appendix] = end < 0 ? [slides, []] : [slides.slice(0, end + 1), slides.slice(end + 1)]
   return [talk, appendix].flatMap(part =>

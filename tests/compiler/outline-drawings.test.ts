@@ -312,3 +312,17 @@ describe('examples', () => {
     expect(deck).toMatchObject({ warnings: [], notices: [] })
   })
 })
+
+it.each([
+  ['400 330', fence('js', `${'x'.repeat(38)}\n`.repeat(12).trim()), { codeSize: 18 }],
+  ['868 190', fence('console', `${'x'.repeat(77)}\n`.repeat(4).trim()), { codeSize: 18, columns: 1 }],
+  ['868 190', '$$\n\\frac{a}{b}\n$$\n', { columns: 1 }],
+])('fits a drawing of %s, its evidence and a closing line without a directive', (size, block, props) => {
+  const { slides, warnings } = compileTalk(
+    `${FRONTMATTER}## Copy it\n<!-- from: none -->\n\n${block}\n![Hosts](a.drawing.svg)\n\nIt works.`,
+    { 'a.drawing.svg': `<svg viewBox="0 0 ${size}"><text x="99" y="99">Host</text></svg>` },
+  )
+
+  expect(slides[1]).toMatchObject({ layout: 'code-drawing', props: { ...props, closing: 1 } })
+  expect(warnings).toEqual([])
+})

@@ -62,7 +62,7 @@ export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], rep
 
   for (const drawing of byLocation.values()) reportProblems(drawing, report)
   for (const slide of slides) {
-    if (slide.layout === 'code-drawing') reportWideDrawing(slide, report)
+    if (slide.layout === 'code-drawing' && slide.props.columns !== 1) reportWideDrawing(slide, report)
     if (getRole(slide) !== 'cover') reportShrunkDrawings(slide, report)
   }
 }

@@ -1,10 +1,9 @@
 import type { Code } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
-import { isImageBlock } from '../../model/blocks.ts'
 import { createText } from '../../model/nodes.ts'
 import { countGutterColumns } from '../../text/code/line-marks.ts'
 import { resolveCodeLanguage } from '../../text/code/resolve-language.ts'
-import { codeSizes, code as codeType, columns, drawingSpace, padding } from '../../text/measure/geometry.ts'
+import { code as codeType, columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeColumns, countLines, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { findSideTitleSize, getFigureHeight, measureClosing } from './measure.ts'
 
@@ -27,7 +26,13 @@ function findWholeCode({ figure }: SlideContent): Code | undefined {
 }
 
 /** Finds the largest size at which the code fits without wrapping a line. */
-function findSize(code: Code, sizes: readonly number[], width: number, height: number, leading = codeType.lineHeight) {
+export function findUnwrappedSize(
+  code: Code,
+  sizes: readonly number[],
+  width: number,
+  height: number,
+  leading = codeType.lineHeight,
+): number | undefined {
   const lines = code.value.split('\n')
   const gutter = countGutterColumns(code)
   const tall = sizes.filter(size => lines.length * size * leading <= height)
@@ -42,7 +47,7 @@ export function arrangeTerminal(content: SlideContent, space: SlideSpace): Arran
   if (!code || !(space.isRequested || (isSession && !code.data?.title))) return undefined
   const height = getFigureHeight(content, space) - 2 * TERMINAL.y
   const sizes = UNWRAPPED_CODE_SIZES.filter(size => size >= TERMINAL.minSize)
-  const size = findSize(code, sizes, columns.full - 2 * TERMINAL.x, height, TERMINAL.leading)
+  const size = findUnwrappedSize(code, sizes, columns.full - 2 * TERMINAL.x, height, TERMINAL.leading)
   return size ? { sizes: { code: size } } : undefined
 }
 
@@ -56,9 +61,9 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
   if (!code) return undefined
   const bar = measureFileBar(code)
   const height = TALL.height - space.footnoteHeight - bar - measureClosing(content.closing, TALL.width)
-  const size = findSize(code, [25, 22, 20, 18, 16], TALL.width, height)
+  const size = findUnwrappedSize(code, [25, 22, 20, 18, 16], TALL.width, height)
   if (!size) return undefined
-  const fitsBelow = findSize(
+  const fitsBelow = findUnwrappedSize(
     code,
     [Math.min(size, FULL_WIDTH_SIZE)],
     columns.full,
@@ -69,9 +74,9 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
   return title ? { sizes: { title, code: size }, props: codeFile ? { codeFile } : {} } : undefined
 }
 
-const PAIR = { gap: 24, titleSize: 20, titleHeight: 30 }
+export const PAIR = { gap: 24, titleSize: 20, titleHeight: 30 }
 
-function wrapsTitle(title: string, width: number): boolean {
+export function wrapsTitle(title: string, width: number): boolean {
   return countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1
 }
 
@@ -85,34 +90,9 @@ export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arran
   if (titles.some(title => wrapsTitle(title, width))) return undefined
 
   const height = getFigureHeight(content, space) - 2 * padding.code.y - (titles.length > 0 ? PAIR.titleHeight : 0)
-  const sizes = figures.map(code => findSize(code, UNWRAPPED_CODE_SIZES, width - 2 * padding.code.x, height) ?? 0)
+  const sizes = figures.map(
+    code => findUnwrappedSize(code, UNWRAPPED_CODE_SIZES, width - 2 * padding.code.x, height) ?? 0,
+  )
   const size = Math.min(...sizes)
   return size ? { sizes: { code: size } } : undefined
-}
-
-/** Leaves 34 columns at 20 px beside a drawing. */
-const NARROW_PADDING = 16
-
-/** A code block beside a drawing. Only on request, because the two then share their clicks. */
-export function arrangeCodeDrawing(content: SlideContent, space: SlideSpace): Arrangement | undefined {
-  const { lead, figures, closing } = content
-  const code = figures.find(block => block.type === 'code')
-  const drawing = figures.find(isImageBlock)
-  const { svgDrawing, captionList } = drawing?.children[0].data ?? {}
-  if (!space.isRequested || figures.length !== 2 || !code || !drawing || !svgDrawing) return undefined
-
-  const width = columns.full - PAIR.gap - drawingSpace.widthBesideCode
-  const { title, marks } = code.data ?? {}
-  if (title && wrapsTitle(title, width)) return undefined
-
-  const labels = (title ? PAIR.titleHeight : 0) + (captionList ? drawingSpace.captionHeight : 0)
-  const height = getFigureHeight(content, space) + drawingSpace.extraHeight - labels - 2 * padding.code.y
-  const size = findSize(code, codeSizes, width - 2 * NARROW_PADDING, height)
-  if (!size) return undefined
-
-  return {
-    sizes: { code: size },
-    body: [...lead, code, drawing, ...closing],
-    props: { highlights: marks?.highlights ?? [] },
-  }
 }

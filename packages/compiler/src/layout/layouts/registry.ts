@@ -10,7 +10,8 @@ import { pickQuote, pickSentences, pickStatement } from '../selection/pick-block
 import { NOTE_TYPE } from '../title-slides/measure.ts'
 import { arrangeBars } from './bars.ts'
 import { arrangeCards } from './cards.ts'
-import { arrangeCodeDrawing, arrangeCodePair, arrangeTallCode, arrangeTerminal } from './code.ts'
+import { arrangeCodeDrawing } from './code-drawing.ts'
+import { arrangeCodePair, arrangeTallCode, arrangeTerminal } from './code.ts'
 import { parseContent } from './content.ts'
 import { arrangeFigure, arrangeFigures } from './figures.ts'
 import { arrangeFormula } from './formula.ts'
@@ -127,7 +128,7 @@ export const LAYOUTS: LayoutTable = {
   }),
   'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true }),
   'code-drawing': defineLayout({
-    needs: 'a code block of about 10 lines of 34 characters, then a `.drawing.svg`, and no list or pause',
+    needs: 'a code block of about 12 lines of 38 characters, then a `.drawing.svg`, and no list or pause',
     arrange: arrangeCodeDrawing,
     hasCaption: true,
   }),

@@ -1,0 +1,80 @@
+/** Code beside a narrow drawing, and code or a formula above a wide one. The lengths, in px, are those of code-drawing.css. */
+import type { Code, RootContent } from 'mdast'
+import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { isImageBlock } from '../../model/blocks.ts'
+import {
+  codeSizes,
+  columns,
+  drawingSpace,
+  gaps,
+  MIN_DRAWING_SCALE,
+  padding,
+  title,
+} from '../../text/measure/geometry.ts'
+import { findUnwrappedSize, PAIR, wrapsTitle } from './code.ts'
+import { findFormulaSize } from './formula.ts'
+import { getFigureHeight, measureDisplay } from './measure.ts'
+
+/** Leaves 38 columns at 18 px beside a drawing. */
+const CODE_PADDING = 16
+const MAX_NARROW_WIDTH = drawingSpace.widthBesideCode / MIN_DRAWING_SCALE
+/** Larger type would dwarf the labels below it. */
+const SIZES_ABOVE = { code: codeSizes.filter(size => size <= 25), formula: [38, 32, 28, 25, 22] }
+
+function findCodeSize(code: Code, sizes: readonly number[], width: number, height: number): number | undefined {
+  const label = code.data?.title
+  if (label && wrapsTitle(label, width)) return undefined
+
+  const room = height - (label ? PAIR.titleHeight : 0) - 2 * padding.code.y
+  return findUnwrappedSize(code, sizes, width - 2 * CODE_PADDING, room)
+}
+
+function arrangeBeside(block: RootContent, height: number): Arrangement | undefined {
+  if (block.type !== 'code') return undefined
+
+  const code = findCodeSize(block, codeSizes, columns.full - PAIR.gap - drawingSpace.widthBesideCode, height)
+  return code ? { sizes: { code }, props: { highlights: block.data?.marks?.highlights ?? [] } } : undefined
+}
+
+function arrangeAbove(block: RootContent, height: number): Arrangement | undefined {
+  const props = { columns: 1 }
+  if (block.type === 'math') {
+    const text = findFormulaSize(block, SIZES_ABOVE.formula, height)
+    return text ? { sizes: { text }, props } : undefined
+  }
+
+  // Stepped code stays in a stack, where its clicks come before the drawing's.
+  if (block.type !== 'code' || (block.data?.marks?.highlights.length ?? 0) > 1) return undefined
+
+  const code = findCodeSize(block, SIZES_ABOVE.code, columns.full, height)
+  return code ? { sizes: { code }, props } : undefined
+}
+
+/** Returns a smaller size for an outline's title, if that saves its second line. */
+function shrinkTitle(space: SlideSpace): number | undefined {
+  const fitsOneLine = (size: number) => measureDisplay(space.title, size, columns.full, { maxLines: 1 }) < Infinity
+  return space.isVerbatim && !fitsOneLine(title.size) ? [34, 32].find(fitsOneLine) : undefined
+}
+
+/** An article gets it only on request, because the code and the drawing share their clicks. */
+export function arrangeCodeDrawing(content: SlideContent, space: SlideSpace): Arrangement | undefined {
+  const { lead, figures, closing } = content
+  const drawing = figures.find(isImageBlock)
+  const block = figures.find(figure => figure !== drawing)
+  const { svgDrawing, captionList, width = 0, height = 0 } = drawing?.children[0].data ?? {}
+  if (!(space.isRequested || space.isVerbatim) || figures.length !== 2 || !block || !drawing || !svgDrawing)
+    return undefined
+
+  const titleSize = shrinkTitle(space)
+  const extraHeight = drawingSpace.extraHeight + (titleSize ? title.size * title.lineHeight : 0)
+  const room = getFigureHeight(content, space) + extraHeight - (captionList ? drawingSpace.captionHeight : 0)
+
+  const isNarrow = width <= MAX_NARROW_WIDTH
+  const canStack = space.isVerbatim && !isNarrow && figures[0] === block
+  const above = canStack ? arrangeAbove(block, room - gaps.block - (height * columns.full) / width) : undefined
+  const arrangement = above ?? (isNarrow || space.isRequested ? arrangeBeside(block, room) : undefined)
+  if (!arrangement) return undefined
+
+  const sizes = titleSize ? { ...arrangement.sizes, title: titleSize } : arrangement.sizes
+  return { ...arrangement, sizes, body: [...lead, block, drawing, ...closing] }
+}

@@ -50,6 +50,7 @@ it('fits and styles the slides of an outline', async () => {
 
     expect(await readStyle(page.locator('.quiz-answer p'), 'font-size')).toBe('25px')
     expect(await readStyle(page.locator('.picture .slide-aside'), 'background-color')).toBe('rgba(0, 0, 0, 0)')
+    expect(await readStyle(page.locator('.picture img'), 'background-color')).toBe('rgba(0, 0, 0, 0)')
     expect(await readStyle(page.locator('.takeaways strong'), 'color')).toBe('rgb(255, 255, 255)')
     expect(await readStyle(page.locator('.takeaways li'), 'color')).not.toBe('rgb(255, 255, 255)')
 

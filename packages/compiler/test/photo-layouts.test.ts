@@ -16,8 +16,6 @@ it.each(['photo', 'photo-half', 'picture', 'picture-text'])('moves a credit to t
 })
 
 it.each([
-  ['*Dust falls. Credit: Jo Pond*', 'Dust falls.', 'Credit: Jo Pond'],
-  ['*Dust falls. ESA/NASA*', 'Dust falls.', 'ESA/NASA'],
   ['*Photo: Jo Pond*\nIt is **slow**.', 'It is slow.', 'Photo: Jo Pond'],
   ['*The NASA/ESA probe landed.*', 'The NASA/ESA probe landed.', ''],
   ['*Source of all rivers: cold rain*', 'Source of all rivers: cold rain', ''],
@@ -25,6 +23,16 @@ it.each([
 ])('keeps the caption in %s', (line, text, credit) => {
   expect(compilePhoto(line)).toMatchObject({ layout: 'picture', props: { closing: 1 }, text, credit })
 })
+
+it.each(['*Dust falls. Credit: Jo Pond*', '*Dust falls. ESA/NASA*', '*Dust falls.*\n\n*Photo: Jo Pond*'])(
+  'puts the caption of %j on the line of its credit',
+  caption => {
+    for (const layout of ['picture', 'photo-half']) {
+      const slide = compilePhoto(`${caption}\n\nIt is slow.`, `layout ${layout}`)
+      expect(slide).toMatchObject({ layout, text: 'It is slow.', credit: expect.stringMatching(/^Dust falls\. ./) })
+    }
+  },
+)
 
 it('keeps the click of a credit after a pause', () => {
   expect(compilePhoto('\nIt is slow.\n\n<!-- slide: pause -->\n\n*Photo: Jo Pond*').props.blockClicks).toEqual([1])

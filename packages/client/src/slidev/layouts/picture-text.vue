@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useSlideContext } from '../../slide/client.ts'
+import { getPictureStyle } from '../../slide/get-picture-style.ts'
 import SlideFrame from '../../slide/SlideFrame.vue'
 
 /** The title is at the side if the compiler found a size for it, and otherwise at the top. */
@@ -9,7 +10,11 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="picture-text" v-bind="$frontmatter.titleSize ? { side: 'paper', main: 'tint' } : {}">
+  <SlideFrame
+    layout="picture-text"
+    :style="getPictureStyle($slots.picture?.())"
+    v-bind="$frontmatter.titleSize ? { side: 'paper', main: 'tint' } : {}"
+  >
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

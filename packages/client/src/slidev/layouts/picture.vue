@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useSlideContext } from '../../slide/client.ts'
+import { getPictureStyle } from '../../slide/get-picture-style.ts'
 import SlideFrame from '../../slide/SlideFrame.vue'
 
 defineOptions({ inheritAttrs: false })
@@ -8,7 +9,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="picture" :class="{ gallery: $frontmatter.gallery }">
+  <SlideFrame layout="picture" :style="getPictureStyle($slots.picture?.())" :class="{ gallery: $frontmatter.gallery }">
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

@@ -56,7 +56,10 @@ function collectTexts({ article }: TransformContext): FootnoteTexts {
 
 function listFootnotes(slide: Slide, texts: FootnoteTexts): PhrasingContent[][] {
   const blocks = getSlideBlocks(slide)
-  const numbers = new Set(texts.size > 0 ? [...slide.title, ...blocks].flatMap(findFootnoteNumbers) : [])
+  const credits = blocks.map(({ data }) => data?.credit).filter(credit => credit !== undefined)
+  const numbers = new Set(
+    texts.size > 0 ? [...slide.title, ...blocks, ...credits.flat()].flatMap(findFootnoteNumbers) : [],
+  )
   // A footnote can refer to another.
   for (const number of numbers)
     texts
@@ -64,7 +67,7 @@ function listFootnotes(slide: Slide, texts: FootnoteTexts): PhrasingContent[][] 
       ?.flatMap(findFootnoteNumbers)
       .forEach(next => numbers.add(next))
   const footnotes = [...numbers].sort((a, b) => a - b).map(number => texts.get(number))
-  return [...blocks.map(({ data }) => data?.credit), ...footnotes].filter(text => text !== undefined)
+  return [...credits, ...footnotes].filter(text => text !== undefined)
 }
 
 function measureFootnotes(paragraphs: Paragraph[], width: number): number {

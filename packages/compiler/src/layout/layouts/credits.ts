@@ -22,9 +22,9 @@ function splitCredit(block: RootContent, language: string): CreditedText {
   const flat = flattenInline(block.children)
   const [first, second] = block.children
   if (first?.type === 'emphasis' && second?.type === 'text' && second.value.startsWith('\n')) {
-    const { text, credits } = splitCredit({ ...block, children: [first] }, language)
+    const { credits } = splitCredit({ ...block, children: [first] }, language)
     const rest = { ...block, children: sliceInline(block.children, flattenInline([first]).length + 1, Infinity) }
-    return credits.length > 0 && text.length === 0 ? { text: [rest], credits } : uncredited
+    return credits.length > 0 ? { text: [rest], credits } : uncredited
   }
 
   const plain = toPlainText(block)
@@ -32,20 +32,24 @@ function splitCredit(block: RootContent, language: string): CreditedText {
   if (hasLabel) return RE_DESCRIPTION.test(plain) ? uncredited : { text: [], credits: [block.children] }
   if (!isItalic(block)) return uncredited
 
-  const sentences = splitSentences(flat, language)
-  const index = sentences.findIndex(({ start, end }) =>
+  const hasCredit = splitSentences(flat, language).some(({ start, end }) =>
     [RE_CREDIT_MARK, RE_PLAIN_CREDIT].some(pattern => pattern.test(flat.slice(start, end))),
   )
-  if (index < 0) return uncredited
-
-  return {
-    text: index > 0 ? [{ ...block, children: sliceInline(block.children, 0, sentences[index - 1]!.end) }] : [],
-    credits: [sliceInline(block.children, sentences[index]!.start, Infinity)],
-  }
+  return hasCredit ? { text: [], credits: [block.children] } : uncredited
 }
 
-/** Separates the credits from an image's text. A credit is a paragraph of its own, or the end of a caption in italics. */
+/** Separates the credits from an image's text. A caption in italics stays with the credit that ends or follows it. */
 export function splitCredits(blocks: RootContent[], language: string): CreditedText {
-  const parts = blocks.map(block => splitCredit(block, language))
+  const parts = blocks.map((block, index): CreditedText => {
+    const next = blocks[index + 1]
+    // The image may be between the two.
+    const isNextBlock = next?.data?.order === (block.data?.order ?? 0) + 1
+    const precedesCredit = next && isNextBlock && splitCredit(next, language).credits.length > 0
+
+    return precedesCredit && isText(block) && isItalic(block) && !block.data?.startsClick
+      ? { text: [], credits: [block.children] }
+      : splitCredit(block, language)
+  })
+
   return { text: parts.flatMap(({ text }) => text), credits: parts.flatMap(({ credits }) => credits) }
 }

@@ -15,13 +15,15 @@ function translateLabels(code: string, language: string): string {
   )
 }
 
-const SLIDE_NUMBER_MODULE = fileURLToPath(
-  new URL('../../../client/src/slidev/slide-number.ts', import.meta.url),
-).replaceAll('\\', '/')
-const SCRIPT_START = '<script setup lang="ts">'
-const IMPORT_SLIDE_NUMBER = `${SCRIPT_START}\nimport { getSlideNumber } from ${JSON.stringify(SLIDE_NUMBER_MODULE)}`
+function createClientImport(name: string, file: string): string {
+  const path = fileURLToPath(new URL(`../../../client/src/${file}`, import.meta.url)).replaceAll('\\', '/')
+  return `import { ${name} } from ${JSON.stringify(path)}`
+}
 
-/** Text replacements in Slidev's client that improve screen reader support and hide UI from the audience. */
+const SCRIPT_START = '<script setup lang="ts">'
+const IMPORT_SLIDE_NUMBER = `${SCRIPT_START}\n${createClientImport('getSlideNumber', 'slidev/slide-number.ts')}`
+
+/** Text replacements in Slidev's client for screen readers, for print, and to hide UI from the audience. */
 export const CLIENT_PATCHES: readonly [file: string, written: string, amended: string][] = [
   ['pages/play.vue', '<div\n    id="page-root"', '<main\n    id="page-root"'],
   ['pages/play.vue', '</div>\n  <Controls', '</main>\n  <Controls'],
@@ -62,6 +64,22 @@ export const CLIENT_PATCHES: readonly [file: string, written: string, amended: s
   ['internals/NavControls.vue', '  total,\n', '  slides,\n'],
   ['internals/NavControls.vue', '{{ currentSlideNo }}', '{{ getSlideNumber(slides, currentSlideNo).number }}'],
   ['internals/NavControls.vue', '{{ total }}', '{{ getSlideNumber(slides, currentSlideNo).total }}'],
+  // A page that stands for all clicks has all their highlights, as in CodeBlock.vue.
+  [
+    'builtin/CodeBlockWrapper.vue',
+    'const id = makeId()',
+    `${createClientImport('mergeLineSteps', 'slide/merge-line-steps.ts')}
+    import { useNav } from '../composables/useNav'
+    const { isPrintMode, isPrintWithClicks } = useNav()
+    const id = makeId()`,
+  ],
+  [
+    'builtin/CodeBlockWrapper.vue',
+    "const hide = rangeStr === 'hide'",
+    `const hide = rangeStr === 'hide'
+    if (isPrintMode.value && !isPrintWithClicks.value && props.finally === 'last')
+      rangeStr = mergeLineSteps(props.ranges, el.value, props.startLine)`,
+  ],
   // The slot already contains a button, and its click bubbles here.
   [
     'internals/MenuButton.vue',

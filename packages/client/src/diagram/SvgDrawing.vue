@@ -37,9 +37,9 @@ const markup = computed(() => renderDrawingState(content, shown.value.frame))
 
 const extraPages = shallowRef<Element[]>([])
 
-/** Gives the code beside a printed drawing the highlight of the same click, instead of its last. */
+/** Gives the code beside a printed drawing the highlight of the same click, instead of those of all clicks. */
 function syncHighlight(page: Element, click: number): void {
-  const lines: number[] | undefined = $frontmatter.highlights?.[click]
+  const lines: number[] | undefined = $frontmatter.highlights?.[click] ?? $frontmatter.highlights?.at(-1)
   if (lines) highlightLines(page, index => lines.includes(index))
 }
 
@@ -52,7 +52,7 @@ function copyPage(page: Element, click: number): Element {
   copy.id = `${page.id}-drawing-${index}-${click}`
   svg.innerHTML = renderDrawingState(content, click)
   if (props.captions) svg.nextElementSibling!.textContent = steps.value[click]!.caption ?? ''
-  if (click !== staticClicks.at(-1)) syncHighlight(copy, click)
+  syncHighlight(copy, click === staticClicks.at(-1) ? Infinity : click)
   copy.querySelector('.slide-footer')?.remove()
   return copy
 }

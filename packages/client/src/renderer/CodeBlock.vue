@@ -2,6 +2,8 @@
 import { parseRangeString } from '@slidev/parser/utils'
 import { useTemplateRef, watchPostEffect } from 'vue'
 import { highlightLines } from '../slide/highlight-lines.ts'
+import { mergeLineSteps } from '../slide/merge-line-steps.ts'
+import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
 import { useSteps } from '../slide/useSteps.ts'
 
 /** Line numbers and line highlighting, like Slidev's builtin/CodeBlockWrapper.vue. */
@@ -13,13 +15,17 @@ const { ranges, startLine } = defineProps<{
 }>()
 
 const root = useTemplateRef('root')
+const isSinglePagePrint = useSinglePagePrint()
 const step = useSteps(Math.max(0, ranges.length - 1))
 
 watchPostEffect(() => {
-  const range = ranges[step.value]
-  if (range === undefined || !root.value) return
-  const lines = root.value.querySelectorAll('code > .line')
+  if (!root.value) return
+
   const first = startLine ?? 1
+  const range = isSinglePagePrint.value ? mergeLineSteps(ranges, root.value, first) : ranges[step.value]
+  if (range === undefined) return
+
+  const lines = root.value.querySelectorAll('code > .line')
   const highlighted = new Set(parseRangeString(lines.length + first - 1, range))
   highlightLines(root.value, index => highlighted.has(first + index))
 })

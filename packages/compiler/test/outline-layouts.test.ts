@@ -29,6 +29,33 @@ it.each([
   expect(text).not.toMatch(/[☑☐]/)
 })
 
+it.each([
+  '1,250,000,000',
+  '$100 trillion',
+  '2% to 4%',
+  '5 ms to 10 ms',
+  'plus de 50 milliards',
+  'más de 3 millones de euros',
+])('shows %s as a big figure', figure => {
+  expect(compileSlide(`- **${figure}** in all`)).toMatchObject({ layout: 'figure', codes: [] })
+  expect(compileSlide(`- **${figure}** here\n- **9%** there`)).toMatchObject({ layout: 'figures', codes: [] })
+})
+
+it.each([
+  ['- **5%** retry\n- **40% of all requests** fail', 'item 2 has more in bold'],
+  ['- **5%**, or so\n- **9%** fail', 'item 1 has punctuation'],
+  ['- **5%** retry\n'.repeat(5), 'it has 5 items'],
+  [`- **5%** ${'retry '.repeat(60)}\n`.repeat(4), "its text doesn't fit"],
+])('says why %j has no big figures', (body, cause) => {
+  const { notices } = compileSlides(toSlide(body))
+  expect(notices.find(({ code }) => code === 'layout-missed')?.message).toContain(cause)
+})
+
+it('makes a table smaller instead of wrapping a cell', () => {
+  const getSize = (words: number) => compileSlide(toTable(['word '.repeat(words)])).props.size
+  expect([getSize(3), getSize(13), getSize(30)]).toEqual(['huge', 'large', 'huge'])
+})
+
 it('keeps a checklist', () => {
   expect(compileSlide('- [x] Tests\n- [x] Docs\n- [ ] Release', 'What is done?').text).toContain('☑ Tests')
 })
@@ -61,7 +88,7 @@ it('ends with a table and the QR code of the link below it', () => {
 it.each([
   ['- **40% of all requests** fail\n- **5%** retry', 'layout-missed'],
   ['- **Key** – The lockfile\n- **Age** – A week\n- Never secrets', 'layout-missed'],
-  [toTable(['5 min', '30 s']), 'layout-missed'],
+  [toTable(['5 min', '30 s']), undefined],
   ['<!-- slide: layout cards -->\n\nOne sentence.', 'layout-not-suitable'],
   ['<!-- slide: incremental -->\n\nOne sentence.', 'directive-not-applied'],
   ['<!-- slide: together -->\n\nOne sentence.', 'directive-not-applied'],
@@ -69,7 +96,8 @@ it.each([
   ['Look.\n\n<!-- slide: pause -->\n\n![](times.png)', 'directive-not-applied'],
   ['![](times.png#xywh=half)', 'image-not-cropped'],
   ['Look.\n\n<!-- slide: pause -->\n\n- **Keep** it\n- **Drop** it', undefined],
-  [toTable(['80', '443'], 'Port'), 'layout-missed'],
+  [toTable(['80', '443'], 'Port'), undefined],
+  ['- **3D printing** is slow\n- **5G networks** are fast', undefined],
 ])('for %j, gives the notice %s and no warning', (body, code) => {
   expect(compileSlide(body)).toMatchObject({ warnings: [], codes: code ? [code] : [] })
 })

@@ -53,9 +53,11 @@ export function countItems(nodes: VNode[] | undefined): number {
   return list ? getElements(list, 'li').length : 0
 }
 
-/** Makes the unit in "350 ms" smaller than its number. */
+/** Makes the unit in "350 ms" smaller than its number, unless a range repeats it. */
 export function shrinkUnit(name: VNodeArrayChildren): VNodeArrayChildren {
   const last = name.at(-1)
   const [, number, unit] = /^(.*\d)\s(\D+)$/.exec(typeof last === 'string' ? last : '') ?? []
-  return number && unit ? [...name.slice(0, -1), number, h('small', { class: 'unit' }, `\u00A0${unit}`)] : name
+  if (!number || !unit || number.replace(/\s/g, ' ').includes(` ${unit} `)) return name
+
+  return [...name.slice(0, -1), number, h('small', { class: 'unit' }, `\u00A0${unit}`)]
 }

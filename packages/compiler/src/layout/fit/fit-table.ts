@@ -5,7 +5,7 @@ import type { FitContext } from './context.ts'
 import { countHeaderRows } from '../../model/merged-cells.ts'
 import { withData } from '../../model/nodes.ts'
 import { sortByOrder } from '../../model/slide.ts'
-import { columns } from '../../text/measure/geometry.ts'
+import { columns, padding } from '../../text/measure/geometry.ts'
 import { distributeColumnWidths, measureColumns, measureRowHeights } from '../../text/measure/heights.ts'
 import { sum } from '../layouts/measure.ts'
 import { truncateCells } from '../selection/shorten-text.ts'
@@ -17,6 +17,7 @@ import { splitEvenly } from './split-evenly.ts'
 const MAX_COLUMNS = 7
 /** Height in px that must remain free at the larger sizes. */
 const SPARE_HEIGHT = 8
+const SIZES: SizeName[] = ['huge', 'large', 'normal', 'small']
 const CELL_CAPS = [120, 80, 50, 30, 16]
 
 /** Fits a table by reducing the font size, then splitting its columns, then its rows with the header repeated. */
@@ -26,7 +27,7 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
   const availableHeight = getAvailableHeight(slide)
   const lead = fitLead(slide, availableHeight, context, table)
   const base = { ...slide, notes: sortByOrder([...slide.notes, ...lead.moved]) }
-  for (const size of ['huge', 'large', 'normal', 'small'] as const) {
+  for (const size of slide.isVerbatim ? listUnwrappedSizes(table) : SIZES) {
     const spare = size === 'huge' || size === 'large' ? SPARE_HEIGHT : 0
     if (isWideEnough(table, size) && lead.height + sum(measureRows(table, size)) + spare <= availableHeight)
       return [setSlideSize({ ...base, body: [...lead.shown, table] }, size)]
@@ -51,6 +52,14 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
       'small',
     ),
   )
+}
+
+/** Skips the sizes at which a cell wraps, unless that leaves only the smallest. */
+function listUnwrappedSizes(table: Table): SizeName[] {
+  // The outer cells have no padding at the table's edges.
+  const width = columns.full + 2 * padding.cell.x
+  const sizes = SIZES.filter(size => sum(measureColumns(table, size).map(({ max }) => max)) <= width)
+  return sizes.length > 1 ? sizes : SIZES
 }
 
 function measureRows(table: Table, size: SizeName): number[] {

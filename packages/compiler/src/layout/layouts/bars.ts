@@ -5,7 +5,7 @@ import { measureContentWidths, toTextRuns } from '../../text/measure/text-metric
 import { readBarValues } from './bar-values.ts'
 import { getFigureHeight, measureText } from './measure.ts'
 
-const ROWS = { min: 2, max: 6 }
+export const BAR_ROWS = { min: 2, max: 6 }
 const HEADER_HEIGHT = 34
 const MAX_WIDTHS = { label: 340, value: 220, valueHeader: 480 }
 const VALUE_SCALE = 1.15
@@ -20,7 +20,7 @@ export function arrangeBars(content: SlideContent, space: SlideSpace): Arrangeme
   const { figure } = content
   if (figure?.type !== 'table' || !(space.isVerbatim || space.isRequested)) return undefined
   const [header, ...rows] = figure.children as [TableRow, ...TableRow[]]
-  if (rows.length < ROWS.min || rows.length > ROWS.max) return undefined
+  if (rows.length < BAR_ROWS.min || rows.length > BAR_ROWS.max) return undefined
 
   const { shares, isCertain } = readBarValues(figure, space.language)
   if (!shares || !(isCertain || space.isRequested)) return undefined

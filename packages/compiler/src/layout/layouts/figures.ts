@@ -6,20 +6,16 @@ import { createText, mergeTextNodes, toPlainText } from '../../model/nodes.ts'
 import { measureDisplayWidths } from '../../text/measure/display-text.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { RE_HEDGE } from '../../text/word-lists/hedges.ts'
+import { isOutlineFigure, isShortFigure } from './figure-names.ts'
 import { findFlatList, readBoldItems, writeItems } from './items.ts'
 import { findSizes, getFigureHeight, measureText } from './measure.ts'
-import { isDate } from './timeline.ts'
 import { isVersionList } from './versions.ts'
-
-/** A number, with a sign or currency before it and a short unit after it: `−3.5 %`, `$1.2M`, `18 min`, `3 of 4`. */
-const RE_FIGURE =
-  /^[~≈<>≤≥+−±×x-]?\s?\p{Sc}?\s?\p{Nd}(?:[\p{Nd}.,'’/–-]|\s(?=\p{Nd}))*(?:\s?[^\s\p{Nd}]{1,8}(?:\s\p{Nd}+)?)?$/u
-const MAX_FIGURE_LENGTH = 12
-/** "1. Setup" and "2FA" are names. */
-const RE_NUMBERED_NAME = /^\d+[.)]\s|^\d(?:FA|D|G)$/
 
 /** The size of a hedge, relative to its number. */
 const HEDGE_SCALE = 0.4
+/** The same for a word such as "trillion" at its end. Shorter units are measured at full size, as a margin. */
+const UNIT_SCALE = 0.5
+const RE_LONG_UNIT = /(?<=\d)\s\D{8,}$/
 
 interface Figure extends Item {
   /** Such as "up to ". */
@@ -27,7 +23,7 @@ interface Figure extends Item {
 }
 
 /** Moves the hedge of `up to **40%**` into the bold text. */
-function joinHedge(row: PhrasingContent[]): PhrasingContent[] {
+export function joinHedge(row: PhrasingContent[]): PhrasingContent[] {
   const [first, second, ...rest] = row
   if (first?.type !== 'text' || second?.type !== 'strong' || first.value.replace(RE_HEDGE, '') !== '') return row
   return [{ ...second, children: mergeTextNodes([first, ...second.children]) }, ...rest]
@@ -40,12 +36,14 @@ function splitHedge({ name, text }: Item): Figure {
   return { hedge, text, name: hedge ? mergeTextNodes([createText(value.slice(hedge.length)), ...rest]) : name }
 }
 
-function readFigures(flat: FlatList | undefined, { isRequested, language }: SlideSpace): Figure[] | undefined {
+function readFigures(
+  flat: FlatList | undefined,
+  { isRequested, isVerbatim, language }: SlideSpace,
+): Figure[] | undefined {
   if (!flat || ((flat.list.ordered || isVersionList(flat)) && !isRequested)) return undefined
   const items = readBoldItems({ ...flat, rows: flat.rows.map(joinHedge) })?.map(splitHedge)
-  const isFigure = (name: string) =>
-    name.length <= MAX_FIGURE_LENGTH && RE_FIGURE.test(name) && !RE_NUMBERED_NAME.test(name) && !isDate(name, language)
-  return isRequested || items?.every(({ name }) => isFigure(toPlainText(name))) ? items : undefined
+  const isFigure = isVerbatim ? isOutlineFigure : isShortFigure
+  return isRequested || items?.every(({ name }) => isFigure(toPlainText(name), language)) ? items : undefined
 }
 
 function toItem({ hedge, name, text }: Figure): Item {
@@ -53,13 +51,22 @@ function toItem({ hedge, name, text }: Figure): Item {
   return { name: hedge ? [small, ...name] : name, text }
 }
 
-function measureWidest(figures: Figure[], size: number): number {
-  return Math.max(
-    ...figures.map(
-      ({ hedge, name }) =>
-        measureDisplayWidths([createText(hedge)], size * HEDGE_SCALE).max + measureDisplayWidths(name, size).max,
-    ),
+function measureFigure({ hedge, name }: Figure, size: number): number {
+  const measure = (text: string) => measureDisplayWidths([createText(text)], size).max
+  const last = name.at(-1)
+  const text = last?.type === 'text' ? last.value : ''
+  const [unit = ''] = RE_LONG_UNIT.exec(text) ?? []
+  // A range that repeats its unit keeps both large.
+  const saved = text.indexOf(unit) === text.lastIndexOf(unit) ? measure(unit) * (1 - UNIT_SCALE) : 0
+
+  return (
+    measureDisplayWidths([createText(hedge)], size * HEDGE_SCALE).max + measureDisplayWidths(name, size).max - saved
   )
+}
+
+/** Only an outline has the smaller sizes, as a last resort. */
+function findFigureSizes({ isVerbatim }: SlideSpace, ...[names, ...rest]: Parameters<typeof findSizes>) {
+  return findSizes(names, ...rest) ?? (isVerbatim ? findSizes([88, 72, 56, 44, 38], ...rest) : undefined)
 }
 
 const TEXT_WIDTH = 760
@@ -68,8 +75,8 @@ export function arrangeFigure(content: SlideContent, space: SlideSpace): Arrange
   const flat = findFlatList(content, 1, 1)
   const [item] = readFigures(flat, space) ?? []
   if (!flat || !item) return undefined
-  const sizes = findSizes([260, 200, 160, 112], [32, 28, 25], (name, text) =>
-    measureWidest([item], name) > columns.full
+  const sizes = findFigureSizes(space, [260, 200, 160, 112], [32, 28, 25], (name, text) =>
+    measureFigure(item, name) > columns.full
       ? -Infinity
       : getFigureHeight(content, space) - name - measureText(item.text, text, TEXT_WIDTH, 1.28),
   )
@@ -85,8 +92,9 @@ export function arrangeFigures(content: SlideContent, space: SlideSpace): Arrang
   const items = readFigures(flat, space)
   if (!flat || !items) return undefined
   const height = getFigureHeight(content, space) / items.length - ROW_PADDING
-  const sizes = findSizes([...(items.length === 2 ? [112] : []), 88, 72, 56], [32, 28, 25, 22, 20], (name, text) => {
-    const width = columns.full - measureWidest(items, name) - COLUMN_GAP
+  const names = [...(items.length === 2 ? [112] : []), 88, 72, 56]
+  const sizes = findFigureSizes(space, names, [32, 28, 25, 22, 20], (name, text) => {
+    const width = columns.full - Math.max(...items.map(item => measureFigure(item, name))) - COLUMN_GAP
     if (name > height || width < MIN_TEXT_WIDTH) return -Infinity
     return height - Math.max(...items.map(item => measureText(item.text, text, width, 1.28)))
   })

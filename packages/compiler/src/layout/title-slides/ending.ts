@@ -232,7 +232,6 @@ export function listEndingFixes(slide: Slide, blocks: RootContent[], slidesBefor
     .flatMap(block => findLinks(block))
     .find(({ url }) => RE_WEB_URL.test(url))
   if (!link || (figure?.type !== 'list' && figure?.type !== 'table') || slide.props.qrCode) return []
-  if (slide.props.finalClaim) return []
   if (slide.config.layout || getRole(slide) === 'question' || RE_DATA_LAYOUT.test(slide.layout)) return []
 
   const ending = extractLink({ ...slide, body })

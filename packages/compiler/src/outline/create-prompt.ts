@@ -33,8 +33,8 @@ const EXAMPLE = `## A shared cache made builds 3× faster
 3. **Save** – Upload it only from the main branch`
 
 const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 words each
-- Big figures: 1–3 items like \`- **64×** what it measures\`. The bold part is digits and a short unit, 12 characters at
-  most. A hedge may come first, as in \`**up to 40%**\`. Put a long unit after the bold part
+- Big figures: 1–3 items like \`- **64×** what it measures\`. The bold part is a number or a range, with a short
+  unit. A hedge may come first, as in \`**up to 40%**\`. Put a long unit after the bold part
 - Steps: 3–5 items like \`1. **Name** – text\`
 - Timeline: 3–5 items like \`- **2024** – text\` or \`- **v2.1** – text\`
 - Pros and cons: \`**Pros**\`, a list, \`**Cons**\`, a list
@@ -48,8 +48,8 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
   \`layout photo\` fills the slide. Both crop it
 - Code beside what it does: up to 12 lines of 38 characters, then a drawing with \`viewBox="0 0 400 330"\`. \`{5-7}\` highlights
   the lines that the title is about, and \`{1|2|3}\` moves the highlight on clicks 1 and 2, together with \`data-click\`
-- Output or a formula above a picture: a \`console\` block of up to 4 lines, or one \`$$\` formula, then a drawing with
-  \`viewBox="0 0 868 190"\`, and no closing line
+- Output or a formula above a picture: a \`console\` block of up to 4 lines of 75 characters, or one \`$$\` formula, then a drawing with
+  \`viewBox="0 0 868 190"\`
 - A formula: \`$$ … $$\` in LaTeX, and \`$x$\` in a line of text
 - A quotation: \`> exact words\`, optionally followed by \`>\` and \`> — Name\`
 - A statement, on a full-colour slide: a title of 2–5 words, and one sentence of up to 14 words with its key words in bold`
@@ -132,7 +132,7 @@ function listRules(minutes: number, isBlind?: boolean): string {
 8. **Show the article's real evidence:** its logs, measurements and photos. Show real output whole, with one highlight,
    instead of cutting it. ${isBlind ? UNSEEN_FIGURES : SEEN_FIGURES}
    Keep remarks out of the picture: put a source that the article names, "Example values" or "Not to scale" in
-   \`<!-- slide: credit … -->\`, which is printed in the footer.
+   \`<!-- slide: credit … -->\`, which is plain text of up to 80 characters in the footer.
 9. End with a recap: the claim to remember as its title, \`<!-- slide: end -->\`, and a drawing of the three main points, or of
    the comparison that the talk led to, in the talk's own pictures. Never end on code. Below, put the article's most useful
    link as \`[what it leads to](URL)\`. Only a full URL works, so never guess the site of a link like \`/guide\`. Add no name

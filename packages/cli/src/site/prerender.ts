@@ -70,7 +70,8 @@ async function captureSlide(page: Page): Promise<{ slide: string; bar: string; t
           copies[index]!.style.fontFamily = `"${family}${suffix}", ${style.fontFamily}`
         }
         copy.querySelector('.reader-place select')?.remove()
-        return copy.outerHTML.replaceAll(/<!--[\s\S]*?-->/g, '')
+        // Vite resolves an image's URL against this temporary server.
+        return copy.outerHTML.replaceAll(/<!--[\s\S]*?-->/g, '').replaceAll(new URL('.', location.href).href, './')
       }
       const slide = [...document.querySelectorAll<HTMLElement>(selector)].find(page => page.offsetWidth > 0)!
       const bar = document.querySelector<HTMLElement>('body > .reader-bar')

@@ -36,6 +36,7 @@ export type {
   FoundDrawing,
   FoundImage,
   ImageLookup,
+  PhotoLookup,
   RemoteImage,
 } from './src/model/image-lookup.ts'
 export { toPlainText } from './src/model/nodes.ts'

@@ -2,7 +2,7 @@
 export { encodeLatin1, readLatin1 } from './src/images/bytes.ts'
 export { checkQuickTime, getPublishedExtension } from './src/images/check-quicktime.ts'
 export { findContentBounds } from './src/images/content-bounds.ts'
-export { cropImage } from './src/images/crop-image.ts'
+export { cropImage, isTransposed } from './src/images/crop-image.ts'
 export { hasLightInk } from './src/images/light-ink.ts'
 export { parsePng } from './src/images/png-pixels.ts'
 export { isGif } from './src/images/strip-gif.ts'

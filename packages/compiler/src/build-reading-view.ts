@@ -10,6 +10,7 @@ import { createReadingView } from './output/reading-view/create-reading-view.ts'
 import { readArticle } from './parse/read-article.ts'
 import { resolveBlockLanguage } from './text/code/resolve-language.ts'
 import { adaptArticle } from './transform/adaptation/adapt-article.ts'
+import { trackPhotos } from './transform/images/track-photos.ts'
 import { joinCjkLines } from './transform/join-cjk-lines.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
 
@@ -37,10 +38,12 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const original = readArticle(source, file, findText, options.deckConfig?.slides)
   const language = options.deckConfig?.language ?? original.meta.language ?? options.language ?? 'en'
 
-  const normalized = normalizeArticle(original, { language, findImage, diagrams })
+  const photos = trackPhotos(findImage)
+  const normalized = normalizeArticle(original, { language, findImage: photos.findImage, diagrams })
   const adapted = adaptArticle(normalized, language, options)
   const hiddenParts = findHiddenParts(source, adapted.article, options)
-  const article = joinCjkLines(removeHiddenParts(adapted.article, hiddenParts, 'text'), language)
+  const publicText = removeHiddenParts(adapted.article, hiddenParts, 'text')
+  const article = joinCjkLines(photos.addToDrawings(publicText, photos.listPaths(publicText)), language)
   const deckConfig = removeHiddenOpenings(adapted.deckConfig, hiddenParts)
 
   return createReadingView({ article, language, deckConfig, outlinePassages }, options)

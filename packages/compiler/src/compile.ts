@@ -20,6 +20,8 @@ import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
 import { guessLanguage } from './text/prose/guess-language.ts'
 import { adaptArticle, adaptIllustrations } from './transform/adaptation/adapt-article.ts'
+import { allowPhotos } from './transform/images/photo-lookup.ts'
+import { trackPhotos } from './transform/images/track-photos.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
 
 /**
@@ -62,26 +64,30 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const original = hooks.prepareArticle?.(parsed) ?? parsed
   const { language, isLanguageGuessed } = resolveLanguage(original, options)
 
+  const photos = trackPhotos(findImage)
   const normalized = reportInlineLimits(source, file, () =>
-    normalizeArticle(original, { language, findImage, diagrams }),
+    normalizeArticle(original, { language, findImage: photos.findImage, diagrams }),
   )
   const adapted = adaptArticle(normalized, language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
   const hiddenParts = findHiddenParts(source, adapted.article, { ...options, isOutline: Boolean(hooks.createSlides) })
-  const article = removeHiddenParts(adapted.article, hiddenParts, 'deck')
+  const slideText = removeHiddenParts(adapted.article, hiddenParts, 'deck')
+  const publicText = removeHiddenParts(adapted.article, hiddenParts, 'text')
+  const photoPaths = photos.listPaths(publicText)
+  const article = photos.addToDrawings(slideText, photoPaths)
   const context: DeckContext = {
     article,
     language,
     ...removeHiddenConfig({ deckConfig: adapted.deckConfig, illustrations }, hiddenParts),
   }
 
-  const frontMatterImages = trackFrontMatterImages(article, findImage)
+  const frontMatterImages = trackFrontMatterImages(article, findImage && allowPhotos(findImage, photoPaths))
   const hasCitation = hidesEnding(adapted.article) ? undefined : hooks.hasCitation
   const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, { ...hooks, hasCitation })
   reportTemplateVariables(layout.slides, article, source)
 
-  const fullText = removeHiddenParts(adapted.article, hiddenParts, 'text')
+  const fullText = publicText === slideText ? article : photos.addToDrawings(publicText, photoPaths)
   const deck = createDeck(layout, context, options, { source, article: original, fullText })
   return { ...deck, isLanguageGuessed, hiddenParts, remoteImages: [...frontMatterImages.missing, ...deck.remoteImages] }
 }

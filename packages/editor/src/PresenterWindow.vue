@@ -37,7 +37,7 @@ document.title = translate('notes')
 useEventListener('message', ({ source, data }: MessageEvent<PresenterState>) => {
   if (source !== opener) return
   addSharedAssets(data.pictures)
-  setDeck(data.deck)
+  setDeck(data.deck, resolveAssetUrl)
   brandingStyle.value = data.look
   position.value = data.place
   started.value = data.started

@@ -1,6 +1,7 @@
 import type { ArticleEdit } from './edits/actions.ts'
 import type { EditorDeck, EditorDiagnostic, EditorSlide, InputFile } from './worker/types.ts'
 import { computed, reactive, shallowRef } from 'vue'
+import { resolveAssetUrl } from './asset-store.ts'
 import { renderDiagramInFrame } from './diagram-renderer.ts'
 import { translate } from './i18n.ts'
 import { deck, setDeck } from './slidev-client.ts'
@@ -99,7 +100,7 @@ async function renderNextDiagrams(budget: number): Promise<void> {
 async function recompileOnce(): Promise<void> {
   const start = performance.now()
   try {
-    setDeck(reuseUnchangedSlides(await compileInWorker(article.text)))
+    setDeck(reuseUnchangedSlides(await compileInWorker(article.text)), resolveAssetUrl)
     article.problem = undefined
   } catch (problem) {
     article.problem = problem as EditorDiagnostic

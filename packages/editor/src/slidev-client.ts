@@ -1,16 +1,17 @@
 import type { Component, ComputedRef } from 'vue'
 import type { EditorDeck } from './worker/types.ts'
 import { computed, inject, ref, shallowRef } from 'vue'
-import { addDrawing } from '#client/pictures'
+import { addDrawing, replacePhotoUrls } from '#client/pictures'
 import { slideContextKey } from '#client/renderer'
 import { provideSlidevClient } from '#client/slide'
 
 /** A stand-in for Slidev's client, so that Podium's layouts and components run without Slidev. */
 export const deck = shallowRef<EditorDeck>()
 /** Replaces the deck and registers the SVG drawings that its slides reference. */
-export function setDeck(nextDeck: EditorDeck): void {
-  Object.entries(nextDeck.drawings).forEach(([name, svg]) => addDrawing(name, svg))
+export function setDeck(nextDeck: EditorDeck, resolveAssetUrl: (src: string) => string): void {
+  // First, because assets are resolved against the current deck.
   deck.value = nextDeck
+  for (const [name, svg] of Object.entries(nextDeck.drawings)) addDrawing(name, replacePhotoUrls(svg, resolveAssetUrl))
 }
 /** The presented slide (1-based) and its current click. */
 export const position = ref({ no: 1, click: 0 })

@@ -3,6 +3,7 @@ import type { CustomSlides } from './custom-slide-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import { Buffer } from 'node:buffer'
 import { basename, dirname, join } from 'node:path'
+import { listPhotoUrls } from '#client/pictures'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -29,6 +30,9 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
   const textFiles = createSiteResolver(path)
   const findOwnText = createTextLookup(path, textFiles)
   const customSlides = createSlideLookup(path, output)
+  const findShownDrawings = (deckText: string) =>
+    images.flatMap(({ drawings }) => [...drawings]).filter(([name]) => deckText.includes(name))
+
   return {
     finders: {
       findImage: chainLookups(images),
@@ -44,27 +48,30 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
       ...[customSlides, ...fonts].flatMap(lookup => [...lookup.dependencies]),
       ...images.flatMap(({ requestedPaths }) => [...requestedPaths]),
     ],
-    listAssets: deckText => [
-      ...images.flatMap(({ files }) => [...files]).filter(([path]) => deckText.includes(basename(path))),
-      ...[customSlides, ...fonts].flatMap(lookup => [...lookup.files]),
-    ],
+    listAssets(deckText) {
+      const shown = [deckText, ...findShownDrawings(deckText).flatMap(([, svg]) => listPhotoUrls(svg))].join('\n')
+      return [
+        ...images.flatMap(({ files }) => [...files]).filter(([path]) => shown.includes(basename(path))),
+        ...[customSlides, ...fonts].flatMap(lookup => [...lookup.files]),
+      ]
+    },
     listDrawings: deckText =>
-      images
-        .flatMap(({ drawings }) => [...drawings])
-        .filter(([name]) => deckText.includes(name))
-        .map(([name, svg]) => [join(dirname(output), 'images', `${name}.svg`), Buffer.from(svg)]),
+      findShownDrawings(deckText).map(([name, svg]) => [
+        join(dirname(output), 'images', `${name}.svg`),
+        Buffer.from(svg),
+      ]),
     listSlideWarnings: () => [...customSlides.warnings],
   }
 }
 
 /** Returns the first result that isn't a problem, or else the last problem. */
-function chainLookups<Result extends object>(
-  lookups: { find: (url: string, source?: string) => Result }[],
-): (url: string, source?: string) => Result {
+function chainLookups<Request extends unknown[], Result extends object>(
+  lookups: { find: (...request: Request) => Result }[],
+): (...request: Request) => Result {
   return lookups
     .map(({ find }) => find)
-    .reduce((first, second) => (url, source) => {
-      const result = first(url, source)
-      return 'problem' in result ? second(url, source) : result
+    .reduce((first, second) => (...request) => {
+      const result = first(...request)
+      return 'problem' in result ? second(...request) : result
     })
 }

@@ -1,4 +1,4 @@
-import type { FoundImage, ImageLookup } from '#compiler'
+import type { FoundImage, ImageLookup, PhotoLookup } from '#compiler'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
@@ -18,7 +18,14 @@ import {
 } from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
 import { findIcon } from '#diagrams/icons'
-import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
+import {
+  checkQuickTime,
+  cropImage,
+  getPublishedExtension,
+  hasLightInk,
+  isTransposed,
+  stripMediaMetadata,
+} from '#formats/images'
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { sanitizeSvg } from '../remote-images/sanitize-svg.ts'
 import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
@@ -60,6 +67,7 @@ export function createImageLookup(
   const site = createSiteResolver(article)
   const files = new Map<string, Uint8Array>()
   const drawings = new Map<string, string>()
+  const drawingSources = new Map<string, string>()
   const results = new Map<string, ReturnType<ImageLookup>>()
   const addFile = (original: Uint8Array, name: string, extension: string): FoundImage | { problem: string } => {
     let size: { width: number; height: number }
@@ -82,12 +90,22 @@ export function createImageLookup(
     files.set(join(dirname(output), 'images', file), bytes)
     if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
     const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
-    return { url: `./images/${file}`, width: size.width, height: size.height, ...ink }
+    return {
+      url: `./images/${file}`,
+      width: size.width,
+      height: size.height,
+      ...ink,
+      isTransposed: isTransposed(bytes) || undefined,
+    }
   }
-  const addDrawing = (source: string, file: string): FoundImage | undefined => {
-    const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon })
+  const addDrawing = (source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined => {
+    const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon, findPhoto })
     if (drawing) drawings.set(drawing.name, drawing.svg)
     return drawing && attachDrawingLeaks(drawing.image, source)
+  }
+  const addDrawingFile = (source: string, file: string): FoundImage | undefined => {
+    drawingSources.set(file, source)
+    return addDrawing(source, file)
   }
   /** A model may have written it, so it is cleaned like a download. */
   const addInlineSvg = (source: string): ReturnType<ImageLookup> => {
@@ -100,7 +118,7 @@ export function createImageLookup(
       const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_IMAGE_BYTES
       if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
       const bytes = readFileSync(path)
-      const drawing = isDrawingFile(requestedPath) && addDrawing(decodeIncludedText(bytes), relative('.', path))
+      const drawing = isDrawingFile(requestedPath) && addDrawingFile(decodeIncludedText(bytes), relative('.', path))
       if (drawing) return drawing
 
       const { problem, warning } = extension === '.mov' ? checkQuickTime(bytes) : {}
@@ -168,10 +186,15 @@ export function createImageLookup(
     files,
     drawings,
     requestedPaths: site.requestedPaths,
-    find: (url, source) => {
-      if (source !== undefined) return addDrawing(source, url) ?? addInlineSvg(source)
+    find: (url, source, findPhoto) => {
+      if (source !== undefined) return addDrawing(source, url, findPhoto) ?? addInlineSvg(source)
       if (!results.has(url)) results.set(url, lookupRegion(url))
-      return results.get(url)!
+
+      const found = results.get(url)!
+      if (!findPhoto || 'problem' in found || !found.drawing?.photoUrls) return found
+
+      const { file } = found.drawing
+      return { ...found, ...addDrawing(drawingSources.get(file)!, file, findPhoto) }
     },
   }
 }

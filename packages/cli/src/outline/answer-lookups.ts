@@ -34,10 +34,10 @@ export function restrictLookups(
   return {
     findText: () => void refuse(REASONS.file),
     findSlide: () => refuse(REASONS.slide),
-    findImage(url, source) {
-      if (source === undefined) return hasImage(url) ? findImage(url) : refuse(REASONS.image)
+    findImage(url, source, findPhoto) {
+      if (source === undefined) return hasImage(url) ? findImage(url, source, findPhoto) : refuse(REASONS.image)
 
-      const found = findImage(url, source)
+      const found = findImage(url, source, findPhoto)
       return 'url' in found && found.drawing ? found : refuse(REASONS.svg)
     },
   }

@@ -41,6 +41,7 @@ export const DIAGNOSTIC_CODES = {
   'hidden-range': 'A `slide: hide start` leaves the rest of its section public',
   'html-omitted': 'HTML that slides can’t show is left out',
   'illustration': 'A scene, recording or exercise can’t be shown',
+  'image-enlarged': 'A drawing shows a crop of an image at over twice its size',
   'image-not-cropped': 'An `#xywh=` fragment names no region of the image, so all of it is shown',
   'image-not-loaded': 'An image is missing or unusable',
   'import': 'A document’s encoding or conversion lost something',

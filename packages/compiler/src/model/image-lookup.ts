@@ -16,6 +16,8 @@ export interface DrawingProblem {
   line: number
   message: string
   isNotice?: boolean
+  /** Defaults to `drawing`. */
+  code?: 'image-enlarged'
 }
 
 /** A compiled `.drawing.svg`. */
@@ -29,6 +31,8 @@ export interface FoundDrawing {
   labels: DrawingLabel[]
   /** Identifies each shape, icon and line of text, whatever its colour and clicks. */
   partKeys?: string[]
+  /** The resolved URLs of the images in it. Undefined if its source has no `<image>`. */
+  photoUrls?: string[]
   clicks: number
   /** Markers in its source that leave text public. */
   leaks?: Leak[]
@@ -44,6 +48,8 @@ export interface FoundImage {
   /** Size in px, as stated in the file. */
   width: number
   height: number
+  /** Its EXIF orientation swaps the width and the height. */
+  isTransposed?: boolean
   /** It has light text or lines on a transparent background, so it needs a dark one. */
   hasLightInk?: boolean
   /** Set if `#xywh=` cropped it: the URL that the whole image has. */
@@ -67,5 +73,8 @@ export interface RemoteImage {
   localMatch?: string
 }
 
+/** Resolves the `href` of a drawing's `<image>` to the whole image, if the article publishes it. */
+export type PhotoLookup = (href: string) => FoundImage | undefined
+
 /** Resolves an article's image, or returns why it can't be used. `source` is a drawing's SVG, to use instead of its file. */
-export type ImageLookup = (url: string, source?: string) => FoundImage | { problem: string }
+export type ImageLookup = (url: string, source?: string, findPhoto?: PhotoLookup) => FoundImage | { problem: string }

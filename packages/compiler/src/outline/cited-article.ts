@@ -26,6 +26,8 @@ import { reportInlineLimits } from '../parse/markdown/inline-limits.ts'
 import { readArticle } from '../parse/read-article.ts'
 import { guessLanguage } from '../text/prose/guess-language.ts'
 import { foldText, getLeafText, listLeaves } from '../text/prose/words.ts'
+import { allowPhotos } from '../transform/images/photo-lookup.ts'
+import { trackPhotos } from '../transform/images/track-photos.ts'
 import { normalizeArticle } from '../transform/normalize-article.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
 import { createPublicFilter, listAnswers, listPublicBlocks } from '../transform/public-content.ts'
@@ -73,6 +75,8 @@ export interface CitedArticle {
   imagePaths: Map<string, string>
   /** By resolved URL. A drawing has no size. */
   imageSizes: Map<string, Pick<FoundImage, 'width' | 'height'>>
+  /** The public images, which a drawing may show. */
+  photoPaths: string[]
   hiddenParts?: HiddenParts
   /** The images that an outline may show, although the article no longer does. */
   replacedImages: ReplacedImage[]
@@ -168,8 +172,8 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   }
   const imagePaths = new Map<string, string>()
   const imageSizes: CitedArticle['imageSizes'] = new Map()
-  const findImage: ImageLookup = url => {
-    const found = options.findImage?.(url) ?? { problem: "can't be found" }
+  const findImage: ImageLookup = (url, svg, findPhoto) => {
+    const found = options.findImage?.(url, svg, findPhoto) ?? { problem: "can't be found" }
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.url, (!found.wholeUrl && found.relativePath) || url)
     if ('url' in found && !found.drawing) imageSizes.set(found.url, { width: found.width, height: found.height })
@@ -180,12 +184,16 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const knownLanguage =
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample))
   const language = knownLanguage ?? 'en'
+  const photos = trackPhotos(findImage)
   const whole = reportInlineLimits(source, file, () =>
-    normalizeArticle(original, { language, findImage, diagrams: new Map() }),
+    normalizeArticle(original, { language, findImage: photos.findImage, diagrams: new Map() }),
   )
   const hiddenParts = findHiddenParts(source, whole, options)
+  const publicText = removeHiddenParts(whole, hiddenParts, 'text')
+  const photoPaths = photos.listPaths(publicText)
+  const findPrivateImage = options.findPrivateImage && allowPhotos(options.findPrivateImage, photoPaths)
   // A citation quotes the source, which has no figure numbers.
-  const article = removeFigureNumbers(removeHiddenParts(whole, hiddenParts, 'text'))
+  const article = removeFigureNumbers(photos.addToDrawings(publicText, photoPaths))
   const filterBlocks = createPublicFilter(article)
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const blocks: CitableBlock[] = []
@@ -240,11 +248,12 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     passages: mapAnchorsToPassages({ sections, coverAnchors }, filterBlocks),
     imagePaths,
     imageSizes,
+    photoPaths,
     codeFiles: listCodeFiles(article),
     hiddenParts,
     replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, hiddenParts }),
     unfilteredText: texts.join('\n'),
-    privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, options.findPrivateImage),
+    privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, findPrivateImage),
     remoteImages,
     missingImages,
     warnings: article.report.warnings.filter(warning => !missingImages.includes(warning)),

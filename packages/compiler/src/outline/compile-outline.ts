@@ -14,7 +14,8 @@ import { compileWithHooks } from '../compile.ts'
 import { listRelativeLinks, mapLinkTargets } from '../layout/links/link-targets.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
-import { getFigureUrl } from '../text/prose/words.ts'
+import { listFigureUrls } from '../text/prose/words.ts'
+import { allowPhotos } from '../transform/images/photo-lookup.ts'
 import { RE_CROP } from '../transform/images/resolve-images.ts'
 import { summarizeArticleWarnings } from './article-warnings.ts'
 import { attachPassage } from './attach-passage.ts'
@@ -124,8 +125,9 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   const altTexts = new Map(images.flatMap(({ url, alt }) => (alt ? [[url, alt] as const] : [])))
   const imagePaths = new Map(cited.imagePaths)
   const lookup = createBlockLookup(outline.drawings, options)
+  const findWithPhotos = allowPhotos(lookup.find, cited.photoPaths)
   const findImage: ImageLookup = url => {
-    const found = lookup.find(url)
+    const found = findWithPhotos(url)
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.wholeUrl ?? found.url, url.replace(RE_CROP, ''))
     return found
@@ -199,7 +201,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   }
   const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
   const citedBlocks = new Set(checked.flatMap(({ passage }) => passage))
-  const coverage = reportCoverage(cited, citedBlocks, new Set(shownImages.map(getFigureUrl)))
+  const coverage = reportCoverage(cited, citedBlocks, new Set(shownImages.flatMap(listFigureUrls)))
   // A heading whose own text no slide cites leads to the closest slide after it.
   function findCitingSlide(passage: string): string | undefined {
     const start = cited.blocks.find(({ sectionId }) => sectionId === passage)?.index ?? Infinity

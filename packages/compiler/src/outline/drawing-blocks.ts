@@ -122,12 +122,12 @@ export function createBlockLookup(
 ): { find: ImageLookup; reportUnused: () => Diagnostic[] } {
   const unused = new Map(drawings)
 
-  const find: ImageLookup = url => {
+  const find: ImageLookup = (url, _source, findPhoto) => {
     const name = findBlockName(drawings, url)
     const block = drawings.get(name)
     unused.delete(name)
 
-    const found = findImage?.(url, block?.source) ?? { problem: "can't be found" }
+    const found = findImage?.(url, block?.source, findPhoto) ?? { problem: "can't be found" }
     if (!block || 'problem' in found || !found.drawing) return found
     return { ...found, drawing: { ...found.drawing, file, lineOffset: block.line } }
   }

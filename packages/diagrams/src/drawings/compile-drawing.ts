@@ -1,5 +1,5 @@
 import type { DrawingLabel, DrawingProblem } from '#compiler'
-import type { Bounds, DrawingPart, IconLookup, TextPart } from './types.ts'
+import type { Bounds, DrawingLookups, DrawingPart, TextPart } from './types.ts'
 import { checkLayout } from './check-layout.ts'
 import { listShapesAt, sharesClick } from './find-surfaces.ts'
 import { getBounds, getCenter, getCorners, transformPoint } from './geometry.ts'
@@ -16,6 +16,7 @@ export interface CompiledDrawing {
   height: number
   labels: DrawingLabel[]
   partKeys: string[]
+  photoUrls?: string[]
   clicks: number
   problems: DrawingProblem[]
 }
@@ -47,8 +48,13 @@ function createLabel(lines: TextPart[], parts: DrawingPart[]): DrawingLabel {
 }
 
 function getPartKey(part: DrawingPart): string {
-  if (part.type === 'shape') return part.path
+  if (part.type === 'shape') return part.path + (part.photo?.url ?? '')
   return part.type === 'text' ? joinSpans(part) : `${part.name} ${getCenter(part.bounds).join(' ')}`
+}
+
+function collectPhotoUrls(root: Element, parts: DrawingPart[]): string[] | undefined {
+  const hasImage = Array.from(root.getElementsByTagName('*')).some(({ localName }) => localName === 'image')
+  return hasImage ? parts.flatMap(part => (part.type === 'shape' && part.photo?.url) || []) : undefined
 }
 
 /** Keeps the first problem with each message, and sorts them by line. */
@@ -57,7 +63,7 @@ function dedupeProblems(problems: DrawingProblem[]): DrawingProblem[] {
   return [...byMessage.values()].reverse().sort((a, b) => a.line - b.line)
 }
 
-function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
+function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
   const [x, y, viewWidth, viewHeight] = readViewBox(root)
   const scale = Math.min(CANVAS.width / viewWidth, CANVAS.height / viewHeight)
   const width = Math.round(viewWidth * scale) || 1
@@ -65,10 +71,11 @@ function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
   const toViewBox = (bounds: Bounds): Bounds =>
     getBounds(getCorners(bounds).map(point => transformPoint(point, [1 / scale, 0, 0, 1 / scale, x, y])))
 
-  const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], findIcon)
+  const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], lookups)
   const layoutProblems = checkLayout(parts, clicks, { left: 0, top: 0, right: width, bottom: height }, toViewBox)
   const labels = texts.map(lines => createLabel(lines, parts))
   const partKeys = parts.map(getPartKey)
+  const photoUrls = collectPhotoUrls(root, parts)
 
   const attributes = {
     'class': 'svg-drawing',
@@ -78,19 +85,28 @@ function compileRoot(root: Element, findIcon?: IconLookup): CompiledDrawing {
     'data-clicks': clicks,
   }
   const svg = renderTag('svg', attributes, renderParts(parts, clicks))
-  return { svg, width, height, labels, partKeys, clicks, problems: dedupeProblems([...problems, ...layoutProblems]) }
+  return {
+    svg,
+    width,
+    height,
+    labels,
+    partKeys,
+    photoUrls,
+    clicks,
+    problems: dedupeProblems([...problems, ...layoutProblems]),
+  }
 }
 
 /** Rebuilds a `.drawing.svg` for drawing.css, and checks it. Returns undefined for an ordinary image. */
 export function compileDrawing(
   source: string,
-  options: { findIcon?: IconLookup } = {},
+  lookups: DrawingLookups = {},
 ): CompiledDrawing | { error: DrawingProblem } | undefined {
   if (!isDrawing(source)) return undefined
   if (source.includes('\0')) return { error: { line: 1, message: 'the drawing is not UTF-8 text. Save it as UTF-8' } }
 
   try {
-    return compileRoot(parseSvg(source), options.findIcon)
+    return compileRoot(parseSvg(source), lookups)
   } catch (error) {
     if (!(error instanceof DrawingError)) throw error
     return { error: { line: error.line, message: error.message } }

@@ -12,9 +12,9 @@ export function sharesClick(a: ClickRange, b: ClickRange): boolean {
   return a.from <= b.to && b.from <= a.to
 }
 
-/** A muted shape is hollow, unless it is solid or a code panel. */
+/** A muted shape is hollow, unless it is solid, a code panel or a photo. */
 export function isOpaque({ isFilled, kind, style }: ShapePart): boolean {
-  return isFilled && (style.hue !== 'muted' || kind === 'solid' || kind === 'code')
+  return isFilled && (style.hue !== 'muted' || kind === 'solid' || kind === 'code' || kind === 'photo')
 }
 
 export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {

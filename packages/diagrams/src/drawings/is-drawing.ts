@@ -4,7 +4,10 @@ const RE_COMMENT = /<!--[\s\S]*?(?:-->|$)/g
 const RE_TEXT = />[^<>]+(?=<\/?(?:text|tspan))/g
 const RE_CLASS = /\sclass\s*=\s*["']([^"']*)/g
 const RE_ICON_OR_CLICK = /["']#ph-|\sdata-click\s*=/
-const RE_OWN_COLOURS = /<(?:style|image)\b|\b(?:fill|stroke|color)\s*[=:][\s"']*(?!none)[#\w]/
+const RE_OWN_COLOURS = /<style\b|\b(?:fill|stroke|color)\s*[=:][\s"']*(?!none)[#\w]/
+const RE_IMAGE = /<image\b[^<>]*/g
+/** An ordinary SVG has to embed its images, because `<img>` loads no other file. */
+const RE_LINKED_FILE = /href\s*=\s*["'](?!\s*(?:data:|[&#]))/i
 const RE_CANVAS = /viewBox\s*=\s*["']0[ ,]+0[ ,]+868[ ,]+330["']/
 const RE_NAMESPACE = /\sxmlns(?::svg)?\s*=/
 
@@ -13,12 +16,15 @@ export function isDrawing(source: string): boolean {
   // UTF-16 that was read as UTF-8 has a NUL beside each character.
   const markup = source.replaceAll('\0', '').replace(RE_COMMENT, '')
   const classes = new Set([...markup.matchAll(RE_CLASS)].flatMap(match => splitClasses(match[1])))
+  const images: string[] = markup.match(RE_IMAGE) ?? []
+  const hasCrop = images.some(tag => tag.includes('#xywh='))
   const usesFormat = RE_ICON_OR_CLICK.test(markup) || CLASSES.some(name => classes.has(name))
-  const hasOwnColours = RE_OWN_COLOURS.test(markup.replace(RE_TEXT, '>'))
+  const hasOwnColours =
+    RE_OWN_COLOURS.test(markup.replace(RE_TEXT, '>')) || images.some(tag => !RE_LINKED_FILE.test(tag))
 
   // Browsers don't show an image that lacks the namespace.
   if (RE_CANVAS.test(markup) || !RE_NAMESPACE.test(markup)) return usesFormat || !hasOwnColours
-  if (!hasOwnColours) return usesFormat
+  if (!hasOwnColours) return usesFormat || hasCrop
 
   // Other tools name their classes `box` or `line` too.
   return !markup.includes('<style') && (RE_ICON_OR_CLICK.test(markup) || HUES.some(name => classes.has(name)))

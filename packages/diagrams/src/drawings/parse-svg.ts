@@ -40,6 +40,10 @@ export function readAttribute(element: Element, name: string): string | undefine
   return element.getAttribute(name)?.trim() || undefined
 }
 
+export function readHref(element: Element): string {
+  return readAttribute(element, 'href') ?? readAttribute(element, 'xlink:href') ?? ''
+}
+
 /** Reads a presentation attribute, which editors write in `style`. */
 export function readProperty(element: Element, name: string): string | undefined {
   const declarations = readAttribute(element, 'style')

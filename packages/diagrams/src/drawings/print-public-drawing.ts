@@ -1,7 +1,8 @@
+import type { PhotoLookup } from '#compiler'
 import type { PartStyle } from './types.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
 import { isDrawing } from './is-drawing.ts'
-import { DrawingError, isElement, isText, parseSvg } from './parse-svg.ts'
+import { DrawingError, isElement, isText, parseSvg, readHref } from './parse-svg.ts'
 import { readParts } from './read-parts.ts'
 import { isTextVisible } from './visibility.ts'
 
@@ -10,16 +11,19 @@ const RE_PUBLIC_ATTRIBUTE =
   /^(?:[cdr]?[xy][12]?|[dr]|width|height|points|transform|viewBox|class|data-click|(?:xlink:)?href|xmlns(?::xlink|:svg)?|xml:space|style|display|visibility|opacity|(?:fill|stroke|font|text|baseline|dominant)[a-z-]*)$/
 
 /**
- * Prints a drawing's source with only what is drawn: without comments, hidden layers and metadata.
+ * Prints a drawing's source with only what is drawn: without comments, hidden layers, metadata and unpublished images.
  * @returns undefined unless it is a valid drawing
  */
-export function printPublicDrawing(source: string): { source: string; hasPrivateParts: boolean } | undefined {
+export function printPublicDrawing(
+  source: string,
+  findPhoto?: PhotoLookup,
+): { source: string; hasPrivateParts: boolean } | undefined {
   let root: Element
   let drawn: Map<Element, PartStyle>
   try {
     if (!isDrawing(source)) return undefined
     root = parseSvg(source)
-    drawn = readParts(root, [1, 0, 0, 1, 0, 0]).drawn
+    drawn = readParts(root, [1, 0, 0, 1, 0, 0], { findPhoto }).drawn
   } catch (error) {
     if (!(error instanceof DrawingError)) throw error
     return undefined
@@ -31,8 +35,9 @@ export function printPublicDrawing(source: string): { source: string; hasPrivate
   function prune(element: Element): boolean {
     const style = drawn.get(element)
     const showsText = style && ['text', 'tspan', 'a'].includes(element.localName) && isTextVisible(style.paint)
+    const drawnHref = style && ['use', 'image'].includes(element.localName) ? readHref(element) : undefined
     for (const { name, value } of Array.from(element.attributes)) {
-      const isLink = element.localName === 'a' && name.endsWith('href')
+      const isLink = name.endsWith('href') && value.trim() !== drawnHref
       const isPublic = name === 'id' ? targets.includes(`#${value}`) : RE_PUBLIC_ATTRIBUTE.test(name) && !isLink
       if (!isPublic) element.removeAttribute(name)
     }

@@ -1,10 +1,11 @@
 import type { DrawingProblem } from '#compiler'
-import type { DrawingPart, IconLookup, Matrix, PartStyle, TextPart } from './types.ts'
+import type { DrawingLookups, DrawingPart, Matrix, PartStyle, TextPart } from './types.ts'
 import { blendTints } from './blend-tints.ts'
 import { checkMarkup } from './check-markup.ts'
 import { appendTransform, getBounds, getCorners, transformPoint } from './geometry.ts'
 import { layoutText } from './layout-text.ts'
-import { DrawingError, getLine, isElement, isText, quote, readAttribute, readLength } from './parse-svg.ts'
+import { DrawingError, getLine, isElement, isText, quote, readHref, readLength } from './parse-svg.ts'
+import { readPhoto } from './read-photo.ts'
 import { readShape, SHAPES } from './read-shape.ts'
 import { readStyle } from './read-style.ts'
 import { isHidden } from './visibility.ts'
@@ -15,10 +16,11 @@ const LIMITS = {
   'characters': 1_000_000,
   'path points': 60_000,
   'lines of text': 300,
+  'images': 100,
 }
 const MAX_DEPTH = 32
 
-const GRAPHIC_ELEMENTS = [...SHAPES, 'g', 'a', 'use', 'text']
+const GRAPHIC_ELEMENTS = [...SHAPES, 'g', 'a', 'use', 'text', 'image']
 const INLINE_ELEMENTS = ['tspan', 'a']
 /** Leaving these out loses nothing visible. Prefixed elements are an editor's metadata. */
 const RE_UNRENDERED =
@@ -41,8 +43,7 @@ interface DrawingContent {
   drawn: Map<Element, PartStyle>
 }
 
-interface ReadContext extends DrawingContent {
-  findIcon?: IconLookup
+interface ReadContext extends DrawingContent, DrawingLookups {
   elementsById: Map<string, Element>
   checked: Set<Element>
   budget: typeof LIMITS
@@ -56,6 +57,14 @@ function spend(context: ReadContext, node: Node, unit: keyof typeof LIMITS, amou
 
 function report(context: ReadContext, node: Node, message: string, isNotice?: boolean): void {
   context.problems.push({ line: getLine(node), message, isNotice })
+}
+
+/** It never quotes an image's path, which may be private. */
+function describeOmission({ tagName }: Element, allowed: string[]): string {
+  const names = allowed
+    .filter(name => name !== 'a')
+    .map(name => (name === 'image' ? 'or an image that the article shows' : name))
+  return `<${tagName}> is left out. Use ${names.join(', ')}`
 }
 
 /** Returns the style of an element to draw. Other nodes only count towards the limits. */
@@ -80,9 +89,9 @@ function enterNode(
 
   // Ignoring these attributes like the others would publish a hidden layer.
   if (isHidden(attributes)) return undefined
-  if (!allowed.includes(node.localName)) {
-    if (!RE_UNRENDERED.test(node.tagName))
-      report(context, node, `<${node.tagName}> is left out. Use ${allowed.filter(name => name !== 'a').join(', ')}`)
+  const isUnpublished = node.localName === 'image' && !context.findPhoto?.(readHref(node))
+  if (isUnpublished || !allowed.includes(node.localName)) {
+    if (!RE_UNRENDERED.test(node.tagName)) report(context, node, describeOmission(node, allowed))
     return undefined
   }
 
@@ -117,15 +126,27 @@ function addIcon(context: ReadContext, element: Element, name: string, style: Pa
   context.parts.push({ type: 'icon', name, markup, line: getLine(element), style: { ...style, matrix }, bounds })
 }
 
+function addPhoto(context: ReadContext, element: Element, style: PartStyle): void {
+  try {
+    const { part, problems } = readPhoto(element, style, context.findPhoto!(readHref(element))!)
+    context.parts.push(part)
+    context.problems.push(...problems)
+  } catch (error) {
+    if (!(error instanceof DrawingError)) throw error
+    // Earlier releases showed the rest of such a drawing.
+    report(context, element, `<image> is left out. ${error.message}`)
+  }
+}
+
 function expandUse(context: ReadContext, element: Element, style: PartStyle, depth: number): void {
-  const href = readAttribute(element, 'href') ?? readAttribute(element, 'xlink:href') ?? ''
+  const href = readHref(element)
   const offset = `translate(${readLength(element, 'x')} ${readLength(element, 'y')})`
   const moved = { ...style, matrix: appendTransform(style.matrix, offset) }
   const target = context.elementsById.get(href)
 
   if (target?.hasAttribute('viewBox'))
     report(context, target, `the viewBox of ${quote(href)} is ignored. Use a transform`)
-  if (target) visitNode(context, target, moved, depth + 1, [...GRAPHIC_ELEMENTS, 'symbol'])
+  if (target) visitNode(context, target, moved, depth + 1, ['symbol', ...GRAPHIC_ELEMENTS])
   else if (href.startsWith('#ph-')) addIcon(context, element, href.slice('#ph-'.length), moved)
   else
     report(context, element, `<use> can't find ${quote(href)}. Name an id in this file, or an icon such as "#ph-lock"`)
@@ -152,6 +173,10 @@ function visitNode(
   }
 
   if (node.localName === 'use') expandUse(context, node, style, depth)
+  if (node.localName === 'image') {
+    spend(context, node, 'images', 1)
+    addPhoto(context, node, style)
+  }
   if (SHAPES.includes(node.localName)) {
     const shape = readShape(node, style)
     spend(context, node, 'path points', shape.outlines.flat().length)
@@ -167,14 +192,14 @@ function indexElements(root: Element): Map<string, Element> {
 }
 
 /** Flattens the tree to shapes, text and icons. They hold numbers, known names and text, and none of its markup. */
-export function readParts(root: Element, matrix: Matrix, findIcon?: IconLookup): DrawingContent {
+export function readParts(root: Element, matrix: Matrix, lookups: DrawingLookups): DrawingContent {
   const context: ReadContext = {
     parts: [],
     texts: [],
     clicks: 0,
     problems: [],
     drawn: new Map(),
-    findIcon,
+    ...lookups,
     elementsById: indexElements(root),
     checked: new Set(),
     budget: { ...LIMITS },

@@ -1,3 +1,4 @@
+import type { Region } from '#compiler/utils'
 import type { PartStyle, Point, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
 import { flattenPath, getBounds, getDistance, transformPoint } from './geometry.ts'
@@ -23,6 +24,10 @@ function traceRect(element: Element, kind?: string): string {
 
   const defaultRadius = readLength(element, 'ry', Math.min(kind === 'group' ? 16 : 12, side / 5.5))
   const radius = Math.min(Math.abs(readLength(element, 'rx', defaultRadius)), side / 2)
+  return traceRoundedRect({ x, y, width, height }, radius)
+}
+
+export function traceRoundedRect({ x, y, width, height }: Region, radius: number): string {
   const arc = `A${radius} ${radius} 0 0 1`
   return `M${x + radius} ${y}
     H${x + width - radius} ${arc} ${x + width} ${y + radius}

@@ -1,13 +1,13 @@
 import type { FoundImage } from '#compiler'
+import type { DrawingLookups } from './types.ts'
 import { getSvgSize } from '#compiler/utils'
 import { compileDrawing } from './compile-drawing.ts'
 
-interface ResolveDrawingOptions {
+interface ResolveDrawingOptions extends DrawingLookups {
   /** The file to name in diagnostics. */
   file: string
   /** Returns a hex digest. */
   hash: (text: string) => string
-  findIcon?: (name: string) => string | undefined
 }
 
 export interface ResolvedDrawing {
@@ -28,6 +28,7 @@ const PLACEHOLDER = {
   height: 330,
   labels: [],
   partKeys: [],
+  photoUrls: undefined,
   clicks: 0,
 }
 
@@ -38,15 +39,15 @@ export function isDrawingFile(path: string): boolean {
 /** Compiles a drawing for an image lookup. Returns undefined for an ordinary image. */
 export function resolveDrawing(
   source: string,
-  { file, hash, findIcon }: ResolveDrawingOptions,
+  { file, hash, ...lookups }: ResolveDrawingOptions,
 ): ResolvedDrawing | undefined {
-  const result = compileDrawing(source, { findIcon })
+  const result = compileDrawing(source, lookups)
   if (!result) return undefined
 
-  const { svg, width, height, labels, partKeys, clicks, problems } =
+  const { svg, width, height, labels, partKeys, photoUrls, clicks, problems } =
     'error' in result ? { ...PLACEHOLDER, problems: [result.error] } : result
   const name = `drawing-${hash(svg).slice(0, 8)}`
-  const drawing = { name, file, labels, partKeys, clicks, problems, statedSize: getSvgSize(source) }
+  const drawing = { name, file, labels, partKeys, photoUrls, clicks, problems, statedSize: getSvgSize(source) }
 
   return { name, svg, image: { url: `./images/${name}.svg`, width, height, drawing } }
 }

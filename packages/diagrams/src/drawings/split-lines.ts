@@ -40,12 +40,12 @@ export function listShapesNear(line: ShapePart, parts: DrawingPart[]): ShapePart
 }
 
 /** Lists the shapes below a point, if it is well inside a panel. */
-export function listShapesBelow([x, y]: Point, shapes: ShapePart[]): ShapePart[] {
+export function listShapesBelow([x, y]: Point, shapes: ShapePart[], isSurface = isPanel): ShapePart[] {
   const probes = [-EDGE_MARGIN, EDGE_MARGIN].flatMap((dx): Point[] => [
     [x + dx, y - EDGE_MARGIN],
     [x + dx, y + EDGE_MARGIN],
   ])
-  const isInside = probes.every(probe => listShapesAt(shapes, probe).some(isPanel))
+  const isInside = probes.every(probe => listShapesAt(shapes, probe).some(isSurface))
   // The offset picks one side of an edge that two panels share.
   return isInside ? listShapesAt(shapes, [x + 0.01, y + 0.01]) : []
 }
@@ -59,8 +59,12 @@ export function getSampleSpacing(parts: DrawingPart[]): number {
   return Math.max(0.5, length / MAX_SAMPLES)
 }
 
-function splitOutline([first, ...rest]: Point[], shapes: ShapePart[], spacing: number): LineSegment[] {
-  let segment: LineSegment = { points: [first!], below: listShapesBelow(first!, shapes) }
+function splitOutline(
+  [first, ...rest]: Point[],
+  listBelow: (point: Point) => ShapePart[],
+  spacing: number,
+): LineSegment[] {
+  let segment: LineSegment = { points: [first!], below: listBelow(first!) }
   const segments = [segment]
 
   for (const end of rest) {
@@ -69,7 +73,7 @@ function splitOutline([first, ...rest]: Point[], shapes: ShapePart[], spacing: n
 
     for (let sample = 1; sample <= count; sample++) {
       const point = interpolate(start, end, sample / count)
-      const below = listShapesBelow(point, shapes)
+      const below = listBelow(point)
       if (below.length === segment.below.length && segment.below.every(shape => below.includes(shape))) continue
 
       segment.points.push(point)
@@ -82,8 +86,8 @@ function splitOutline([first, ...rest]: Point[], shapes: ShapePart[], spacing: n
 }
 
 /** The segments on panels come last, so that their round caps reach the panel's edge. */
-export function splitLine(line: ShapePart, shapes: ShapePart[], spacing: number): LineSegment[] {
+export function splitLine(line: ShapePart, shapes: ShapePart[], spacing: number, isSurface = isPanel): LineSegment[] {
   return flattenPath(svgpath(line.path), SMOOTH_CURVE_STEPS)
-    .flatMap(outline => splitOutline(outline, shapes, spacing))
+    .flatMap(outline => splitOutline(outline, point => listShapesBelow(point, shapes, isSurface), spacing))
     .sort((a, b) => a.below.length - b.below.length)
 }

@@ -1,3 +1,6 @@
+import type { PhotoLookup } from '#compiler'
+import type { Region } from '#compiler/utils'
+
 export type Point = [x: number, y: number]
 export type Matrix = [a: number, b: number, c: number, d: number, e: number, f: number]
 
@@ -45,6 +48,16 @@ interface BasePart {
   bounds: Bounds
 }
 
+/** Its lengths are in the units of its `<image>`. */
+export interface Photo {
+  url: string
+  hasLightInk?: boolean
+  box: Region
+  /** Where the uncropped image would be. */
+  whole: Region
+  radius: number
+}
+
 export interface ShapePart extends BasePart {
   type: 'shape'
   name: string
@@ -56,6 +69,7 @@ export interface ShapePart extends BasePart {
   arrowheads: Point[][]
   /** The earliest tint that shows through this one. */
   lowestTint?: ShapePart
+  photo?: Photo
 }
 
 export interface TextSpan {
@@ -84,4 +98,9 @@ export interface IconPart extends BasePart {
 export type DrawingPart = ShapePart | TextPart | IconPart
 
 /** Looks up Phosphor icons. */
-export type IconLookup = (name: string) => string | undefined
+type IconLookup = (name: string) => string | undefined
+
+export interface DrawingLookups {
+  findIcon?: IconLookup
+  findPhoto?: PhotoLookup
+}

@@ -74,7 +74,9 @@ export async function buildEditorDeck(
     findOmissions(source).map(warning => ({ ...warning, line: line + warning.line })),
   )
   // They explain what a slide lacks here, such as icons, or a paragraph that became a note.
-  const notices = deck.notices.filter(({ code }) => code === 'drawing' || code === 'ambiguous-note')
+  const notices = deck.notices.filter(
+    ({ code }) => code === 'drawing' || code === 'image-enlarged' || code === 'ambiguous-note',
+  )
   return {
     title: deck.title,
     language: deck.language,

@@ -1,5 +1,5 @@
 import type { create } from 'fontkit'
-import type { FoundImage, ImageLookup } from '#compiler'
+import type { FoundImage, ImageLookup, PhotoLookup } from '#compiler'
 import type { FontLookup } from '#compiler/branding'
 import type { InputFile } from './types.ts'
 import { sha256 } from '@noble/hashes/sha2.js'
@@ -12,7 +12,14 @@ import { findFontFamily } from '#compiler/measure'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
 import { listCopyPaths } from '#formats/downloads'
-import { checkQuickTime, cropImage, getPublishedExtension, hasLightInk, stripMediaMetadata } from '#formats/images'
+import {
+  checkQuickTime,
+  cropImage,
+  getPublishedExtension,
+  hasLightInk,
+  isTransposed,
+  stripMediaMetadata,
+} from '#formats/images'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 
@@ -90,15 +97,15 @@ export class InputFiles {
     return path && decodeIncludedText(this.#bytes.get(path)!)
   }
 
-  #addDrawing(source: string, file: string): FoundImage | undefined {
-    const drawing = resolveDrawing(source, { file, hash: text => bytesToHex(sha256(strToU8(text))) })
+  #addDrawing(source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined {
+    const drawing = resolveDrawing(source, { file, findPhoto, hash: text => bytesToHex(sha256(strToU8(text))) })
     if (drawing) this.drawings.set(drawing.name, drawing.svg)
     return drawing && attachDrawingLeaks(drawing.image, source)
   }
 
-  #readImage(path: string): FoundImage {
+  #readImage(path: string, findPhoto?: PhotoLookup): FoundImage {
     const bytes = this.#bytes.get(path)!
-    const drawing = isDrawingFile(path) && this.#addDrawing(decodeIncludedText(bytes), path)
+    const drawing = isDrawingFile(path) && this.#addDrawing(decodeIncludedText(bytes), path, findPhoto)
     return drawing || describeImage(path, bytes)
   }
 
@@ -108,9 +115,11 @@ export class InputFiles {
    * @param missing the message for a missing file
    */
   createImageLookup(found: Record<string, string>, missing: string): ImageLookup {
-    return (url, source) => {
+    return (url, source, findPhoto) => {
       if (source !== undefined)
-        return this.#addDrawing(source, url) ?? { problem: 'has its own colours. Save its code block as a file' }
+        return (
+          this.#addDrawing(source, url, findPhoto) ?? { problem: 'has its own colours. Save its code block as a file' }
+        )
 
       const [, type, data] = RE_DATA_URL.exec(url) ?? []
       const path = data ? '' : this.#resolveImagePath(url)
@@ -123,7 +132,7 @@ export class InputFiles {
 
         const image = this.#images.get(path) ?? { ...this.#readImage(path), warning }
         this.#images.set(path, image)
-        if (image.drawing) return image
+        if (image.drawing) return findPhoto && image.drawing.photoUrls ? this.#readImage(path, findPhoto) : image
 
         found[image.url] = path
         const crop = url.includes('#') && cropImage(url, stripMediaMetadata(this.#bytes.get(path)!), image)
@@ -151,7 +160,7 @@ function describeMedia(bytes: Uint8Array, extension: string): Omit<FoundImage, '
   if (isMediaFile(extension)) return getPlayerSize(extension)
   const vectorSize = extension === '.svg' ? getSvgSize(new TextDecoder().decode(bytes)) : undefined
   const { width, height } = vectorSize ?? imageSize(bytes)
-  return { width, height, hasLightInk: hasLightInk(bytes) }
+  return { width, height, hasLightInk: hasLightInk(bytes), isTransposed: isTransposed(bytes) || undefined }
 }
 
 function toFileSlug(path: string): string {

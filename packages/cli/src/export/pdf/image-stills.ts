@@ -64,7 +64,13 @@ async function createStill(page: Page, url: string): Promise<Still | undefined> 
 
 /** Replaces each animated image with a frame that has content, and each WebP or AVIF photo with a JPEG. */
 export async function replaceImagesWithStills(page: Page): Promise<void> {
-  const urls = await page.evaluate(() => Array.from(document.images, ({ src }) => src))
+  const urls = await page.evaluate(() => [
+    ...Array.from(document.images, ({ src }) => src),
+    ...Array.from(
+      document.querySelectorAll<SVGImageElement>('.svg-drawing image'),
+      ({ href }) => new URL(href.baseVal, document.baseURI).href,
+    ),
+  ])
 
   for (const url of new Set(urls)) {
     const still = url && (await createStill(page, url))
@@ -77,6 +83,11 @@ export async function replaceImagesWithStills(page: Page): Promise<void> {
           image.loading = 'eager'
           image.src = dataUrl
           await image.decode()
+        }
+        for (const photo of document.querySelectorAll<HTMLImageElement>('.svg-drawing image')) {
+          if (new URL(photo.getAttribute('href')!, document.baseURI).href !== url) continue
+          photo.setAttribute('href', dataUrl)
+          await photo.decode()
         }
       },
       { url, ...still },

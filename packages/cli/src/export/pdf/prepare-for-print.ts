@@ -28,7 +28,11 @@ export async function waitForSlides(page: Page, slides: number): Promise<void> {
     { slides, ...SLIDEV_SELECTORS },
     { timeout: 0, polling: 100 },
   )
-  await page.evaluate(() => document.fonts.ready.then(() => {}))
+  await page.evaluate(async () => {
+    // An SVG image has `decode`, but no `complete`.
+    const photos = [...document.querySelectorAll<HTMLImageElement>('.svg-drawing image')]
+    await Promise.allSettled([document.fonts.ready, ...photos.map(photo => photo.decode())])
+  })
 }
 
 /** One-based numbers of the slides that Slidev replaced with an error message. */

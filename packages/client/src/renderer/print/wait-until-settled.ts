@@ -22,4 +22,8 @@ export async function waitUntilSettled(): Promise<void> {
     hasChanged ||= loading.length > 0
   }
   observer.disconnect()
+
+  // An SVG image has `decode`, but no `complete`.
+  const photos = [...document.querySelectorAll<HTMLImageElement>('.svg-drawing image')]
+  await Promise.allSettled(photos.map(photo => photo.decode()))
 }

@@ -37,13 +37,14 @@ function serialize(root: Element): string {
 function shareMedia(pages: readonly StandalonePage[]): void {
   const ids = new Map<string, number>()
   for (const { element } of pages.toReversed()) {
-    for (const media of element.querySelectorAll(':is(img, video, audio)[src]')) {
-      const url = media.getAttribute('src')!
-      if (ids.has(url)) media.removeAttribute('src')
+    for (const media of element.querySelectorAll(':is(img, video, audio)[src], .svg-drawing image')) {
+      const name = media.matches('image') ? 'href' : 'src'
+      const url = media.getAttribute(name)!
+      if (ids.has(url)) media.removeAttribute(name)
       else ids.set(url, ids.size)
       media.setAttribute('data-media', String(ids.get(url)))
       media.removeAttribute('autoplay')
-      media.toggleAttribute('controls', !media.matches('img'))
+      media.toggleAttribute('controls', media.matches('video, audio'))
     }
   }
 }

@@ -2,8 +2,8 @@
 
 export const PLAYER_SCRIPT = `
 const pages = [...document.querySelectorAll('.podium-page')]
-const sources = new Map([...document.querySelectorAll('[data-media][src]')].map(media => [media.dataset.media, media.src]))
-for (const media of document.querySelectorAll('[data-media]:not([src])')) media.src = sources.get(media.dataset.media)
+const sources = new Map([...document.querySelectorAll('[data-media]:is([src], [href])')].map(media => [media.dataset.media, media.src ?? media.href.baseVal]))
+for (const media of document.querySelectorAll('[data-media]:not([src], [href])')) media.setAttribute(media.href ? 'href' : 'src', sources.get(media.dataset.media))
 for (const video of document.querySelectorAll('video[data-muted]')) video.muted = true
 let current = 0
 let isStarted = false

@@ -44,9 +44,9 @@ function reportWideDrawing(slide: Slide, report: Reporter): void {
 }
 
 function reportProblems({ file, lineOffset = 0, problems }: FoundDrawing, report: Reporter): void {
-  for (const { line, message, isNotice } of problems) {
+  for (const { code = 'drawing', line, message, isNotice } of problems) {
     const diagnostics = isNotice ? report.notices : report.warnings
-    diagnostics.push({ code: 'drawing', file, line: line + lineOffset, message })
+    diagnostics.push({ code, file, line: line + lineOffset, message })
   }
 }
 

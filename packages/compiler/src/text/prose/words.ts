@@ -71,6 +71,11 @@ export function getFigureUrl({ url, data }: Image): string {
   return data?.wholeUrl ?? url
 }
 
+/** A drawing also shows the figures that it contains. */
+export function listFigureUrls(image: Image): string[] {
+  return [getFigureUrl(image), ...(image.data?.svgDrawing?.photoUrls ?? [])]
+}
+
 /** Comparing only the start of each word ignores most inflections. */
 const STEM_LENGTH = 5
 

@@ -129,7 +129,7 @@ export function resolveImages(article: Article, { language, findImage }: Normali
   return { ...article, tree: { ...article.tree, children } }
 }
 
-function withFile(image: Image, { url, drawing, ...data }: FoundImage): Image {
+export function withFile(image: Image, { url, drawing, ...data }: FoundImage): Image {
   return {
     ...image,
     url,

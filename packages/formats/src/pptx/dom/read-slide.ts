@@ -89,6 +89,8 @@ function getPaintedRect(element: Element): DOMRect {
   }
   const rects = [element, ...element.querySelectorAll('*:not(svg *, .katex *)')]
     .flatMap(child => (hasVisibleOverflow(child) ? [child, ...child.children] : [child]))
+    // A photo's box includes what is cropped away.
+    .filter(child => !child.matches('.svg-drawing image'))
     .filter(isVisible)
     .map(child => child.getBoundingClientRect())
     .filter(({ width, height }) => width > 0 && height > 0)

@@ -1,0 +1,83 @@
+import type { DrawingProblem, FoundImage } from '#compiler'
+import type { Region } from '#compiler/utils'
+import type { PartStyle, ShapePart } from './types.ts'
+import svgpath from 'svgpath'
+import { getDisplaySize, parseRegion } from '#compiler/utils'
+import { flattenPath, getBounds } from './geometry.ts'
+import { DrawingError, getLine, isInRange, quote, readHref, readLength } from './parse-svg.ts'
+import { traceRoundedRect } from './read-shape.ts'
+
+const MAX_ENLARGEMENT = 2
+const CORNER_RADIUS = 12
+
+/** As in SVG, a missing side follows from the image's proportions. */
+function readBox(element: Element, region: Region): Region {
+  const ratio = region.width / region.height
+  const width = readLength(element, 'width', readLength(element, 'height', region.height) * ratio)
+  const height = readLength(element, 'height', width / ratio)
+  if (![width, height].every(side => side > 0 && isInRange(side)))
+    throw new DrawingError(getLine(element), 'Give it a width and a height above 0')
+
+  return { x: readLength(element, 'x'), y: readLength(element, 'y'), width, height }
+}
+
+function checkCrop(element: Element, { url }: FoundImage, crop: Region | undefined, zoom: number): DrawingProblem[] {
+  const line = getLine(element)
+  const [path = '', fragment] = readHref(element).split('#xywh=')
+  if (fragment === undefined) return []
+
+  if (!crop) {
+    const message = `${quote(path)} isn't cropped. Name a region inside it, such as #xywh=percent:50,0,50,100`
+    return [{ line, message }]
+  }
+
+  const factor = Number(zoom.toFixed(2))
+  if (factor <= MAX_ENLARGEMENT || url.endsWith('.svg')) return []
+
+  const size = `${Math.round(crop.width)} × ${Math.round(crop.height)}`
+  const message = `the crop of ${quote(path)} has ${size} pixels, and is blurred at ${factor} times that size. Crop a larger part, or make its box smaller`
+  return [{ line, message, code: 'image-enlarged', isNotice: true }]
+}
+
+/** Reads an `<image>` as a rounded rectangle, which its region fills like `object-fit: cover`. */
+export function readPhoto(
+  element: Element,
+  style: PartStyle,
+  image: FoundImage,
+): { part: ShapePart; problems: DrawingProblem[] } {
+  const size = getDisplaySize(image)
+  const crop = parseRegion(readHref(element), size)
+  const region = crop ?? { x: 0, y: 0, ...size }
+  const box = readBox(element, region)
+
+  const scale = Math.max(box.width / region.width, box.height / region.height)
+  const whole = {
+    x: box.x + box.width / 2 - (region.x + region.width / 2) * scale,
+    y: box.y + box.height / 2 - (region.y + region.height / 2) * scale,
+    width: size.width * scale,
+    height: size.height * scale,
+  }
+
+  const [a, b, c, d] = style.matrix
+  const pixelsPerUnit = Math.max(Math.hypot(a, b), Math.hypot(c, d))
+  const side = Math.min(box.width, box.height)
+  const defaultRadius = Math.min(CORNER_RADIUS / pixelsPerUnit, side / 5.5)
+  const radius = Math.min(Math.abs(readLength(element, 'rx', defaultRadius)), side / 2)
+
+  const path = svgpath(traceRoundedRect(box, radius)).matrix(style.matrix).abs().round(2).toString()
+  const outlines = flattenPath(svgpath(path))
+  const part: ShapePart = {
+    type: 'shape',
+    name: 'image',
+    kind: 'photo',
+    line: getLine(element),
+    style,
+    bounds: getBounds(outlines.flat()),
+    isFilled: true,
+    path,
+    outlines,
+    arrowheads: [],
+    photo: { url: image.url, hasLightInk: image.hasLightInk, box, whole, radius },
+  }
+  return { part, problems: checkCrop(element, image, crop, scale * pixelsPerUnit) }
+}

@@ -15,7 +15,7 @@ import {
   readDraft,
   readOutline,
 } from '#compiler/outline'
-import { decodeIncludedText } from '#compiler/utils'
+import { createPhotoLookup, decodeIncludedText } from '#compiler/utils'
 import { printPublicDrawing } from '#diagrams/drawings'
 import { logWarning } from '../log/log.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
@@ -56,11 +56,12 @@ export async function loadOriginal(
   const { findImage, findText } = lookups.finders
 
   function readDrawing(url: string, source?: string): ReturnType<typeof printPublicDrawing> {
-    if (source !== undefined) return printPublicDrawing(source)
+    const findPhoto = createPhotoLookup(findImage, article.cited.photoPaths, url)
+    if (source !== undefined) return printPublicDrawing(source, findPhoto)
 
     const found = findImage(url)
     const path = 'url' in found ? found.drawing?.file : undefined
-    return path ? printPublicDrawing(decodeIncludedText(readFileSync(path))) : undefined
+    return path ? printPublicDrawing(decodeIncludedText(readFileSync(path)), findPhoto) : undefined
   }
 
   const withAnyLink = { ...createAllowlist(article.cited), hasLink: () => true }

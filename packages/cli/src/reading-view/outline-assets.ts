@@ -24,6 +24,7 @@ export async function loadOutlineAssets(
 
   for (const { url, data } of listOutlineImages(passages)) {
     if (data?.poster) await addImage(data.poster)
+    for (const photo of data?.svgDrawing?.photoUrls ?? []) await addImage(photo)
     if (!data?.drawing) await addImage(url)
     else if (data.svgDrawing)
       drawings.set(data.drawing, await readFile(join(dirname(entry), 'images', `${data.drawing}.svg`), 'utf8'))

@@ -7,6 +7,7 @@ import type { SlideIndex } from './index-slides.ts'
 import type { DeckFigures } from './read-slide-figures.ts'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
+import { listPhotoUrls } from '#client/pictures'
 import { collectAssetRequests } from '#compiler'
 import { loadBaseArticle } from '../deck/base-article.ts'
 import { isEditedDeck } from '../deck/deck-checksum.ts'
@@ -108,8 +109,10 @@ export async function prepareDeckReading(
   if (reading.meta.authors.length === 0) reading.meta = { ...reading.meta, authors: lesson?.authors ?? [] }
   // The lookup also found the images of hidden slides, which must not be published.
   const visibleContent = JSON.stringify(reading.passages)
+  const figures = reading.passages.flatMap(passage => passage.figures ?? [])
+  const shown = [visibleContent, ...figures.flatMap(({ name }) => listPhotoUrls(drawings.get(name) ?? ''))].join('\n')
   const images = [...files]
-    .filter(([name]) => visibleContent.includes(`images/${basename(name)}`))
+    .filter(([name]) => shown.includes(`images/${basename(name)}`))
     .map(([name, bytes]) => [name.slice(dirname(page).length + 1), bytes] as const)
   const titleFont = await createTitleFontAssets(look, reading.title + visibleContent)
   return {

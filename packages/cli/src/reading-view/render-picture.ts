@@ -1,7 +1,7 @@
 import type { PagePicture, PageStep } from './page-picture.ts'
 import type { PageContext } from './page.ts'
 import { hashContent } from '#base/cache'
-import { findStillStep, getStepId } from '#client/pictures'
+import { findStillStep, getStepId, listPhotoUrls } from '#client/pictures'
 import { escapeHtml } from '../site/meta-tags.ts'
 import { getPosingStep, listShownSteps } from './page-picture.ts'
 
@@ -26,11 +26,17 @@ function renderAltText({ frame, altText }: PageStep): string {
   return altText ? escapeHtml(altText) : (RE_DESCRIPTION.exec(frame.wide)?.[1] ?? '')
 }
 
+/** An SVG in an `<img>` can't load photos, so a frame that has some is inline. */
+function renderFallback({ frame }: PageStep, url: string, altText: string): string {
+  if (listPhotoUrls(frame.wide).length === 0) return `<img loading="lazy" src="${url}" alt="${altText}">`
+  return `<noscript>${frame.wide.replace('>', ' style="max-width:100%;height:auto">')}</noscript>`
+}
+
 /** Each caption has an image of its frame, which is displayed only without JavaScript. */
 function renderStepList(steps: readonly PageStep[], file: string, still: number): string {
   const items = steps.map((step, index) => {
     const attributes = index === still ? ' class="now"' : ''
-    const image = `<img loading="lazy" src="scenes/${file}.${index}.svg" alt="${index === still ? renderAltText(step) : ''}">`
+    const image = renderFallback(step, `scenes/${file}.${index}.svg`, index === still ? renderAltText(step) : '')
     const caption = step.caption ? `<p>${escapeHtml(step.caption)}</p>` : ''
     return `<li${attributes}>${image}${caption}</li>`
   })

@@ -8,7 +8,7 @@ import type { UnknownName } from './unknown-names.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
 import { createText, toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
-import { getFigureUrl, listLeaves } from '../text/prose/words.ts'
+import { getFigureUrl, listFigureUrls, listLeaves } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { createFactChecker } from './check-facts.ts'
 import { createFormulaChecker } from './check-formulas.ts'
@@ -98,7 +98,12 @@ export function createSlideChecker(
         const url = getFigureUrl(image)
         const places = [...figures, ...replacedFigures].filter(figure => figure.url === url).map(({ at }) => at)
         const near = places.find(isNear)
-        if (near !== undefined || image.data?.drawing) return near ?? []
+        if (near !== undefined) return near
+        if (image.data?.drawing)
+          return figures
+            .filter(figure => listFigureUrls(image).includes(figure.url) && isNear(figure.at))
+            .map(({ at }) => at)
+
         const [first] = places
         const name = imagePaths.get(url) ?? 'this image'
         const beside =
@@ -120,7 +125,7 @@ export function createSlideChecker(
 
   /** Whether the passage has a figure whose labels can't be read, and which the slide doesn't show. */
   function hasUnshownFigure(lines: SlideLine[], passage: CitableBlock[]): boolean {
-    const shown = lines.flatMap(({ node }) => findNodes(node, 'image')).map(getFigureUrl)
+    const shown = lines.flatMap(({ node }) => findNodes(node, 'image')).flatMap(listFigureUrls)
     const isInPassage = (position: number) =>
       passage.some(
         ({ index, sectionId }) =>

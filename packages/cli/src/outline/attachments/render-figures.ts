@@ -5,9 +5,9 @@ import type { LoadedArticle } from '../../deck/cited-article.ts'
 import type { ImageFiles } from '../../deck/image-lookup.ts'
 import { Buffer } from 'node:buffer'
 import { normalize } from 'node:path'
-import { listPrintedSteps } from '#client/pictures'
+import { listPrintedSteps, replacePhotoUrls } from '#client/pictures'
 import { findNodes } from '#compiler/outline'
-import { isMediaFile } from '#compiler/utils'
+import { allowPhotos, isMediaFile } from '#compiler/utils'
 import { getMimeType } from '#formats/files'
 import { isPng, stripMediaMetadata } from '#formats/images'
 import { withPage } from '../../browser/shared-browser.ts'
@@ -38,11 +38,16 @@ async function openSecurePage(page: Page): Promise<void> {
   await page.goto('https://podium.invalid/')
 }
 
+function toDataUrl(path: string, content: Buffer): string {
+  return `data:${getMimeType(path)};base64,${content.toString('base64')}`
+}
+
 /** Returns the image's file, or the steps of a drawing that together show all of its parts. */
 async function listFrames({ url, drawing }: FoundImage, { files, drawings }: ImageFiles): Promise<Buffer[]> {
-  if (!drawing) return [Buffer.from(files.get(normalize(url))!)]
+  const readImage = (path: string) => Buffer.from(files.get(normalize(path))!)
+  if (!drawing) return [readImage(url)]
 
-  const svg = drawings.get(drawing.name)!
+  const svg = replacePhotoUrls(drawings.get(drawing.name)!, photo => toDataUrl(photo, readImage(photo)))
   const styleTag = await createStyleTag(svg)
   // With alt text, each step is a standalone SVG.
   const steps = listPrintedSteps(renderDrawingSteps(svg, [], drawing.name))
@@ -51,12 +56,12 @@ async function listFrames({ url, drawing }: FoundImage, { files, drawings }: Ima
 
 async function renderFigure(page: Page, article: LoadedArticle, path: string): Promise<RenderedFigure> {
   const lookup = createImageLookup(article.path, 'slides.md', article.embedded)
-  const found = lookup.find(path)
+  const found = allowPhotos(lookup.find, article.cited.photoPaths)(path)
   if ('problem' in found) return { path, problem: "can't be read" }
 
   const { url, width, height, hasLightInk } = found
   const frames = await listFrames(found, lookup)
-  const tags = frames.map(frame => `<img hidden src="data:${getMimeType(url)};base64,${frame.toString('base64')}">`)
+  const tags = frames.map(frame => `<img hidden src="${toDataUrl(url, frame)}">`)
   await page.setContent(tags.join(''))
   await replaceImagesWithStills(page)
 

@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { getContrastRatio } from '#unfold/colors'
 import { launchChromium } from '../../packages/cli/src/browser/chromium.ts'
+import { generateTokenCss } from '../../packages/client/src/shared/branding-css.ts'
 import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
 import { HUES } from '../../packages/diagrams/src/drawings/read-style.ts'
 import { draw } from '../../packages/diagrams/test/drawings/draw.ts'
@@ -14,6 +15,7 @@ const SURFACES = ['line', 'box', 'solid', 'tint', 'group', 'code'].flatMap(kind 
 const STACKS = [
   ...SURFACES.map(surface => [surface]),
   ...ALL_HUES.map(hue => [`tint ${hue}`, `tint ${hue}`]),
+  ...ALL_HUES.map(hue => [`box ${hue}`, `tint ${hue}`]),
   ['tint gold', 'tint orange', 'tint green'],
   ['tint blue', 'tint purple', 'tint red'],
 ]
@@ -23,26 +25,47 @@ const DRAWINGS = STACKS.map(stack => {
   const shapes = stack.map((classes, i) => `<rect class="${classes}" x="${i * 40}" width="700" height="330"/>`)
   return draw(shapes.join('') + TEXT).svg
 })
+const MARKERS = HUES.map(
+  hue =>
+    draw(`<rect class="code" width="700" height="330"/><text class="mono bold ${hue}" x="400" y="99">a</text>`).svg,
+)
+/** The theme's own colour, a warm one, a yellow and a pale one. */
+const BRANDS = [undefined, '#c2410c', '#ffd23f', '#b8f2d0']
 
 let browser: Browser
 let page: Page
 beforeAll(async () => {
   browser = await launchChromium()
   page = await browser.newPage()
+  await page.setContent([...DRAWINGS, ...MARKERS].join(''))
+  for (const name of ['tokens', 'surfaces', 'drawing'])
+    await page.addStyleTag({ path: `packages/client/src/styles/${name}.css` })
 })
 afterAll(() => browser.close())
 
 /** Runs in the page. Painting resolves mixed and transparent colours. */
 function readColours(paper: string): { name: string; ink: string; surface: string }[] {
   const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!
+  const cache = new Map<string, string>()
+
+  function readFill(element: Element): string {
+    const { fill, color } = getComputedStyle(element)
+    return fill.replace('currentcolor', color)
+  }
+
   function paint(elements: Element[]): string {
-    const styles = elements.map(element => getComputedStyle(element))
-    for (const colour of [paper, ...styles.map(({ fill, color }) => fill.replace('currentcolor', color))]) {
+    const fills = elements.map(readFill)
+    const cached = cache.get(fills.join())
+    if (cached) return cached
+
+    for (const colour of [paper, ...fills]) {
       context.fillStyle = colour
       context.fillRect(0, 0, 1, 1)
     }
     const channels = context.getImageData(0, 0, 1, 1).data.slice(0, 3)
-    return `#${Array.from(channels, channel => channel.toString(16).padStart(2, '0')).join('')}`
+    const hex = `#${Array.from(channels, channel => channel.toString(16).padStart(2, '0')).join('')}`
+    cache.set(fills.join(), hex)
+    return hex
   }
 
   return Array.from(document.querySelectorAll('tspan'), span => {
@@ -57,20 +80,28 @@ describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
     ['light', 'paper'],
     ['dark', 'paper'],
     ['print', 'paper'],
-    ['light', 'field'],
-    ['dark', 'field'],
+    ['dark', 'deep'],
   ] as const)('has a contrast of 4.5:1 for every hue on every surface: %s, on %s', async (scheme, background) => {
-    const tokens = resolveTheme(theme)[scheme]
-    const style = Object.entries(tokens).map(([name, value]) => `--${name}: ${value}`)
-    const body = `<body class="on-${background}">${DRAWINGS.join('')}</body>`
-    await page.setContent(`<html class="${scheme}" style="${style.join(';')}">${body}</html>`)
-    await page.addStyleTag({ path: 'packages/client/src/styles/tokens.css' })
-    await page.addStyleTag({ path: 'packages/client/src/styles/drawing.css' })
-
-    const colours = await page.evaluate(readColours, tokens[background]!)
-    expect(colours).toHaveLength(STACKS.length * ALL_HUES.length)
-    expect(colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5).map(({ name }) => name)).toEqual(
-      [],
+    await page.evaluate(
+      classes => {
+        document.body.className = classes
+      },
+      `${scheme === 'dark' ? 'night' : ''} on-${background}`,
     )
+
+    for (const brand of BRANDS) {
+      const tokens = resolveTheme(theme, [brand])[scheme]
+      await page.addStyleTag({ content: generateTokenCss(':root, .night', tokens) })
+
+      const colours = await page.evaluate(readColours, tokens[background]!)
+      const weak = colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5)
+      expect(colours).toHaveLength(STACKS.length * ALL_HUES.length + MARKERS.length)
+      expect
+        .soft(
+          weak.map(({ name }) => name),
+          brand,
+        )
+        .toEqual([])
+    }
   })
 })

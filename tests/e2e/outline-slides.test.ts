@@ -10,11 +10,15 @@ import { findLowContrast } from './contrast.ts'
 import { checkSlideGeometry } from './geometry.ts'
 
 const GRID = '```mermaid\nblock-beta\n  columns 2\n  a["Seed"] b["Soil"] c["Sun"] d["Rain"] e["Leaf"] f["Root"]\n```'
+const BED =
+  '<svg viewBox="0 0 868 330"><rect class="box" width="868" height="330"/><text x="434" y="165">Bed</text></svg>'
 const SLIDES = {
   'A grid and its command': `${GRID}\n\n\`\`\`console\n$ water \\\n  roses\nfinished\n\`\`\``,
   'Is it dry?': '- [ ] Yes\n- [x] No\n\nIt rained.',
   'A choice': '| Plant | Verdict |\n| - | - |\n| Fern | Slow |\n| **Mint** | **Fast** |',
   'A dark image': '<!-- slide: night -->\n\n![A label](label.svg)\n\nIt is white.',
+  'A bed': `![A bed](bed.drawing.svg)\n\nIs it <b class="bad">dry</b>?\n\n\`\`\`svg [bed.drawing.svg]\n${BED}\n\`\`\``,
+  'The rule': 'Roots need **air**, and <b class="blue">water</b> too.',
   'Remember': '- **Sow** early\n- **Water** often',
 }
 const LABEL = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 200 50"><text y="30" fill="#fff">Mint</text></svg>'
@@ -53,6 +57,9 @@ it('fits and styles the slides of an outline', async () => {
     expect(await readStyle(page.locator('.picture img'), 'background-color')).toBe('rgba(0, 0, 0, 0)')
     expect(await readStyle(page.locator('.takeaways strong'), 'color')).toBe('rgb(255, 255, 255)')
     expect(await readStyle(page.locator('.takeaways li'), 'color')).not.toBe('rgb(255, 255, 255)')
+
+    const field = await readStyle(page.locator('.statement'), 'background-color')
+    expect(await readStyle(page.locator('.has-question .slide-closing'), 'background-color')).toBe(field)
 
     const cell = page.locator('.highlighted-row td + td')
     expect(await readStyle(cell, 'background-color', '::before')).toBe(await readStyle(cell, 'background-color'))

@@ -99,9 +99,9 @@ async function openWhileHolding(context: BrowserContext, url: RegExp): Promise<{
 const RE_ENTRY = /@slidev\/client\/main\.ts/
 
 it.each([
-  ['light', 'auto', 'rgb(250, 248, 243)'],
-  ['dark', 'auto', 'rgb(12, 14, 18)'],
-  ['light', 'dark', 'rgb(12, 14, 18)'],
+  ['light', 'auto', 'rgb(255, 255, 255)'],
+  ['dark', 'auto', 'rgb(14, 23, 41)'],
+  ['light', 'dark', 'rgb(14, 23, 41)'],
 ] as const)(
   'shows the title before any module, on a %s system with Slidev set to %s',
   async (system, stored, paper) => {

@@ -14,7 +14,7 @@ import { THEME_NAMES } from '#compiler/branding'
 import { getContrastRatio } from '#unfold/colors'
 import { createTitleFontAssets } from '../../packages/cli/src/reading-view/branding-assets.ts'
 import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plugin.ts'
-import { createLogoBackground } from '../../packages/client/src/shared/branding-css.ts'
+import { createLogoBackground, generateBrandingCss } from '../../packages/client/src/shared/branding-css.ts'
 import { toHex, toOklch } from '../../packages/client/src/shared/oklch.ts'
 import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
 import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
@@ -29,10 +29,12 @@ const TEXT_BY_BACKGROUND = {
   'card': PAPER_TEXT,
   'tint': PAPER_TEXT,
   'part-0': ['accent-ink'],
-  'field': ['field-ink', 'field-soft', 'field-accent', 'field-display', 'field-contrast'],
+  'field': ['field-ink', 'field-soft', 'field-accent', 'field-display', 'field-mark', 'field-contrast'],
   'panel': [...PANEL_TEXT, 'field-display', 'field-contrast'],
   'panel-mark': PANEL_TEXT,
 }
+const DEEP_TEXT = [...PAPER_TEXT, 'field-soft', 'field-mark']
+const TEXT_IN_DARK = { ...TEXT_BY_BACKGROUND, 'deep': DEEP_TEXT, 'deep-raised': DEEP_TEXT, 'deep-card': DEEP_TEXT }
 
 const channel = fc.oneof(fc.constantFrom(0, 255), fc.integer({ min: 0, max: 255 }))
 const anyColour = fc.tuple(channel, channel, channel).map(channels => `#${Buffer.from(channels).toString('hex')}`)
@@ -53,7 +55,7 @@ describe('theme colours', () => {
   it.each(THEME_NAMES)('%s meets WCAG AA with any colour, in light, dark and print', name => {
     const findFailures = (brand?: string) =>
       Object.entries(resolveTheme(name, [brand])).flatMap(([scheme, tokens]) =>
-        Object.entries(TEXT_BY_BACKGROUND).flatMap(([background, texts]) =>
+        Object.entries(scheme === 'dark' ? TEXT_IN_DARK : TEXT_BY_BACKGROUND).flatMap(([background, texts]) =>
           texts
             .filter(text => !(getContrastRatio(tokens[text]!, tokens[background]!) >= 4.5))
             .map(text => `${scheme}: ${text} on ${background}`),
@@ -81,10 +83,17 @@ describe('theme colours', () => {
   it.each(['#ffd23f', '#ffff00', '#f5a623'])('gives %s a neutral cover instead of a brown one', brand => {
     const { light, dark } = resolveTheme('night', [brand])
 
-    for (const tokens of [light, dark]) {
-      expect(toOklch(tokens.field!).c).toBeLessThan(0.02)
-      expect(tokens['cover-stripe']).toBe(brand)
-    }
+    expect(toOklch(light.field!).c).toBeLessThan(0.02)
+    for (const navy of [dark.field!, dark.deep!]) expect(toOklch(navy).h).toBeCloseTo(toOklch(dark.paper!).h, 0)
+    expect([light['cover-stripe'], dark['cover-stripe']]).toEqual([brand, brand])
+  })
+
+  it("keeps a deck config's plain labels, and its key words readable on a pale field", () => {
+    const tokens = { light: { 'field': '#eeeeee', 'field-display': '#111111' } }
+    const css = generateBrandingCss({ tokens }, { resolveUrl: String })
+
+    expect(css).toContain('--kicker-style: plain')
+    expect(css).toContain('--field-mark: #111111')
   })
 
   it('has the default theme in tokens.css', () => {

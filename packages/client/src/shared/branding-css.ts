@@ -100,13 +100,18 @@ export function generateTokenCss(selector: string, tokens: Tokens): string {
   return `${selector} { ${declarations.join('; ')} }`
 }
 
+/** A deck config's field may be pale, so its key words take the config's colour instead of yellow. */
+function overrideTokens(resolved: Tokens, own: Tokens = {}): Tokens {
+  return { ...resolved, 'field-mark': own['field-display'] ?? resolved['field-mark']!, ...own }
+}
+
 /** Returns the rules for the deck's theme and colour, or nothing for the default ones. */
 export function generateThemeCss({ theme, colours, tokens }: BrandingConfig): string {
   if (!theme && !colours && !tokens) return ''
   const { light, dark } = resolveTheme(theme, colours)
   return [
-    generateTokenCss(':root', { ...light, ...tokens?.light }),
-    generateTokenCss('.night, html.dark', { ...dark, ...tokens?.dark }),
+    generateTokenCss(':root', overrideTokens(light, tokens?.light)),
+    generateTokenCss('.night, html.dark', overrideTokens(dark, tokens?.dark)),
   ].join('\n')
 }
 
@@ -133,6 +138,8 @@ export function generateBrandingCss(
     // A regular-weight title looks better than synthetic bold.
     !hasBold && 'html .slidev-layout :is(h1, .display) { font-synthesis-weight: none }',
     generateThemeCss(branding),
+    // A deck config with its own tokens has its own design. See frame.css.
+    branding.tokens && 'html { --kicker-style: plain }',
     // Read by missing-font.ts. Font files are bundled and can't be missing.
     typeof font === 'string' && `html { --own-font: '${font}' }`,
     // Slides were measured in Inter, so match its x-height. Illustrations and code keep their own fonts.

@@ -1,5 +1,5 @@
-import type { DrawingPart, ShapePart } from './types.ts'
-import { isOpaque, sharesClick } from './find-surfaces.ts'
+import type { DrawingPart, PartStyle, ShapePart } from './types.ts'
+import { isOpaque, listShapesAt, sharesClick } from './find-surfaces.ts'
 import { containsPoint, getCenter, interpolate, intersects } from './geometry.ts'
 
 function isTint(part: DrawingPart): part is ShapePart & { kind: 'tint' } {
@@ -34,4 +34,23 @@ export function blendTints(parts: DrawingPart[]): void {
   for (const [index, part] of parts.entries()) {
     if (isTint(part)) part.lowestTint = findLowestTint(part, parts.slice(0, index))
   }
+}
+
+export function hasColour({ hue }: PartStyle): boolean {
+  return hue !== undefined && hue !== 'idle' && hue !== 'muted'
+}
+
+export function isColouredBox({ kind, style }: ShapePart): boolean {
+  return kind === 'box' && hasColour(style)
+}
+
+/** Finds the coloured tints on coloured boxes, whose fill is a tint too. */
+export function findNestedTints(parts: DrawingPart[]): Set<DrawingPart> {
+  const nested = parts.filter((part, index) => {
+    if (!isTint(part) || !hasColour(part.style)) return false
+
+    const below = listShapesAt(parts.slice(0, index), getCenter(part.bounds))
+    return below.some(shape => isColouredBox(shape) && sharesClick(shape.style, part.style))
+  })
+  return new Set(nested)
 }

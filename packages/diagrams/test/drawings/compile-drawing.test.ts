@@ -120,6 +120,13 @@ describe('reading', () => {
     expect(/dr-backing.*dr-tint.*dr-blended/s.test(svg)).toBe(isBlended)
   })
 
+  it('marks bold, coloured code on a panel, from its click on', () => {
+    const text = '<text class="mono" x="200" y="150">a <tspan class="bold bad" data-click="1">b</tspan></text>'
+
+    expect(draw(`<rect class="code" ${AREA}/>${text}`).svg).toMatch(/"dr-marker dr-bad" d="[^"]+" data-from="1"/)
+    expect(draw(BOX + text).svg).not.toContain('dr-mark')
+  })
+
   it('gives a subscript the ink of its line', () => {
     expect(draw('<text>H<tspan class="small" dy="6">2</tspan></text>').svg).not.toContain('dr-muted')
   })
@@ -175,6 +182,8 @@ describe('reading', () => {
     ['dr-line dr-on-solid dr-blue', `<rect class="solid blue" ${AREA}/><path d="M120 150H280"/>`],
     ['dr-solid dr-idle', `<g class="idle"><rect class="solid bad" ${AREA}/></g>`],
     ['dr-box dr-muted', `<g class="idle"><rect class="muted" ${AREA}/></g>`],
+    ['dr-tint dr-nested dr-focus', `<rect class="box focus" ${AREA}/><rect class="tint focus" ${AREA}/>`],
+    ['dr-ink dr-on-colour', `<rect class="box blue" ${AREA} data-click="1"/>${TEXT}`],
     ['dr-ink dr-idle', `<rect class="code idle" ${AREA}/><text x="200" y="150">a</text>`],
     ['dr-halo dr-on-solid', '<rect class="solid" x="100" width="99" height="99"/><path class="arrow" d="M0 50H105"/>'],
     ['dr-line', `<rect class="solid blue" ${AREA}/><path d="M0 150H400"/>`],

@@ -20,6 +20,8 @@ export interface BrandingAssets {
 }
 
 const HEADINGS = ':is(h1, h2, h3, h4, h5, h6)'
+/** The colours of covers and full-colour slides, which a page would load in vain. */
+const RE_SLIDE_TOKEN = /--(?:deep[a-z-]{0,9}|field-(?:ink|soft|accent|display|mark)): #\w+; /g
 
 /** `./own/font.woff2` → `own/font.woff2` */
 const toAssetPath = (file: string) => file.replace(/^\.\//, '')
@@ -50,7 +52,8 @@ export async function createTitleFontAssets(branding: BrandingConfig, text: stri
 
 /** Returns the colours for paper, which keep the theme's accent and drop its dark areas. */
 export function generatePrintColourCss({ theme, colours, tokens }: BrandingConfig): string {
-  return generateTokenCss('html:root', { ...resolveTheme(theme, colours).print, ...tokens?.light, paper: '#ffffff' })
+  const print = { ...resolveTheme(theme, colours).print, ...tokens?.light, paper: '#ffffff' }
+  return generateTokenCss('html:root', print).replace(RE_SLIDE_TOKEN, '')
 }
 
 /**
@@ -71,7 +74,7 @@ export function createBrandingAssets(branding: BrandingConfig, folder: string, i
 html body :is(pre, code, svg, .picture) { font-size-adjust: none }
 html body :is(svg, .picture) { font-family: var(--font-sans) }`,
     !hasBold && `html ${HEADINGS} { font-synthesis-weight: none }`,
-    generateThemeCss(branding),
+    generateThemeCss(branding).replace(RE_SLIDE_TOKEN, ''),
     isHandout && generatePrintColourCss(branding),
     logo &&
       `html header::before { display: block; width: min(240px, 48px * ${logo.shape}); aspect-ratio: ${logo.shape}; margin: 0 0 24px auto; content: ''; ${paintLogo(logo)} }`,

@@ -94,7 +94,7 @@ export default defineSubcommand({
       downloadsImages: args['download-images'],
     }
     const source = await resolveArticle(args.article)
-    const file = readOutlineFile(source)
+    const file = await readOutlineFile(source)
     await (file ? reviseOutline(file, source, options) : createOutline(source, options))
   },
 })

@@ -15,7 +15,7 @@ export interface ArticleSource {
 
 const RE_UNSUPPORTED_DOCUMENT = /\.(?:doc|pages|pdf|pptx?|odp)$/i
 
-async function readBytes(path: string, file: string): Promise<Uint8Array> {
+export async function readBytes(path: string, file: string): Promise<Uint8Array> {
   try {
     return await readFile(path)
   } catch (error) {

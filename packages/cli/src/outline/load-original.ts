@@ -17,6 +17,7 @@ import {
 } from '#compiler/outline'
 import { createPhotoLookup, decodeIncludedText } from '#compiler/utils'
 import { printPublicDrawing } from '#diagrams/drawings'
+import { readBytes } from '../deck/read-source.ts'
 import { logWarning } from '../log/log.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
 import { compileDraft } from './compile-draft.ts'
@@ -35,10 +36,10 @@ export interface LoadedOriginal extends Required<Pick<OutlineTarget, 'draft' | '
 }
 
 /** Returns undefined for an article. */
-export function readOutlineFile({ article: file, path }: ArticleSource): OutlineFile | undefined {
+export async function readOutlineFile({ article: file, path }: ArticleSource): Promise<OutlineFile | undefined> {
   if (!hasOutlineName(file)) return undefined
 
-  const bytes = readFileSync(path)
+  const bytes = await readBytes(path, file)
   const text = decodeArticle(bytes, file, logWarning)
   const outline = readOutline(text, file)
   return outline && { file, bytes, text, outline }

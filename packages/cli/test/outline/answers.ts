@@ -44,7 +44,7 @@ export async function openProject(files: Record<string, string> = {}) {
   const path = join(folder, 'builds.md')
   const output = join(folder, 'builds.outline.md')
   const article = await loadCitedArticle({ article: path, path })
-  const file = 'builds.outline.md' in files ? readOutlineFile({ article: output, path: output }) : undefined
+  const file = 'builds.outline.md' in files ? await readOutlineFile({ article: output, path: output }) : undefined
   const target = {
     ...createTarget(article, output, {}),
     ...(file && { ...(await loadOriginal(file, article)), fixedFields: new Map() }),

@@ -103,3 +103,8 @@ it("doesn't keep a photo in the web editor once the article drops it", () => {
   expect(find('a.drawing.svg', undefined, findPhoto)).toMatchObject({ drawing: { photoUrls: ['./images/scan-1.jpg'] } })
   expect(find('a.drawing.svg', undefined, () => undefined)).toMatchObject({ drawing: { photoUrls: [] } })
 })
+
+it('lets a photo show through a tint', () => {
+  const source = wrap(`${place('scan.jpg')}<rect class="tint focus" width="300" height="50"/>`)
+  expect(compileDrawing(source, { findPhoto })).toMatchObject({ svg: expect.stringContaining('dr-tint dr-blended') })
+})

@@ -18,9 +18,12 @@ it.each(['## Agenda', '## What we will cover', '## Agenda\n\nWe have an hour.', 
   },
 )
 
-it.each(['## Table of contents', '## In this article', '# Seeds'])('skips the links below %j', opening => {
-  expect(compileTalk(`${opening}\n\n${LINKS}`).slides[1]!.alias).toBe('collect')
-})
+it.each(['## Table of contents', '## In this article', '## Spis treści', '# Seeds'])(
+  'skips the links below %j',
+  opening => {
+    expect(compileTalk(`${opening}\n\n${LINKS}`).slides[1]!.alias).toBe('collect')
+  },
+)
 
 it.each(['[TOC]', '[[_TOC_]]', '* TOC\n{:toc}', '\\tableofcontents', '<!-- toc -->', '```{contents}\n```'])(
   'redirects a heading with only %j to the next slide',
@@ -32,3 +35,8 @@ it.each(['[TOC]', '[[_TOC_]]', '* TOC\n{:toc}', '\\tableofcontents', '<!-- toc -
     expect(warnings).toEqual([])
   },
 )
+
+it('shows no agenda that names a hidden section', () => {
+  const { slides } = compileTalk(`## Agenda\n\n${LINKS}\n- [Cuts](#cuts)\n\n## Cuts\n<!-- slide: hide -->\n\nSoon.`)
+  expect(slides[1]!.alias).toBe('collect')
+})

@@ -46,6 +46,11 @@ describe('a final claim', () => {
     expect(warnings).toEqual([])
   })
 
+  it('needs no citation for a list of contacts', () => {
+    const { text, warnings } = compileSlides(`${FIRST}## Thanks\n${END}\n- Ann\n- Bob`)
+    expect({ text, warnings }).toEqual({ text: expect.stringContaining('Bob'), warnings: [] })
+  })
+
   it.each([END + HIDE, HIDE + END, `${END}<!-- slide: skip -->\n`])('stays private before an appendix: %j', marks => {
     const { slides } = compileSlides(`${FIRST}${HEADING}${marks}\n- ZQ\n\n${FIRST}`)
     expect(JSON.stringify(slides.map(({ title, body }) => [title, body]))).not.toMatch(/ZQ|Cache it/)

@@ -226,9 +226,8 @@ describe('content omitted from slides', () => {
     expect(toPlainText(shown.flatMap(({ body }) => body))).toContain('Answer: 8080')
   })
 
-  it("keeps links to the article's headings that have a section of their own", () => {
+  it("omits a list of links to the article's own headings", () => {
     expect(getTitles('- [B](#b)\n- [C](#c)\n- [D](#d)\n\n## B\n\none\n\n## C\n\ntwo\n\n## D\n\nthree')).toEqual([
-      'A',
       'B',
       'C',
       'D',

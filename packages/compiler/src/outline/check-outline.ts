@@ -220,7 +220,10 @@ export function createSlideChecker(
     }
 
     const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'
-    report.warn(line, message, 'citation-missing')
+    // A list of contacts is not from the article.
+    const signsOff = role === 'ending' && shown.some(({ type }) => type === 'list')
+    if (signsOff) report.notify(line, message, 'citation-missing')
+    else report.warn(line, message, 'citation-missing')
     return { ...checked, passage: [] }
   }
 }

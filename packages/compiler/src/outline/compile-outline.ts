@@ -25,6 +25,7 @@ import { createSlideChecker } from './check-outline.ts'
 import { completeTimings, countMinutes } from './count-minutes.ts'
 import { createBlockLookup } from './drawing-blocks.ts'
 import { listOutlinePassages } from './list-outline-passages.ts'
+import { isNone } from './read-outline.ts'
 import { listUncitedSections, reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
 import { describeTranslation, isSameLanguage, resolveArticleLanguage } from './translation.ts'
@@ -144,7 +145,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     { ...options, findImage, minutes: undefined },
     {
       keepsBoilerplate: true,
-      hasCitation: line => findComments(line).some(({ name }) => name === 'from'),
+      hasCitation: line => findComments(line).some(comment => comment.name === 'from' && !isNone(comment)),
       prepareArticle(article) {
         const tree = { ...article.tree, children: article.tree.children.map(demoteHeading) }
         findComments = groupComments(outline.comments, { ...article, tree })

@@ -21,7 +21,7 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
   \`<tspan class="bold bad">Pending</tspan>\`, in the colour of what it means, in at most two places.
 - \`<image href="a.jpg#xywh=percent:0,0,50,50" x="450" y="0" width="418" height="300"/>\` places one of the article's images,
   or the part given as left, top, width and height. It fills that box, so give both the same proportions, and enlarge it
-  at most twice. Draw arrows and labels on it, each label wholly on or off it. A filled shape covers it, so ring a
+  at most twice. Draw arrows and labels on it, each label wholly on or off it. Shade a range with a \`tint\`, or ring a
   detail with \`class="line thick focus"\`.
 - \`<use href="#ph-lock" x="20" y="20" width="40"/>\` is a Phosphor icon, placed by its top left corner. Any name works,
   such as user, users, laptop, browser, hard-drives, database, cloud, globe, cpu, memory, cube, package, stack, file-text,

@@ -1,9 +1,10 @@
 import type { Heading, Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import { isLabel, isLeadIn } from '../model/blocks.ts'
+import { decodeUrl } from '../model/decode-url.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
-import { agendaWords, navigationWords } from '../text/word-lists/headings.ts'
+import { agendaWords } from '../text/word-lists/headings.ts'
 import { buildWordPattern } from '../text/word-lists/word-pattern.ts'
 
 const RE_TO_TOP =
@@ -11,7 +12,6 @@ const RE_TO_TOP =
 const RE_CONTENTS =
   /^\W*(?:(?:table of )?contents?|toc|on this page|sommaire|table des matières|inhalt(?:sverzeichnis)?|índice|contenidos?)\W*$/i
 const RE_AGENDA = new RegExp(`(?<!\\p{L})${buildWordPattern(agendaWords)}(?!\\p{L})`, 'iu')
-const RE_NAVIGATION = new RegExp(`(?<!\\p{L})${buildWordPattern(navigationWords)}(?!\\p{L})`, 'iu')
 
 function countCharacters(nodes: Nodes[]): number {
   return nodes.reduce((sum, node) => sum + toPlainText(node).replace(/\s/g, '').length, 0)
@@ -32,7 +32,7 @@ function isContentsLabel(block: RootContent): boolean {
   return isLabel(block) && RE_CONTENTS.test(toPlainText(block))
 }
 
-/** Whether a list of anchors is for the audience: it is called an agenda, or has a section of its own. */
+/** Whether a list of anchors is for the audience, because it is called an agenda. */
 function isAgenda(blocks: RootContent[], index: number): boolean {
   const previous = blocks[index - 1]
   if (blocks[index]!.type !== 'list' || !previous) return false
@@ -41,20 +41,15 @@ function isAgenda(blocks: RootContent[], index: number): boolean {
   if (RE_AGENDA.test(label)) return true
 
   const heading = blocks.slice(0, index).findLast(block => block.type === 'heading')
-  if (!heading || isArticleTitle(heading, blocks)) return false
-
-  const title = toPlainText(heading)
-  const isAlone = heading === blocks[index - (label ? 2 : 1)] && endsSection(blocks.slice(index + 1), heading)
-  return RE_AGENDA.test(title) || (isAlone && !RE_NAVIGATION.test(`${title} ${label}`))
+  return heading !== undefined && !isArticleTitle(heading, blocks) && RE_AGENDA.test(toPlainText(heading))
 }
 
 function isArticleTitle(heading: Heading, blocks: RootContent[]): boolean {
   return blocks.every(block => block === heading || block.type !== 'heading' || block.depth > heading.depth)
 }
 
-function endsSection(following: RootContent[], { depth }: Heading): boolean {
-  const next = following.find(({ type }) => type !== 'thematicBreak')
-  return !next || (next.type === 'heading' && next.depth <= depth)
+function linksToHiddenSection(list: RootContent, { hiddenIds }: Article): boolean {
+  return findNodes(list, 'link').some(({ url }) => hiddenIds.has(decodeUrl(url.slice(1))))
 }
 
 /** Skips a table of contents or a "back to top" link: a deck has its own overview. */
@@ -62,9 +57,9 @@ export function skipTableOfContents(article: Article): Article {
   const blocks = article.tree.children
   // 0.9.0 decides what `slide: this, hide` hides, and it has no slide for an agenda.
   const showsAgenda = !article.slideDirectives.some(({ hide }) => hide)
-  const isSkipped = blocks.map(
-    (block, index) => !block.data?.skipped && isPageNavigation(block) && !(showsAgenda && isAgenda(blocks, index)),
-  )
+  const isShown = (index: number) =>
+    showsAgenda && isAgenda(blocks, index) && !linksToHiddenSection(blocks[index]!, article)
+  const isSkipped = blocks.map((block, index) => !block.data?.skipped && isPageNavigation(block) && !isShown(index))
 
   const children = blocks.map((block, index): RootContent => {
     const data = { ...block.data, skipped: true }

@@ -29,10 +29,14 @@ function findLowestTint(tint: ShapePart, earlier: DrawingPart[]): ShapePart | un
   return below.slice(below.findLastIndex(part => isHiddenBy(part, tint)) + 1).find(isTint)
 }
 
-/** Lets the tints below a tint show through it. It hides other parts, like any filled shape. */
+/** Lets the tints or the photo below a tint show through it. It hides other parts, like any filled shape. */
 export function blendTints(parts: DrawingPart[]): void {
   for (const [index, part] of parts.entries()) {
-    if (isTint(part)) part.lowestTint = findLowestTint(part, parts.slice(0, index))
+    if (!isTint(part)) continue
+
+    const earlier = parts.slice(0, index)
+    if (listShapesAt(earlier, getCenter(part.bounds)).at(-1)?.photo) part.isTranslucent = true
+    else part.lowestTint = findLowestTint(part, earlier)
   }
 }
 

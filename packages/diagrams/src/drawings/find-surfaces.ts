@@ -13,8 +13,10 @@ export function sharesClick(a: ClickRange, b: ClickRange): boolean {
 }
 
 /** A muted shape is hollow, unless it is solid, a code panel or a photo. */
-export function isOpaque({ isFilled, kind, style }: ShapePart): boolean {
-  return isFilled && (style.hue !== 'muted' || kind === 'solid' || kind === 'code' || kind === 'photo')
+export function isOpaque({ isFilled, isTranslucent, kind, style }: ShapePart): boolean {
+  return (
+    isFilled && !isTranslucent && (style.hue !== 'muted' || kind === 'solid' || kind === 'code' || kind === 'photo')
+  )
 }
 
 export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {

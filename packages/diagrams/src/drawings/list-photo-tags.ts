@@ -99,8 +99,8 @@ export function listPhotoTags(shape: ShapePart, parts: DrawingPart[], spacing: n
   const tags = shape.photo ? listImageTags(shape, shape.photo) : []
   for (const part of parts.slice(earlier.length)) {
     if (isCovering(part)) break
-    if (part.type === 'shape') tags.push(...listLineBackings(part, earlier, spacing, clicks))
-    else tags.push(...listLabelBackings(part, parts, clicks))
+    if (part.type !== 'shape') tags.push(...listLabelBackings(part, parts, clicks))
+    else if (!part.isTranslucent) tags.push(...listLineBackings(part, earlier, spacing, clicks))
   }
   return tags
 }

@@ -69,6 +69,8 @@ export interface ShapePart extends BasePart {
   arrowheads: Point[][]
   /** The earliest tint that shows through this one. */
   lowestTint?: ShapePart
+  /** It is a tint that highlights a part of a photo. */
+  isTranslucent?: boolean
   photo?: Photo
 }
 

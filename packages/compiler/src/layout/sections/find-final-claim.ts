@@ -1,4 +1,4 @@
-import type { Nodes, RootContent } from 'mdast'
+import type { RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { Section } from '../../model/section.ts'
 import { findLinks, isNotesOnly, isText } from '../../model/blocks.ts'
@@ -12,11 +12,15 @@ export function hasImageOrCode(block: RootContent): boolean {
   return hasNode(block, ({ type, data }) => type === 'image' || type === 'code' || Boolean(data?.missing))
 }
 
-function isLineBreak(node: Nodes): boolean {
-  return node.type === 'text' && node.value.includes('\n')
+/** Enough for "The slides are at". */
+const MAX_LEAD_IN_LENGTH = 30
+
+function isLinkWithLeadIn(block: RootContent): boolean {
+  const links = findLinks(block)
+  return links.length > 0 && toPlainText(block).length - toPlainText(links).length <= MAX_LEAD_IN_LENGTH
 }
 
-/** Whether the outline's slide at this line has a `from:` comment. */
+/** Whether the outline's slide at this line cites a passage. */
 export type CitationTest = (line: number) => boolean
 
 /**
@@ -41,7 +45,7 @@ export function findFinalClaim(
   if (start < end.offset || start === Infinity || own.some(directive => directive.break)) return {}
 
   const isOnlyText = !scene && shown.every(block => isText(block) && !hasImageOrCode(block))
-  const isOnlyLink = shown.length === 1 && findLinks(shown[0]!).length > 0 && !hasNode(shown[0]!, isLineBreak)
+  const isOnlyLink = shown.length === 1 && isLinkWithLeadIn(shown[0]!)
   const signsOff = isOnlyText && (isOnlyLink || end.title !== undefined || !hasCitation(section.firstLine))
 
   return signsOff ? { closingTitle: toPlainText(section.title) } : { finalClaimId: section.id }

@@ -122,7 +122,7 @@ export function readPublicSource(markdown: string, file: string, deck: Deck): Pu
   }
 
   const slideLines = deck.slides.flatMap(slide => (isClosingSlide(slide) ? [] : slide.source.first))
-  const publicLines = [...Array.from({ length: offset }).fill(''), ...restoreConvertedLines(lines, classified)]
+  const publicLines = [...Array.from<string>({ length: offset }).fill(''), ...restoreConvertedLines(lines, classified)]
   for (const [index, section] of sections.entries()) {
     const start = starts[index]!
     const end = starts[index + 1] ?? Infinity

@@ -11,6 +11,8 @@ import { findCode } from '../scanner/find-code.ts'
 import { listEnclosingHeadings } from './extract-region.ts'
 
 const RE_TAG_OR_ATTRIBUTES = /<[^<>]*>|\{[^{}]*\}/g
+const RE_TOOL_COMMENT =
+  /^<!--\s*(?:more|truncate|\/?toc(?:stop)?|vale (?:on|off)|(?:markdownlint|prettier|eslint|cspell)[-:][\w-]+(?: MD\d+)*)\s*-->$/i
 const RE_PRIVATE_DIRECTIVE = /\b(?:hide|skip|notes?)\b|%%/
 
 /** Returns the origin of included lines, with its `leak`. No marker applies to `verbatim` lines, such as code. */
@@ -56,12 +58,14 @@ function hasPrivateLines({ lines, origin }: FileLines, { hasPrivateText }: ReadC
   }
 }
 
-/** Removes the comments in code, and the directives that only arrange slides. */
+/** Removes the comments in code, those for other tools, and the directives that only arrange slides. */
 function removePublicComments(markdown: string): string {
   const { blocks } = findCode(markdown)
 
   return replaceHtmlComments(markdown, ({ kind, source, start }) => {
     const isCode = blocks.some(block => block.start <= start && start + source.length <= block.end)
-    return isCode || (kind === 'slide' && !RE_PRIVATE_DIRECTIVE.test(source)) ? '' : source
+    return isCode || RE_TOOL_COMMENT.test(source) || (kind === 'slide' && !RE_PRIVATE_DIRECTIVE.test(source))
+      ? ''
+      : source
   })
 }

@@ -28,24 +28,8 @@ export const solutionNouns = {
 
 /** In a title, these announce the plan of a talk. */
 export const agendaWords = {
-  en: 'agenda, outline, plan, program, programme, schedule, roadmap, today',
+  en: 'agenda, outline, plan, program, programme, schedule, roadmap, today, topics, this talk, what we, what you',
   fr: "ordre du jour, déroulé, aujourd'hui",
   de: 'tagesordnung, gliederung, ablauf, programm, heute',
   es: 'programa, orden del día, hoy',
-}
-
-/** In a title, these announce links for finding one's way around a page. */
-export const navigationWords = {
-  en: `content, contents, toc, index, navigation, menu, links, jump to, see also, this page, this article, this post,
-    this guide, this document, this section`,
-  fr: 'sommaire, table des matières',
-  de: 'inhalt, inhaltsverzeichnis',
-  es: 'índice, contenido, contenidos',
-  it: 'indice, sommario',
-  pt: 'sumário, conteúdo',
-  nl: 'inhoud, inhoudsopgave',
-  ru: 'содержание, оглавление',
-  zh: '目录, 目錄',
-  ja: '目次',
-  ko: '목차',
 }

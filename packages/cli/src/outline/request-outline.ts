@@ -20,9 +20,6 @@ export interface OutlineResult extends RoundsResult {
   best?: CheckedDraft
 }
 
-const MAX_ROUNDS = 3
-const MAX_LOOK_ROUNDS = 2
-
 /** An error ends the check, so it is worse than any number of warnings. */
 function compareAnswers(a: CheckedDraft, b: CheckedDraft, original?: CheckedDraft): number {
   const errors = Number(!a.saved.compiled) - Number(!b.saved.compiled)
@@ -51,9 +48,8 @@ async function writeSlides(options: OutlineRequest): Promise<OutlineResult> {
   const prompt = original ? createRevisionPrompt(original, request!) : createWishPrompt(request)
   const task: Task = {
     ...(await attachImages(prompt, original, options)),
-    label: 'Round',
+    labels: ['Round 1 of 3', 'Round 2 of 3', 'Round 3 of 3'],
     activity: original ? 'revising' : 'writing',
-    maxRounds: MAX_ROUNDS,
     onAnswer(checked) {
       answers.push(checked)
       if (!best || compareAnswers(checked, best, original) < 0) best = checked
@@ -76,9 +72,8 @@ async function lookAtSlides(
   const isGoodEnough = (checked: CheckedDraft) => !addsProblems(checked, before)
   const task: Task = {
     ...(await attachImages(createLookPrompt(before, request, scope.limit), before, options)),
-    label: 'Picture round',
+    labels: ['Picture round', 'Repair of the picture round'],
     activity: 'looking at the slides',
-    maxRounds: MAX_LOOK_ROUNDS,
     checkScope: scope.check,
     isGoodEnough,
     onAnswer: checked => answers.push(checked),

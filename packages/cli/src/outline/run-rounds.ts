@@ -28,9 +28,9 @@ export interface Task {
   attachments: readonly Attachment[]
   /** What it changes. */
   base?: CheckedDraft
-  label: string
+  /** One for each round that it may take. */
+  labels: string[]
   activity: string
-  maxRounds: number
   /** Returns why an answer changes too much. */
   checkScope?: (checked: CheckedDraft) => string | undefined
   /** Whether an answer needs no repair, despite its problems. */
@@ -85,9 +85,9 @@ export async function runRounds(task: Task, conversation: Conversation): Promise
   let { prompt, attachments, base, activity } = task
   let feedback = ''
 
-  for (let round = 1; round <= task.maxRounds; round++) {
+  for (let round = 1; round <= task.labels.length; round++) {
     const start = performance.now()
-    const label = `${task.label} ${round} of ${task.maxRounds}`
+    const label = task.labels[round - 1]!
     const log = (outcome: string) =>
       logProgress(`${label}: ${outcome} (${Math.round((performance.now() - start) / 1000)} s)`)
 

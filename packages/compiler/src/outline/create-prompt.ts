@@ -91,7 +91,8 @@ ${END_MARKER}`
 
 const SEEN_FIGURES = `Look at its figures first. Place a photo, or one panel of it, in a drawing, and
    point at what matters. Redraw a chart with large labels and only the lines that matter, shade the range that the title is
-   about, and give it \`<!-- slide: credit Redrawn, approximate -->\`. One chart can make several points on several slides.
+   about, and give it \`<!-- slide: credit Redrawn, approximate -->\`, unless the text has all of its values. One chart
+   can make several points on several slides.
    If a figure contradicts the text, show what the figure says, and tell the author. Never redraw, crop or point into a
    figure that you haven't seen, and never draw data from memory.`
 
@@ -178,8 +179,8 @@ ${formatOutlineFrontmatter({ source, minutes }, { minutesPerSlide: MINUTES_PER_S
 
 ${theme || colour ? KEEP_LOOK : CHOOSE_LOOK}
 
-Make the cover from the talk's own material, never from icons alone. If the article has a striking photo, name it in
-\`image:\`. Otherwise add \`image: cover.drawing.svg\`, and draw the talk's main chart or running diagram with
+The cover and the recap are dark. Make the cover from the talk's own material, never from icons alone. If the article has a striking photo, name it in
+\`image:\`, which crops its sides. Otherwise add \`image: cover.drawing.svg\`, and draw the talk's main chart or running diagram with
 \`viewBox="0 0 868 240"\`: its real shapes and colours, only a few names, and no background or clicks. Its
 \`adds:\` and its credit go above the first heading.
 

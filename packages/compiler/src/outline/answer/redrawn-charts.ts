@@ -25,7 +25,7 @@ export function listRedrawnSlides({ slides }: Deck, { blocks }: CitedArticle): S
 
 export function checkRedrawnCredits(deck: Deck, article: CitedArticle): { line: number; message: string }[] {
   const message =
-    'a redrawn chart needs <!-- slide: credit Redrawn, approximate -->. Credit any other curve as a sketch'
+    'a redrawn chart needs <!-- slide: credit Redrawn, approximate -->. If no value is read from a figure, credit its real source'
   const isMissing = (credit = '') => credit === '' || (/redrawn/i.test(credit) && !/approximate/i.test(credit))
 
   return listRedrawnSlides(deck, article)

@@ -88,7 +88,7 @@ it('ends with a table and the QR code of the link below it', () => {
 it.each([
   ['- **40% of all requests** fail\n- **5%** retry', 'layout-missed'],
   ['- **Key** – The lockfile\n- **Age** – A week\n- Never secrets', 'layout-missed'],
-  [toTable(['5 min', '30 s']), undefined],
+  [toTable(['5 min', '30 s']), 'layout-missed'],
   ['<!-- slide: layout cards -->\n\nOne sentence.', 'layout-not-suitable'],
   ['<!-- slide: incremental -->\n\nOne sentence.', 'directive-not-applied'],
   ['<!-- slide: together -->\n\nOne sentence.', 'directive-not-applied'],
@@ -96,7 +96,7 @@ it.each([
   ['Look.\n\n<!-- slide: pause -->\n\n![](times.png)', 'directive-not-applied'],
   ['![](times.png#xywh=half)', 'image-not-cropped'],
   ['Look.\n\n<!-- slide: pause -->\n\n- **Keep** it\n- **Drop** it', undefined],
-  [toTable(['80', '443'], 'Port'), undefined],
+  [toTable(['80', '443'], 'Port'), 'layout-missed'],
   ['- **3D printing** is slow\n- **5G networks** are fast', undefined],
 ])('for %j, gives the notice %s and no warning', (body, code) => {
   expect(compileSlide(body)).toMatchObject({ warnings: [], codes: code ? [code] : [] })

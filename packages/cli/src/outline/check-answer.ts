@@ -5,6 +5,7 @@ import type { CompiledDraft } from './compile-draft.ts'
 import type { OutlineTarget } from './outline-target.ts'
 import { ArticleError } from '#compiler'
 import {
+  BARS_HINT,
   checkRedrawnCredits,
   findScaffolding,
   formatDraft,
@@ -48,6 +49,10 @@ export function countSlides({ draft }: CheckedDraft): number {
   return draft.sections.filter(({ publicText }) => publicText.startsWith('## ')).length
 }
 
+function needsRepair({ severity, code, message }: Problem): boolean {
+  return severity !== 'notice' || (REPAIRABLE_NOTICES.includes(code) && message !== BARS_HINT)
+}
+
 async function checkVersion(
   formatted: FormattedDraft,
   target: OutlineTarget,
@@ -57,7 +62,7 @@ async function checkVersion(
     const compiled = await compileDraft(formatted.text, target, isRestricted ? target.allowlist : undefined)
     const findings = [...findScaffolding(formatted.text), ...checkRedrawnCredits(compiled.deck, target.article.cited)]
     const problems = [
-      ...compiled.problems.filter(({ severity, code }) => severity !== 'notice' || REPAIRABLE_NOTICES.includes(code)),
+      ...compiled.problems.filter(needsRepair),
       ...findings.map((found): Problem => ({ severity: 'warning', ...found })),
     ]
     return { ...formatted, compiled, problems }

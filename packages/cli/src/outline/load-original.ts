@@ -15,7 +15,8 @@ import {
   readDraft,
   readOutline,
 } from '#compiler/outline'
-import { createPhotoLookup, decodeIncludedText } from '#compiler/utils'
+import { createPhotoLookup } from '#compiler/photos'
+import { decodeIncludedText } from '#compiler/utils'
 import { printPublicDrawing } from '#diagrams/drawings'
 import { readBytes } from '../deck/read-source.ts'
 import { logWarning } from '../log/log.ts'

@@ -105,6 +105,14 @@ describe('repairs', () => {
     expect(best).toMatchObject({ lacksEndMarker: true, saved: { text: expect.stringContaining(SLIDE) } })
   })
 
+  it.each([
+    ['- **18 min** before\n- **6 min** after\n- and so on', 2],
+    ['| Name | Port |\n| - | - |\n| web | 80 |\n| safe | 443 |', 1],
+  ])('repairs a missed shape, but not a table of numbers: %j', async (body, rounds) => {
+    const { prompts } = await requestWith(createAnswer(`## Title\n<!-- from: none -->\n\n${body}`), createAnswer())
+    expect(prompts).toHaveLength(rounds)
+  })
+
   it('quotes a refusal, and stops', async () => {
     const { failure, prompts } = await requestWith('⠙ ⠹ You need to be signed in.')
     expect(failure).toMatch(/It printed: You need to be signed in/)

@@ -221,7 +221,7 @@ export function createSlideChecker(
 
     const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'
     // A list of contacts is not from the article.
-    const signsOff = role === 'ending' && shown.some(({ type }) => type === 'list')
+    const signsOff = slide.props.finalClaim && shown.some(({ type }) => type === 'list')
     if (signsOff) report.notify(line, message, 'citation-missing')
     else report.warn(line, message, 'citation-missing')
     return { ...checked, passage: [] }

@@ -1,11 +1,24 @@
 import type { DeckContext } from '../layout/slides/create-slide.ts'
 import type { Section } from '../model/section.ts'
 import type { Slide } from '../model/slide.ts'
-import { getPlacedBlocks } from '../layout/layouts/registry.ts'
+import { listValueCells } from '../layout/layouts/bar-values.ts'
+import { parseContent } from '../layout/layouts/content.ts'
+import { getPlacedBlocks, LAYOUTS } from '../layout/layouts/registry.ts'
 import { listEndingFixes } from '../layout/title-slides/ending.ts'
 import { isImageBlock } from '../model/blocks.ts'
 import { findNodes } from '../model/tree.ts'
 import { findMissedLayout } from './find-missed-layout.ts'
+
+/** Only an offer, because the numbers may be ports or years. */
+export const BARS_HINT: string = `this slide's layout is table. To get bars, write <!-- slide: layout bars --> above ${LAYOUTS.bars.needs}`
+const RE_NUMERIC_CELL = /^(?:v|[^\p{L}\d]{0,3})\d.{0,20}$/u
+
+function isTableOfNumbers(slide: Slide): boolean {
+  if (slide.layout !== 'table' || slide.config.layout) return false
+
+  const cells = listValueCells(parseContent(getPlacedBlocks(slide)).figure) ?? []
+  return cells.length > 1 && cells.every(cell => RE_NUMERIC_CELL.test(cell))
+}
 
 /** Explains why a directive below a heading does nothing for its slide. */
 function listIdleDirectives({ config, together, blocks }: Section, slide: Slide): string[] {
@@ -42,6 +55,7 @@ export function reportNearMisses(slides: Slide[], sections: Section[], { article
     }
 
     const missed = findMissedLayout(slide, language)
+    if (!missed && isTableOfNumbers(slide)) article.report.notify(line, BARS_HINT, 'layout-missed')
     if (!missed) continue
 
     const message = `this slide's layout is ${slide.layout} instead of ${missed.layout}, because ${missed.reason}`

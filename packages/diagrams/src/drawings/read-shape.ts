@@ -1,4 +1,4 @@
-import type { Region } from '#compiler/utils'
+import type { Region } from '#compiler/photos'
 import type { PartStyle, Point, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
 import { flattenPath, getBounds, getDistance, transformPoint } from './geometry.ts'

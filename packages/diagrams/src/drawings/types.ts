@@ -1,5 +1,5 @@
 import type { PhotoLookup } from '#compiler'
-import type { Region } from '#compiler/utils'
+import type { Region } from '#compiler/photos'
 
 export type Point = [x: number, y: number]
 export type Matrix = [a: number, b: number, c: number, d: number, e: number, f: number]

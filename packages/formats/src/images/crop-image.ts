@@ -1,5 +1,5 @@
 import type { FoundImage } from '#compiler'
-import { getDisplaySize, parseRegion } from '#compiler/utils'
+import { getDisplaySize, parseRegion } from '#compiler/photos'
 import { readLatin1 } from './bytes.ts'
 import { isJpeg, readJpegOrientation } from './strip-jpeg.ts'
 

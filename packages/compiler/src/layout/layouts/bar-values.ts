@@ -48,7 +48,7 @@ function readText(cell: Nodes): string {
 }
 
 /** Returns the second cell of each row below the header, if the block is a table of two columns. */
-function listValueCells(block: RootContent | undefined): string[] | undefined {
+export function listValueCells(block: RootContent | undefined): string[] | undefined {
   if (block?.type !== 'table' || hasMergedCells(block) || block.children.some(row => row.children.length !== 2))
     return undefined
   return block.children.slice(1).map(row => readText(row.children[1]!))

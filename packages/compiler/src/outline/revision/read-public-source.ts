@@ -21,7 +21,7 @@ import { readSpan } from '../../parse/scanner/spans.ts'
 import { isClosingSlide } from '../build-outline-slides.ts'
 
 /** 1-based lines of the file. */
-export interface LineRange {
+interface LineRange {
   first: number
   last: number
 }

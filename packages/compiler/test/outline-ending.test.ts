@@ -70,8 +70,12 @@ describe('a final claim', () => {
     expect(listAliases(deck)).toBe('cover slow end cache-it')
   })
 
-  it.each([FIRST + END + IMAGE, `${FIRST}${END}\n- Pin it`])('warns about the dropped content of %j', slides => {
-    expect(compileSlides(slides).warnings).toMatchObject([{ code: 'content-omitted' }])
+  it('warns about a dropped figure, and gives a notice for text that only the notes have', () => {
+    expect(compileSlides(FIRST + END + IMAGE).warnings).toMatchObject([{ code: 'content-omitted' }])
+
+    const { notices, text } = compileSlides(`${FIRST}${END}\n- Pin it`)
+    expect(notices).toContainEqual(expect.objectContaining({ code: 'content-omitted' }))
+    expect(text).toContain('Pin it')
   })
 
   it.each([HEADING + END + HIDE, HEADING + HIDE + END, END + HEADING + HIDE])('stays hidden after %j', start => {

@@ -109,8 +109,11 @@ function reportDroppedBlocks(slides: Slide[], { closingBlocks }: ArticleStructur
   for (const block of closingBlocks.slice(slides.find(isClosingSlide)?.body.length)) {
     // A missing or remote image has a warning of its own.
     if (isNotesOnly(block) || block.type === 'html' || block.data?.missing) continue
-    if (hasImageOrCode(block) || toPlainText(block) !== '')
-      article.report.warn(getStartLine(block, article), message, 'content-omitted')
+
+    // Text stays in the slide's notes.
+    const line = getStartLine(block, article)
+    if (hasImageOrCode(block)) article.report.warn(line, message, 'content-omitted')
+    else if (toPlainText(block) !== '') article.report.notify(line, message, 'content-omitted')
   }
 }
 

@@ -16,8 +16,7 @@ import { createEdits, fence, openProject, WRONG_SLIDE } from './answers.ts'
 
 const MARKERS = {
   ...BLOCK_MARKERS,
-  'answer': { template: '<!-- answer:\nX\n-->' },
-  'slide: this, hide': OUTLINE_MARKERS['slide: this, hide']!,
+  answer: { template: '<!-- answer:\nX\n-->' },
 }
 const FRAGMENTS = [
   ...Object.entries(MARKERS).flatMap(([marker, { template }], row) =>
@@ -27,6 +26,11 @@ const FRAGMENTS = [
       fragment: fill(template.replace(/^## ZQ title\n\n(?=<!-- slide: skip)/, ''), fill(content, 'ZQ')),
     })),
   ),
+  // It hides one slide, so the block must make exactly one.
+  ...sampleCases(['paragraph', 'list', 'code', 'image', 'drawing', 'footnote', 'quiz'] as const).map(block => ({
+    name: `${block} in slide: this, hide`,
+    fragment: fill(OUTLINE_MARKERS['slide: this, hide']!.template, fill(BLOCKS[block], 'ZQ')),
+  })),
   ...INLINE_MARKERS.map(marker => ({ name: marker, fragment: `- One ${marker} two ${marker}` })),
 ]
 

@@ -13,10 +13,11 @@ export interface SectionLine {
 }
 
 /** Consecutive text that the public version lacks. */
-type PrivatePart = Omit<SectionLine, 'publicText'>[]
+type PrivatePart = (Omit<SectionLine, 'publicText'> & { followsText?: boolean })[]
 
 const RE_TOKEN = /<!--(?:(?!<!--).)*?-->|%%.*?%%|<[^<>]*>|[\p{L}\p{N}]+|\S/gu
 const RE_FOOTNOTE_REFERENCE = /\[\^[^[\]\s]+\]/g
+const RE_FIRST_NOTE = /^<!--\s*note:((?:(?!-->).)*\n(?:(?!-->)[\s\S])*)-->/
 const RE_NOTE_LABEL = /(?<=<!--\s{0,9})(?:note|answer):/g
 
 function countEqual(a: string[], b: string[]): number {
@@ -41,7 +42,7 @@ function listPrivateParts(lines: SectionLine[]): PrivatePart[] {
   for (const line of lines) {
     const { text, isFirst, isLast } = subtractPublicText(line)
     if (isFirst) parts.push([])
-    parts.at(-1)!.push({ text, isShared: line.isShared })
+    parts.at(-1)!.push({ text, isShared: line.isShared, followsText: isFirst && text !== '' })
     if (isLast) parts.push([])
   }
   return parts.filter(part => /[^\s-]/.test(joinLines(part)))
@@ -72,10 +73,13 @@ function isSelfContained(text: string, allowsNotes: boolean): boolean {
 
 /** A part stays as it is, unless its place was what made it private. Then it becomes a comment. */
 function formatPart(part: PrivatePart, isDropped: boolean): string {
-  const written = joinLines(part)
+  const text = joinLines(part)
+  // The compiler reads a note that starts in a line and outlasts its paragraph as an aside, with includes and footnotes.
+  const isAside = !isDropped && part[0]!.followsText && text.includes('\n\n')
+  const written = isAside ? text.replace(RE_FIRST_NOTE, '<aside class="notes">$1</aside>') : text
   const label = `From a ${isDropped ? 'removed' : 'rewritten'} slide`
   const candidates = isDropped ? [written, written.replace(RE_NOTE_LABEL, `${label}:`)] : [written]
-  const verbatim = candidates.find(text => isSelfContained(text, !isDropped))
+  const verbatim = candidates.find(candidate => isSelfContained(candidate, !isDropped))
   if (verbatim) return verbatim
 
   const own = joinLines(part.filter(({ isShared }) => !isShared))

@@ -80,7 +80,7 @@ describe.each(pages)('%s', page => {
     const { scripts } = JSON.parse(readText('package.json'))
     expect((readText(page).match(/(?<=npm run )[\w:]+/g) ?? []).filter(name => !(name in scripts))).toEqual([])
     for (const line of readShellLines(page)) {
-      const [name, ...argv] = getPodiumArguments(line)?.split(' ') ?? []
+      const [name, ...argv] = getPodiumArguments(line)?.match(/"[^"]*"|\S+/g) ?? []
       if (name) await defineSubcommand({ ...(await loadCommand(name)), run: async () => {} }).execute(argv)
     }
   })

@@ -73,6 +73,18 @@ export default createRequire(import.meta.url)(${quoteSourcePath(id)})`,
   },
 }
 
+const RE_ZOD_LOCALES = /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/
+const RE_FONT_METRICS = /[\\/]standard-fonts[\\/]es[\\/](?!all-encodings)[\w-]+\.compressed\.json$/
+
+/** Tree shaking keeps this data. Podium uses only Zod's English messages, and draws no text with pdf-lib. */
+const unusedDataPlugin: Plugin = {
+  name: 'podium:unused-data',
+  load: {
+    filter: { id: [RE_ZOD_LOCALES, RE_FONT_METRICS] },
+    handler: id => (RE_ZOD_LOCALES.test(id) ? "export { default as en } from './en.js'" : '""'),
+  },
+}
+
 /** The config of dist/node: Podium's Node code, with its pure JavaScript dependencies and their licences. */
 export function createBundleConfig(outDir: string): InlineConfig {
   return {
@@ -80,7 +92,7 @@ export function createBundleConfig(outDir: string): InlineConfig {
     root: projectRoot,
     publicDir: false,
     logLevel: 'error',
-    plugins: [sourcePathsPlugin],
+    plugins: [sourcePathsPlugin, unusedDataPlugin],
     ssr: { noExternal: true },
     build: {
       outDir,
@@ -93,6 +105,7 @@ export function createBundleConfig(outDir: string): InlineConfig {
         ),
         external: RE_EXTERNAL,
         makeAbsoluteExternalsRelative: false,
+        experimental: { attachDebugInfo: 'none' },
         output: {
           entryFileNames: '[name].js',
           chunkFileNames: '[name]-[hash].js',

@@ -61,14 +61,23 @@ export function createFile(path: string, content: string | Uint8Array, mode?: nu
   }
 }
 
+type OutlineFiles = Pick<OutlineTarget, 'output' | 'original'>
+
+/** A copy has the outline's private parts, so nobody else gains access to it. Its owner can always edit it. */
+function getCopyMode({ output, original }: OutlineFiles): number | undefined {
+  const stats = statSync(original?.file ?? output, { throwIfNoEntry: false })
+  return stats && stats.mode | constants.S_IWUSR
+}
+
 /** Returns its path. It is a dotfile, which Podium never reads, and which Jekyll, Hugo and MkDocs don't publish. */
 export function saveDotfile(
-  output: string,
+  files: OutlineFiles,
   kind: 'answer' | 'backup' | 'result',
   content: string | Uint8Array,
 ): string {
+  const { output } = files
   const name = basename(output).slice(0, -OUTLINE_SUFFIX.length)
-  const mode = statSync(output, { throwIfNoEntry: false })?.mode
+  const mode = getCopyMode(files)
   for (let number = 1; ; number++) {
     const suffix = kind === 'answer' && number === 1 ? '' : `-${number}`
     const path = join(dirname(output), `.${name}.${kind}${suffix}.txt`)
@@ -84,19 +93,19 @@ function encodeLike(text: string, original: Uint8Array): Buffer {
 }
 
 /** Creates the outline, or replaces it after a backup. It leaves a file that someone has saved meanwhile. */
-export async function saveOutline(
-  text: string,
-  { output, original }: OutlineTarget,
-): Promise<SavedOutline | { conflict: string }> {
+export async function saveOutline(text: string, files: OutlineFiles): Promise<SavedOutline | { conflict: string }> {
+  const { output, original } = files
   const content = original ? encodeLike(text, original.bytes) : Buffer.from(text)
-  if (!original || !isSamePath(original.file, output))
-    return createFile(output, content) ? { action: 'Created' } : { conflict: `${output} already exists` }
+  if (!original || !isSamePath(original.file, output)) {
+    const isCreated = createFile(output, content, getCopyMode(files))
+    return isCreated ? { action: 'Created' } : { conflict: `${output} already exists` }
+  }
 
   if (!existsSync(output) || !readFileSync(output).equals(original.bytes))
     return { conflict: `${output} changed while the model worked, so it is left as it is` }
   if (content.equals(original.bytes)) return { action: 'No change to' }
 
-  const backup = saveDotfile(output, 'backup', original.bytes)
+  const backup = saveDotfile(files, 'backup', original.bytes)
   await writeAtomically(output, async path => writeFileSync(path, content, { mode: statSync(output).mode }))
   return { action: 'Revised', backup }
 }

@@ -15,7 +15,7 @@ import { runModelCommand } from './run-model-command.ts'
 /** @throws UserError if no answer is usable */
 function selectAnswer({ best, output, failure }: OutlineResult, target: OutlineTarget): CheckedDraft {
   if (!best) {
-    const saved = output && `. Its unchecked output is in ${saveDotfile(target.output, 'answer', output)}`
+    const saved = output && `. Its unchecked output is in ${saveDotfile(target, 'answer', output)}`
     throw new UserError(
       `${target.original ? `${target.original.file} is unchanged: ` : ''}${saved ? failure!.replace(/[.!]$/, '') : failure}${saved}`,
     )
@@ -25,7 +25,7 @@ function selectAnswer({ best, output, failure }: OutlineResult, target: OutlineT
 
   best.removals.map(describeRemoval).forEach(logWarning)
   const { line = 1, message } = best.saved.problems[0]!
-  const path = saveDotfile(target.output, 'answer', best.saved.text)
+  const path = saveDotfile(target, 'answer', best.saved.text)
   throw new UserError(`${path}:${line}: ${message}. This answer isn't fully checked, so read it before you use it`)
 }
 
@@ -49,7 +49,7 @@ export async function writeWithModel(conversation: Omit<Conversation, 'ask'>, co
   function rescueAnswer(): void {
     if (!unsaved?.saved.compiled) return
 
-    const path = saveDotfile(target.output, 'result', unsaved.saved.text)
+    const path = saveDotfile(target, 'result', unsaved.saved.text)
     console.error(`The best answer so far is in ${path}. To use it, rename it to ${target.output}`)
   }
   // After an unexpected error, it stays subscribed until the exit.
@@ -67,9 +67,7 @@ export async function writeWithModel(conversation: Omit<Conversation, 'ask'>, co
   const outcome = await saveOutline(answer.saved.text, target)
   unsubscribe()
   if ('conflict' in outcome)
-    throw new UserError(
-      `${outcome.conflict}. The result is in ${saveDotfile(target.output, 'result', answer.saved.text)}`,
-    )
+    throw new UserError(`${outcome.conflict}. The result is in ${saveDotfile(target, 'result', answer.saved.text)}`)
 
   reportAnswer(answer, { ...outcome, answers: result.answers, original, output: target.output, command })
 }

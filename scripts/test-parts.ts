@@ -21,6 +21,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'packages/compiler/test/hidden-',
     'packages/compiler/test/hide-',
     'packages/compiler/test/outline-check.',
+    'packages/compiler/test/outline-citations.',
     'packages/compiler/test/passages.',
     'packages/compiler/test/priva',
     'packages/compiler/test/speaker-notes.',

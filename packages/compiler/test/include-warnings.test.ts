@@ -48,6 +48,7 @@ describe('included Markdown', () => {
     ['```md file=part.md#L7\n```', SOLUTIONS],
     ['<<< part.md md', 'Text. <!-- ZQ -->'],
     ['<<< part.md md', GRADING],
+    ['<<< part.md md', 'Text.\n\n<!-- prettier-ignore ZQ -->'],
     [`\`\`\`md\n${INCLUDE}\n\`\`\``, 'Text. %% ZQ %%'],
   ])('warns if it publishes private text: %j, %j', (markdown, part) => {
     expect(publish(markdown, part)).toMatchObject({ warnings: [{ code: 'not-hidden', line: 5 }], stopsModel: true })
@@ -59,6 +60,7 @@ describe('included Markdown', () => {
     ['<!-- slide: hide -->\n\n![[part#First]]', SOLUTIONS],
     ['<<< part.md#L1 md', 'Text.\n\n<!-- ZQ -->'],
     ['<<< part.md md', '## A\n<!-- slide: incremental -->\n\n```html\n<!-- A tag -->\n```'],
+    ['<<< part.md md', 'Text.\n\n<!-- more -->\n\n<!-- markdownlint-disable MD013 -->'],
     ['<<< part.md md', '---\ntitle: [\n---\n\nText.'],
   ])('is fine otherwise: %j, %j', (markdown, part) => {
     expect(publish(markdown, part).warnings).toEqual([])

@@ -1,96 +1,6 @@
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { reviewLines } from '../outline.ts'
-import { findPhrase } from '../src/outline/citations.ts'
-import { ARTICLE, compileSlides, readCited } from './outline-fixtures.ts'
-
-function check(body: string, from = '"Measurements", "Lessons"', article = ARTICLE) {
-  return compileSlides(`## A title\n<!-- from: ${from} -->\n\n${body}`, article)
-}
-
-const listCodes = (...args: Parameters<typeof check>) => check(...args).warnings.map(({ code }) => code)
-const findLine = (text: string) => ARTICLE.split('\n').findIndex(line => line.includes(text)) + 1
-
-describe('citations', () => {
-  it.each([
-    ['"a CLEAN büild, took"', [['A clean build', 'A clean build']]],
-    ['“A clean build took” … “After the change”', [['A clean build', 'After the change']]],
-    ['"Lessons"', [['## Lessons', 'The server evicts']]],
-    ['"We learned three things"', [['We learned', 'Never cache']]],
-    ['"Faster builds"', [['Our builds', 'Our builds']]],
-    ['"minutes. "It finally feels instant to me," said"', [['After the change', 'After the change']]],
-    ['"on the [lockfile](https://example.org/lock) Set"', [['Key the cache', 'Never cache']]],
-    ['The tests take', [['The tests take', 'The tests take']]],
-    [
-      '"The tests take", "Our builds were slow"',
-      [
-        ['Our builds', 'Our builds'],
-        ['The tests take', 'The tests take'],
-      ],
-    ],
-  ])('resolves %s', (from, ranges) => {
-    const { citations, warnings } = check('Text.', from)
-    expect(warnings).toEqual([])
-    expect(citations[1]?.cites).toEqual(ranges.map(([a = '', b = '']) => ({ first: findLine(a), last: findLine(b) })))
-  })
-
-  it('suggests the closest text for a phrase that was edited, and checks no facts against half a passage', () => {
-    expect(check('It takes 99 minutes.', '"A fresh build took 18 minutes"').warnings).toEqual([
-      {
-        code: 'citation-not-found',
-        file: 'builds.outline.md',
-        line: 6,
-        message: expect.stringMatching(/closest text is ".*build took 18 minutes.*", on the article's line 12$/),
-      },
-    ])
-  })
-
-  it.each([
-    ['"Next we will cache"', 'citation-ambiguous'],
-    ['"After the change" .. "A clean build took"', 'citation-not-found'],
-    ['"gets a large bonus this winter"', 'citation-not-found'],
-    ['"Salaries"', 'citation-not-found'],
-    ['""', 'citation-missing'],
-  ])('reports %s as %s', (from, code) => {
-    expect(listCodes('Text.', from)).toEqual([code])
-  })
-
-  it('finds every part of a block, wherever it starts and ends', () => {
-    const { blocks } = readCited()
-    fc.assert(
-      fc.property(fc.constantFrom(...blocks), fc.nat(), fc.integer({ min: 12, max: 40 }), (block, start, length) => {
-        const phrase = block.key.slice(start % block.key.length).slice(0, length)
-        fc.pre(block.depth === undefined && phrase.length >= 12)
-        expect(findPhrase(phrase, blocks)).toContain(block.index)
-      }),
-      { seed: 63 },
-    )
-  })
-
-  it('never throws', () => {
-    const part = fc.constantFrom(
-      '"',
-      '..',
-      ',',
-      ' ',
-      'Lessons',
-      'cache',
-      '(',
-      '\\',
-      '$',
-      '…',
-      '\n',
-      '{{',
-      '%%',
-      '`',
-      '三',
-    )
-    fc.assert(
-      fc.property(fc.array(part), parts => check('Text.', parts.join('')).slides.length >= 2),
-      { seed: 63, numRuns: 40 },
-    )
-  })
-})
+import { ARTICLE, checkSlide, compileSlides, findLine, listCodes } from './outline-fixtures.ts'
 
 describe('facts', () => {
   it.each([
@@ -138,7 +48,7 @@ describe('facts', () => {
   })
 
   it('says where else the article has a fact, at the line of the item', () => {
-    expect(check('- Builds\n- Tests take 40 min', '"After the change"').warnings).toMatchObject([
+    expect(checkSlide('- Builds\n- Tests take 40 min', '"After the change"').warnings).toMatchObject([
       {
         line: 9,
         message: expect.stringContaining(
@@ -150,7 +60,7 @@ describe('facts', () => {
 
   it('quotes only the words around a fact in a long sentence', () => {
     const article = `# Pumps\n\nThey are loud.\n\nThe pump ${'still '.repeat(40)}lasts 12 years ${'or so '.repeat(20)}here.`
-    const [warning] = check('It runs for 12 years', '"They are loud"', article).warnings
+    const [warning] = checkSlide('It runs for 12 years', '"They are loud"', article).warnings
 
     expect(warning?.message).toMatch(/unless you mean "…(?:still ){1,8}lasts 12 years (?:or so ){1,4}\w*…"/)
   })
@@ -169,7 +79,7 @@ describe('facts', () => {
     ['the local match of a downloaded image', '![Chart](https://downloaded.example/img/a.png)', '/img/a.png'],
   ])('accepts %s, which 0.8.0 showed', (_, images, url) => {
     const createArticle = (figure: string) => `# Ponds\n\n## Frogs\n\nFrogs live in ponds.\n\n${figure}`
-    const { warnings, text } = check(`![](${url})`, '"Frogs live in ponds"', createArticle(images))
+    const { warnings, text } = checkSlide(`![](${url})`, '"Frogs live in ponds"', createArticle(images))
     expect(warnings).toEqual([])
     expect(text).toContain('Chart')
 
@@ -195,7 +105,7 @@ describe('facts', () => {
   })
 
   it('reports private text without repeating it', () => {
-    const { warnings } = check('"The team gets a **large** bonus this winter"')
+    const { warnings } = checkSlide('"The team gets a **large** bonus this winter"')
     expect(warnings).toMatchObject([{ code: 'private-text', line: 8 }])
     expect(JSON.stringify(warnings)).not.toContain('bonus')
   })
@@ -225,7 +135,7 @@ OTLP needs HTTP/2.
 OTLP and HTTP/2 are open.
 `
   const toDiagram = (source: string) => `\`\`\`mermaid\n${source}\n\`\`\``
-  const listWarnings = (body: string) => check(body, '"Pumps", "Power"', article).warnings
+  const listWarnings = (body: string) => checkSlide(body, '"Pumps", "Power"', article).warnings
 
   it.each([
     'Three pumps keep it dry',
@@ -268,31 +178,6 @@ OTLP and HTTP/2 are open.
   })
 })
 
-describe('suggested citations', () => {
-  const opening = 'In the middle of the long night'
-  const article = [
-    '# Farm',
-    'Welcome here.',
-    '## Night',
-    `${opening} we slept.`,
-    `${opening} 815 fish left.`,
-    '![](fish.png)',
-    'It cost 920 euros.',
-    'It cost 920 euros.',
-  ].join('\n\n')
-
-  it.each([
-    ['815 fish', '"Welcome here"'],
-    ['920 euros', '"Welcome here"'],
-    ['![](fish.png)', '"Welcome here"'],
-    ['Text', '"In the middle of a"'],
-  ])('accepts the one for %s from %s', (body, from) => {
-    const { message } = check(body, from, article).warnings[0]!
-    const suggestion = message.match(/(?:add|text is) (".+")/)![1]!
-    expect(listCodes(body, suggestion, article)).toEqual([])
-  })
-})
-
 describe('redrawn figures', () => {
   const diagram = '```mermaid\ngraph LR\n  A1[DB-4] -->|12 ms| B2[Cache]\n```'
 
@@ -306,7 +191,7 @@ describe('redrawn figures', () => {
   })
 
   it("lists a picture's unknown labels in one notice, and still warns about the text", () => {
-    const { warnings, notices } = check(`${diagram}\n\nIt took 19 minutes`, '"A clean build took"')
+    const { warnings, notices } = checkSlide(`${diagram}\n\nIt took 19 minutes`, '"A clean build took"')
     expect(warnings).toMatchObject([{ message: expect.stringContaining('"19 minutes"') }])
     expect(notices.filter(({ code }) => code === 'labels-not-checked')).toMatchObject([
       { line: 5, message: expect.stringContaining('"DB-4".') },
@@ -315,7 +200,7 @@ describe('redrawn figures', () => {
 
   it('names the closest cited number, unless the slide declares its own', () => {
     const listNotices = (body: string) =>
-      check(body, '"A clean build took"').notices.filter(({ code }) => code === 'number-in-drawing')
+      checkSlide(body, '"A clean build took"').notices.filter(({ code }) => code === 'number-in-drawing')
 
     expect(listNotices(diagram)).toMatchObject([{ message: expect.stringMatching(/"12 ms".*"50ms".*adds: 12 ms/) }])
     expect(listNotices(`<!-- adds: 12 ms -->\n\n${diagram}`)).toEqual([])
@@ -462,7 +347,7 @@ See [Farming #12](https://example.org/show), [RFC 9110](https://example.org/http
 
 it('gives notices for additions, unused figures and long uncited passages', () => {
   const article = `${ARTICLE}\n## History\n\n${'It was long ago. '.repeat(30)}\n`
-  const { warnings, notices } = check('<!-- adds: 3× -->\n3× faster', '"Lessons"', article)
+  const { warnings, notices } = checkSlide('<!-- adds: 3× -->\n3× faster', '"Lessons"', article)
   expect(warnings).toEqual([])
   expect(notices).toMatchObject([
     { code: 'author-addition', file: 'builds.outline.md', line: 8 },
@@ -472,7 +357,8 @@ it('gives notices for additions, unused figures and long uncited passages', () =
 })
 
 it('pairs each line with the closest cited sentence, for a person to judge', () => {
-  const { lines = [], passage = [] } = check('- Always cache secrets\n- Lookups are fast\n- Zebras').citations[1] ?? {}
+  const { lines = [], passage = [] } =
+    checkSlide('- Always cache secrets\n- Lookups are fast\n- Zebras').citations[1] ?? {}
   expect(reviewLines(lines, passage, 'en').slice(1)).toEqual([
     { text: 'Always cache secrets', closest: 'Never cache secrets' },
     { text: 'Lookups are fast', closest: 'Each lookup needs 50ms and 1.2M keys cost $40.' },
@@ -482,7 +368,7 @@ it('pairs each line with the closest cited sentence, for a person to judge', () 
 
 it("fails on the article's possible leaks, and only notes its other problems", () => {
   const article = `${ARTICLE}\n<script>run()</script>\n\n\`\`\`py\n### BEGIN SOLUTION\nx = 1\n\`\`\`\n`
-  const { warnings, notices } = check('![](times.png)', '"Measurements"', article)
+  const { warnings, notices } = checkSlide('![](times.png)', '"Measurements"', article)
   expect(warnings).toMatchObject([{ code: 'not-hidden', file: 'builds.md' }])
   expect(notices).toMatchObject([{ code: 'html-omitted', file: 'builds.md' }])
 })

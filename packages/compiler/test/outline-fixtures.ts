@@ -75,3 +75,15 @@ export function compileFile(text: string, article = ARTICLE) {
 export function compileSlides(slides: string, article = ARTICLE) {
   return compileFile(`---\nsource: builds.md\n---\n\n${slides}\n`, article)
 }
+
+export function checkSlide(body: string, from = '"Measurements", "Lessons"', article = ARTICLE) {
+  return compileSlides(`## A title\n<!-- from: ${from} -->\n\n${body}`, article)
+}
+
+export function listCodes(...args: Parameters<typeof checkSlide>) {
+  return checkSlide(...args).warnings.map(({ code }) => code)
+}
+
+export function findLine(text: string) {
+  return ARTICLE.split('\n').findIndex(line => line.includes(text)) + 1
+}

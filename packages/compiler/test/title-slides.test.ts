@@ -96,11 +96,13 @@ describe('the cover', () => {
     const getPlace = (title: string, width: number) => {
       const drawing = { name: 'drawing-1', file: 'a.drawing.svg', labels: [], clicks: 0, problems: [] }
       const findImage = (url: string) => ({ url, width, height: 330, drawing })
-      return getCover(`title: ${title}\nauthor: Ann Lee\nimage: a.drawing.svg`, 'Text.', { findImage }).props.coverImage
+      const frontmatter = `title: ${title}\nauthor: Ann Lee\nimage: a.drawing.svg`
+      const { slides, notices } = compileDeck(frontmatter, 'Text.', { findImage })
+      return { place: slides[0]!.props.coverImage, isReported: notices.some(({ code }) => code === 'layout-missed') }
     }
-    expect(getPlace('Retries', 330)).toBe('whole')
-    expect(getPlace('Retries', 868)).toBe('wide')
-    expect(getPlace(`Retries\ndescription: ${'word '.repeat(40)}`, 868)).toBe('whole')
+    expect(getPlace('Retries', 330)).toEqual({ place: 'whole', isReported: false })
+    expect(getPlace('Retries', 868)).toEqual({ place: 'wide', isReported: false })
+    expect(getPlace(`Retries\ndescription: ${'word '.repeat(40)}`, 868)).toEqual({ place: 'whole', isReported: true })
   })
 
   it('lists the names of one `author` separately, so that lines break between them', () => {

@@ -16,9 +16,9 @@ const RE_FROM_FIRST_SLASH = /[/\\][^\n]*/g
  */
 export function escapeImagePaths(prompt: string): EscapedPrompt {
   // The prompt's own `[.]png`, as in a regular expression, must come back unchanged.
-  const taken = new Set(prompt.match(RE_ESCAPED_DOT))
+  const existingEscapes = new Set(prompt.match(RE_ESCAPED_DOT))
   let escapedDot = '[.]'
-  while (taken.has(escapedDot)) escapedDot = escapedDot.replace('.', '..')
+  while (existingEscapes.has(escapedDot)) escapedDot = escapedDot.replace('.', '..')
 
   return {
     text: prompt.replace(RE_FROM_FIRST_SLASH, rest => rest.replace(RE_DOT, escapedDot)),

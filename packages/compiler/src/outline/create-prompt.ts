@@ -93,7 +93,7 @@ const SEEN_FIGURES = `Look at its figures first. Place a photo, or one panel of 
    point at what matters. Redraw a chart with large labels and only the lines that matter, shade the range that the title is
    about, and give it \`<!-- slide: credit Redrawn, approximate -->\`, unless the text has all of its values. One chart
    can make several points on several slides.
-   If a figure contradicts the text, show what the figure says, and tell the author. Never redraw, crop or point into a
+   If a figure contradicts the text, follow the figure, and tell the author. Never redraw, crop or point into a
    figure that you haven't seen, and never draw data from memory.`
 
 const UNSEEN_FIGURES = `You can't see its figures, so show each one whole, and never redraw, crop or point

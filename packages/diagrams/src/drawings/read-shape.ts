@@ -87,7 +87,7 @@ function chooseKind(element: Element, { kind }: PartStyle, outlines: Point[][]):
   return kind ?? (isOpen ? 'line' : 'box')
 }
 
-/** Converts any shape to a path, which is written anew from its parsed numbers. */
+/** Converts any shape to a path, which is rebuilt from its parsed numbers. */
 export function readShape(element: Element, style: PartStyle): ShapePart {
   const name = element.localName
   const line = getLine(element)

@@ -18,35 +18,37 @@ import { getFigureHeight, measureDisplay } from './measure.ts'
 /** Leaves 38 columns at 18 px beside a drawing. */
 const CODE_PADDING = 16
 const MAX_NARROW_WIDTH = drawingSpace.widthBesideCode / MIN_DRAWING_SCALE
+/** Code is as large as a drawing's labels on every slide, unless it must shrink to fit. */
+const CODE_SIZES = codeSizes.filter(size => size <= 22)
 /** Larger type would dwarf the labels below it. */
-const SIZES_ABOVE = { code: codeSizes.filter(size => size <= 25), formula: [38, 32, 28, 25, 22] }
+const FORMULA_SIZES = [38, 32, 28, 25, 22]
 
-function findCodeSize(code: Code, sizes: readonly number[], width: number, height: number): number | undefined {
+function findCodeSize(code: Code, width: number, height: number): number | undefined {
   const label = code.data?.title
   if (label && wrapsTitle(label, width)) return undefined
 
   const room = height - (label ? PAIR.titleHeight : 0) - 2 * padding.code.y
-  return findUnwrappedSize(code, sizes, width - 2 * CODE_PADDING, room)
+  return findUnwrappedSize(code, CODE_SIZES, width - 2 * CODE_PADDING, room)
 }
 
 function arrangeBeside(block: RootContent, height: number): Arrangement | undefined {
   if (block.type !== 'code') return undefined
 
-  const code = findCodeSize(block, codeSizes, columns.full - PAIR.gap - drawingSpace.widthBesideCode, height)
+  const code = findCodeSize(block, columns.full - PAIR.gap - drawingSpace.widthBesideCode, height)
   return code ? { sizes: { code }, props: { highlights: block.data?.marks?.highlights ?? [] } } : undefined
 }
 
 function arrangeAbove(block: RootContent, height: number): Arrangement | undefined {
   const props = { columns: 1 }
   if (block.type === 'math') {
-    const text = findFormulaSize(block, SIZES_ABOVE.formula, height)
+    const text = findFormulaSize(block, FORMULA_SIZES, height)
     return text ? { sizes: { text }, props } : undefined
   }
 
   // Stepped code stays in a stack, where its clicks come before the drawing's.
   if (block.type !== 'code' || (block.data?.marks?.highlights.length ?? 0) > 1) return undefined
 
-  const code = findCodeSize(block, SIZES_ABOVE.code, columns.full, height)
+  const code = findCodeSize(block, columns.full, height)
   return code ? { sizes: { code }, props } : undefined
 }
 

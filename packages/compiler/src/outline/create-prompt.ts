@@ -49,7 +49,7 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
 - Code beside what it does: up to 12 lines of 38 characters, then a drawing with \`viewBox="0 0 400 330"\`. \`{5-7}\` highlights
   the lines that the title is about, and \`{1|2|3}\` moves the highlight on clicks 1 and 2, together with \`data-click\`
 - Output or a formula above a picture: a \`console\` block of up to 4 lines of 75 characters, or one \`$$\` formula, then a drawing with
-  \`viewBox="0 0 868 190"\`
+  \`viewBox="0 0 868 190"\`. Source code can go there too, and gets syntax colours, which it lacks inside a drawing
 - A formula: \`$$ … $$\` in LaTeX, and \`$x$\` in a line of text
 - A quotation: \`> exact words\`, optionally followed by \`>\` and \`> — Name\`
 - A statement, on a full-colour slide: a title of 2–5 words, and one sentence of up to 14 words with its key words in bold`

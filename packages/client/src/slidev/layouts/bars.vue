@@ -9,7 +9,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="bars" main="tint" :format="node => formatBars(node, $frontmatter.bars)">
+  <SlideFrame layout="bars" :format="node => formatBars(node, $frontmatter.bars)">
     <slot />
   </SlideFrame>
 </template>

@@ -80,7 +80,7 @@ describe('theme colours', () => {
     fc.assert(fc.property(anyColour, checkHues), { seed: 1, numRuns: sampleRuns(400) })
   })
 
-  it.each(['#ffd23f', '#ffff00', '#f5a623'])('gives %s a neutral cover instead of a brown one', brand => {
+  it.each(['#ffd23f', '#ffff00', '#f5a623', '#ff6600'])('gives %s a neutral cover instead of a brown one', brand => {
     const { light, dark } = resolveTheme('night', [brand])
 
     expect(toOklch(light.field!).c).toBeLessThan(0.02)

@@ -63,6 +63,7 @@ it('fits and styles the slides of an outline', async () => {
 
     const cell = page.locator('.highlighted-row td + td')
     expect(await readStyle(cell, 'background-color', '::before')).toBe(await readStyle(cell, 'background-color'))
+    expect(await readStyle(page.locator('table:has(.highlighted-row)'), 'width')).toBe('868px')
 
     for (const id of await listPageIds(page)) {
       const root = `[id="${id}"]`

@@ -105,6 +105,15 @@ describe("a drawing's labels", () => {
     ])
   })
 
+  it("match the article's matrices and transposes", () => {
+    const svg = draw(['X<tspan baseline-shift="super">T</tspan>y', '83', '84'])
+    const formula = String.raw`$X^\top y = \begin{pmatrix} 7 \\ 83 \end{pmatrix}$`
+    const article = ARTICLE.replace('Run', () => `With ${formula}, run`)
+    expect(compileTalk(FRONTMATTER + createSlide(), { 'a.drawing.svg': svg }, article).warnings).toMatchObject([
+      { message: expect.stringContaining('"84"') },
+    ])
+  })
+
   it('shrink above a code block, as long as they are readable', () => {
     const checkAboveCode = (lines: number) => check(draw(['key']), fence('sh', 'ssh-keygen\n'.repeat(lines).trim()))
     expect(checkAboveCode(2).warnings).toEqual([])

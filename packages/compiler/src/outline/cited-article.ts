@@ -39,7 +39,7 @@ export interface CitableBlock {
   index: number
   /** Plain text, with a line for each list item, table row and line of code. */
   text: string
-  /** The text, followed by the titles of its images, links and code, of an omitted image below it, and its answers. */
+  /** The text, its matrices and answers, and the titles of its images, links, code and an omitted image below it. */
   fullText: string
   /** The answers to its question, which the reading view shows too. */
   answers?: string[]
@@ -111,6 +111,12 @@ function listTitles(node: RootContent): string[] {
     ...[...findNodes(node, 'image'), ...findNodes(node, 'link')].flatMap(({ title }) => title || []),
     ...findNodes(node, 'code').flatMap(({ data }) => data?.title ?? []),
   ]
+}
+
+/** Returns their TeX, because a formula's plain text joins the cells 7 and 10 to 710. */
+function listMatrices(node: RootContent): string[] {
+  const formulas = [...findNodes(node, 'math'), ...findNodes(node, 'inlineMath')]
+  return formulas.map(({ data }) => data.tex).filter(tex => tex.includes('\\begin'))
 }
 
 /** Adds a directive's answers to the block above it. A quiz's directive is on its heading, above the choices. */
@@ -209,7 +215,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
         node,
         index: blocks.length,
         text,
-        fullText: [text, ...listTitles(node)].join('\n'),
+        fullText: [text, ...listTitles(node), ...listMatrices(node)].join('\n'),
         key: foldText(text),
         first,
         last,

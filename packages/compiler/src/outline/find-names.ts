@@ -12,6 +12,7 @@ const CONJUNCTION = String.raw`(?:\s(?:and|or|and/or|to|vs\.?|et|ou|und|oder|[eo
 const NUMBER_LIST = String.raw`${LIST_ITEM}(?:(?:,\s${LIST_ITEM})+(?:,?${CONJUNCTION}|,\s)${LIST_ITEM}|(?:${CONJUNCTION}${LIST_ITEM})+)`
 const RE_LISTED_NUMBER = /\d+(?:\.\d+)*[a-z]*/gi
 const RE_SUBSCRIPT_MARKUP = /[_{}]/g
+const RE_TRANSPOSE = /\^(?:[⊤⊺T]|\([⊤⊺T]\))/g
 const RE_NUMBER_SUFFIX = /-\d+$/
 
 export function escapePattern(text: string): string {
@@ -53,7 +54,7 @@ export function listSuffixes(word: string, text: string): string[] {
   ]
 }
 
-/** A picture's label has `k1` for the article's `k_1` or `k₁`. */
+/** A picture's label has `k1` for the article's `k_1` or `k₁`, and `XT` for a transposed `X`. */
 export function flattenSubscripts(text: string): string {
-  return text.normalize('NFKC').replace(RE_SUBSCRIPT_MARKUP, '')
+  return text.normalize('NFKC').replace(RE_SUBSCRIPT_MARKUP, '').replace(RE_TRANSPOSE, 'T')
 }

@@ -12,8 +12,8 @@ import { launchChromium } from '../packages/cli/src/browser/chromium.ts'
 import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/log/run-command.ts'
 import { escapeHtml } from '../packages/cli/src/site/meta-tags.ts'
 import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
+import { captureModelTalk, captureOutline, captureWatchExample } from './capture-examples.ts'
 import { captureLayouts, captureThemes } from './capture-galleries.ts'
-import { captureOutline } from './capture-outline.ts'
 import { recordScene } from './record-scene.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
 import { renderSceneGallery } from './render-scene-gallery.ts'
@@ -138,6 +138,8 @@ const GROUPS = new Map(
     talk: captureTalk,
     article: captureSampleArticle,
     outline: async (browser: Browser) => saveImage('outline.png', await captureOutline(browser)),
+    model: async (browser: Browser) => saveImage('model-talk.png', await captureModelTalk(browser)),
+    watch: async () => saveImage('watch-timeline.png', await captureWatchExample()),
     layouts: async () => saveImages(await captureLayouts()),
     themes: async (browser: Browser) => saveImages(await captureThemes(browser)),
     scenes: renderSceneGallery,

@@ -72,7 +72,7 @@ If the working directory has a [\`deck.config.ts\`](config.md), commands without
 talk. An article that the config lists also gets its settings when you name it on the command line.
 
 \`present\` shows the first deck, or the one that \`--lang\` selects. \`build\` and \`export\` take one deck per language.
-Only \`deck\` writes to \`output\`.`
+The config's \`output\` key applies only to \`podium deck\`.`
 
 function formatTable(header: HelpRow, rows: readonly HelpRow[]): string {
   const lines = [header, ['---', '---'], ...rows].map(

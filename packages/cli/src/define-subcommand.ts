@@ -174,7 +174,7 @@ export const deckArgs = {
   'minutes': {
     type: 'string',
     valueHint: 'number',
-    description: 'Shorten an article to this speaking time by taking details off the slides',
+    description: 'Shorten an article to this speaking time by dropping slides',
   },
   'download-images': { type: 'boolean', description: 'Save remote images in downloaded-images/ next to the article' },
   'strict': { type: 'boolean', description: 'Treat warnings as errors' },

@@ -32,7 +32,7 @@ export default defineSubcommand({
   name: 'outline',
   description: 'Write a talk from an article, with a model or in your own words, and check its facts',
   notes: [
-    'Every command accepts the outline in place of the article. Only a revision replaces a file, after a backup.',
+    'Every command accepts the outline in place of the article. An existing outline is replaced only if you revise it, after a backup. Otherwise the command stops.',
     "`--with` runs your command in a shell, with the prompt and the article's public text as its standard input. " +
       'Podium checks the answer, and asks for up to two repairs.',
   ],

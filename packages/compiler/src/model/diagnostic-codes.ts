@@ -14,10 +14,10 @@ export const DIAGNOSTIC_CODES = {
   'citation-not-found': 'Outline: a cited phrase isn’t in the article’s public text',
   'code-not-in-source': 'Outline: a line of code isn’t in the cited passage',
   'code-shortened': 'Long lines of code are cut on the slide',
-  'component-omitted': 'An article has one of Podium’s tags, which work only in hand-written slides',
+  'component-omitted': 'An article has one of Podium’s tags, which work only in custom slides',
   'content-omitted': 'A public heading, image, diagram, scene or exercise is on no slide',
   'course-index': 'A course’s index.md has text, which isn’t published',
-  'custom-slide': 'A hand-written slide, or a file that it uses, has a problem',
+  'custom-slide': 'A custom slide (`.slide.md`), or a file that it uses, has a problem',
   'deck-edited':
     'An edit in a generated deck of the Kubernetes talk can’t be merged with the article, or isn’t in every output',
   'diagram': 'A Mermaid diagram can’t be rendered, or loses a part',
@@ -54,7 +54,7 @@ export const DIAGNOSTIC_CODES = {
   'invalid-directive': 'A `slide:` directive has an unknown name or a wrong value',
   'invalid-exercise': 'An exercise block is invalid',
   'invalid-formula': 'KaTeX can’t render a formula, or it uses an undefined macro',
-  'invalid-prop': 'A prop in a hand-written slide has a value for which the slide shows an error',
+  'invalid-prop': 'A prop in a custom slide has a value for which the slide shows an error',
   'invalid-scene': 'A `scene` block is invalid, or one of its commands fails',
   'invalid-input': 'An option, the deck config or a file is invalid',
   'language-missing': 'The article’s language is neither declared nor detected, or the extended talk lacks it',
@@ -76,7 +76,7 @@ export const DIAGNOSTIC_CODES = {
   'labels-not-checked': 'Outline: a picture has labels that only a figure of the cited passage could confirm',
   'translation-not-checked':
     'Outline: its language isn’t the article’s, so names, quotations and some numbers in words can’t be compared',
-  'layout-missed': 'Outline: a slide nearly has the shape of another layout',
+  'layout-missed': 'Outline: a slide almost qualifies for a better layout. The message says what to change',
   'layout-not-suitable': 'The content doesn’t suit the layout that you requested, so another is used',
   'legacy-format': 'A file has the format of an earlier release, so a newer feature doesn’t read it',
   'lesson-list': 'The `lessons` list of a course’s index.md is missing, ignored or invalid',
@@ -99,7 +99,8 @@ export const DIAGNOSTIC_CODES = {
     'A section has moved to another chapter, but keeps its former place, because `hide:` or `slide: after` depends on it',
   'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',
   'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',
-  'subsections-hidden': 'A `slide: hide` also hides subsections, or an ID in `hide:` also hides what it once covered',
+  'subsections-hidden':
+    'A `slide: hide` also hides subsections, or an ID in `hide:` also hides sections that it had in an earlier release',
   'template-tag-omitted': 'A site generator’s tag is left out',
   'text-around-outline': 'Outline: the file also has a chat model’s remarks or code fence',
   'text-shortened': 'Text is cut on the slide, and complete in presenter mode and the reading view',
@@ -108,12 +109,13 @@ export const DIAGNOSTIC_CODES = {
   'unclosed-code-block': 'A code block has no closing fence',
   'unclosed-comment': 'A comment has no closing marker',
   'unknown-citation': 'A cited key isn’t in the bibliography, or its entry is invalid',
-  'unknown-prop': 'A hand-written slide gives one of Podium’s components a prop that it doesn’t have',
+  'unknown-prop': 'A custom slide gives one of Podium’s components a prop that it doesn’t have',
   'unknown-section': 'An ID in `hide:` or `slide: after` matches no section of the talk',
-  'unknown-tag': 'A tag in a hand-written slide is neither an element nor a component',
+  'unknown-tag': 'A tag in a custom slide is neither an element nor a component',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',
-  'unused-option': 'An option of a code block, a mark in code, or an attribute of a medium has no effect',
+  'unused-option':
+    'An option of a code block, a mark in code, or an attribute of an image, a video or audio has no effect',
 } as const
 
 export type DiagnosticCode = keyof typeof DIAGNOSTIC_CODES

@@ -23,8 +23,9 @@ function listCopies([release, steps]: [string, Record<string, string>], index: n
   const talk = getReleasedTalk(release)
   const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))
   const variants = [{ prefix: `my-${release}-`, scripts: Object.keys(steps) }]
-  // The helpers of 1d1ddcb0 aren't stored. imports.json lists what they import.
-  if (release !== '1d1ddcb0') variants.push({ prefix: `own-helpers-${release}-`, scripts: allScripts })
+  // The helpers of these releases aren't stored. imports.json lists what they import.
+  if (!['1d1ddcb0', 'f55c2396'].includes(release))
+    variants.push({ prefix: `own-helpers-${release}-`, scripts: allScripts })
 
   return variants.map((variant, row) => ({
     ...variant,

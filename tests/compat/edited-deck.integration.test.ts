@@ -37,6 +37,20 @@ const editedParts = releasedWithParts.replace('# Four words you’ll need', '# V
 
 const WRAPPER = "<script setup>import Words from './FourWords.vue'</script><template><Words /></template>"
 const WRAPPER_SLIDE = '\n---\nlayout: picture\nrouteAlias: mine\n---\n\n# Mine\n\n::picture::\n\n<Mine />\n'
+const MARKET_SLIDE =
+  '\n---\nlayout: picture\nrouteAlias: market\n---\n\n# Market\n\n::picture::\n\n<MyMarket view="market" />\n'
+
+/** What a user kept of f55c2396: its config, and a copy of an illustration. */
+const KEPT_FILES = {
+  'deck.config.ts': 'deck.config.ts',
+  'components/illustrations/ThenAndNow.vue': 'components/illustrations/MyMarket.vue',
+  'talk/components/illustrations/french-market.ts': 'talk/components/illustrations/my-market.ts',
+}
+
+function addKeptFiles(clone: string): void {
+  for (const [from, to] of Object.entries(KEPT_FILES))
+    writeFileSync(join(clone, to), readText(FIXTURES, 'f55c2396', from).replace('french-market.ts', 'my-market.ts'))
+}
 
 /** A slide's pages have labels such as `25` or `25.1`. */
 function getSlidePages({ pages, labels }: PdfContent, slideIndex: number): string[] {
@@ -126,12 +140,13 @@ async function exportEditedDeck(clone: string, deck: string) {
 
 it('exports a deck of 1caa5bfa with an edited Mermaid block', { timeout: 600_000 }, async () => {
   const clone = createClone()
+  // Starting Slidev is slow, so this export also covers what users added to clones of 8beba6ae and f55c2396.
+  addKeptFiles(clone)
   removeScenes(clone)
-  // Starting Slidev is slow, so this export also covers two things that users added to a clone of 8beba6ae.
   writeFileSync(join(clone, 'components/Mine.vue'), WRAPPER)
   writeFileSync(join(clone, 'snippets/nodes.yaml'), readText(FIXTURES, '8beba6ae/nodes.yaml'))
 
-  const { pdf, slides } = await exportEditedDeck(clone, editedFence + WRAPPER_SLIDE)
+  const { pdf, slides } = await exportEditedDeck(clone, editedFence + WRAPPER_SLIDE + MARKET_SLIDE)
   const getText = (id: string) =>
     getSlidePages(
       pdf,
@@ -139,6 +154,7 @@ it('exports a deck of 1caa5bfa with an edited Mermaid block', { timeout: 600_000
     ).join(' ')
   expect.soft(getText('two-doors')).toContain('Shoppers')
   expect.soft(getText('which-node')).toContain('gpu-1')
+  expect.soft(getText('market')).toContain('Rancher')
   expect.soft(getText('mine')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
 
   // A block that is left to Slidev has no steps.

@@ -6,7 +6,7 @@ import { createProject, readProject } from '../../packages/cli/test/run-podium.t
 import { readDeck } from './read-deck.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
-/** By outline: each slide's URL and layout in 1caa5bfa. */
+/** By outline: each slide's URL and layout in 1caa5bfa, or in its own release if that is later. */
 const LAYOUTS = {
   '8beba6ae/course/2-builds.outline.md': {
     'cover': 'cover',
@@ -37,6 +37,12 @@ const LAYOUTS = {
     'a-last-claim': 'picture',
     'end': 'end',
   },
+  'f55c2396/project/pump.outline.md': {
+    'cover': 'cover',
+    'a-pump-feeds-the-filter': 'code-drawing',
+    'frogs-winter-in-the-mud': 'photo-half',
+    'end': 'picture',
+  },
 }
 
 async function compileWithoutWarning(fixture: string) {
@@ -61,6 +67,19 @@ it('keeps the clicks of an outline of 1caa5bfa', async () => {
 
   const drawing = readText(outDir, 'images', `${/name="([\w-]+)"/.exec(content)![1]}.svg`)
   expect(drawing.match(/data-(?:from|to)="\d+"/g)).toEqual(['data-from="1"', 'data-from="2"'])
+})
+
+it('keeps the theme, drawing, note and final claim of an outline that --with saved in f55c2396', async () => {
+  const { slides, open, outDir } = await compileWithoutWarning('f55c2396/project/pump.outline.md')
+  expect(slides[0]!.frontmatter.look).toMatchObject({ theme: 'night', colours: ['#0b6e99'] })
+  expect(open('frogs-winter-in-the-mud')?.note).toContain('Ask who has a pond.')
+  expect(open('stop-the-pump-before-the-frost')).toBe(slides.at(-1))
+
+  // The drawing's source is saved below the last slide.
+  expect(slides.at(-1)!.content).not.toContain('```')
+  const [, name] = /<Diagram name="([\w-]+)"/.exec(open('a-pump-feeds-the-filter')!.content)!
+  const drawing = readText(outDir, 'images', `${name}.svg`)
+  expect(drawing.match(/data-(?:from|to)="\d+"/g)).toEqual(['data-from="1"', 'data-from="1"'])
 })
 
 it('reads the scene files, code files and code marks of 1caa5bfa, and publishes no more of them', async () => {

@@ -13,7 +13,7 @@ import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
 
-const RELEASES = ['1d1ddcb0', '1caa5bfa']
+const RELEASES = ['1d1ddcb0', '1caa5bfa', 'f55c2396']
 
 /** The options of each command. A later release lists only its new ones. */
 const releasedOptions = RELEASES.flatMap(release =>

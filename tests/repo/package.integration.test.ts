@@ -118,8 +118,8 @@ describe('the npm package', () => {
     expect(built.filter(file => read(file).includes(join(projectRoot, 'packages')))).toEqual([])
   })
 
-  it("serves every font of the renderer, without a copy of Fontsource's", async () => {
-    expect([...files].filter(file => /(?:inter|jetbrains-mono|newsreader)-.*\.woff2$/.test(file))).toEqual([])
+  it("serves every font of the renderer, without a copy of Fontsource's or KaTeX's", async () => {
+    expect([...files].filter(file => /(?:inter|jetbrains-mono|newsreader|KaTeX_\w+)-.*\.woff2$/.test(file))).toEqual([])
 
     const { url, close } = await servePrintPage(join(projectRoot, 'dist/renderer'), {} as PrintDeck, projectRoot)
     onTestFinished(close)
@@ -127,6 +127,7 @@ describe('the npm package', () => {
       .filter(file => /^dist\/renderer\/.*\.css$/.test(file))
       .flatMap(file => readText(projectRoot, file).match(/(?<=url\(['"]?)[^'")]+\.woff2/g) ?? [])
     expect(fonts).toContainEqual(expect.stringContaining('newsreader-latin-opsz-italic'))
+    expect(fonts).toContainEqual(expect.stringContaining('KaTeX_Math-Italic'))
     for (const font of fonts) {
       const response = await fetch(new URL(font, `${url}assets/`))
       expect((await response.text()).slice(0, 4), font).toBe('wOF2')

@@ -1,23 +1,30 @@
-/** The renderer's fonts are dependencies, so it is served with the installed files. Copies would add 1.3 MB to the package. */
+/** The renderer's fonts are dependencies, so it is served with the installed files. Copies would add 1.5 MB to the package. */
 import type { Plugin } from 'vite'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { FONT_PACKAGES } from '../../../slidev/client-deps.ts'
 
-/** Moves the URL of each installed font to `PACKAGE/files/NAME`, and leaves the file out of the build. */
+const FONT_FOLDERS = [
+  ...FONT_PACKAGES.map(name => ({ name, folder: 'files' })),
+  { name: 'katex', folder: 'dist/fonts' },
+]
+
+/** Moves the URL of each installed font to `PACKAGE/FOLDER/NAME`, and leaves the file out of the build. */
 export function createInstalledFontsPlugin(): Plugin {
+  const urls = listInstalledFontFolders().map(([url]) => url)
+
   return {
     name: 'podium:installed-fonts',
     outputOptions: options => ({
       ...options,
       assetFileNames({ originalFileNames: [source = ''] }) {
-        const name = FONT_PACKAGES.find(name => source.includes(`/${name}/files/`))
-        return name ? `${name}/files/[name][extname]` : 'assets/[name]-[hash][extname]'
+        const url = urls.find(url => source.includes(`/${url}`))
+        return url ? `${url}[name][extname]` : 'assets/[name]-[hash][extname]'
       },
     }),
     generateBundle(_, bundle) {
       for (const file of Object.keys(bundle)) {
-        if (FONT_PACKAGES.some(name => file.startsWith(`${name}/`))) delete bundle[file]
+        if (urls.some(url => file.startsWith(url))) delete bundle[file]
       }
     },
   }
@@ -26,5 +33,8 @@ export function createInstalledFontsPlugin(): Plugin {
 /** Lists the folders of those fonts, each with its URL relative to the renderer's. */
 export function listInstalledFontFolders(): [url: string, folder: string][] {
   const require = createRequire(import.meta.url)
-  return FONT_PACKAGES.map(name => [`${name}/files/`, join(dirname(require.resolve(`${name}/package.json`)), 'files')])
+  return FONT_FOLDERS.map(({ name, folder }) => [
+    `${name}/${folder}/`,
+    join(dirname(require.resolve(`${name}/package.json`)), folder),
+  ])
 }

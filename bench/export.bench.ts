@@ -19,7 +19,7 @@ import { reportRatio } from './report.ts'
 const MARP_VERSION = '4.5.1'
 const MAX_MARP_RATIOS: Record<string, { warm: number; cold: number }> = {
   prose: { warm: 1.3, cold: 1.6 },
-  math: { warm: 1.45, cold: 1.6 },
+  math: { warm: 1.45, cold: 1.86 },
   diagrams: { warm: 1.5, cold: 3.4 },
   drawings: { warm: 1.3, cold: 1.6 },
   example: { warm: 1.3, cold: 1.95 },

@@ -1,7 +1,7 @@
 import type { InlineConfig, PluginOption } from 'vite'
 import { mergeConfig } from 'vite'
+import { createPatchPlugin } from '../slidev/patch-plugin.ts'
 import { importSlidevDependency } from '../slidev/slidev-packages.ts'
-import { createTitleFontPlugin } from '../slidev/title-font-plugin.ts'
 import { createPageConfig } from './page-config.ts'
 
 /** Slidev's styles need UnoCSS and nesting. Ours use no utility classes, so no source is scanned. */
@@ -35,7 +35,7 @@ const woff2OnlyPlugin = {
 /** The Vite config of a page that renders slides without Slidev (packages/client/src/renderer). */
 export async function createRendererConfig(folder: string, pagePlugins: PluginOption[]): Promise<InlineConfig> {
   const { plugins, nested } = await loadSlidevStylePlugins()
-  return mergeConfig(createPageConfig(folder, [...pagePlugins, createTitleFontPlugin(), ...plugins]), {
+  return mergeConfig(createPageConfig(folder, [...pagePlugins, createPatchPlugin('title-font'), ...plugins]), {
     resolve: { dedupe: ['vue'] },
     css: { postcss: { plugins: [nested, woff2OnlyPlugin] } },
     build: { target: 'es2023' },

@@ -8,8 +8,9 @@ import { resolveProjectPath, toRelativeCssUrl } from '#base/paths'
 import { createLogoBackground, generateBrandingCss, usesNewsreader } from '#client/themes'
 import { getMimeType } from '#formats/files'
 import { restoreHeadmatter } from './restore-deck.ts'
-import { RE_NEWSREADER_CSS } from './title-font-plugin.ts'
 
+/** The style sheets of the journal theme's title font. */
+const RE_NEWSREADER_CSS = /\/@fontsource-variable\/newsreader\/[^?]+\.css(?:\?|$)/
 const STYLESHEET_PATH = resolveProjectPath('packages/client/src/styles/branding.css')
 
 /** Reads a logo file and crops its margins. */

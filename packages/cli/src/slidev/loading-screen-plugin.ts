@@ -10,7 +10,7 @@ import { generateTokenCss, resolveTheme } from '#client/themes'
 
 const STYLESHEET_PATH = resolveProjectPath('packages/client/src/slidev/loading-screen.css')
 /** The start of the body in Slidev's page. */
-export const APP_ELEMENT = '<div id="app">'
+const APP_ELEMENT = '<div id="app">'
 
 function generateStyles({ theme, colours, tokens }: BrandingConfig): string {
   const { light, dark } = resolveTheme(theme, colours)

@@ -81,17 +81,6 @@ export function createWindowSyncPlugin(
   const reconnectDeadline = state.talk ? Date.now() + RECONNECT_GRACE_MS : 0
   return {
     name: 'podium:window-sync',
-    transform: {
-      filter: { id: /@slidev\/client\/setup\/root\.ts(?:\?|$)/ },
-      order: 'pre',
-      /** Disables Slidev's built-in window sync. */
-      handler(code) {
-        const patched = code.replaceAll(/syncDirections\.value\.\w+/g, 'false')
-        return patched === code
-          ? this.error('Slidev’s window sync has changed: update the patch in packages/cli/src/slidev/window-sync.ts')
-          : { code: patched, map: null }
-      },
-    },
     configureServer({ ws }) {
       if (mode !== 'dev') return
       ws.on('vite:client:disconnect', (_, client) => windows.delete(client))

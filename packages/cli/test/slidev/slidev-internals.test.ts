@@ -1,18 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
-import { CLIENT_PATCHES } from '../../src/slidev/accessible-controls.ts'
-import { DEFERRING_PATCHES } from '../../src/slidev/first-slide-plugins.ts'
-import { APP_ELEMENT } from '../../src/slidev/loading-screen-plugin.ts'
-import { VITE_HMR_CONNECT } from '../../src/slidev/reconnect.ts'
 
 const require = createRequire(import.meta.url)
 const resolvePackageFolder = (name: string) => dirname(require.resolve(`${name}/package.json`))
 const client = resolvePackageFolder('@slidev/client')
 const cli = resolvePackageFolder('@slidev/cli')
-const read = (...path: string[]) => readFileSync(join(...path), 'utf8')
+/** A file that is gone reads as empty, so that the failure names what relies on it. */
+const read = (...path: string[]) => (existsSync(join(...path)) ? readFileSync(join(...path), 'utf8') : '')
 const cliSource = readdirSync(join(cli, 'dist'))
   .filter(name => name.endsWith('.mjs'))
   .map(name => read(cli, 'dist', name))
@@ -41,20 +38,8 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['preload-setups.js', cliSource, 'createJiti(fileURLToPath(import.meta.url), { moduleCache: false })'],
   ['stubs-plugin.ts', cliSource, 'now - _layouts_cache_time < 2e3'],
   ['scan-edited-deck.ts', read(resolvePackageFolder('@unocss/vite'), 'dist/index.mjs'), 'name: "unocss:api"'],
-  ['skip-unocss.ts', cliSource, '// @unocss-include'],
   ['slidev.css', read(client, 'pages/play.vue'), 'id="page-root"'],
-  ...CLIENT_PATCHES.map(([file, search]): [string, string, string] => [
-    'accessible-controls.ts',
-    read(client, file),
-    search,
-  ]),
-  ...DEFERRING_PATCHES.map(([file, search]): [string, string, string] => [
-    'first-slide-plugins.ts',
-    file.startsWith('@slidev/') ? read(client, '../..', file) : read(projectRoot, file),
-    search,
-  ]),
   ['first-slide-plugins.ts', cliSource, /\{no\}\/frontmatter'[\s\S]*\.source\.filepath\}__slidev_/],
-  ['loading-screen-plugin.ts', read(client, 'index.html'), APP_ELEMENT],
   ['loading-screen.ts', read(client, 'logic/dark.ts'), "useLocalStorage('slidev-color-schema', 'auto')"],
   ['slidev.css', read(client, 'internals/NoteDisplay.vue'), 'slidev-note-click-mark'],
   ['slidev.css', read(client, 'internals/NoteDisplay.vue'), 'slidev-note-fade'],
@@ -105,8 +90,6 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
     /does not exist in[\s\S]*Error when loading slide[\s\S]*Imported markdown file not found/,
   ],
   ['print-server.ts', cliSource, 'process.argv[1]'],
-  ['reconnect.ts', read(client, 'index.html'), '<script type="module" src="__ENTRY__"></script>'],
-  ['reconnect.ts', read(resolvePackageFolder('vite'), 'dist/client/client.mjs'), VITE_HMR_CONNECT],
   [
     'debounce-unocss.ts',
     read(resolvePackageFolder('@unocss/vite'), 'dist/index.mjs'),

@@ -6,7 +6,6 @@ import { normalizePath } from 'vite'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import extension from '#extension'
 import { createReleasedImportsPlugin } from '../../upgrade/released-imports-plugin.ts'
-import { createAccessibleControlsPlugin } from '../accessible-controls.ts'
 import { createBrandingPlugin } from '../branding-plugin.ts'
 import { createClientDepsPlugin } from '../client-deps.ts'
 import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
@@ -24,6 +23,7 @@ import { createLinkComponentPlugin } from '../link-component.ts'
 import { createLoadingScreenPlugin } from '../loading-screen-plugin.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
 import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
+import { createPatchPlugin } from '../patch-plugin.ts'
 import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
 import { createRecheckChangesPlugin } from '../recheck-changes.ts'
 import { createReconnectPlugin } from '../reconnect.ts'
@@ -36,7 +36,7 @@ import { createStripUnusedClientPlugin } from '../strip-unused-client.ts'
 import { createStubsPlugin } from '../stubs-plugin.ts'
 import { readStubTargets } from '../stubs.ts'
 import { createSubsetFontsPlugin } from '../subset-fonts.ts'
-import { createTitleFontPlugin } from '../title-font-plugin.ts'
+import { createTranslateControlsPlugin } from '../translate-controls.ts'
 import { createWarmUpPlugin } from '../warm-up.ts'
 import { createWindowSyncPlugin } from '../window-sync.ts'
 import { createYamlMessagesPlugin } from '../yaml-messages-plugin.ts'
@@ -57,7 +57,8 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
   return [
     createEscapePathsPlugins(options),
     createWarmUpPlugin(options, hooks),
-    createAccessibleControlsPlugin(options),
+    createPatchPlugin('controls'),
+    createTranslateControlsPlugin(options),
     createFirstSlidePlugins(options),
     createGuardPlugin(options),
     createDownloadsPlugin(options),
@@ -67,6 +68,8 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createSkipUnocssPlugin(),
     createScanEditedDeckPlugin(options),
     createStubsPlugin(options),
+    createPatchPlugin('unqueue-messages', { isRequired: true }),
+    createPatchPlugin('disable-slidev-sync', { isRequired: true }),
     createWindowSyncPlugin(options, hooks?.createRelayedState),
     createYamlMessagesPlugin(),
     createMessageCatalogsPlugin(),
@@ -86,7 +89,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createStripPrismStylesPlugin(),
     createStripLocalPathsPlugin(options),
     createBrandingPlugin(options),
-    createTitleFontPlugin(),
+    createPatchPlugin('title-font'),
     createSubsetFontsPlugin(() => [
       ...options.data.slides.map(({ source }) => source.raw),
       ...readStubTargets(options.userRoot),

@@ -1,30 +1,21 @@
-import type { ResolvedSlidevOptions } from '@slidev/types'
-import type { Plugin } from 'vite'
 import { fileURLToPath } from 'node:url'
-import { readNamespace } from '#client/catalogs'
-import { getMessages } from '#client/messages'
+import { resolveProjectPath, toViteFsUrl } from '#base/paths'
 
-/** Replaces Slidev's labels, which the English catalogue quotes exactly, with their translations. */
-function translateLabels(code: string, language: string): string {
-  const t = getMessages('slidev', language)
-  // The labels are inside string literals and attributes, which a straight quote would end.
-  const toCurlyQuotes = (label: string) => label.replaceAll("'", '’').replaceAll('"', '”')
-  return Object.entries(readNamespace('slidev', 'en')).reduce(
-    (text, [key, label]) => text.replaceAll(label, () => toCurlyQuotes(t(key))),
-    code,
-  )
-}
+/** The file's name may contain a `*`. */
+export type Patch = [file: string, search: string | RegExp, replacement: string]
+
+const STARTUP_MODULE = toViteFsUrl(resolveProjectPath('packages/client/src/slidev/startup.ts'))
+const SCRIPT_START = '<script setup lang="ts">'
+const IMPORT_SLIDE_NUMBER = `${SCRIPT_START}\n${createClientImport('getSlideNumber', 'slidev/slide-number.ts')}`
+const IMPORT_STARTUP = `${SCRIPT_START}\nimport { deferComponent, hasStarted } from ${JSON.stringify(STARTUP_MODULE)}`
 
 function createClientImport(name: string, file: string): string {
   const path = fileURLToPath(new URL(`../../../client/src/${file}`, import.meta.url)).replaceAll('\\', '/')
   return `import { ${name} } from ${JSON.stringify(path)}`
 }
 
-const SCRIPT_START = '<script setup lang="ts">'
-const IMPORT_SLIDE_NUMBER = `${SCRIPT_START}\n${createClientImport('getSlideNumber', 'slidev/slide-number.ts')}`
-
 /** Text replacements in Slidev's client for screen readers, for print, and to hide UI from the audience. */
-export const CLIENT_PATCHES: readonly [file: string, written: string, amended: string][] = [
+const CLIENT_PATCHES: Patch[] = [
   ['pages/play.vue', '<div\n    id="page-root"', '<main\n    id="page-root"'],
   ['pages/play.vue', '</div>\n  <Controls', '</main>\n  <Controls'],
   // With a mouse, show the toolbar on hover only. Slidev would pin it on a 4:3 projector.
@@ -89,22 +80,52 @@ export const CLIENT_PATCHES: readonly [file: string, written: string, amended: s
   ['internals/MenuButton.vue', '</button>', '</div>'],
 ]
 
-/** Translates Slidev's controls into the deck's language and adds landmarks for screen readers. */
-export function createAccessibleControlsPlugin({ data }: Pick<ResolvedSlidevOptions, 'data'>): Plugin {
-  const language = String(data.config.htmlAttrs?.lang ?? 'en')
-  const files = [...new Set(['internals/NavControls.vue', ...CLIENT_PATCHES.map(([file]) => file)])]
-  return {
-    name: 'podium:accessible-controls',
-    enforce: 'pre',
-    transform: {
-      filter: { id: new RegExp(`@slidev/client/(?:${files.join('|')})$`) },
-      handler(code, id) {
-        const patched = CLIENT_PATCHES.filter(([file]) => id.endsWith(file)).reduce(
-          (text, [, search, replacement]) => text.replace(search, () => replacement),
-          code,
-        )
-        return translateLabels(patched, language)
-      },
-    },
-  }
+function deferImport(file: string, folder: string, name: string): Patch {
+  const path = `'${folder}/${name}.vue'`
+  return [file, `import ${name} from ${path}`, `const ${name} = deferComponent(() => import(${path}))`]
 }
+
+/** Text replacements that load components and neighbouring slides after the first slide. */
+const DEFERRING_PATCHES: Patch[] = [
+  deferImport('@slidev/client/pages/play.vue', '../internals', 'Controls'),
+  deferImport('@slidev/client/pages/play.vue', '../internals', 'NavControls'),
+  // `g` may have been pressed before the dialog loaded.
+  ['@slidev/client/internals/Goto.vue', 'blur()\n  }\n})', 'blur()\n  }\n}, { immediate: true })'],
+  // To compile this one's props, Vue loads TypeScript.
+  deferImport('@slidev/client/internals/SlidesShow.vue', '.', 'DragControl'),
+  [
+    '@slidev/client/internals/SlidesShow.vue',
+    'preloadRoute(prevRoute.value)',
+    'if (!hasStarted.value) return; preloadRoute(prevRoute.value)',
+  ],
+  // Only a built site renders these.
+  ...['ArticleText', 'EdgeNavigation', 'GlossaryTooltip', 'TouchToolbar'].map(name =>
+    deferImport('packages/client/src/slidev/global-top.vue', '../slide-viewer', name),
+  ),
+]
+
+const DEFERRING_FILES = [...new Set(DEFERRING_PATCHES.map(([file]) => file))]
+
+/** The text patches of installed files, by name, in the order in which they apply. */
+export const PATCHES = {
+  'controls': CLIENT_PATCHES.map(([file, ...edit]): Patch => [`@slidev/client/${file}`, ...edit]),
+  'defer': [...DEFERRING_FILES.map((file): Patch => [file, SCRIPT_START, IMPORT_STARTUP]), ...DEFERRING_PATCHES],
+  // Vite queues each message until the previous update's modules have loaded. Window sync bypasses that queue.
+  'unqueue-messages': [
+    [
+      'vite/dist/client/client.mjs',
+      'transport.connect(createHMRHandler(handleMessage))',
+      `transport.connect((queued => message => String(message.event).startsWith('podium:') ? ` +
+        'handleMessage(message) : queued(message))(createHMRHandler(handleMessage)))',
+    ],
+  ],
+  'disable-slidev-sync': [['@slidev/client/setup/root.ts', /syncDirections\.value\.\w+/g, 'false']],
+  // Newsreader's own metrics would set text higher in its line than Inter, and off centre in a circle.
+  'title-font': [
+    [
+      '@fontsource-variable/newsreader/*.css',
+      /font-display:/g,
+      'ascent-override: 90%; descent-override: 24%; font-display:',
+    ],
+  ],
+} satisfies Record<string, Patch[]>

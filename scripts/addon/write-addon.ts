@@ -8,6 +8,7 @@ import { buildSceneCss } from './build-scene-css.ts'
 import { bundleComponents } from './bundle-components.ts'
 import { copyFonts } from './copy-fonts.ts'
 import { writeScenes } from './pack-scenes.ts'
+import { SLIDEV_RANGE } from './slidev-range.ts'
 
 const name = 'slidev-addon-podium'
 
@@ -27,7 +28,7 @@ function createManifest({ version, license }: { version: string; license: string
     description: 'How a Kubernetes cluster works, step by step, on a slide of any Slidev deck',
     license,
     keywords: ['slidev-addon', 'slidev', 'kubernetes', 'etcd', 'teaching'],
-    engines: { slidev: '>=52.20.1' },
+    engines: { slidev: SLIDEV_RANGE },
     files: ['components', 'lib', 'pictures', 'scenes'],
   }
 }

@@ -18,7 +18,10 @@ const RESTRICTED_IMPORTS: { files: string[]; forbidden: string[]; ignores?: stri
   {
     files: [
       'packages/client/src/{diagram,reading-view,slide,slide-viewer}/**',
-      'packages/kubernetes/src/{view,*/ui,*/picture}/**',
+      'packages/kubernetes/src/{addon,slide}/**',
+      'packages/components/src/{{draw-*,*simulat*}.ts,controls/**,*/picture/**}',
+      'packages/live/src/{ui,exercises/ui}/**',
+      'packages/scenes/src/{draw,player}/**',
       'components/**',
       'packages/client/src/slidev/layouts/**',
     ],
@@ -120,7 +123,13 @@ export default antfu(
     rules: { 'no-restricted-imports': forbidImports(forbidden) },
   })),
   {
-    files: [`${CLUSTER}/**`, 'packages/kubernetes/src/{scenes,scheduler,watch}/**', 'talk/scenes/**'],
+    files: [
+      `${CLUSTER}/**`,
+      'packages/kubernetes/src/scene-files/**',
+      'packages/components/src/{*.ts,scheduler/**,watch/**}',
+      'packages/scenes/src/frames/**',
+      'talk/scenes/**',
+    ],
     rules: {
       'no-restricted-properties': ['error', ...NONDETERMINISTIC_PROPERTIES],
       'no-restricted-globals': ['error', ...NONDETERMINISTIC_GLOBALS],

@@ -31,17 +31,23 @@ export default {
       ignoreDependencies: WORKSPACE_DEPENDENCIES,
     },
     'packages/kubernetes': defineWorkspace(
-      'src/{index,entries/*,scheduler/*,watch/*}.ts',
-      'src/compat/{control-plane,scheduling-cluster,traffic}.ts',
-      'src/live/{recording/cluster-story,web-manifest*}.ts',
-      'src/live/ui/{page/page,real-cluster/page/watch}.ts',
-      'src/reading-view/animate-change.ts',
-      'src/scenes/{input,scene-api}.ts',
+      'src/{index,entries/*}.ts',
+      'src/{addon/scene-component,compat/draw-scene,reading-view/animate-change}.ts',
+    ),
+    'packages/components': defineWorkspace(
+      'src/{register-simulator,scheduler/*,watch/*}.ts',
+      'src/controls/{lazy-controls,resolve-controls-options}.ts',
       'src/scheduler/input/read-snippets*.ts',
-      'src/view/{scene-registry,addon/scene-component,played-scene,register-simulator}.ts',
-      'src/view/controls/{lazy-controls,resolve-controls-options}.ts',
-      'src/view/ScenePrintPages.vue',
-      'test/live/{record-exam,record-kubectl}.ts',
+    ),
+    'packages/live': defineWorkspace(
+      'src/{recording/cluster-story,web-manifest*}.ts',
+      'src/ui/{page/page,real-cluster/page/watch}.ts',
+      'test/{record-exam,record-kubectl}.ts',
+    ),
+    'packages/scenes': defineWorkspace(
+      'src/compat/{control-plane,scheduling-cluster,traffic}.ts',
+      'src/frames/{input,scene-api}.ts',
+      'src/player/{played-scene.ts,scene-registry.ts,ScenePrintPages.vue}',
     ),
     'packages/cli': defineWorkspace(
       'src/{index,podium}.ts',

@@ -69,7 +69,10 @@ const NATIVE_SOURCES = [
   /(?:deck\.config|(?:scripts|talk)\/.+)\.ts$/,
   /packages\/(?:base|cli|cluster|compiler|diagrams|formats)\/(?!test\/).+\.[jt]s$/,
   /packages\/client\/src\/locales\/.+\.ts$/,
-  /packages\/kubernetes\/(?!test\/|src\/(?:entries|illustration|reading-view|view(?!\/draw)|\w+\/ui)\/).+\.ts$/,
+  /packages\/kubernetes\/(?!test\/|src\/(?:addon|entries|reading-view|slide)\/).+\.ts$/,
+  /packages\/components\/src\/(?:scheduler|watch)\/.+\.ts$/,
+  /packages\/live\/src\/(?!ui\/|exercises\/ui\/).+\.ts$/,
+  /packages\/scenes\/src\/(?:compat|draw|frames)\/.+\.ts$/,
 ]
 
 /** Node loads them once per worker, and runs them faster than Vitest. Not in watch mode, which would miss their changes. */

@@ -9,7 +9,7 @@ import { report } from './report.ts'
 
 const MAX_KILOBYTES = 282
 
-const scenes = globSync(['talk/scenes/*.ts', 'packages/kubernetes/src/{scheduler,watch}/*.ts'], { cwd: projectRoot })
+const scenes = globSync(['talk/scenes/*.ts', 'packages/components/src/{scheduler,watch}/*.ts'], { cwd: projectRoot })
   .map(resolveProjectPath)
   .filter(file => readFileSync(file, 'utf8').includes('export default defineScene'))
 const group: Rolldown.CodeSplittingGroup = {

@@ -1,9 +1,9 @@
 import type { Unstructured } from '#cluster/apiserver'
 import { readMessages } from '../packages/client/src/locales/read.ts'
 import { createTranslator } from '../packages/client/src/locales/translate.ts'
-import { createWriterTracker } from '../packages/kubernetes/src/live/attribution/writer-tracker.ts'
-import { createStepBuilder } from '../packages/kubernetes/src/live/real-cluster/step-builder.ts'
-import { createClusterRenderer } from '../packages/kubernetes/src/live/ui/cluster-renderer.ts'
+import { createWriterTracker } from '../packages/live/src/attribution/writer-tracker.ts'
+import { createStepBuilder } from '../packages/live/src/real-cluster/step-builder.ts'
+import { createClusterRenderer } from '../packages/live/src/ui/cluster-renderer.ts'
 import { measureCpuTime, measureMedianPair } from './compare-times.ts'
 import { report } from './report.ts'
 

@@ -1,9 +1,9 @@
 // Entry point of `podium-slides/scene`.
-// `packages/kubernetes/src/scenes/public.d.ts` has its types.
+// `packages/scenes/src/frames/public.d.ts` has its types.
 import { load } from './load.js'
 
 // eslint-disable-next-line antfu/no-top-level-await -- the exports must be ready on import
-const api = await load('packages/kubernetes/src/scenes/scene-api.ts')
+const api = await load('packages/scenes/src/frames/scene-api.ts')
 
 export const { defineScene, getShortName, listObjects, observeCluster, sendRequest, startExampleCluster, withVerb } =
   api

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { getTagInput, PLAYBACK_PROPS } from '../packages/kubernetes/src/scenes/scene-tags.ts'
-import { WATCH_PROPS } from '../packages/kubernetes/src/watch/input/watch-props.ts'
+import { getTagInput, PLAYBACK_PROPS } from '../packages/components/src/scene-tags.ts'
+import { WATCH_PROPS } from '../packages/components/src/watch/input/watch-props.ts'
 import Scene from './Scene.vue'
 
 /**
@@ -17,10 +17,10 @@ import Scene from './Scene.vue'
  * @example
  * <EtcdWatch :watchers="[{ name: 'worker', prefix: '/jobs/' }]" :writes="['etcdctl put /jobs/1 queued']" />
  *
- * @see {@link file://./../packages/kubernetes/src/watch/input/watch-props.ts} the props
- * @see {@link file://./../packages/kubernetes/src/watch/etcd-watch.ts} the script
- * @see {@link file://./../packages/kubernetes/src/watch/picture/streams.ts} the example's chart
- * @see {@link file://./../packages/kubernetes/src/watch/timeline/index.ts} the timeline
+ * @see {@link file://./../packages/components/src/watch/input/watch-props.ts} the props
+ * @see {@link file://./../packages/components/src/watch/etcd-watch.ts} the script
+ * @see {@link file://./../packages/components/src/watch/picture/streams.ts} the example's chart
+ * @see {@link file://./../packages/components/src/watch/timeline/index.ts} the timeline
  */
 const props = defineProps({ ...WATCH_PROPS, ...PLAYBACK_PROPS })
 </script>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import type { PageExercise } from '../packages/kubernetes/src/exercises/ui/page-exercise.ts'
+import type { PageExercise } from '../packages/live/src/exercises/ui/page-exercise.ts'
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef } from 'vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../packages/client/src/slide/client.ts'
 import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
 import QrCode from '../packages/client/src/slide/QrCode.vue'
-import { getExerciseMessages } from '../packages/kubernetes/src/exercises/ui/i18n.ts'
-import TextWithCode from '../packages/kubernetes/src/exercises/ui/TextWithCode.vue'
-import { loadExerciseOnSlide, useSlideExercise } from '../packages/kubernetes/src/exercises/ui/useSlideExercise.ts'
-import { getClusterPageUrl, hasClusterPage } from '../packages/kubernetes/src/live/ui/cluster-page-url.ts'
-import SceneProblem from '../packages/kubernetes/src/view/SceneProblem.vue'
+import { getExerciseMessages } from '../packages/live/src/exercises/ui/i18n.ts'
+import TextWithCode from '../packages/live/src/exercises/ui/TextWithCode.vue'
+import { loadExerciseOnSlide, useSlideExercise } from '../packages/live/src/exercises/ui/useSlideExercise.ts'
+import { getClusterPageUrl, hasClusterPage } from '../packages/live/src/ui/cluster-page-url.ts'
+import SceneProblem from '../packages/scenes/src/player/SceneProblem.vue'
 
 /** An exercise on a live cluster: its goal, a QR code for the audience, and the `t` key to start it on the slide. */
 const props = defineProps<{

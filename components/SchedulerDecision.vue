@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { getTagInput, PLAYBACK_PROPS } from '../packages/kubernetes/src/scenes/scene-tags.ts'
-import { SCHEDULER_PROPS } from '../packages/kubernetes/src/scheduler/input/scheduler-props.ts'
+import { getTagInput, PLAYBACK_PROPS } from '../packages/components/src/scene-tags.ts'
+import { SCHEDULER_PROPS } from '../packages/components/src/scheduler/input/scheduler-props.ts'
 import Scene from './Scene.vue'
 
 /**
@@ -16,9 +16,9 @@ import Scene from './Scene.vue'
  *   :pod="{ name: 'db', cpu: 2, nodeSelector: { disk: 'ssd' } }"
  * />
  *
- * @see {@link file://./../packages/kubernetes/src/scheduler/input/scheduler-props.ts} the props
- * @see {@link file://./../packages/kubernetes/src/scheduler/scheduler-decision.ts} the script
- * @see {@link file://./../packages/kubernetes/src/scheduler/picture/index.ts} the chart
+ * @see {@link file://./../packages/components/src/scheduler/input/scheduler-props.ts} the props
+ * @see {@link file://./../packages/components/src/scheduler/scheduler-decision.ts} the script
+ * @see {@link file://./../packages/components/src/scheduler/picture/index.ts} the chart
  */
 const props = defineProps({ ...SCHEDULER_PROPS, ...PLAYBACK_PROPS })
 </script>

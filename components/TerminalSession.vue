@@ -6,9 +6,9 @@ import { useCaptions } from '../packages/client/src/slide/useCaptions.ts'
 import { useMessages } from '../packages/client/src/slide/useMessages.ts'
 import { useSinglePagePrint } from '../packages/client/src/slide/useSinglePagePrint.ts'
 import { useSteps } from '../packages/client/src/slide/useSteps.ts'
-import { isRealCluster } from '../packages/kubernetes/src/live/ui/host-connection.ts'
-import SceneProblem from '../packages/kubernetes/src/view/SceneProblem.vue'
-import { describeSnippetProblem } from '../packages/kubernetes/src/view/snippet-problem.ts'
+import { describeSnippetProblem } from '../packages/kubernetes/src/slide/snippet-problem.ts'
+import { isRealCluster } from '../packages/live/src/ui/host-connection.ts'
+import SceneProblem from '../packages/scenes/src/player/SceneProblem.vue'
 import { describeEffects } from '../talk/components/lab/describe-effects.ts'
 import { fitTerminal } from '../talk/components/lab/fit-terminal.ts'
 import LabDiagram from '../talk/components/lab/LabDiagram.vue'
@@ -77,7 +77,7 @@ const terminalStyle = computed(() => {
 })
 /** When presenting with a real cluster, the commands are typed there. */
 const RealClusterOverlay = isRealCluster
-  ? defineAsyncComponent(() => import('../packages/kubernetes/src/live/ui/real-cluster/RealClusterOverlay.vue'))
+  ? defineAsyncComponent(() => import('../packages/live/src/ui/real-cluster/RealClusterOverlay.vue'))
   : undefined
 const acts = computed(() => session.value?.acts[currentCommand.value - 1])
 const isAnswerRevealed = computed(() => isSinglePagePrint.value || executedCount.value > 0)

@@ -6,8 +6,8 @@ import { listFilesRecursively } from '#base/cache'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { getEntryName } from '../bin/load.js'
 import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
-import { listSceneNames } from '../packages/kubernetes/src/scenes/find-scene-files.ts'
-import { rewriteReleasedImports } from '../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
+import { listSceneNames } from '../packages/kubernetes/src/scene-files/find-scene-files.ts'
+import { rewriteReleasedImports } from '../packages/kubernetes/src/scene-files/rewrite-imports.ts'
 import { ILLUSTRATIONS_FILE, SCENE_FOLDERS, SNIPPET_READER_FILE } from '../packages/kubernetes/src/talk-paths.ts'
 
 /** Every module that is imported by path, with `load` or `evaluateModule`. */
@@ -18,15 +18,15 @@ const ENTRIES = [
   // Libraries
   'packages/cli/src/index.ts',
   'packages/cluster/index.ts',
-  'packages/kubernetes/src/scenes/scene-api.ts',
+  'packages/scenes/src/frames/scene-api.ts',
   // Slidev's process
   'packages/cli/src/slidev/deck-preparser.ts',
   ...listFilesRecursively([resolveProjectPath('packages/cli/src/slidev/setup')]),
   // Scenes and the talk
-  'packages/kubernetes/src/live/recording/cluster-story.ts',
+  'packages/live/src/recording/cluster-story.ts',
   'packages/kubernetes/src/reading-view/create-scene-animation.ts',
-  'packages/kubernetes/src/scenes/play-chapter.ts',
-  'packages/kubernetes/src/view/controls/resolve-controls-options.ts',
+  'packages/scenes/src/frames/play-chapter.ts',
+  'packages/components/src/controls/resolve-controls-options.ts',
   'packages/kubernetes/src/vite/draw-scene-data.ts',
   'deck.config.ts',
   ILLUSTRATIONS_FILE,
@@ -42,7 +42,7 @@ const RE_EXTERNAL =
   /^(?:@(?:citation-js|napi-rs|vitejs)|@slidev\/(?:cli|client)|chokidar|elkjs|fontkit|jiti|katex|mermaid|pdfjs-dist|playwright-core|postcss|pptxgenjs|rolldown|selfsigned|shiki|subset-font|vite|vue|ws)(?:\/|$)/
 
 /** The largest data files, which would otherwise be in the package twice. */
-const RE_DATA_FILE = /\/(?:src\/descriptions|live\/link-baselines|measure\/widths)\.json$/
+const RE_DATA_FILE = /\/(?:src\/descriptions|src\/link-baselines|measure\/widths)\.json$/
 
 /** Returns a source file's path from the bundle's folder, as a string literal. */
 function quoteSourcePath(id: string): string {

@@ -2,9 +2,12 @@ import type { Rule } from 'eslint'
 import { dirname, relative, resolve, sep } from 'node:path'
 import { projectRoot } from '#base/paths'
 
+/** `#extension` and what it is built on. An article works without them. */
+export const EXTENSION_PACKAGES: readonly string[] = ['kubernetes', 'components', 'live', 'scenes']
+
 /** From top to bottom, as listed in docs/architecture.md. Each imports only those after it. */
 export const PACKAGES: readonly string[] = [
-  'kubernetes',
+  ...EXTENSION_PACKAGES,
   'cli',
   'editor',
   'client',
@@ -25,15 +28,21 @@ const EXTENSION_USERS = ['kubernetes', 'cli', 'client']
 export const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'transform', 'layout', 'output']
 
 /** Aliases that aren't named after their package. */
-const KUBERNETES_ALIASES = ['#browser-scripts', '#scene', '#snippets', '#web-manifest']
+const PACKAGE_BY_ALIAS = new Map([
+  ['#browser-scripts', 'components'],
+  ['#scene', 'scenes'],
+  ['#snippets', 'components'],
+  ['#web-manifest', 'live'],
+])
 
 /** `#scene` is for the scenes that users add. */
 const TALK_ENTRY_POINTS = ['#kubernetes/scenes', '#kubernetes/drawing', '#scene']
 
 /** Code for earlier releases. Its entry points are the index, for scenes, and the files in talk/. */
-const COMPAT = 'packages/kubernetes/src/compat/'
+const RE_COMPAT = /^packages\/(?:kubernetes|scenes)\/src\/compat\//
+const RE_COMPAT_ENTRY = /\/compat\/(?:index\.ts$|talk\/)/
 
-/** The loader, and the customer's snippets. */
+/** The loader, and the YAML files that users edit. */
 const RE_TOP_LEVEL_FILE = /^(?:bin|snippets)\//
 /** Slidev loads these for any article, which must work without the extension. */
 const RE_TOOLKIT_FILE = /^(?:setup\/|components\/Diagram\.vue)/
@@ -75,7 +84,9 @@ function getStageIndex(file: string): number {
 function resolveImport(specifier: string, importer: string): ResolvedImport | undefined {
   if (specifier.startsWith('.'))
     return { specifier, path: toProjectPath(resolve(dirname(importer), specifier)), isEntryPoint: false }
-  if (KUBERNETES_ALIASES.includes(specifier)) return { specifier, path: 'packages/kubernetes/', isEntryPoint: true }
+
+  const aliased = PACKAGE_BY_ALIAS.get(specifier)
+  if (aliased) return { specifier, path: `packages/${aliased}/`, isEntryPoint: true }
 
   const [name, ...rest] = specifier.split('/')
   if (name === '#extension') return { specifier, path: name, isEntryPoint: true }
@@ -105,7 +116,8 @@ function checkTopLevelImport(file: string, { specifier, path, isEntryPoint }: Re
   const other = getPackage(path)
   if (file.startsWith('talk/'))
     return TALK_ENTRY_POINTS.includes(specifier) || /^(?:talk|snippets)\//.test(path) ? undefined : 'talk'
-  if (RE_TOOLKIT_FILE.test(file) && (other === 'kubernetes' || path.startsWith('talk/'))) return 'upwards'
+  if (RE_TOOLKIT_FILE.test(file) && (EXTENSION_PACKAGES.includes(other ?? '') || path.startsWith('talk/')))
+    return 'upwards'
 
   const isInternal = !isEntryPoint && !RE_TEST_FILE.test(path)
   return isInternal && STANDALONE_PACKAGES.includes(other ?? '') ? 'internals' : undefined
@@ -113,9 +125,8 @@ function checkTopLevelImport(file: string, { specifier, path, isEntryPoint }: Re
 
 function findViolation(file: string, imported: ResolvedImport): Violation {
   const { path } = imported
-  const mayImportCompat = file.startsWith(COMPAT) || file.startsWith('tests/compat/')
-  const isCompatEntry = path === `${COMPAT}index.ts` || path.startsWith(`${COMPAT}talk/`)
-  if (path.startsWith(COMPAT) && !isCompatEntry && !mayImportCompat) return 'compat'
+  const mayImportCompat = RE_COMPAT.test(file) || file.startsWith('tests/compat/')
+  if (RE_COMPAT.test(path) && !RE_COMPAT_ENTRY.test(path) && !mayImportCompat) return 'compat'
 
   const own = getPackage(file)
   return own ? checkPackageImport(file, own, imported) : checkTopLevelImport(file, imported)

@@ -1,5 +1,5 @@
 import type { Language } from '../packages/client/src/locales/translate.ts'
-import type { StepDrawing } from '../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import type { StepDrawing } from '../packages/scenes/src/draw/drawing-pieces.ts'
 import { existsSync } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
@@ -12,10 +12,10 @@ import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src
 import { readMessages } from '../packages/client/src/locales/read.ts'
 import { createTranslator } from '../packages/client/src/locales/translate.ts'
 import { CaptionText } from '../packages/client/src/slide/CaptionText.ts'
-import { resolveSceneFile } from '../packages/kubernetes/src/scenes/find-scene-files.ts'
-import { playScene } from '../packages/kubernetes/src/scenes/play.ts'
-import { ClusterView } from '../packages/kubernetes/src/view/ClusterView.ts'
-import { drawScene } from '../packages/kubernetes/src/view/draw/scene.ts'
+import { drawScene } from '../packages/components/src/draw-scene.ts'
+import { resolveSceneFile } from '../packages/kubernetes/src/scene-files/find-scene-files.ts'
+import { playScene } from '../packages/scenes/src/frames/play.ts'
+import { ClusterView } from '../packages/scenes/src/player/ClusterView.ts'
 import { isMainModule } from './is-main-module.ts'
 
 const usage = `Usage: npm run scene -- SCENE... [--lang CODE] [--dark] [--step N]
@@ -41,7 +41,7 @@ export async function renderSceneSheet(
     }),
   )
   const styles = await Promise.all(
-    ['packages/client/src/styles/tokens.css', 'packages/kubernetes/src/view/cluster-view.css'].map(file =>
+    ['packages/client/src/styles/tokens.css', 'packages/scenes/src/player/cluster-view.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
   )

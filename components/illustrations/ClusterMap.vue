@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ActorName } from '../../packages/diagrams/src/symbols.ts'
-import ActorMap from '../../packages/kubernetes/src/view/ActorMap.vue'
+import ActorMap from '../../packages/kubernetes/src/slide/ActorMap.vue'
 
 /** A map that shows an actor's position in the cluster. */
 defineProps<{

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawControlLoop } from '../../talk/components/illustrations/control-loop.ts'
 
 /** Illustrates a control loop: observe, diff, create what is missing, repeat. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawControlPlaneOutage } from '../../talk/components/illustrations/control-plane-outage.ts'
 
 /** What visitors notice while the control plane is down. */

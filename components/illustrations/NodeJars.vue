@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
-import { loadNodeFeedback } from '../../packages/kubernetes/src/scheduler/controls/load-node-feedback.ts'
-import { getPodInput } from '../../packages/kubernetes/src/scheduler/input/pod-input.ts'
+import { loadNodeFeedback } from '../../packages/components/src/scheduler/controls/load-node-feedback.ts'
+import { getPodInput } from '../../packages/components/src/scheduler/input/pod-input.ts'
+import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import nodes from '../../snippets/nodes.yaml?data'
 import web from '../../snippets/web.yaml?data'
 import {

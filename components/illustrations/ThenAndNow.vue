@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
-import SteppedIllustration from '../../packages/kubernetes/src/illustration/SteppedIllustration.vue'
+import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawFrenchMarket } from '../../talk/components/illustrations/french-market.ts'
 import { drawThenAndNow } from '../../talk/components/illustrations/then-and-now.ts'
 

@@ -5,25 +5,20 @@ export { escapeHtml } from '#client/text'
 export type { Language } from '#client/translate'
 export { parseQuantity, toMilliValue } from '#cluster/quantity'
 export type { SlideConfig } from '#compiler/config'
+export { loadNodeFeedback } from '#components/questions'
+export type { NodeInput, NodeQuestion, PodInput } from '#components/questions'
 export type { ActorName, SymbolName } from '#diagrams/symbols'
-export type { IllustrationFrame, IllustrationPart } from './src/illustration/frame-parts.ts'
-export { addCaptions, createPart, moveParts } from './src/illustration/frame-parts.ts'
-export { IllustrationSvg } from './src/illustration/IllustrationSvg.ts'
-export type { StaticIllustrations } from './src/reading-view/render-for-reading-view.ts'
-export { loadNodeFeedback } from './src/scheduler/controls/load-node-feedback.ts'
-export type { NodeInput, PodInput } from './src/scheduler/input/cluster-input.ts'
-export type { NodeQuestion } from './src/scheduler/script/explain-node-choices.ts'
-export { HIGHLIGHT } from './src/view/draw/charts/chart-builder.ts'
 export {
   drawServiceBox,
   drawStripLabel,
   drawTimeStrip,
   drawVisitorFigure,
   drawVisitorLane,
+  HIGHLIGHT,
   served,
-} from './src/view/draw/charts/visitors.ts'
-export { renderShape } from './src/view/draw/shapes-to-svg.ts'
-export type { Box, Hue, Shape } from './src/view/draw/shapes.ts'
+} from '#scenes/charts'
+export type { IllustrationFrame, IllustrationPart } from '#scenes/illustration'
+export { addCaptions, createPart, IllustrationSvg, moveParts } from '#scenes/illustration'
 export {
   apiServerFill,
   createCross,
@@ -39,11 +34,14 @@ export {
   getHexagonPathData,
   ink,
   layOutServerName,
+  measureText,
   paper,
   raised,
   red,
+  renderShape,
   round,
   soft,
   splitInTwoLines,
-} from './src/view/draw/shapes.ts'
-export { measureText } from './src/view/draw/text-metrics.ts'
+} from '#scenes/shapes'
+export type { Box, Hue, Shape } from '#scenes/shapes'
+export type { StaticIllustrations } from './src/reading-view/render-for-reading-view.ts'

@@ -44,40 +44,41 @@ export {
   runUntil,
   setLatency,
 } from '#cluster/simulation'
-export type { NodeFailureChart } from './src/scenes/chart-types.ts'
+export { defineScene, getShortName, listObjects, observeCluster, sendRequest, withVerb } from '#scene'
 export type {
+  Card,
+  Node as DrawnNode,
   EtcdChange,
   FanoutView,
+  Figure,
+  FrameContent,
+  Id,
+  Message,
   NodeDetailView,
+  NodeFailureChart,
   ObjectDetail,
+  Phrase,
+  Pod as Process,
   RaftEntry,
   RaftView,
   RequestStagesView,
-} from './src/scenes/detail-views.ts'
+  Text,
+  Writer,
+} from '#scenes/frames'
+export { getPodLetter, REPLACEMENT_POD_SUFFIX, SHOP_POD_SUFFIXES, WEB_POD_SUFFIXES } from '#scenes/frames'
+export { noInput } from '#scenes/input'
+export type { Show } from '#scenes/input'
 export {
   createExampleCluster,
+  createFieldText,
   createServiceManifest,
   DEPLOYMENT_MANIFEST,
+  findCardObjects,
+  formatEndpointCount,
+  getCardId,
+  getNodeView,
   running,
-} from './src/scenes/example-cluster.ts'
-export type { Card, Node as DrawnNode, Id, Pod as Process } from './src/scenes/frame-parts.ts'
-export type { Figure, FrameContent, Message } from './src/scenes/frame.ts'
-export { noInput } from './src/scenes/input.ts'
-export type { ScriptLine } from './src/scenes/match-trace.ts'
-export { getNodeView } from './src/scenes/node-view.ts'
-export { createFieldText, findCardObjects, formatEndpointCount, getCardId } from './src/scenes/object-cards.ts'
-export { getPodLetter, REPLACEMENT_POD_SUFFIX, SHOP_POD_SUFFIXES, WEB_POD_SUFFIXES } from './src/scenes/pod-letters.ts'
-export type { Writer } from './src/scenes/program-by-writer.ts'
-export {
-  defineScene,
-  getShortName,
-  listObjects,
-  observeCluster,
-  sendRequest,
-  withVerb,
-} from './src/scenes/scene-api.ts'
-export type { Show } from './src/scenes/scene.ts'
-export type { Snapshot, Story } from './src/scenes/story.ts'
-export { takeSnapshot } from './src/scenes/story.ts'
-export type { Phrase, Text } from './src/scenes/text-types.ts'
-export { readDefaultNodes, readDefaultPod } from './src/scheduler/input/read-snippets.ts'
+  takeSnapshot,
+} from '#scenes/script'
+export type { ScriptLine, Snapshot, Story } from '#scenes/script'
+export { readDefaultNodes, readDefaultPod } from '#snippets'

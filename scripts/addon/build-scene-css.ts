@@ -7,7 +7,7 @@ import { SCENE_FONTS } from './copy-fonts.ts'
 /** The colour variables are scoped to the scene, so they don't leak into the deck. */
 export async function buildSceneCss(): Promise<string> {
   const [view, scene] = await Promise.all(
-    ['packages/kubernetes/src/view/cluster-view.css', 'packages/kubernetes/src/view/addon/scene.css'].map(file =>
+    ['packages/scenes/src/player/cluster-view.css', 'packages/kubernetes/src/addon/scene.css'].map(file =>
       readFile(join(projectRoot, file), 'utf8'),
     ),
   )

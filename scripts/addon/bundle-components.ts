@@ -6,7 +6,7 @@ import { createMessageCatalogsPlugin } from '../../packages/cli/src/slidev/messa
 import { LICENSES_FILE } from '../../packages/cli/src/slidev/strip-unused-client.ts'
 import { buildForProduction } from '../../packages/cli/src/vite/production-build.ts'
 import { listLanguages, readMessages } from '../../packages/client/src/locales/read.ts'
-import { SCENE_TAGS } from '../../packages/kubernetes/src/scenes/scene-tags.ts'
+import { SCENE_TAGS } from '../../packages/components/src/scene-tags.ts'
 import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 
 const MESSAGE_READER = normalizePath(resolveProjectPath('packages/client/catalogs.ts'))
@@ -47,7 +47,7 @@ export async function bundleComponents(outDir: string): Promise<void> {
       target: 'es2022',
       license: { fileName: LICENSES_FILE },
       lib: {
-        entry: { podiumScene: 'packages/kubernetes/src/view/addon/scene-component.ts', ...tags },
+        entry: { podiumScene: 'packages/kubernetes/src/addon/scene-component.ts', ...tags },
         formats: ['es'],
       },
       rolldownOptions: {

@@ -1,6 +1,6 @@
 import type { Language } from '../../packages/client/src/locales/translate.ts'
-import type { Chapter } from '../../packages/kubernetes/src/scenes/play-chapter.ts'
-import type { PackedScene, StepRange } from '../../packages/kubernetes/src/view/addon/load-addon-scene.ts'
+import type { PackedScene, StepRange } from '../../packages/kubernetes/src/addon/load-addon-scene.ts'
+import type { Chapter } from '../../packages/scenes/src/frames/play-chapter.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { languages } from '../../packages/client/src/locales/messages.ts'

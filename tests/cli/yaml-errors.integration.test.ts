@@ -5,7 +5,7 @@ import { resolveProjectPath } from '#base/paths'
 import { formatError } from '../../packages/cli/src/log/format-error.ts'
 import { createYamlMessagesPlugin } from '../../packages/cli/src/slidev/yaml-messages-plugin.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
+import { parseSnippet } from '../../packages/components/src/scheduler/input/parse-snippet.ts'
 
 const GLOSSARY = normalizePath(resolveProjectPath('talk/locales/glossary.yaml'))
 const INVALID = 'en:\n  pod: Note: this\n'

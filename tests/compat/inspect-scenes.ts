@@ -2,9 +2,9 @@
 import process from 'node:process'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { playChapter } from '../../packages/kubernetes/src/scenes/play-chapter.ts'
-import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { drawSceneData } from '../../packages/kubernetes/src/vite/draw-scene-data.ts'
+import { playChapter } from '../../packages/scenes/src/frames/play-chapter.ts'
 
 async function inspectScene(name: string): Promise<string> {
   const { chapter } = await playChapter(await loadScene(name))

@@ -1,12 +1,11 @@
-import type { Piece, PieceMessage } from '../../packages/kubernetes/src/compat/legacy-pieces.ts'
-import type { FrameContent } from '../../packages/kubernetes/src/scenes/frame.ts'
+import type { Piece, PieceMessage } from '../../packages/scenes/src/compat/legacy-pieces.ts'
+import type { FrameContent } from '../../packages/scenes/src/frames/frame.ts'
 import { expect, it } from 'vitest'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { defineScene } from '../../packages/kubernetes/src/scenes/define-scene.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { drawPortraitScene } from '../../packages/kubernetes/src/view/draw/portrait/scene.ts'
-import { drawScene } from '../../packages/kubernetes/src/view/draw/scene.ts'
+import { drawPortraitScene, drawScene } from '../../packages/components/src/draw-scene.ts'
+import { defineScene } from '../../packages/scenes/src/frames/define-scene.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 
 const place = { id: 'piece', at: { x: 10, y: 80 }, width: 600 }
 const etcd: Piece = { kind: 'actor', id: 'etcd', actor: 'etcd', place: { x: 75, y: 20 } }

@@ -27,12 +27,12 @@ import { letter } from './scheduler/my-helper.ts'
 if (letter !== 'B') throw new Error(letter)
 export default { ...scene, name: 'mine' }
 `,
-    'packages/kubernetes/src/scheduler/my-helper.ts': `import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
+    'packages/components/src/scheduler/my-helper.ts': `import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
 
 export const letter = getPodLetter('fvqk5')
 `,
   })
-  const script = `const { loadScene } = await import('./packages/kubernetes/src/scenes/presenter-cues.ts')
+  const script = `const { loadScene } = await import('./packages/kubernetes/src/scene-files/presenter-cues.ts')
 console.log((await loadScene('mine')).name)`
 
   expect(runNode(clone, '--input-type=module', '--eval', script)).toMatchObject({ stdout: 'mine\n', status: 0 })
@@ -59,7 +59,7 @@ it('checks a copy of an illustration, and a component with maxSteps', () => {
     'mine.slide.md': '# Mine\n\n<MyKeys at="2" />\n\n<SchedulerDecision :max-steps="8" />\n',
   })
   const copy = readText(clone, 'components/illustrations/EtcdKeys.vue')
-    .replace('packages/kubernetes/src/illustration/', 'talk/components/illustrations/')
+    .replace('packages/scenes/src/illustration/', 'talk/components/illustrations/')
     .replace('packages/client/src/', 'src/components/')
   writeFileSync(join(clone, 'components/illustrations/MyKeys.vue'), copy)
 

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { selectMarkedText } from '../../packages/kubernetes/src/compat/talk/nodes.ts'
-import { parseSnippet } from '../../packages/kubernetes/src/scenes/parse-snippet.ts'
+import { selectMarkedText } from '../../packages/components/src/scheduler/input/legacy-nodes.ts'
+import { parseSnippet } from '../../packages/components/src/scheduler/input/parse-snippet.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const released = readText(FIXTURES, '8beba6ae/nodes.yaml')

@@ -21,7 +21,7 @@ const EXPECTED_NOTICES: Record<string, string[]> = {
   '61ca5fd': [],
 }
 
-/** Each release has an article, a config and a deck as fixtures. Cluster links are tested in packages/kubernetes/test/live/. */
+/** Each release has an article, a config and a deck as fixtures. Cluster links are tested in packages/live/test/. */
 describe.each(Object.keys(EXPECTED_NOTICES))('content written for %s', release => {
   const read = (name: string) =>
     readFileSync(join(projectRoot, 'tests/fixtures/released', `${release}.${name}`), 'utf8')

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { playChapter } from '../../packages/kubernetes/src/scenes/play-chapter.ts'
 import { drawSceneData } from '../../packages/kubernetes/src/vite/draw-scene-data.ts'
+import { playChapter } from '../../packages/scenes/src/frames/play-chapter.ts'
 import { FIXTURES } from './upgraded-clone.ts'
 
 it('plays and draws a script that calls every #scene export of 9d3ebe8a', async () => {

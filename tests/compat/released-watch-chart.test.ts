@@ -1,9 +1,9 @@
-import type { FrameContent } from '../../packages/kubernetes/src/scenes/frame.ts'
-import type { StepDrawing } from '../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
+import type { StepDrawing } from '../../packages/scenes/src/draw/drawing-pieces.ts'
+import type { FrameContent } from '../../packages/scenes/src/frames/frame.ts'
 import { expect, it } from 'vitest'
-import { defineScene } from '../../packages/kubernetes/src/scenes/define-scene.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { drawInEnglish } from '../../packages/kubernetes/test/scenes/chart-timing.ts'
+import { drawInEnglish } from '../../packages/components/test/chart-timing.ts'
+import { defineScene } from '../../packages/scenes/src/frames/define-scene.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 
 function drawReleasedChart(chart: object, messages: object[]): StepDrawing {
   const scene = defineScene({

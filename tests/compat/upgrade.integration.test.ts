@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { rewriteReleasedImports } from '../../packages/kubernetes/src/scenes/upgrade/rewrite-imports.ts'
+import { rewriteReleasedImports } from '../../packages/kubernetes/src/scene-files/rewrite-imports.ts'
 import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
 
 const INSPECT_SCRIPT = 'tests/compat/inspect-slides.ts'

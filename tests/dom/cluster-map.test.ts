@@ -4,7 +4,7 @@ import { ref } from 'vue'
 import ClusterMap from '../../components/illustrations/ClusterMap.vue'
 import { provideSlidevClient } from '../../packages/client/src/slide/client.ts'
 import { actors, symbols } from '../../packages/diagrams/src/symbols.ts'
-import { actorIds } from '../../packages/kubernetes/src/scenes/actors.ts'
+import { actorIds } from '../../packages/scenes/src/frames/actors.ts'
 
 const navigate = vi.fn()
 provideSlidevClient({

@@ -4,13 +4,9 @@ import { beforeEach, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { localizeExercises } from '#compiler/exercises'
 import { readProgress } from '../../packages/client/src/site/progress.ts'
-import {
-  recordCommand,
-  recordHint,
-  recordSolved,
-} from '../../packages/kubernetes/src/exercises/ui/exercise-progress.ts'
-import { groupExercises } from '../../packages/kubernetes/src/exercises/ui/group-exercises.ts'
-import { clearWork, loadWork, saveWork } from '../../packages/kubernetes/src/exercises/ui/saved-work.ts'
+import { recordCommand, recordHint, recordSolved } from '../../packages/live/src/exercises/ui/exercise-progress.ts'
+import { groupExercises } from '../../packages/live/src/exercises/ui/group-exercises.ts'
+import { clearWork, loadWork, saveWork } from '../../packages/live/src/exercises/ui/saved-work.ts'
 import siteStorage from '../fixtures/released/8beba6ae/local-storage.json' with { type: 'json' }
 import releasedStorage from '../fixtures/released/79d6fb1c.exercise-storage.json' with { type: 'json' }
 

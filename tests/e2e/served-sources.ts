@@ -12,13 +12,11 @@ const BROWSER_FOLDERS = [
   'packages/client/src/reading-view',
   'packages/client/src/slide',
   'packages/client/src/slide-viewer',
-  'packages/kubernetes/src/exercises/ui',
-  'packages/kubernetes/src/live',
-  'packages/kubernetes/src/scenes',
-  'packages/kubernetes/src/view',
-  'packages/kubernetes/src/illustration',
-  'packages/kubernetes/src/scheduler',
-  'packages/kubernetes/src/watch',
+  'packages/kubernetes/src/addon',
+  'packages/kubernetes/src/slide',
+  'packages/components/src',
+  'packages/live/src',
+  'packages/scenes/src',
   'packages/client/src/locales',
   'packages/client/src/slidev/layouts',
   'talk/components',
@@ -66,12 +64,12 @@ function collectLiterals(name: string, code: string): string[] {
  * @param url the server's root, with a trailing slash
  */
 export async function findAlteredLiterals(url: string): Promise<string[]> {
-  // Standalone pages are built separately.
+  // Standalone pages are built separately, and scene blocks run in Node.
   const files = BROWSER_FOLDERS.flatMap(folder =>
     readdirSync(join(projectRoot, folder), { recursive: true, encoding: 'utf8' }).map(
       file => `${folder}/${file.replaceAll('\\', '/')}`,
     ),
-  ).filter(file => /\.(?:ts|vue)$/.test(file) && !/\.d\.ts$|\/page\//.test(file))
+  ).filter(file => /\.(?:ts|vue)$/.test(file) && !/\.d\.ts$|\/(?:page|scene-block)\//.test(file))
   const differences: string[] = []
   for (const file of sampleCases(files)) {
     const code = readFileSync(join(projectRoot, file), 'utf8')

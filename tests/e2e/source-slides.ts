@@ -6,9 +6,9 @@ import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { replaceCaptions } from '../../packages/client/src/diagram/replace-captions.ts'
 import { parseDrawing } from '../../packages/client/src/drawing-registry.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { getCaptionedFrames } from '../talk/illustration-frames.ts'
 
 /** A slide as written in the deck's Markdown. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { listBaselines } from '../../packages/kubernetes/src/live/link-baselines.ts'
-import { expectBaselinesRestore } from '../../packages/kubernetes/test/live/expect-baselines-restore.ts'
+import { listBaselines } from '../../packages/live/src/link-baselines.ts'
+import { expectBaselinesRestore } from '../../packages/live/test/expect-baselines-restore.ts'
 
 it('restores every step that a released link can name, with the same objects and containers', async () => {
   const steps = await listBaselines()

@@ -12,7 +12,9 @@ import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 import { resolveLanguage } from '../../packages/client/src/locales/messages.ts'
 import { flattenMessages, listCatalogFiles, readNamespace } from '../../packages/client/src/locales/read.ts'
 
-const PACKAGES = ['cli', 'client', 'diagrams', 'editor', 'formats', 'kubernetes'].map(name => `packages/${name}/src`)
+const PACKAGES = ['cli', 'client', 'components', 'diagrams', 'editor', 'formats', 'kubernetes', 'live', 'scenes'].map(
+  name => `packages/${name}/src`,
+)
 
 const sources = [...PACKAGES, 'components', 'setup', 'talk'].flatMap(folder =>
   readdirSync(resolveProjectPath(folder), { recursive: true, encoding: 'utf8' })
@@ -55,8 +57,8 @@ describe('source files', () => {
 
   it.each([
     ['packages/editor/src/', ['editor']],
-    ['packages/kubernetes/src/live/ui/', ['interactive']],
-    ['packages/kubernetes/src/exercises/ui/', ['exercises', 'interactive']],
+    ['packages/live/src/ui/', ['interactive']],
+    ['packages/live/src/exercises/ui/', ['exercises', 'interactive']],
   ])('in %s pass only existing keys to their shared formatter', (folder, namespaces) => {
     const known = namespaces.flatMap(namespace => Object.keys(readNamespace(namespace, 'en')))
     const used = sources

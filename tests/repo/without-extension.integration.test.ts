@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
+import { EXTENSION_PACKAGES } from '../../scripts/import-rules.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = '---\ntitle: Tea\nlang: en\n---\n\n## Brewing\n\nUse water that has just boiled.\n'
@@ -23,8 +24,8 @@ it.runIf(isFullRun)(
   'checks, exports and builds an article without the Kubernetes code and the talk (needs npm run test:full)',
   async () => {
     const clone = createClone()
-    for (const path of ['packages/kubernetes', 'talk', 'packages/cluster', 'deck.config.ts'])
-      rmSync(join(clone, path), { recursive: true })
+    const packages = [...EXTENSION_PACKAGES, 'cluster'].map(name => `packages/${name}`)
+    for (const path of [...packages, 'talk', 'deck.config.ts']) rmSync(join(clone, path), { recursive: true })
     for (const folder of ['.', 'packages/cli', 'packages/client']) removeExtension(join(clone, folder))
     writeFileSync(join(clone, 'tea.md'), ARTICLE)
 

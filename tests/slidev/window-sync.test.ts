@@ -1,6 +1,6 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, ViteDevServer } from 'vite'
-import type { Session } from '../../packages/kubernetes/src/live/ui/session-state.ts'
+import type { Session } from '../../packages/live/src/ui/session-state.ts'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createRelayedState } from '../../packages/kubernetes/src/vite/slidev-hooks.ts'
 

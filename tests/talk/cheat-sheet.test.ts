@@ -3,8 +3,8 @@ import { expect, it } from 'vitest'
 import { runKubectl } from '#cluster/kubectl'
 import { connect, list } from '#cluster/simulation'
 import { getMessages } from '../../packages/client/src/locales/messages.ts'
-import { running } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { createOnDemandApi } from '../../packages/kubernetes/test/live/kubectl-session.ts'
+import { createOnDemandApi } from '../../packages/live/test/kubectl-session.ts'
+import { running } from '../../packages/scenes/src/frames/example-cluster.ts'
 import { FIRST_COMMANDS } from '../../talk/components/cheat-sheet.ts'
 
 it.each(['en', 'fr'])('the cheat sheet describes every component and has the article’s commands (%s)', language => {

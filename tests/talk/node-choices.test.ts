@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { explainNodeChoices } from '../../packages/kubernetes/src/scheduler/script/explain-node-choices.ts'
+import { explainNodeChoices } from '../../packages/components/src/scheduler/script/explain-node-choices.ts'
 
 const createNode = (name: string, cpu: number) => ({ name, cpu, memory: '8Gi' })
 

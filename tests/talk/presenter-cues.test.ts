@@ -4,9 +4,9 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import config from '../../deck.config.ts'
 import { readPresenter } from '../../packages/client/src/locales/read.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { getSceneCaptions, loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { getSceneCaptions, loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { getCaptionedFrames } from './illustration-frames.ts'
 
 const root = join(import.meta.dirname, '../..')

@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest'
 import config from '../../deck.config.ts'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 
 const root = join(import.meta.dirname, '../..')
 

@@ -5,7 +5,7 @@ import { projectRoot } from '#base/paths'
 import { buildReadingView, parseSceneBlock } from '#compiler'
 import config from '../../deck.config.ts'
 import { renderForReadingView } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
-import { loadBlockFrames } from '../../packages/kubernetes/src/scene-block/load-scene-block.ts'
+import { loadBlockFrames } from '../../packages/live/src/scene-block/load-scene-block.ts'
 
 const readBlocks = (article: string) =>
   [...readFileSync(join(projectRoot, article), 'utf8').matchAll(/^```scene\n([\s\S]*?)\n```$/gm)].map(

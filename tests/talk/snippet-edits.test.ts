@@ -6,8 +6,8 @@ import {
   listNodeEdits,
 } from '../../packages/kubernetes/src/deck/snippet-edits/list-snippet-edits.ts'
 import { FIXED_VALUES } from '../../packages/kubernetes/src/deck/snippet-edits/story-values.ts'
-import { DEPLOYMENT_MANIFEST } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
 import { SCENE_FOLDERS } from '../../packages/kubernetes/src/talk-paths.ts'
+import { DEPLOYMENT_MANIFEST } from '../../packages/scenes/src/frames/example-cluster.ts'
 
 const NODES = readFileSync('snippets/nodes.yaml', 'utf8')
 

@@ -4,8 +4,8 @@ import { Deployment } from 'kubernetes-models/apps/v1'
 import { Service } from 'kubernetes-models/v1'
 import { describe, expect, it } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { DEPLOYMENT_MANIFEST, EXAMPLE_NODES } from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { readDefaultNodes } from '../../packages/kubernetes/src/scheduler/input/read-snippets.ts'
+import { readDefaultNodes } from '../../packages/components/src/scheduler/input/read-snippets.ts'
+import { DEPLOYMENT_MANIFEST, EXAMPLE_NODES } from '../../packages/scenes/src/frames/example-cluster.ts'
 
 const root = join(import.meta.dirname, '../..')
 const recordings = join(root, 'packages/cluster/test/fixtures/recordings')

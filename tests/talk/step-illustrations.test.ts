@@ -1,24 +1,24 @@
 import type { Deployment, Pod } from '#cluster/objects'
-import type { IllustrationFrame } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
-import type { WatchChart } from '../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { WatchChart } from '../../packages/scenes/src/frames/chart-types.ts'
+import type { IllustrationFrame } from '../../packages/scenes/src/illustration/frame-parts.ts'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { switchNode } from '#cluster/kubelet'
 import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#cluster/simulation'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
-import { addCaptions } from '../../packages/kubernetes/src/illustration/frame-parts.ts'
+import watch from '../../packages/components/src/watch/etcd-watch.ts'
+import { getColour, soft } from '../../packages/scenes/src/draw/shapes.ts'
+import { measureText } from '../../packages/scenes/src/draw/text-metrics.ts'
 import {
   createExampleCluster,
   DEPLOYMENT_MANIFEST,
   EXAMPLE_NODES,
   running,
-} from '../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { getPodLetter } from '../../packages/kubernetes/src/scenes/pod-letters.ts'
-import { getColour, soft } from '../../packages/kubernetes/src/view/draw/shapes.ts'
-import { measureText } from '../../packages/kubernetes/src/view/draw/text-metrics.ts'
-import watch from '../../packages/kubernetes/src/watch/etcd-watch.ts'
+} from '../../packages/scenes/src/frames/example-cluster.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
+import { getPodLetter } from '../../packages/scenes/src/frames/pod-letters.ts'
+import { addCaptions } from '../../packages/scenes/src/illustration/frame-parts.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'
 import { facts as doors } from '../../talk/components/illustrations/same-door.ts'

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { loadIllustrations } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
-import { DEFAULT_CHECKPOINT } from '../../packages/kubernetes/src/scenes/default-checkpoint.ts'
-import { playScene } from '../../packages/kubernetes/src/scenes/play.ts'
-import { loadScene } from '../../packages/kubernetes/src/scenes/presenter-cues.ts'
+import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { EXERCISE_SCENE } from '../../packages/kubernetes/src/talk-paths.ts'
+import { DEFAULT_CHECKPOINT } from '../../packages/scenes/src/frames/default-checkpoint.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 
 it('exercises start from the same step in Node and in the browser', async () => {
   const frames = playScene(await loadScene(EXERCISE_SCENE))

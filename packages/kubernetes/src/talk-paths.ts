@@ -2,7 +2,7 @@
 export const TALK_FOLDER = 'talk'
 
 /** The folders of the two components. Only their scenes' scripts are directly in them. */
-const COMPONENT_SCENE_FOLDERS = ['packages/kubernetes/src/scheduler', 'packages/kubernetes/src/watch']
+const COMPONENT_SCENE_FOLDERS = ['packages/components/src/scheduler', 'packages/components/src/watch']
 
 /** The first match wins. Releases up to ce69fc2 told users to add their scenes to the top-level folder. */
 export const SCENE_FOLDERS = ['talk/scenes', ...COMPONENT_SCENE_FOLDERS, 'scenes'] as const
@@ -16,7 +16,7 @@ export const EXERCISE_SCENE = 'the-board'
 export const ILLUSTRATIONS_FILE = 'talk/components/render-static.ts'
 
 /** Reads and validates the scheduler's input in snippets/. */
-export const SNIPPET_READER_FILE = 'packages/kubernetes/src/scheduler/input/read-snippets.ts'
+export const SNIPPET_READER_FILE = 'packages/components/src/scheduler/input/read-snippets.ts'
 
 /** The slide on which the scheduler places pod B, and the node that the later slides show it on. */
 export const STORY_PLACEMENT = { slide: 'scheduler-decision', node: 'node-2' }

@@ -1,17 +1,12 @@
 import type { Exercise } from '#compiler/exercises'
-import type {
-  HostRequest,
-  LiveView,
-  RequestName,
-  RequestPayload,
-} from '../../../packages/kubernetes/src/live/ui/protocol.ts'
+import type { HostRequest, LiveView, RequestName, RequestPayload } from '../../../packages/live/src/ui/protocol.ts'
 import { gzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { parseExercise } from '#compiler/exercises'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
-import { createClusterHost } from '../../../packages/kubernetes/src/live/ui/host.ts'
-import { playWithCheckpoints } from '../../../packages/kubernetes/src/scenes/play.ts'
 import { readBuiltInExercises } from '../../../packages/kubernetes/src/vite/exercises.ts'
+import { createClusterHost } from '../../../packages/live/src/ui/host.ts'
+import { playWithCheckpoints } from '../../../packages/scenes/src/frames/play.ts'
 import theBoard from '../../../talk/scenes/the-board.ts'
 
 const exercises = readBuiltInExercises('en')

@@ -1,9 +1,9 @@
-import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
-import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
-import schedulerDecision from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
+import type { Scene } from '../../../packages/scenes/src/frames/scene.ts'
+import type { Phrase } from '../../../packages/scenes/src/frames/text-types.ts'
+import schedulerDecision from '../../../packages/components/src/scheduler/scheduler-decision.ts'
 
 const modules = import.meta.glob<{ default?: Scene }>(
-  ['../../../talk/scenes/*.ts', '../../../packages/kubernetes/src/{scheduler,watch}/*.ts'],
+  ['../../../talk/scenes/*.ts', '../../../packages/components/src/{scheduler,watch}/*.ts'],
   {
     eager: true,
   },

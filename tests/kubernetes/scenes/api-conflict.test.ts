@@ -1,7 +1,7 @@
-import type { ConflictView } from '../../../packages/kubernetes/src/scenes/detail-views.ts'
-import type { Phrase } from '../../../packages/kubernetes/src/scenes/text-types.ts'
+import type { ConflictView } from '../../../packages/scenes/src/frames/detail-views.ts'
+import type { Phrase } from '../../../packages/scenes/src/frames/text-types.ts'
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import scene from '../../../talk/scenes/api-conflict.ts'
 
 const frames = playScene(scene)

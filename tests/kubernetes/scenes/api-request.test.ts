@@ -1,6 +1,6 @@
-import type { RequestStagesView } from '../../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { RequestStagesView } from '../../../packages/scenes/src/frames/detail-views.ts'
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import scene from '../../../talk/scenes/api-request.ts'
 
 const frames = playScene(scene)

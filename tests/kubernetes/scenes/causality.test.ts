@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { allScenes, sceneVariants } from './all-scenes.ts'
 
 const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants]

@@ -1,11 +1,11 @@
 /** Follows every part of every scene through each click. */
-import type { RenderedPart, StepDrawing, Tween } from '../../../packages/kubernetes/src/view/draw/drawing-pieces.ts'
-import type { TweenTrack } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
+import type { RenderedPart, StepDrawing, Tween } from '../../../packages/scenes/src/draw/drawing-pieces.ts'
+import type { TweenTrack } from '../../../packages/scenes/src/player/plan-tweens.ts'
 import { describe, expect, it } from 'vitest'
 import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
-import { drawInEnglish } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
+import { drawInEnglish } from '../../../packages/components/test/chart-timing.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
+import { planTweens } from '../../../packages/scenes/src/player/plan-tweens.ts'
 import { allScenes, sceneVariants } from './all-scenes.ts'
 
 const FRAME_MS = 20

@@ -7,6 +7,7 @@ import { expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
 import { createTextLookup } from '../../../packages/cli/src/deck/include-lookup.ts'
 import { createProject } from '../../../packages/cli/test/run-podium.ts'
+import { stripSceneInput } from '../../../packages/components/src/strip-scene-input.ts'
 import { createScenePlaceholders } from '../../../packages/editor/src/worker/scene-placeholders.ts'
 import { isInputPath } from '../../../packages/formats/src/input-paths.ts'
 import { maskFileText } from '../../../packages/kubernetes/src/deck/input-files/mask-file-text.ts'
@@ -15,9 +16,8 @@ import {
   resolveSlideFiles,
 } from '../../../packages/kubernetes/src/deck/input-files/resolve-input-files.ts'
 import { embedFiles } from '../../../packages/kubernetes/src/deck/tag-hooks.ts'
-import { playInput } from '../../../packages/kubernetes/src/scenes/play-input.ts'
-import { loadScene } from '../../../packages/kubernetes/src/scenes/presenter-cues.ts'
-import { stripSceneInput } from '../../../packages/kubernetes/src/scenes/strip-scene-input.ts'
+import { loadScene } from '../../../packages/kubernetes/src/scene-files/presenter-cues.ts'
+import { playInput } from '../../../packages/scenes/src/frames/play-input.ts'
 
 const POD = `apiVersion: v1
 kind: Pod

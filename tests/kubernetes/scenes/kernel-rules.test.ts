@@ -1,9 +1,9 @@
-import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { SceneFrame } from '../../../packages/scenes/src/frames/frame.ts'
 import { expect, it } from 'vitest'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { toIdList } from '../../../packages/kubernetes/src/view/draw/message-order.ts'
+import { toIdList } from '../../../packages/scenes/src/draw/message-order.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { allScenes } from './all-scenes.ts'
 
 const translate = createTranslator('en', readMessages('en'))

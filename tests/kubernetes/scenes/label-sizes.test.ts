@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { languages } from '../../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
+import { drawScene } from '../../../packages/components/src/draw-scene.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { allScenes } from './all-scenes.ts'
 
 it.each(['etcd-watch', 'scheduler-decision', 'pod-starts'])('has no label under 20 px in %s', name => {

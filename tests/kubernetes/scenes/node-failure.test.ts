@@ -1,7 +1,7 @@
-import type { NodeFailureChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { NodeFailureChart } from '../../../packages/scenes/src/frames/chart-types.ts'
 import { expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { drawInEnglish, getArrivalTime, getStartTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
+import { drawInEnglish, getArrivalTime, getStartTime } from '../../../packages/components/test/chart-timing.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import lost from '../../../talk/scenes/node-lost.ts'
 import silent from '../../../talk/scenes/node-silent.ts'
 

@@ -1,6 +1,6 @@
-import type { NodeDetailView } from '../../../packages/kubernetes/src/scenes/detail-views.ts'
+import type { NodeDetailView } from '../../../packages/scenes/src/frames/detail-views.ts'
 import { expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import scene from '../../../talk/scenes/pod-starts.ts'
 
 const frames = playScene(scene)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import scene from '../../../talk/scenes/preemption.ts'
 
 const frames = playScene(scene)

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { languages } from '../../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { assignTurns, toIdList } from '../../../packages/kubernetes/src/view/draw/message-order.ts'
-import { drawScene } from '../../../packages/kubernetes/src/view/draw/scene.ts'
+import { drawScene } from '../../../packages/components/src/draw-scene.ts'
+import { assignTurns, toIdList } from '../../../packages/scenes/src/draw/message-order.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { allScenes, collectPhrases, sceneVariants } from './all-scenes.ts'
 
 /** Allows a tolerance of 4 px. */

@@ -1,15 +1,11 @@
-import type { SceneFrame } from '../../../packages/kubernetes/src/scenes/frame.ts'
+import type { SceneFrame } from '../../../packages/scenes/src/frames/frame.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
-import { upgradeFrames } from '../../../packages/kubernetes/src/compat/index.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-scenes.ts'
-import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
-import { planTweens } from '../../../packages/kubernetes/src/view/plan-tweens.ts'
-import { drawInEnglish, getArrivalTime } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
+import scene from '../../../packages/components/src/scheduler/scheduler-decision.ts'
+import { drawInEnglish, getArrivalTime } from '../../../packages/components/test/chart-timing.ts'
 import {
   createAntiAffinity,
   createDeployment,
@@ -17,9 +13,13 @@ import {
   createPod,
   createSpec,
   HOSTNAME,
-} from '../../../packages/kubernetes/test/scheduler/scheduler-inputs.ts'
-import { GPU } from '../../../packages/kubernetes/test/scheduler/scheduler-manifests.ts'
-import { listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
+} from '../../../packages/components/test/scheduler/scheduler-inputs.ts'
+import { GPU } from '../../../packages/components/test/scheduler/scheduler-manifests.ts'
+import { upgradeFrames } from '../../../packages/scenes/src/compat/index.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
+import { getMaxSteps } from '../../../packages/scenes/src/frames/reactive-scenes.ts'
+import { planTweens } from '../../../packages/scenes/src/player/plan-tweens.ts'
+import { listTextBounds } from '../../../packages/scenes/test/measure-marks.ts'
 import { createAffinity, createTerm } from './all-scenes.ts'
 
 const getKey = ({ caption }: SceneFrame) => caption.key.split('.').at(-1)

@@ -1,10 +1,10 @@
-import type { SchedulingChart } from '../../../packages/kubernetes/src/scenes/chart-types.ts'
+import type { SchedulingChart } from '../../../packages/scenes/src/frames/chart-types.ts'
 import { describe, expect, it } from 'vitest'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { getMaxSteps } from '../../../packages/kubernetes/src/scenes/reactive-scenes.ts'
-import { SceneInputError } from '../../../packages/kubernetes/src/scenes/scene.ts'
-import scene from '../../../packages/kubernetes/src/scheduler/scheduler-decision.ts'
-import { drawInEnglish } from '../../../packages/kubernetes/test/scenes/chart-timing.ts'
+import scene from '../../../packages/components/src/scheduler/scheduler-decision.ts'
+import { drawInEnglish } from '../../../packages/components/test/chart-timing.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
+import { getMaxSteps } from '../../../packages/scenes/src/frames/reactive-scenes.ts'
+import { SceneInputError } from '../../../packages/scenes/src/frames/scene.ts'
 import { createAffinity, createTerm, LABELLED_NODES } from './all-scenes.ts'
 
 const play = (pod: object) => playScene(scene, { nodes: LABELLED_NODES, pod })

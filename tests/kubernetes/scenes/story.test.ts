@@ -7,9 +7,9 @@ import {
   createExampleCluster,
   DEPLOYMENT_MANIFEST,
   running,
-} from '../../../packages/kubernetes/src/scenes/example-cluster.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { tell } from '../../../packages/kubernetes/src/scenes/story.ts'
+} from '../../../packages/scenes/src/frames/example-cluster.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
+import { tell } from '../../../packages/scenes/src/frames/story.ts'
 import deploymentLife from '../../../talk/scenes/deployment-life.ts'
 
 const view = { actors: ['kubectl', 'kube-scheduler'], cards: ['Pod/*'], nodes: ['node-1'] } as const

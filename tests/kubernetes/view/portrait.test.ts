@@ -1,11 +1,11 @@
-import type { Scene } from '../../../packages/kubernetes/src/scenes/scene.ts'
+import type { Scene } from '../../../packages/scenes/src/frames/scene.ts'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { sampleCases } from '../../../packages/compiler/test/sweep.ts'
-import { playScene } from '../../../packages/kubernetes/src/scenes/play.ts'
-import { drawPortraitScene } from '../../../packages/kubernetes/src/view/draw/portrait/scene.ts'
-import { listSegments, listTextBounds } from '../../../packages/kubernetes/test/view/measure-marks.ts'
+import { drawPortraitScene } from '../../../packages/components/src/draw-scene.ts'
+import { playScene } from '../../../packages/scenes/src/frames/play.ts'
+import { listSegments, listTextBounds } from '../../../packages/scenes/test/measure-marks.ts'
 import { allScenes, sceneVariants } from '../scenes/all-scenes.ts'
 
 const scenes = allScenes.map((scene): [string, Scene] => [scene.name, scene])

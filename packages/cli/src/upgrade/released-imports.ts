@@ -22,7 +22,10 @@ export const RENAMED_EXPORTS: ReadonlyMap<string, ReadonlyMap<string, string>> =
 )
 
 const CLIENT = 'packages/client/src/'
+const COMPONENTS = 'packages/components/src/'
 const KUBERNETES = 'packages/kubernetes/src/'
+const LIVE = 'packages/live/src/'
+const SCENES = 'packages/scenes/src/'
 
 function listComponentFolders(...names: string[]): string[] {
   return ['scheduler', 'watch'].flatMap(component => names.map(name => `${KUBERNETES}${component}/${name}/`))
@@ -125,6 +128,33 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   ].map(folder => `packages/cli/src/${folder}`),
   'packages/cli/src/build/is-main-module.ts': 'scripts/is-main-module.ts',
   'packages/cli/src/build/slide-export/': 'packages/cli/src/export/',
+
+  // f55c2396
+  [`${KUBERNETES}compat/`]: `${SCENES}compat/`,
+  [`${KUBERNETES}compat/talk/nodes.ts`]: `${COMPONENTS}scheduler/input/legacy-nodes.ts`,
+  [`${KUBERNETES}exercises/`]: `${LIVE}exercises/`,
+  [`${KUBERNETES}illustration/`]: `${SCENES}illustration/`,
+  [`${KUBERNETES}live/`]: LIVE,
+  [`${KUBERNETES}scene-block/`]: `${LIVE}scene-block/`,
+  [`${KUBERNETES}scene-block/max-clicks.ts`]: `${SCENES}frames/max-clicks.ts`,
+  [`${KUBERNETES}scenes/`]: [`${SCENES}frames/`, `${KUBERNETES}scene-files/`, COMPONENTS],
+  [`${KUBERNETES}scenes/parse-snippet.ts`]: `${COMPONENTS}scheduler/input/parse-snippet.ts`,
+  [`${KUBERNETES}scenes/upgrade/`]: [`${SCENES}frames/`, `${KUBERNETES}scene-files/`],
+  [`${KUBERNETES}scheduler/`]: `${COMPONENTS}scheduler/`,
+  [`${KUBERNETES}scheduler/input/`]: `${KUBERNETES}deck/input-files/`,
+  [`${KUBERNETES}scheduler/input/limit-notice.ts`]: `${COMPONENTS}scheduler/input/scheduler-notices.ts`,
+  [`${KUBERNETES}view/`]: [`${SCENES}player/`, `${KUBERNETES}slide/`, COMPONENTS],
+  [`${KUBERNETES}view/addon/`]: `${KUBERNETES}addon/`,
+  [`${KUBERNETES}view/controls/types.ts`]: `${SCENES}player/controls-types.ts`,
+  [`${KUBERNETES}view/draw/`]: `${SCENES}draw/`,
+  [`${KUBERNETES}view/draw/charts/index.ts`]: `${KUBERNETES}compat/draw-scene.ts`,
+  [`${KUBERNETES}view/draw/portrait/scene.ts`]: `${KUBERNETES}compat/draw-scene.ts`,
+  [`${KUBERNETES}view/draw/scene.ts`]: `${KUBERNETES}compat/draw-scene.ts`,
+  [`${KUBERNETES}watch/`]: `${COMPONENTS}watch/`,
+  [`${KUBERNETES}watch/input/`]: `${KUBERNETES}deck/input-files/`,
+  [`${KUBERNETES}watch/input/prebuilt-watch.ts`]: `${SCENES}frames/prebuilt-watch.ts`,
+  [`${KUBERNETES}watch/picture/command-watch-types.ts`]: `${SCENES}frames/command-watch-types.ts`,
+  [`${KUBERNETES}watch/timeline/timeline-types.ts`]: `${SCENES}frames/timeline-types.ts`,
 
   // Git follows directory renames, so a merge can move a user's scene without updating its relative imports.
   'talk/model/': 'model/',

@@ -23,14 +23,16 @@ function resolveReleasedPath(path: string, visited: readonly string[] = []): str
 }
 
 /** A merge moves a user's file along with its folder, and leaves its relative imports as they were. */
-function listFormerPaths(path: string): string[] {
+function listFormerPaths(path: string, moves = Object.entries(RELEASED_IMPORTS)): string[] {
   if (!path.startsWith('packages/')) return []
 
-  return Object.entries(RELEASED_IMPORTS).flatMap(([key, targets]) =>
+  return moves.flatMap(([key, targets], index) =>
     [targets]
       .flat()
       .filter(target => key.endsWith('/') && path.startsWith(target))
-      .map(target => key + path.slice(target.length)),
+      .map(target => key + path.slice(target.length))
+      // An earlier merge may have moved it too.
+      .flatMap(former => [former, ...listFormerPaths(former, moves.slice(0, index))]),
   )
 }
 

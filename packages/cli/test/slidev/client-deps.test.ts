@@ -21,27 +21,23 @@ it('pre-bundles every package that slides and live clusters import', () => {
     'packages/client/src/reading-view',
     'packages/client/src/slide',
     'packages/client/src/slide-viewer',
-    'packages/kubernetes/src/illustration',
-    'packages/kubernetes/src/scheduler',
-    'packages/kubernetes/src/watch',
+    'packages/kubernetes/src/addon',
+    'packages/kubernetes/src/slide',
+    'packages/components/src',
+    'packages/live/src',
+    'packages/scenes/src',
     'packages/client/src/slidev/layouts',
-    'packages/kubernetes/src/live',
-    'packages/kubernetes/src/exercises/ui',
-    'packages/kubernetes/src/view',
     'packages/client/src/locales',
     'packages/cluster/src',
-    'packages/kubernetes/src/scenes',
     'talk/components',
     'talk/scenes',
   ]
     .flatMap(folder => readdirSync(resolveProjectPath(folder), { recursive: true, withFileTypes: true }))
     // Slidev doesn't serve the standalone pages.
-    .filter(({ parentPath }) => !parentPath.endsWith(join('live', 'ui', 'page')))
+    .filter(({ parentPath }) => !parentPath.endsWith(join('src', 'ui', 'page')))
     // The static renderers run only in Node.
     .filter(({ name }) => name !== 'render-static.ts' && name !== 'render-portrait.ts')
-    .filter(
-      ({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live[\\/](?:server|your-cluster)/.test(parentPath),
-    )
+    .filter(({ name, parentPath }) => /\.(?:ts|vue)$/.test(name) && !/live[\\/]src[\\/]server/.test(parentPath))
   const imported = new Set(
     files
       .flatMap(({ name, parentPath }) => listPackageImports(join(parentPath, name)))

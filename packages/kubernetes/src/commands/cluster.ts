@@ -9,9 +9,7 @@ import {
 } from '#cli/commands'
 import { formatCount, logProgress, logSummary } from '#cli/log'
 import { startCluster } from '#cluster/simulation'
-import { prepareKubectlInstructions, readKubeconfig } from '../live/server/kubeconfig.ts'
-import { serveLoadBalancers } from '../live/server/load-balancers.ts'
-import { serveCluster } from '../live/server/serve.ts'
+import { prepareKubectlInstructions, readKubeconfig, serveCluster, serveLoadBalancers } from '#live/server'
 import { getDefaultKubeconfigPath } from './kubeconfig.ts'
 
 /** The cluster starts this old, so that it has settled before the first request. */

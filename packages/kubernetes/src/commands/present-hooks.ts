@@ -1,7 +1,6 @@
 import type { ClusterOptions } from '#cli/extension'
 import { UserError } from '#base/errors'
-import { resolveTarget } from '../live/real-cluster/kubectl-proxy.ts'
-import { assertReadable } from '../live/real-cluster/list-watch.ts'
+import { assertReadable, resolveTarget } from '#live/real-cluster'
 import { getDefaultKubeconfigPath } from './kubeconfig.ts'
 
 /** Tells the Vite plugins to serve the simulated cluster to kubectl, or to show a real one. */

@@ -5,9 +5,8 @@ import { basename } from 'node:path'
 import { UserError } from '#base/errors'
 import { assertCanOverwrite, backUpFile, defineSubcommand, resolveRealPath, writeAtomically } from '#cli/commands'
 import { logSummary } from '#cli/log'
-import { buildRecordingSteps, getStepsBetween } from '../live/recording/build-steps.ts'
-import { collectDisclosedNames, formatDisclosedNames } from '../live/recording/disclosed-names.ts'
-import { parseRecording, sliceByTime } from '../live/recording/file-format.ts'
+import { buildRecordingSteps, collectDisclosedNames, formatDisclosedNames, getStepsBetween } from '#live/recording'
+import { parseRecording, sliceByTime } from '#live/recording-file'
 
 /** Parses a full date, or a time of day on the recording's first day, to epoch milliseconds. */
 function parseTimeOption(option: string, text: string, began: string): number {

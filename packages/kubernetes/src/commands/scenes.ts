@@ -5,9 +5,9 @@ import { logSummary } from '#cli/log'
 import { createTextLookup, readSource } from '#cli/sources'
 import { languages, resolveLanguage } from '#client/messages'
 import { collectAssetRequests, SCENE_BLOCK } from '#compiler'
-import { resolveSceneBlock } from '../scene-block/resolve-scene-block.ts'
-import { describeScene } from '../scenes/describe-scene.ts'
-import { listSceneNames } from '../scenes/find-scene-files.ts'
+import { resolveSceneBlock } from '#live/resolve-block'
+import { describeScene } from '../scene-files/describe-scene.ts'
+import { listSceneNames } from '../scene-files/find-scene-files.ts'
 
 async function printBuiltInScenes(lang = 'en'): Promise<void> {
   for (const name of listSceneNames()) console.log(`${name}\n  ${await describeScene(name, resolveLanguage(lang))}`)

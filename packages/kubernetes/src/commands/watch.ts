@@ -9,9 +9,8 @@ import {
   statEntry,
 } from '#cli/commands'
 import { logSummary } from '#cli/log'
-import { resolveTarget } from '../live/real-cluster/kubectl-proxy.ts'
-import { assertReadable } from '../live/real-cluster/list-watch.ts'
-import { startStepServer } from '../live/ui/real-cluster/step-server.ts'
+import { assertReadable, resolveTarget } from '#live/real-cluster'
+import { startStepServer } from '#live/step-server'
 
 export default defineSubcommand({
   name: 'watch',

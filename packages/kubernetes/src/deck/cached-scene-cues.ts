@@ -1,20 +1,22 @@
 import type { Language } from '#client/translate'
-import type { SceneSummary } from '../scenes/presenter-cues.ts'
+import type { SceneSummary } from '../scene-files/presenter-cues.ts'
 import { hashFiles, listFilesRecursively, pruneCache, readCache, writeCache } from '#base/cache'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { LOCALE_FOLDERS } from '#client/catalogs'
 import content from '#extension/content'
-import { hashProjectScene } from '../scenes/find-scene-files.ts'
+import { hashProjectScene } from '../scene-files/find-scene-files.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 
 /** Inputs that affect a scene's cues. */
 const SOURCES = [
   ...SCENE_FOLDERS,
-  'packages/kubernetes/src/scenes',
-  'packages/kubernetes/src/live/recording',
+  'packages/kubernetes/src/scene-files',
+  'packages/scenes/src/frames',
+  'packages/live/src/recording',
   'packages/cluster/src',
   ...LOCALE_FOLDERS,
   'packages/kubernetes/src/compat',
+  'packages/scenes/src/compat',
   ...(content.sceneInputs ?? []),
   'package.json',
   'package-lock.json',
@@ -35,7 +37,7 @@ export async function getSceneSummary(scene: string, input: unknown, language: L
   const cached = cueCache.cues[key]
   if (cached) return cached
   // Imported lazily because the simulator is large.
-  const { summarizeScene } = await import('../scenes/presenter-cues.ts')
+  const { summarizeScene } = await import('../scene-files/presenter-cues.ts')
   const cues = (cueCache.cues[key] = await summarizeScene(scene, input, language))
   writeCache(getCacheKey(cueCache.state), cueCache.state, cueCache.cues)
   pruneCache('cues')

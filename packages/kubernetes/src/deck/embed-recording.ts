@@ -1,9 +1,8 @@
 import type { TextLookup } from '#compiler'
 import type { Json, SlideConfig } from '#compiler/config'
-import type { RecordingCue } from '../live/recording/cluster-story.ts'
+import type { RecordingCue } from '#live/recording'
 import { UserError } from '#base/errors'
-import { compressRecording } from '../live/recording/compress.ts'
-import { sliceByLines } from '../live/recording/file-format.ts'
+import { compressRecording, sliceByLines } from '#live/recording-file'
 
 /** The arguments of `<!-- slide: recording FILE … -->`. */
 interface RecordingDirective {

@@ -1,7 +1,7 @@
 /** Finds the line of the field that a scene's warning or error is about. */
 import type { ValueNode } from '../vite/parse-literal.ts'
 import { isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml'
-import { removeIndent } from '../scenes/remove-indent.ts'
+import { removeIndent } from '#scenes/input'
 
 /** A path such as `pod.spec.volumes[0]`, and its line. */
 export type FieldLine = [path: string, line: number]

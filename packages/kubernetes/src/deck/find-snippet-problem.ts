@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
 import { toPascalCase } from '#cli/evaluate'
-import { describeSnippetProblem, isSnippetTag } from '../view/snippet-problem.ts'
+import { describeSnippetProblem, isSnippetTag } from '../slide/snippet-problem.ts'
 
 const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { hashFiles } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { load } from '../../../../bin/load.js'
-import { rewriteReleasedImports } from '../scenes/upgrade/rewrite-imports.ts'
+import { rewriteReleasedImports } from '../scene-files/rewrite-imports.ts'
 import { TALK_FOLDER } from '../talk-paths.ts'
 
 /** Configs from earlier releases refer to `article/…`, which is now in the talk's folder. */

@@ -1,8 +1,7 @@
 import type { DiagnosticCode } from '#compiler'
-import { fitsCaption } from '../scene-block/format-caption.ts'
-import { checkCaptions } from '../scenes/replace-captions.ts'
-import { isSchedulerNotice } from '../scheduler/input/scheduler-notices.ts'
-import { isWatchNotice } from '../watch/input/watch-notices.ts'
+import { isSchedulerNotice, isWatchNotice } from '#components/input'
+import { fitsCaption } from '#live/load-block'
+import { checkCaptions } from '#scenes/slide'
 
 export interface InputProblem {
   code: DiagnosticCode

@@ -1,9 +1,9 @@
 import type { SceneScript, TextLookup } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
 import { SCENE_BLOCK, SceneBlockError } from '#compiler'
-import { embedFiles } from '../scene-block/embed-files.ts'
-import { isPodiumScene } from '../scenes/find-scene-files.ts'
-import { withCaptionsProp } from '../scenes/scene-tags.ts'
+import { withCaptionsProp } from '#components/tags'
+import { embedFiles } from '#live/resolve-block'
+import { isPodiumScene } from '../scene-files/find-scene-files.ts'
 
 export { getPromptSection } from './outline-prompt.ts'
 

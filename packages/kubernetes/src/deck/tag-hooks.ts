@@ -12,7 +12,7 @@ import { getLineAt } from './field-lines.ts'
 import { findSnippetProblem } from './find-snippet-problem.ts'
 import { listFileEdits } from './input-files/resolve-tag-files.ts'
 
-export { listTagProps } from '../scenes/scene-tags.ts'
+export { listTagProps } from '#components/tags'
 
 export async function embedFiles(markdown: string, findText: TextLookup): Promise<string> {
   return applyEdits(markdown, await listFileEdits(markdown, findText))

@@ -1,6 +1,6 @@
 import type { SlideConfig } from '#compiler/config'
-import { loadScene } from '../scenes/presenter-cues.ts'
-import { migrateSceneInput } from '../scenes/upgrade/migrate-input.ts'
+import { migrateSceneInput } from '#scenes/play'
+import { loadScene } from '../scene-files/presenter-cues.ts'
 import { DEPRECATED_COMPONENTS, getDeprecationNotice } from '../vite/deprecated-components.ts'
 
 /**

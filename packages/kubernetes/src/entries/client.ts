@@ -1,13 +1,12 @@
 import type { ClientExtension } from '#cli/extension'
-import { syncInteractiveMode } from '../live/ui/interactive-sync.ts'
-import { leaveSlide } from '../live/ui/session-store.ts'
+import { leaveSlide, syncInteractiveMode } from '#live/sessions'
 
 const extension: ClientExtension = {
   syncWindows: syncInteractiveMode,
   leaveSlide,
   preload() {
     // A site gets the simulator only if one of its slides imports it.
-    if (__DEV__) void import('../live/ui/lazy-components.ts').then(({ preloadLiveCluster }) => preloadLiveCluster())
+    if (__DEV__) void import('#live/preload').then(({ preloadLiveCluster }) => preloadLiveCluster())
   },
 }
 

@@ -1,25 +1,40 @@
 import type { ExtensionContent } from '#cli/extension'
 
-const SCENE_CODE = ['scene-block', 'scenes', 'scheduler', 'watch']
+const SCENE_CODE = [
+  'packages/kubernetes/src/scene-files',
+  'packages/components/src',
+  'packages/live/src/scene-block',
+  'packages/scenes/src/frames',
+]
 
-const toSourcePath = (folder: string) => `packages/kubernetes/src/${folder}`
+const VIEW_CODE = [
+  'packages/kubernetes/src/slide',
+  'packages/live/src/exercises/ui',
+  'packages/live/src/ui',
+  'packages/scenes/src/draw',
+  'packages/scenes/src/illustration',
+  'packages/scenes/src/player',
+]
 
 /** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
 const content: ExtensionContent = {
   articles: 'talk/article',
   diagrams: ['talk/diagrams', 'diagrams'],
-  aliases: { 'podium-slides/scene': 'packages/kubernetes/src/scenes/scene-api.ts' },
+  aliases: { 'podium-slides/scene': 'packages/scenes/src/frames/scene-api.ts' },
   getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),
   sceneInputs: ['snippets/nodes.yaml', 'snippets/web.yaml'],
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',
   pageData: ['talk/locales/glossary.yaml', 'talk/tasks.yaml'],
-  texts: [...[...SCENE_CODE, 'exercises/ui', 'illustration', 'live/ui', 'view'].map(toSourcePath), 'talk', 'snippets'],
+  texts: [...SCENE_CODE, ...VIEW_CODE, 'talk', 'snippets'],
   sources: [
     'deck.config.ts',
     'snippets',
     ...['diagrams', 'locales', 'scenes'].flatMap(name => [`talk/${name}`, name]),
-    ...[...SCENE_CODE, 'compat'].map(toSourcePath),
+    ...SCENE_CODE,
+    'packages/kubernetes/src/compat',
+    'packages/kubernetes/src/deck/input-files',
+    'packages/scenes/src/compat',
     'packages/cluster/src',
   ],
 }

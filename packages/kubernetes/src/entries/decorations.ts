@@ -1,5 +1,5 @@
 import type { DecorationsExtension } from '#cli/extension'
-import ActorMap from '../view/ActorMap.vue'
+import ActorMap from '../slide/ActorMap.vue'
 
 const extension: DecorationsExtension = { ActorMap }
 

@@ -1,5 +1,5 @@
 import type { ReadingExtension } from '#cli/extension'
-import '../view/controls/control-panel.css'
+import '../../../components/src/controls/control-panel.css'
 import '../reading-view/scene-controls.css'
 
 const extension: ReadingExtension = {

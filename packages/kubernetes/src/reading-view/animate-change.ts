@@ -1,8 +1,8 @@
 /** The entry point of the reading view's simulator, which `write-simulator.ts` bundles. */
-import type { ControlState, SceneControls } from '../view/controls/types.ts'
+import type { ControlState, SceneControls } from '#scenes/slide'
 import type { SceneFile } from './mount-animation.ts'
-import { simulateChange } from '../view/controls/simulate-change.ts'
-import { drawScene } from '../view/draw/scene.ts'
+import { drawScene } from '#components/draw'
+import { simulateChange } from '#components/simulate-change'
 import { packAnimation, packPortraitAnimation } from './pack-animation.ts'
 
 interface AnimatedChange {

@@ -1,12 +1,12 @@
 import type { ReadableScene } from '#cli/markup'
-import type { Chapter } from '../scenes/play-chapter.ts'
+import type { Chapter } from '#scenes/chapter'
 import type { PackedAnimation } from './scene-animation.ts'
 import { UserError } from '#base/errors'
 import { readMessages } from '#client/catalogs'
 import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
-import { getCheckpointNames } from '../scenes/scene-sequences.ts'
-import { drawScene } from '../view/draw/scene.ts'
+import { drawScene } from '#components/draw'
+import { getCheckpointNames } from '#scenes/slide'
 import { packAnimation, packPortraitAnimation } from './pack-animation.ts'
 
 /**

@@ -1,10 +1,9 @@
 import type { StepView } from '#client/pictures'
-import type { ControlsOptions } from '../view/controls/types.ts'
-import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
-import type { MountedDrawing } from '../view/mounted-drawing.ts'
+import type { MountedDrawing } from '#scenes/animation'
+import type { StepDrawing } from '#scenes/shapes'
+import type { ControlsOptions } from '#scenes/slide'
 import type { PackedAnimation } from './scene-animation.ts'
-import { adoptDrawing, mountDrawing, renderDrawingMarkup, showDrawing } from '../view/mounted-drawing.ts'
-import { createTransitionPlayer } from '../view/play-transitions.ts'
+import { adoptDrawing, createTransitionPlayer, mountDrawing, renderDrawingMarkup, showDrawing } from '#scenes/animation'
 import { unpackDrawings } from './scene-animation.ts'
 
 export interface SceneFile extends PackedAnimation, Pick<StepView, 'links'> {

@@ -1,9 +1,8 @@
 import type { StepPlayer, StepView } from '#client/pictures'
-import type { ControlState } from '../view/controls/types.ts'
+import type { ControlState } from '#scenes/slide'
 import type { SceneFile } from './mount-animation.ts'
-import { isRefusal, mountControlPanel } from '../view/controls/control-panel.ts'
-import { createControls } from '../view/controls/create-controls.ts'
-import { VIEW_SIZE } from '../view/draw/view-size.ts'
+import { createControls, isRefusal, mountControlPanel } from '#components/controls'
+import { VIEW_SIZE } from '#scenes/size'
 import { mountAnimation } from './mount-animation.ts'
 
 interface MountOptions {

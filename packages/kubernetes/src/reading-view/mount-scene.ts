@@ -1,6 +1,6 @@
 import type { StepPlayer, StepView } from '#client/pictures'
 import type { SceneFile } from './mount-animation.ts'
-import styles from '../view/cluster-view.css?inline'
+import styles from '../../../scenes/src/player/cluster-view.css?inline'
 import { mountAnimation } from './mount-animation.ts'
 import { mountControls } from './mount-controls.ts'
 

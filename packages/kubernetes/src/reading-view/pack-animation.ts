@@ -1,10 +1,10 @@
 import type { Translate } from '#client/translate'
-import type { SceneFrame } from '../scenes/frame.ts'
-import type { StepDrawing } from '../view/draw/drawing-pieces.ts'
+import type { SceneFrame } from '#scenes/frames'
+import type { StepDrawing } from '#scenes/shapes'
 import type { PackedAnimation } from './scene-animation.ts'
-import { dedupeParts } from '../view/dedupe-parts.ts'
-import { drawPortraitScene } from '../view/draw/portrait/scene.ts'
-import { SCENE_SIZE } from '../view/draw/view-size.ts'
+import { drawPortraitScene } from '#components/draw'
+import { dedupeParts } from '#scenes/draw'
+import { SCENE_SIZE } from '#scenes/size'
 
 const WIDE_SIZE: PackedAnimation['size'] = [SCENE_SIZE.width, 366]
 

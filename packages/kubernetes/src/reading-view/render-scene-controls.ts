@@ -1,8 +1,7 @@
 import type { SceneExtras } from '#cli/markup'
 import type { Language } from '#client/translate'
 import { getMessages } from '#client/messages'
-import { renderControlPanel } from '../view/controls/control-panel.ts'
-import { createControls } from '../view/controls/create-controls.ts'
+import { createControls, renderControlPanel } from '#components/controls'
 import { loadControlsOptions } from '../vite/load-controls-options.ts'
 import { writeSimulator } from './write-simulator.ts'
 

@@ -1,4 +1,4 @@
-import type { RenderedLine, RenderedPart, StepDrawing } from '../view/draw/drawing-pieces.ts'
+import type { RenderedLine, RenderedPart, StepDrawing } from '#scenes/shapes'
 
 /** A scene's drawings in serialized form. Parts shared between steps are stored once. */
 export interface PackedAnimation {

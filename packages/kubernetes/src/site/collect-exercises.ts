@@ -1,5 +1,5 @@
 import type { DeckPlayground } from '#cli/extension'
-import type { PageExercise } from '../exercises/ui/page-exercise.ts'
+import type { PageExercise } from '#live/exercises'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { UserError } from '#base/errors'
 import { languages } from '#client/messages'

@@ -4,7 +4,7 @@ import { hashContent } from '#base/cache'
 import { getHomePath } from '#cli/site'
 import { copyCachedBuild } from '#cli/vite'
 import { resolveLanguage } from '#client/messages'
-import { listSceneNames } from '../scenes/find-scene-files.ts'
+import { listSceneNames } from '../scene-files/find-scene-files.ts'
 import { simulateChapter } from '../vite/simulate-scene.ts'
 import { buildPlayground } from './playground-page.ts'
 

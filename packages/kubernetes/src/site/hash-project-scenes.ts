@@ -1,6 +1,6 @@
 import { hashFiles } from '#base/cache'
 import { evaluateModule } from '#cli/evaluate'
-import { findProjectScene, listSceneNames } from '../scenes/find-scene-files.ts'
+import { findProjectScene, listSceneNames } from '../scene-files/find-scene-files.ts'
 
 /** Loads a scene without simulating it. If a deck shows a broken one, its build reports the error. */
 async function listImportedFiles(file: string): Promise<string[]> {

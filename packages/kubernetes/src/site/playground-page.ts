@@ -1,6 +1,6 @@
 import type { Rolldown } from 'vite'
 import type { Language } from '#client/translate'
-import type { PageExercise } from '../exercises/ui/page-exercise.ts'
+import type { PageExercise } from '#live/exercises'
 import type { ExercisesByLanguage } from '../vite/exercises.ts'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ import { readMessages } from '#client/catalogs'
 import { languages } from '#client/messages'
 import { renderInlineCode } from '#client/text'
 import { createTranslator } from '#client/translate'
-import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
+import { DEFAULT_CHECKPOINT } from '#scenes/slide'
 import { createExercisesPlugin } from '../vite/exercises.ts'
 import { createLiveScenesPlugin, getCheckpointFileName } from '../vite/live-scenes-plugin.ts'
 import { simulateChapter } from '../vite/simulate-scene.ts'
@@ -84,7 +84,7 @@ export async function buildPlayground(out: string, playground: PlaygroundOptions
     build: options,
     define,
     ...config
-  } = createPageConfig('packages/kubernetes/src/live/ui/page', [
+  } = createPageConfig('packages/live/src/ui/page', [
     createYamlMessagesPlugin(),
     createLiveScenesPlugin({ playgroundUrl: './' }),
     createExercisesPlugin(playground.exercises),

@@ -8,11 +8,11 @@ import { startLocalServer, toRequestListener } from '#cli/server'
 import { createPageConfig } from '#cli/site'
 import { buildForProduction } from '#cli/vite'
 import { getMimeType } from '#formats/files'
-import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
+import { STEPS_PATH } from '#live/protocol'
 
 /** Builds the page in memory and returns its files by name. */
 async function buildWatchPage(): Promise<Map<string, string | Uint8Array>> {
-  const config = createPageConfig('packages/kubernetes/src/live/ui/real-cluster/page')
+  const config = createPageConfig('packages/live/src/ui/real-cluster/page')
   const build = { ...config.build, write: false }
   const { output } = (await buildForProduction({ ...config, build })) as Rolldown.RolldownOutput
   return new Map(output.map(file => [file.fileName, file.type === 'chunk' ? file.code : file.source]))

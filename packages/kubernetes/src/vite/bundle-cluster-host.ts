@@ -10,8 +10,8 @@ import { createMessageCatalogsPlugin } from '#cli/vite'
 import { listCatalogFiles } from '#client/catalogs'
 
 /** The module that runs a cluster in the browser, and the worker that imports it. */
-const HOST_ENTRY = resolveProjectPath('packages/kubernetes/src/live/ui/host.ts')
-const WORKER_PATH = normalizePath(resolveProjectPath('packages/kubernetes/src/live/ui/worker.ts'))
+const HOST_ENTRY = resolveProjectPath('packages/live/src/ui/host.ts')
+const WORKER_PATH = normalizePath(resolveProjectPath('packages/live/src/ui/worker.ts'))
 
 const BUNDLES_FOLDER = join(cacheFolder, 'packed-host')
 const SOURCES_FILE = 'sources.json'

@@ -1,10 +1,10 @@
-import type { Chapter } from '../scenes/play-chapter.ts'
-import type { SceneData } from '../view/played-scene.ts'
+import type { Chapter } from '#scenes/chapter'
+import type { SceneData } from '#scenes/register'
 import type { SceneRequest } from './load-scene.ts'
 import { readMessages } from '#client/catalogs'
 import { languages } from '#client/messages'
 import { createTranslator } from '#client/translate'
-import { drawStory } from '../view/draw-story.ts'
+import { drawStory } from '#components/draw'
 
 export interface DrawnScene {
   data: SceneData

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import type { Exercise, ExerciseFile } from '#compiler/exercises'
-import type { PageExercise } from '../exercises/ui/page-exercise.ts'
+import type { PageExercise } from '#live/exercises'
 import { readFileSync } from 'node:fs'
 import { resolveProjectPath } from '#base/paths'
 import { parseYamlMapping } from '#base/yaml'

@@ -1,4 +1,4 @@
-import { SCENE_TAGS } from '../scenes/scene-tags.ts'
+import { SCENE_TAGS } from '#components/tags'
 import { loadVueCompiler, parseLiteral } from './parse-literal.ts'
 
 export interface SceneAttribute {

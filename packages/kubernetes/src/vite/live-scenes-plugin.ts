@@ -1,9 +1,8 @@
 import type { Plugin } from 'vite'
 import { normalize } from 'node:path'
 import { hashContent } from '#base/cache'
-import { isBlockName } from '../scene-block/block-name.ts'
-import { loadBlockCheckpoints } from '../scene-block/load-scene-block.ts'
-import { listSceneNames } from '../scenes/find-scene-files.ts'
+import { isBlockName, loadBlockCheckpoints } from '#live/load-block'
+import { listSceneNames } from '../scene-files/find-scene-files.ts'
 import { simulateChapter } from './simulate-scene.ts'
 
 const prefix = 'virtual:podium/running'

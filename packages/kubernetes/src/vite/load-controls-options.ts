@@ -1,9 +1,9 @@
-import type { ControlsOptions } from '../view/controls/types.ts'
+import type { ControlsOptions } from '#scenes/slide'
 import { resolveProjectPath } from '#base/paths'
 import { evaluateModule } from '#cli/evaluate'
-import { isReactiveScene } from '../scenes/reactive-scenes.ts'
+import { isReactiveScene } from '#scenes/slide'
 
-const RESOLVER_FILE = resolveProjectPath('packages/kubernetes/src/view/controls/resolve-controls-options.ts')
+const RESOLVER_FILE = resolveProjectPath('packages/components/src/controls/resolve-controls-options.ts')
 
 /** Runs `resolveControlsOptions` and caches the result, because reading the snippets loads part of the simulator. */
 export async function loadControlsOptions(name: string, input: unknown): Promise<ControlsOptions | undefined> {

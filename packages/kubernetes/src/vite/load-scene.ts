@@ -1,5 +1,5 @@
 import type { Evaluated } from '#cli/evaluate'
-import type { Chapter } from '../scenes/play-chapter.ts'
+import type { Chapter } from '#scenes/chapter'
 import type { DrawnScene } from './draw-scene-data.ts'
 import { resolveProjectPath } from '#base/paths'
 import { evaluateModule } from '#cli/evaluate'

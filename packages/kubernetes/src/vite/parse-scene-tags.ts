@@ -1,9 +1,8 @@
-import type { SceneTag } from '../scenes/scene-tags.ts'
+import type { SceneTag } from '#components/tags'
 import type { FoundSceneTag } from './find-scene-tags.ts'
 import type { SceneRequest } from './load-scene.ts'
-import { markOwnCaptions } from '../scenes/mark-own-captions.ts'
-import { isReactiveScene } from '../scenes/reactive-scenes.ts'
-import { getTagInput, isSceneTag, SCENE_TAGS } from '../scenes/scene-tags.ts'
+import { getTagInput, isSceneTag, SCENE_TAGS } from '#components/tags'
+import { isReactiveScene, markOwnCaptions } from '#scenes/slide'
 import { findSceneTags, getPropValues } from './find-scene-tags.ts'
 import { DYNAMIC } from './parse-literal.ts'
 

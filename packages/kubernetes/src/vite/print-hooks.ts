@@ -7,7 +7,7 @@ import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
 /** Modules that load only when a viewer interacts. They include the simulator, which would triple the build time. */
 const RE_INTERACTIVE =
-  /\/kubernetes\/src\/live\/ui\/|\/ExerciseOnSlide\.vue$|\/explain-node-choices\.ts$|^virtual:podium\/running/
+  /\/packages\/live\/src\/ui\/|\/ExerciseOnSlide\.vue$|\/explain-node-choices\.ts$|^virtual:podium\/running/
 
 const skipInteractiveModePlugin: Plugin = {
   name: 'podium:skip-interactive-mode',

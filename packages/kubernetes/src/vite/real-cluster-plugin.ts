@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import process from 'node:process'
-import { STEPS_PATH } from '../live/ui/real-cluster/protocol.ts'
+import { STEPS_PATH } from '#live/protocol'
 
 /**
  * Implements `dev --context`: interactive mode shows a real cluster. The dev server reads it, and `guard/plugin.ts`
@@ -13,7 +13,7 @@ export function createRealClusterPlugin(): Plugin {
     apply: 'serve',
     async configureServer({ middlewares, httpServer }) {
       if (context === undefined || !httpServer) return
-      const { startStepServer } = await import('../live/ui/real-cluster/step-server.ts')
+      const { startStepServer } = await import('#live/step-server')
       const { answer, ended, end } = startStepServer({ context, ...(namespace !== undefined && { namespace }) }, line =>
         console.error(line),
       )

@@ -2,15 +2,14 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { SlideScriptGenerator } from '#cli/extension'
 import type { SceneRequest } from './load-scene.ts'
 import { resolveProjectPath, toViteFsUrl } from '#base/paths'
-import { isBlockName } from '../scene-block/block-name.ts'
-import { DEFAULT_CHECKPOINT } from '../scenes/default-checkpoint.ts'
-import { listSceneNames } from '../scenes/find-scene-files.ts'
-import { getScenesToPlay } from '../scenes/scene-sequences.ts'
+import { isBlockName } from '#live/load-block'
+import { DEFAULT_CHECKPOINT, getScenesToPlay } from '#scenes/slide'
+import { listSceneNames } from '../scene-files/find-scene-files.ts'
 import { RE_CODE_BLOCK, SCENE_TAG_PATTERN } from './find-scene-tags.ts'
 import { parseSceneTags } from './parse-scene-tags.ts'
 import { getSceneModuleId } from './scenes-plugin.ts'
 
-const SIMULATOR_URL = toViteFsUrl(resolveProjectPath('packages/kubernetes/src/view/register-simulator.ts'))
+const SIMULATOR_URL = toViteFsUrl(resolveProjectPath('packages/components/src/register-simulator.ts'))
 export const SIMULATOR_IMPORT = `import ${JSON.stringify(SIMULATOR_URL)}`
 
 /** Matches code that imports or resolves one of the components that show a scene. */

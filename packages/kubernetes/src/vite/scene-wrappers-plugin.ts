@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
 import { resolveProjectPath } from '#base/paths'
-import { SCENE_TAGS } from '../scenes/scene-tags.ts'
+import { SCENE_TAGS } from '#components/tags'
 import { RE_SCENE_COMPONENT, SIMULATOR_IMPORT } from './scene-imports.ts'
 
 /** Podium's own components get their props from a slide, which imports what they need. */

@@ -1,16 +1,16 @@
 import type { Plugin } from 'vite'
-import type { SceneData } from '../view/played-scene.ts'
+import type { SceneData } from '#scenes/register'
 import type { SceneRequest } from './load-scene.ts'
 import { hashContent } from '#base/cache'
 import { resolveProjectPath, toViteFsUrl } from '#base/paths'
-import { isBlockName } from '../scene-block/block-name.ts'
+import { isBlockName } from '#live/load-block'
 import { getLiveSceneModuleId } from './live-scenes-plugin.ts'
 import { loadControlsOptions } from './load-controls-options.ts'
 import { loadScene } from './load-scene.ts'
 
 const prefix = 'virtual:podium/scene/'
 const RE_NOT_URL_SAFE = /[^\w-]/g
-const CONTROLS_URL = toViteFsUrl(resolveProjectPath('packages/kubernetes/src/view/controls/lazy-controls.ts'))
+const CONTROLS_URL = toViteFsUrl(resolveProjectPath('packages/components/src/controls/lazy-controls.ts'))
 
 /** By module ID. An input may be too long for a URL, so the ID has only its hash. */
 const requests = new Map<string, SceneRequest>()
@@ -26,7 +26,7 @@ export function getSceneModuleId({ name, input = '', language }: SceneRequest): 
 
 /** Generates the module that registers a scene. A browser parses JSON faster than an object literal. */
 async function generateSceneModule(data: SceneData, { name, input, language }: SceneRequest): Promise<string> {
-  const registry = toViteFsUrl(resolveProjectPath('packages/kubernetes/src/view/played-scene.ts'))
+  const registry = toViteFsUrl(resolveProjectPath('packages/scenes/src/player/played-scene.ts'))
   const loadClusters = isBlockName(name) ? `() => import(${JSON.stringify(getLiveSceneModuleId(name))})` : 'undefined'
   const id = `{ name: ${JSON.stringify(name)}, input: ${input || 'undefined'}, language: ${JSON.stringify(language)} }`
   const options = 'problem' in data ? undefined : await loadControlsOptions(name, input ? JSON.parse(input) : undefined)

@@ -1,8 +1,8 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
-import type { HostRequest } from '../live/ui/protocol.ts'
+import type { HostRequest } from '#live/protocol'
 import process from 'node:process'
-import { HMR_CHANNEL } from '../live/ui/protocol.ts'
+import { HMR_CHANNEL } from '#live/protocol'
 
 /**
  * Implements `dev --cluster`: runs the slides' cluster in the dev server, where a real kubectl can reach it. Pages use
@@ -16,7 +16,7 @@ export function createServedClusterPlugin({ data }: Pick<ResolvedSlidevOptions, 
     async configureServer({ ws, httpServer }) {
       if (!kubeconfig || !httpServer) return
       // Imported lazily, because it loads the whole simulator.
-      const { serveDeckCluster } = await import('../live/ui/serve-deck-cluster.ts')
+      const { serveDeckCluster } = await import('#live/deck-server')
       const { answer, invitation, close } = await serveDeckCluster(
         kubeconfig,
         message => ws.send(HMR_CHANNEL, message),

@@ -1,7 +1,6 @@
 /** The server drops a message that doesn't match, so `z.toZod` makes the type checker compare each schema with its type. */
-import type { ClusterAction } from '../live/action-history.ts'
-import type { ShellState } from '../live/ui/protocol.ts'
-import type { OpenControls, Session, SessionMessage } from '../live/ui/session-state.ts'
+import type { ClusterAction } from '#live/actions'
+import type { OpenControls, Session, SessionMessage, ShellState } from '#live/protocol'
 import { z } from 'zod'
 
 const name = z.string().max(1000)

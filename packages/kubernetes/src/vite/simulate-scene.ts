@@ -1,12 +1,11 @@
 import type { Evaluated } from '#cli/evaluate'
 import type { SceneScript } from '#compiler'
-import type { Chapter, RunningChapter } from '../scenes/play-chapter.ts'
+import type { Chapter, RunningChapter } from '#scenes/chapter'
 import { resolveProjectPath } from '#base/paths'
 import { evaluateModule } from '#cli/evaluate'
-import { isBlockName } from '../scene-block/block-name.ts'
-import { loadBlockFrames } from '../scene-block/load-scene-block.ts'
-import { resolveSceneFile } from '../scenes/find-scene-files.ts'
-import { getScenesToPlay, isSinglePartInput } from '../scenes/scene-sequences.ts'
+import { isBlockName, loadBlockFrames } from '#live/load-block'
+import { getScenesToPlay, isSinglePartInput } from '#scenes/slide'
+import { resolveSceneFile } from '../scene-files/find-scene-files.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 
 /**
@@ -24,7 +23,7 @@ export async function simulateChapter(name: string, input?: unknown): Promise<Ev
 }
 
 function simulateSceneFile(file: string, input: string | undefined): Promise<Evaluated<RunningChapter>> {
-  return evaluateModule(`import { playChapter } from ${JSON.stringify(resolveProjectPath('packages/kubernetes/src/scenes/play-chapter.ts'))}
+  return evaluateModule(`import { playChapter } from ${JSON.stringify(resolveProjectPath('packages/scenes/src/frames/play-chapter.ts'))}
 import scene from ${JSON.stringify(file)}
 export default await playChapter(scene${input === undefined ? '' : `, JSON.parse(${JSON.stringify(input)})`})`)
 }

@@ -1,9 +1,9 @@
 import type { MarkdownTransformer, ResolvedSlidevOptions } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import type { RelayedState, SlideScriptGenerator } from '#cli/extension'
-import type { SessionMessage } from '../live/ui/session-state.ts'
+import type { SessionMessage } from '#live/protocol'
 import process from 'node:process'
-import { applySessionMessage, createSessionState, toSessionMessages } from '../live/ui/session-state.ts'
+import { applySessionMessage, createSessionState, toSessionMessages } from '#live/protocol'
 import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
 import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
@@ -19,7 +19,7 @@ import { transformSceneTags } from './transform-scene-tags.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
 const RE_LIVE_CLUSTER_MODULE =
-  /\/kubernetes\/src\/(?:live\/ui\/(?:lazy-components\.ts|.*\.vue)|exercises\/ui\/.*\.vue)|virtual:podium\/running|\/(?:simulate-in-browser|draw-change)\.ts/
+  /\/packages\/live\/(?:preload\.ts|src\/ui\/lazy-components\.ts|.*\.vue)|virtual:podium\/running|\/(?:simulate-in-browser|draw-change)\.ts/
 
 export const markdownTransformers: MarkdownTransformer[] = [transformSceneTags]
 

@@ -1,7 +1,7 @@
 import type { FoundSceneTag, SceneAttribute } from './find-scene-tags.ts'
-import { isReactiveScene } from '../scenes/reactive-scenes.ts'
-import { isSceneTag, SCENE_TAGS } from '../scenes/scene-tags.ts'
-import { stripSceneInput } from '../scenes/strip-scene-input.ts'
+import { stripSceneInput } from '#components/input'
+import { isSceneTag, SCENE_TAGS } from '#components/tags'
+import { isReactiveScene } from '#scenes/slide'
 import { findSceneTags, getPropValues } from './find-scene-tags.ts'
 import { DYNAMIC } from './parse-literal.ts'
 

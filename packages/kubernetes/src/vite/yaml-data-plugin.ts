@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 import { readFile } from 'node:fs/promises'
-import { parseSnippet } from '../scenes/parse-snippet.ts'
+import { parseSnippet } from '#components/input'
 
 /** Every deck's build has this module, so a mistake must break only the slides that import it. */
 async function generateModule(file: string): Promise<string> {

@@ -34,8 +34,8 @@ it.each([
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, text)
   const program = `
-    const { listSceneNames } = await import('./packages/kubernetes/src/scenes/find-scene-files.ts')
-    const { getSceneCaptions } = await import('./packages/kubernetes/src/scenes/presenter-cues.ts')
+    const { listSceneNames } = await import('./packages/kubernetes/src/scene-files/find-scene-files.ts')
+    const { getSceneCaptions } = await import('./packages/kubernetes/src/scene-files/presenter-cues.ts')
     const captions = await Promise.all(['en', 'fr'].map(language => getSceneCaptions('pod-deleted', undefined, language)))
     console.log(JSON.stringify([listSceneNames().includes('pod-deleted'), ...captions]))`
   const [isKnown, english, french] = JSON.parse(

@@ -1,11 +1,10 @@
-import type { Scene } from '../../src/scenes/scene.ts'
+import type { Scene } from '#scenes/input'
 import { describe, expect, it } from 'vitest'
+import { SceneInputError } from '#scenes/input'
+import { migrateSceneInput, playScene } from '#scenes/play'
 import { resolveArticleIllustrations } from '../../src/deck/resolve-illustrations.ts'
 import { upgradeSlideConfig } from '../../src/deck/upgrade-slide-config.ts'
-import { playScene } from '../../src/scenes/play.ts'
-import { getSceneCaptions, loadScene, loadSceneSequence } from '../../src/scenes/presenter-cues.ts'
-import { SceneInputError } from '../../src/scenes/scene.ts'
-import { migrateSceneInput } from '../../src/scenes/upgrade/migrate-input.ts'
+import { getSceneCaptions, loadScene, loadSceneSequence } from '../../src/scene-files/presenter-cues.ts'
 import { createScenesPlugin, getSceneModuleId } from '../../src/vite/scenes-plugin.ts'
 
 const createNode = (name: string) => ({ name, cpu: '4', memory: '8Gi', used: { cpu: '1', memory: '2Gi' } })

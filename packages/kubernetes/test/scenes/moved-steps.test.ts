@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { playScene } from '../../src/scenes/play.ts'
-import { loadScene } from '../../src/scenes/presenter-cues.ts'
-import { getScenesToPlay, listStepCandidates } from '../../src/scenes/scene-sequences.ts'
+import { playScene } from '#scenes/play'
+import { getScenesToPlay, listStepCandidates } from '#scenes/slide'
+import { loadScene } from '../../src/scene-files/presenter-cues.ts'
 
 it.each([
   ['deployment-life', 8],

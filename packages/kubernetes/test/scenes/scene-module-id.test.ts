@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import { expect, it } from 'vitest'
+import { OWN_WATCHES } from '../../../components/test/watch/own-watches.ts'
 import { getSceneModuleId } from '../../src/vite/scenes-plugin.ts'
-import { OWN_WATCHES } from '../watch/own-watches.ts'
 
 const getId = (input: object) => getSceneModuleId({ name: 'etcd-watch', input: JSON.stringify(input), language: 'en' })
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveConfigIllustrations } from '../../src/deck/resolve-illustrations.ts'
-import { getShadowedSceneWarning } from '../../src/scenes/find-scene-files.ts'
+import { getShadowedSceneWarning } from '../../src/scene-files/find-scene-files.ts'
 
 it("warns if a scene in scenes/ has the name of one of the talk's", async () => {
   const root = mkdtempSync(join(tmpdir(), 'podium-scenes-'))

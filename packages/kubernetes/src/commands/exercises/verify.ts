@@ -2,9 +2,9 @@ import type { ExerciseBlock } from '#compiler'
 import type { Exercise } from '#compiler/exercises'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { ExerciseError } from '#compiler/exercises'
-import { verifyExercise } from '../../exercises/headless.ts'
-import { playWithCheckpoints } from '../../scenes/play.ts'
-import { loadScene } from '../../scenes/presenter-cues.ts'
+import { verifyExercise } from '#live/exercises'
+import { playWithCheckpoints } from '#scenes/play'
+import { loadScene } from '../../scene-files/presenter-cues.ts'
 import { EXERCISE_SCENE } from '../../talk-paths.ts'
 
 /** The line of an entry, as an offset from the opening fence. */

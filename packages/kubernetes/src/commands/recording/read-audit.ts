@@ -1,11 +1,9 @@
 import type { Unstructured } from '#cluster/apiserver'
-import type { JsonRecord } from '../../live/recording/split-json-records.ts'
+import type { JsonRecord } from '#live/recording'
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { getErrorCode, UserError } from '#base/errors'
-import { convertAuditLog } from '../../live/recording/from-audit-log.ts'
-import { parseAuditRecord } from '../../live/recording/parse-audit-log.ts'
-import { MAX_RECORD_LENGTH } from '../../live/recording/split-json-records.ts'
+import { convertAuditLog, MAX_RECORD_LENGTH, parseAuditRecord } from '#live/recording'
 import { readRecords, STDIN } from './read-records.ts'
 
 interface Location {

@@ -1,11 +1,11 @@
 /** Streams the JSON records of a file or of standard input, since a log may not fit in memory. */
-import type { JsonRecord } from '../../live/recording/split-json-records.ts'
+import type { JsonRecord } from '#live/recording'
 import { Buffer } from 'node:buffer'
 import { createReadStream } from 'node:fs'
 import process from 'node:process'
 import { pipeline, Readable } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import { createRecordSplitter } from '../../live/recording/split-json-records.ts'
+import { createRecordSplitter } from '#live/recording'
 
 export const STDIN = '-'
 

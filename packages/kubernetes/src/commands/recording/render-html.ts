@@ -1,8 +1,8 @@
 /** Renders a recording as one self-contained, printable HTML file. Without JavaScript, it lists all steps. */
-import type { RecordingCue } from '../../live/recording/cluster-story.ts'
-import type { Exclusions } from '../../live/recording/file-format.ts'
-import type { SceneFrame } from '../../scenes/frame.ts'
-import type { StepDrawing } from '../../view/draw/drawing-pieces.ts'
+import type { RecordingCue } from '#live/recording'
+import type { Exclusions } from '#live/recording-file'
+import type { SceneFrame } from '#scenes/frames'
+import type { StepDrawing } from '#scenes/shapes'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { UserError } from '#base/errors'
@@ -12,10 +12,9 @@ import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
 import { collectAssetRequests, compile, decodeArticle } from '#compiler'
 import { toPlainText } from '#compiler/source'
-import { buildRecordingSteps, removeMessages } from '../../live/recording/build-steps.ts'
-import { drawPortraitScene } from '../../view/draw/portrait/scene.ts'
-import { drawScene } from '../../view/draw/scene.ts'
-import { SCENE_SIZE } from '../../view/draw/view-size.ts'
+import { drawPortraitScene, drawScene } from '#components/draw'
+import { buildRecordingSteps, removeMessages } from '#live/recording'
+import { SCENE_SIZE } from '#scenes/size'
 
 const FONT_PATH = createRequire(import.meta.url).resolve(
   '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2',

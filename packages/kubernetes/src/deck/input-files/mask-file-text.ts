@@ -1,7 +1,7 @@
 /** kubectl's messages quote what it read, and a build's log may be public. */
 import type { InputFile } from './types.ts'
 import { Buffer } from 'node:buffer'
-import { isObject } from '../../scenes/field-filters.ts'
+import { isObject } from '#scenes/input'
 
 const RE_PATCH = /error when applying patch:.*\sfor: (?=")/gs
 /** Quoting and escaping leave these runs intact. */

@@ -3,7 +3,7 @@ import type { TextLookup } from '#compiler'
 import type { InputPath } from '#formats/files'
 import type { InputFile } from './types.ts'
 import { isScalar, LineCounter, parseAllDocuments, visit } from 'yaml'
-import { SceneInputError } from '../../scenes/scene.ts'
+import { SceneInputError } from '#scenes/input'
 
 export const RE_MANIFEST_FILE = /\.(?:ya?ml|json)$/i
 const RE_LEADING_DOT = /^\.\//

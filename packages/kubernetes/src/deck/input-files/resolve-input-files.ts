@@ -1,11 +1,11 @@
 import type { TextLookup } from '#compiler'
 import type { Json, SlideConfig } from '#compiler/config'
 import type { ResolvedInput } from './types.ts'
+import { isSceneTag, SCENE_TAGS, withTagScene } from '#components/tags'
 import { isInputPath } from '#formats/files'
-import { isObject } from '../../scenes/field-filters.ts'
-import { isSceneTag, SCENE_TAGS, withTagScene } from '../../scenes/scene-tags.ts'
-import { resolveSchedulerFiles } from '../../scheduler/input/resolve-scheduler-files.ts'
-import { rejectWatch, resolveWatchFiles } from '../../watch/input/resolve-watch-files.ts'
+import { isObject } from '#scenes/input'
+import { resolveSchedulerFiles } from './resolve-scheduler-files.ts'
+import { rejectWatch, resolveWatchFiles } from './resolve-watch-files.ts'
 
 /** Reads the files that a scene's input names. Tags, directives and the config all go through this function. */
 export async function resolveInputFiles(scene: unknown, input: unknown, findText?: TextLookup): Promise<ResolvedInput> {

@@ -1,0 +1,2 @@
+/** Plays and draws a component in the browser. */
+export { simulateInBrowser } from './src/simulate-in-browser.ts'

@@ -1,0 +1,80 @@
+import type { Taint, Toleration } from '#cluster/objects'
+import type { ControlsOptions, SchedulerOptions } from '#scenes/slide'
+import { parseQuantity } from '#cluster/quantity'
+import { toleratesTaint } from '#cluster/scheduler'
+import { isObject } from '#scenes/input'
+import { isSinglePartInput } from '#scenes/slide'
+import { readDefaultNodes, readDefaultPod } from '#snippets'
+import { CORDON_TAINT } from '../scheduler/controls/scheduler-settings.ts'
+import { MAX_NODES, MAX_REPLICAS } from '../scheduler/input/scheduling-fields.ts'
+
+/** The largest fit on none of the talk's nodes. */
+const REQUESTS = { cpu: ['500m', '1', '2', '3', '6', '8'], memory: ['512Mi', '1Gi', '4Gi', '8Gi', '12Gi', '16Gi'] }
+
+/** As in the short form of `pod`. */
+const DEFAULT_REQUESTS = { cpu: '2', memory: '1Gi' }
+
+function isShortForm(value: unknown): value is Record<string, unknown> {
+  return isObject(value) && value.kind === undefined
+}
+
+/** The input of an earlier release can end with invalid nodes, which the scene leaves out. */
+function isShortNode(value: unknown): value is SchedulerOptions['input']['nodes'][number] {
+  if (!isShortForm(value)) return false
+
+  const { name, taints = [] } = value
+  return Array.isArray(taints) && [name, ...taints].every(text => typeof text === 'string')
+}
+
+/** Parses `key=value:NoSchedule`. */
+function parseTaint(text: string): Taint {
+  const [pair = '', effect] = text.split(':')
+  const [key = '', value] = pair.split('=')
+  return { key, value, effect } as Taint
+}
+
+function findUntoleratedTaint({ nodes, pod }: SchedulerOptions['input']): string | undefined {
+  const tolerations = (pod.tolerations ?? []) as Toleration[]
+  const taints = nodes.flatMap(node => node.taints ?? []).filter(taint => taint !== CORDON_TAINT)
+
+  return taints.map(parseTaint).find(taint => !tolerations.some(toleration => toleratesTaint(toleration, taint)))?.key
+}
+
+function insertRequest(requests: readonly string[], request: string): string[] {
+  const { nano } = parseQuantity(request)
+  const smaller = requests.filter(other => parseQuantity(other).nano < nano)
+  const larger = requests.filter(other => parseQuantity(other).nano > nano)
+  return [...smaller, request, ...larger]
+}
+
+function resolveSchedulerOptions({ hasCaptions, ...input }: Record<string, unknown>): SchedulerOptions | undefined {
+  const nodes = input.nodes ?? readDefaultNodes()
+  const pod = input.pod ?? readDefaultPod()
+  if (!Array.isArray(nodes) || !nodes.every(isShortNode) || !isShortForm(pod)) return undefined
+  if (nodes.length > MAX_NODES) return undefined
+
+  const cpu = String(pod.cpu ?? DEFAULT_REQUESTS.cpu)
+  const memory = String(pod.memory ?? DEFAULT_REQUESTS.memory)
+  const fullInput = { points: hasCaptions ? true : undefined, ...input, nodes, pod: { ...pod, cpu, memory } }
+
+  return {
+    scene: 'scheduler-decision',
+    input: fullInput,
+    requests: { cpu: insertRequest(REQUESTS.cpu, cpu), memory: insertRequest(REQUESTS.memory, memory) },
+    maxReplicas: MAX_REPLICAS,
+    taint: findUntoleratedTaint(fullInput),
+  }
+}
+
+/**
+ * Runs in Node. Returns undefined if a scene has no controls, as with manifests or an author's own watch.
+ * @param name the scene's name
+ * @param input an input that the scene has played without a problem
+ */
+export function resolveControlsOptions(name: string, input: unknown): ControlsOptions | undefined {
+  const fields = isObject(input) ? input : {}
+  if (name === 'scheduler-decision') return resolveSchedulerOptions(fields)
+
+  const isExample = Object.keys(fields).length === 0 || isSinglePartInput(name, input)
+  return name === 'etcd-watch' && isExample ? { scene: name } : undefined
+}

@@ -1,0 +1,30 @@
+import type { Translate } from '#client/translate'
+import type { ChartRenderers, PortraitScene } from '#scenes/draw'
+import type { SceneFrame } from '#scenes/frames'
+import type { StepDrawing } from '#scenes/shapes'
+import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
+import { drawScheduling } from './scheduler/picture/index.ts'
+import { drawWatchStreams } from './watch/picture/streams.ts'
+import { describeTimeline, drawTimeline, selectTimelinePages } from './watch/timeline/index.ts'
+
+export const CHART_RENDERERS: ChartRenderers = {
+  ...BASE_RENDERERS,
+  'scheduling': { draw: (canvas, chart, { frames }) => drawScheduling(canvas, chart, frames) },
+  'watch': { draw: (canvas, _, { frames }) => drawWatchStreams(canvas, frames) },
+  'command-watch': { draw: (canvas, _, { frames }) => drawWatchStreams(canvas, frames) },
+  'watch-timeline': {
+    draw: (canvas, chart, { frames, translate }) => drawTimeline(canvas, { chart, translate }, frames),
+    describe: (chart, { frames, translate }) => describeTimeline({ chart, translate }, frames),
+    selectPrinted: ({ frames, translate }) => selectTimelinePages(frames, translate),
+  },
+}
+
+/** Draws any scene for a slide, including the charts of the two components. */
+export function drawScene(frames: readonly SceneFrame[], translate: Translate): StepDrawing[] {
+  return drawFrames(frames, translate, CHART_RENDERERS)
+}
+
+/** Like `drawScene`, for a portrait phone. */
+export function drawPortraitScene(frames: readonly SceneFrame[], translate: Translate): PortraitScene {
+  return drawPortraitFrames(frames, translate, CHART_RENDERERS)
+}

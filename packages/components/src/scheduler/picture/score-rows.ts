@@ -1,0 +1,215 @@
+/** The rows of the scoring stages. The last one is the result of those above it. */
+import type { ChartCanvas } from '#scenes/charts'
+import type { CandidateNode, LabelComparison, SchedulingChart, ScorePlugin } from '#scenes/frames'
+import type { Row } from './row-types.ts'
+import { PLUGIN_BY_RULE, stripPrefix } from '../script/scheduler-filters.ts'
+import {
+  BALANCED_ALLOCATION,
+  findDecidingAdvantage,
+  getPointRange,
+  getPoints,
+  isBrief,
+  isEqualOnAllNodes,
+  listFeasibleNodes,
+  listLeaders,
+  listShownPlugins,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  showsOnlyFreeShare,
+  sumPoints,
+  TAINT_TOLERATION,
+  TOPOLOGY_SPREAD,
+} from '../script/scheduler-plugins.ts'
+import { listLabelTexts } from './filter-rows.ts'
+
+type Translate = ChartCanvas['t']
+type GetValue = (node: CandidateNode) => number
+
+/** A plugin's score before its weight. */
+const MAX_SCORE = 100
+const MAX_LABEL_ROWS = 2
+
+/** `count` includes the sum, and doesn't limit a brief chart. `labels` is from the scene's `preferred` step. */
+export function listScoreRows(t: Translate, chart: SchedulingChart, count: number, labels?: LabelComparison): Row[] {
+  if (chart.stage === 'preferred') return listPreferenceRows(t, chart, chart.labels!)
+  if (chart.stage === 'score' && listShownPlugins(chart).length === 0) return listFreeShareRows(t, chart)
+
+  const tie = isBrief(chart) && chart.stage !== 'score' ? createTieRow(t, chart) : undefined
+  if (showsOnlyFreeShare(chart)) return [...listFreeShareRows(t, chart), tie ?? createMeanRow(t, chart)]
+  if (!isBrief(chart)) return listTotalRows(t, chart, count)
+
+  const scores = listDecidingRows(t, chart)
+  const sum = createSumRow('sum', [t('row.sum')], chart, node => sumPoints(node, listShownPlugins(chart)))
+  const rows = tie || scores.length > 1 ? [...scores, tie ?? sum] : scores
+
+  // Nothing else on the last page shows the labels that earned the points.
+  return labels && rows.length < count ? [...listLabelRows(t, labels, count - rows.length), ...rows] : rows
+}
+
+/** The score that the caption names comes first. */
+function listDecidingRows(t: Translate, chart: SchedulingChart): Row[] {
+  const deciding = findDecidingAdvantage(chart)?.plugin
+
+  return listShownPlugins(chart)
+    .map(plugin => createPluginRow(t, chart, plugin, deciding))
+    .sort((a, b) => Number(b.isDeciding) - Number(a.isDeciding))
+}
+
+function createTieRow(t: Translate, { nodes, plugins }: SchedulingChart): Row | undefined {
+  const leaders = listLeaders(nodes, plugins)
+  if (leaders.length === 1) return undefined
+
+  return {
+    id: 'tie',
+    labels: ['long', 'short'].map(length => t('row.equal', { length })),
+    isSum: true,
+    getCell: node =>
+      leaders.includes(node) ? { texts: [t('equal')], state: 'best' } : { texts: [t('lower')], state: 'muted' },
+  }
+}
+
+function createMeanRow(t: Translate, chart: SchedulingChart): Row {
+  return createSumRow('mean', [t('row.mean'), t('row.short-mean')], chart, node => getPoints(node, RESOURCES_FIT))
+}
+
+function createSumRow(id: string, labels: readonly string[], { nodes }: SchedulingChart, getValue: GetValue): Row {
+  const values = listFeasibleNodes(nodes).map(getValue)
+  const best = Math.max(...values)
+
+  return {
+    id,
+    labels,
+    isSum: true,
+    getCell: node => ({
+      texts: [String(getValue(node))],
+      state: getValue(node) === best && best > 0 ? 'best' : undefined,
+    }),
+  }
+}
+
+function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
+  const createShareRow = (resource: string, getValue: GetValue): Row => {
+    // The plugin assumes a request where the pod has none.
+    const isAssumed = !chart.pod.requests.split(', ').some(request => request.startsWith(`${resource} `))
+    return {
+      id: `free-${resource}`,
+      labels: [...(isAssumed ? [t('row.assumed-share', { resource })] : []), t('row.share', { resource })],
+      fields: [resource],
+      getCell: node => ({ texts: [t('percent', { value: getValue(node) })], share: getValue(node) / 100 }),
+    }
+  }
+
+  return [createShareRow('cpu', node => node.score!.freeCpu), createShareRow('memory', node => node.score!.freeMemory)]
+}
+
+function listLabelRows(t: Translate, comparison: LabelComparison, maxCount: number): Row[] {
+  const keys = comparison.nodes[0]!.labels.map(({ name }) => name)
+  const keyGroups = keys.length > maxCount || keys.length === 0 ? [keys] : keys.map(key => [key])
+
+  return keyGroups.map((group): Row => ({
+    id: `preferred/${group.join()}`,
+    labels: [
+      group.length === 1
+        ? t('row.preferred-label', { name: stripPrefix(group[0]!) })
+        : t('plugin', { name: NODE_AFFINITY }),
+    ],
+    fields: ['preferred'],
+    getCell({ name }) {
+      // A later replica may have a candidate that the first one didn't have.
+      const compared = comparison.nodes.find(node => node.name === name)
+      if (!compared) return undefined
+
+      const { isMatch, labels } = compared
+      const own = labels.filter(label => group.includes(label.name))
+      const met = own.filter(label => isMatch && label.isDeciding)
+      const isMet = group.length > 0 ? met.length > 0 : isMatch
+      return { texts: listLabelTexts(t, isMet ? met : own), state: isMet ? 'passed' : 'muted' }
+    },
+  }))
+}
+
+function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: LabelComparison): Row[] {
+  const weightRow: Row = {
+    id: 'weights',
+    labels: [t('row.weights')],
+    getCell: ({ score }) => ({ texts: [String(score!.affinityWeight)] }),
+  }
+  const hasWeights = chart.nodes.some(({ score }) => score?.affinityWeight !== undefined)
+  const sumRow = createSumRow('affinity', [t('row.affinity-points')], chart, node => getPoints(node, NODE_AFFINITY))
+  return [...listLabelRows(t, comparison, MAX_LABEL_ROWS), ...(hasWeights ? [weightRow] : []), sumRow]
+}
+
+/** The plugins whose points differ most have rows of their own, and the others share one. */
+function listTotalRows(t: Translate, chart: SchedulingChart, count: number): Row[] {
+  const { nodes, plugins } = chart
+  const deciding = findDecidingAdvantage(chart)?.plugin
+  const getImportance = (plugin: string) => (plugin === deciding ? Infinity : getPointRange(nodes, plugin))
+
+  const names = plugins.map(({ name }) => name)
+  const differing = names.filter(name => !isEqualOnAllNodes(nodes, name))
+  const ownCount = differing.length === names.length && names.length < count ? names.length : count - 2
+  const own = differing.toSorted((a, b) => getImportance(b) - getImportance(a)).slice(0, ownCount)
+  const merged = names.filter(name => !own.includes(name))
+
+  return [
+    ...plugins.filter(({ name }) => own.includes(name)).map(plugin => createPluginRow(t, chart, plugin, deciding)),
+    ...(merged.length > 0 ? [createMergedRow(t, chart, merged, own.length)] : []),
+    createSumRow(
+      'total',
+      deciding ? [t('row.total')] : ['long', 'short'].map(length => t('row.tie', { length })),
+      chart,
+      node => node.score!.total,
+    ),
+  ]
+}
+
+function createPluginRow(
+  t: Translate,
+  chart: SchedulingChart,
+  { name, weight }: ScorePlugin,
+  deciding: string | undefined,
+): Row {
+  const isDeciding = name === deciding
+  const kinds = (chart.podRules ?? [])
+    .filter(rule => !rule.isRequired && PLUGIN_BY_RULE[rule.kind] === name)
+    .map(rule => rule.kind)
+  const isAntiAffinity = kinds.length > 0 && kinds.every(kind => kind === 'podAntiAffinity')
+  const isDefaultSpread = name === TOPOLOGY_SPREAD && kinds.length === 0
+  const label = isDefaultSpread && isBrief(chart) ? t('row.replicas') : t('row.score', { name })
+
+  return {
+    id: name,
+    labels: isAntiAffinity ? [t('row.anti-affinity')] : [label, t('plugin-heading', { name })],
+    fields: listScoredFields(chart, name, isDeciding),
+    isDeciding,
+    getCell: node => ({ texts: [String(getPoints(node, name))], share: getPoints(node, name) / (weight * MAX_SCORE) }),
+  }
+}
+
+/** A preference that the author wrote is more telling than the requests, which every pod has. */
+function listScoredFields({ pod, podRules = [] }: SchedulingChart, plugin: string, isDeciding: boolean): string[] {
+  const hasPreference =
+    podRules.some(rule => !rule.isRequired) || pod.labelRules?.some(rule => rule.source === 'preferred')
+  if (plugin === RESOURCES_FIT || plugin === BALANCED_ALLOCATION)
+    return isDeciding && !hasPreference ? ['cpu', 'memory'] : []
+  if (plugin === NODE_AFFINITY) return ['preferred']
+  if (plugin === TAINT_TOLERATION) return ['tolerations']
+
+  return podRules.flatMap(({ kind, isRequired }, index) =>
+    !isRequired && PLUGIN_BY_RULE[kind] === plugin ? `rule-${index}` : [],
+  )
+}
+
+function createMergedRow(t: Translate, { nodes }: SchedulingChart, plugins: readonly string[], others: number): Row {
+  const isEqual = plugins.every(name => isEqualOnAllNodes(nodes, name))
+
+  return {
+    id: 'scores',
+    labels: [isEqual ? t('row.same') : t('row.scores', { others })],
+    isQuiet: true,
+    getCell: node => ({
+      texts: [String(plugins.reduce((sum, name) => sum + getPoints(node, name), 0))],
+      state: 'muted',
+    }),
+  }
+}

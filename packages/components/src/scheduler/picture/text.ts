@@ -1,0 +1,52 @@
+/** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
+import type { LabelStyle } from '#scenes/charts'
+import { measureLabel } from '#scenes/charts'
+import { LABEL_SIZES } from '#scenes/shapes'
+import { dropHash } from '../script/label-pods.ts'
+
+const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
+
+/** The first text that fits at the smallest size, or else the last one. */
+export function pickFittingText(texts: readonly string[], maxWidth: number, style: LabelStyle = {}): string {
+  return texts.find(text => measureLabel(text, { ...style, size: LABEL_SIZES.small }) <= maxWidth) ?? texts.at(-1)!
+}
+
+/** Like `pickFittingText`, but prefers a shorter text to smaller type. */
+export function pickLargeText(texts: readonly string[], maxWidth: number, style: LabelStyle = {}): string {
+  return texts.find(text => text && measureLabel(text, style) <= maxWidth) ?? pickFittingText(texts, maxWidth, style)
+}
+
+/** Breaks at spaces, and inside a word only if it is too wide: after a separator, or else anywhere. */
+export function wrapAnywhere(text: string, maxWidth: number, style: LabelStyle): string[] {
+  const fits = (piece: string) => measureLabel(piece.trimEnd(), style) <= maxWidth
+  const pieces = text
+    .split(/(?<= )/)
+    .flatMap(word => (fits(word) ? word : word.split(RE_AFTER_SEPARATOR)))
+    .flatMap(piece => (fits(piece) ? piece : [...piece]))
+
+  const lines = ['']
+  for (const piece of pieces) {
+    if (fits(lines.at(-1) + piece)) lines[lines.length - 1] += piece
+    else lines.push(piece)
+  }
+
+  return lines.map(line => line.trim())
+}
+
+/** Replaces the end of the last line that is kept with an ellipsis. */
+export function clampLines(lines: readonly string[], maxLines: number): string[] {
+  if (lines.length <= maxLines) return [...lines]
+  return [...lines.slice(0, maxLines - 1), `${lines[maxLines - 1]!.slice(0, -2)}…`]
+}
+
+/** All names, and then fewer and fewer with a count of the rest: `a, b, c`, `a, b +1`, `a +2`. */
+export function listNameTexts(names: readonly string[]): string[] {
+  const format = (shown: readonly string[]) =>
+    shown.join(', ') + (shown.length < names.length ? ` +${names.length - shown.length}` : '')
+  const lists = [names, names.slice(0, 2), names.slice(0, 1)]
+  const texts = new Set(lists.flatMap(list => [format(list), format(list.map(dropHash))]))
+
+  // A label cuts the last text if none fits, so that one must be whole.
+  const last = format(lists.at(-1)!)
+  return [...texts].at(-1) === last ? [...texts] : [...texts, last]
+}

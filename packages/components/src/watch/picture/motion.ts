@@ -1,0 +1,105 @@
+import type { ChartCanvas } from '#scenes/charts'
+/** Plans a step of the watch chart, and moves an event from the watch cache into a stream. Times are in ms from the click. */
+import type { Box, RenderedPart, Shape, TimedMessage, Tween } from '#scenes/shapes'
+import type { WatchStep } from './read-chart.ts'
+import { CHANGE, createOverlay, LEAD, TRIP } from '#scenes/charts'
+
+/** Between a cause and its effect. */
+export const PAUSE = 100
+/** How long two animations run together, so that they read as one. */
+export const OVERLAP = 100
+const HALF_FLIP = 150
+const STORE_DURATION = 400
+/** Before an event whose type changes, so that its selector can be highlighted first. */
+const CONVERSION_DELAY = 700
+/** In px. */
+const ENTRANCE_INSET = 2
+
+/** A time is missing if that doesn't happen in the step. */
+export interface WatchTimes {
+  /** How long a message takes on its way to the watch cache. */
+  hop: number
+  /** When the API server has the request. */
+  requested: number
+  stored?: number
+  /** When etcd sends the revision to the watch cache. */
+  reported?: number
+  cached?: number
+  /** When events leave the cache. */
+  dispatched: number
+  /** When they reach the streams. */
+  atStream: number
+  /** When a message leaves its stream's entrance. */
+  getDeparture: (message?: TimedMessage) => number
+}
+
+interface EventCopy {
+  /** The token with the type that the event has in the cache. */
+  cached: Shape[]
+  /** The token that the watcher gets, if its selector changes the type. */
+  converted: Shape[] | undefined
+  /** From the cache to the stream's entrance. */
+  travel: Tween[]
+  /** When it leaves the cache. */
+  leavesAt: number
+  /** When the message itself leaves the entrance. */
+  sentAt: number
+}
+
+/** Each turn waits for the one before it. */
+function planDepartures({ messages }: ChartCanvas, { watchers }: WatchStep, atStream: number): Map<number, number> {
+  const departures = new Map<number, number>()
+  const deliveries = messages.filter(({ to }) => watchers.some(({ id }) => id === to))
+  const isConverted = ({ to }: TimedMessage) => watchers.some(watcher => watcher.id === to && watcher.isConverted)
+
+  let time = atStream + PAUSE
+  for (const turn of [...new Set(deliveries.map(message => message.turn))].sort((a, b) => a - b)) {
+    if (deliveries.some(message => message.turn === turn && isConverted(message))) time += CONVERSION_DELAY
+    departures.set(turn, time)
+    time += TRIP
+  }
+
+  return departures
+}
+
+/** A step that both writes and delivers moves faster. */
+export function planTimes(canvas: ChartCanvas, step: WatchStep): WatchTimes {
+  const { messages } = canvas
+  const isRequesting = messages.some(({ from, to }) => to === 'api' && from !== 'etcd')
+  const isStoring = messages.some(({ to }) => to === 'etcd')
+  const isReporting = messages.some(({ from }) => from === 'etcd')
+  const hop = isStoring && step.watchers.some(({ events }) => events) ? CHANGE : TRIP
+
+  const requested = isRequesting ? LEAD + hop : LEAD
+  const stored = isStoring ? requested + PAUSE + Math.min(hop, STORE_DURATION) : undefined
+  const reportable = stored === undefined ? requested : stored + CHANGE + PAUSE
+  const reported = isReporting ? reportable : undefined
+  const cached = isReporting ? reportable + hop : undefined
+
+  const dispatched = cached === undefined ? reportable : cached + CHANGE
+  const atStream = dispatched + TRIP
+  const departures = planDepartures(canvas, step, atStream)
+  const getDeparture = (message?: TimedMessage) => (message ? departures.get(message.turn)! : atStream + PAUSE)
+
+  return { hop, requested, stored, reported, cached, dispatched, atStream, getDeparture }
+}
+
+/** Where a token enters its stream. */
+export function getEntrance({ stream, token }: Record<'stream' | 'token', Box>): Box {
+  return { ...token, x: stream.x + ENTRANCE_INSET }
+}
+
+/** A copy of a cached event travels to a stream's entrance, and flips over there if its type changes. */
+export function animateCopy(entrance: Box, { cached, converted, travel, leavesAt, sentAt }: EventCopy): RenderedPart[] {
+  const hiddenAt = sentAt + OVERLAP
+  if (!converted) return [createOverlay(entrance, cached, [leavesAt, hiddenAt], travel)]
+
+  const flippedAt = sentAt - CHANGE
+  const fold: Tween = ['transform', 'none', 'scaleY(0)', flippedAt - HALF_FLIP, flippedAt]
+  const unfold: Tween = ['transform', 'scaleY(0)', 'none', flippedAt, flippedAt + HALF_FLIP]
+
+  return [
+    createOverlay(entrance, cached, [leavesAt, flippedAt], [...travel, fold]),
+    createOverlay(entrance, converted, [flippedAt, hiddenAt], [unfold]),
+  ]
+}

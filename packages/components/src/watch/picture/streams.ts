@@ -1,0 +1,37 @@
+import type { ChartCanvas } from '#scenes/charts'
+/** The watch chart: writes go left as arrows, and events go right as tokens, each in its own stream. */
+import type { LocalizedFrame } from '#scenes/shapes'
+import { drawPortraitConnector } from './columns.ts'
+import { drawCommandBar } from './command-bar.ts'
+import { drawEtcdWatches } from './etcd-watches.ts'
+import { drawKubeletGrid } from './kubelet-grid.ts'
+import { layOutWatch } from './layout.ts'
+import { planTimes } from './motion.ts'
+import { readWatchStep } from './read-chart.ts'
+import { drawWatcherRows } from './rows.ts'
+import { drawEtcd, drawEtcdKey, drawStorageColumns, drawWatchCache } from './storage.ts'
+import { drawWrite } from './write.ts'
+
+export function drawWatchStreams(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): void {
+  const step = readWatchStep(canvas.frame)!
+  const steps = frames.flatMap(frame => readWatchStep(frame) ?? [])
+  const layout = layOutWatch(canvas, steps)
+  const times = planTimes(canvas, step)
+  const context = { canvas, step, layout, times }
+
+  if (layout.command) drawCommandBar(canvas, step, layout.command, times.requested)
+  drawEtcdKey(context)
+  drawStorageColumns(context)
+  drawEtcd(context)
+  if (canvas.isPortrait) drawPortraitConnector(canvas, layout.apiServer, layout.area.y + layout.area.h)
+  drawWatchCache(context)
+  drawEtcdWatches(context)
+
+  if (step.fanOut) drawKubeletGrid(context, step.fanOut.kubelets)
+  else drawWatcherRows(context)
+
+  drawWrite(context)
+
+  // The messages were added in drawing order. List them in the order in which they are sent.
+  canvas.lines.sort((a, b) => a.turn - b.turn)
+}

@@ -1,0 +1,173 @@
+/** Says in a few words what a revision has changed: `label app removed`, `replicas: 2 → 1`. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { Phrase, Text } from '#scenes/frames'
+import type { WatchInput } from '../input/watch-input.ts'
+import type { ChangedField } from './list-changed-fields.ts'
+import type { CommandContext } from './list-deliveries.ts'
+import type { Revision } from './list-revisions.ts'
+import {
+  endsGracePeriod,
+  findRejection,
+  findReplicaFailure,
+  findResult,
+  gainsReplicaFailure,
+  isHeartbeat,
+  isUnschedulable,
+} from './classify-revision.ts'
+import { formatField, shortenPath, summarizeStep } from './describe-revisions.ts'
+import { abridgeFitReason, listFitReasons } from './fit-reasons.ts'
+import { groupBy } from './group-by.ts'
+import { createPhrase, estimateLength } from './phrases.ts'
+import { isConverted } from './rank-revisions.ts'
+
+const LABEL_PREFIX = 'metadata.labels.'
+/** In characters: about three lines of a wide card. */
+const MAX_LIST_LENGTH = 64
+/** If more change at once, the first says nothing about the others. */
+const MAX_CONDITIONS = 3
+const RE_SELECTOR_WORD = /[\w./-]+/g
+const RE_MAIN_FIELD = /\.(?:image|replicas|readyReplicas)$/
+const RE_DOMAIN = /^.*\//
+/** These values need no field name. */
+const RE_STATE_FIELD = /^status\.phase$|\.waiting\.reason$/
+/** A card has room only for the end of these paths. */
+const RE_PARENT_PATH = /^annotations\.(?:…\/)?|^.*\]\.|^conditions\[|(?<=^conditions\[\w+)\]/g
+
+const createCard = (key: string, params?: Phrase['params']) => createPhrase(`cards.${key}`, params)
+const formatTransition = (name: string, before = 0, after = 0) => `${name}: ${before} → ${after}`
+
+/** The labels and fields on which it depends who receives a revision. */
+function listSelectedPaths({ watchers }: WatchInput, revision: Revision): string[] {
+  return watchers
+    .filter(({ resource }) => resource === revision.resource)
+    .flatMap(({ labelSelector, fieldSelector }) => [
+      ...(labelSelector.match(RE_SELECTOR_WORD) ?? []).map(name => LABEL_PREFIX + name),
+      ...(fieldSelector.match(RE_SELECTOR_WORD) ?? []),
+    ])
+}
+
+function countReadyEndpoints({ kind, endpoints, subsets }: Unstructured): number | undefined {
+  if (kind === 'Endpoints') return (subsets ?? []).flatMap(({ addresses }: Unstructured) => addresses ?? []).length
+  if (kind !== 'EndpointSlice') return undefined
+
+  return (endpoints ?? []).filter(({ conditions }: Unstructured) => conditions?.ready !== false).length
+}
+
+function countRestarts({ status }: Unstructured): number {
+  const containers: Unstructured[] = status?.containerStatuses ?? []
+  return containers.reduce((sum, { restartCount }) => sum + restartCount, 0)
+}
+
+function describeCreation({ object, request }: Revision, selectedPaths: readonly string[]): Text {
+  if (object.kind === 'Event' && request.client !== 'kubectl') return object.reason
+  if (object.kind === 'ReplicaSet') return `replicas: ${object.spec.replicas}`
+
+  const endpoints = countReadyEndpoints(object)
+  if (endpoints !== undefined) return `Ready: ${endpoints}`
+
+  const label = Object.entries(object.metadata.labels ?? {}).find(([name]) =>
+    selectedPaths.includes(LABEL_PREFIX + name),
+  )
+  return label ? createCard('created-with', { label: label.join('=').replace(RE_DOMAIN, '') }) : createCard('created')
+}
+
+function describeLabel({ path, value, isRemoved }: ChangedField, previous: Unstructured): Text {
+  const fullName = path.slice(LABEL_PREFIX.length)
+  const name = fullName.replace(RE_DOMAIN, '')
+  if (isRemoved) return createCard('removed', { item: `label ${name}` })
+
+  const before = previous.metadata.labels?.[fullName]
+  return before === undefined ? `label ${name}=${value}` : `${name}: ${before} → ${value}`
+}
+
+/** Kubernetes' own taints come in pairs that differ only by their effect. */
+function listTaints({ spec }: Unstructured): string[] {
+  return (spec?.taints ?? []).map(({ key, effect }: Unstructured) =>
+    key.startsWith('node.kubernetes.io/') ? effect : key.replace(RE_DOMAIN, ''),
+  )
+}
+
+function describeTaints(previous: Unstructured, object: Unstructured): Text {
+  const taints = listTaints(object)
+  const before = listTaints(previous)
+  if (taints.length < before.length) return createCard('removed', { item: 'taint' })
+
+  return `taint ${taints.find(taint => !before.includes(taint)) ?? taints.at(-1)}`
+}
+
+function describeField(field: ChangedField, { object, previous = object }: Revision): Text {
+  const { path, value, isRemoved } = field
+  if (path.startsWith(LABEL_PREFIX)) return describeLabel(field, previous)
+  if (RE_STATE_FIELD.test(path) && value) return value
+  if (path.startsWith('spec.taints') && object.kind === 'Node') return describeTaints(previous, object)
+  if (path === 'spec.unschedulable') return isRemoved ? 'schedulable' : 'unschedulable'
+  if (path === 'spec.replicas') return formatTransition('replicas', previous.spec?.replicas, object.spec?.replicas)
+  if (path === 'status.replicas') return formatTransition('pods', previous.status?.replicas, object.status?.replicas)
+  if (path === 'status.readyReplicas')
+    return formatTransition('Ready', previous.status?.readyReplicas, object.status?.readyReplicas)
+  if (path === 'metadata.ownerReferences') return createCard(isRemoved ? 'orphaned' : 'adopted')
+
+  if (path === 'metadata.finalizers') {
+    const isAdded = object.metadata.finalizers?.length > (previous.metadata.finalizers?.length ?? 0)
+    return createCard(isAdded ? 'added' : 'removed', { item: 'finalizer' })
+  }
+
+  return formatField({ ...field, path: shortenPath(path).replace(RE_PARENT_PATH, '') })
+}
+
+/** Fields after the first are listed while there is room. Those of one list, such as taints, can read the same. */
+function describeFields(fields: readonly ChangedField[], revision: Revision): Text {
+  const descriptions = fields.map(field => describeField(field, revision))
+  const texts = groupBy(descriptions, text => JSON.stringify(text)).map(group => group[0]!)
+
+  let length = 0
+  const listed = texts.filter((text, index) => (length += estimateLength(text)) <= MAX_LIST_LENGTH || index === 0)
+  if (listed.length < texts.length) listed.push('…')
+
+  return listed.reduce((first, last) => createPhrase('list', { first, last }))
+}
+
+/** What says more than the fields that have changed. */
+function describeProgress(revision: Revision, [field]: readonly ChangedField[]): Text | undefined {
+  const { object, previous = object } = revision
+  if (isHeartbeat(revision)) return 'heartbeat'
+  if (gainsReplicaFailure(revision)) return `ReplicaFailure (${findReplicaFailure(object)})`
+  if (isUnschedulable(revision)) return `Unschedulable (${abridgeFitReason(listFitReasons(revision)[0]!)})`
+
+  const [before, after] = [previous, object].map(countReadyEndpoints)
+  if (before !== after) return formatTransition('Ready', before, after)
+  if (object.kind !== 'Pod' || !revision.request.resource.endsWith('/status')) return undefined
+
+  if (object.metadata.deletionTimestamp && findResult(object)) return createCard('stopped')
+  if (RE_STATE_FIELD.test(field?.path ?? '')) return undefined
+  return countRestarts(object) > countRestarts(previous) ? createCard('restarted') : undefined
+}
+
+function describeResult({ object }: Revision): string {
+  const result = findResult(object) ?? 'status'
+  const rejection = findRejection(object)
+  return rejection ? `${result} (${rejection})` : result
+}
+
+export function describeCard({ input, write }: CommandContext, revision: Revision): Text {
+  const { outcome, fields } = summarizeStep([revision], write.command, input)
+  const selectedPaths = listSelectedPaths(input, revision)
+  const selected = fields.find(({ path }) => selectedPaths.includes(path) && isConverted(revision, write))
+
+  if (outcome === 'created') return describeCreation(revision, selectedPaths)
+  if (outcome === 'bound') return createCard('bound', { node: revision.object.spec.nodeName })
+  if (outcome === 'terminating' && endsGracePeriod(revision))
+    return createCard('grace', { seconds: revision.object.metadata.deletionGracePeriodSeconds ?? 0 })
+  if (outcome === 'finished') return describeResult(revision)
+  if (!selected && !['changed', 'scaled', 'status'].includes(outcome))
+    return createCard(outcome, { kind: revision.object.kind })
+
+  const progress = selected ? undefined : describeProgress(revision, fields)
+  const field = selected ?? fields.find(({ path }) => RE_MAIN_FIELD.test(path)) ?? fields[0]
+  if (progress || !field) return progress ?? createCard('changed')
+
+  if (fields.length > MAX_CONDITIONS && fields.every(({ path }) => path.startsWith('status.conditions[')))
+    return createCard('conditions', { count: fields.length })
+
+  return describeFields(outcome === 'changed' ? [field, ...fields] : [field], revision)
+}

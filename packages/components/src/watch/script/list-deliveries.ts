@@ -1,0 +1,55 @@
+/** What each client receives of some revisions, or why it receives nothing. */
+import type { TimelineCell, TimelineEvent } from '#scenes/frames'
+import type { Watcher, WatchInput } from '../input/watch-input.ts'
+import type { ObjectLabeller } from './label-objects.ts'
+import type { Revision } from './list-revisions.ts'
+import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
+import { ALL_NAMESPACES } from '../input/watch-input.ts'
+import { groupBy } from './group-by.ts'
+
+/** What the steps of one command share. */
+export interface CommandContext {
+  input: WatchInput
+  write: RecordedWrite
+  label: ObjectLabeller
+}
+
+type ClientWatch = Watcher & RecordedWatcher
+
+/** Watchers with the same name are one client. */
+export function listClients({ input, write }: CommandContext): { name: string; watches: ClientWatch[] }[] {
+  const all = input.watchers.map((watcher, index) => ({ ...watcher, ...write.watchers[index]! }))
+  return groupBy(all, ({ name }) => name).map(watches => ({ name: watches[0]!.name, watches }))
+}
+
+/** Includes the events that arrive only after a resume. */
+export function listEvents(watches: readonly RecordedWatcher[], revisions: readonly Revision[]): TimelineEvent[] {
+  return revisions.flatMap(revision =>
+    watches.flatMap(({ events }, watch) => {
+      const type = events.get(revision.number)
+      return type ? [{ type, revision: revision.number, watch, isConverted: type !== revision.type }] : []
+    }),
+  )
+}
+
+function getMissReason(watches: readonly ClientWatch[], revisions: readonly Revision[]): TimelineCell['missReason'] {
+  if (watches[0]!.offlineSince !== undefined) return 'offline'
+
+  const inScope = watches.flatMap(({ kind, namespace }) =>
+    revisions
+      .filter(({ object }) => object.kind === kind)
+      .map(({ object }) => [ALL_NAMESPACES, object.metadata.namespace ?? namespace].includes(namespace)),
+  )
+  if (inScope.length === 0) return undefined
+  return inScope.includes(true) ? 'no-match' : 'other-namespace'
+}
+
+/** In the order of the clients. */
+export function listDeliveries(context: CommandContext, revisions: readonly Revision[]): TimelineCell[] {
+  return listClients(context).map(({ watches }) => {
+    const isLive = ({ watch, revision }: TimelineEvent) => revision <= (watches[watch]!.offlineSince ?? Infinity)
+    const events = listEvents(watches, revisions).filter(isLive)
+
+    return { events, missReason: events.length > 0 ? undefined : getMissReason(watches, revisions) }
+  })
+}

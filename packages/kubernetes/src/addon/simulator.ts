@@ -1,0 +1,27 @@
+/** The addon's lazy chunk. Its build replaces `readMessages` with the scenes' messages. */
+import type { SimulationRequest } from '#scenes/player'
+import type { SceneData } from '#scenes/register'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import { drawStory } from '#components/draw'
+import { simulateInBrowser } from '#components/simulate'
+
+/** A PDF with clicks mounts a slide once per page. */
+const blocks = new Map<string, Promise<SceneData>>()
+
+async function drawBlock({ name, input, language }: SimulationRequest): Promise<SceneData> {
+  const { createFrames, playSceneBlock } = await import('#live/play-block')
+  const script = input as Parameters<typeof playSceneBlock>[0]
+  const { frames } = createFrames(await playSceneBlock(script), script, language)
+  return drawStory([{ name, frames, isOwn: false }], name, createTranslator(language, readMessages(language)))
+}
+
+export function simulateBlock(request: SimulationRequest): Promise<SceneData> {
+  const key = JSON.stringify(request)
+  if (!blocks.has(key)) blocks.set(key, drawBlock(request))
+  return blocks.get(key)!
+}
+
+export function simulateInput(request: SimulationRequest): Promise<SceneData> {
+  return simulateInBrowser(request, readMessages(request.language))
+}

@@ -1,2 +1,0 @@
-/** `#web-manifest` in a browser. */
-export { default } from '../../../../snippets/web.yaml?raw'

@@ -1,0 +1,3 @@
+/** Runs and grades an exercise without a page. */
+export { verifyExercise } from './src/exercises/headless.ts'
+export type { PageExercise } from './src/exercises/ui/page-exercise.ts'

@@ -1,0 +1,3 @@
+/** Resolves an article's scene blocks for the compiler. */
+export { embedFiles } from './src/scene-block/embed-files.ts'
+export { resolveSceneBlock } from './src/scene-block/resolve-scene-block.ts'

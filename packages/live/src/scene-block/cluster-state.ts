@@ -1,0 +1,126 @@
+/** The part of a cluster that a scene block draws and captions, as plain data. */
+import type { ComponentSwitch } from '../switches.ts'
+
+export type PodStatus =
+  | 'pending'
+  | 'unschedulable'
+  | 'starting'
+  /** An init container is running. */
+  | 'initializing'
+  | 'unready'
+  | 'ready'
+  /** A container can't be created, for example without its image. */
+  | 'error'
+  /** A container has exited and will be restarted. */
+  | 'crashed'
+  | 'failed'
+  | 'completed'
+  | 'terminating'
+
+export interface PodState {
+  name: string
+  namespace?: string
+  /** The prefix of a generated name. */
+  generateName?: string
+  /** UID of its controller. */
+  owner?: string
+  ownerKind?: string
+  node?: string
+  image: string
+  status: PodStatus
+  /** Why it is unschedulable, can't start, crashed or failed, in the cluster's words. */
+  reason?: string
+  exitCode?: number
+  restarts: number
+  /** The kind of probe that made the kubelet kill a container since the last restart. */
+  killedByProbe?: string
+  failsReadinessProbe?: boolean
+  /** Unix time in ms. */
+  createdAt: number
+  finishedAt?: number
+}
+
+export interface WorkloadState {
+  kind: string
+  name: string
+  namespace?: string
+  /** UID of its controller. */
+  owner?: string
+  image: string
+  /** Replicas, completions or nodes. A CronJob has none. */
+  desired: number
+  /** Equal for a Deployment and its current ReplicaSet. */
+  template: string
+  /** Bounds of a rolling update, in pods. */
+  limits?: { minAvailable: number; maxTotal: number }
+  isOrdered?: boolean
+  isPaused?: boolean
+  schedule?: string
+  /** Counters of a Job. */
+  succeeded?: number
+  backoffLimit?: number
+  /** `Complete`, or the reason why a Job or a rollout failed. */
+  result?: string
+}
+
+export interface NodeState {
+  isReady: boolean
+  isCordoned: boolean
+  /** As in `key=value:NoSchedule`, without those that Kubernetes adds itself. */
+  taints: string[]
+  /** As in `key=value`, without those that the kubelet sets. */
+  labels: string[]
+}
+
+export interface WarningEvent {
+  kind: string
+  /** UID and name of the object. */
+  uid: string
+  name: string
+  reason: string
+  message: string
+}
+
+export interface ClusterState {
+  /** Simulation time in ms. */
+  time: number
+  switches: Record<string, ComponentSwitch['state']>
+  nodes: Record<string, NodeState>
+  /** By UID, in order of creation. */
+  workloads: Record<string, WorkloadState>
+  pods: Record<string, PodState>
+  /** By object and reason. */
+  warnings: Record<string, WarningEvent>
+  /** The UIDs of each Service's ready pods, by its name. */
+  services: Record<string, string[]>
+  /** For each pod that the visitors' Service selects, whether it answers. Undefined without that Service. */
+  endpoints?: Record<string, boolean>
+}
+
+/** Returns the UID of the workload at the top of an ownership chain. */
+export function getRootId({ workloads }: Pick<ClusterState, 'workloads'>, id: string): string {
+  const owner = workloads[id]?.owner
+  return owner && workloads[owner] ? owner : id
+}
+
+/** Lists the pods of a workload and of the workloads that it owns. */
+export function listPodsOf(state: ClusterState, id: string): PodState[] {
+  return Object.values(state.pods).filter(({ owner = '' }) => owner === id || state.workloads[owner]?.owner === id)
+}
+
+export function countReadyPods(state: ClusterState, id: string): number {
+  return listPodsOf(state, id).filter(({ status }) => status === 'ready').length
+}
+
+/** Splits a Deployment's ReplicaSets into the one with its template and the others. */
+export function findReplicaSets({ workloads }: ClusterState, id: string): { current?: string; old: string[] } {
+  const all = Object.keys(workloads).filter(set => workloads[set]?.owner === id)
+  const current = all.find(set => workloads[set]?.template === workloads[id]?.template)
+  return { current, old: all.filter(set => set !== current) }
+}
+
+/** The share of visitors who get an error, from 0 to 1. Without endpoints, all are refused. */
+export function getErrorRate({ endpoints }: ClusterState): number {
+  const answers = Object.values(endpoints ?? { none: true })
+  return answers.length > 0 ? answers.filter(isServed => !isServed).length / answers.length : 1
+}

@@ -1,0 +1,2 @@
+/** `#web-manifest` in a browser. */
+export { default } from '../../../snippets/web.yaml?raw'

@@ -1,0 +1,38 @@
+/** The canvas, motions and shared parts of charts. */
+export type { ChartCanvas, LabelStyle } from './src/draw/charts/chart-builder.ts'
+export {
+  centreLabel,
+  createBox,
+  createLabel,
+  drawArrow,
+  drawComponentBox,
+  drawPodHexagon,
+  drawStackedName,
+  fillBox,
+  HIGHLIGHT,
+  measureLabel,
+  wrapText,
+} from './src/draw/charts/chart-builder.ts'
+export {
+  CHANGE,
+  count,
+  createOverlay,
+  fadeIn,
+  LEAD,
+  morph,
+  popIn,
+  slideIn,
+  TRIP,
+  wipe,
+} from './src/draw/charts/motion-presets.ts'
+export type { Table } from './src/draw/charts/output-table.ts'
+export { formatTable } from './src/draw/charts/output-table.ts'
+export {
+  drawServiceBox,
+  drawStripLabel,
+  drawTimeStrip,
+  drawVisitorFigure,
+  drawVisitorLane,
+  served,
+} from './src/draw/charts/visitors.ts'
+export { fitsCommand, getCommandColumns, wrapColumns } from './src/draw/charts/workload-layout.ts'

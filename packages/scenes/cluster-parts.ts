@@ -1,0 +1,11 @@
+/** Lays out and draws the parts of a cluster. */
+export { alignRow } from './src/draw/align-row.ts'
+export { KIND_ORDER } from './src/draw/card-column-layout.ts'
+export { drawCluster } from './src/draw/cluster.ts'
+export { getBadgeWidth, wrapBadgeName } from './src/draw/component-badges.ts'
+export type { SceneLayout } from './src/draw/layout.ts'
+export { layOutNodes, layOutScene, MAX_NODES } from './src/draw/layout.ts'
+export { nameHeight } from './src/draw/node-outline.ts'
+export { getCardWidth } from './src/draw/object-cards.ts'
+export { formatDuration } from './src/draw/optional-elements.ts'
+export { gatherCards, gatherNodes, layOutWithStacking } from './src/draw/stack-overflowing-items.ts'

@@ -1,0 +1,2 @@
+/** The Vue component that shows a drawing, also outside a slide. */
+export { ClusterView } from './src/player/ClusterView.ts'

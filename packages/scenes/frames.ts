@@ -1,0 +1,61 @@
+/** The types of a frame, and the names of its pods and components. */
+export type {
+  CandidateNode,
+  ComparedNode,
+  LabelComparison,
+  LabelRule,
+  NodeFailureChart,
+  NodePod,
+  NodeResource,
+  NodeTaint,
+  PodEvent,
+  PodRule,
+  PodRuleResult,
+  PodWatcher,
+  Rejection,
+  SchedulingChart,
+  ScorePlugin,
+  Victims,
+  WatchChart,
+} from './src/frames/chart-types.ts'
+export type {
+  CommandWatchChart,
+  CommandWatcher,
+  EventCount,
+  EventGroup,
+  Sender,
+  StepEvents,
+} from './src/frames/command-watch-types.ts'
+export type {
+  EtcdChange,
+  EtcdLogView,
+  FanoutView,
+  NodeDetailView,
+  ObjectDetail,
+  RaftEntry,
+  RaftView,
+  RequestStagesView,
+} from './src/frames/detail-views.ts'
+export type { Card, Id, Node, Pod } from './src/frames/frame-parts.ts'
+export type { Clock, Figure, FrameContent, Message, SceneFrame } from './src/frames/frame.ts'
+export {
+  assignPodLetters,
+  getPodLetter,
+  REPLACEMENT_POD_SUFFIX,
+  SHOP_POD_SUFFIXES,
+  WEB_POD_SUFFIXES,
+} from './src/frames/pod-letters.ts'
+export type { PrebuiltWatch } from './src/frames/prebuilt-watch.ts'
+export type { Writer } from './src/frames/program-by-writer.ts'
+export { writers } from './src/frames/program-by-writer.ts'
+export { shortenNames } from './src/frames/shorten-names.ts'
+export type { Phrase, Text } from './src/frames/text-types.ts'
+export type {
+  TimelineCell,
+  TimelineColumn,
+  TimelineEvent,
+  TimelineLane,
+  TimelineRequest,
+  WatchTimelineChart,
+} from './src/frames/timeline-types.ts'
+export type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart } from './src/frames/workload-chart-types.ts'

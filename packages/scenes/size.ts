@@ -1,0 +1,2 @@
+/** The size of a drawing. */
+export { SCENE_SIZE, VIEW_SIZE } from './src/draw/view-size.ts'

@@ -1,0 +1,39 @@
+/** Until 0.8.0, the scheduling chart drew only CPU, and its captions had fewer parameters. */
+import type { CandidateNode, NodeTaint, SchedulingChart } from '../frames/chart-types.ts'
+import type { SceneFrame } from '../frames/frame.ts'
+
+interface ReleasedNode extends Omit<CandidateNode, 'taint'> {
+  /** In cores. */
+  requested: number
+  replica?: string
+  /** The key of its first taint. */
+  taint?: string
+}
+
+export function upgradeSchedulingFrame(frame: SceneFrame): SceneFrame {
+  const { caption, chart } = frame
+  if (!caption.key.startsWith('scenes.scheduler-decision.') && chart?.type !== 'scheduling') return frame
+
+  const upgraded = {
+    ...frame,
+    caption: { ...caption, params: { resource: 'cpu', outcome: '', detail: 'points', ...caption.params } },
+  }
+  if (chart?.type !== 'scheduling') return upgraded
+
+  return { ...upgraded, chart: { ...chart, nodes: chart.nodes.map(node => upgradeNode(node, chart)) } }
+}
+
+function upgradeNode(node: CandidateNode, { pod }: SchedulingChart): CandidateNode {
+  const { requested, replica, taint } = node as ReleasedNode
+  const withReplicas = replica ? { ...node, replicas: [replica] } : node
+  if (node.resource) return withReplicas
+
+  // The frame doesn't say what else a taint does to the pod.
+  const outcome: NodeTaint['outcome'] = node.rejection?.plugin === 'TaintToleration' ? 'blocks' : 'tolerated'
+  return {
+    ...withReplicas,
+    label: node.name,
+    resource: { name: 'cpu', unit: 'cpu', allocatable: node.cpu, requested, request: pod.cpu },
+    taint: taint ? { name: taint, outcome } : undefined,
+  }
+}

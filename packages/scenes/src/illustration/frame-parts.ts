@@ -1,0 +1,45 @@
+import type { PictureStep } from '#client/pictures'
+import type { Shape } from '../draw/shapes.ts'
+
+/** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */
+export interface IllustrationPart {
+  id: string
+  shapes: readonly (Shape | readonly Shape[])[]
+  /** Offset in px of the slide canvas. */
+  at?: readonly [x: number, y: number]
+  opacity?: number
+  /** Rotation around its centre, in degrees. */
+  turns?: number
+  scale?: number
+  /** Uses the monospace font. */
+  typed?: boolean
+  /** The enter animation: a wipe in one direction, or a move from a CSS transform. Defaults to a fade. */
+  comes?: 'right' | 'left' | 'down' | 'up' | { from: string }
+  /** Animation order, from 0. Parts with the same turn appear together. */
+  turn?: number
+  /** Makes the part an answer to the picture's question, named by its id. The reader can tap this area. */
+  choice?: { x: number; y: number; width: number; height: number }
+}
+
+/** One step of an illustration. Its caption comes from the slide, except in the variants that the talk doesn't use. */
+export interface IllustrationFrame extends Omit<PictureStep<unknown>, 'frame'> {
+  parts: readonly IllustrationPart[]
+}
+
+/** In px of the slide canvas. An illustration without captions also uses their space. */
+export const width = 868
+export const height = { picture: 386, alone: 430 } as const
+
+export const createPart = (
+  id: string,
+  shapes: IllustrationPart['shapes'],
+  more: Partial<IllustrationPart> = {},
+): IllustrationPart => ({ id, shapes, ...more })
+
+export function addCaptions(frames: readonly IllustrationFrame[], captions?: readonly string[]): IllustrationFrame[] {
+  return frames.map((frame, step) => ({ ...frame, caption: captions?.[step] ?? frame.caption }))
+}
+
+export function moveParts(parts: readonly IllustrationPart[], [x, y]: readonly [number, number]): IllustrationPart[] {
+  return parts.map(({ at = [0, 0], ...part }) => ({ ...part, at: [at[0] + x, at[1] + y] }))
+}

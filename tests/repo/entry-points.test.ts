@@ -4,6 +4,10 @@ import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { listTransitiveImports } from '../../scripts/module-graph.ts'
 
+function listImports(name: string): string[] {
+  return listTransitiveImports([resolveProjectPath(`packages/${name}.ts`)], { skipDynamic: true })
+}
+
 // Browsers load these unbundled in `podium present`, so one heavy re-export would slow down every slide.
 it.each([
   ['compiler/config', 2],
@@ -14,6 +18,7 @@ it.each([
   ['compiler/utils', 14],
   ['cluster/objects', 4],
   ['cluster/quantity', 3],
+  ['scenes/actors', 2],
 ])('#%s loads at most %i modules', (entry, limit) => {
   expect(listTransitiveImports([resolveProjectPath(`packages/${entry}.ts`)]).length).toBeLessThanOrEqual(limit)
 })
@@ -27,12 +32,25 @@ it.each([
   'compiler/inputs',
   'kubernetes/src/vite/slidev-hooks',
 ])('%s loads without the Markdown parser', entry => {
-  const listImports = (name: string) =>
-    listTransitiveImports([resolveProjectPath(`packages/${name}.ts`)], { skipDynamic: true })
   const parser = resolveProjectPath('packages/compiler/src/parse/markdown/parse.ts')
 
   expect(listImports(entry)).not.toContain(parser)
   expect(listImports('compiler/source')).toContain(parser)
+})
+
+// Slides and reading views load these before anyone opens a cluster.
+it.each([
+  'components/controls',
+  'components/tags',
+  'kubernetes/drawing',
+  'live/sessions',
+  'scenes/animation',
+  'scenes/slide',
+])('#%s loads without the simulator', entry => {
+  const simulator = resolveProjectPath('packages/cluster/src/cluster.ts')
+
+  expect(listImports(entry)).not.toContain(simulator)
+  expect(listImports('scenes/script')).toContain(simulator)
 })
 
 it.each(['cluster', 'compiler', 'unfold'])('no two exported types in packages/%s share a name', name => {

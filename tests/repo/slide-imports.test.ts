@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { expect, it } from 'vitest'
 import { projectRoot } from '../../packages/cli/src/log/run-command.ts'
+import { EXTENSION_PACKAGES } from '../../scripts/import-rules.ts'
 import { decks } from '../e2e/source-slides.ts'
 
 /** Returns static and dynamic imports, without type-only ones. */
@@ -12,18 +13,23 @@ function getRuntimeImports(file: string): string[] {
   )
 }
 
+function resolveImport(name: string, importer: string): string | undefined {
+  if (name.startsWith('.')) return join(dirname(importer), name)
+
+  const isEntryPoint = EXTENSION_PACKAGES.some(folder => name.startsWith(`#${folder}/`))
+  return isEntryPoint ? join(projectRoot, 'packages', `${name.slice(1)}.ts`) : undefined
+}
+
 /** Returns the import chains from a file to Slidev's client, which imports every slide. */
 function findSlidevClientImports(file: string, chain: string[] = [], seen = new Set<string>()): string[] {
   if (seen.has(file) || !existsSync(file)) return []
   seen.add(file)
   const here = [...chain, relative(projectRoot, file)]
-  return getRuntimeImports(file).flatMap(name =>
-    name.startsWith('.')
-      ? findSlidevClientImports(join(dirname(file), name), here, seen)
-      : name.startsWith('@slidev/client')
-        ? [[...here, name].join(' → ')]
-        : [],
-  )
+  return getRuntimeImports(file).flatMap(name => {
+    const imported = resolveImport(name, file)
+    if (imported) return findSlidevClientImports(imported, here, seen)
+    return name.startsWith('@slidev/client') ? [[...here, name].join(' → ')] : []
+  })
 }
 
 it("no layout or slide component imports Slidev's client, which would reload all slides on every edit", () => {

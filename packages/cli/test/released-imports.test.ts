@@ -11,3 +11,17 @@ it.each([
   const resolved = resolveReleasedImport(specifier, resolveProjectPath('deck.config.ts'))
   expect(resolved).toBe(resolveProjectPath(`packages/cli/src/${path}`))
 })
+
+it.each([
+  ['live/ui/host.ts', 'live/src/ui/host.ts'],
+  ['scenes/frame.ts', 'scenes/src/frames/frame.ts'],
+  ['scenes/scene-tags.ts', 'components/src/scene-tags.ts'],
+  ['view/controls/play-change.ts', 'components/src/controls/play-change.ts'],
+  ['view/draw/scene.ts', 'kubernetes/src/compat/draw-scene.ts'],
+  ['view/draw/shapes.ts', 'scenes/src/draw/shapes.ts'],
+])('resolves %s of the single Kubernetes package', (released, path) => {
+  for (const folder of ['./src/kubernetes', './packages/kubernetes/src']) {
+    const resolved = resolveReleasedImport(`${folder}/${released}`, resolveProjectPath('deck.config.ts'))
+    expect(resolved).toBe(resolveProjectPath(`packages/${path}`))
+  }
+})

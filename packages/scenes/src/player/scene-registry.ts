@@ -46,7 +46,7 @@ export type LiveSceneLoader = () => Promise<{
 /** For scene blocks, by name. `virtual:podium/running` lists the other scenes. */
 export const liveSceneLoaders = new Map<string, LiveSceneLoader>()
 
-/** Filled in by `register-simulator.ts`. */
+/** Filled in by `register-simulator.ts` in the `components` package. */
 export const browserSimulator: { simulate?: (request: SimulationRequest) => Promise<PlayedScene | SceneProblem> } = {}
 
 const scenes = new Map<string, PlayedScene | SceneProblem>()

@@ -19,7 +19,8 @@ const RESTRICTED_IMPORTS: { files: string[]; forbidden: string[]; ignores?: stri
     files: [
       'packages/client/src/{diagram,reading-view,slide,slide-viewer}/**',
       'packages/kubernetes/src/{addon,slide}/**',
-      'packages/components/src/{{draw-*,*simulat*}.ts,controls/**,*/picture/**}',
+      'packages/components/src/{draw-*,*simulat*}.ts',
+      'packages/components/src/{controls,*/picture}/**',
       'packages/live/src/{ui,exercises/ui}/**',
       'packages/scenes/src/{draw,player}/**',
       'components/**',
@@ -126,7 +127,8 @@ export default antfu(
     files: [
       `${CLUSTER}/**`,
       'packages/kubernetes/src/scene-files/**',
-      'packages/components/src/{*.ts,scheduler/**,watch/**}',
+      'packages/components/src/*.ts',
+      'packages/components/src/{scheduler,watch}/**',
       'packages/scenes/src/frames/**',
       'talk/scenes/**',
     ],

@@ -47,6 +47,7 @@ const RE_TOP_LEVEL_FILE = /^(?:bin|snippets)\//
 /** Slidev loads these for any article, which must work without the extension. */
 const RE_TOOLKIT_FILE = /^(?:setup\/|components\/Diagram\.vue)/
 const RE_TEST_FILE = /^packages\/[^/]+\/test\//
+const RE_STYLE_SHEET = /\.css(?:\?inline)?$/
 
 const MESSAGES = {
   upwards: '{{path}} is higher up than this file. See docs/architecture.md.',
@@ -107,7 +108,7 @@ function checkPackageImport(file: string, own: string, { path, isEntryPoint }: R
   if (PACKAGES.indexOf(other) < PACKAGES.indexOf(own)) return 'upwards'
 
   // Where a style sheet is imported decides the cascade, so it is imported by path.
-  const isShared = path.endsWith('.css') || [file, path].every(name => RE_TEST_FILE.test(name))
+  const isShared = RE_STYLE_SHEET.test(path) || [file, path].every(name => RE_TEST_FILE.test(name))
   return isEntryPoint || isShared ? undefined : 'internals'
 }
 

@@ -1,6 +1,6 @@
-import type { Scene } from '#scenes/input'
 /** How a watch divides its commands into steps, and what it keeps out of them. */
 import type { CommandWatchChart } from '#scenes/frames'
+import type { Scene } from '#scenes/input'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'

@@ -1,6 +1,6 @@
-import type { SceneFrame } from '../frames/frame.ts'
 /** Converts the charts that copies of 0.8.0's and 0.9.0's `show-writes.ts` show. */
 import type { CommandWatchChart, CommandWatcher, EventGroup, Sender } from '../frames/command-watch-types.ts'
+import type { SceneFrame } from '../frames/frame.ts'
 
 interface ReleasedEvent {
   type: string

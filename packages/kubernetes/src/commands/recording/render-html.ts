@@ -16,9 +16,8 @@ import { drawPortraitScene, drawScene } from '#components/draw'
 import { buildRecordingSteps, removeMessages } from '#live/recording'
 import { SCENE_SIZE } from '#scenes/size'
 
-const FONT_PATH = createRequire(import.meta.url).resolve(
-  '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2',
-)
+const require = createRequire(import.meta.url)
+const FONT_PATH = require.resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2')
 
 const RE_HEADING_ATTRIBUTES = /\{[#.:][^{}]*\}\s*$/
 

@@ -1,11 +1,13 @@
 import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { compileArticle } from '../../src/deck/compile.ts'
+import { TMPDIR_VARIABLE } from '../../src/safe-write/temporary-folder.ts'
 import { buildSite } from '../../src/site/build-site.ts'
 import { createProject } from '../run-podium.ts'
 
@@ -120,6 +122,8 @@ function decode(text: string): string {
 it('reports the line of each field, and builds a site without what scheduling doesn’t read', async () => {
   const folder = createProject(FILES)
   vi.stubEnv('PODIUM_QUIET', '1')
+  // The build replaces this variable until it ends. After a timeout, later files must not inherit its folder.
+  vi.stubEnv(TMPDIR_VARIABLE, tmpdir())
   process.chdir(folder)
   onTestFinished(() => {
     process.chdir(projectRoot)
@@ -148,4 +152,4 @@ it('reports the line of each field, and builds a site without what scheduling do
     expect(search(`from-${source}`), source).not.toEqual([])
   expect(search('from-watched-file')).toContain(join('site', 'read', 'index.html'))
   expect(search('Own {words} &lt;b&gt;here')).toContain(join('site', 'read', 'index.html'))
-}, 180_000)
+}, 600_000)

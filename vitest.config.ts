@@ -98,6 +98,12 @@ const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 /** Test files that need a DOM. */
 const DOM_FILES = '{tests,packages/*/test}/dom/**/*.test.ts'
 
+/** Set by `npm test`. */
+const samplesSlowTests = process.env.SLOW_TESTS === 'sample'
+
+/** Set by `npm run test:integration`, which runs all the tests of the files that `npm test` samples. */
+const sampledFiles = process.env.SAMPLED_FILES?.split(',') ?? []
+
 function defineNodeProject(name: string, include: string[], exclude: string[] = []): TestProjectInlineConfiguration {
   return {
     extends: true,
@@ -147,6 +153,11 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
+    tags: [{ name: 'slow', description: 'Sampled by `npm test`, and run in full by `npm run test:integration`.' }],
+    setupFiles: samplesSlowTests ? ['tests/sample-slow-tests.ts'] : [],
+    // The sample recognizes the cases of one `.each` by their line.
+    includeTaskLocation: samplesSlowTests,
+    slowTestThreshold: 5_000,
     server: { deps: { external: getExternalizedSources() } },
     projects: [
       defineNodeProject(
@@ -154,7 +165,7 @@ export default defineConfig({
         ['{tests,packages/*/test}/**/*.test.ts'],
         [INTEGRATION_FILES, DOM_FILES, 'tests/{e2e,package,full}/**'],
       ),
-      defineNodeProject('integration', [INTEGRATION_FILES]),
+      defineNodeProject('integration', [INTEGRATION_FILES, ...sampledFiles]),
       {
         extends: true,
         test: {

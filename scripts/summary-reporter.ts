@@ -23,7 +23,10 @@ function printSkippedTests(modules: readonly TestModule[]): void {
     }
   }
 
-  for (const [reason, names] of byReason) console.log(`Skipped, ${reason}:\n${names.join('\n')}\n`)
+  for (const [reason, names] of byReason) {
+    const lines = reason === 'slow' ? [`  ${names.length} tests, which npm run test:integration runs`] : names
+    console.log(`Skipped, ${reason}:\n${lines.join('\n')}\n`)
+  }
 }
 
 function getSeconds(module: TestModule): number {
@@ -31,12 +34,16 @@ function getSeconds(module: TestModule): number {
   return (collectDuration + duration) / 1000
 }
 
-function printSlowestFiles(modules: readonly TestModule[]): void {
-  if (modules.length <= SLOWEST_FILE_COUNT) return
+function printSlowFiles(modules: readonly TestModule[], maxSeconds: number): void {
+  const slow = modules.filter(module => getSeconds(module) > maxSeconds).sort((a, b) => getSeconds(b) - getSeconds(a))
+  if (slow.length === 0) return
 
-  const slowest = modules.toSorted((a, b) => getSeconds(b) - getSeconds(a)).slice(0, SLOWEST_FILE_COUNT)
-  const lines = slowest.map(module => `  ${module.relativeModuleId}: ${getSeconds(module).toFixed(0)} s`)
-  console.log(`Slowest files:\n${lines.join('\n')}\n`)
+  // Outside `npm test`, most files are slow.
+  const listed = process.env.SLOW_TESTS === 'sample' ? slow : slow.slice(0, SLOWEST_FILE_COUNT)
+  const lines = listed.map(module => `  ${module.relativeModuleId}: ${getSeconds(module).toFixed(1)} s`)
+  if (listed.length < slow.length) lines.push(`  and ${slow.length - listed.length} more`)
+
+  console.log(`Files over ${maxSeconds} s:\n${lines.join('\n')}\n`)
 }
 
 function formatErrors(name: string, errors: Errors = []): string[] {
@@ -76,7 +83,7 @@ export default class SummaryReporter extends DefaultReporter {
     reason: TestRunEndReason,
   ): void {
     super.onTestRunEnd(modules, unhandledErrors, reason)
-    printSlowestFiles(modules)
+    printSlowFiles(modules, this.ctx.config.slowTestThreshold / 1000)
     printSkippedTests(modules)
 
     const file = process.env.TEST_FAILURES_FILE

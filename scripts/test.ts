@@ -6,6 +6,7 @@ import { UserError } from '#base/errors'
 import { cacheFolder, projectRoot } from '#base/paths'
 import { ensureChromium } from '../packages/cli/src/browser/chromium.ts'
 import { runAndReport } from '../packages/cli/src/log/run-command.ts'
+import { listSlowFiles } from './slow-tests.ts'
 import { listPartFiles } from './test-parts.ts'
 
 interface Suite {
@@ -21,8 +22,8 @@ interface Suite {
 const FAST_PROJECTS = ['unit', 'components']
 
 const SUITES: Record<string, Suite> = {
-  default: { projects: FAST_PROJECTS, isBrowserOptional: true },
-  integration: { projects: ['integration'], usesBundle: true },
+  default: { projects: FAST_PROJECTS, env: { SLOW_TESTS: 'sample' }, isBrowserOptional: true },
+  integration: { projects: ['integration'], env: { SAMPLED_FILES: listSlowFiles().join(',') }, usesBundle: true },
   e2e: { projects: ['e2e'], usesBundle: true },
   package: { projects: ['package'] },
   full: {

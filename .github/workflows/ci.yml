@@ -55,5 +55,8 @@ jobs:
           node-version-file: .node-version
           cache: npm
       - run: npm ci
+      # These platforms don't run the integration suite, which has the rest of the slow tests.
       - run: npm test
+        env:
+          SLOW_TESTS: all
       - run: node bin/podium.js build packages/cli/src/init/template/talk.md --strict --output dist/sample

@@ -23,7 +23,7 @@ async function listSections(frontmatter: string, body = ''): Promise<string[]> {
   return sectionsBySource.get(source)!
 }
 
-it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', async language => {
+it.each(['en', 'fr'])('hides what each ID of the talk has ever covered, in %s', { tags: 'slow' }, async language => {
   const all = await listSections(`lang: ${language}`)
   const toCurrentId = (id: string) => (all.includes(id) ? id : (movedSlides[id]?.split('?')[0] ?? id))
   const published: string[] = []

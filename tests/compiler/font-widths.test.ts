@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { builtInWidths as table } from '#compiler/measure'
 import { measureFamily } from '../../scripts/measure-fonts.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Every privacy marker × every block × everything the compiler hands to an output. */
 import type { Deck } from '#compiler'
 import type { CitedArticleOptions } from '#compiler/outline'

@@ -31,7 +31,7 @@ it.each([
   'cli/src/slidev/setup/vite-plugins',
   'compiler/inputs',
   'kubernetes/src/vite/slidev-hooks',
-])('%s loads without the Markdown parser', entry => {
+])('%s loads without the Markdown parser', { tags: 'slow' }, entry => {
   const parser = resolveProjectPath('packages/compiler/src/parse/markdown/parse.ts')
 
   expect(listImports(entry)).not.toContain(parser)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { IllustrationFrame } from '#kubernetes/drawing'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { SlideConfig } from '#compiler/config'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'

@@ -33,7 +33,7 @@ function joinBlocks(blocks: string[]): string {
   return blocks.join('\n\n').replaceAll('WORD', () => `Zq${count++}x`)
 }
 
-it('keeps hidden what a directive hid before downloads replaced links or local files', () => {
+it('keeps hidden what a directive hid before downloads replaced links or local files', { tags: 'slow' }, () => {
   const blocks = fc.array(fc.constantFrom(...BLOCKS), { minLength: 1, maxLength: 5 })
   const articles = fc.tuple(
     fc.constantFrom('# Ponds\n\n## Frogs', '# Ponds', '---\nmarp: true\n---\n\n# Ponds'),

@@ -26,7 +26,7 @@ function createList(count: number, suffix: (at: number) => string = () => ''): s
 }
 
 describe('slide: this, hide only', () => {
-  it('hides everything that release 8beba6ae hid', () => {
+  it('hides everything that release 8beba6ae hid', { tags: 'slow' }, () => {
     const leaks = sampleCases([...hiddenByRelease.entries()]).flatMap(([seed, markers]) => {
       const { publicMarkers } = compileArticle(createHidingArticle(seed))
       return publicMarkers.filter(marker => markers.split(' ').includes(marker)).map(marker => `${seed}: ${marker}`)
@@ -37,7 +37,7 @@ describe('slide: this, hide only', () => {
   it.each([
     ['9d3ebe8a', variedHidden, (seed: number) => ({ source: createVariedHidingArticle(seed), findImage: undefined })],
     ['1b90522f', downloadingHidden, createDownloadingArticle],
-  ])('hides everything that release %s hid, and rarely more', (_, hiddenBySeed, createArticle) => {
+  ])('hides everything that release %s hid, and rarely more', { tags: 'slow' }, (_, hiddenBySeed, createArticle) => {
     const cases = sampleCases([...hiddenBySeed.entries()])
     const leaks: string[] = []
     let widened = 0

@@ -108,7 +108,7 @@ function expectSameAsFresh(saves: string[]): void {
   expect(incremental).toEqual(fresh)
 }
 
-it('compiles a series of saves to the same decks as fresh compilations', () => {
+it('compiles a series of saves to the same decks as fresh compilations', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(edits, changes =>
       expectSameAsFresh(changes.reduce((texts, change) => [...texts, applyEdit(texts.at(-1)!, change)], [article])),
@@ -153,22 +153,26 @@ const insertedLines = fc.constantFrom(
   '<!-- slide: this 2, title Second -->',
 )
 
-it('reuses no slide that an edit has changed or hidden, whatever its content', { timeout: 600_000 }, () => {
-  const folder = new URL('../../../tests/fixtures/', import.meta.url)
-  const texts = ['articles/', 'ordinary/', 'renderers/'].flatMap(name =>
-    readdirSync(new URL(name, folder))
-      .filter(file => file.endsWith('.md'))
-      .map(file => readFileSync(new URL(name + file, folder), 'utf8')),
-  )
-  const insertions = fc.array(fc.tuple(fc.nat(), insertedLines), { minLength: 2, maxLength: 3 })
-  fc.assert(
-    fc.property(fc.constantFrom(...texts), insertions, (text, changes) => {
-      const insert = (before: string, [at, line]: [number, string]) => {
-        const blocks = before.split('\n\n')
-        return blocks.toSpliced(at % (blocks.length + 1), 0, line).join('\n\n')
-      }
-      expectSameAsFresh(changes.reduce((saves, change) => [...saves, insert(saves.at(-1)!, change)], [text]))
-    }),
-    { seed: 68, numRuns: Math.ceil(numRuns / 8) },
-  )
-})
+it(
+  'reuses no slide that an edit has changed or hidden, whatever its content',
+  { tags: 'slow', timeout: 600_000 },
+  () => {
+    const folder = new URL('../../../tests/fixtures/', import.meta.url)
+    const texts = ['articles/', 'ordinary/', 'renderers/'].flatMap(name =>
+      readdirSync(new URL(name, folder))
+        .filter(file => file.endsWith('.md'))
+        .map(file => readFileSync(new URL(name + file, folder), 'utf8')),
+    )
+    const insertions = fc.array(fc.tuple(fc.nat(), insertedLines), { minLength: 2, maxLength: 3 })
+    fc.assert(
+      fc.property(fc.constantFrom(...texts), insertions, (text, changes) => {
+        const insert = (before: string, [at, line]: [number, string]) => {
+          const blocks = before.split('\n\n')
+          return blocks.toSpliced(at % (blocks.length + 1), 0, line).join('\n\n')
+        }
+        expectSameAsFresh(changes.reduce((saves, change) => [...saves, insert(saves.at(-1)!, change)], [text]))
+      }),
+      { seed: 68, numRuns: Math.ceil(numRuns / 8) },
+    )
+  },
+)

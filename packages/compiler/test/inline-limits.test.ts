@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { collectAssetRequests } from '../src/asset-requests.ts'
 import { compile } from '../src/compile.ts'

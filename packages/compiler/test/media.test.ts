@@ -171,7 +171,7 @@ describe('slide: this, hide', () => {
     '![A film](ZQ.mov)',
     '![A card](/home/sam/talk/ZQ.png)',
     '<!-- answer: <video src="ZQ.mov"></video> -->',
-  ])('hides %j, which 0.9.0 left out', video => {
+  ])('hides %j, which 0.9.0 left out', { tags: 'slow' }, video => {
     const shown = '## Shown\n\n<video src="a.mov"></video>'
 
     for (const hidden of [`${HIDE}\n\n${video}`, `${HIDE}\n\nText.\n\n${video}`, `${video}\n\n${HIDE}\n\nText.`]) {

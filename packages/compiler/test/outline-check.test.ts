@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { reviewLines } from '../outline.ts'
 import { ARTICLE, checkSlide, compileSlides, findLine, listCodes } from './outline-fixtures.ts'
 
-describe('facts', () => {
+describe('facts', { tags: 'slow' }, () => {
   it.each([
     '18 min became 6 min on 1000 runners',
     'Eighteen minutes, 50 ms, 1,200,000 keys, 40 dollars and 25 developers',
@@ -111,7 +111,7 @@ describe('facts', () => {
   })
 })
 
-describe('false alarms', () => {
+describe('false alarms', { tags: 'slow' }, () => {
   const article = `# Cellar
 
 ## Pumps
@@ -212,7 +212,7 @@ describe('redrawn figures', () => {
   })
 })
 
-describe('digits in names and links', () => {
+describe('digits in names and links', { tags: 'slow' }, () => {
   const article = `# Farm
 
 ## Night

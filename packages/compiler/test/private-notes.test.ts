@@ -83,7 +83,7 @@ function getPublishedOutput(source: string, includedText = ''): string {
   return JSON.stringify([shown, buildReadingView(source, options), requests, files])
 }
 
-it.each(shapes)('publishes no note that looks like %j', shape => {
+it.each(shapes)('publishes no note that looks like %j', { tags: 'slow' }, shape => {
   for (const syntax of sampleCases(NOTE_SYNTAXES, shapes.indexOf(shape))) {
     const note = syntax.replace('X', () => shape.replaceAll('X', 'Secret'))
     for (const place of PLACES)

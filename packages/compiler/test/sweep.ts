@@ -1,7 +1,7 @@
 /** A sweep checks one rule on many inputs. `npm run test:full` runs all of them, and the other suites a fixed sample. */
 import process from 'node:process'
 
-const SAMPLE_STEP = 16
+export const SAMPLE_STEP = 16
 
 /** Also true when Vitest is run directly. */
 export const isFullRun: boolean = process.env.SWEEPS !== 'sample'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { ControlState, SceneControls } from '#scenes/slide'
 import type { RecordedPod } from '../src/scheduler/script/record-scheduling.ts'
 import fc from 'fast-check'

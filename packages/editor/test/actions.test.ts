@@ -151,7 +151,7 @@ describe('slide actions', () => {
     expect(verify(deck, { ...deck, slides: [withImage, ...others] })).toBe(true)
   })
 
-  it('affect only their slide when a section has several', () => {
+  it('affect only their slide when a section has several', { tags: 'slow' }, () => {
     const createCodeBlock = (word: string) =>
       `\`\`\`js\n${Array.from({ length: 30 }, (_, i) => `${word}(${i})`).join('\n\n')}\n\`\`\``
     const items = Array.from(

@@ -77,7 +77,7 @@ describe('a running cluster', () => {
     expect(run.done).toBe(0)
   })
 
-  it('branches from an earlier time, and a follower takes the same branch', () => {
+  it('branches from an earlier time, and a follower takes the same branch', { tags: 'slow' }, () => {
     const run = createSampleRun()
     const other = createFreshRun()
     syncRun(other, { history: run.history, now: run.cluster.now })

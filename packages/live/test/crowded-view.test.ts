@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { StepDrawing } from '#scenes/shapes'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'

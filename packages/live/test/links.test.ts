@@ -59,7 +59,7 @@ it('opens a format 1 link with its original objects and replays its actions', as
   expect(cloneJson(createSnapshot(run.checkpoints[0]!.cluster))).toEqual(cluster)
 })
 
-it('restores the last baseline of every scene with the same objects and containers', async () => {
+it('restores the last baseline of every scene with the same objects and containers', { tags: 'slow' }, async () => {
   // `npm run test:full` checks all steps.
   const steps = await listBaselines()
   await expectBaselinesRestore(steps.filter((step, at) => step.split('/')[0] !== steps[at + 1]?.split('/')[0]))
@@ -79,7 +79,7 @@ it('stores the cluster and its history in a link', async () => {
   expect((await createLink(run, seen, true))!.length).toBeLessThan(link.length * 0.8)
 })
 
-it('drops events, then the history, from a link that is too long, and finally gives up', async () => {
+it('drops events, then the history, from a link that is too long, and finally gives up', { tags: 'slow' }, async () => {
   const run = await createSampleRun()
   const add = (name: string, length: number) => {
     // Digits of square roots don't repeat, so they don't compress.

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Simulation } from '#cluster/simulation'
 import type { Exercise } from '#compiler/exercises'
 import { beforeAll, describe, expect, it } from 'vitest'

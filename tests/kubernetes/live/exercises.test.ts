@@ -24,6 +24,7 @@ beforeAll(() => {
 describe("the talk's exercises", () => {
   it.each(tasks.map(task => [task.id, task] as const))(
     '%s starts unsolved, and its solution solves it',
+    { tags: 'slow' },
     async (_, task) => {
       expect(await verifyExercise(task, initialCluster)).toBeGreaterThan(0)
     },
@@ -165,7 +166,7 @@ solution:
     ],
     [{ begin: ['kubectl craete deployment shop'] }, 'begin: "kubectl craete deployment shop" fails'],
     [{ begin: '2.abcdefghijklmnopqrstuvw' }, 'begin: this link is incomplete'],
-  ])("reports why it can't be solved: %j", async (change, message) => {
+  ])("reports why it can't be solved: %j", { tags: 'slow' }, async (change, message) => {
     await expect(verifyExercise({ ...parseExercise(source), ...change }, initialCluster)).rejects.toThrow(message)
   })
 })

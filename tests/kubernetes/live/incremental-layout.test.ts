@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Scene } from '../../../packages/scenes/src/frames/scene.ts'
 import { expect, it } from 'vitest'
 import { deserializeSimulation } from '#cluster/checkpoint'

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { languages } from '../../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
@@ -14,12 +14,19 @@ function isOutsideRange(place: number, start: number, length: number): boolean {
 
 const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants]
 
-describe.each(scenes)('the scene %s', (_, scene) => {
-  const frames = playScene(scene)
-  const drawingsByLanguage = languages.map(language =>
-    drawScene(frames, createTranslator(language, readMessages(language))),
-  )
-  const drawings = drawingsByLanguage[languages.indexOf('en')]!
+describe.each(scenes)('the scene %s', { tags: 'slow' }, (_, scene) => {
+  let frames: ReturnType<typeof playScene>
+  let drawings: ReturnType<typeof drawScene>
+  let drawingsByLanguage: (typeof drawings)[]
+
+  // `beforeAll` would also play the scenes that `npm test` skips.
+  beforeEach(() => {
+    frames ??= playScene(scene)
+    drawingsByLanguage ??= languages.map(language =>
+      drawScene(frames, createTranslator(language, readMessages(language))),
+    )
+    drawings = drawingsByLanguage[languages.indexOf('en')]!
+  })
 
   it('has no label below 18 px', () => {
     const texts = drawingsByLanguage.flat().flatMap(({ index, parts, lines }) =>

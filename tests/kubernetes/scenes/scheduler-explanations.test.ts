@@ -164,7 +164,7 @@ describe('the totals', () => {
   })
 })
 
-describe('replicas', () => {
+describe('replicas', { tags: 'slow' }, () => {
   const nodes = [createNode('a'), createNode('b')]
 
   it('get one step each, and those that stay Pending share the last', () => {
@@ -236,7 +236,7 @@ it('says why a pod without requests leaves less than everything free', () => {
   })
 })
 
-describe('a rule about other pods', () => {
+describe('a rule about other pods', { tags: 'slow' }, () => {
   const nodes = ['east', 'west', 'east'].map((zone, index) => createNode(`n${index}`, {}, {}, { zone }))
   const pods = [
     { name: 'tea-1', node: 'n0', labels: { app: 'tea' } },

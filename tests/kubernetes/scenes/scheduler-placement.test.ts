@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { SchedulingChart } from '../../../packages/scenes/src/frames/chart-types.ts'
 import { describe, expect, it } from 'vitest'
 import scene from '../../../packages/components/src/scheduler/scheduler-decision.ts'

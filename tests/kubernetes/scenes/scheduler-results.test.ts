@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Pod } from '#cluster/objects'
 import type { StepDrawing } from '../../../packages/scenes/src/draw/drawing-pieces.ts'
 import { describe, expect, it } from 'vitest'

@@ -42,7 +42,7 @@ describe('a story', () => {
     expect(getMessages('wakes')).toEqual(getMessages('notifies'))
   })
 
-  it('throws if the expected message is never sent', () => {
+  it('throws if the expected message is never sent', { tags: 'slow' }, () => {
     const cluster = createExampleCluster()
     const [manifest] = readManifests(DEPLOYMENT_MANIFEST)
     ask(cluster, 'kubectl', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: manifest })

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The last step, which `--no-steps` prints, shows the outcome and its cause. */
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'

@@ -240,7 +240,7 @@ describe('a course without a list', () => {
     expect(await compile()).toEqual({ ...before, problems: [] })
   })
 
-  it('publishes the same lessons with the printed list, except those with a warning', async () => {
+  it('publishes the same lessons with the printed list, except those with a warning', { tags: 'slow' }, async () => {
     const sources = { 'later/3-test.md': TEXT, '_source.md': TEXT }
     const optional = Object.entries({
       '0-talk.outline.md': createOutline('2-toads.md'),

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The privacy matrix of courses: every way to hold a file back × every way to name it. Private text starts with `ZQ`. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'

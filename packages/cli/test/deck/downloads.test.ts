@@ -123,14 +123,18 @@ it.each(['Dockerfile', 'page.html', 'a, b.yaml', 'app/__init__.py', 'é.yaml'.no
   },
 )
 
-it.each(Object.entries(BLOCK_MARKERS))('publishes nothing that is private by %s', async (_, { template }) => {
-  const body = createArticle(fill(template, 'Get [it](a.yaml).'))
-  const linked = await compileFiles({ 'lab.md': createLesson('a.yaml', undefined, body), 'a.yaml': 'a' })
-  expect(linked.published).toEqual([])
+it.each(Object.entries(BLOCK_MARKERS))(
+  'publishes nothing that is private by %s',
+  { tags: 'slow' },
+  async (_, { template }) => {
+    const body = createArticle(fill(template, 'Get [it](a.yaml).'))
+    const linked = await compileFiles({ 'lab.md': createLesson('a.yaml', undefined, body), 'a.yaml': 'a' })
+    expect(linked.published).toEqual([])
 
-  const document = await compileFiles({ 'lab.md': createLesson('a.md'), 'a.md': body })
-  expect(document.published).toEqual([])
-})
+    const document = await compileFiles({ 'lab.md': createLesson('a.md'), 'a.md': body })
+    expect(document.published).toEqual([])
+  },
+)
 
 it('strips the metadata of an SVG, and warns about a secret', async () => {
   const svg = `<svg><metadata>Ada</metadata>\n<text>ghp_${'a1B'.repeat(12)}</text></svg>`

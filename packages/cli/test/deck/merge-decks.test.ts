@@ -110,7 +110,7 @@ it('still updates a slide whose URL was changed by hand', () => {
   expect(listAliases(merge(text, formatDeck('a')).text)).toEqual(['cover', 'a', 'mine'])
 })
 
-describe('any sequence of edits to both files', () => {
+describe('any sequence of edits to both files', { tags: 'slow' }, () => {
   const PARTS = ['ask', 'captions', 'body', 'note']
   const edits = fc.array(
     fc.record({

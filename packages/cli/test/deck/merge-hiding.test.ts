@@ -56,7 +56,7 @@ it.each([
   ['canary', '<!--\n$&\n-->'],
   ['canary', '<span hidden>$&</span>'],
   ['canary', '<!-- slide: hide start -->$&<!-- slide: hide end -->'],
-])('hiding %j as %j wins over the edits of that slide and its copies', async (from, to) => {
+])('hiding %j as %j wins over the edits of that slide and its copies', { tags: 'slow' }, async (from, to) => {
   const generated = await generate(ARTICLE.replace(from, to))
   const merged = mergeDecks(await createEditedDeck(), generated, 'slides.md')
 

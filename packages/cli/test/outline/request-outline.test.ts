@@ -147,7 +147,7 @@ describe('repairs', () => {
   })
 })
 
-describe('a hostile answer', () => {
+describe('a hostile answer', { tags: 'slow' }, () => {
   it.each([
     '<!-- slide: file other.md -->',
     '<!--\nslide: file other.md\n-->',

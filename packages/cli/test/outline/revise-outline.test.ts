@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { OutlineRequest } from '../../src/outline/request-outline.ts'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { getStatus } from '#compiler/outline'

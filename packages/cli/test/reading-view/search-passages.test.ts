@@ -82,11 +82,15 @@ it('lists the title of a custom slide, but not of a hidden one or from a comment
   expect(JSON.stringify(index)).not.toMatch(/zq/i)
 })
 
-it.each(Object.entries(BLOCK_MARKERS))('has no picture or caption under %s', async (_, { template }) => {
-  const picture = '![ZQ](zq.drawing.svg)\n\n1. ZQ first\n2. ZQ second'
-  const index = await readIndex({ 'ponds.md': createArticle(fill(template, picture)) })
-  expect(JSON.stringify(index)).toMatch(/^(?!.*zq).*Publicbefore.*Publicafter/i)
-})
+it.each(Object.entries(BLOCK_MARKERS))(
+  'has no picture or caption under %s',
+  { tags: 'slow' },
+  async (_, { template }) => {
+    const picture = '![ZQ](zq.drawing.svg)\n\n1. ZQ first\n2. ZQ second'
+    const index = await readIndex({ 'ponds.md': createArticle(fill(template, picture)) })
+    expect(JSON.stringify(index)).toMatch(/^(?!.*zq).*Publicbefore.*Publicafter/i)
+  },
+)
 
 it('has nothing of an unpublished lesson', async () => {
   const folder = createProject({

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Site } from '../../src/site/site.ts'
 import { mkdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

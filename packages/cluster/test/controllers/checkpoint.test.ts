@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { checkpoint } from '../../src/checkpoint.ts'
 import { clusterHandlers, kubectl } from '../../src/cluster.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Pod } from '../../src/objects.ts'
 import type { Simulation } from '../../src/simulation.ts'
 import type { Disturbance } from './fault-injection.ts'

@@ -127,7 +127,7 @@ function runWithSafetyChecks(simulation: Simulation, names: string[], until: num
 }
 
 describe('a cluster under any schedule of stops, pauses and partitions', () => {
-  it('applies each acknowledged write once, and delivers each event once and in order', () => {
+  it('applies each acknowledged write once, and delivers each event once and in order', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(plan, plan => {
         const { simulation, names } = prepare(plan)
@@ -151,7 +151,7 @@ describe('a cluster under any schedule of stops, pauses and partitions', () => {
     )
   })
 
-  it('serves linearizable reads that see every write acknowledged before them', () => {
+  it('serves linearizable reads that see every write acknowledged before them', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(plan, plan => {
         const { simulation, names } = prepare(plan)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Pod } from '../../src/objects.ts'
 import type { Operation } from '../../src/simulation.ts'
 import type { KubeletTestCluster } from './test-cluster.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Pod } from '../../src/objects.ts'
 import type { ProfileConfig } from '../../src/scheduler/profile.ts'
 import type { ClusterObjects } from '../../src/scheduler/snapshot.ts'

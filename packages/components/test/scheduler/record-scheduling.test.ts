@@ -195,7 +195,7 @@ describe('a StatefulSet', () => {
     expect(listPlacements({ nodes: [BIG], pod })).toEqual(placements)
   })
 
-  it('creates the pods that are missing, and keeps those that run', () => {
+  it('creates the pods that are missing, and keeps those that run', { tags: 'slow' }, () => {
     const names = ['web-0', 'web-1', 'web-2', 'web-3']
 
     fc.assert(
@@ -213,7 +213,7 @@ describe('a StatefulSet', () => {
   })
 })
 
-describe('fifty nodes', () => {
+describe('fifty nodes', { tags: 'slow' }, () => {
   it('are all filtered and scored', () => {
     const nodes = Array.from({ length: 50 }, (_, index) => ({ ...SMALL, name: `n${index}`, cpu: index + 1 }))
     const { pods, warnings } = record({ nodes, pod: { cpu: 30 } })
@@ -259,7 +259,7 @@ describe('running pods', () => {
   })
 })
 
-describe('any input', () => {
+describe('any input', { tags: 'slow' }, () => {
   const TAINTS = [
     'team=db:NoExecute',
     'spot:PreferNoSchedule',

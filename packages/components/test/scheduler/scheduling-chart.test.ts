@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { SchedulingDecision } from '#cluster/scheduler'
 import type { Phrase, SchedulingChart } from '#scenes/frames'
 import type { Box, StepDrawing } from '#scenes/shapes'

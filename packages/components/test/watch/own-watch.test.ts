@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { getTagInput } from '../../src/scene-tags.ts'
 import { OWN_WATCHES } from './own-watches.ts'

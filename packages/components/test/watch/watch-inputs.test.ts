@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Scene } from '#scenes/input'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'

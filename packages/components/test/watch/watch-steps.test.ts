@@ -1,3 +1,4 @@
+// @module-tag slow
 /** How a watch divides its commands into steps, and what it keeps out of them. */
 import type { CommandWatchChart } from '#scenes/frames'
 import type { Scene } from '#scenes/input'

@@ -57,7 +57,7 @@ function findBoxProblems({ parts }: StepDrawing, [width, height]: [number, numbe
   ]
 }
 
-describe('any timeline', () => {
+describe('any timeline', { tags: 'slow' }, () => {
   it('has nothing that is small, overlaps or leaves the canvas', () => {
     const property = fc.property(generateStory(3), story => {
       for (const { drawings, size } of drawBothWays(story)) {

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** For any commands and watchers, the watch chart agrees with the simulator's trace. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { TracedMessage } from '#cluster/simulation'

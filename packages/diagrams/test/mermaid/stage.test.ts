@@ -56,7 +56,7 @@ const anyEdges = fc
   })
   .map(list => list.map(edge => createEdge(...edge)))
 
-it('joins exactly the nodes of each arrow, and keeps boxes and labels apart', async () => {
+it('joins exactly the nodes of each arrow, and keeps boxes and labels apart', { tags: 'slow' }, async () => {
   await fc.assert(
     fc.asyncProperty(fc.constantFrom('LR', 'RL', 'TB', 'BT'), anyEdges, async (direction, edges) => {
       const graph = createGraph(

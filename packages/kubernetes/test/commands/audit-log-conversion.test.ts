@@ -106,7 +106,7 @@ describe('export formats', () => {
     'overlapping exports': () => toLines([...night, ...night]),
   }
 
-  it.each(Object.keys(formats))('reads %s like the plain log', async name => {
+  it.each(Object.keys(formats))('reads %s like the plain log', { tags: 'slow' }, async name => {
     const { text, warnings } = await convert(formats[name]!(), 'night')
     expect(text).toBe(await readAuditLog(nightLog, 'night'))
     expect(warnings).toEqual([])

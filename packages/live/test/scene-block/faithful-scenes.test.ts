@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A scene shows what its commands do, and says so where a real cluster would do something else. */
 import type { WorkloadChart } from '#scenes/frames'
 import fc from 'fast-check'

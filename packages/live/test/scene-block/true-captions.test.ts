@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { SceneScript } from '#compiler'
 import type { PlayedBlock } from '../../src/scene-block/play-scene-block.ts'
 import process from 'node:process'

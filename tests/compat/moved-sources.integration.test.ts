@@ -38,6 +38,20 @@ console.log((await loadScene('mine')).name)`
   expect(runNode(clone, '--input-type=module', '--eval', script)).toMatchObject({ stdout: 'mine\n', status: 0 })
 })
 
+it('loads a scene that imports both podium-slides/scene and a moved file', () => {
+  const clone = createEditedClone({
+    'scenes/mine.ts': `import { defineScene } from 'podium-slides/scene'
+import { getPodLetter } from '../packages/kubernetes/src/scenes/pod-letters.ts'
+
+export default defineScene({ name: 'mine', captions: { en: { pod: getPodLetter('fvqk5') } }, script() {} })
+`,
+  })
+  const script = `const { loadScene } = await import('./packages/kubernetes/src/scene-files/presenter-cues.ts')
+console.log((await loadScene('mine')).name)`
+
+  expect(runNode(clone, '--input-type=module', '--eval', script)).toMatchObject({ stdout: 'mine\n', status: 0 })
+})
+
 it('exports an article although Git has moved a layout with released imports', async () => {
   const clone = createEditedClone({
     'packages/client/src/slidev/layouts/mine.vue': `<script setup lang="ts">

@@ -70,7 +70,7 @@ const BUILTIN_SCENES: Record<string, string> = {
 /** Returns an importable path for a scene, or undefined if there is none. The project's own scene comes first. */
 export function resolveSceneFile(name: string): string | undefined {
   const own = findProjectScene(name)
-  if (own) return own
+  if (own) return rewriteReleasedImports(own)
   if (!isSceneName(name)) return undefined
 
   const file = Object.hasOwn(BUILTIN_SCENES, name) ? BUILTIN_SCENES[name] : listCandidateFiles(name)[0]

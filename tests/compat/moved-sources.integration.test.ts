@@ -52,6 +52,23 @@ console.log((await loadScene('mine')).name)`
   expect(runNode(clone, '--input-type=module', '--eval', script)).toMatchObject({ stdout: 'mine\n', status: 0 })
 })
 
+it('resolves a moved file that a custom slide imports', () => {
+  const clone = createEditedClone({
+    'a.md': '---\ntitle: Pods\nlang: en\n---\n\n## Mine\n\n<!-- slide: file mine.slide.md -->\n',
+    'mine.slide.md': `# Pod {{ getPodLetter('fvqk5') }}
+
+<script setup>
+import { getPodLetter } from './packages/kubernetes/src/scenes/pod-letters.ts'
+</script>
+`,
+  })
+
+  expect(runPodium(clone, 'deck', 'a.md')).toEqual({ status: 0, stderr: '' })
+
+  const stub = /from '(.+)'/.exec(readText(clone, 'decks/own/mine.slide.md'))![1]!
+  expect(readText(clone, join('decks/own', stub))).toContain('packages/scenes/src/frames/pod-letters.ts')
+})
+
 it('exports an article although Git has moved a layout with released imports', async () => {
   const clone = createEditedClone({
     'packages/client/src/slidev/layouts/mine.vue': `<script setup lang="ts">

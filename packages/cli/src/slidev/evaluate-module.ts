@@ -1,5 +1,5 @@
 import type { RunnableDevEnvironment } from 'vite'
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { normalize } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { hashContent, hashFiles, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
@@ -15,6 +15,8 @@ const SCENE_INPUTS = (content.sceneInputs ?? []).map(resolveProjectPath)
 const IMPLICIT_DEPENDENCIES = [resolveProjectPath('package.json'), ...listCatalogFiles(), ...SCENE_INPUTS].filter(
   existsSync,
 )
+
+const MAX_ATTEMPTS = 3
 
 export interface Evaluated<T> {
   value: T
@@ -114,6 +116,12 @@ async function runModule(code: string): Promise<{ value: unknown; files: string[
   return { value, files: getFiles(imported) }
 }
 
+/** A date in the future comes from another clock, such as an archive's. */
+function isSavedSince(file: string, time: number): boolean {
+  const modified = Math.floor(statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0)
+  return modified > time && modified <= Date.now()
+}
+
 /**
  * Evaluates a module and returns its default export, which must be JSON-serializable. The result is cached on disk
  * until one of its source files changes.
@@ -129,11 +137,23 @@ export async function evaluateModule<T>(code: string, argument?: unknown): Promi
     touchCache(name)
     return cached
   }
-  const { value, files } = await enqueue(() => runModule(code))
-  const text = JSON.stringify(typeof value === 'function' ? value(argument) : value)
-  const dependencies = [...files, ...IMPLICIT_DEPENDENCIES].map(file => normalize(file))
-  const result = { value: JSON.parse(text) as T, dependencies }
-  writeCache(name, getInputHash(result), result)
-  pruneCache('played')
-  return result
+
+  for (let attempt = 1; ; attempt++) {
+    const start = Date.now()
+    const { value, files } = await enqueue(() => runModule(code))
+    const text = JSON.stringify(typeof value === 'function' ? value(argument) : value)
+    const dependencies = [...files, ...IMPLICIT_DEPENDENCIES].map(file => normalize(file))
+    const result = { value: JSON.parse(text) as T, dependencies }
+    const inputHash = getInputHash(result)
+
+    if (!dependencies.some(file => isSavedSince(file, start))) {
+      writeCache(name, inputHash, result)
+      pruneCache('played')
+      return result
+    }
+
+    // The hashes describe the saved file, but the loaded module may be its old version.
+    graph!.state = ''
+    if (attempt === MAX_ATTEMPTS) return result
+  }
 }

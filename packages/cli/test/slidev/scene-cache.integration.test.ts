@@ -34,3 +34,16 @@ it('reruns a function only for a different argument', async () => {
   expect(await play('one')).toEqual(first)
   expect([first[0], (await play('two'))[0]]).toEqual(['one', 'two'])
 })
+
+it('uses the new version of a file that is saved during the run', async () => {
+  const file = join(folder, 'saved.ts')
+  await writeFile(file, 'export default "old"')
+  // The pause outlasts a tick of the file system's clock.
+  const code = `import { writeFileSync } from 'node:fs'
+import version from ${JSON.stringify(file)}
+await new Promise(resolve => setTimeout(resolve, 50))
+if (version === 'old') writeFileSync(${JSON.stringify(file)}, 'export default "new"')
+export default version`
+
+  expect((await evaluateModule(code)).value).toBe('new')
+})

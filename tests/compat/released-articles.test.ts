@@ -2,6 +2,8 @@
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
+import { findIncludedFile } from '../../packages/cli/src/deck/include-lookup.ts'
+import { saveDotfile } from '../../packages/cli/src/outline/outline-file.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 import { readDeck } from './read-deck.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
@@ -43,6 +45,12 @@ const LAYOUTS = {
     'frogs-winter-in-the-mud': 'photo-half',
     'end': 'picture',
   },
+  '0.12.0/project/pump.outline.md': {
+    'cover': 'cover',
+    'a-pump-feeds-the-filter': 'code-drawing',
+    'the-pump-needs-little-power': 'statement',
+    'end': 'short-list',
+  },
 }
 
 async function compileWithoutWarning(fixture: string) {
@@ -80,6 +88,25 @@ it('keeps the theme, drawing, note and final claim of an outline that --with sav
   const [, name] = /<Diagram name="([\w-]+)"/.exec(open('a-pump-feeds-the-filter')!.content)!
   const drawing = readText(outDir, 'images', `${name}.svg`)
   expect(drawing.match(/data-(?:from|to)="\d+"/g)).toEqual(['data-from="1"', 'data-from="1"'])
+})
+
+it('keeps the credit of an outline that --ask revised in 0.12.0, and publishes no remark or removed note', async () => {
+  const { open, outDir } = await compileWithoutWarning('0.12.0/project/pump.outline.md')
+
+  expect(open('the-pump-needs-little-power')?.frontmatter.slideCredit).toBe('Source: the meter')
+  expect(Object.values(readProject(outDir)).join('\n')).not.toMatch(/PRIVATE|REMARK/)
+})
+
+it('neither includes nor overwrites an outline’s backup of 0.12.0', () => {
+  const name = '.pump.backup-1.txt'
+  const backup = readText(FIXTURES, '0.12.0/project', name)
+  const folder = createProject({ [name]: backup })
+  const output = join(folder, 'pump.outline.md')
+
+  saveDotfile({ output }, 'backup', 'A later version')
+
+  expect(readText(folder, name)).toBe(backup)
+  expect(findIncludedFile(output, name)).toBeUndefined()
 })
 
 it('reads the scene files, code files and code marks of 1caa5bfa, and publishes no more of them', async () => {

@@ -16,7 +16,7 @@ const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
 const RELEASES = ['1d1ddcb0', '1caa5bfa', 'f55c2396']
 
 /** The options of each command. A later release lists only its new ones. */
-const releasedOptions = RELEASES.flatMap(release =>
+const releasedOptions = [...RELEASES, '0.12.0'].flatMap(release =>
   Object.entries<string>(JSON.parse(readText(FIXTURES, release, 'commands.json'))),
 )
 

@@ -24,11 +24,11 @@ import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */
-const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa', 'f55c2396'].flatMap(release =>
-  Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
+const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa', 'f55c2396', '0.12.0'].flatMap(
+  release => Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
 )
 
-const sceneTagsByRelease = ['9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa', 'f55c2396'].map(
+const sceneTagsByRelease = ['9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa', 'f55c2396', '0.12.0'].map(
   (release): { tag: string; steps: string }[] => parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
 )
 
@@ -37,11 +37,11 @@ const illustrations = ['1caa5bfa', 'f55c2396'].flatMap(
     parseYaml(readText(FIXTURES, release, 'illustration-clicks.yaml')),
 )
 
-/** The built-in scenes had the same steps up to f55c2396. */
+/** The built-in scenes had the same steps up to 0.12.0. */
 const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
 
 /** The messages that each release added or changed, by key. A user may have reworded or translated them. */
-const releasedMessages = ['1d1ddcb0', '1caa5bfa', 'f55c2396'].map((release): Record<string, string> => {
+const releasedMessages = ['1d1ddcb0', '1caa5bfa', 'f55c2396', '0.12.0'].map((release): Record<string, string> => {
   const read = (folder: string) => flattenMessages(parseYaml(readText(FIXTURES, release, folder, 'locales/en.yaml')))
   return { ...read('src'), ...read('talk') }
 })

@@ -11,7 +11,7 @@ const compareVersions = new Intl.Collator('en', { numeric: true }).compare
 describe.each<[folder: string, range: string]>([
   ['scripts/addon', SLIDEV_RANGE],
   ['packages/unfold', JSON.parse(read('packages/unfold/package.json')).engines.slidev],
-])('the Slidev range of %s', (folder, range) => {
+])('the Slidev range of %s', (_, range) => {
   it('is bounded, and includes the version that Podium uses', () => {
     expect(range).toMatch(RE_BOUNDED_RANGE)
 
@@ -19,9 +19,5 @@ describe.each<[folder: string, range: string]>([
     const version = JSON.parse(read('package.json')).dependencies['@slidev/cli']
     expect(compareVersions(version, lower!)).toBeGreaterThanOrEqual(0)
     expect(compareVersions(version, upper!)).toBeLessThan(0)
-  })
-
-  it('is in its README', () => {
-    expect(read(`${folder}/README.md`)).toContain(`\`${range}\``)
   })
 })

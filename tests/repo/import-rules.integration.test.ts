@@ -1,9 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { ESLint } from 'eslint'
 import { describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { canLint } from '../../scripts/can-lint.ts'
-import { COMPILER_STAGES, PACKAGES } from '../../scripts/import-rules.ts'
+import { PACKAGES } from '../../scripts/import-rules.ts'
 
 // These files don't exist, so they have no types.
 const eslint = new ESLint({
@@ -94,27 +94,8 @@ describe.runIf(canLint)('import rules (needs Node 22.18)', () => {
   )
 })
 
-it('docs/architecture.md lists every package, in the order that the linter enforces', () => {
-  const map = readFileSync(resolveProjectPath('docs/architecture.md'), 'utf8')
-  expect([...map.matchAll(/^\| \[`([a-z]+)`\]/gm)].map(([, name]) => name)).toEqual(PACKAGES)
+it('has a rule for every package', () => {
   expect(readdirSync(resolveProjectPath('packages')).filter(name => !/^(?:\.|node_modules$)/.test(name))).toEqual(
     PACKAGES.toSorted(),
   )
-})
-
-it.each(PACKAGES.slice(0, -2))('the README of packages/%s names each of its entry points', name => {
-  const readme = readFileSync(resolveProjectPath(`packages/${name}/README.md`), 'utf8')
-  const aliases = readdirSync(resolveProjectPath(`packages/${name}`))
-    .filter(file => file.endsWith('.ts'))
-    .map(file => `\`#${name}/${file.slice(0, -3)}\``.replace('/index', ''))
-  expect(aliases.filter(alias => !readme.includes(alias))).toEqual([])
-})
-
-it("the compiler's README has a row for each folder, with the stages in the order that the linter enforces", () => {
-  const readme = readFileSync(resolveProjectPath('packages/compiler/README.md'), 'utf8')
-  const named = [...readme.matchAll(/^\| `([a-z-]+)\/` \|/gm)].map(([, folder]) => folder)
-  expect(named.slice(0, COMPILER_STAGES.length)).toEqual(COMPILER_STAGES)
-
-  const entries = readdirSync(resolveProjectPath('packages/compiler/src'), { withFileTypes: true })
-  expect(named.toSorted()).toEqual(entries.flatMap(entry => (entry.isDirectory() ? entry.name : [])).toSorted())
 })

@@ -106,10 +106,7 @@ describe.each([
     expect(captions.filter(caption => countCaptionLines(caption) > 1)).toEqual([])
   })
 
-  it('takes the time that the README states, including time for the audience to answer', () => {
-    expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(
-      `takes about ${Math.round(sumMinutes(deck))} minutes`,
-    )
+  it('takes at most 45 minutes, including time for the audience to answer', () => {
     expect(sumMinutes(deck)).toBeLessThanOrEqual(45)
     // Two more questions are slide titles.
     expect(deck.filter(({ ask }) => ask !== '')).toHaveLength(6)

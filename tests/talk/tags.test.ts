@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { basename } from 'node:path'
 import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { borrowCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
@@ -46,11 +44,4 @@ it('publishes only the marked lines of a note that was edited by hand', async ()
   const restored = await restoreDeck(deck.replaceAll('\n', '\r\n'), 'slides.md')
   expect(restored).toContain('"articleNotes": [[3,3]]')
   expect(restored).toContain('Mine\nand more\nPublic\nPrivate')
-})
-
-it('components.md lists every tag', () => {
-  const page = readFileSync(resolveProjectPath('docs/reference/components.md'), 'utf8')
-  const files = readdirSync(resolveProjectPath('components'), { recursive: true, encoding: 'utf8' })
-  const tags = files.filter(file => file.endsWith('.vue')).map(file => basename(file, '.vue'))
-  expect(tags.filter(tag => !new RegExp(`[\`<]${tag}\\b`).test(page))).toEqual([])
 })

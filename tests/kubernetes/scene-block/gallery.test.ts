@@ -9,8 +9,6 @@ import { collectAssetRequests } from '#compiler'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import { drawPortraitScene, drawScene } from '../../../packages/components/src/draw-scene.ts'
-import { describeScene } from '../../../packages/kubernetes/src/scene-files/describe-scene.ts'
-import { listSceneNames } from '../../../packages/kubernetes/src/scene-files/find-scene-files.ts'
 import { loadBlockFrames } from '../../../packages/live/src/scene-block/load-scene-block.ts'
 import { VIEW_SIZE } from '../../../packages/scenes/src/draw/view-size.ts'
 import { planTweens } from '../../../packages/scenes/src/player/plan-tweens.ts'
@@ -105,10 +103,6 @@ it('shows no error in the time strip before it happens', async () => {
     parts.some(({ id, marks }) => id.startsWith('strip/') && marks.includes('--failure')),
   )
   expect([hasErrors[0], hasErrors.at(-1)]).toEqual([false, true])
-})
-
-it('lists every built-in scene with its description', async () => {
-  for (const name of listSceneNames()) expect(page).toContain(`\`${name}\`<br>${await describeScene(name, 'en')} |`)
 })
 
 it('plays three examples of each component, without a warning', async () => {

@@ -26,7 +26,7 @@ export default {
         'bench/*.bench.ts',
         'talk/{scenes/*,scenes/compat/*,components/render-static}.ts',
         'tests/{compat/inspect-captions,compat/inspect-scenes,compat/inspect-slides,e2e/build-site}.ts',
-        'tests/{sample-slow-tests,talk/print-build-inputs}.ts',
+        'tests/talk/print-build-inputs.ts',
       ],
       ignoreDependencies: WORKSPACE_DEPENDENCIES,
     },

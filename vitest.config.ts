@@ -1,65 +1,14 @@
 import type { Plugin } from 'vite'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
-import type { TestSpecification } from 'vitest/node'
 import { availableParallelism } from 'node:os'
 import process from 'node:process'
 import vue from '@vitejs/plugin-vue'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
-import { BaseSequencer } from 'vitest/node'
 import { createMessageCatalogsPlugin } from './packages/cli/src/slidev/message-catalogs-plugin.ts'
 import { createYamlMessagesPlugin } from './packages/cli/src/slidev/yaml-messages-plugin.ts'
+import { isFullRun } from './packages/compiler/test/sweep.ts'
 import './scripts/typescript.js'
-
-/**
- * These slow files start first, so that no core is left waiting for one at the end. `decks` builds the site that
- * other tests share; the files after it don't need that site.
- */
-const SLOW_FILES = [
-  'privacy-matrix',
-  'convergence',
-  'true-captions',
-  'incremental',
-  'nested-lists',
-  'smoke/export',
-  ...['kubectl-sessions', 'editing', 'edited-deck', 'copied-scenes', 'upgrade', 'without-extension', 'docs'].map(
-    name => `${name}.integration`,
-  ),
-  'package/install',
-  'full/decks',
-  'full/hidden-slides',
-  ...[
-    'decks',
-    'rehearsal',
-    'present',
-    'guard',
-    'hostile-articles',
-    'watch-cluster',
-    'slidev',
-    'build-cache',
-    'interactive-mode',
-    'renderers',
-    'course',
-    'window-sync',
-    'privacy',
-    'exercises',
-    'engines',
-    'export-problems',
-    'editor',
-    'offline',
-  ].map(name => `e2e/${name}`),
-]
-
-class SlowFirstSequencer extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files)
-    const first = SLOW_FILES.flatMap(name => sorted.filter(({ moduleId }) => moduleId.endsWith(`/${name}.test.ts`)))
-    const all = [...new Set([...first, ...sorted])]
-    // Group by project, because a worker keeps its module cache only within one.
-    const projects = new Set(all.map(({ project }) => project))
-    return [...projects].flatMap(project => all.filter(file => file.project === project))
-  }
-}
 
 /**
  * Sources that need no Vite transform. `vi.mock` and `vi.resetModules` don't reach them, unless the test imports one
@@ -98,11 +47,14 @@ const INTEGRATION_FILES = '{tests,packages/*/test}/**/*.integration.test.ts'
 /** Test files that need a DOM. */
 const DOM_FILES = '{tests,packages/*/test}/dom/**/*.test.ts'
 
-/** Set by `npm test`. */
-const samplesSlowTests = process.env.SLOW_TESTS === 'sample'
+/** Set by `npm run test:integration`, which runs the tests that `npm test` skips. */
+const slowFiles = process.env.SLOW_FILES?.split(',') ?? []
 
-/** Set by `npm run test:integration`, which runs all the tests of the files that `npm test` samples. */
-const sampledFiles = process.env.SAMPLED_FILES?.split(',') ?? []
+/**
+ * Each file runs a browser and a server, so at most two run at once. A lower limit needs its own group, which waits for
+ * the others. On two cores, all projects share one queue instead.
+ */
+const browserWorkers = availableParallelism() > 2 ? { maxWorkers: 2, sequence: { groupOrder: 1 } } : {}
 
 function defineNodeProject(name: string, include: string[], exclude: string[] = []): TestProjectInlineConfiguration {
   return {
@@ -114,8 +66,7 @@ function defineNodeProject(name: string, include: string[], exclude: string[] = 
       setupFiles: ['tests/seed.ts'],
       // Reloading the sources for each file would cost a third of the CPU time.
       isolate: false,
-      // `npm run test:full` checks each property thousands of times.
-      testTimeout: process.env.FC_RUNS === undefined ? 120_000 : 1_800_000,
+      testTimeout: isFullRun ? 1_800_000 : 120_000,
     },
   }
 }
@@ -131,11 +82,9 @@ function defineBrowserProject(name: string, testTimeout: number): TestProjectInl
       // Building the site with its PDFs takes minutes, and much longer on a busy machine.
       hookTimeout: 1_200_000,
       isolate: false,
-      // Each file runs a browser and a server, so a third worker gains nothing on two cores.
-      maxWorkers: 2,
       // More pages with a running cluster starve each other until they time out.
       maxConcurrency: 3,
-      sequence: { groupOrder: 1 },
+      ...browserWorkers,
     },
   }
 }
@@ -143,20 +92,15 @@ function defineBrowserProject(name: string, testTimeout: number): TestProjectInl
 export default defineConfig({
   plugins: [vue(), createYamlMessagesPlugin(), createMessageCatalogsPlugin(), nodeConditionsPlugin],
   test: {
-    // By default Vitest leaves one core idle, which is half of a small machine.
-    maxWorkers: availableParallelism(),
+    // By default Vitest leaves one core idle, which is half of a small machine. In a project, this would override the flag.
+    maxWorkers: process.argv.some(arg => arg.startsWith('--maxWorkers')) ? undefined : availableParallelism(),
     // The compiler and the simulator allocate many short-lived objects. A larger young generation collects less often.
     execArgv: ['--max-semi-space-size=64'],
-    // Vitest doesn't shuffle the files of a custom sequencer.
-    sequence: { sequencer: process.argv.includes('--sequence.shuffle.files') ? undefined : SlowFirstSequencer },
     // Timeouts only catch hangs. A busy machine can stall any test for seconds.
     testTimeout: 120_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
-    tags: [{ name: 'slow', description: 'Sampled by `npm test`, and run in full by `npm run test:integration`.' }],
-    setupFiles: samplesSlowTests ? ['tests/sample-slow-tests.ts'] : [],
-    // The sample recognizes the cases of one `.each` by their line.
-    includeTaskLocation: samplesSlowTests,
+    tags: [{ name: 'slow', description: 'Skipped by `npm test`, and run by `npm run test:integration`.' }],
     slowTestThreshold: 5_000,
     server: { deps: { external: getExternalizedSources() } },
     projects: [
@@ -165,7 +109,7 @@ export default defineConfig({
         ['{tests,packages/*/test}/**/*.test.ts'],
         [INTEGRATION_FILES, DOM_FILES, 'tests/{e2e,package,full}/**'],
       ),
-      defineNodeProject('integration', [INTEGRATION_FILES, ...sampledFiles]),
+      defineNodeProject('integration', [INTEGRATION_FILES, ...slowFiles]),
       {
         extends: true,
         test: {

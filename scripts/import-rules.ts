@@ -47,6 +47,8 @@ const RE_TOP_LEVEL_FILE = /^(?:bin|snippets)\//
 /** Slidev loads these for any article, which must work without the extension. */
 const RE_TOOLKIT_FILE = /^(?:setup\/|components\/Diagram\.vue)/
 const RE_TEST_FILE = /^packages\/[^/]+\/test\//
+/** The tests of every package take their number of cases from it. */
+const SWEEP_HELPER = 'packages/compiler/test/sweep.ts'
 const RE_STYLE_SHEET = /\.css(?:\?inline)?$/
 
 const MESSAGES = {
@@ -102,6 +104,7 @@ function resolveImport(specifier: string, importer: string): ResolvedImport | un
 function checkPackageImport(file: string, own: string, { path, isEntryPoint }: ResolvedImport): Violation {
   const other = getPackage(path)
   if (other === own) return getStageIndex(path) > getStageIndex(file) ? 'laterStage' : undefined
+  if (path === SWEEP_HELPER && RE_TEST_FILE.test(file)) return undefined
   if (STANDALONE_PACKAGES.includes(own)) return 'leavesPackage'
   if (path === '#extension') return EXTENSION_USERS.includes(own) ? undefined : 'upwards'
   if (!other) return RE_TOP_LEVEL_FILE.test(path) ? undefined : 'leavesPackage'

@@ -2,13 +2,9 @@ import { readFileSync } from 'node:fs'
 import { resolveProjectPath } from '#base/paths'
 import { listTestFiles } from './test-parts.ts'
 
-const RE_SLOW_TAG = /@module-tag\s+slow\b|\btags: \[?'slow'/
+const RE_SLOW_TAG = /@module-tag\s+slow\b|\btags:[^}]*'slow'/
 
-/** Searches the file's text, because Vitest would have to import every file to find its tags. */
-export function hasSlowTag(path: string): boolean {
-  return RE_SLOW_TAG.test(readFileSync(path, 'utf8'))
-}
-
+/** Searches the files' text, because Vitest would have to import every file to find its tags. */
 export function listSlowFiles(): string[] {
-  return listTestFiles().filter(file => hasSlowTag(resolveProjectPath(file)))
+  return listTestFiles().filter(file => RE_SLOW_TAG.test(readFileSync(resolveProjectPath(file), 'utf8')))
 }

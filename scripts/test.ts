@@ -1,10 +1,13 @@
 /** Runs a test suite, after installing Chromium if it is missing: `test.ts SUITE [--part NAME] [VITEST ARGUMENTS]`. */
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { UserError } from '#base/errors'
 import { cacheFolder, projectRoot } from '#base/paths'
 import { ensureChromium } from '../packages/cli/src/browser/chromium.ts'
+import { withProgress } from '../packages/cli/src/log/progress.ts'
 import { runAndReport } from '../packages/cli/src/log/run-command.ts'
 import { listSlowFiles } from './slow-tests.ts'
 import { listPartFiles } from './test-parts.ts'
@@ -12,6 +15,7 @@ import { listPartFiles } from './test-parts.ts'
 interface Suite {
   /** Projects of vitest.config.ts. */
   projects: string[]
+  vitestArgs?: string[]
   env?: NodeJS.ProcessEnv
   /** Whether its tests that need a browser skip themselves without one. */
   isBrowserOptional?: boolean
@@ -22,13 +26,14 @@ interface Suite {
 const FAST_PROJECTS = ['unit', 'components']
 
 const SUITES: Record<string, Suite> = {
-  default: { projects: FAST_PROJECTS, env: { SLOW_TESTS: 'sample' }, isBrowserOptional: true },
-  integration: { projects: ['integration'], env: { SAMPLED_FILES: listSlowFiles().join(',') }, usesBundle: true },
+  default: { projects: FAST_PROJECTS, vitestArgs: ['--tagsFilter=!slow'], isBrowserOptional: true },
+  unit: { projects: FAST_PROJECTS },
+  integration: { projects: ['integration'], env: { SLOW_FILES: listSlowFiles().join(',') }, usesBundle: true },
   e2e: { projects: ['e2e'], usesBundle: true },
   package: { projects: ['package'] },
   full: {
     projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'],
-    env: { FC_RUNS: '2000' },
+    env: { FC_SEED: String(randomInt(2 ** 31)) },
     usesBundle: true,
   },
 }
@@ -43,8 +48,30 @@ async function prepareBrowser({ isBrowserOptional }: Suite): Promise<string | un
   }
 }
 
-function runNode(args: string[], env: NodeJS.ProcessEnv): boolean {
-  return spawnSync(process.execPath, args, { cwd: projectRoot, env, stdio: 'inherit' }).status === 0
+/** @param setStatus receives the script's messages */
+async function runNode(args: string[], env: NodeJS.ProcessEnv, setStatus?: (status: string) => void): Promise<boolean> {
+  const child = spawn(process.execPath, args, {
+    cwd: projectRoot,
+    env,
+    stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
+  })
+  child.on('message', status => setStatus?.(String(status)))
+
+  const [exitCode] = await once(child, 'exit')
+  return exitCode === 0
+}
+
+async function buildBundle(env: NodeJS.ProcessEnv): Promise<void> {
+  const isBuilt = await withProgress('Building the bundle', () => runNode(['scripts/build-package.ts'], env))
+  if (!isBuilt) throw new UserError("the bundle can't be built")
+}
+
+function runVitest(options: string[], env: NodeJS.ProcessEnv): Promise<boolean> {
+  const args = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=./scripts/summary-reporter.ts', ...options]
+
+  // Vitest shows its own progress only in a terminal.
+  if (process.stdout.isTTY && !process.env.CI) return runNode(args, env)
+  return withProgress('Running the tests', setStatus => runNode(args, env, setStatus))
 }
 
 /** Replaces each `--part NAME` or `--part=NAME` with that part's files. */
@@ -64,7 +91,7 @@ await runAndReport(async () => {
   if (process.env.npm_config_part) throw new UserError('put -- before --part: npm run test:full -- --part NAME')
   const vitestArgs = expandParts(args)
 
-  const env = {
+  const env: NodeJS.ProcessEnv = {
     // Tests start the same programs many times.
     NODE_COMPILE_CACHE: join(cacheFolder, 'node'),
     TEST_BUNDLE: suite.usesBundle ? '1' : undefined,
@@ -72,11 +99,14 @@ await runAndReport(async () => {
     ...process.env,
     SWEEPS: name === 'full' ? 'full' : (process.env.SWEEPS ?? 'sample'),
     PATH: [join(projectRoot, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
-    PODIUM_CHROMIUM: await prepareBrowser(suite),
+    PODIUM_CHROMIUM: await withProgress('Preparing Chromium', () => prepareBrowser(suite)),
   }
-  if (suite.usesBundle && !runNode(['scripts/build-package.ts'], env)) throw new UserError("the bundle can't be built")
+  if (suite.usesBundle) await buildBundle(env)
+
+  const seedHint = env.FC_SEED ? `To repeat the properties' inputs, set FC_SEED=${env.FC_SEED}` : undefined
+  if (seedHint) console.log(seedHint)
 
   const projects = suite.projects.flatMap(project => ['--project', project])
-  const options = [...projects, '--reporter=./scripts/summary-reporter.ts', ...vitestArgs]
-  if (!runNode(['node_modules/vitest/vitest.mjs', 'run', ...options], env)) throw new UserError('some tests failed')
+  const hasPassed = await runVitest([...projects, ...(suite.vitestArgs ?? []), ...vitestArgs], env)
+  if (!hasPassed) throw new UserError(seedHint ? `some tests failed. ${seedHint}` : 'some tests failed')
 })

@@ -55,8 +55,6 @@ jobs:
           node-version-file: .node-version
           cache: npm
       - run: npm ci
-      # These platforms don't run the integration suite, which has the rest of the slow tests.
-      - run: npm test
-        env:
-          SLOW_TESTS: all
+      # `npm test` with its slow tests, because these platforms don't run the integration suite.
+      - run: node --import ./scripts/typescript.js scripts/test.ts unit
       - run: node bin/podium.js build packages/cli/src/init/template/talk.md --strict --output dist/sample

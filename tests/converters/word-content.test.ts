@@ -6,7 +6,7 @@ import { resolveProjectPath } from '#base/paths'
 import { buildReadingView } from '#compiler'
 import { cropImage } from '../../packages/cli/src/import/crop-image.ts'
 import { getMessages } from '../../packages/client/src/locales/messages.ts'
-import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
+import { scaleRuns } from '../../packages/compiler/test/sweep.ts'
 import { unpack } from '../../packages/formats/src/converters/unpack.ts'
 import { formatImportWarning } from '../../packages/formats/src/converters/warnings.ts'
 import { compileSlides, importWord } from '../../packages/formats/test/converters/helpers.ts'
@@ -285,6 +285,6 @@ it('never reads text as Markdown or as another tool’s markup', async () => {
         `<p>${expected}</p>`,
       )
     }),
-    { seed: 55, numRuns: sampleRuns(400) },
+    { numRuns: scaleRuns(25) },
   )
 })

@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { launchChromium } from '../../packages/cli/src/browser/chromium.ts'
-import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
+import { scaleRuns } from '../../packages/compiler/test/sweep.ts'
 import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
 import { renderDiagram } from '../../packages/diagrams/src/mermaid/render.ts'
 
@@ -60,7 +60,7 @@ it.each([
     expect(drawn.map((lines, index) => unwrap(lines, labels[index]!))).toEqual(labels)
   })
 
-  await fc.assert(property, { seed: 1, numRuns: sampleRuns(20) })
+  await fc.assert(property, { numRuns: scaleRuns(2) })
 })
 
 it.each([

@@ -104,7 +104,7 @@ describe('a PNG', () => {
       for (const [at, value] of edits) bytes[at] = value
       expect(hasLightInk(bytes)).toBeTypeOf('boolean')
     })
-    fc.assert(property, { seed: 1 })
+    fc.assert(property)
   })
 })
 

@@ -5,14 +5,14 @@ import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 
-function runVitest(folder: string, { slowTestThreshold = 120_000, env = {} } = {}): string {
+function runVitest(folder: string, { slowTestThreshold = 120_000, options = [] as string[] } = {}): string {
   const vitest = resolveProjectPath('node_modules/vitest/vitest.mjs')
   const reporter = resolveProjectPath('scripts/summary-reporter.ts')
   const args = ['run', '--globals', '--reporter', reporter, `--slowTestThreshold=${slowTestThreshold}`]
 
-  const { stdout, stderr } = spawnSync(process.execPath, [vitest, ...args], {
+  const { stdout, stderr } = spawnSync(process.execPath, [vitest, ...args, ...options], {
     cwd: folder,
-    env: { ...process.env, ...env, NO_COLOR: '1', TEST_FAILURES_FILE: join(folder, 'failures') },
+    env: { ...process.env, NO_COLOR: '1', TEST_FAILURES_FILE: join(folder, 'failures') },
     encoding: 'utf8',
   })
   return stdout + stderr
@@ -29,37 +29,37 @@ it('prints the names and logs of failed tests only', () => {
   expect(output).not.toMatch(/green|statistics/)
 })
 
-it.each([
-  ['sample', /Files over 0.01 s:\n(?: {2}\w\.test\.js: [\d.]+ s\n){4}\n/],
-  [undefined, /Files over 0.01 s:\n(?: {2}\w\.test\.js: [\d.]+ s\n){3} {2}and 1 more\n/],
-])('lists the slow files if SLOW_TESTS is %s', (mode, list) => {
+it('lists the slow files, and records the duration of each file', () => {
   const test = 'it("waits", () => new Promise(resolve => setTimeout(resolve, 20)))'
-  const folder = createProject({ 'a.test.js': test, 'b.test.js': test, 'c.test.js': test, 'd.test.js': test })
+  const folder = createProject({ 'a.test.js': test, 'b.test.js': test })
 
-  expect(runVitest(folder, { slowTestThreshold: 10, env: { SLOW_TESTS: mode } })).toMatch(list)
+  const output = runVitest(folder, { slowTestThreshold: 10 })
+
+  expect(output).toMatch(/Files over 0.01 s:\n(?: {2}\w\.test\.js: [\d.]+ s\n){2}\n/)
+  const durationsFile = /Durations: (.+)/.exec(output)![1]!
+  expect(readProject(folder)[durationsFile]).toMatch(/^(?:[\d.]+\tpassed\t[ab]\.test\.js\n){2}$/)
 })
 
-it('counts the slow tests outside the sample of each table, without naming them', () => {
-  const setupFiles = [resolveProjectPath('tests/sample-slow-tests.ts')]
-  const test = { setupFiles, tags: [{ name: 'slow' }], includeTaskLocation: true }
+it('reports a failure while its file is still running', () => {
   const folder = createProject({
-    'vitest.config.mjs': `export default ${JSON.stringify({ test })}`,
     'pond.test.js': `
-      const fail = () => { throw new Error('ran') }
-      it('fast', fail)
-      it('alone', { tags: 'slow' }, fail)
-      it.each([...Array(18).keys()])('frog %i', { tags: 'slow' }, fail)
-      describe.each([0, 1])('pond %i', { tags: 'slow' }, () => {
-        it('newt', fail)
-        it.each([0, 1])('toad %i', fail)
-      })`,
+      import { existsSync } from 'node:fs'
+      it('fails', () => { throw new Error('no') })
+      it('sees it', () => vi.waitUntil(() => existsSync('failures'), 60_000), 60_000)`,
   })
 
-  const output = runVitest(folder)
+  expect(runVitest(folder)).toMatch(/FAIL pond\.test\.js > fails: no\n[\s\S]*Tests +1 failed \| 1 passed/)
+})
 
-  const ran = ['fast', 'frog 0', 'frog 16', 'pond 0 > newt', 'pond 0 > toad 0']
-  expect(readProject(folder).failures).toBe(ran.map(name => `FAIL pond.test.js > ${name}: ran\n`).join(''))
-  expect(output).toContain('Skipped, slow:\n  21 tests, which npm run test:integration runs\n\n')
+it('counts the skipped slow tests without naming them', () => {
+  const folder = createProject({
+    'vitest.config.mjs': 'export default { test: { tags: [{ name: "slow" }] } }',
+    'pond.test.js': 'it("fast", () => {}); it.each([0, 1])("frog %i", { tags: "slow" }, () => {})',
+  })
+
+  const output = runVitest(folder, { options: ['--tagsFilter=!slow'] })
+
+  expect(output).toContain('Skipped, slow:\n  2 tests, which npm run test:integration runs\n\n')
 })
 
 it('adds each kind of failure to those of earlier suites', () => {

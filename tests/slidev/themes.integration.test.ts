@@ -17,7 +17,7 @@ import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plu
 import { createLogoBackground, generateBrandingCss } from '../../packages/client/src/shared/branding-css.ts'
 import { toHex, toOklch } from '../../packages/client/src/shared/oklch.ts'
 import { resolveTheme } from '../../packages/client/src/shared/themes.ts'
-import { sampleRuns } from '../../packages/compiler/test/sweep.ts'
+import { scaleRuns } from '../../packages/compiler/test/sweep.ts'
 
 const SYNTAX = ['keyword', 'function', 'string', 'number', 'type']
 const PAPER_TEXT = ['ink', 'ink-soft', 'part-0', 'contrast', 'good', 'bad']
@@ -46,10 +46,7 @@ function compileWith(frontmatter: string) {
 describe('theme colours', () => {
   it('converts to Oklch and back', () => {
     expect(toOklch('#ff0000').l).toBeCloseTo(0.628, 3)
-    fc.assert(
-      fc.property(anyColour, colour => toHex(toOklch(colour)) === colour),
-      { seed: 1 },
-    )
+    fc.assert(fc.property(anyColour, colour => toHex(toOklch(colour)) === colour))
   })
 
   it.each(THEME_NAMES)('%s meets WCAG AA with any colour, in light, dark and print', name => {
@@ -64,7 +61,7 @@ describe('theme colours', () => {
     expect(findFailures()).toEqual([])
     fc.assert(
       fc.property(anyColour, brand => void expect(findFailures(brand)).toEqual([])),
-      { seed: 1, numRuns: sampleRuns(1000) },
+      { numRuns: scaleRuns(63) },
     )
   })
 
@@ -77,7 +74,7 @@ describe('theme colours', () => {
       }
     }
     checkHues(undefined)
-    fc.assert(fc.property(anyColour, checkHues), { seed: 1, numRuns: sampleRuns(400) })
+    fc.assert(fc.property(anyColour, checkHues), { numRuns: scaleRuns(25) })
   })
 
   it.each(['#ffd23f', '#ffff00', '#f5a623', '#ff6600'])('gives %s a neutral cover instead of a brown one', brand => {

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { getSlideBlocks } from '../src/model/slide.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 const KEY = '<!-- slide: key -->'
 const IMAGE = '![](storm.png)'
@@ -65,7 +65,7 @@ const figureSpec = fc.constantFrom(
   '> Wet.',
   '### Sub',
 )
-const PROPERTY_OPTIONS = { seed: 62, numRuns: sampleRuns(60) }
+const PROPERTY_OPTIONS = { numRuns: scaleRuns(4) }
 
 /** Numbers the sentences of generated blocks. */
 function writeArticle(blocks: (string | { words: number; isKey: boolean }[])[], hasKeys: boolean) {

@@ -134,7 +134,7 @@ it('draws numbers in the notation of their language in proportion', () => {
     const shares = eighths.map(value => expect.closeTo(value / Math.max(...eighths), 3))
     expect(compileColumn([language, 'Time', ...cells].join('|'), REQUEST).bars).toMatchObject({ shares })
   })
-  fc.assert(property, { seed: 1, numRuns: 50 })
+  fc.assert(property, { numRuns: 50 })
 })
 
 it('follows slide: layout, and needs it in an article', () => {

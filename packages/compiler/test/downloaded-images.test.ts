@@ -2,7 +2,7 @@ import type { FoundImage, ImageLookup } from '../src/model/image-lookup.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 const IMAGE = '![WORD](https://example.org/img/WORD.png)'
 const BLOCKS = [
@@ -50,7 +50,7 @@ it('keeps hidden what a directive hid before downloads replaced links or local f
     const after = listPublicWords(source, url => (url.startsWith('/') ? findLocal(url) : createImage(url, height)))
     expect(after.filter(word => !before.includes(word))).toEqual([])
   })
-  fc.assert(property, { numRuns: sampleRuns(400), seed: 1 })
+  fc.assert(property, { numRuns: scaleRuns(25) })
 })
 
 it.each([

@@ -39,6 +39,6 @@ it('reads back unchanged, and never ends the front matter', () => {
       expect(parse(yaml)).toEqual({ key })
       expect(yaml).not.toContain('---')
     }),
-    { seed: 1, numRuns: 500 },
+    { numRuns: 500 },
   )
 })

@@ -211,7 +211,7 @@ describe('blocks as written', () => {
         expect(slides.map(({ body }) => getLetters(body))).toEqual([getLetters(blocks as Slide['body'])])
         if (count <= 3 || count >= 14) expect(fits).toBe(count <= 3)
       }),
-      { seed: 1, numRuns: 40 },
+      { numRuns: 40 },
     )
   })
 })

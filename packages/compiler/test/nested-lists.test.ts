@@ -1,12 +1,11 @@
 import type { Nodes } from 'mdast'
-import process from 'node:process'
 import fc from 'fast-check'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import { expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 interface Item {
   words: number
@@ -87,7 +86,7 @@ it('shows each item of any nested list below the same ancestors and with the sam
       expect([...expected].filter(path => path.includes('>') && !paths.includes(path))).toEqual([])
       expect(new Set(text.match(/i\d[\dx]*\b(?!…)/g))).toEqual(new Set(list.match(/i\d[\dx]*/g)))
     }),
-    { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 40)), seed: Number(process.env.FC_SEED ?? 60) },
+    { numRuns: scaleRuns(3, 50) },
   )
 })
 

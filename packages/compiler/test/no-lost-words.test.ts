@@ -1,8 +1,7 @@
-import process from 'node:process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 /** Placeholder that is replaced by a unique numbered word when the article is assembled. */
 const WORD = '\u0001'
@@ -75,7 +74,7 @@ describe('any generated article', () => {
         const lost = [...new Set(source.match(/w\d+w/g))].filter(word => !outputWords.has(word))
         expect(lost, source).toEqual([])
       }),
-      { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 60)), seed: Number(process.env.FC_SEED ?? 28) },
+      { numRuns: scaleRuns(4, 50) },
     )
   })
 })

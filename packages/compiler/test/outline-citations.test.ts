@@ -55,7 +55,6 @@ describe('citations', () => {
         fc.pre(block.depth === undefined && phrase.length >= 12)
         expect(findPhrase(phrase, blocks)).toContain(block.index)
       }),
-      { seed: 63 },
     )
   })
 
@@ -79,7 +78,7 @@ describe('citations', () => {
     )
     fc.assert(
       fc.property(fc.array(part), parts => checkSlide('Text.', parts.join('')).slides.length >= 2),
-      { seed: 63, numRuns: 40 },
+      { numRuns: 40 },
     )
   })
 })

@@ -6,7 +6,7 @@ import { toPlainText } from '../src/model/nodes.ts'
 import { getSlideBlocks } from '../src/model/slide.ts'
 import { dependsOnPrevious } from '../src/text/prose/sentence-links.ts'
 import { countWords } from '../src/text/prose/terms.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 function getText(slide: Slide): string {
   return getSlideBlocks(slide)
@@ -58,7 +58,7 @@ describe('a passage', () => {
       }
       for (const text of texts) expect(countWords(text)).toBeLessThanOrEqual(100)
     })
-    fc.assert(property, { seed: 99, numRuns: sampleRuns(80) })
+    fc.assert(property, { numRuns: scaleRuns(5) })
   })
 
   it.each([

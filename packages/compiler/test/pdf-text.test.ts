@@ -1,11 +1,10 @@
 import type { Slide } from '../src/model/slide.ts'
-import process from 'node:process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { blankHeadersAndFooters, pdf } from '../src/parse/dialects/pdf/pdf.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 /** Two and a half pages of copied text, with nothing to mark headings, paragraphs or page breaks. */
 const pages = [
@@ -107,7 +106,7 @@ describe('text copied from a PDF', () => {
     expect(blankHeadersAndFooters(sections)).toBe(sections)
   })
 
-  const settings = { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 100)), seed: Number(process.env.FC_SEED ?? 7) }
+  const settings = { numRuns: scaleRuns(7, 50) }
 
   it('never applies to text with a Markdown heading or fence', () => {
     const line = fc.constantFrom(...pages.join('\n').split('\n'), head, '', '1', '2', '3', '\f')

@@ -4,7 +4,7 @@ import { collectAssetRequests } from '../src/asset-requests.ts'
 import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { sampleCases, sampleRuns } from './sweep.ts'
+import { sampleCases, scaleRuns } from './sweep.ts'
 
 const NOTE_TEXT = 'Ask the back row first, since they have not said a word all week.'
 
@@ -109,7 +109,7 @@ it('publishes no note, whatever it and the text around it look like', () => {
         'Secret',
       )
     }),
-    { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 100)) },
+    { numRuns: scaleRuns(8, 250) },
   )
 })
 
@@ -120,7 +120,7 @@ it('publishes nothing after `slide: skip`', () => {
       const source = `## Bees\n\n${above}\n\n<!-- slide: skip -->\n\n${content}\n\n## Honey\n\n${below}\n`
       expect(getPublishedOutput(source)).not.toContain('Secret')
     }),
-    { numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 100)) },
+    { numRuns: scaleRuns(8, 250) },
   )
 })
 

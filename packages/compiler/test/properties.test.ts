@@ -6,10 +6,7 @@ import { compile } from '../src/compile.ts'
 import { ArticleError } from '../src/model/diagnostics.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { normalizeText, renderNotesContent, renderSlideContent } from './render-slide.ts'
-import { sampleRuns } from './sweep.ts'
-
-/** Fixed by default. A long sweep uses a new seed each time. */
-const anySeed = process.env.FC_RUNS === undefined ? 1 : Math.trunc(Math.random() * 2 ** 31)
+import { scaleRuns } from './sweep.ts'
 
 /** Fragments that are special in Markdown, YAML, Vue or Slidev, to be combined at random. */
 const pieces = fc.constantFrom(
@@ -189,8 +186,7 @@ describe('any text as an article', () => {
         }
       }),
       {
-        numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 400)),
-        seed: Number(process.env.FC_SEED ?? anySeed),
+        numRuns: scaleRuns(25, 50),
         examples: [
           ['Words.\n\n<aside class="notes">\n\n### A heading in a note\n\n##\n\n</aside>'],
           ['Words.[^1]\n\n[^1]: A footnote.'],

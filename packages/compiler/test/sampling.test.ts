@@ -9,10 +9,10 @@ async function importSweep(sweeps?: string): Promise<typeof import('./sweep.ts')
 }
 
 it('takes a fixed sample that is never empty', async () => {
-  const { sampleCases, sampleRuns } = await importSweep('sample')
+  const { sampleCases, scaleRuns } = await importSweep('sample')
   expect(sampleCases(CASES)).toEqual([0, 16, 32])
   expect(sampleCases(['a', 'b'], 5)).toEqual(['b'])
-  expect([400, 3].map(sampleRuns)).toEqual([25, 1])
+  expect([scaleRuns(25), scaleRuns(3, 5)]).toEqual([25, 3])
 })
 
 it('covers every column of a matrix in sixteen rows', async () => {
@@ -22,7 +22,7 @@ it('covers every column of a matrix in sixteen rows', async () => {
 })
 
 it.each(['full', undefined])('keeps every case if SWEEPS is %s', async sweeps => {
-  const { sampleCases, sampleRuns } = await importSweep(sweeps)
+  const { sampleCases, scaleRuns } = await importSweep(sweeps)
   expect(sampleCases(CASES, 3)).toEqual(CASES)
-  expect(sampleRuns(400)).toBe(400)
+  expect([scaleRuns(25), scaleRuns(3, 5)]).toEqual([400, 15])
 })

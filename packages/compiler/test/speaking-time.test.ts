@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { getSlideBlocks } from '../src/model/slide.ts'
-import { sampleRuns } from './sweep.ts'
+import { scaleRuns } from './sweep.ts'
 
 function compileDeck(body: string, options: Partial<CompileOptions> = {}) {
   const findImage = (url: string) => ({ url, width: 1600, height: 900 })
@@ -104,7 +104,7 @@ describe('--minutes', () => {
         if (images.every(({ alias }) => kept.has(alias))) return
         for (const { id } of short.slides.slice(1, -1)) expect(images.map(image => image.id)).toContain(id)
       }),
-      { seed: 7, numRuns: sampleRuns(100) },
+      { numRuns: scaleRuns(7) },
     )
   })
 })

@@ -1,7 +1,7 @@
 /** A sweep checks one rule on many inputs. `npm run test:full` runs all of them, and the other suites a fixed sample. */
 import process from 'node:process'
 
-export const SAMPLE_STEP = 16
+const SAMPLE_STEP = 16
 
 /** Also true when Vitest is run directly. */
 export const isFullRun: boolean = process.env.SWEEPS !== 'sample'
@@ -16,7 +16,7 @@ export function sampleCases<T>(cases: readonly T[], row = 0): T[] {
   return cases.filter((_, index) => index % step === row % step)
 }
 
-/** Keeps a sixteenth of a property's runs when sampling. */
-export function sampleRuns(numRuns: number): number {
-  return isFullRun ? numRuns : Math.ceil(numRuns / SAMPLE_STEP)
+/** A property's `numRuns`: the usual number when sampling, and otherwise a multiple of it. */
+export function scaleRuns(usualRuns: number, multiple = SAMPLE_STEP): number {
+  return isFullRun ? usualRuns * multiple : usualRuns
 }

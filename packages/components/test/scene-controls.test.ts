@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { getMessages } from '#client/messages'
 import { createTranslator } from '#client/translate'
-import { isFullRun, sampleRuns } from '../../compiler/test/sweep.ts'
+import { isFullRun, scaleRuns } from '../../compiler/test/sweep.ts'
 import { renderControlPanel } from '../src/controls/control-panel.ts'
 import { createControls } from '../src/controls/create-controls.ts'
 import { playChange } from '../src/controls/play-change.ts'
@@ -161,28 +161,29 @@ describe('the caption of any change to the scheduler', () => {
   it('agrees with the scheduler’s decisions before and after', async () => {
     const seen = new Set<string>()
 
-    await fc.assert(
-      fc.asyncProperty(anyInput, fc.array(fc.nat(99), { minLength: 1, maxLength: 4 }), async (input, numbers) => {
-        const controls = getControls('scheduler-decision', input)
-        const state = pressAny(controls, numbers)
-        const { caption, chart } = await showResult(controls, state)
-        const { change, link, result, reason } = RE_CAPTION.exec(caption)!.groups!
+    const presses = fc.array(fc.nat(99), { minLength: 1, maxLength: 4 })
+    const property = fc.asyncProperty(anyInput, presses, async (input, numbers) => {
+      const controls = getControls('scheduler-decision', input)
+      const state = pressAny(controls, numbers)
+      const { caption, chart } = await showResult(controls, state)
+      const { change, link, result, reason } = RE_CAPTION.exec(caption)!.groups!
 
-        const findPod = (changes: ControlState) =>
-          record(controls.getInput(changes) as object).pods.find(
-            ({ name }) => chart.type === 'scheduling' && name === chart.pod.name,
-          )
-        const after = findPod(state)!
-        const hasMoved = findPod(state.slice(0, -1))?.nodeName !== after.nodeName
+      const findPod = (changes: ControlState) =>
+        record(controls.getInput(changes) as object).pods.find(
+          ({ name }) => chart.type === 'scheduling' && name === chart.pod.name,
+        )
+      const after = findPod(state)!
+      const hasMoved = findPod(state.slice(0, -1))?.nodeName !== after.nodeName
 
-        expectTrueChange(change!, state.slice(-1), after)
-        expect(result).toContain(after.nodeName ?? `${after.name} stays Pending`)
-        if (!change!.includes('replicas')) expect(link).toBe(hasMoved ? 'so' : 'but')
-        if (reason) expectTrueReason(reason, after)
-        seen.add(`${link} ${after.nodeName ? 'bound' : 'pending'}`)
-      }),
-      { seed: 1, numRuns: sampleRuns(30) },
-    )
+      expectTrueChange(change!, state.slice(-1), after)
+      expect(result).toContain(after.nodeName ?? `${after.name} stays Pending`)
+      if (!change!.includes('replicas')) expect(link).toBe(hasMoved ? 'so' : 'but')
+      if (reason) expectTrueReason(reason, after)
+      seen.add(`${link} ${after.nodeName ? 'bound' : 'pending'}`)
+    })
+
+    // The fixed inputs have every outcome, which random ones may not.
+    await fc.assert(property, { examples: fc.sample(property, { seed: 1, numRuns: 30 }), numRuns: scaleRuns(2, 20) })
     // A sample is too small to have every outcome.
     if (isFullRun) expect([...seen].sort()).toEqual(['and bound', 'but bound', 'but pending', 'so bound', 'so pending'])
   })

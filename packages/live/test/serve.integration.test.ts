@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { parse } from 'yaml'
 import { running } from '#scenes/script'
-import { sampleRuns } from '../../compiler/test/sweep.ts'
+import { scaleRuns } from '../../compiler/test/sweep.ts'
 import { writeKubeconfig } from '../src/server/kubeconfig.ts'
 import { serveCluster } from '../src/server/serve.ts'
 import { createTestCluster, onDemandClock, settleCluster } from './kubectl-session.ts'
@@ -262,7 +262,7 @@ describe('a served cluster that follows the wall clock', () => {
           expect(JSON.parse(body)).toMatchObject({ kind: 'Status', code: status })
         expect(consoleError.mock.calls).toEqual([])
       }),
-      { seed: Number(process.env.FC_SEED ?? 25), numRuns: sampleRuns(Number(process.env.FC_RUNS ?? 300)) },
+      { numRuns: scaleRuns(19, 50) },
     )
     expect((await send({ path: '/api/v1/nodes' })).status).toBe(200)
     consoleError.mockRestore()

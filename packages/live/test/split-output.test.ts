@@ -33,6 +33,5 @@ it('keeps every character', () => {
     fc.property(text, output => {
       expect(toBlocks([output]).flatMap(({ lines }) => lines)).toEqual(output.split('\n'))
     }),
-    { seed: 66 },
   )
 })

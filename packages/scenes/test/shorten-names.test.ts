@@ -43,6 +43,6 @@ it('keeps distinct names distinct and within the limit, and short names as they 
       expect(labels.filter(label => /….*…/.test(label))).toEqual([])
       expect(names.filter((each, index) => each.length <= maxLength && labels[index] !== each)).toEqual([])
     }),
-    { seed: 96, numRuns: 300 },
+    { numRuns: 300 },
   )
 })

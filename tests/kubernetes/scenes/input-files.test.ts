@@ -159,6 +159,5 @@ it('masks a Secret’s value, however a message encodes it', () => {
         expect(masked).not.toContain(encoded)
       }
     }),
-    { seed: 1 },
   )
 })

@@ -274,7 +274,7 @@ describe('a course without a list', () => {
         printed: '',
       })
     })
-    await fc.assert(property, { seed: 1, numRuns: 20 })
+    await fc.assert(property, { numRuns: 20 })
   })
 })
 

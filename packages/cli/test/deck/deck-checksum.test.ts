@@ -2,7 +2,7 @@ import { parseSync, prettify, stringify } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { sampleRuns } from '../../../compiler/test/sweep.ts'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { addDeckChecksum, isEditedDeck, removeChecksums } from '../../src/deck/deck-checksum.ts'
 import { findChecksumDamage } from '../../src/deck/merge/find-damage.ts'
 import { readMergeBase } from '../../src/deck/merge/merge-base.ts'
@@ -64,7 +64,7 @@ describe('whether a deck is edited', () => {
       fc.pre(typed !== '' || /\S/.test(DECK.charAt(offset)))
       expect(isEditedDeck(DECK.slice(0, offset) + typed + DECK.slice(typed ? offset : offset + 1))).toBe(true)
     })
-    fc.assert(property, { numRuns: sampleRuns(2000) })
+    fc.assert(property, { numRuns: scaleRuns(125) })
   })
 
   it('is, if any slide is copied, removed or moved, also after a merge', async () => {
@@ -75,7 +75,7 @@ describe('whether a deck is edited', () => {
       expect(isEditedDeck(deck)).toBe(deck !== DECK)
       expect(isEditedDeck(mergeDecks(deck, generated, 'slides.md').text)).toBe(deck !== DECK)
     })
-    fc.assert(property, { numRuns: sampleRuns(200), examples: [[others]] })
+    fc.assert(property, { numRuns: scaleRuns(13), examples: [[others]] })
   })
 })
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { sampleRuns } from '../../../compiler/test/sweep.ts'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { isEditedDeck, removeChecksums } from '../../src/deck/deck-checksum.ts'
 import { addPartChecksums, mergeDecks } from '../../src/deck/merge/merge-decks.ts'
 import { splitDeck } from '../../src/deck/merge/slide-parts.ts'
@@ -177,7 +177,7 @@ describe('any sequence of edits to both files', { tags: 'slow' }, () => {
         expect(merge(deck, article).text).toBe(deck)
       }
     })
-    fc.assert(property, { numRuns: sampleRuns(100) })
+    fc.assert(property, { numRuns: scaleRuns(7) })
   })
 
   it('keeps the order of the only file that moves slides', () => {
@@ -186,6 +186,6 @@ describe('any sequence of edits to both files', { tags: 'slow' }, () => {
       const byArticle = merge(DECK.replace('body=cover', 'Mine'), formatDeck(...ids))
       expect([byHand, byArticle].map(({ text }) => listAliases(text).slice(1))).toEqual([ids, ids])
     })
-    fc.assert(property, { numRuns: sampleRuns(100) })
+    fc.assert(property, { numRuns: scaleRuns(7) })
   })
 })

@@ -82,7 +82,7 @@ it('never takes an unfinished save for a complete one', () => {
       ).filter(partial => isSaveComplete(before, partial))
       expect(accepted).toEqual([])
     }),
-    { seed: 53, numRuns: 50 },
+    { numRuns: 50 },
   )
 })
 

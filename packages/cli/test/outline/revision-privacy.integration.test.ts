@@ -11,7 +11,7 @@ import {
   INLINE_MARKERS,
   OUTLINE_MARKERS,
 } from '../../../compiler/test/private-content.ts'
-import { sampleCases, sampleRuns } from '../../../compiler/test/sweep.ts'
+import { sampleCases, scaleRuns } from '../../../compiler/test/sweep.ts'
 import { createEdits, fence, openProject, WRONG_SLIDE } from './answers.ts'
 
 const MARKERS = {
@@ -126,6 +126,6 @@ it('survives any sequence of answers', async () => {
       }
     }
   })
-  await fc.assert(property, { seed: 7, numRuns: sampleRuns(150), endOnFailure: true })
-  expect(accepted).toBeGreaterThan(sampleRuns(150))
+  await fc.assert(property, { numRuns: scaleRuns(10), endOnFailure: true })
+  expect(accepted).toBeGreaterThan(scaleRuns(10))
 }, 600_000)

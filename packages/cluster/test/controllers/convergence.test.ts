@@ -2,9 +2,9 @@
 import type { Pod } from '../../src/objects.ts'
 import type { Simulation } from '../../src/simulation.ts'
 import type { Disturbance } from './fault-injection.ts'
-import process from 'node:process'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { clusterHandlers, kubectl, list, pass } from '../../src/cluster.ts'
 import { isPodReady } from '../../src/controllers/pod-utils.ts'
 import { operate, step } from '../../src/simulation.ts'
@@ -64,7 +64,7 @@ it('a cluster converges after any sequence of faults', () => {
       expect(waitForConvergence(cluster, limit)).toEqual([])
     }),
     {
-      numRuns: Number(process.env.FC_RUNS ?? 15),
+      numRuns: scaleRuns(15, 5),
       examples: [
         // The kubelet learns of the deletion from a status update's response, before the watch event.
         [
@@ -149,6 +149,6 @@ it('a rolling update never exceeds maxUnavailable', () => {
       }
       expect(waitForConvergence(cluster, limit)).toEqual([])
     }),
-    { numRuns: Number(process.env.FC_RUNS ?? 3) },
+    { numRuns: scaleRuns(3, 5) },
   )
 }, 3_600_000)

@@ -1,7 +1,7 @@
 import type { Operation, Simulation } from '../../src/simulation.ts'
-import process from 'node:process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { checkpoint } from '../../src/checkpoint.ts'
 import {
   addEtcdClient,
@@ -16,11 +16,6 @@ import {
 } from '../../src/etcd/cluster.ts'
 import { getTermAt } from '../../src/etcd/raft/state.ts'
 import { createSimulation, operate, runTo, step } from '../../src/simulation.ts'
-
-const settings = {
-  numRuns: Number(process.env.FC_RUNS ?? 40),
-  ...(process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) }),
-}
 
 interface Fault {
   at: number
@@ -147,7 +142,7 @@ describe('a cluster under any schedule of stops, pauses and partitions', () => {
             `the watch that began at ${name}`,
           ).toEqual(stores[0]!.log)
       }),
-      settings,
+      { numRuns: scaleRuns(40, 5) },
     )
   })
 
@@ -173,7 +168,7 @@ describe('a cluster under any schedule of stops, pauses and partitions', () => {
           expect(read.response.header.revision).toBeGreaterThanOrEqual(Math.max(0, ...before))
         }
       }),
-      { ...settings, numRuns: Math.ceil(settings.numRuns / 2) },
+      { numRuns: scaleRuns(20, 5) },
     )
   })
 
@@ -189,7 +184,7 @@ describe('a cluster under any schedule of stops, pauses and partitions', () => {
           expect(simulation).toEqual(one)
         }
       }),
-      { ...settings, numRuns: Math.ceil(settings.numRuns / 8) },
+      { numRuns: scaleRuns(5, 5) },
     )
   })
 
@@ -217,7 +212,7 @@ describe('a cluster under any schedule of stops, pauses and partitions', () => {
           ).toBeUndefined()
         }
       }),
-      { ...settings, numRuns: Math.ceil(settings.numRuns / 2) },
+      { numRuns: scaleRuns(20, 5) },
     )
   })
 })

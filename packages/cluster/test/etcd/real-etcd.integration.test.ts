@@ -1,10 +1,10 @@
 import type { EtcdServer } from '../../src/etcd/server.ts'
 import type { EtcdTestCommand } from './arbitraries.ts'
 import type { RealEtcd, RealWatch } from './real-etcd.ts'
-import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { closeStream, createEtcdServer } from '../../src/etcd/server.ts'
 import { callGateway, drainMessages, openWatch } from '../recordings/etcd-gateway/gateway.ts'
 import { commandArbitrary, toRequestBody } from './arbitraries.ts'
@@ -230,9 +230,8 @@ describe.skipIf(!program)(
       }
     })
 
-    const numRuns = Number(process.env.FC_RUNS ?? 30)
+    const numRuns = scaleRuns(30, 5)
     it(`give the same responses and watch events for ${numRuns} sequences`, async () => {
-      const seed = process.env.FC_SEED === undefined ? {} : { seed: Number(process.env.FC_SEED) }
       // Compact away the many keys of the earlier tests. See differences.sortOfEquals.
       await clearBoth(pair)
       await sendToBoth(pair, { path: '/v3/kv/compaction', body: { revision: { fromNow: 0 } } }, 0)
@@ -248,7 +247,7 @@ describe.skipIf(!program)(
             fc.pre(false)
           }
         }),
-        { ...seed, numRuns, interruptAfterTimeLimit: undefined },
+        { numRuns, interruptAfterTimeLimit: undefined },
       )
     }, 600_000)
   },

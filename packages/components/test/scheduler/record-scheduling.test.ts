@@ -6,6 +6,7 @@ import { isPodReady } from '#cluster/controllers'
 import { getKubeScheduler } from '#cluster/scheduler'
 import { list, pass } from '#cluster/simulation'
 import { SceneInputError } from '#scenes/input'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import {
   avoidPods,
   createContainer,
@@ -208,7 +209,7 @@ describe('a StatefulSet', () => {
         expect(recording.map(({ name, pod }) => [name, pod.metadata.name])).toEqual(missing.map(name => [name, name]))
         expect(recording.at(-1)!.runningPods.map(({ name }) => name)).toEqual([...running, ...missing.slice(0, -1)])
       }),
-      { seed: 1, numRuns: 12 },
+      { numRuns: 12 },
     )
   })
 })
@@ -350,17 +351,17 @@ describe('any input', { tags: 'slow' }, () => {
   it('is simulated as written, and recorded as traced', () => {
     const seen = new Set<string>()
 
-    fc.assert(
-      fc.property(anyCluster, cluster => {
-        const { pods, warnings } = record(createInput(cluster))
+    const property = fc.property(anyCluster, cluster => {
+      const { pods, warnings } = record(createInput(cluster))
 
-        expect(pods).toHaveLength(cluster.replicas)
-        expectClusterAsWritten(cluster, pods[0]!, warnings)
-        expectRecordingAsTraced(pods)
-        for (const { preemption, nodeName } of pods) seen.add(preemption ? 'preempts' : nodeName ? 'bound' : 'pending')
-      }),
-      { seed: 1, numRuns: 30 },
-    )
+      expect(pods).toHaveLength(cluster.replicas)
+      expectClusterAsWritten(cluster, pods[0]!, warnings)
+      expectRecordingAsTraced(pods)
+      for (const { preemption, nodeName } of pods) seen.add(preemption ? 'preempts' : nodeName ? 'bound' : 'pending')
+    })
+
+    // The fixed inputs have every outcome, which random ones may not.
+    fc.assert(property, { examples: fc.sample(property, { seed: 1, numRuns: 30 }), numRuns: scaleRuns(30, 2) })
     expect([...seen].sort()).toEqual(['bound', 'pending', 'preempts'])
   })
 })

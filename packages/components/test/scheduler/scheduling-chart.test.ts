@@ -10,7 +10,7 @@ import { createTranslator } from '#client/translate'
 import { playScene } from '#scenes/play'
 import { VIEW_SIZE } from '#scenes/size'
 import { getMaxSteps } from '#scenes/slide'
-import { sampleRuns } from '../../../compiler/test/sweep.ts'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { listTextBounds } from '../../../scenes/test/measure-marks.ts'
 import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
@@ -22,7 +22,7 @@ import { schedulerInputs } from './scheduler-inputs.ts'
 const TEXT_HEIGHT = 14
 
 const translators = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
-const inputs = fc.sample(schedulerInputs, { seed: 96, numRuns: sampleRuns(120) })
+const inputs = fc.sample(schedulerInputs, { numRuns: scaleRuns(8) })
 
 /** Pairs each step with the trace of the replica that it shows. */
 function listSteps(input: unknown): DrawnStep[] {

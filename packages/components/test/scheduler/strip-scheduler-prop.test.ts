@@ -109,7 +109,7 @@ describe('pasted manifests', () => {
         expect(JSON.stringify(stripped)).not.toContain(SECRET)
         expect(readSchedulingInput(stripped)).toEqual(readSchedulingInput(props))
       }),
-      { seed: 1, numRuns: 30 },
+      { numRuns: 30 },
     )
   })
 
@@ -121,7 +121,7 @@ describe('pasted manifests', () => {
         expect(playScene(scene, stripProps(props))).toEqual(frames)
         expect(JSON.stringify(frames)).not.toContain(SECRET)
       }),
-      { seed: 1, numRuns: 4 },
+      { numRuns: 4 },
     )
   })
 })
@@ -165,7 +165,7 @@ describe('invalid input', () => {
         expect(stripProps(stripped)).toEqual(stripped)
         expect(readOutcome(stripped)).toEqual(readOutcome(props))
       }),
-      { seed: 1, numRuns: 120 },
+      { numRuns: 120 },
     )
   })
 })

@@ -11,7 +11,7 @@ import { drawInEnglish, getStartTime } from '../chart-timing.ts'
 import { COMPACTED, createTimelineFrames, generateStory } from './timeline-frames.ts'
 import { findTextProblems, listTexts } from './watch-texts.ts'
 
-const RUNS = { seed: 7, numRuns: 20, endOnFailure: true }
+const RUNS = { numRuns: 20, endOnFailure: true }
 const french = createTranslator('fr', readMessages('fr'))
 
 function drawBothWays(story: TimelineStory): { drawings: StepDrawing[]; size: [number, number] }[] {

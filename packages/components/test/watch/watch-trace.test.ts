@@ -20,7 +20,7 @@ import { playScene } from '#scenes/play'
 import { createExampleCluster } from '#scenes/script'
 import { measureText } from '#scenes/shapes'
 import { VIEW_SIZE } from '#scenes/size'
-import { sampleRuns } from '../../../compiler/test/sweep.ts'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { readWatchInput } from '../../src/watch/input/watch-input.ts'
@@ -334,7 +334,7 @@ it('has the trace’s writer in every column and its events in every cell, and l
     expect(Math.max(...Object.values(stepCounts))).toBeLessThanOrEqual(6)
   })
 
-  await fc.assert(property, { numRuns: sampleRuns(25) })
+  await fc.assert(property, { numRuns: scaleRuns(2) })
 }, 180_000)
 
 it('continues the talk’s cluster with the events that its own components get', async () => {
@@ -359,7 +359,7 @@ it('continues the talk’s cluster with the events that its own components get',
     expectDrawn(frames, changes)
   })
 
-  await fc.assert(property, { numRuns: sampleRuns(12) })
+  await fc.assert(property, { numRuns: scaleRuns(1) })
 }, 180_000)
 
 it('keeps every text readable and every caption on two lines, on a slide and on a phone', async () => {
@@ -386,5 +386,5 @@ it('keeps every text readable and every caption on two lines, on a slide and on 
     }
   })
 
-  await fc.assert(property, { numRuns: sampleRuns(25) })
+  await fc.assert(property, { numRuns: scaleRuns(2) })
 }, 180_000)

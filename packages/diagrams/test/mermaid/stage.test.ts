@@ -1,7 +1,7 @@
 import type { Graph, GraphEdge, GraphNode, Placement } from '../../src/mermaid/stage/types.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { sampleRuns } from '../../../compiler/test/sweep.ts'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { fitGraphs } from '../../src/mermaid/stage/fit-graphs.ts'
 import { crosses, overlaps } from '../../src/mermaid/stage/geometry.ts'
 import { placeFlowcharts } from '../../src/mermaid/stage/place-flowchart.ts'
@@ -68,7 +68,7 @@ it('joins exactly the nodes of each arrow, and keeps boxes and labels apart', { 
       expect(placement!.edges).toHaveLength(edges.length)
       expectReadable(placement!)
     }),
-    { numRuns: sampleRuns(12) },
+    { numRuns: scaleRuns(1) },
   )
 })
 
@@ -97,7 +97,7 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
     }
   })
 
-  await fc.assert(property, { seed: 1, numRuns: sampleRuns(80) })
+  await fc.assert(property, { numRuns: scaleRuns(5) })
 })
 
 it('gives groups any direction, and keeps the arrows that cross their borders clear', async () => {
@@ -134,7 +134,7 @@ it('gives groups any direction, and keeps the arrows that cross their borders cl
     expect(Math.abs(getBox('a')[axis] - getBox('b')[axis])).toBeGreaterThan(getBox('a')[size])
   })
 
-  await fc.assert(property, { seed: 1, numRuns: sampleRuns(160) })
+  await fc.assert(property, { numRuns: scaleRuns(10) })
 })
 
 it('draws a grid only if no arrow crosses a cell', async () => {

@@ -15,7 +15,7 @@ it('reads any JSON value that is written as JavaScript', () => {
     const source = inspect(JSON.parse(json), { depth: null, breakLength: Infinity })
     expect(JSON.stringify(parseLiteral(source))).toBe(json)
   })
-  fc.assert(roundTrip, { seed: 1 })
+  fc.assert(roundTrip)
 })
 
 it('keeps each language of a precomputed scene', () => {

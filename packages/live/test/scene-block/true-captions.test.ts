@@ -1,12 +1,12 @@
 // @module-tag slow
 import type { SceneScript } from '#compiler'
 import type { PlayedBlock } from '../../src/scene-block/play-scene-block.ts'
-import process from 'node:process'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checkpoint } from '#cluster/checkpoint'
 import { list } from '#cluster/simulation'
 import { parseSceneBlock, SceneBlockError } from '#compiler'
+import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { replaySteps } from '../../src/scene-block/create-checkpoints.ts'
 import { createFrames } from '../../src/scene-block/create-frames.ts'
 import { fitsCaption } from '../../src/scene-block/format-caption.ts'
@@ -127,7 +127,7 @@ it('says only what is true of the cluster at each click', async () => {
     ),
     // A run takes about a second.
     {
-      numRuns: Math.ceil(Number(process.env.FC_RUNS ?? 100) / 25),
+      numRuns: scaleRuns(4, 5),
       endOnFailure: true,
       examples: [[2, 4, DELETE_WHILE_SCALING]],
     },

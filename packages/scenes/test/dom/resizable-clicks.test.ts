@@ -59,5 +59,5 @@ it('gives a slide the clicks that Slidev would, had it known the length of each 
   const isSame = fc.property(items, slide => {
     expect(playSlide(slide, { isKnown: false })).toEqual(playSlide(slide, { isKnown: true }))
   })
-  fc.assert(isSame, { seed: 1, numRuns: 200 })
+  fc.assert(isSame, { numRuns: 200 })
 })

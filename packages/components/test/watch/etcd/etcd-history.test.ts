@@ -110,5 +110,5 @@ it('fills every cell from the store’s history', async () => {
     expect(cells).toEqual(columns.map(column => column.map(({ cell }) => cell)))
     expect(captions.join(' ')).not.toMatch(/[{}]|undefined|scene\./)
   })
-  await fc.assert(property, { seed: 2379, numRuns: 100 })
+  await fc.assert(property, { numRuns: 100 })
 })

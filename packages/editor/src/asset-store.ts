@@ -1,6 +1,6 @@
 import type { InputFile } from './worker/types.ts'
 import { getMimeType } from '#formats/files'
-import { stripDataUrl, stripMediaMetadata } from '#formats/images'
+import { stripDataUrl, stripMediaMetadata, wrapOrientedWebp } from '#formats/images'
 import { deck } from './slidev-client.ts'
 
 const files = new Map<string, Uint8Array>()
@@ -36,9 +36,11 @@ export function getAsset(name: string): File | undefined {
   if (sharedAssets.has(name)) return sharedAssets.get(name)
   const path = deck.value?.assets[name]
   if (path !== undefined && !assetsByPath.has(path)) {
-    const type = getMimeType(path)
     // Every output reads images from here. `files` keeps the originals, which are saved with the article.
-    assetsByPath.set(path, new File([stripMediaMetadata(files.get(path)!) as BlobPart], getFileName(path), { type }))
+    const bytes = stripMediaMetadata(files.get(path)!)
+    const wrapped = wrapOrientedWebp(bytes)
+    const fileName = getFileName(wrapped ? `${path}.svg` : path)
+    assetsByPath.set(path, new File([(wrapped ?? bytes) as BlobPart], fileName, { type: getMimeType(fileName) }))
   }
   return assetsByPath.get(path ?? '')
 }

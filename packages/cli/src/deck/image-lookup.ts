@@ -3,7 +3,6 @@ import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, sep } from 'node:path'
-import { imageSize } from 'image-size'
 import { hashContent } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
 import { attachDrawingLeaks } from '#compiler'
@@ -23,8 +22,9 @@ import {
   cropImage,
   getPublishedExtension,
   hasLightInk,
-  isTransposed,
+  readDisplaySize,
   stripMediaMetadata,
+  wrapOrientedWebp,
 } from '#formats/images'
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { sanitizeSvg } from '../remote-images/sanitize-svg.ts'
@@ -77,26 +77,22 @@ export function createImageLookup(
       size = isMediaFile(extension)
         ? getPlayerSize(extension)
         : extension === '.svg'
-          ? (getSvgSize(new TextDecoder().decode(bytes)) ?? imageSize(bytes))
-          : imageSize(bytes)
+          ? (getSvgSize(new TextDecoder().decode(bytes)) ?? readDisplaySize(bytes))
+          : readDisplaySize(bytes)
     } catch {
       if (isMediaFile(extension)) return { problem: 'is not a valid video. Export it again as MP4' }
       return { problem: 'is not a valid image. Save it again as PNG or SVG' }
     }
     if (!(size.width > 0 && size.height > 0))
       return { problem: 'has no size. Add width and height, or a viewBox, to the <svg> element' }
+
+    const wrapped = wrapOrientedWebp(bytes)
     const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
-    const file = `${name}-${hash}${getPublishedExtension(extension)}`
-    files.set(join(dirname(output), 'images', file), bytes)
+    const file = `${name}-${hash}${wrapped ? '.svg' : getPublishedExtension(extension)}`
+    files.set(join(dirname(output), 'images', file), wrapped ?? bytes)
     if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
     const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
-    return {
-      url: `./images/${file}`,
-      width: size.width,
-      height: size.height,
-      ...ink,
-      isTransposed: isTransposed(bytes) || undefined,
-    }
+    return { url: `./images/${file}`, ...size, ...ink }
   }
   const addDrawing = (source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined => {
     const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon, findPhoto })
@@ -180,7 +176,7 @@ export function createImageLookup(
     if (!crop) return whole
     const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
     const { hasLightInk, isDownloaded, relativePath } = whole
-    return { ...detail, hasLightInk, isDownloaded, relativePath, wholeUrl: whole.url }
+    return { ...detail, hasLightInk, isDownloaded, relativePath, storedSize: crop.storedSize, wholeUrl: whole.url }
   }
   return {
     files,

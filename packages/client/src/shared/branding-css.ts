@@ -1,6 +1,6 @@
 import type { ThemeName } from '#compiler/branding'
 import type { Tokens } from './themes.ts'
-import { encodeLatin1, findContentBounds, hasLightInk, parsePng } from '#formats/images'
+import { encodeLatin1, findContentBounds, hasExifOrientation, hasLightInk, parsePng } from '#formats/images'
 import { resolveTheme } from './themes.ts'
 
 /** The `look` field of a deck's headmatter, as the compiler writes it. */
@@ -51,7 +51,7 @@ export function createLogoBackground(dataUrl: string, shape: number): LogoBackgr
   const bytes = encodeLatin1(atob(dataUrl.slice(dataUrl.indexOf(',') + 1)))
   const png = parsePng(bytes)
   const isLight = hasLightInk(bytes)
-  const bounds = png && findContentBounds(png, !isLight)
+  const bounds = png && !hasExifOrientation(bytes) ? findContentBounds(png, !isLight) : undefined
   const isAllWhite = isLight && png !== undefined && !findContentBounds(png)
   const { left, top, width, height } = bounds ?? { left: 0, top: 0, width: 1, height: 1 }
   const toPosition = (before: number, size: number) => `${size < 1 ? (100 * before) / (1 - size) : 0}%`

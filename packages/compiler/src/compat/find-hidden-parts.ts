@@ -34,8 +34,8 @@ export type HidingOptions = Pick<
 > & { isOutline?: boolean }
 
 /**
- * Returns the lookup of 0.9.0, which had no `.mov` files and no absolute paths. It adds each medium for which that makes
- * no difference to `mediaUrls`.
+ * Returns the lookup of 0.9.0, which had no `.mov` files, absolute paths or orientations. It adds each medium for which
+ * that makes no difference to `mediaUrls`.
  */
 function createReleasedLookup(findImage: ImageLookup, mediaUrls: Set<string>): ImageLookup {
   return (url, source) => {
@@ -43,7 +43,7 @@ function createReleasedLookup(findImage: ImageLookup, mediaUrls: Set<string>): I
     if (!found || ('url' in found && found.relativePath)) return UNUSABLE
 
     if (isMediaUrl(url)) mediaUrls.add(url)
-    return 'url' in found ? found : UNUSABLE
+    return 'url' in found ? { ...found, ...found.storedSize } : UNUSABLE
   }
 }
 

@@ -45,11 +45,11 @@ export interface FoundDrawing {
 export interface FoundImage {
   /** URL relative to the compiled file. */
   url: string
-  /** Size in px, as stated in the file. */
+  /** Size in px, once its orientation is applied. */
   width: number
   height: number
-  /** Its EXIF orientation swaps the width and the height. */
-  isTransposed?: boolean
+  /** Set if its orientation swaps the sides: the size without it, on which `slide: this, hide` depends. */
+  storedSize?: { width: number; height: number }
   /** It has light text or lines on a transparent background, so it needs a dark one. */
   hasLightInk?: boolean
   /** Set if `#xywh=` cropped it: the URL that the whole image has. */

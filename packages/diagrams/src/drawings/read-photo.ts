@@ -2,7 +2,7 @@ import type { DrawingProblem, FoundImage } from '#compiler'
 import type { Region } from '#compiler/photos'
 import type { PartStyle, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
-import { getDisplaySize, parseRegion } from '#compiler/photos'
+import { parseRegion } from '#compiler/photos'
 import { flattenPath, getBounds } from './geometry.ts'
 import { DrawingError, getLine, isInRange, quote, readHref, readLength } from './parse-svg.ts'
 import { traceRoundedRect } from './read-shape.ts'
@@ -45,7 +45,7 @@ export function readPhoto(
   style: PartStyle,
   image: FoundImage,
 ): { part: ShapePart; problems: DrawingProblem[] } {
-  const size = getDisplaySize(image)
+  const size = { width: image.width, height: image.height }
   const crop = parseRegion(readHref(element), size)
   const region = crop ?? { x: 0, y: 0, ...size }
   const box = readBox(element, region)

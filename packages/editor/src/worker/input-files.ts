@@ -5,7 +5,6 @@ import type { InputFile } from './types.ts'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { strToU8 } from 'fflate'
-import { imageSize } from 'image-size'
 import { attachDrawingLeaks } from '#compiler'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
@@ -17,8 +16,10 @@ import {
   cropImage,
   getPublishedExtension,
   hasLightInk,
-  isTransposed,
+  readDisplaySize,
+  readLatin1,
   stripMediaMetadata,
+  wrapOrientedWebp,
 } from '#formats/images'
 
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
@@ -125,8 +126,7 @@ export class InputFiles {
       const path = data ? '' : this.#resolveImagePath(url)
       if (path === undefined) return { problem: missing }
       try {
-        // It has no file, so the deck keeps the URL. The asset store removes its metadata.
-        if (data) return { url, ...describeMedia(strToU8(atob(data), true), `.${type}`) }
+        if (data) return describeDataUrl(url, strToU8(atob(data), true), `.${type}`)
         const { problem, warning } = /\.mov$/i.test(path) ? checkQuickTime(this.#bytes.get(path)!) : {}
         if (problem) return { problem }
 
@@ -135,7 +135,7 @@ export class InputFiles {
         if (image.drawing) return findPhoto && image.drawing.photoUrls ? this.#readImage(path, findPhoto) : image
 
         found[image.url] = path
-        const crop = url.includes('#') && cropImage(url, stripMediaMetadata(this.#bytes.get(path)!), image)
+        const crop = url.includes('#') && cropImage(url, toPublishedBytes(this.#bytes.get(path)!), image)
         const whole = isRemoteUrl(url) ? { ...image, isDownloaded: true } : image
         if (!crop) return whole
         const { svg, ...size } = crop
@@ -148,10 +148,24 @@ export class InputFiles {
   }
 }
 
+function toPublishedBytes(original: Uint8Array): Uint8Array {
+  return wrapOrientedWebp(original) ?? stripMediaMetadata(original)
+}
+
+/** It has no file, so the deck keeps a data URL. The asset store removes its metadata. */
+function describeDataUrl(url: string, bytes: Uint8Array, extension: string): FoundImage {
+  const wrapped = wrapOrientedWebp(bytes)
+  return {
+    url: wrapped ? `data:image/svg+xml;base64,${btoa(readLatin1(wrapped))}` : url,
+    ...describeMedia(bytes, extension),
+  }
+}
+
 function describeImage(path: string, original: Uint8Array): FoundImage {
   const extension = /\.\w+$/.exec(path)?.[0].toLowerCase() ?? ''
   const bytes = stripMediaMetadata(original)
-  const url = `./images/${toFileSlug(path)}-${bytesToHex(sha256(bytes)).slice(0, 8)}${getPublishedExtension(extension)}`
+  const publishedExtension = wrapOrientedWebp(bytes) ? '.svg' : getPublishedExtension(extension)
+  const url = `./images/${toFileSlug(path)}-${bytesToHex(sha256(bytes)).slice(0, 8)}${publishedExtension}`
   return { url, ...describeMedia(bytes, extension) }
 }
 
@@ -159,8 +173,7 @@ function describeImage(path: string, original: Uint8Array): FoundImage {
 function describeMedia(bytes: Uint8Array, extension: string): Omit<FoundImage, 'url'> {
   if (isMediaFile(extension)) return getPlayerSize(extension)
   const vectorSize = extension === '.svg' ? getSvgSize(new TextDecoder().decode(bytes)) : undefined
-  const { width, height } = vectorSize ?? imageSize(bytes)
-  return { width, height, hasLightInk: hasLightInk(bytes), isTransposed: isTransposed(bytes) || undefined }
+  return { ...(vectorSize ?? readDisplaySize(bytes)), hasLightInk: hasLightInk(bytes) }
 }
 
 function toFileSlug(path: string): string {

@@ -1,32 +1,25 @@
 import type { FoundImage } from '#compiler'
-import { getDisplaySize, parseRegion } from '#compiler/photos'
+import { parseRegion } from '#compiler/photos'
 import { readLatin1 } from './bytes.ts'
-import { isJpeg, readJpegOrientation } from './strip-jpeg.ts'
+import { isJpeg } from './strip-jpeg.ts'
 
 const SUBTYPES: Record<string, string> = { jpg: 'jpeg', svg: 'svg+xml' }
-/** EXIF orientations from this one swap the width and the height. */
-const FIRST_TRANSPOSED = 5
-
-export function isTransposed(bytes: Uint8Array): boolean {
-  return isJpeg(bytes) && readJpegOrientation(bytes) >= FIRST_TRANSPOSED
-}
 
 /**
  * Wraps an image in an SVG that shows the region that `url` names, because only Chromium can crop an `<img>` in CSS.
  * The SVG contains the whole image.
  * @param url as written in the article
  * @param bytes the image, without metadata
- * @param image its URL in the deck, and its stored size
+ * @param image its URL in the deck, and its size
  * @returns undefined if `url` names no region of a still image
  */
 export function cropImage(
   url: string,
   bytes: Uint8Array,
   image: FoundImage,
-): { svg: string; width: number; height: number } | undefined {
+): ({ svg: string } & Pick<FoundImage, 'width' | 'height' | 'storedSize'>) | undefined {
   const [, extension] = /\.(png|jpe?g|gif|svg|webp|avif)$/.exec(image.url) ?? []
-  const size = getDisplaySize({ ...image, isTransposed: isTransposed(bytes) })
-  const region = parseRegion(url, size)
+  const region = parseRegion(url, image)
   if (!region || !extension) return undefined
 
   const { x, y, width, height } = region
@@ -35,6 +28,9 @@ export function cropImage(
   const svg =
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">` +
     `<svg width="${width}" height="${height}">` +
-    `<image x="${-x}" y="${-y}" width="${size.width}" height="${size.height}" href="${href}"/></svg></svg>`
-  return { svg, width, height }
+    `<image x="${-x}" y="${-y}" width="${image.width}" height="${image.height}" href="${href}"/></svg></svg>`
+
+  // 0.9.0 applied only a JPEG's orientation before it cropped.
+  const stored = isJpeg(bytes) ? undefined : image.storedSize
+  return { svg, width, height, storedSize: stored && (parseRegion(url, stored) ?? stored) }
 }

@@ -1,5 +1,5 @@
 import { concatBytes, createView, encodeLatin1, encodeUint32, readLatin1 } from './bytes.ts'
-import { createOrientationExif, readOrientation } from './exif-orientation.ts'
+import { createOrientationExif, DEFAULT_ORIENTATION, readOrientation } from './exif-orientation.ts'
 
 const SIGNATURE = '\x89PNG\r\n\x1A\n'
 const RENDERING_CHUNKS = new Set([
@@ -24,18 +24,33 @@ export function createPngChunk(type: string, data: Uint8Array): Uint8Array {
   return concatBytes([encodeUint32(data.length), body, encodeUint32(computeCrc32(body))])
 }
 
-export function stripPng(bytes: Uint8Array): Uint8Array {
+function* readChunks(bytes: Uint8Array): Generator<{ type: string; chunk: Uint8Array }> {
   const view = createView(bytes)
-  const parts = [bytes.subarray(0, SIGNATURE.length)]
-  let offset = SIGNATURE.length
-  while (offset + 8 <= bytes.length) {
+  for (let offset = SIGNATURE.length; offset + 8 <= bytes.length;) {
     const type = readLatin1(bytes, offset + 4, 4)
     const end = offset + 12 + view.getUint32(offset)
-    const exif = type === 'eXIf' && createOrientationExif(readOrientation(bytes.subarray(offset + 8, end - 4)))
-    if (exif) parts.push(createPngChunk(type, exif))
-    else if (RENDERING_CHUNKS.has(type)) parts.push(bytes.subarray(offset, end))
-    if (type === 'IEND') break
+    yield { type, chunk: bytes.subarray(offset, end) }
+    if (type === 'IEND') return
     offset = end
+  }
+}
+
+export function readPngOrientation(bytes: Uint8Array): number {
+  const exif = [...readChunks(bytes)].find(({ type }) => type === 'eXIf')
+  return exif ? readOrientation(exif.chunk.subarray(8, -4)) : DEFAULT_ORIENTATION
+}
+
+export function stripPng(bytes: Uint8Array): Uint8Array {
+  const parts = [bytes.subarray(0, SIGNATURE.length)]
+  let exif = createOrientationExif(readPngOrientation(bytes))
+
+  for (const { type, chunk } of readChunks(bytes)) {
+    // Browsers ignore an orientation that follows the pixels.
+    if (exif && (type === 'eXIf' || type === 'IDAT')) {
+      parts.push(createPngChunk('eXIf', exif))
+      exif = undefined
+    }
+    if (RENDERING_CHUNKS.has(type)) parts.push(chunk)
   }
   return concatBytes(parts)
 }

@@ -1,15 +1,16 @@
 import type { ImageRegion } from './dom/read-slide.ts'
 import type { ImageShape, MediaFile } from './types.ts'
-import { DEFAULT_ORIENTATION } from '../images/exif-orientation.ts'
+import { hasExifOrientation } from '../images/orient-image.ts'
 import { isGif } from '../images/strip-gif.ts'
-import { isJpeg, readJpegOrientation } from '../images/strip-jpeg.ts'
+import { isJpeg } from '../images/strip-jpeg.ts'
 import { isMp4 } from '../images/strip-mp4.ts'
 import { isPng } from '../images/strip-png.ts'
 import { isWebm } from '../images/strip-webm.ts'
 
 /** Only what every viewer shows as a browser does. Not all of them read WebP, or apply a photo's orientation. */
 function toImageFile(bytes: Uint8Array): MediaFile | undefined {
-  if (isJpeg(bytes)) return readJpegOrientation(bytes) === DEFAULT_ORIENTATION ? { format: 'jpeg', bytes } : undefined
+  if (hasExifOrientation(bytes)) return undefined
+  if (isJpeg(bytes)) return { format: 'jpeg', bytes }
   return isPng(bytes) ? { format: 'png', bytes } : isGif(bytes) ? { format: 'gif', bytes } : undefined
 }
 

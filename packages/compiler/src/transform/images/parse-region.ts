@@ -10,10 +10,6 @@ export interface Region extends Size {
 /** A spatial media fragment (https://www.w3.org/TR/media-frags/), here also with decimals. */
 const RE_REGION = /#xywh=(percent:|pixel:)?([\d.]+),([\d.]+),([\d.]+),([\d.]+)$/
 
-export function getDisplaySize({ width, height, isTransposed }: Omit<FoundImage, 'url'>): Size {
-  return isTransposed ? { width: height, height: width } : { width, height }
-}
-
 /** Returns the pixels that a URL's `#xywh=` names, or undefined if the image has none of them. */
 export function parseRegion(url: string, size: Size): Region | undefined {
   const [, unit, ...numbers] = RE_REGION.exec(url) ?? []

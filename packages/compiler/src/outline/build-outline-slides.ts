@@ -21,6 +21,7 @@ import { isParagraph } from '../model/slide.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
 import { parseQuiz } from '../transform/quiz/expand-quizzes.ts'
+import { moveCuesToNotes, resolveCaptions } from './resolve-captions.ts'
 
 /** The article's alt text, by resolved image URL. */
 export type AltTexts = ReadonlyMap<string, string>
@@ -63,11 +64,15 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
   const { language, article } = context
   const config = resolveSectionConfig(section, context)
   const illustration = findIllustration(section, context)
-  const written = section.blocks.filter(block => !isNotesOnly(block) && block.type !== 'html')
+
+  const content = section.blocks.filter(block => !isNotesOnly(block) && block.type !== 'html')
+  const captioned = resolveCaptions(content, illustration, context)
+  const written = captioned.filter(block => !isNotesOnly(block))
+  const notes = [...captioned, ...section.blocks].filter(isNotesOnly).map(toNoteBlock)
+
   const asks = getRole(config) === 'question'
   const quiz = !illustration && (asks || !config.layout) ? parseQuiz(section.title, written, asks) : undefined
   const blocks = listShownBlocks(quiz ?? written, altTexts)
-  const notes = section.blocks.filter(isNotesOnly).map(toNoteBlock)
   if (illustration) {
     const slide = createIllustratedSlide(section, config, blocks, illustration, context, section)
     return { ...slide, notes: [...slide.notes, ...notes] }
@@ -156,7 +161,8 @@ export function buildOutlineSlides(
   }
 
   const body = applyActivityTitles(buildSlidesWithNotes(sections, language, buildSection), sections, language)
-  const slides = addCoverAndClosing(body, structure, context)
+  const closingBlocks = moveCuesToNotes(structure.closingBlocks, context.illustrations.get('end'))
+  const slides = addCoverAndClosing(body, { ...structure, closingBlocks }, context)
   reportDroppedBlocks(slides, structure, context)
 
   return { slides, kickers }

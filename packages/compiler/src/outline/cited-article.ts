@@ -14,6 +14,7 @@ import { removeHiddenParts } from '../compat/remove-hidden-parts.ts'
 import { mapAnchorsToPassages } from '../layout/links/link-targets.ts'
 import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { skipBoilerplate } from '../layout/selection/skip-boilerplate.ts'
+import { splitCues } from '../layout/slides/captions.ts'
 import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
 import { listCredits } from '../model/slide-credits.ts'
 import { findNodes } from '../model/tree.ts'
@@ -230,7 +231,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     addBlock({ type: 'heading', depth: 2, children: section.title }, firstLine, firstLine, level || TITLE_DEPTH)
     for (const node of content.filter(({ data }) => !data?.skipped || data.footnote !== undefined)) {
       if (node.data?.missing) blocks.at(-1)!.fullText += ['', ...listTitles(node)].join('\n')
-      else addBlock(node, getStartLine(node, article), getEndLine(node, article))
+      else addBlock(splitCues(node).shown, getStartLine(node, article), getEndLine(node, article))
     }
 
     const end = sections[position + 1]?.firstLine ?? Infinity

@@ -4,6 +4,7 @@ import type { Slide } from '../model/slide.ts'
 import type { CheckedSlide } from './check-outline.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
+import { detachDrawingCaptions } from '../layout/slides/captions.ts'
 import { isCaptionList } from '../model/blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { sortByOrder } from '../model/slide.ts'
@@ -80,12 +81,12 @@ function readQuiz(slide: Slide): SlideContent | undefined {
   const isQuestion = getRole(slide) === 'question'
   const prompt = slide.body.find(block => block.type === 'paragraph' && block.data?.isPrompt)
   const placed = isQuestion ? slide.body : sortByOrder(getPlacedBlocks(slide))
-  const body = restoreChoices(placed, slide).filter(block => block !== prompt)
+  const body = restoreChoices(placed.flatMap(detachDrawingCaptions), slide).filter(block => block !== prompt)
   const choices = body.find(isQuizList)
   if (!isQuestion && !choices) return undefined
 
   const end = choices ? body.indexOf(choices) + 1 : body.length
-  // An answer has no player, so it would show the presenter's cues.
+  // An answer has no player, so it shows no captions.
   const answer = body.slice(end).filter(block => !isCaptionList(block))
 
   return {
@@ -98,7 +99,7 @@ function readQuiz(slide: Slide): SlideContent | undefined {
 
 /** Returns a slide's content without the pictures in `shown`, or undefined if nothing is new. Adds its own. */
 function takeNewPictures(slide: Slide, shown: Set<string>, hasNewCredit: boolean): RootContent[] | undefined {
-  const blocks = [...sortByOrder(getPlacedBlocks(slide)), ...(slide.footnotes ?? [])]
+  const blocks = [...sortByOrder(getPlacedBlocks(slide)), ...(slide.footnotes ?? [])].flatMap(detachDrawingCaptions)
   const listKeys = (block: RootContent) => findNodes(block, 'image').map(image => getPictureKey(image, slide))
   const isRepeated = (block?: RootContent) => {
     const keys = block ? listKeys(block) : []

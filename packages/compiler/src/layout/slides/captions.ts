@@ -23,6 +23,14 @@ export function removeCues(list: List): List {
   return { ...list, children }
 }
 
+/** Splits a caption list into its public part and the presenter's cues. Any other block has no cues. */
+export function splitCues(block: RootContent): { shown: RootContent; cues: List[] } {
+  if (!isCaptionList(block)) return { shown: block, cues: [] }
+
+  const cues = block.children.flatMap(item => item.children.filter(child => child.type === 'list'))
+  return { shown: removeCues(block), cues }
+}
+
 function joinText({ children }: ListItem, isNested: boolean): string {
   const parts = children.filter(({ type }) => (type === 'list') === isNested)
   return parts
@@ -100,6 +108,15 @@ export function attachDrawingCaptions(blocks: RootContent[], context: SlideConte
     attached.add(list)
     return [addCaptionList(block, list, context)]
   })
+}
+
+/** Puts a drawing's captions below it again, without their cues. */
+export function detachDrawingCaptions(block: RootContent): RootContent[] {
+  if (!isImageBlock(block)) return [block]
+
+  const [image] = block.children
+  const list = image.data?.captionList
+  return list ? [{ ...block, children: [withData(image, { captionList: undefined })] }, removeCues(list)] : [block]
 }
 
 function listDrawingCaptions(slide: Slide): List[] {

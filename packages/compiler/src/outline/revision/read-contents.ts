@@ -3,6 +3,7 @@ import type { TextLookup } from '../../model/compile-options.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { ImageLookup } from '../../model/image-lookup.ts'
 import type { FormattedDraft } from './draft.ts'
+import { splitCues } from '../../layout/slides/captions.ts'
 import { getStartLine } from '../../model/nodes.ts'
 import { OUTLINE_SUFFIX } from '../../model/outline-name.ts'
 import { isParent } from '../../model/tree.ts'
@@ -81,7 +82,12 @@ export function readContents(formatted: FormattedDraft, findText?: TextLookup): 
   }
 
   const publicBlocks = new Set(listPublicBlocks(article))
-  for (const block of article.tree.children) addBlock(block, getStartLine(block, article), publicBlocks.has(block))
+  for (const block of article.tree.children) {
+    const line = getStartLine(block, article)
+    const { shown, cues } = splitCues(block)
+    addBlock(shown, line, publicBlocks.has(block))
+    for (const cue of cues) addBlock(cue, line, false)
+  }
   for (const directive of [...article.directives, ...article.slideDirectives]) {
     getSection(directive.line).published += printDirective(directive)
     for (const note of directive.notes ?? []) addBlock(note, directive.line, false)

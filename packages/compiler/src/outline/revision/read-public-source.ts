@@ -3,6 +3,7 @@ import type { Nodes } from 'mdast'
 import type { Deck } from '../../model/deck.ts'
 import type { SourceBlock } from '../../parse/privacy/source-block.ts'
 import { visit } from 'unist-util-visit'
+import { splitCues } from '../../layout/slides/captions.ts'
 import { parseHtmlComment } from '../../model/html-comments.ts'
 import { createReadContext } from '../../parse/context.ts'
 import { createSourceBlocks } from '../../parse/directives/create-source-blocks.ts'
@@ -18,6 +19,7 @@ import { findHiddenBlocks, flagSkippedBlocks } from '../../parse/privacy/visibil
 import { readBody } from '../../parse/read-body.ts'
 import { findInlineComments, scanSource } from '../../parse/scanner/scan-source.ts'
 import { readSpan } from '../../parse/scanner/spans.ts'
+import { markCaptionLists } from '../../transform/directives/extract-directives.ts'
 import { isClosingSlide } from '../build-outline-slides.ts'
 
 /** 1-based lines of the file. */
@@ -75,12 +77,12 @@ function splitIntoSections(blocks: SourceBlock[], hidden: Set<SourceBlock>, deck
   return sections
 }
 
-/** Lists skipped text and private code. */
+/** Lists skipped text, the cues of captions and private code. */
 function listPrivatePositions({ nodes, position, hasPrivateCredit }: SourceBlock): Nodes['position'][] {
   const isSkipped = nodes.some(node => node.data?.private && !isBlank(node))
   if (isSkipped || hasPrivateCredit) return [position]
 
-  const positions: Nodes['position'][] = []
+  const positions = nodes.flatMap(node => splitCues(node).cues).map(cue => cue.position)
   visit({ type: 'root', children: nodes }, 'code', code => {
     if (code.data?.private) positions.push(code.position)
   })
@@ -103,6 +105,7 @@ export function readPublicSource(markdown: string, file: string, deck: Deck): Pu
   const offset = split.bodyLine - 1
 
   const blocks = createSourceBlocks({ text, tree, report: context.report, bodyLine: 1 })
+  markCaptionLists(blocks, context.report)
   const hidden = findHiddenBlocks(blocks, context.report)
   const sections = splitIntoSections(blocks, hidden, deck)
   const starts = sections.map(([heading], index) => offset + (index === 0 ? 1 : heading!.position!.start.line))

@@ -39,7 +39,7 @@ function separateDirectives(article: Article): Article {
 }
 
 /** Marks the list that follows each `slide: captions`. */
-function markCaptionLists(blocks: SourceBlock[], report: Reporter): void {
+export function markCaptionLists(blocks: SourceBlock[], report: Reporter): void {
   blocks.forEach(({ directives }, at) => {
     const directive = directives.find(({ captions }) => captions)
     if (!directive) return

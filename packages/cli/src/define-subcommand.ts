@@ -24,6 +24,10 @@ const OPTION_ALIASES = new Map([
   ['--told-in', '--captions'],
 ])
 
+const RE_URL = /^[a-z][a-z\d+.-]+:\/\//i
+/** The `valueHint` of each option that takes a path. Every positional argument is one too. */
+const PATH_HINTS = new Set(['article', 'file', 'folder', 'log', 'path'])
+
 function findOptionsEnd(argv: string[]): number {
   return argv.includes('--') ? argv.indexOf('--') : argv.length
 }
@@ -102,6 +106,26 @@ function validateArgs(argv: string[], { name, args, maxPositionals }: Command): 
     throw new UserError(`unexpected argument "${positionals[maxPositionals]}". ${helpHint}`)
 }
 
+function describeUrlFix(url: string, kind: string): string {
+  if (kind !== 'article' || !/^https?:/i.test(url)) return 'Use a path on this computer'
+
+  const command = `pandoc -f html -t gfm-raw_html -o article.md ${quoteArgument(url)}`
+  return `Save the page as Markdown and pass that file, for example with: ${command}`
+}
+
+/** Rejects a URL in place of a path, which would otherwise be reported as missing, or created as a folder. */
+function assertNoUrls(argv: string[], args: ArgsDef): void {
+  const { positionals } = parseArgs({ args: argv, options: toParseArgsOptions(args), strict: false })
+
+  for (const [name, { type, valueHint = '' }] of Object.entries(args)) {
+    if (type !== 'positional' && !PATH_HINTS.has(valueHint)) continue
+
+    const paths = type === 'positional' ? positionals : getOptionValues(argv, args, name)
+    const url = paths.find(path => RE_URL.test(path))
+    if (url) throw new UserError(`${url}: Podium doesn't read URLs. ${describeUrlFix(url, valueHint || name)}`)
+  }
+}
+
 /** Rejects an option that npm consumed because `--` was missing. The command would silently run without it. */
 function assertNoNpmOptions(args: ArgsDef): void {
   const { npm_lifecycle_event: script, ...environment } = process.env
@@ -151,6 +175,7 @@ export function defineSubcommand<const T extends CommandArgs>({ run, ...definiti
       const rawArgs = normalizeArgs(inlineDashValues(argv, args))
       assertNoNpmOptions(args)
       validateArgs(rawArgs, command)
+      assertNoUrls(rawArgs, args)
       const getValues = (option: string) => getOptionValues(rawArgs, args, option)
       await runCommand({ args, run: context => run(context.args, getValues) }, { rawArgs })
     },

@@ -18,3 +18,31 @@ describe('allowsDash', () => {
     await expect(parse('--lang', '--ask', 'x')).rejects.toThrow('--lang needs a value')
   })
 })
+
+describe('a URL', () => {
+  const url = 'https://example.org/post'
+  const args = {
+    article: { type: 'positional' },
+    output: { type: 'string', alias: 'o', valueHint: 'file' },
+    base: { type: 'string', valueHint: 'url' },
+  } as const
+  const { execute } = defineSubcommand({
+    name: 'test',
+    description: '',
+    examples: [],
+    args,
+    maxPositionals: 2,
+    run: vi.fn(),
+  })
+
+  it('is rejected in place of a path', async () => {
+    await expect(execute([url])).rejects.toThrow(`${url}: Podium doesn't read URLs. Save the page as Markdown`)
+    await expect(execute(['a.md', url])).rejects.toThrow('Save the page as Markdown')
+    await expect(execute(['a.md', '-o', url])).rejects.toThrow('Use a path')
+    await expect(execute(['file:///a.md'])).rejects.toThrow('Use a path')
+  })
+
+  it('is accepted by other options, and a drive letter is not one', async () => {
+    await expect(execute(['C://a.md', '--base', url])).resolves.toBeUndefined()
+  })
+})

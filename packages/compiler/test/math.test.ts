@@ -177,8 +177,18 @@ describe('math', () => {
 
   it('scales down or wraps formulas wider than the slide', () => {
     const createSum = (terms: number) => Array.from({ length: terms }, (_, i) => `\\max(0, x_{${i}})`).join(' + ')
-    expect(compileDeck(`## A\n\n$$${createSum(9)}$$`).slides[1]!.props.formulaScale).toBeLessThan(1)
-    expect(compileDeck(`## A\n\n$$${createSum(30)}$$`).slides[1]!.body[0]!.type).toBe('paragraph')
+    const layOut = (tex: string) => compileDeck(`## A\n\n$$${tex}$$`).slides[1]!
+    expect(layOut(createSum(5)).props.formulaScale).toBeLessThan(1)
+
+    for (const tex of [createSum(9), createSum(30), `${createSum(9)} \\tag{2}`]) {
+      expect(layOut(tex)).toMatchObject({ layout: 'stack', body: [{ type: 'math', value: tex }] })
+      expect(layOut(tex).props.formulaScale).toBeUndefined()
+    }
+  })
+
+  it.each(['', '- So:\n\n  '])('shrinks a wide fraction, which cannot wrap, after %j', before => {
+    const { slides } = compileDeck(`## A\n\n${before}$$y = \\frac{1}{${'x + '.repeat(32)}x}$$\n\n- Done`)
+    expect(slides.at(-2)!.props.formulaScale).toBeLessThan(0.65)
   })
 })
 
@@ -202,4 +212,12 @@ it.each([
 it.each(['. . .', '| b \\rangle'])('keeps the line "%s" of a formula, which is also Pandoc syntax', line => {
   const { display } = collectFormulas(`## Sum\n\n$$\na +\n${line}\n+ z\n$$\n`)
   expect(display.map(tex => tex.replace(/\s+/g, ' '))).toEqual([`a + ${line} + z`])
+})
+
+it.each([
+  ['a = b \\tag{3}', '$a = b \\qquad\\text{(3)}$'],
+  ['\\begin{equation*} a = b \\end{equation*}', '$a = b$'],
+  ['\\begin{gather} a = b \\end{gather}', '$\\begin{gathered} a = b \\end{gathered}$'],
+])('makes %s valid inline math in a list', (tex, expected) => {
+  expect(compileDeck(`## A\n\n- So:\n\n  $$${tex}$$\n- Done`).text).toContain(expected)
 })

@@ -21,3 +21,23 @@ it("doesn't treat wrapped prose or an email header as a poem", () => {
   expect(compileText(`# Trains\n\n${wrapped}\n`)).not.toContain('<br>')
   expect(compileText('# Mail\n\nFrom: Ann\nTo: Ben\nSubject: Trains\n')).not.toContain('> From')
 })
+
+it.each(['\n', '  \n', '\\\n'])('shows an address as plain lines, with %j between them', end => {
+  const text = compileText(`# Club\n\n## Where\n\n${['Room 12', 'North building', 'Mondays at ten'].join(end)}\n`)
+  expect(text).toMatch(/^Room\s12<br>North building<br>Mondays at ten$/m)
+})
+
+it('shows every stanza of a long poem whole', () => {
+  const stanzas = Array.from({ length: 12 }, (_, index) => [...lines, `The ${'very '.repeat(index % 6)}end.`])
+  const text = compileText(`# Night\n\n## The poem\n\n${stanzas.map(stanza => stanza.join('\n')).join('\n\n')}\n`)
+  expect(text.replace(/<!--.*?-->/gs, '').split(`\n${lines.join('<br>')}<br>The`)).toHaveLength(13)
+})
+
+it.each(['- One\n  two', '1. Zero\n   - One\n     two', '> One\n> two', '**One\ntwo**'])(
+  'keeps both lines of %j in Marp',
+  body => {
+    expect(compile(`---\nmarp: true\n---\n\n# A\n\n---\n\n## B\n\n${body}\n`, { file: 'a.md' }).text).toContain(
+      'One<br>two',
+    )
+  },
+)

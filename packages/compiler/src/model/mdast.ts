@@ -24,6 +24,8 @@ export interface RenderedFormula {
   /** In em of the surrounding text. */
   width: number
   height: number
+  /** The pieces between which a display formula can wrap. */
+  parts?: { width: number; height: number }[]
   /** In its source. */
   lineBreaks?: number
   /** Written as a display formula. In a list or a quotation, its node is inline all the same. */
@@ -189,6 +191,8 @@ declare module 'mdast' {
     credit?: PhrasingContent[]
     /** Identifies the paragraph in which this image is next to others. */
     imageRow?: symbol
+    /** A paragraph of deliberate lines, such as a stanza or an address. */
+    isVerse?: boolean
     /** The author asked for this text, so fitting may move it to another slide but not to the notes. */
     isPinned?: boolean
     /** The `order` of the first block of its passage, which fitting never shortens. */
@@ -245,6 +249,8 @@ declare module 'mdast' {
     drawing?: string
     /** A drawing's opening caption, and one for each click. */
     captionList?: List
+    /** It has reveal.js's class `fragment`, so it doesn't appear together with its neighbours. */
+    appearsAlone?: boolean
     /** A video or sound starts when it appears. */
     autoplay?: boolean
     loop?: boolean

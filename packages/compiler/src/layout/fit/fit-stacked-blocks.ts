@@ -1,10 +1,10 @@
-import type { PhrasingContent, RootContent } from 'mdast'
-import type { InlineMath } from '../../model/mdast.ts'
+import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { SizeName } from '../../text/measure/heights.ts'
 import type { FitContext, Refitter } from './context.ts'
 import { isImageBlock, isLabel, isLeadIn, isUnfinishedSentence } from '../../model/blocks.ts'
 import { createParagraph, sortByOrder, splitSlide } from '../../model/slide.ts'
+import { getMinFormulaWidth } from '../../text/math/wrap-formula.ts'
 import { body, code, columns, gaps, MIN_DRAWING_SCALE } from '../../text/measure/geometry.ts'
 import { fitsWithoutWrapping, getFontSize, hasCrowdedTable, measureBlocks } from '../../text/measure/heights.ts'
 import { excludeExcerpts } from '../selection/excerpts.ts'
@@ -12,8 +12,10 @@ import { condense, explainsFormula, isAuthorsChoice } from '../selection/shorten
 import { reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
 
-/** Smallest scale for a formula. Wider formulas are wrapped where possible. */
+/** Smallest scale for a formula. */
 const MIN_FORMULA_SCALE = 0.7
+/** In em. A wider formula would be smaller than body text on one line, so it wraps if there is room. */
+const MAX_LINE_WIDTH = columns.full / body.size
 /** Browsers may need slightly more width than KaTeX's boxes report. */
 const WIDTH_SAFETY_FACTOR = 0.97
 /** Share of the height that text may take above an oversized formula. */
@@ -30,21 +32,26 @@ function isShortCode(slide: Slide): boolean {
 export function tryFitStack(slide: Slide, from: SizeName = isShortCode(slide) ? 'huge' : 'large'): Slide | undefined {
   const availableHeight = getAvailableHeight(slide)
   const tried = sizes.slice(sizes.indexOf(from))
-  for (const [size, breaks] of [
-    ...tried.map(size => [size, false] as const),
-    ...tried.slice(-2).map(size => [size, true] as const),
-    ...(slide.props.size === 'dense' ? [['dense', false] as const] : []),
+  const unwrapped = slide.body.map(preventWrapping)
+  const formulas = slide.body.filter(block => block.type === 'math')
+  const isWide = formulas.some(({ data }) => data.width > MAX_LINE_WIDTH)
+
+  for (const [size, blocks] of [
+    ...(isWide ? tried.map(size => [size, slide.body] as const) : []),
+    ...tried.map(size => [size, unwrapped] as const),
+    ...(slide.props.size === 'dense' ? [['dense', unwrapped] as const] : []),
   ]) {
     if (size !== 'small' && size !== 'dense' && hasCrowdedTable(slide.body, columns.full, size)) continue
     const width = columns.full / getFontSize(body, size)
-    const blocks = breaks ? slide.body.map(block => wrapWideFormula(block, width)) : slide.body
     const scale = getFormulaScale(blocks, width)
     const spare = ['normal', 'small', 'dense'].includes(size) ? 0 : SPARE_HEIGHT
+    // A slide of its own wouldn't make this formula any larger.
+    const mustShrink = size === 'small' && blocks !== unwrapped && formulas.length === 1
     if (
-      scale >= MIN_FORMULA_SCALE * WIDTH_SAFETY_FACTOR &&
+      (mustShrink || scale >= MIN_FORMULA_SCALE * WIDTH_SAFETY_FACTOR) &&
       measureBlocks(blocks, columns.full, body, size) + spare <= availableHeight
     )
-      return setSlideSize(applyFormulaScale({ ...slide, body: blocks }, scale), size)
+      return setSlideSize(applyFormulaScale(slide, scale), size)
   }
   return undefined
 }
@@ -93,7 +100,7 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
   const formulas = slide.body.filter(isFormula)
   const availableHeight = getAvailableHeight(slide)
   const { shown, moved } = condense(
-    slide.body.filter(block => !isFormula(block)).map(block => wrapWideFormula(block, width)),
+    slide.body.filter(block => !isFormula(block)),
     context.language,
     some =>
       measureBlocks(some, columns.full, body, 'small') <=
@@ -102,10 +109,9 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
   if (moved.some(isAuthorsChoice)) reportShortened('text', slide.source.first, context)
   const blocks = sortByOrder([...formulas, ...shown])
   const left = availableHeight - measureBlocks(shown, columns.full, body, 'small') - gaps.block * formulas.length
-  const scale = Math.min(
-    getFormulaScale(blocks, width),
-    formulas.length > 0 ? left / measureBlocks(formulas, columns.full, body, 'small') : 1,
-  )
+  const getScale = (measured: RootContent[]) =>
+    Math.min(getFormulaScale(measured, width), left / measureBlocks(measured, columns.full, body, 'small'))
+  const scale = formulas.length > 0 ? Math.max(getScale(formulas), getScale(formulas.map(preventWrapping))) : 1
   return [
     setSlideSize(
       applyFormulaScale({ ...slide, body: blocks, notes: sortByOrder([...slide.notes, ...moved]) }, scale),
@@ -141,11 +147,13 @@ function introducesBlock(block: RootContent, next: RootContent): boolean {
   )
 }
 
-/** Returns the common scale at which the widest formula fits on one line. `width` is in em. */
+/** Returns the common scale at which every formula fits. `width` is in em. */
 function getFormulaScale(blocks: RootContent[], width: number): number {
   return Math.min(
     1,
-    ...blocks.map(block => (block.type === 'math' ? (WIDTH_SAFETY_FACTOR * width) / block.data.width : 1)),
+    ...blocks.map(block =>
+      block.type === 'math' ? (WIDTH_SAFETY_FACTOR * width) / getMinFormulaWidth(block.data) : 1,
+    ),
   )
 }
 
@@ -153,10 +161,7 @@ function applyFormulaScale(slide: Slide, scale: number): Slide {
   return scale < 1 ? { ...slide, props: { ...slide.props, formulaScale: Math.floor(scale * 100) / 100 } } : slide
 }
 
-/** Turns a far too wide formula into inline math, which KaTeX wraps after relations. Matrices are left unchanged. */
-function wrapWideFormula(block: RootContent, width: number): RootContent {
-  if (block.type !== 'math' || block.data.width * MIN_FORMULA_SCALE <= width || /\\begin\{|\\\\/.test(block.value))
-    return block
-  const formula: InlineMath = { ...block, type: 'inlineMath', value: `\\displaystyle ${block.value}` }
-  return createParagraph([formula] as PhrasingContent[], block)
+/** Makes a formula measure as one line. At the scale that results, the browser has no need to wrap it. */
+function preventWrapping(block: RootContent): RootContent {
+  return block.type === 'math' ? { ...block, data: { ...block.data, parts: undefined } } : block
 }

@@ -9,7 +9,7 @@ import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
-import { isParent } from '../../model/tree.ts'
+import { isParent, rewriteTree } from '../../model/tree.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { getAlternativeSlugs } from './build-structure.ts'
 import { assignColumns } from './slidev-columns.ts'
@@ -94,15 +94,18 @@ function toLabel(heading: Heading): Paragraph {
   }
 }
 
-/** Marp keeps the line breaks of a paragraph. */
+function splitAtLineBreaks(node: Nodes): Nodes | PhrasingContent[] | undefined {
+  // Images on consecutive lines share a row.
+  if (node.type === 'paragraph' && node.children.some(({ type }) => type === 'image')) return node
+  if (node.type === 'heading') return node
+  if (node.type !== 'text' || !node.value.includes('\n')) return undefined
+
+  return node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part)))
+}
+
+/** Marp keeps the line breaks of a paragraph, also in a list, a quotation or emphasis. */
 function keepLineBreaks(block: RootContent): RootContent {
-  if (block.type !== 'paragraph' || block.children.some(({ type }) => type === 'image')) return block
-  const children = block.children.flatMap((node): PhrasingContent[] =>
-    node.type === 'text' && node.value.includes('\n')
-      ? node.value.split(/(\n)/).map(part => (part === '\n' ? { type: 'break' } : createText(part)))
-      : [node],
-  )
-  return { ...block, children }
+  return rewriteTree(block, { enter: splitAtLineBreaks })
 }
 
 /** Two columns under equal headings have no title above them, so both headings make it. */

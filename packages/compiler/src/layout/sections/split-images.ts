@@ -72,7 +72,10 @@ function placeTextAboveImages(text: Paragraph, images: Image[], original: Paragr
   const isCaptioned = startsWithImage(original) && toPlainText(text).trim() !== ''
   const prose = isCaptioned ? [trimCaption(text)] : toPlainText(text) === '' ? [] : [text]
 
-  const isRow = canShareSlide(images) && (isCaptioned || !original.children.some(({ type }) => type === 'break'))
+  const isRow =
+    canShareSlide(images) &&
+    !images.some(image => image.data?.appearsAlone) &&
+    (isCaptioned || !original.children.some(({ type }) => type === 'break'))
   const data = {
     ...(isRow && { imageRow: Symbol('image row') }),
     ...(isCaptioned && !prose.some(isCredit) && { hasCaption: true }),

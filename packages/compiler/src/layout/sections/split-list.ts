@@ -3,6 +3,7 @@ import type { FlowBlock } from '../../model/slide.ts'
 import { getBlockKind, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { findNodes, hasNode, rewriteTree } from '../../model/tree.ts'
+import { getMinFormulaWidth } from '../../text/math/wrap-formula.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureListItem } from '../../text/measure/heights.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
@@ -13,6 +14,8 @@ import { createImageBlock } from './split-images.ts'
 
 /** In px. A taller item may not fit below a title and a caption. */
 const MAX_ITEM_HEIGHT = 180
+/** In em: a line of a list at its largest size. */
+const MAX_FORMULA_WIDTH = 25
 
 /** Ends a list at an item that contains a figure, and resumes it afterwards. */
 export function splitList(list: List, normalizeFigure: (block: RootContent) => RootContent[]): RootContent[] {
@@ -96,11 +99,15 @@ function isDisplayFormula(node: Nodes): boolean {
   return node.type === 'inlineMath' && node.data.isDisplay === true
 }
 
-/** Makes the display formulas of a tall item figures, because shortening its text would drop them. */
+function isWideFormula(node: Nodes): boolean {
+  return node.type === 'inlineMath' && isDisplayFormula(node) && getMinFormulaWidth(node.data) > MAX_FORMULA_WIDTH
+}
+
+/** Makes an item's display formulas figures, if shortening its text would drop them or one has to shrink. */
 function detachFormulas(item: ListItem): ListItem {
   const isTall =
     hasNode(item, isDisplayFormula) && measureListItem(item, columns.full, body, 'normal') > MAX_ITEM_HEIGHT
-  if (!isTall) return item
+  if (!isTall && !hasNode(item, isWideFormula)) return item
 
   // The offsets of key sentences refer to the whole paragraph.
   return rewriteTree(item, {

@@ -78,6 +78,7 @@ export function excerptParagraphs(paragraphs: Paragraph[], context: SlideContext
 function selectContent(block: Paragraph, language: string): PhrasingContent[] | undefined {
   const { children, data: { keys, selection } = {} } = block
   if (keys) return selectKeySentences(children, language, keys)
+  if (block.data?.isVerse) return children
   if (selection !== undefined) return selection ? sliceRange(children, selection) : undefined
   if (isShort(children)) return children
   const opening = selectOpening(block, language)

@@ -34,11 +34,12 @@ export function countBlockWords(blocks: RootContent[]): number {
   return blocks.reduce((sum, block) => sum + countWords(toPlainText(block)), 0)
 }
 
-/** Whether a directive asks for a block to be on a slide. */
+/** Whether a block must be on a slide: a directive asks for it, or the author set it in lines. */
 export function isMarked(block: RootContent, { article }: Pick<SlideContext, 'article'>): boolean {
   const { first, last } = getLineRange(block, article)
   return (
     (isProse(block) && (hasKeySentences(block) || block.data?.paused === true)) ||
+    block.data?.isVerse === true ||
     block.data?.follows === 'pause' ||
     article.slideDirectives.some(({ line }) => line >= first && line <= last)
   )

@@ -15,6 +15,7 @@ import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
+import { toInlineTex } from '../../text/math/render-formula.ts'
 import { describeDrawing } from '../describe-drawing.ts'
 
 /** What a code block shows beside its text. */
@@ -119,7 +120,7 @@ function renderCode(node: Code, { highlight }: HtmlRenderOptions): ElementConten
 /** Renders blocks as HTML. Text is escaped: the only markup is what the Markdown structure produces. */
 export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOptions): string {
   const handlers = {
-    inlineMath: (_: State, { data }: InlineMath) => renderFormula(data.tex, false),
+    inlineMath: (_: State, { data }: InlineMath) => renderFormula(toInlineTex(data.tex), false),
     math: (_: State, { data }: Math) => createElement('p', {}, [renderFormula(data.tex, true)]),
     superscript: (state: State, node: ScriptNode) => createElement('sup', {}, state.all(node)),
     subscript: (state: State, node: ScriptNode) => createElement('sub', {}, state.all(node)),

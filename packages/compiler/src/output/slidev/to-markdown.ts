@@ -30,6 +30,7 @@ import { formatLineSteps } from '../../text/code/line-ranges.ts'
 import { DIFF_FLAG } from '../../text/code/line-start.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { escapeHtml } from '../../text/escape-html.ts'
+import { toInlineTex } from '../../text/math/render-formula.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { getMaxImageWidth } from '../../text/measure/image-width.ts'
 import { describeDrawing } from '../describe-drawing.ts'
@@ -141,7 +142,8 @@ function escapeTex(tex: string): string {
 const RE_UNESCAPED_BAR = /(?<!\\)\|/
 const RE_JOINS_FORMULA = /^[\p{L}\p{N}$]/u
 
-function serializeInlineMath({ value }: InlineMath, _: Parents | undefined, { stack }: State, { after }: Info): string {
+function serializeInlineMath(node: InlineMath, _: Parents | undefined, { stack }: State, { after }: Info): string {
+  const value = toInlineTex(node.value)
   // The table parser removes one backslash before each bar, so a formula whose author escaped them needs no more.
   const splitsCell = stack.includes('tableCell') && RE_UNESCAPED_BAR.test(value)
   const tex = escapeTex(splitsCell ? value.replaceAll('|', '\\|') : value)

@@ -1,4 +1,4 @@
-import type { Blockquote, Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
+import type { Paragraph, PhrasingContent, RootContent, Text } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { hasNode } from '../../model/tree.ts'
@@ -32,12 +32,11 @@ function isVerse(lines: string[], lineWidth: number): boolean {
   return (
     lines.length >= MIN_STANZA_LINES &&
     lines.every(line => RE_BEGINS.test(line) && line.length <= DEFAULT_LINE_WIDTH) &&
-    !lines.every(line => RE_FIELD.test(line)) &&
     lines.slice(1).every((line, at) => lines[at]!.length + 1 + line.split(' ')[0]!.length <= lineWidth)
   )
 }
 
-/** Preserves the line breaks of poems by turning each stanza into a blockquote. */
+/** Preserves the line breaks of a stanza, an address or a list of values. */
 export function preserveVerse(blocks: RootContent[], { text }: Article): RootContent[] {
   const lineWidth = Math.max(DEFAULT_LINE_WIDTH, ...text.split('\n').map(({ length }) => length))
 
@@ -51,6 +50,6 @@ export function preserveVerse(blocks: RootContent[], { text }: Article): RootCon
     if (!isVerse(texts, lineWidth)) return block
 
     const children = lines.flatMap((line, index) => (index === 0 ? line : [{ type: 'break' } as const, ...line]))
-    return { type: 'blockquote', position: block.position, children: [{ ...block, children }] } satisfies Blockquote
+    return { ...block, children, data: { ...block.data, isVerse: !texts.every(line => RE_FIELD.test(line)) } }
   })
 }

@@ -31,6 +31,8 @@ const KATEX_REPLACEMENTS: [RegExp, string][] = [
   [/\\begin\{(?:displaymath|math)\}|\\end\{(?:displaymath|math)\}/g, ''],
   [/\\begin\{(?:multline|flalign)(\*?)\}/g, '\\begin{gather$1}'],
   [/\\end\{(?:multline|flalign)(\*?)\}/g, '\\end{gather$1}'],
+  // An environment can't wrap, and this one adds nothing but an automatic number.
+  [/^\s*\\begin\{equation(?:\*\}|\}(?=.*\\tag\b))(.*)\\end\{equation\*?\}\s*$/s, '$1'],
   [/&lt;/g, '<'],
   [/&gt;/g, '>'],
   [/&amp;/g, '&'],
@@ -124,6 +126,17 @@ export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros:
     if (rendered) return rendered
   }
   return undefined
+}
+
+const RE_TAG = /\\tag(\*?)\s*\{((?:[^{}]|\{[^{}]*\})*)\}/g
+
+/** In a list or a quotation, a display formula is set inline, where KaTeX rejects tags and numbered environments. */
+export function toInlineTex(tex: string): string {
+  return tex
+    .replace(RE_TAG, (_, star, label) => `\\qquad\\text{${star ? label : `(${label})`}}`)
+    .replace(RE_NUMBERED, (_, side, name) => `\\${side}{${name === 'alignat' ? 'alignedat' : `${name}ed`}}`)
+    .replace(/\\(begin|end)\{split\}/g, '\\$1{aligned}')
+    .replace(/\\(?:begin|end)\{equation\*?\}/g, '{}')
 }
 
 const RE_INNERMOST_GROUP = /\\begin\{[^{}]*\}(?:(?!\\begin\{).)*?\\end\{[^{}]*\}|(?<!\\begin|\\end)\{[^{}]*\}/gs

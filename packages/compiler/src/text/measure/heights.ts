@@ -7,6 +7,7 @@ import { isParent } from '../../model/tree.ts'
 import { findCodeLabel } from '../code/code-label.ts'
 import { countGutterColumns } from '../code/line-marks.ts'
 import { getHangingIndent } from '../code/line-start.ts'
+import { measureFormulaHeight } from '../math/wrap-formula.ts'
 import { countDisplayLines } from './display-text.ts'
 import {
   code as codeType,
@@ -294,7 +295,7 @@ function measureBlock(block: RootContent, width: number, type: TypeScale, size: 
         0,
       )
     case 'math':
-      return block.data.height * getFontSize(type, size)
+      return measureFormulaHeight(block.data, width / getFontSize(type, size)) * getFontSize(type, size)
     case 'code': {
       const columns = getCodeLineLength(width, getFontSize(codeType, size), countGutterColumns(block))
       return getCodeHeight(

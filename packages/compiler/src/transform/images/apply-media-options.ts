@@ -67,10 +67,12 @@ export function applyMediaOptions(image: Image, writtenUrl: string, context: Med
   const poster = posterUrl ? findPoster(posterUrl, context) : undefined
   const [alt] = image.alt ? [image.alt] : options.take(['alt', 'fig-alt'])
   takePageSize(options)
+  const classes = options.take(['class']).flatMap(value => value.split(/[\s,]+/))
+  const appearsAlone = classes.includes('fragment') || takeFlag(options, ['.fragment'])
   takeClasses(options, image)
 
   return withData(
     { ...image, alt: getAltText({ ...image, alt }) },
-    { ...playback, poster, options: options.listUnused() },
+    { ...playback, poster, appearsAlone, options: options.listUnused() },
   )
 }

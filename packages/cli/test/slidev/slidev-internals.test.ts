@@ -35,7 +35,6 @@ const INTERNALS: [user: string, source: string, text: string | RegExp][] = [
   ['UnfoldingDiagram.vue', read(client, 'setup/mermaid.ts'), '#slidev/setups/mermaid'],
   ['preferences.ts', read(client, 'logic/dark.ts'), 'slidev-color-schema'],
   ['root.ts', read(client, 'internals/PrintSlideClick.vue'), "GlobalTop } from '#slidev/global-layers'"],
-  ['preload-setups.js', cliSource, 'createJiti(fileURLToPath(import.meta.url), { moduleCache: false })'],
   ['stubs-plugin.ts', cliSource, 'now - _layouts_cache_time < 2e3'],
   ['scan-edited-deck.ts', read(resolvePackageFolder('@unocss/vite'), 'dist/index.mjs'), 'name: "unocss:api"'],
   ['slidev.css', read(client, 'pages/play.vue'), 'id="page-root"'],

@@ -1,5 +1,5 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { hashContent } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
 import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
@@ -26,12 +26,20 @@ function isIgnored(folder: string, name: string): boolean {
   return RE_IGNORED_NAME.test(name) && !isWithin(resolveProjectPath('public'), folder)
 }
 
+const RE_TEST_OR_README = /^packages\/[^/]+\/(?:test|(?:.+\/)?README\.md)$/
+
+function isPackageTestOrReadme(path: string): boolean {
+  return RE_TEST_OR_README.test(relative(projectRoot, path).replaceAll(sep, '/'))
+}
+
 /** Each is an input of its own deck only, so editing one leaves the other builds valid. */
 function isTalkArticle(path: string): boolean {
   return path.endsWith('.md') && dirname(path) === resolveProjectPath(content.articles ?? '')
 }
 
 function listFileStamps(path: string, visited: Set<string>): string[] {
+  if (isPackageTestOrReadme(path)) return []
+
   try {
     const stats = statSync(path)
     if (!stats.isDirectory()) return isTalkArticle(path) ? [] : [`${path} ${stats.size} ${stats.ctimeMs}`]

@@ -1,13 +1,16 @@
 // Installs a clone's dependencies if they are missing or outdated. `bin/podium.js` and `npm test` run it first.
 // It isn't a `prestart` or `pretest` script, because `ignore-scripts` skips those.
 // Plain JavaScript without imports from node_modules, because nothing may be installed yet.
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
+
+const LOG_INTERVAL_MS = 5_000
 
 function readManifest(...folder) {
   const file = join(root, ...folder, 'package.json')
@@ -20,7 +23,13 @@ function isInstalled([name, specifier]) {
   return /^\d+\.\d+\.\d\S*$/.test(specifier) ? installed?.version === specifier : installed !== undefined
 }
 
-function install() {
+/** npm shows its spinner only in a terminal. */
+function startProgressLog() {
+  if (process.stderr.isTTY) return undefined
+  return setInterval(() => console.error(`Installing dependencies… ${Math.round(process.uptime())} s`), LOG_INTERVAL_MS)
+}
+
+async function install() {
   // npm can't update pnpm's layout.
   if (existsSync(join(root, 'node_modules/.pnpm'))) {
     console.error(`error: the dependencies are missing or outdated. Run "pnpm install" in ${root}`)
@@ -31,12 +40,16 @@ function install() {
   const command = existsSync(join(root, 'node_modules')) ? 'install' : 'ci'
   // The npm command that runs this script passes its own flags on, through the environment.
   const flags = ['--include=dev', '--global=false', '--install-links=false', '--dry-run=false', '--ignore-scripts']
-  const { status } = spawnSync('npm', [command, ...flags], {
+  const npm = spawn('npm', [command, ...flags], {
     cwd: root,
     // Standard input and output belong to the command, as in `podium check --json`.
     stdio: ['ignore', 2, 2],
     shell: process.platform === 'win32',
   })
+  const timer = startProgressLog()
+  const [status] = await once(npm, 'exit').catch(() => [1])
+  clearInterval(timer)
+
   if (status !== 0) {
     console.error(`error: the dependencies could not be installed. Check that "npm ${command}" works in ${root}`)
     process.exit(status ?? 1)
@@ -44,10 +57,10 @@ function install() {
 }
 
 /** Unless `dev` is set, a clone that was installed with `--omit=dev` is left as it is. */
-export function ensureInstalled({ dev = false } = {}) {
+export async function ensureInstalled({ dev = false } = {}) {
   const { dependencies = {}, devDependencies = {} } = readManifest()
   // amaro runs the sources where Node can't.
   const isNeeded = ([name]) => dev || (name === 'amaro' && !process.features.typescript)
   const needed = [...Object.entries(dependencies), ...Object.entries(devDependencies).filter(isNeeded)]
-  if (!needed.every(isInstalled)) install()
+  if (!needed.every(isInstalled)) await install()
 }

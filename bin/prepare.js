@@ -12,6 +12,5 @@ const isOwnInstall = event === 'prepare' && relative(root, project) === ''
 
 if (!isPackage && !isOwnInstall) {
   // For a global installation, npm hasn't installed the dependencies (https://github.com/npm/cli/issues/8440).
-  ensureInstalled({ dev: true })
-  void load('scripts/build-package.ts')
+  void ensureInstalled({ dev: true }).then(() => load('scripts/build-package.ts'))
 }

@@ -1,4 +1,4 @@
 // The first step of `npm test`.
 import { ensureInstalled } from '../bin/ensure-installed.js'
 
-ensureInstalled({ dev: true })
+await ensureInstalled({ dev: true })

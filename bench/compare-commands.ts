@@ -67,9 +67,20 @@ export async function compareCommands(
   return { cold, warm: await measureMedianPair(rounds.warm, () => measurePair(podium, peer)) }
 }
 
+/** Runs the rows that the command line names, or all of them, each in a temporary folder. */
+export async function runNamedRows(rows: Record<string, (folder: string) => Promise<void>>): Promise<void> {
+  const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(rows)
+  const unknown = names.find(name => !Object.hasOwn(rows, name))
+  if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${Object.keys(rows).join(', ')}`)
+
+  for (const name of names) {
+    startRow(name)
+    await withTemporaryFolder(tmpdir(), rows[name]!)
+  }
+}
+
 /**
- * Runs the rows that the command line names, or all of them, each in a temporary folder. If ARTICLE is set, that file
- * is the only row.
+ * Like `runNamedRows`, with a row for each article. If ARTICLE is set, that file is the only row.
  * @param articles paths by row
  * @param measureArticle measures one of them
  * @param otherRows the rows without an article
@@ -80,18 +91,9 @@ export async function runRows(
   otherRows: Record<string, (folder: string) => Promise<void>> = {},
 ): Promise<void> {
   const { ARTICLE } = process.env
-  const rows = new Map(
-    Object.entries(ARTICLE ? { article: resolve(ARTICLE) } : articles).map(([row, article]) => [
-      row,
-      (folder: string) => measureArticle(article, row, folder),
-    ]),
-  )
-  if (!ARTICLE) Object.entries(otherRows).forEach(([row, measure]) => rows.set(row, measure))
-  const names = process.argv.length > 2 ? process.argv.slice(2) : [...rows.keys()]
-  const unknown = names.find(name => !rows.has(name))
-  if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${[...rows.keys()].join(', ')}`)
-  for (const name of names) {
-    startRow(name)
-    await withTemporaryFolder(tmpdir(), rows.get(name)!)
-  }
+  const rows = Object.entries(ARTICLE ? { article: resolve(ARTICLE) } : articles).map(([row, article]) => [
+    row,
+    (folder: string) => measureArticle(article, row, folder),
+  ])
+  await runNamedRows({ ...Object.fromEntries(rows), ...(ARTICLE ? {} : otherRows) })
 }

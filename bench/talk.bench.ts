@@ -1,14 +1,16 @@
 /** Times `npm run export` and `npm run build`, in a copy of the clone whose article it can edit. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
-import { measureRun } from './compare-commands.ts'
+import { measureRun, runNamedRows } from './compare-commands.ts'
 import { reportRatio } from './report.ts'
 
+/** Version 0.12.0, which simulated every scene twice. */
+const BASELINE_COMMIT = '26d7e17d'
+
+const MAX_FIRST_EXPORT_RATIO = 0.8
 const MAX_EXPORT_RATIO = 0.8
 const MAX_UNCHANGED_RATIO = 0.2
 const MAX_EDITED_RATIO = 0.7
@@ -21,11 +23,30 @@ function copyClone(clone: string): void {
   linkDependencies(clone)
 }
 
+function checkOutBaseline(clone: string): void {
+  execFileSync('git', ['clone', '--quiet', '--no-checkout', projectRoot, clone])
+  execFileSync('git', ['checkout', '--quiet', BASELINE_COMMIT], { cwd: clone })
+  linkDependencies(clone)
+}
+
+function measureFirstExport(clone: string, createClone: (folder: string) => void): Promise<number> {
+  createClone(clone)
+  // Node 20 caches the stripped sources among the dependencies, which the clones share.
+  rmSync(resolveProjectPath('node_modules/.cache/podium/typescript'), { recursive: true, force: true })
+  return measureRun({ args: ['bin/podium.js', 'export', '--output'], cwd: clone, out: `${clone}-out` })
+}
+
+async function compareFirstExports(folder: string): Promise<void> {
+  const current = await measureFirstExport(join(folder, 'clone'), copyClone)
+  const baseline = await measureFirstExport(join(folder, 'baseline'), checkOutBaseline)
+  reportRatio('First export with empty caches, relative to 0.12.0', [current, baseline], MAX_FIRST_EXPORT_RATIO)
+}
+
 function editTitle(article: string): void {
   writeFileSync(article, readFileSync(article, 'utf8').replace(/^title = "/m, '$&La '))
 }
 
-await withTemporaryFolder(tmpdir(), async folder => {
+async function compareLaterRuns(folder: string): Promise<void> {
   const clone = join(folder, 'clone')
   copyClone(clone)
   const run = (args: string[], reusesOutputs = false) =>
@@ -44,4 +65,6 @@ await withTemporaryFolder(tmpdir(), async folder => {
   const edited = await run(['build'], true)
   reportRatio('Build with nothing changed, relative to building both languages', [unchanged, full], MAX_UNCHANGED_RATIO)
   reportRatio('Build after editing one language, relative to building both', [edited, full], MAX_EDITED_RATIO)
-})
+}
+
+await runNamedRows({ first: compareFirstExports, later: compareLaterRuns })

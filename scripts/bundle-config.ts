@@ -10,7 +10,7 @@ import { listSceneNames } from '../packages/kubernetes/src/scene-files/find-scen
 import { rewriteReleasedImports } from '../packages/kubernetes/src/scene-files/rewrite-imports.ts'
 import { ILLUSTRATIONS_FILE, SCENE_FOLDERS, SNIPPET_READER_FILE } from '../packages/kubernetes/src/talk-paths.ts'
 
-/** Every module that is imported by path, with `load` or `evaluateModule`. */
+/** Every module that is imported by path, with `load` or `evaluateModules`. */
 const ENTRIES = [
   // Processes and threads
   'packages/cli/src/podium.ts',

@@ -4,7 +4,7 @@ import type { HelpRow } from '../packages/cli/src/help.ts'
 import { writeFile } from 'node:fs/promises'
 import { resolveProjectPath } from '#base/paths'
 import { DIAGNOSTIC_CODES } from '#compiler'
-import { loadAllCommands } from '../packages/cli/src/command-list.ts'
+import { COMMANDS, loadAllCommands } from '../packages/cli/src/command-list.ts'
 import { describeCommand, GLOBAL_OPTIONS } from '../packages/cli/src/help.ts'
 import { isMainModule } from './is-main-module.ts'
 
@@ -120,7 +120,7 @@ function formatCommand(command: Command, sharedOptions: readonly HelpRow[]): str
 
   return [
     `## podium ${command.name}`,
-    `${command.description}.${aliases.map(alias => ` Alias: \`podium ${alias}\`.`).join('')}`,
+    `${COMMANDS[command.name]!.description}.${aliases.map(alias => ` Alias: \`podium ${alias}\`.`).join('')}`,
     ...command.examples.slice(0, 1).map(([line]) => `\`\`\`sh\n${line}\n\`\`\``),
     ...(command.name === 'check' ? [CHECK_NOTES] : command.notes),
     formatOptions(ownRows),

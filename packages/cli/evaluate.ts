@@ -1,4 +1,4 @@
-/** Runs a module through Vite, and caches its result. */
+/** Runs the current version of modules, and caches the result. */
+export type { Evaluated } from './src/evaluate/evaluate-modules.ts'
+export { evaluateModules } from './src/evaluate/evaluate-modules.ts'
 export { toPascalCase } from './src/slidev/component-names.ts'
-export type { Evaluated } from './src/slidev/evaluate-module.ts'
-export { evaluateModule } from './src/slidev/evaluate-module.ts'

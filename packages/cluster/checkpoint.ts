@@ -1,2 +1,2 @@
 /** Copies and serializes a running simulation. */
-export { checkpoint, deserializeSimulation, serializeSimulation } from './src/checkpoint.ts'
+export { checkpoint, copyWithoutHistory, deserializeSimulation, serializeSimulation } from './src/checkpoint.ts'

@@ -1,3 +1,3 @@
 /** Runs a scene's script in Node, and saves each step's cluster. */
-export type { Chapter, RunningChapter } from './src/frames/play-chapter.ts'
-export { playChapter } from './src/frames/play-chapter.ts'
+export type { Chapter, PlayedChapter, RunningChapter } from './src/frames/play-chapter.ts'
+export { createCheckpoints, playChapter } from './src/frames/play-chapter.ts'

@@ -2,7 +2,8 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { hashModuleGraph, listTransitiveImports } from '../../scripts/module-graph.ts'
+import { listTransitiveImports } from '../../packages/cli/src/evaluate/list-imports.ts'
+import { hashModuleGraph } from '../../scripts/module-graph.ts'
 
 function createProject(files: Record<string, string>): string {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'podium-module-graph-')))

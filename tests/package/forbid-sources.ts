@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFilesRecursively } from '#base/cache'
-import { listTransitiveImports } from '../../scripts/module-graph.ts'
+import { listTransitiveImports } from '../../packages/cli/src/evaluate/list-imports.ts'
 
 /** Makes an installed package's sources throw in Node, which must run only the bundle. Browsers can still run them. */
 export function forbidSources(root: string): void {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { listTransitiveImports } from '../../scripts/module-graph.ts'
+import { listTransitiveImports } from '../../packages/cli/src/evaluate/list-imports.ts'
 
 function listImports(name: string): string[] {
   return listTransitiveImports([resolveProjectPath(`packages/${name}.ts`)], { skipDynamic: true })

@@ -1,19 +1,47 @@
-import type { Command } from './define-subcommand.ts'
+import type { Command, CommandEntry } from './define-subcommand.ts'
 import { extname } from 'node:path'
 import { closestMatch } from 'leven'
 import { UserError } from '#base/errors'
 import extension from '#extension'
+import { withPhase } from './log/progress.ts'
 
-/** In the order of the help. To add a command, add a file to commands/ and a line here, then run `npm run docs:cli`. */
-const COMMANDS: Record<string, () => Promise<{ default: Command }>> = {
-  init: () => import('./commands/init.ts'),
-  outline: () => import('./commands/outline.ts'),
-  present: () => import('./commands/present.ts'),
-  build: () => import('./commands/build.ts'),
-  preview: () => import('./commands/preview.ts'),
-  export: () => import('./commands/export.ts'),
-  check: () => import('./commands/check.ts'),
-  deck: () => import('./commands/deck.ts'),
+/** In the order of the help. To add a command, add a file to commands/ and an entry here, then run `npm run docs:cli`. */
+export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
+  init: {
+    description: 'Create a project with a sample article and a GitHub Pages workflow',
+    load: () => import('./commands/init.ts'),
+  },
+  outline: {
+    description: 'Write a talk from an article, with a model or in your own words, and check its facts',
+    load: () => import('./commands/outline.ts'),
+  },
+  present: {
+    description: 'Start the presentation server with live reload',
+    isSlow: true,
+    load: () => import('./commands/present.ts'),
+  },
+  build: {
+    description: 'Build a static site with the slides, a reading view and PDFs',
+    isSlow: true,
+    load: () => import('./commands/build.ts'),
+  },
+  preview: {
+    description: 'Serve a built site on this computer',
+    load: () => import('./commands/preview.ts'),
+  },
+  export: {
+    description: 'Export the slides to PDF, PowerPoint, HTML or PNG, or a handout or the speaker notes to PDF',
+    isSlow: true,
+    load: () => import('./commands/export.ts'),
+  },
+  check: {
+    description: 'Report errors and warnings without writing any files',
+    load: () => import('./commands/check.ts'),
+  },
+  deck: {
+    description: 'Compile articles to Slidev Markdown',
+    load: () => import('./commands/deck.ts'),
+  },
   ...extension.commands,
 }
 
@@ -33,12 +61,14 @@ export function isCommand(nameOrAlias: string): boolean {
 }
 
 /** @throws UserError if no command has this name or alias */
-export async function loadCommand(nameOrAlias: string): Promise<Command> {
+export async function loadCommand(nameOrAlias: string, { quiet = false } = {}): Promise<Command> {
   const name = COMMAND_ALIASES.get(nameOrAlias) ?? nameOrAlias
   if (!isCommand(name)) throw new UserError(`unknown command "${name}". ${suggestCommand(name)}`)
-  return (await COMMANDS[name]!()).default
+
+  const { isSlow, load } = COMMANDS[name]!
+  return (await (isSlow && !quiet ? withPhase('Loading Podium', load) : load())).default
 }
 
 export function loadAllCommands(): Promise<Command[]> {
-  return Promise.all(Object.keys(COMMANDS).map(loadCommand))
+  return Promise.all(Object.keys(COMMANDS).map(name => loadCommand(name)))
 }

@@ -146,8 +146,6 @@ export type Example = readonly [command: string, purpose: string]
 /** A `podium` command. Each has a file in commands/ and is listed in command-list.ts. */
 export interface Command {
   name: string
-  /** One line in the imperative. */
-  description: string
   /** Paragraphs for the help. Inline code is the only Markdown allowed. */
   notes: readonly string[]
   examples: readonly Example[]
@@ -156,7 +154,16 @@ export interface Command {
   execute: (argv: string[]) => Promise<void>
 }
 
-interface CommandDefinition<T extends CommandArgs> extends Pick<Command, 'name' | 'description' | 'examples'> {
+/** What the main help needs, so that it loads no command. */
+export interface CommandEntry {
+  /** One line in the imperative. */
+  description: string
+  /** Whether it can take minutes, and so also reports a slow start. */
+  isSlow?: boolean
+  load: () => Promise<{ default: Command }>
+}
+
+interface CommandDefinition<T extends CommandArgs> extends Pick<Command, 'name' | 'examples'> {
   notes?: readonly string[]
   args: T
   /** Defaults to the number of positional arguments in `args`. */

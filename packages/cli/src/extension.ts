@@ -13,7 +13,7 @@ import type { DeckEntry, SlideConfig } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { CitedArticle } from '#compiler/outline'
 import type { Tag } from './deck/tags/parse-tags.ts'
-import type { Command } from './define-subcommand.ts'
+import type { CommandEntry } from './define-subcommand.ts'
 import type { Problem } from './log/format-problems.ts'
 import type { PagePicture } from './reading-view/page-picture.ts'
 import type { PageContext } from './reading-view/page.ts'
@@ -22,7 +22,7 @@ import type { SlideScriptGenerator } from './slidev/slide-script-generator.ts'
 
 /** `#extension`, for Node. Its modules load on demand, because every command imports it. */
 export interface Extension {
-  commands?: Record<string, () => Promise<{ default: Command }>>
+  commands?: Record<string, CommandEntry>
   commandAliases?: Record<string, string>
   /** Imports the config of the project in Podium's own folder, which commands use if they have no other. */
   importDefaultConfig?: () => Promise<unknown>
@@ -188,6 +188,8 @@ export interface ExtensionContent {
   diagrams?: string[]
   /** The default project's deck in a language. Other decks borrow its captions. */
   getDeckPath?: (language: string) => string
+  /** Folders of scripts that Node runs without Vite, like those of the packages. */
+  scripts?: string[]
   /** Files that scenes read instead of importing them. */
   sceneInputs?: string[]
   /** A folder of message catalogues that override the toolkit's. */

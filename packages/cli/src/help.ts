@@ -2,11 +2,12 @@
 import type { ArgDef } from 'citty'
 import type { Command, Example } from './define-subcommand.ts'
 import { resolveProjectPath } from '#base/paths'
-import { COMMAND_ALIASES } from './command-list.ts'
+import { COMMAND_ALIASES, COMMANDS } from './command-list.ts'
 
 export type HelpRow = readonly [term: string, description: string]
 
 export interface CommandHelp {
+  description: string
   usage: string
   aliases: string[]
   positionals: HelpRow[]
@@ -40,6 +41,10 @@ function describeOption(name: string, option: ArgDef): HelpRow {
   return [`${short}--${name}${value}`, `${option.description}${fallback}`]
 }
 
+function listAliases(name: string): string[] {
+  return [...COMMAND_ALIASES].filter(([, target]) => target === name).map(([alias]) => alias)
+}
+
 export function describeCommand({ name, args, maxPositionals }: Command): CommandHelp {
   const entries = Object.entries(args)
   const positionals = entries
@@ -49,8 +54,9 @@ export function describeCommand({ name, args, maxPositionals }: Command): Comman
       return [required === false ? `[${term}]` : `<${term}>`, description]
     })
   return {
+    description: COMMANDS[name]!.description,
     usage: ['podium', name, ...positionals.map(([term]) => term), '[options]'].join(' '),
-    aliases: [...COMMAND_ALIASES].filter(([, target]) => target === name).map(([alias]) => alias),
+    aliases: listAliases(name),
     positionals,
     options: entries.filter(([, { type }]) => type !== 'positional').map(entry => describeOption(...entry)),
   }
@@ -73,9 +79,9 @@ function formatExamples(examples: readonly Example[]): string {
 }
 
 export function formatCommandHelp(command: Command): string {
-  const { usage, aliases, positionals, options } = describeCommand(command)
+  const { description, usage, aliases, positionals, options } = describeCommand(command)
   return [
-    command.description,
+    description,
     [`Usage: ${usage}`, ...aliases.map(alias => `Alias: podium ${alias}`)].join('\n'),
     ...command.notes.map(note => wrapText(note.replaceAll('`', ''), WIDTH).join('\n')),
     formatTable('Arguments', positionals),
@@ -86,10 +92,10 @@ export function formatCommandHelp(command: Command): string {
     .join('\n\n')
 }
 
-export function formatMainHelp(commands: readonly Command[]): string {
-  const rows = commands.map((command): HelpRow => [
-    [command.name, ...describeCommand(command).aliases].join(', '),
-    command.description,
+export function formatMainHelp(): string {
+  const rows = Object.entries(COMMANDS).map(([name, { description }]): HelpRow => [
+    [name, ...listAliases(name)].join(', '),
+    description,
   ])
   return [
     SUMMARY,

@@ -1,6 +1,6 @@
 import process from 'node:process'
 import { UserError } from '#base/errors'
-import { isCommand, loadAllCommands, loadCommand } from './command-list.ts'
+import { isCommand, loadCommand } from './command-list.ts'
 import { inlineDashValues } from './define-subcommand.ts'
 import { formatCommandHelp, formatMainHelp } from './help.ts'
 import { formatError } from './log/format-error.ts'
@@ -27,13 +27,14 @@ function extractGlobalFlags(argv: string[]) {
 
 /** Only the command knows whether `-h` is a flag, or the value of the option before it. */
 async function inlineCommandValues(argv: string[]): Promise<string[]> {
-  const [name = ''] = extractGlobalFlags(argv).args
-  return isCommand(name) ? inlineDashValues(argv, (await loadCommand(name)).args) : argv
+  const { args, quiet } = extractGlobalFlags(argv)
+  const [name = ''] = args
+  return isCommand(name) ? inlineDashValues(argv, (await loadCommand(name, { quiet })).args) : argv
 }
 
 async function printHelp(name: string | undefined): Promise<void> {
   const isMain = name === undefined || name === 'help'
-  console.log(isMain ? formatMainHelp(await loadAllCommands()) : formatCommandHelp(await loadCommand(name)))
+  console.log(isMain ? formatMainHelp() : formatCommandHelp(await loadCommand(name)))
 }
 
 // Covers errors in event handlers and timers, and unhandled rejections.

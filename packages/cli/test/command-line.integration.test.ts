@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest'
 import { loadAllCommands, loadCommand } from '../src/command-list.ts'
 import { defineSubcommand } from '../src/define-subcommand.ts'
+import { listTransitiveImports } from '../src/evaluate/list-imports.ts'
 import { formatSetVariable, quoteArgument } from '../src/format-shell-command.ts'
-import { formatCommandHelp } from '../src/help.ts'
+import { formatCommandHelp, formatMainHelp } from '../src/help.ts'
 import { readPackageJson } from '../src/package-json.ts'
-import { createProject, readProject, runPodium } from './run-podium.ts'
+import { createProject, readProject, runPodium, SOURCE_CLI } from './run-podium.ts'
 
 /** Parses a command line with a real command's arguments, without running that command. */
 async function parseCommand(line: string): Promise<unknown> {
@@ -31,6 +32,12 @@ it('prints the same help for "help dev" and "present --help"', () => {
   const { stdout } = runPodium('help dev')
   expect(stdout).toMatch(/Usage: podium present \[article\][\s\S]*--no-open[\s\S]*Examples:/)
   expect(runPodium('present --help').stdout).toBe(stdout)
+})
+
+it('prints the main help without loading a command', () => {
+  const loaded = listTransitiveImports([SOURCE_CLI], { skipDynamic: true })
+  expect(loaded.filter(file => /src[\\/]commands[\\/]/.test(file))).toEqual([])
+  expect(formatMainHelp()).toMatch(/present, dev +Start the presentation server[\s\S]*cluster +Start a simulated/)
 })
 
 it('gives every command examples that parse, and help that fits the terminal', async () => {

@@ -4,7 +4,7 @@ import { defineSubcommand } from '../src/define-subcommand.ts'
 async function parse(...argv: string[]) {
   const run = vi.fn()
   const args = { ask: { type: 'string', allowsDash: true }, lang: { type: 'string' } } as const
-  await defineSubcommand({ name: 'test', description: '', examples: [], args, run }).execute(argv)
+  await defineSubcommand({ name: 'test', examples: [], args, run }).execute(argv)
   return run.mock.calls[0]![0]
 }
 

@@ -31,11 +31,16 @@ export function checkpoint(simulation: Simulation): Simulation {
   return deepCopy(simulation)
 }
 
-/** Serializes a simulation without its message history: 60 kB gzipped for a small cluster. */
-export function serializeSimulation(simulation: Simulation): string {
+/** Like `checkpoint`, but without the message history. */
+export function copyWithoutHistory(simulation: Simulation): Simulation {
   const copy = checkpoint(simulation)
   truncateTrace(copy.trace)
-  return stringify(copy)
+  return copy
+}
+
+/** Serializes a simulation without its message history: 60 kB gzipped for a small cluster. */
+export function serializeSimulation(simulation: Simulation): string {
+  return stringify(copyWithoutHistory(simulation))
 }
 
 /** Restores a simulation from the output of `serializeSimulation`. */

@@ -2,11 +2,26 @@ import type { Extension } from '#cli/extension'
 
 const extension: Extension = {
   commands: {
-    scenes: () => import('./commands/scenes.ts'),
-    exercises: () => import('./commands/exercises.ts'),
-    cluster: () => import('./commands/cluster.ts'),
-    recording: () => import('./commands/recording.ts'),
-    watch: () => import('./commands/watch.ts'),
+    scenes: {
+      description: "List the built-in Kubernetes scenes, or the captions of an article's scene blocks",
+      load: () => import('./commands/scenes.ts'),
+    },
+    exercises: {
+      description: "Verify an article's exercises by running their solutions on the simulated cluster",
+      load: () => import('./commands/exercises.ts'),
+    },
+    cluster: {
+      description: 'Start a simulated Kubernetes cluster for kubectl',
+      load: () => import('./commands/cluster.ts'),
+    },
+    recording: {
+      description: 'List, trim or share a cluster recording, or create one from an audit log',
+      load: () => import('./commands/recording.ts'),
+    },
+    watch: {
+      description: 'Show a live, read-only view of a real cluster in the browser',
+      load: () => import('./commands/watch.ts'),
+    },
   },
   commandAliases: { story: 'recording', tasks: 'exercises' },
   importDefaultConfig: async () => (await import('./deck/import-talk-config.ts')).importTalkConfig(),

@@ -7,8 +7,10 @@ import { mergeCodeSummaries } from '../deck/summarize-code-files.ts'
 import { summarizeDownloads } from '../deck/summarize-downloads.ts'
 import { listArticles, withDecks } from '../deck/with-decks.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
+import { guessRendererVariant, withRendererPreload } from '../export/pdf/prebuilt/renderer-folder.ts'
 import { formatCount, logSummary } from '../log/log.ts'
 import { withOutputWarnings } from '../log/output-warnings.ts'
+import { withPhase } from '../log/progress.ts'
 import { assertCanWriteSite, buildSite } from '../site/build-site.ts'
 import { getDefaultSitePath, isCourse } from '../site/default-site-path.ts'
 import { getDeckFolder } from '../site/site.ts'
@@ -16,7 +18,6 @@ import { withSlidevPreload } from '../slidev/slidev-process.ts'
 
 export default defineSubcommand({
   name: 'build',
-  description: 'Build a static site with the slides, a reading view and PDFs',
   examples: [
     ['podium build talk.md', 'Build into talk-site/'],
     ['podium build lessons/', 'Build a course into lessons-site/'],
@@ -48,7 +49,9 @@ export default defineSubcommand({
     const source = { ...args, downloadImages: args['download-images'] }
     const build = (decks: (CompiledDeck & SiteDeck)[], course?: CourseIndex[]) =>
       withOutputWarnings(source.strict, async onWarning => {
-        await buildSite({ decks, course, out, base, notes, playground, onWarning })
+        await withPhase('Building the site', () =>
+          buildSite({ decks, course, out, base, notes, playground, onWarning }),
+        )
         for (const deck of decks) {
           const folder = relative(process.cwd(), resolve(out, getDeckFolder(deck, { decks }))) || '.'
           logSummary(
@@ -67,6 +70,7 @@ export default defineSubcommand({
         summary.forEach(logSummary)
       })
     }
-    await withSlidevPreload(() => shareBrowser(compileAndBuild))
+    const variant = guessRendererVariant(paths[0])
+    await withSlidevPreload(() => shareBrowser(() => withRendererPreload(variant, compileAndBuild)))
   },
 })

@@ -157,7 +157,6 @@ function describeMatches(notices: Problem[]): string {
 
 export default defineSubcommand({
   name: 'check',
-  description: 'Report errors and warnings without writing any files',
   notes: [
     'Exits with code 1 if there is an error or, with `--strict`, a warning. Notices never fail.',
     "For an outline, it compares numbers, names, quotations and code with the article. It doesn't check meaning: " +

@@ -114,7 +114,6 @@ async function compileSelection(
 
 export default defineSubcommand({
   name: 'deck',
-  description: 'Compile articles to Slidev Markdown',
   examples: [
     ['podium deck talk.md', 'Write decks/talk.md'],
     ['podium deck one.md two.md -o slides', 'Compile several articles into slides/'],

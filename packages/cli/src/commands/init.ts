@@ -23,7 +23,6 @@ async function mentionsSkill(folder: string): Promise<boolean> {
 
 export default defineSubcommand({
   name: 'init',
-  description: 'Create a project with a sample article and a GitHub Pages workflow',
   notes: [
     'Existing files are never changed. The project depends on the URL that Podium was installed from. If there is ' +
       'none, as with a clone or a local tarball, it gets a copy of the package in `vendor/`. Commit that too.',

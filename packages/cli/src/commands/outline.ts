@@ -30,7 +30,6 @@ function checkArguments({ with: command, ask, attach, prompt }: ModelArguments):
 
 export default defineSubcommand({
   name: 'outline',
-  description: 'Write a talk from an article, with a model or in your own words, and check its facts',
   notes: [
     'Every command accepts the outline in place of the article. An existing outline is replaced only if you revise it, after a backup. Otherwise the command stops.',
     "`--with` runs your command in a shell, with the prompt and the article's public text as its standard input. " +

@@ -29,7 +29,6 @@ function findSite(path: string | undefined): string {
 
 export default defineSubcommand({
   name: 'preview',
-  description: 'Serve a built site on this computer',
   examples: [
     ['podium preview', 'Serve the site that was built in this folder'],
     ['podium preview talk-site --port 4173', 'Serve a given folder on a given port'],

@@ -3,6 +3,7 @@ import type { CompiledDeck } from './types.ts'
 import { basename, dirname, extname, join } from 'node:path'
 import { UserError } from '#base/errors'
 import { formatCount, logProgress, logWarning } from '../log/log.ts'
+import { withPhase } from '../log/progress.ts'
 import { createDeckTmpdir } from '../safe-write/deck-tmpdir.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
 import { parseMinutes } from './parse-options.ts'
@@ -72,18 +73,10 @@ export async function listArticles({ article, lang }: DeckSourceOptions): Promis
   return article === undefined ? selectTranslations(await loadProject(), lang).map(({ path }) => path) : [article]
 }
 
-/**
- * Compiles an article, or else the project's decks, into a temporary folder.
- * @param source the command's options
- * @param work receives the compiled decks
- */
-export async function withDecks(
-  source: DeckSourceOptions,
-  work: (decks: CompiledDeck[]) => Promise<void>,
-): Promise<void> {
+async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<CompiledDeck[]> {
   // Imported lazily because `present` compiles in a worker and doesn't need it here.
   const { compileArticle, compileProjectDeck } = await import('./compile.ts')
-  const { article, lang: language, short, strict, dark, downloadImages } = source
+  const { article, lang: language, short, dark, downloadImages } = source
   const minutes = parseMinutes(source.minutes)
   const options = {
     language,
@@ -93,24 +86,36 @@ export async function withDecks(
     warnIfNoLanguage: true,
     headmatter: dark ? { colorSchema: 'dark' } : undefined,
   }
+
+  if (article !== undefined) {
+    const deck = await compileArticle(article, { ...options, outDir })
+    if (short && !deck.config) throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
+    return [deck]
+  }
+
+  const project = await loadProject()
+  const decks: CompiledDeck[] = []
+  // Translations may have the same file name, so each deck gets its own folder.
+  for (const [index, deck] of selectTranslations(project, language).entries()) {
+    const ownFolder = getOutputFolder(project, { minutes, dark }, `${outDir}${index || ''}`)
+    // Exports are named after the deck's file, which for a user's deck has the name of its article.
+    const compile = project.isBuiltIn ? compileProjectDeck : compileArticle
+    decks.push(await compile(deck, { ...options, outDir: ownFolder }))
+  }
+  return decks
+}
+
+/**
+ * Compiles an article, or else the project's decks, into a temporary folder.
+ * @param source the command's options
+ * @param work receives the compiled decks
+ */
+export async function withDecks(
+  source: DeckSourceOptions,
+  work: (decks: CompiledDeck[]) => Promise<void>,
+): Promise<void> {
   await withTemporaryFolder(createDeckTmpdir(), async folder => {
-    const outDir = join(folder, 'deck')
-    const decks: CompiledDeck[] = []
-    if (article === undefined) {
-      const project = await loadProject()
-      // Translations may have the same file name, so each deck gets its own folder.
-      for (const [index, deck] of selectTranslations(project, language).entries()) {
-        const ownFolder = getOutputFolder(project, { minutes, dark }, `${outDir}${index || ''}`)
-        // Exports are named after the deck's file, which for a user's deck has the name of its article.
-        const compile = project.isBuiltIn ? compileProjectDeck : compileArticle
-        decks.push(await compile(deck, { ...options, outDir: ownFolder }))
-      }
-    } else {
-      const deck = await compileArticle(article, { ...options, outDir })
-      if (short && !deck.config)
-        throw new UserError('--short needs a deck config. To shorten an article, use --minutes')
-      decks.push(deck)
-    }
-    await work(reportWarnings(decks, strict))
+    const decks = await withPhase('Compiling the slides', () => compileDecks(source, join(folder, 'deck')))
+    await work(reportWarnings(decks, source.strict))
   })
 }

@@ -1,7 +1,7 @@
 import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { logWarning } from '../../src/log/log.ts'
-import { withProgress } from '../../src/log/progress.ts'
+import { withPhase, withProgress } from '../../src/log/progress.ts'
 
 describe('withProgress', () => {
   const { isTTY } = process.stderr
@@ -64,7 +64,7 @@ describe('withProgress', () => {
   })
 
   it.each([
-    [false, ['Exporting... 1 of 9\n', 'Exporting... 8 of 9\n']],
+    [false, ['Exporting... 1 of 9\n', 'Exporting... 4 of 9, 7 s\n', 'Exporting... 8 of 9, 12 s\n']],
     [true, ['\x1B[2KExporting... 1 of 9, 2 s\r', '\x1B[2KExporting... 8 of 9, 12 s\r']],
   ])('shows how far a task is, terminal: %s', async (isTerminal, lines) => {
     process.stderr.isTTY = isTerminal
@@ -77,6 +77,22 @@ describe('withProgress', () => {
     await Promise.all([done, vi.advanceTimersByTimeAsync(13_000)])
     const counts = output.filter(line => line.includes('of 9'))
     expect(isTerminal ? [counts[0], counts.at(-1)] : counts).toEqual(lines)
+  })
+
+  it('breaks every silence in a log, with the task or else its phase', async () => {
+    await withPhase('Building', async () => {
+      await runFor(12_500)
+      await vi.advanceTimersByTimeAsync(11_000)
+    })
+
+    expect(output).toEqual([
+      'Printing...\n',
+      'Printing... 7 s\n',
+      'Printing... 12 s\n',
+      'Printing... done in 12.5 s\n',
+      'Building... 18 s\n',
+      'Building... 23 s\n',
+    ])
   })
 
   it('does not call a failed task done', async () => {

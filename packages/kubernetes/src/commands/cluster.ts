@@ -20,7 +20,6 @@ const MAX_NODES = 1_000
 
 export default defineSubcommand({
   name: 'cluster',
-  description: 'Start a simulated Kubernetes cluster for kubectl',
   notes: [
     "Containers don't run real programs: they have a small shell and the responses of common web servers. Volumes " +
       "aren't provisioned dynamically, so create a PersistentVolume for each claim. There are no metrics: " +

@@ -9,7 +9,6 @@ import { verifyExercises } from './exercises/verify.ts'
 
 export default defineSubcommand({
   name: 'exercises',
-  description: "Verify an article's exercises by running their solutions on the simulated cluster",
   examples: [['podium exercises lab.md', 'Check that every exercise in lab.md can be solved']],
   args: {
     article: {

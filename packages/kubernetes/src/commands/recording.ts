@@ -77,7 +77,6 @@ function getAuditLogs(logs: string[], extra: string[]): string[] {
 
 export default defineSubcommand({
   name: 'recording',
-  description: 'List, trim or share a cluster recording, or create one from an audit log',
   notes: [
     'To play a recording on a slide, paste the printed directive below a heading of your article. Each line is one ' +
       "click: delete the lines you don't need, and rewrite the others in your own words.",

@@ -29,7 +29,6 @@ async function printCaptions(article: string, lang?: string): Promise<void> {
 
 export default defineSubcommand({
   name: 'scenes',
-  description: "List the built-in Kubernetes scenes, or the captions of an article's scene blocks",
   examples: [
     ['podium scenes --lang fr', 'Describe each built-in scene, in French'],
     ['podium scenes talk.md', 'Print the numbered captions of the scene blocks in talk.md, ready to paste'],

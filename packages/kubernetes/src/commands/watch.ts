@@ -14,7 +14,6 @@ import { startStepServer } from '#live/step-server'
 
 export default defineSubcommand({
   name: 'watch',
-  description: 'Show a live, read-only view of a real cluster in the browser',
   examples: [
     ['podium watch -n shop', 'Watch one namespace of the current context'],
     ['podium watch --record incident.story', 'Record the changes for a slide'],

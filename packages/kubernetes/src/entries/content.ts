@@ -22,6 +22,7 @@ const content: ExtensionContent = {
   diagrams: ['talk/diagrams', 'diagrams'],
   aliases: { 'podium-slides/scene': 'packages/scenes/src/frames/scene-api.ts' },
   getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),
+  scripts: ['talk/scenes'],
   sceneInputs: ['snippets/nodes.yaml', 'snippets/web.yaml'],
   locales: 'talk/locales',
   glossary: 'talk/locales/glossary.yaml',

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { hashContent } from '#base/cache'
 import { UserError } from '#base/errors'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { evaluateModule } from '#cli/evaluate'
+import { evaluateModules } from '#cli/evaluate'
 import { escapeHtml, renderStepSvg } from '#cli/markup'
 import { findTalkCaptions } from '#cli/sources'
 import { resolveLanguage } from '#client/messages'
@@ -66,10 +66,13 @@ async function renderScene(name: string, input: unknown, language: string): Prom
   const { value } = await simulateStory(name, input, language)
   // The playground has no clusters of scene blocks, so their links contain the cluster instead of naming it.
   const story = isBlockName(name) ? value.map(chapter => ({ ...chapter, isOwn: false })) : value
-  const code = `// Kept for each scene by itself: ${hashContent(JSON.stringify([name, input]))}
-import { toReadableScene } from ${JSON.stringify(join(projectRoot, 'packages/kubernetes/src/reading-view/create-scene-animation.ts'))}
-export default story => toReadableScene(story, ${JSON.stringify(language)})`
-  return (await evaluateModule<ReadableScene>(code, story)).value
+  const rendered = await evaluateModules({
+    entries: [join(projectRoot, 'packages/kubernetes/src/reading-view/create-scene-animation.ts')],
+    key: [name, input, language],
+    input: story,
+    run: ({ toReadableScene }: typeof import('./create-scene-animation.ts')) => toReadableScene(story, language),
+  })
+  return rendered.value
 }
 
 function listSceneSteps({ steps, wide, portrait }: ReadableScene): PageStep[] {

@@ -2,10 +2,11 @@ import type { Language } from '#client/translate'
 import type { Scene } from '#scenes/input'
 import { readMessages, readPresenter } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
-import { prepareAndPlay } from '#scenes/play'
+import { SceneInputError } from '#scenes/input'
 import { getScenesToPlay } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
+import { simulateChapter } from '../vite/simulate-scene.ts'
 import { findProjectScene, resolveSceneFile } from './find-scene-files.ts'
 
 /**
@@ -16,10 +17,7 @@ import { findProjectScene, resolveSceneFile } from './find-scene-files.ts'
  * @throws Error if there is no such scene
  */
 export async function getSceneCaptions(name: string, input: unknown, language: Language): Promise<string[]> {
-  const translate = createTranslator(language, readMessages(language))
-  const scenes = await loadSceneSequence(name, input)
-  const frames = await Promise.all(scenes.map(scene => prepareAndPlay(scene, input)))
-  return frames.flat().map(frame => translate(frame.caption))
+  return (await summarizeScene(name, input, language)).captions
 }
 
 /** What a deck needs to know about a scene's steps. */
@@ -41,7 +39,10 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
   const translateScene = createTranslator(language, readMessages(language))
   const summary: SceneSummary = { captions: [], cues: [], warnings: [] }
   for (const scene of await loadSceneSequence(name, input)) {
-    for (const { caption, simplified, chart, warnings = [] } of await prepareAndPlay(scene, input)) {
+    const { frames, problem } = (await simulateChapter(scene.name, input)).value.chapter
+    if (problem !== undefined) throw new SceneInputError(problem)
+
+    for (const { caption, simplified, chart, warnings = [] } of frames) {
       const step = caption.key.split('.').at(-1)!
       const cue =
         lines[scene.name]?.[step] === undefined

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
+import { dirname, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { writeAndRename } from '#base/cache'
 import { projectRoot, resolveProjectPath } from '#base/paths'
@@ -83,8 +83,16 @@ function findOutdatedModules(modules: Map<string, UserModule>): Set<string> {
 }
 
 /** Copies go to a git-ignored folder rather than the cache, because Node doesn't run TypeScript in node_modules. */
+const COPIES_FOLDER = resolveProjectPath('.podium/compat')
+
 function getCopyPath(file: string): string {
-  return resolveProjectPath(`.podium/compat/${getRelativePath(projectRoot, file)}`)
+  return resolve(COPIES_FOLDER, relative(projectRoot, file))
+}
+
+/** Adds the original of each rewritten copy, because that is the file that the user saves. */
+export function addOriginalFiles(files: string[]): string[] {
+  const copies = files.filter(file => file.startsWith(COPIES_FOLDER + sep))
+  return [...files, ...copies.map(copy => resolveProjectPath(relative(COPIES_FOLDER, copy)))]
 }
 
 function writeIfChanged(file: string, content: string): void {

@@ -5,7 +5,7 @@ import { getHomePath } from '#cli/site'
 import { copyCachedBuild } from '#cli/vite'
 import { resolveLanguage } from '#client/messages'
 import { listSceneNames } from '../scene-files/find-scene-files.ts'
-import { simulateChapter } from '../vite/simulate-scene.ts'
+import { loadCheckpoints } from '../vite/simulate-scene.ts'
 import { buildPlayground } from './playground-page.ts'
 
 /** The playground doesn't depend on the articles' text, so its build is cached. */
@@ -14,7 +14,7 @@ export async function copyPlayground(site: Site, exercises: ExercisesByLanguage,
   const options = { defaultLanguage, url: site.address, home: getHomePath(site), exercises }
   // A user's scene may import any file, and the decks expect the playground to have its current cluster states.
   const scenes: string[] = []
-  for (const name of listSceneNames()) scenes.push(hashContent(JSON.stringify((await simulateChapter(name)).value)))
+  for (const name of listSceneNames()) scenes.push(hashContent(JSON.stringify((await loadCheckpoints(name)).value)))
   await copyCachedBuild(
     { name: 'playground', inputs: [options, scenes], build: folder => buildPlayground(folder, options) },
     out,

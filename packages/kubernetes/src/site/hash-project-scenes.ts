@@ -1,11 +1,11 @@
 import { hashFiles } from '#base/cache'
-import { evaluateModule } from '#cli/evaluate'
+import { evaluateModules } from '#cli/evaluate'
 import { findProjectScene, listSceneNames } from '../scene-files/find-scene-files.ts'
 import { rewriteReleasedImports } from '../scene-files/rewrite-imports.ts'
 
 /** Loads a scene without simulating it. If a deck shows a broken one, its build reports the error. */
 async function listImportedFiles(file: string): Promise<string[]> {
-  const loaded = await evaluateModule(`import ${JSON.stringify(file)}\nexport default null`).catch(() => undefined)
+  const loaded = await evaluateModules({ entries: [file], run: () => null }).catch(() => undefined)
   return loaded?.dependencies ?? []
 }
 

@@ -21,7 +21,7 @@ import { createTranslator } from '#client/translate'
 import { DEFAULT_CHECKPOINT } from '#scenes/slide'
 import { createExercisesPlugin } from '../vite/exercises.ts'
 import { createLiveScenesPlugin, getCheckpointFileName } from '../vite/live-scenes-plugin.ts'
-import { simulateChapter } from '../vite/simulate-scene.ts'
+import { loadCheckpoints } from '../vite/simulate-scene.ts'
 
 /** File name of the link preview image. */
 const getPlaygroundImageName = (language: Language): string => `share.${language}.png`
@@ -72,7 +72,7 @@ function localizePage(html: string, language: Language, { url, home, exercises }
 /** The large files that every exercise needs: the simulator's worker and the initial cluster state. */
 async function findExerciseFiles(output: Rolldown.RolldownOutput['output']): Promise<string[]> {
   const [scene = '', step] = DEFAULT_CHECKPOINT.split('/')
-  const { clusters } = (await simulateChapter(scene)).value
+  const { clusters } = (await loadCheckpoints(scene)).value
   const workers = output.map(file => file.fileName).filter(name => name.startsWith('assets/worker-'))
   return [...workers, getCheckpointFileName(clusters[Number(step)]!)]
 }

@@ -3,7 +3,7 @@ import { normalize } from 'node:path'
 import { hashContent } from '#base/cache'
 import { isBlockName, loadBlockCheckpoints } from '#live/load-block'
 import { listSceneNames } from '../scene-files/find-scene-files.ts'
-import { simulateChapter } from './simulate-scene.ts'
+import { loadCheckpoints } from './simulate-scene.ts'
 
 const prefix = 'virtual:podium/running'
 
@@ -38,11 +38,11 @@ export function createLiveScenesPlugin({
   playgroundUrl,
   findBlock,
 }: LiveScenesOptions = {}): Plugin {
-  const scenes = new Map<string, ReturnType<typeof simulateChapter>>()
+  const scenes = new Map<string, ReturnType<typeof loadCheckpoints>>()
   const emittedFiles = new Set<string>()
-  const simulate = async (name: string): ReturnType<typeof simulateChapter> => {
+  const simulate = async (name: string): ReturnType<typeof loadCheckpoints> => {
     const block = findBlock?.(name)
-    return block ? { value: await loadBlockCheckpoints(JSON.parse(block)), dependencies: [] } : simulateChapter(name)
+    return block ? { value: await loadBlockCheckpoints(JSON.parse(block)), dependencies: [] } : loadCheckpoints(name)
   }
   const loadScene = (name: string) => {
     const scene = scenes.get(name) ?? simulate(name)

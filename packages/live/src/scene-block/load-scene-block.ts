@@ -4,6 +4,7 @@ import type { RunningChapter } from '#scenes/chapter'
 import type { BlockFrames } from './create-frames.ts'
 import type { PlayedBlock } from './play-scene-block.ts'
 import { hashContent, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
+import { yieldToProgress } from '#cli/log'
 import { getInstallationHash } from '#cli/project'
 import { getBlockName } from './block-name.ts'
 import { createFrames } from './create-frames.ts'
@@ -17,6 +18,8 @@ async function computeOnce<T>(kind: string, script: SceneScript, compute: () => 
     touchCache(key)
     return cached
   }
+
+  await yieldToProgress()
   // The round trip makes a fresh result equal to a cached one.
   const value = JSON.parse(JSON.stringify(await compute())) as T
   writeCache(key, getInstallationHash(), value)

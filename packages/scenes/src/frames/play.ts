@@ -58,7 +58,8 @@ export function playWithCheckpoints<Input>(scene: Scene<Input>, rawInput?: unkno
   }
 }
 
-function runScript<Input>(
+/** Runs a script with valid input. `onCheckpoint` gets each step's cluster, before the script changes it again. */
+export function runScript<Input>(
   scene: Scene<Input>,
   input: Input,
   onCheckpoint?: (cluster: Simulation | undefined) => void,

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { UserError } from '#base/errors'
 import { resolveProjectPath } from '#base/paths'
 import { isPackage } from '../../../../../../bin/load.js'
+import { findProjectConfig } from '../../../deck/project-config.ts'
 import { getCachedBuild } from '../../../vite/cached-build.ts'
 
 const pendingFolders = new Map<RendererVariant, Promise<string>>()
@@ -41,13 +42,15 @@ export function getRendererFolder(variant: RendererVariant, signal?: AbortSignal
   return pending
 }
 
-/**
- * Runs work while the renderer that most articles need is built, if it isn't cached. An export that needs it reports
- * the build's errors.
- */
-export async function withRendererPreload<T>(work: () => Promise<T>): Promise<T> {
+/** Guesses before the deck is compiled: the talk has scenes, and most articles have none. */
+export function guessRendererVariant(article: string | undefined): RendererVariant {
+  return article === undefined && !findProjectConfig() ? 'full' : 'core'
+}
+
+/** Runs work while a renderer is built, if it isn't cached. An export that needs it reports the build's errors. */
+export async function withRendererPreload<T>(variant: RendererVariant, work: () => Promise<T>): Promise<T> {
   const controller = new AbortController()
-  const build = getRendererFolder('core', controller.signal).catch(() => {})
+  const build = getRendererFolder(variant, controller.signal).catch(() => {})
   try {
     return await work()
   } finally {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mergeDecks } from '../../src/deck/merge/merge-decks.ts'
+import { hasLostEdits, mergeDecks } from '../../src/deck/merge/merge-decks.ts'
 import { BODY, splitDeck } from '../../src/deck/merge/slide-parts.ts'
 import { createDeck, generate } from './sample-deck.ts'
 
@@ -149,7 +149,17 @@ describe('a comment that changes no slide', () => {
     ['TODO: 1.37', 'Upgrade to 1\\.37'],
     ['TODO: Acme', '[A link](https://acme.example)'],
     ['TODO: Zephyr', 'Zephyr'],
-    ['TODO: wait', 'Wait'],
+    ['Ask Acme first', 'the acme cluster'],
+    ['todo: ask acme', 'built for **Acme**'],
+    ['IBM leaves', 'IBM'],
+    ['eBay leaves', 'the ebay cluster'],
+    ['À faire : parler d’Élodie', 'merci elodie'],
+    ['TODO: 华为', '华为'],
+    ['TODO: rename k3s', 'Try K3s'],
+    ['TODO: rename vault-1', 'Log in to vault-1'],
+    ['TODO: say that we lose our biggest customer', 'We lose our biggest customer'],
+    ['TODO: say that we lose\nour biggest customer', 'We lose our biggest customer'],
+    ['À faire : nous perdons notre meilleur client', 'Nous perdons notre meilleur client'],
   ])('<!-- %s --> resets the edit "%s"', async (comment, line) => {
     const { text, notices, warnings } = await addComment(comment, addLine(line))
 
@@ -158,14 +168,67 @@ describe('a comment that changes no slide', () => {
     expect(warnings).toEqual([expect.stringContaining('slide "nodes" now has the article\'s version')])
   })
 
+  it.each([
+    ['TODO: wait', 'Wait', '"wait"'],
+    ['TODO: find a better example', 'A Better Example', '"better", "example"'],
+    ['TODO: Simplify. Analogies help Zoé', 'Simplify with analogies (TODO)', '"TODO", "Simplify", "Analogies"'],
+    ['TODO: TOO VAGUE', 'less vague', '"VAGUE"'],
+    ['TODO: a 5-minute break', 'One minute', '"minute"'],
+    ['\nTODO:\r\nwe lose our biggest customer\n', 'We lose our biggest pod', '"we", "lose", "our", "biggest"'],
+    ['one --> <!-- more', 'One more', '"one", "more"'],
+    ['À FAIRE : Vérifier l’échéance', 'Vérifier son échéance', '"Vérifier", "échéance"'],
+    ['Schéma trop chargé', 'Un schéma', '"Schéma"'],
+  ])('the comment %j keeps the edit "%s", and warns once about %s', async (comment, line, words) => {
+    const { generated, ...merged } = await addComment(comment, addLine(line))
+    const { text } = merged
+
+    expect(text).toContain(`Mine: ${line}`)
+    expect(merged.notices).toEqual([])
+    expect(merged.warnings).toEqual([expect.stringContaining(`"nodes" keeps your edits, which share ${words} with`)])
+    expect(hasLostEdits(merged)).toBe(false)
+    expect(mergeDecks(text, generated, 'slides.md')).toEqual({ text, notices: [], warnings: [] })
+  })
+
+  it.each([
+    '%% layoffs %%',
+    '<span hidden>layoffs</span>',
+    '<!-- slide: hide start -->layoffs<!-- slide: hide end -->',
+    '<!-- TODO --> %% layoffs %%',
+  ])('%s resets an edit for one word, even if it replaces a comment that kept the edit', async marker => {
+    const edit = addLine('layoffs')
+    const generated = await generate(`${SOURCE}\n${marker}\n`)
+
+    for (const saved of [edit(await createDeck(SOURCE)), (await addComment('layoffs', edit)).text]) {
+      const merged = mergeDecks(saved, generated, 'slides.md')
+      expect(merged.text).not.toContain('layoffs')
+      expect(hasLostEdits(merged)).toBe(true)
+    }
+  })
+
+  it('keeps an edit of a part that the article changed in an earlier merge', async () => {
+    const source = SOURCE.replace('A node runs', 'A node hosts')
+    const conflicting = mergeDecks(addLine('A worker')(await createDeck(SOURCE)), await generate(source), 'slides.md')
+    const { text } = await addComment('TODO: say worker', () => conflicting.text, source)
+
+    expect(text).toContain('Mine: A worker')
+  })
+
+  it('keeps an edit if the comment is in an included file, after public text', async () => {
+    const source = `${SOURCE}\n<!--@include: part.md-->\n`
+    const saved = addLine('A worker')(await createDeck(source, 'It has a disk.'))
+    const { text } = mergeDecks(saved, await generate(source, 'It has a disk. <!-- say worker -->'), 'slides.md')
+
+    expect(text).toContain('Mine: A worker')
+  })
+
   it('does not count the words of an unused link definition as published', async () => {
     const source = `${SOURCE}\n[customer]: https://acme.example\n`
-    expect((await addComment('TODO: Acme', addLine('Acme'), source)).warnings).toHaveLength(1)
+    expect((await addComment('TODO: Acme', addLine('Acme'), source)).text).not.toContain('Acme')
   })
 
   it('resets a note whose edit publishes a private word of it', async () => {
     const publish = (deck: string) => deck.replace('Mention Zephyr.', '<article>\n$&\n</article>')
-    expect((await addComment('TODO: Zephyr', publish)).warnings).toHaveLength(1)
+    expect(hasLostEdits(await addComment('TODO: Zephyr', publish))).toBe(true)
   })
 
   it('resets the edits if the article changes the slide too', async () => {

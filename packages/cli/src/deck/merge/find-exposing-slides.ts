@@ -90,7 +90,9 @@ function collectArticlePhrases(slides: SlideVersions[]): Set<string> {
 
 function collectHiddenPhrases(slides: SlideVersions[], hidden: HiddenText[]): Set<string> {
   const publicPhrases = collectArticlePhrases(slides)
-  return new Set(hidden.flatMap(({ text }) => listPhrases(text)).filter(phrase => !publicPhrases.has(phrase)))
+  // A phrase of a comment may continue on its next line.
+  const texts = new Set(hidden.flatMap(({ text, comment = '' }) => [text, comment]))
+  return new Set([...texts].flatMap(listPhrases).filter(phrase => !publicPhrases.has(phrase)))
 }
 
 /**

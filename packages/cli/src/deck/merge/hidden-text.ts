@@ -1,7 +1,9 @@
-import type { Deck, HiddenLine, SplitText } from '#compiler'
+import type { Deck, SplitText } from '#compiler'
+import type { CommentedLine } from './attach-comments.ts'
 import { basename, extname } from 'node:path'
 import { splitHiddenText } from '#compiler'
 import { hashValue } from '../../slidev/checksum-block.ts'
+import { attachComments } from './attach-comments.ts'
 
 /** A line of the article that is hidden, whole or in part. */
 export interface HiddenText {
@@ -15,6 +17,8 @@ export interface HiddenText {
   follows?: string
   /** Its words and numbers that the article publishes nowhere. */
   secrets: string[]
+  /** The whole HTML comment, if nothing else hides text on this line of a visible section. */
+  comment?: string
 }
 
 export const RE_HEADING = /^ {0,3}#{1,6}[ \t]/
@@ -40,12 +44,18 @@ export function listTerms(text: string): string[] {
   return [...(plain.match(RE_WORD) ?? []), ...numbers, ...numbers.map(text => text.replace(RE_NUMBER_SEPARATOR, ''))]
 }
 
+/** Returns a term as a text writes it, with its accents and capitals. */
+export function findSpelling(term: string, text: string): string {
+  return text.match(RE_WORD)?.find(word => listTerms(word).includes(term)) ?? term
+}
+
 /** Returns the hidden lines of an included file, as if each were on the line that includes it. */
-function listIncludedLines(article: string, path: string, source: string): HiddenLine[] {
+function listIncludedLines(article: string, path: string, source: string): CommentedLine[] {
   const lines = article.split('\n')
   const findLine = (name: string) => lines.findIndex(text => text.includes(name)) + 1
   const line = findLine(basename(path)) || findLine(basename(path, extname(path)))
-  return readSplitText(source, path).hiddenLines.map(hidden => ({ ...hidden, line, followsPublicText: true }))
+  const { hiddenLines } = readSplitText(source, path)
+  return attachComments(hiddenLines, source).map(hidden => ({ ...hidden, line, followsPublicText: true }))
 }
 
 /**
@@ -59,7 +69,10 @@ export function listHiddenText(deck: Deck, files: [string, string][]): HiddenTex
   const [path, source] = article!
   const { hiddenLines, publicText } = readSplitText(source, path)
   const published = new Set(listTerms(publicText))
-  const lines = [...hiddenLines, ...included.flatMap(file => listIncludedLines(source, ...file))]
+  const lines = [
+    ...attachComments(hiddenLines, source),
+    ...included.flatMap(file => listIncludedLines(source, ...file)),
+  ]
   const headings = blocks.filter(({ depth }) => depth !== undefined).map(({ line }) => line)
 
   const listAliases = (line: number) => {
@@ -70,7 +83,7 @@ export function listHiddenText(deck: Deck, files: [string, string][]): HiddenTex
 
   const counts = new Map<string, number>()
   let isInHiddenSection = false
-  return lines.map(({ line, text, words, followsPublicText }) => {
+  return lines.map(({ line, text, words, followsPublicText, comment }) => {
     if (RE_HEADING.test(text)) isInHiddenSection = !headings.includes(line)
     else if (followsPublicText) isInHiddenSection = false
 
@@ -83,6 +96,7 @@ export function listHiddenText(deck: Deck, files: [string, string][]): HiddenTex
       aliases,
       follows: slides.findLast(({ source }) => source.first <= line)?.alias,
       secrets: listTerms(text).filter(term => !published.has(term)),
+      comment: aliases.length > 0 ? comment : undefined,
     }
   })
 }

@@ -1,3 +1,4 @@
+import type { SharedWord } from './find-harmless-edits.ts'
 import type { HiddenText } from './hidden-text.ts'
 import type { SlideVersions } from './match-slides.ts'
 import type { MergeBase } from './merge-base.ts'
@@ -5,9 +6,8 @@ import type { SlideOutcome } from './merge-slide.ts'
 import type { SplitSlide } from './slide-parts.ts'
 import { ArticleError } from '#compiler'
 import { normalizeDeck } from '../../slidev/checksum-block.ts'
+import { applyHiding } from './apply-hiding.ts'
 import { findDamage } from './find-damage.ts'
-import { findExposingSlides, findRestoredSlides, findRestoredText } from './find-exposing-slides.ts'
-import { findHarmlessEdits } from './find-harmless-edits.ts'
 import { matchSlides } from './match-slides.ts'
 import { addMergeBase, getSlideId, hashParts, hashSlides, readMergeBase } from './merge-base.ts'
 import { mergeSlide, resetSlide } from './merge-slide.ts'
@@ -26,7 +26,7 @@ export interface MergedDeck {
   text: string
   /** `file:line: message`, for each slide that both files changed, or that keeps its edits despite hiding. */
   notices: string[]
-  /** The same, for each slide that lost an edit to hiding. */
+  /** The same, for each slide that lost an edit to hiding, or whose edits have words of a new comment. */
   warnings: string[]
 }
 
@@ -36,12 +36,16 @@ const KEPT_DESPITE_HIDING =
 const MALFORMED_SLIDE =
   "the article's changes can't be merged. Fix this slide's front matter, and close its code blocks and comments"
 
+function mapHiddenLines(hidden: HiddenText[]): MergeBase['hidden'] {
+  return new Map(hidden.map(({ checksum, follows }) => [checksum, getSlideId({ alias: follows })]))
+}
+
 function createMergeBase({ text, hidden }: GeneratedDeck, slides: SplitSlide[] = splitDeck(text)): MergeBase {
   const texts = hashSlides(text)
   return {
     slides: new Map(slides.map(slide => [getSlideId(slide), hashParts(slide)])),
     texts: new Map(slides.map((slide, index) => [getSlideId(slide), texts[index]!])),
-    hidden: new Map(hidden.map(({ checksum, follows }) => [checksum, getSlideId({ alias: follows })])),
+    hidden: mapHiddenLines(hidden),
   }
 }
 
@@ -72,26 +76,13 @@ function findMalformedSlide(
   )
 }
 
-/** Returns the slides that take the article's version, and the edited ones that only just escape that. */
-function applyHiding(
-  slides: SlideVersions[],
-  hidden: HiddenText[],
-  base: MergeBase,
-): { exposing: Map<SlideVersions, SplitSlide | undefined>; spared: SlideVersions[] } {
-  const newlyHidden = hidden.filter(({ checksum }) => !base.hidden.has(checksum))
-  const suspects = findExposingSlides(slides, newlyHidden)
-  const harmless = new Set(findHarmlessEdits(slides, newlyHidden, suspects))
+function describeSharedWords(shared: SharedWord[]): string {
+  const words = [...new Set(shared.map(({ word }) => `"${word}"`))].join(', ')
+  return `keeps your edits, which share ${words} with a new comment in the article. If that is private, remove it from this slide`
+}
 
-  const restored = [...findRestoredSlides(slides, hidden), ...findRestoredText(slides, hidden)]
-  for (const slide of restored) harmless.delete(slide)
-
-  return {
-    exposing: new Map([
-      ...restored.map(slide => [slide, slide.generated] as const),
-      ...[...suspects].filter(([slide]) => !harmless.has(slide)),
-    ]),
-    spared: [...harmless].filter(slide => resetSlide(slide, suspects.get(slide)).hasLostEdits),
-  }
+export function hasLostEdits({ warnings }: MergedDeck): boolean {
+  return warnings.some(warning => warning.endsWith(HIDING_REASON))
 }
 
 /**
@@ -111,10 +102,11 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
   const damage = findDamage(normalized, slides)
   if (damage) throw new ArticleError(file, damage.line, damage.message, 'deck-edited')
 
-  const { exposing, spared } = applyHiding(slides, generated.hidden, base)
+  const { texts } = createMergeBase(generated, generatedSlides)
+  const { exposing, spared, recorded } = applyHiding(slides, generated.hidden, base, texts)
   const outcomes = slides.map(slide => ({
     ...slide,
-    isSpared: spared.includes(slide),
+    sharedWords: spared.get(slide),
     ...(exposing.has(slide) ? resetSlide(slide, exposing.get(slide)) : mergeSlide(slide)),
   }))
 
@@ -125,7 +117,8 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
   const joined = joinDeck(ordered.map(({ merged }) => merged!))
   // With the checksums of the article's texts, any kept edit makes the deck count as edited.
   const text = addMergeBase(joined, {
-    ...createMergeBase(generated, generatedSlides),
+    texts,
+    hidden: mapHiddenLines(recorded),
     slides: new Map(outcomes.flatMap(({ id, nextBase }) => (nextBase ? [[id, nextBase] as const] : []))),
   })
 
@@ -136,7 +129,7 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
   }
   const notices = outcomes.flatMap(slide => [
     ...(slide.conflict ? [describe(slide, `${slide.conflict}, or run "npm run deck" to replace all edits`)] : []),
-    ...(slide.isSpared ? [describe(slide, KEPT_DESPITE_HIDING)] : []),
+    ...(slide.sharedWords?.length === 0 ? [describe(slide, KEPT_DESPITE_HIDING)] : []),
   ])
   if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: [] }
 
@@ -149,9 +142,11 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
       'deck-edited',
     )
 
-  const warnings = outcomes
-    .filter(({ hasLostEdits }) => hasLostEdits)
-    .map(slide => describe(slide, `${slide.merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`))
+  const warnings = outcomes.flatMap(slide => {
+    if (slide.sharedWords?.length) return describe(slide, describeSharedWords(slide.sharedWords))
+    if (!slide.hasLostEdits) return []
+    return describe(slide, `${slide.merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`)
+  })
 
   return { text: saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text, notices, warnings }
 }

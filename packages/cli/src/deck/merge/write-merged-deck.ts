@@ -9,6 +9,7 @@ import { backUpFile } from '../../safe-write/backup.ts'
 import { assertCanOverwrite } from '../../safe-write/overwrite.ts'
 import { SETTLE_MS } from '../partial-save-guard.ts'
 import { readMergeBase } from './merge-base.ts'
+import { hasLostEdits } from './merge-decks.ts'
 
 const MAX_ATTEMPTS = 10
 
@@ -22,16 +23,16 @@ async function writeMergeBackup(path: string, saved: string): Promise<void> {
 }
 
 /** @throws ConcurrentSaveError if the file no longer has the text that was merged */
-async function replaceDeck(path: string, saved: string, { text, warnings }: MergedDeck): Promise<void> {
+async function replaceDeck(path: string, saved: string, merged: MergedDeck): Promise<void> {
   // An editor may still be writing a file that has just changed.
   const age = Date.now() - statSync(path).mtimeMs
   if (age < SETTLE_MS) await setTimeout(SETTLE_MS - Math.max(age, 0))
 
   await writeMergeBackup(path, saved)
   await writeAtomically(path, async draft => {
-    await writeFile(draft, text)
+    await writeFile(draft, merged.text)
     if (readFileSync(path, 'utf8') !== saved) throw new ConcurrentSaveError()
-    if (warnings.length > 0) backUpFile(path, 'loses edits to hiding')
+    if (hasLostEdits(merged)) backUpFile(path, 'loses edits to hiding')
   })
 }
 

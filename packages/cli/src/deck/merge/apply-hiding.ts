@@ -1,0 +1,52 @@
+import type { SharedWord } from './find-harmless-edits.ts'
+import type { HiddenText } from './hidden-text.ts'
+import type { SlideVersions } from './match-slides.ts'
+import type { MergeBase } from './merge-base.ts'
+import type { SplitSlide } from './slide-parts.ts'
+import { hashValue } from '../../slidev/checksum-block.ts'
+import { findExposingSlides, findRestoredSlides, findRestoredText } from './find-exposing-slides.ts'
+import { findHarmlessEdits } from './find-harmless-edits.ts'
+import { resetSlide } from './merge-slide.ts'
+
+interface HidingOutcome {
+  /** The slides that take the article's version. */
+  exposing: Map<SlideVersions, SplitSlide | undefined>
+  /** The edited slides that only just escape that, with the words that they share with a new comment. */
+  spared: Map<SlideVersions, SharedWord[]>
+  /** The hidden lines, with the checksums to store. */
+  recorded: HiddenText[]
+}
+
+/** Stored for a comment whose words stayed in an edit, so that they count as new if another marker hides them. */
+function hashAsComment({ checksum }: HiddenText): string {
+  return hashValue(`comment ${checksum}`)
+}
+
+/** `texts` has the checksum of each slide that the article gives now. */
+export function applyHiding(
+  slides: SlideVersions[],
+  hidden: HiddenText[],
+  base: MergeBase,
+  texts: MergeBase['texts'],
+): HidingOutcome {
+  const reported = new Set(hidden.filter(line => line.comment && base.hidden.has(hashAsComment(line))))
+  const newlyHidden = hidden.filter(line => !base.hidden.has(line.checksum) && !reported.has(line))
+  const unchangedIds = [...texts.keys()].filter(id => texts.get(id) === base.texts.get(id))
+
+  const suspects = findExposingSlides(slides, newlyHidden)
+  const harmless = findHarmlessEdits(slides, newlyHidden, suspects, unchangedIds)
+  const restored = [...findRestoredSlides(slides, hidden), ...findRestoredText(slides, hidden)]
+  for (const slide of restored) harmless.delete(slide)
+
+  const spared = new Map([...harmless].filter(([slide]) => resetSlide(slide, suspects.get(slide)).hasLostEdits))
+  for (const { line } of [...spared.values()].flat()) reported.add(line)
+
+  return {
+    exposing: new Map([
+      ...restored.map(slide => [slide, slide.generated] as const),
+      ...[...suspects].filter(([slide]) => !harmless.has(slide)),
+    ]),
+    spared,
+    recorded: hidden.map(line => (reported.has(line) ? { ...line, checksum: hashAsComment(line) } : line)),
+  }
+}

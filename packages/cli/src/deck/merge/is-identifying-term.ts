@@ -1,0 +1,50 @@
+/** Tells names from ordinary words by how they are written, since there is no dictionary. */
+import { listTerms } from './hidden-text.ts'
+
+/** These often start a comment, so their capital letter doesn't make them a name. */
+const OPENING_WORDS = {
+  labels: 'todo fixme xxx tbd wip hack nb ok note',
+  en: `add ask avoid change check clarify compare consider cut delete drop explain find fix improve keep mention merge
+    move remember remove rename rephrase replace review reword rewrite say shorten show simplify split translate try
+    update verify also maybe perhaps please should i we demo draft example idea important recap reminder summary tip
+    warning`,
+  fr: `ajouter améliorer changer clarifier comparer corriger couper demander déplacer dire enlever essayer éviter
+    expliquer faire garder mentionner mettre montrer penser préciser raccourcir rappeler réécrire reformuler relire
+    remplacer renommer revoir simplifier supprimer traduire trouver vérifier je nous astuce attention brouillon
+    exemple idée rappel remarque résumé`,
+}
+const ORDINARY_TERMS = new Set(Object.values(OPENING_WORDS).flatMap(listTerms))
+
+const RE_DIGIT = /\p{N}/u
+/** Such as `db-7`. */
+const RE_COMPOUND = /[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)+/gu
+/** A script without capitals counts too, because any of its words could be a name. */
+const RE_CAPITALIZED = /\p{Ll}*[\p{Lu}\p{Lo}][\p{L}\p{M}]*/gu
+/** Also matches `iPhone` and `OpenAI`, wherever they are. */
+const RE_CAPITALIZED_IN_SENTENCE = /(?<=\p{Ll}[, '’*_]+)\p{Lu}\p{L}+|(?<!\p{L})\p{Lu}*\p{Ll}+\p{Lu}\p{L}*/gu
+/** A slide's heading may be in title case, so the word before must be lowercase. */
+const RE_CAPITALIZED_AFTER_LOWERCASE = /(?<=(?<!\p{L})\p{Ll}+[ '’][*_]*)\p{Lu}\p{Ll}+/gu
+/** Not in a URL, an address or inline code, where names are lowercase too. */
+const RE_LOWERCASE_WORD = /(?<=(?:^|[\s'’>])[*_("“«[]*)\p{Ll}+(?![-_./@]?[\p{L}\p{N}`])/gu
+
+function listMatches(term: string, text: string, pattern: RegExp): string[] {
+  return (text.match(pattern) ?? []).filter(match => listTerms(match).includes(term))
+}
+
+function isName(term: string, comment: string, edit: string): boolean {
+  const isWritten = (text: string, pattern: RegExp) => listMatches(term, text, pattern).length > 0
+
+  if (ORDINARY_TERMS.has(term)) return false
+  if (isWritten(comment, RE_CAPITALIZED_IN_SENTENCE) || isWritten(edit, RE_CAPITALIZED_AFTER_LOWERCASE)) return true
+
+  // At the start of a sentence it could be either. A reset has a backup, and a leak can't be undone.
+  return isWritten(comment, RE_CAPITALIZED) && !isWritten(`${comment}\n${edit}`, RE_LOWERCASE_WORD)
+}
+
+/** Whether a term that a comment shares with an edit is a name, or is part of a shared term with a digit. */
+export function isIdentifyingTerm(term: string, comment: string, edit: string): boolean {
+  const compounds = listMatches(term, comment.toLowerCase(), RE_COMPOUND)
+  const shared = [term, ...compounds.filter(compound => edit.toLowerCase().includes(compound))]
+
+  return shared.some(text => RE_DIGIT.test(text)) || isName(term, comment, edit)
+}

@@ -63,7 +63,7 @@ export default {
       'src/site/main.ts',
       'src/slide-viewer/article-texts.ts',
       'src/slidev/{*,layouts/*}.vue',
-      'src/slidev/startup.ts',
+      'src/slidev/{startup,useOverviewScroll}.ts',
     ),
     // The bundle is built from index.ts, and from the commit that release.d.ts describes.
     'packages/compiler': defineWorkspace('src/compat/v0.9/{index.ts,*.d.ts}'),

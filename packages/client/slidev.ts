@@ -2,6 +2,7 @@
 export type { PrintDeck } from './src/renderer/print/protocol.ts'
 export { PROGRESS_MESSAGE, READERS_FILE, STATE_ATTRIBUTE } from './src/renderer/print/protocol.ts'
 export type { DeckMessage } from './src/shared/deck-message.ts'
+export { holdStepKey } from './src/shared/hold-step-key.ts'
 export { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from './src/shared/load-with-retry.ts'
 export { LOADING_SCREEN_ID, startLoadingScreen } from './src/shared/loading-screen.ts'
 export {

@@ -4,7 +4,7 @@ import type { BrandingConfig } from '#client/themes'
 import { readFileSync } from 'node:fs'
 import { resolveProjectPath } from '#base/paths'
 import { getMessages } from '#client/messages'
-import { LOADING_SCREEN_ID, startLoadingScreen } from '#client/slidev'
+import { holdStepKey, LOADING_SCREEN_ID, startLoadingScreen } from '#client/slidev'
 import { escapeHtml } from '#client/text'
 import { generateTokenCss, resolveTheme } from '#client/themes'
 
@@ -33,7 +33,8 @@ function renderLoadingScreen({ config, headmatter }: SlidevData): string {
 <p>${label}</p>
 <p role="alert" hidden>${escapeHtml(t('stalled'))}</p>
 </div>
-<script>(${startLoadingScreen})(...${scriptArguments})</script>`
+<script>(${startLoadingScreen})(...${scriptArguments})</script>
+<script>(${holdStepKey})('${LOADING_SCREEN_ID}')</script>`
 }
 
 /** Puts the deck's title and a progress bar in the first response. The browser then loads hundreds of modules. */

@@ -55,6 +55,15 @@ const CLIENT_PATCHES: Patch[] = [
   ['internals/NavControls.vue', '  total,\n', '  slides,\n'],
   ['internals/NavControls.vue', '{{ currentSlideNo }}', '{{ getSlideNumber(slides, currentSlideNo).number }}'],
   ['internals/NavControls.vue', '{{ total }}', '{{ getSlideNumber(slides, currentSlideNo).total }}'],
+  // Slidev's overview always opens at the first slide.
+  [
+    'internals/QuickOverview.vue',
+    'const nav = useNav()',
+    `${createClientImport('useOverviewScroll', 'slidev/useOverviewScroll.ts')}
+    const grid = useOverviewScroll(currentOverviewPage)
+    const nav = useNav()`,
+  ],
+  ['internals/QuickOverview.vue', 'class="grid ', 'ref="grid" class="grid '],
   // A page that stands for all clicks has all their highlights, as in CodeBlock.vue.
   [
     'builtin/CodeBlockWrapper.vue',

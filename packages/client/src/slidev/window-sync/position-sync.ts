@@ -8,7 +8,7 @@ import { isSamePosition, mapPositionAfterEdit } from '../../shared/talk-position
 import { isPresenterRoute, toPosition, toRoute } from './position-routes.ts'
 import { patchSharedState } from './shared-state.ts'
 import { canFollow, canLead } from './sync-settings.ts'
-import { markTabJoined, readTabSession, saveCurrentSlide } from './tab-session.ts'
+import { markTabJoined, readTabSession, savePosition } from './tab-session.ts'
 import { persistTimer, resetTimer, restoreTimer, startTimer } from './timer.ts'
 
 const USER_INPUT_EVENTS = ['keydown', 'pointerdown', 'click', 'popstate']
@@ -58,7 +58,7 @@ class SyncedWindow {
 
   handleNavigation(to: Route, from: Route, hasFailed: boolean): void {
     const position = toPosition(to, this.slideNames)
-    if (position) saveCurrentSlide(position.slide)
+    if (position && !hasFailed) savePosition(position)
 
     if (!this.isUserDriven) return this.scheduleFollow()
     if (hasFailed || !position) return

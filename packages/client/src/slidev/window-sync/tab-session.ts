@@ -6,6 +6,8 @@ import { UNSENT_STEP_KEY } from './position-channel.ts'
 const JOINED_KEY = 'podium:joined'
 /** The current slide's name. Its number changes when a slide is inserted before it. */
 const CURRENT_SLIDE_KEY = 'podium:slide'
+/** A reload restores the URL that it began with, although the old page still takes steps until the server answers. */
+const CURRENT_STEPS_KEY = 'podium:steps'
 
 interface TabSession {
   /** The position before the reload, or else the one in the URL. */
@@ -21,9 +23,11 @@ export function readTabSession(requested: SlidePosition, slideNames: string[]): 
   const isReloaded = navigation?.type === 'reload' && sessionStorage.getItem(JOINED_KEY) !== null
 
   const savedSlide = isReloaded ? sessionStorage.getItem(CURRENT_SLIDE_KEY) : null
-  const slide = slideNames.find(name => name === savedSlide) ?? requested.slide
+  const slide = slideNames.find(name => name === savedSlide)
+  const steps = Number(sessionStorage.getItem(CURRENT_STEPS_KEY) ?? requested.steps)
+  const position = slide === undefined ? requested : { slide, steps }
 
-  return { position: { ...requested, slide }, isReloaded, isAhead: sessionStorage.getItem(UNSENT_STEP_KEY) !== null }
+  return { position, isReloaded, isAhead: sessionStorage.getItem(UNSENT_STEP_KEY) !== null }
 }
 
 export function markTabJoined(): void {
@@ -31,6 +35,7 @@ export function markTabJoined(): void {
   sessionStorage.setItem(JOINED_KEY, '')
 }
 
-export function saveCurrentSlide(name: string): void {
-  sessionStorage.setItem(CURRENT_SLIDE_KEY, name)
+export function savePosition({ slide, steps }: SlidePosition): void {
+  sessionStorage.setItem(CURRENT_SLIDE_KEY, slide)
+  sessionStorage.setItem(CURRENT_STEPS_KEY, String(steps))
 }

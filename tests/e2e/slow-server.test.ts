@@ -1,0 +1,87 @@
+/** What a presenter sees while the dev server is slow to answer, as it is after a restart. */
+import type { Browser, Page, Route } from 'playwright-chromium'
+import type { PresentedArticle } from './present-article.ts'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { launchBrowser } from './browser.ts'
+import { waitForSlide } from './geometry.ts'
+import { createSampleArticle, presentArticle } from './present-article.ts'
+
+let browser: Browser
+let talk: PresentedArticle
+let page: Page
+const requested: string[] = []
+
+beforeAll(async () => {
+  browser = await launchBrowser()
+  talk = await presentArticle(createSampleArticle('Slow'))
+  // The overview has two columns, and shows two rows.
+  page = await browser.newPage({ viewport: { width: 900, height: 400 }, reducedMotion: 'reduce' })
+  page.on('request', request => requested.push(request.url()))
+  await page.goto(talk.address('4'))
+  await waitForSlide(page)
+})
+afterAll(async () => {
+  await browser?.close()
+  await talk?.end()
+})
+
+/** Reloads the page, and presses keys while one of its requests waits. */
+async function pressDuringReload(url: RegExp, keys: string[], beforeAnswer?: () => Promise<void>): Promise<void> {
+  let hold: (route: Route) => void = () => {}
+  const held = new Promise<Route>(resolve => (hold = resolve))
+  await page.route(url, hold)
+
+  const loaded = page.waitForEvent('load')
+  await page.evaluate(() => void setTimeout(() => location.reload()))
+  const route = await held
+
+  for (const key of keys) await page.keyboard.press(key)
+  await beforeAnswer?.()
+
+  await route.continue()
+  await loaded
+  await waitForSlide(page)
+  await page.unroute(url)
+}
+
+const readClicks = () => Number(new URL(page.url()).searchParams.get('clicks'))
+
+it('loads a scene’s controls before its slide is shown', async () => {
+  await expect.poll(() => requested.some(url => url.includes('SlideControls.vue'))).toBe(true)
+
+  await page.keyboard.press('ArrowDown')
+  await page.getByRole('button', { name: 'Change it' }).waitFor()
+})
+
+it('keeps a step that is taken after a reload has begun', async () => {
+  await pressDuringReload(/\/five(?:\?|$)/, ['Space'], () => expect.poll(readClicks).toBe(1))
+
+  await expect.poll(readClicks).toBe(1)
+})
+
+it('takes one step for the keys that are pressed on the snapshot of a reloading slide', async () => {
+  await pressDuringReload(/pages\/play\.vue(?!\?vue)/, ['Space', 'PageDown'])
+  await expect.poll(readClicks).toBe(2)
+
+  await page.keyboard.press('PageDown')
+  await expect.poll(readClicks).toBe(3)
+})
+
+it('opens the overview at the current slide, and follows the selection', async () => {
+  const isInView = (no: number) =>
+    page.locator(`.z-modal .slidev-page-${no}`).evaluate(slide => {
+      const { top, bottom } = slide.getBoundingClientRect()
+      return top >= 0 && bottom <= innerHeight
+    })
+
+  await page.keyboard.press('o')
+  await expect.poll(() => isInView(5)).toBe(true)
+
+  for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key)
+  await expect.poll(() => isInView(9)).toBe(true)
+
+  await page.keyboard.press('Escape')
+  await page.locator('.z-modal .slidev-page-5').waitFor({ state: 'detached' })
+  await page.keyboard.press('o')
+  await expect.poll(() => isInView(5)).toBe(true)
+})

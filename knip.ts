@@ -24,6 +24,7 @@ export default {
         'scripts/generate-*.ts',
         'scripts/{build-hide-bundle.ts,build-package.ts,summary-reporter.ts,typescript-hooks.js}',
         'bench/*.bench.ts',
+        'tests/full/kill-at-phase.js',
         'talk/{scenes/*,scenes/compat/*,components/render-static}.ts',
         'tests/{compat/inspect-captions,compat/inspect-scenes,compat/inspect-slides,e2e/build-site}.ts',
         'tests/talk/print-build-inputs.ts',

@@ -83,11 +83,9 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/slidev',
     'tests/e2e/watch-cluster.',
     'tests/e2e/window-sync.',
-    'tests/full/plain-slidev-windows.',
   ],
   'site': [
     'tests/e2e/cluster-view.',
-    'tests/e2e/decks.',
     'tests/e2e/engines.',
     'tests/e2e/exercises.',
     'tests/e2e/first-slide.',
@@ -99,11 +97,14 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/site.',
     'tests/full/exercises.',
   ],
-  'slides': ['tests/full/decks.', 'tests/full/renderers.'],
-  'motion': ['tests/full/motion.'],
+  'slides': [
+    'tests/e2e/decks.',
+    'tests/e2e/displays.',
+    'tests/full/motion.',
+    'tests/full/renderers.',
+    'tests/full/short-deck.',
+  ],
   'package': ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
-  'install-git': ['tests/full/install-git.'],
-  'install-tarball': ['tests/full/install-tarball.'],
 }
 
 function findTestPart(file: string): string | undefined {

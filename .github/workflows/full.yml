@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [privacy, compiler, simulator, scenes, commands, browser, dev-server, site, slides, motion, package, install-git, install-tarball]
+        part: [privacy, compiler, simulator, scenes, commands, browser, dev-server, site, slides, package]
     steps:
       - uses: actions/checkout@v6
         with:

@@ -5,12 +5,12 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { formatManifest, MANIFEST_FILE } from '../../packages/cli/src/safe-write/generated-files-manifest.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 import { findAxeViolations } from './axe.ts'
-import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { serveFolder } from './serve.ts'
 
@@ -22,7 +22,7 @@ let site: string
 let server: FileServer
 let browser: Browser
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   site = join(folder, 'ponds-site')
   await writeFile(join(folder, 'ponds.md'), ARTICLE)
@@ -33,10 +33,9 @@ beforeAll(async () => {
   await writeFile(join(site, MANIFEST_FILE), formatManifest(EARLIER_FILES))
   await runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'ponds.md')])
   server = await serveFolder(site, '/ponds/')
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterAll(async () => {
-  await browser?.close()
   await server?.close()
   await rm(folder, { recursive: true, force: true })
 })

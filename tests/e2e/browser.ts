@@ -10,8 +10,8 @@ const ACTION_TIMEOUT = 60_000
 const HEADLESS_SHELLS = ['chromium-headless-shell', 'chrome-headless-shell']
 
 /**
- * Launches the test browser: the headless shell if it is installed. Podium's own exports and diagrams, and the
- * tests of the talk's slides in tests/full/, always use full Chromium.
+ * Launches the test browser: the headless shell if it is installed. Podium's own exports and diagrams always use
+ * full Chromium.
  */
 export async function launchBrowser(options: LaunchOptions = {}): Promise<Browser> {
   const shell = findProgram(...HEADLESS_SHELLS)

@@ -1,21 +1,16 @@
-import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
 import { createHash } from 'node:crypto'
 import { existsSync, statSync } from 'node:fs'
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { projectRoot } from '../../packages/cli/src/log/run-command.ts'
 import { createDeckTmpdir } from '../../packages/cli/src/safe-write/deck-tmpdir.ts'
 import { isProcessAlive, withTemporaryFolder } from '../../packages/cli/src/safe-write/temporary-folder.ts'
 import { buildSite } from '../../packages/cli/src/site/build-site.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
-import { serveFolder } from './serve.ts'
 
 const SOURCES = [
   'packages',
@@ -132,44 +127,4 @@ export function getSiteWithNotes(): Promise<string> {
       notes: true,
     }),
   )
-}
-
-/** The built site, served under a base path for the tests of one file. */
-export interface SiteFixture {
-  folder: () => string
-  /** The base URL, with a trailing slash. */
-  url: () => string
-  /** Opens a page in a new browser context. Service workers are blocked by default, since they download the whole site. */
-  open: <T>(path: string, options: BrowserContextOptions, inspect: (page: Page) => Promise<T>) => Promise<T>
-}
-
-export function useBuiltSite(): SiteFixture {
-  let browser: Browser
-  let server: FileServer
-  let folder: string
-
-  beforeAll(async () => {
-    folder = await getBuiltSite()
-    server = await serveFolder(folder, '/~teacher/k8s/')
-    browser = await launchBrowser()
-  })
-  afterAll(async () => {
-    await browser?.close()
-    await server?.close()
-  })
-
-  return {
-    folder: () => folder,
-    url: () => server.url,
-    async open(path, options, inspect) {
-      const context = await browser.newContext({ serviceWorkers: 'block', ...options })
-      try {
-        const page = await context.newPage()
-        await page.goto(server.url + path)
-        return await inspect(page)
-      } finally {
-        await context.close()
-      }
-    },
-  }
 }

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-chromium'
 import type { StepDrawing } from '../../packages/scenes/src/draw/drawing-pieces.ts'
 import axe from 'axe-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { languages } from '../../packages/client/src/locales/messages.ts'
 import { readMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
@@ -9,9 +9,9 @@ import { drawScene } from '../../packages/components/src/draw-scene.ts'
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { renderSceneSheet } from '../../scripts/render-scene-sheet.ts'
 import { allScenes, sceneVariants } from '../kubernetes/scenes/all-scenes.ts'
-import { launchBrowser } from './browser.ts'
 import { findLowContrast } from './contrast.ts'
 import { checkEdges } from './edge-geometry.ts'
+import { test } from './fixtures.ts'
 import { checkSlideGeometry } from './geometry.ts'
 
 const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...sceneVariants]
@@ -19,11 +19,10 @@ const scenes = [...allScenes.map(scene => [scene.name, scene] as const), ...scen
 let browser: Browser
 let page: Page
 
-beforeAll(async () => {
-  browser = await launchBrowser()
+test.beforeAll(async ({ chromium }) => {
+  browser = chromium
   page = await browser.newPage()
 })
-afterAll(() => browser?.close())
 
 /** Lays out all steps of a scene in one viewport, because `elementsFromPoint` only works inside the viewport. */
 async function layOut(drawings: readonly StepDrawing[], language: string, title: string): Promise<void> {

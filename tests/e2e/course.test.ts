@@ -7,12 +7,12 @@ import { createServer, get } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { hashContent, hashFiles, listFilesRecursively } from '#base/cache'
 import { CLI_CACHE_FOLDER, PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
 import { runCommand } from './command.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { serveFolder, serveWithoutSlashes } from './serve.ts'
 
@@ -40,7 +40,7 @@ const getCacheEntry = (name: string) => join(CLI_CACHE_FOLDER, 'builds/decks', h
 const build = () =>
   runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'lessons'), '--base', BASE, '--strict'])
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   site = join(folder, 'lessons-site')
   await mkdir(join(folder, 'lessons'))
@@ -49,10 +49,9 @@ beforeAll(async () => {
     await copyFile(`tests/fixtures/media-metadata/${name}`, getLessonPath(name))
   summary = await build()
   server = await serveFolder(site, '/ponds/')
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterAll(async () => {
-  await browser?.close()
   await server?.close()
   for (const path of [folder, ...Object.keys(FILES).map(getCacheEntry)])
     await rm(path, { recursive: true, force: true })

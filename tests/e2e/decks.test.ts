@@ -1,55 +1,39 @@
-import type { Browser } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
-import type { SourceSlide } from './source-slides.ts'
-import type { DeckStep, PageErrors } from './walk-deck.ts'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { DeckStep } from './inspect-deck.ts'
+import type { PageErrors } from './walk-deck.ts'
+import { describe, expect } from 'vitest'
 import { waitForSlides } from '../../packages/cli/src/export/pdf/prepare-for-print.ts'
 import { SLIDEV_SELECTORS } from '../../packages/client/src/shared/slidev-internals.ts'
-import { findAxeViolations } from './axe.ts'
-import { launchBrowser } from './browser.ts'
-import { getBuiltSite } from './built-site.ts'
-import { checkSlideGeometry, waitForSlide } from './geometry.ts'
-import { serveFolder } from './serve.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
+import { exportWithClicks } from './export-with-clicks.ts'
+import { test as it } from './fixtures.ts'
+import { checkSlideGeometry } from './geometry.ts'
+import { inspectDeck } from './inspect-deck.ts'
 import { decks, decksToTest, readSourceSlides } from './source-slides.ts'
-import { collectPageErrors, walkDeck } from './walk-deck.ts'
+import { collectPageErrors } from './walk-deck.ts'
 
-/** The first slide of each layout. */
-async function sampleLayouts(entry: string): Promise<SourceSlide[]> {
-  const byLayout = new Map((await readSourceSlides(entry)).toReversed().map(slide => [slide.layout, slide]))
-  return [...byLayout.values()]
-}
-
-let browser: Browser
-let server: FileServer
-
-beforeAll(async () => {
-  server = await serveFolder(await getBuiltSite(), '/any/path/')
-  browser = await launchBrowser()
-})
-afterAll(async () => {
-  await browser?.close()
-  await server?.close()
-})
+/** In ms. The walk may have to wait for the site's build. */
+const WALK_TIMEOUT = 2_400_000
 
 describe.each(decksToTest)('the deck in $language, stepped through in a browser', ({ language, entry }) => {
+  const isTranslation = language !== decks[0]!.language
   let steps: DeckStep[]
   let errors: PageErrors
 
-  beforeAll(async () => {
-    const page = await browser.newPage({ viewport: { width: 980, height: 600 }, reducedMotion: 'reduce' })
-    const url = `${server.url}${language}/`
-    errors = await collectPageErrors(page, url)
-    await page.goto(url)
-    // `cluster-view.test.ts` checks every step of the scenes. Other languages have the same steps as the first, and
-    // `npm run test:full` checks them all.
-    const skip = language === decks[0]!.language ? 'within scenes' : 'all but the last'
-    steps = await walkDeck(
-      page,
-      (await readSourceSlides(entry)).map(({ alias }) => alias),
-      { skip },
-    )
+  it.beforeAll(async ({ chromium, talkSite }) => {
+    const reducedMotion = isFullRun ? 'no-preference' : 'reduce'
+    const page = await chromium.newPage({ viewport: { width: 980, height: 600 }, reducedMotion })
+    errors = await collectPageErrors(page, talkSite.url)
+    await page.goto(`${talkSite.url}${language}/`)
+
+    // `cluster-view.test.ts` checks every step of the scenes, and `displays.test.ts` runs axe in each language.
+    const options = { skipsSceneSteps: !isFullRun, runsAxe: isFullRun && !isTranslation }
+    steps = await inspectDeck(page, await readSourceSlides(entry), options)
     await page.close()
-  })
+  }, WALK_TIMEOUT)
+
+  function listProblems(select: (step: DeckStep) => string[]): string[] {
+    return [...new Set(steps.flatMap(step => select(step).map(problem => `slide ${step.slide}, ${problem}`)))]
+  }
 
   it('shows every slide of its source, in order', async () => {
     const shown = [...new Set(steps.map(({ slide }) => slide))]
@@ -61,12 +45,24 @@ describe.each(decksToTest)('the deck in $language, stepped through in a browser'
   })
 
   it('keeps text inside the canvas, unclipped, uncovered and at least 14 px (18 px for body text)', () => {
-    const problems = new Set(
-      steps.flatMap(({ slide, findings }) =>
-        findings.map(({ kind, text, where, detail }) => `slide ${slide}, ${kind}: "${text}" ${detail} (${where})`),
-      ),
-    )
-    expect([...problems]).toEqual([])
+    expect(listProblems(step => step.illegibleText)).toEqual([])
+  })
+
+  describe.runIf(isFullRun)('with every step (needs npm run test:full)', () => {
+    if (!isTranslation)
+      it('has no axe violations', () => {
+        expect(listProblems(step => step.axeViolations)).toEqual([])
+      })
+
+    it('renders scenes the same forwards, backwards and after a jump, and animates messages in order', () => {
+      expect(steps.some(step => step.motion?.animatedMessages)).toBe(true)
+      expect(listProblems(step => step.motion?.problems ?? [])).toEqual([])
+    })
+
+    const flags = ['--lang', language, ...(isTranslation ? ['--dark'] : [])]
+    it(`exports a page per click with ${flags.join(' ')}`, async () => {
+      expect(await exportWithClicks(entry, flags)).toHaveLength(steps.length)
+    })
   })
 
   it('shows all words of every slide by its last click', async () => {
@@ -77,9 +73,9 @@ describe.each(decksToTest)('the deck in $language, stepped through in a browser'
     expect(absent).toEqual([])
   })
 
-  it('keeps text unclipped in print, where a page shows all clicks at once', async () => {
-    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, serviceWorkers: 'block' })
-    await page.goto(`${server.url}${language}/?print=true#/print`)
+  it('keeps text unclipped in print, where a page shows all clicks at once', async ({ chromium, talkSite }) => {
+    const page = await chromium.newPage({ viewport: { width: 980, height: 552 }, serviceWorkers: 'block' })
+    await page.goto(`${talkSite.url}${language}/?print=true#/print`)
     await waitForSlides(page, (await readSourceSlides(entry)).length)
     // A scene's printed page is one of its steps, which are checked elsewhere.
     const ids = await page
@@ -94,33 +90,5 @@ describe.each(decksToTest)('the deck in $language, stepped through in a browser'
     await page.close()
     expect(ids.length).toBeGreaterThan(30)
     expect(problems).toEqual([])
-  })
-})
-
-describe('a slide of each layout', () => {
-  const { language, entry } = decks[0]!
-
-  it.each(['light', 'dark'] as const)('has no axe violations in the %s scheme', async colorScheme => {
-    const context = await browser.newContext({
-      viewport: { width: 980, height: 600 },
-      reducedMotion: 'reduce',
-      colorScheme,
-      serviceWorkers: 'block',
-    })
-    const page = await context.newPage()
-    const found: string[] = []
-    for (const { number, alias } of await sampleLayouts(entry)) {
-      await page.goto(`${server.url}${language}/#/${alias}?clicks=99`)
-      await page.waitForFunction(
-        number =>
-          document.querySelector('#slide-content .slidev-page:not([style*="none"])')?.getAttribute('data-slidev-no') ===
-          number,
-        String(number),
-      )
-      await waitForSlide(page)
-      found.push(...(await findAxeViolations(page)).map(what => `${alias}, ${what}`))
-    }
-    await context.close()
-    expect(found).toEqual([])
   })
 })

@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { imageSize } from 'image-size'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { copyEditor } from '../../packages/cli/src/site/copy-editor.ts'
 import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
 import { readParagraphs, readPptx, readPptxText } from '../../packages/formats/test/pptx/read-pptx.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { serveFolder } from './serve.ts'
 
 const LESSON = '# Ponds\n\n## Frogs\n\nFrogs lay eggs.\n'
@@ -21,11 +21,11 @@ let browser: Browser
 let server: FileServer
 let page: Page
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-editor-'))
   await copyEditor(folder)
   server = await serveFolder(folder)
-  browser = await launchBrowser()
+  browser = chromium
 })
 beforeEach(async () => {
   page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
@@ -33,7 +33,6 @@ beforeEach(async () => {
 })
 afterEach(() => page.close())
 afterAll(async () => {
-  await browser?.close()
   await server?.close()
   await rm(folder, { recursive: true })
 })

@@ -1,14 +1,14 @@
 import type { Browser, Locator, Page } from 'playwright-chromium'
 import type { BrandingConfig } from '../../packages/client/src/shared/branding-css.ts'
 import type { EditorDeck, WorkerRequest } from '../../packages/editor/src/worker/types.ts'
-import type { FileServer } from './serve.ts'
+import type { ServedSite } from './fixtures.ts'
 import { Buffer } from 'node:buffer'
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseSync } from '@slidev/parser'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
@@ -17,10 +17,8 @@ import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 import { editorFileName } from '../../packages/editor/src/start-single-file-editor.ts'
 import { createWordLesson } from '../../packages/formats/test/converters/word-document.ts'
-import { launchBrowser } from './browser.ts'
-import { getSmallSite } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { listFixtureArticles } from './inspect-articles.ts'
-import { serveFolder } from './serve.ts'
 import { startTalk } from './talk-server.ts'
 import { collectPageErrors } from './walk-deck.ts'
 
@@ -50,17 +48,13 @@ const createSvg = (colour: string) =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="300" height="200"><rect width="300" height="200" fill="${colour}"/></svg>`
 
 let browser: Browser
-let server: FileServer
+let server: ServedSite
 let site: string
 
-beforeAll(async () => {
-  site = await getSmallSite()
-  server = await serveFolder(site)
-  browser = await launchBrowser()
-})
-afterAll(async () => {
-  await browser?.close()
-  await server?.close()
+test.beforeAll(({ chromium, smallSite }) => {
+  site = smallSite.folder
+  server = smallSite
+  browser = chromium
 })
 
 type Files = Record<string, string | Uint8Array>

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { readBuiltInExercises } from '../../packages/kubernetes/src/vite/exercises.ts'
 import releasedStorage from '../fixtures/released/79d6fb1c.exercise-storage.json' with { type: 'json' }
 import { findAxeViolations } from './axe.ts'
-import { useBuiltSite } from './built-site.ts'
 import { openExercise, phone, runCommands, speedUp, waitForSolved } from './exercise-page.ts'
+import { useBuiltSite } from './fixtures.ts'
 
 const site = useBuiltSite()
 const getExercise = (id: string) => readBuiltInExercises('en').find(task => task.id === id)!

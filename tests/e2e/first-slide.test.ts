@@ -1,28 +1,22 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
+import type { ServedSite } from './fixtures.ts'
 import { Buffer } from 'node:buffer'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchBrowser } from './browser.ts'
-import { getBuiltSite } from './built-site.ts'
+import { describe, expect, it } from 'vitest'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
-import { serveFolder } from './serve.ts'
 import { decksToTest, readSourceSlides } from './source-slides.ts'
 
 let browser: Browser
-let server: FileServer
+let server: ServedSite
 let site: string
 
-beforeAll(async () => {
-  site = await getBuiltSite()
-  server = await serveFolder(site)
-  browser = await launchBrowser()
-})
-afterAll(async () => {
-  await browser?.close()
-  await server?.close()
+test.beforeAll(({ chromium, talkSite }) => {
+  site = talkSite.folder
+  server = talkSite
+  browser = chromium
 })
 
 /** Opens a page of the site. Requests that match `delayedFiles` wait for `release`, by default forever. */

@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'playwright-chromium'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchBrowser } from './browser.ts'
+import { expect, it } from 'vitest'
 import { findLowContrast } from './contrast.ts'
+import { test } from './fixtures.ts'
 import { checkSlideGeometry } from './geometry.ts'
 
 /** Uses the deck's font, because glyph heights otherwise differ between machines. */
@@ -15,11 +15,10 @@ const inter = await readFile(
 let browser: Browser
 let page: Page
 
-beforeAll(async () => {
-  browser = await launchBrowser()
+test.beforeAll(async ({ chromium }) => {
+  browser = chromium
   page = await browser.newPage({ viewport: { width: 1470, height: 828 } })
 })
-afterAll(() => browser.close())
 
 /** Returns the kinds of findings on a 980×552 slide, scaled by 1.5. */
 async function getFindingKinds(body: string): Promise<string[]> {

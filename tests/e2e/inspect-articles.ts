@@ -59,7 +59,8 @@ export async function inspectArticles(articles: string[]): Promise<InspectionRep
   }
 }
 
-async function joinDecks(articles: string[], folder: string): Promise<{ text: string; refused: string[] }> {
+/** Compiles articles into the text of one deck, which has the first one's headmatter. */
+export async function joinDecks(articles: string[], folder: string): Promise<{ text: string; refused: string[] }> {
   await mkdir(folder, { recursive: true })
   const texts: string[] = []
   const refused: string[] = []

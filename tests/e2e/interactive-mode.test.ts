@@ -1,12 +1,10 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-chromium'
 import type { ExpectStatic, TestContext } from 'vitest'
-import type { FileServer } from './serve.ts'
-import { afterAll, beforeAll, describe, it } from 'vitest'
+import type { ServedSite } from './fixtures.ts'
+import { describe, it } from 'vitest'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
-import { getSceneSite } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
-import { serveFolder } from './serve.ts'
 
 /**
  * Runs in the page: reads the visible text of objects and nodes as soon as a selector matches.
@@ -91,15 +89,11 @@ async function expectSameHistory(windows: Page[], expect: ExpectStatic) {
 
 // Concurrent, because each test waits for a cluster that runs in real time.
 describe.concurrent('interactive mode', () => {
-  let site: FileServer
+  let site: ServedSite
   let browser: Browser
-  beforeAll(async () => {
-    site = await serveFolder(await getSceneSite())
-    browser = await launchBrowser()
-  })
-  afterAll(async () => {
-    await browser?.close()
-    await site?.close()
+  test.beforeAll(({ chromium, sceneSite }) => {
+    site = sceneSite
+    browser = chromium
   })
 
   /** Closes the context after the test, because a running cluster would take CPU time from later tests. */

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { launchBrowser } from './browser.ts'
+import { afterAll, expect, it } from 'vitest'
+import { test } from './fixtures.ts'
 import { presentArticle } from './present-article.ts'
 
 const ARTICLE = `---
@@ -43,16 +43,13 @@ async function openSlide(number: number): Promise<string> {
   return getBackground(`#slide-content [data-slidev-no="${number}"] .slidev-layout:visible`)
 }
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   talk = await presentArticle(ARTICLE, { 'own.slide.md': CUSTOM_SLIDES.join('\n\n---\n\n') })
-  browser = await launchBrowser()
+  browser = chromium
   page = await talk.open(await browser.newContext({ viewport: { width: 1024, height: 768 } }), '1')
 })
 
-afterAll(async () => {
-  await browser.close()
-  await talk.end()
-})
+afterAll(() => talk.end())
 
 it('gives the bars the colour of the cover, a night slide and a plain slide', async () => {
   const colors = new Set<string>()

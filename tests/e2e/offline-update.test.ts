@@ -7,10 +7,10 @@ import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { build } from 'rolldown'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, it } from 'vitest'
 import { writeServiceWorker } from '../../packages/cli/src/site/generate-service-worker.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 
 /** Answers a request in place of the server. */
 type Fault = (response: ServerResponse) => unknown
@@ -52,7 +52,7 @@ function restoreServer(): void {
   getFault = () => undefined
 }
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   const { output } = await build({
     input: 'packages/client/src/site/offline-copies.ts',
     output: { format: 'iife', name: 'client' },
@@ -61,7 +61,7 @@ beforeAll(async () => {
   client = output[0].code
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
-  browser = await launchBrowser()
+  browser = chromium
 })
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
@@ -76,7 +76,6 @@ afterEach(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 afterAll(async () => {
-  await browser?.close()
   server.close().closeAllConnections()
 })
 

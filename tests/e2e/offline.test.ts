@@ -1,12 +1,12 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { COMPLETE_MARKER } from '../../packages/client/src/site/offline-copies.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
 import { getSmallSite } from './built-site.ts'
 import { runCommands, waitForSolved } from './exercise-page.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { serveFolder, serveWithCleanUrls } from './serve.ts'
 
@@ -20,11 +20,10 @@ const LAST_SCENE = { number: 5, title: 'Start a pod' }
 let browser: Browser
 let folder: string
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await getSmallSite()
-  browser = await launchBrowser()
+  browser = chromium
 })
-afterAll(() => browser?.close())
 
 /** Visits the site, stops its server, then inspects the site offline. */
 async function visitThenGoOffline(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { useBuiltSite } from './built-site.ts'
+import { useBuiltSite } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { decks, decksToTest, findLongScene, readSourceSlides } from './source-slides.ts'
 import { pinch, swipe, tap } from './touch.ts'

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { resolveProjectPath } from '#base/paths'
 import { claimViteCacheDir } from '../../packages/cli/src/slidev/vite-cache-dir.ts'
 import { isFullRun, sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { createSampleArticle, presentArticle, SLIDE_TITLES } from './present-article.ts'
 import { matchVisits, recordSteps } from './step-recorder.ts'
@@ -29,14 +29,11 @@ async function restoreArticle(page: Page): Promise<void> {
   await waitForSlideCount(page, SLIDE_COUNT)
 }
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   talk = await presentArticle(createSampleArticle('First version'))
-  browser = await launchBrowser()
+  browser = chromium
 })
-afterAll(async () => {
-  await browser?.close()
-  await talk?.end()
-})
+afterAll(() => talk?.end())
 
 it('keeps all windows at the same position through late joins, reloads and edits', async () => {
   const deleteFifth = () =>

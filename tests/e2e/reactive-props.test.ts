@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { presentArticle } from './present-article.ts'
 import { getPosition } from './window-scenario.ts'
 
@@ -63,15 +63,15 @@ const isDismissed = ref(false)
 
 let talk: PresentedArticle
 let browser: Browser
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   talk = await presentArticle(ARTICLE, {
     'slider.slide.md': SLIDE,
     'controls.slide.md': CONTROLS_SLIDE,
     'watch.slide.md': WATCH_SLIDE,
   })
-  browser = await launchBrowser()
+  browser = chromium
 })
-afterAll(() => Promise.all([browser?.close(), talk?.end()]))
+afterAll(() => talk?.end())
 
 it('reruns the scheduler when a slider moves, and keeps the step', async () => {
   const page = await talk.open(await browser.newContext(), '3')

@@ -4,12 +4,12 @@ import type { FileServer } from './serve.ts'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { shareBrowser } from '../../packages/cli/src/browser/shared-browser.ts'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { buildReadingView } from '../../packages/cli/src/site/build-reading-view.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { serveFolder } from './serve.ts'
 
 const TEXT = `${'A cache keeps a copy of each response. '.repeat(8)}\n\n`.repeat(24)
@@ -40,7 +40,7 @@ let folder: string
 let server: FileServer
 let browser: Browser
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   await writeFile(join(folder, 'caches.md'), ARTICLE)
   await shareBrowser(async () => {
@@ -48,10 +48,9 @@ beforeAll(async () => {
     await buildReadingView(deck, { decks: [deck], address: undefined, notes: false, hasPlayground: false }, folder)
   })
   server = await serveFolder(folder, '/course/')
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterAll(async () => {
-  await browser?.close()
   await server?.close()
   await rm(folder, { recursive: true, force: true })
 })

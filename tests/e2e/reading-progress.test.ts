@@ -5,11 +5,11 @@ import type { FileServer } from './serve.ts'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { buildReadingView } from '../../packages/cli/src/site/build-reading-view.ts'
 import { findAxeViolations } from './axe.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { serveFolder } from './serve.ts'
 
 const TEXT = `${'A probe asks a container whether it is well. '.repeat(8)}\n\n`.repeat(5)
@@ -22,7 +22,7 @@ let lesson: LessonContents
 let server: FileServer
 let browser: Browser
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   await writeFile(join(folder, 'health.md'), ARTICLE)
   const compiled = await compileArticle(join(folder, 'health.md'), { outDir: join(folder, 'deck') })
@@ -30,10 +30,9 @@ beforeAll(async () => {
   const site = { decks: [deck], address: undefined, notes: false, hasPlayground: true }
   lesson = (await buildReadingView(deck, site, join(folder, 'health'))).contents
   server = await serveFolder(folder, '/course/')
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterAll(async () => {
-  await browser?.close()
   await server?.close()
   await rm(folder, { recursive: true, force: true })
 })

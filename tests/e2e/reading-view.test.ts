@@ -1,30 +1,24 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
+import type { ServedSite } from './fixtures.ts'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { findAxeViolations } from './axe.ts'
-import { launchBrowser } from './browser.ts'
-import { getBuiltSite } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { measureSteps } from './measure-steps.ts'
-import { serveFolder } from './serve.ts'
 import { decksToTest } from './source-slides.ts'
 import { collectPageErrors } from './walk-deck.ts'
 
 let browser: Browser
-let server: FileServer
+let server: ServedSite
 let folder: string
 
-beforeAll(async () => {
-  folder = await getBuiltSite()
-  server = await serveFolder(folder, '/')
-  browser = await launchBrowser()
-})
-afterAll(async () => {
-  await browser?.close()
-  await server?.close()
+test.beforeAll(({ chromium, talkSite }) => {
+  folder = talkSite.folder
+  server = talkSite
+  browser = chromium
 })
 
 async function open<T>(path: string, options: BrowserContextOptions, inspect: (page: Page) => Promise<T>): Promise<T> {

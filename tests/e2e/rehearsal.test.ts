@@ -5,8 +5,8 @@ import type { TalkServer } from './talk-server.ts'
 import process from 'node:process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findFreePort } from '../../packages/cli/test/free-port.ts'
-import { launchBrowser } from './browser.ts'
 import { getSiteWithNotes } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { serveFolder } from './serve.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
@@ -19,10 +19,9 @@ let browser: Browser
 let presenter: Page
 let audience: Page
 
-beforeAll(async () => {
-  browser = await launchBrowser()
+test.beforeAll(({ chromium }) => {
+  browser = chromium
 })
-afterAll(() => browser?.close())
 
 function createContext(): Promise<BrowserContext> {
   return browser.newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })

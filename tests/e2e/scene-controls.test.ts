@@ -1,12 +1,10 @@
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
+import type { ServedSite } from './fixtures.ts'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { launchBrowser } from './browser.ts'
-import { getSmallSite } from './built-site.ts'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { test } from './fixtures.ts'
 import { checkSlideGeometry, waitForSlide } from './geometry.ts'
-import { serveFolder } from './serve.ts'
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 const LAPTOP = { viewport: { width: 1366, height: 768 } }
@@ -14,18 +12,13 @@ const LAPTOP = { viewport: { width: 1366, height: 768 } }
 const SIMULATOR_TEXT = 'node(s) were unschedulable'
 
 let browser: Browser
-let server: FileServer
+let server: ServedSite
 let site: string
 
-beforeAll(async () => {
-  site = await getSmallSite()
-  server = await serveFolder(site)
-  browser = await launchBrowser()
-})
-
-afterAll(async () => {
-  await browser?.close()
-  await server?.close()
+test.beforeAll(({ chromium, smallSite }) => {
+  site = smallSite.folder
+  server = smallSite
+  browser = chromium
 })
 
 async function openPage(options: BrowserContextOptions): Promise<Page> {

@@ -1,17 +1,16 @@
 import type { Browser, Page } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
+import type { ServedSite } from './fixtures.ts'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { exportPdf } from '../../packages/cli/src/export/pdf/export-pdf.ts'
 import { normalizePdfText, readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { getSceneCaptions } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
-import { launchBrowser } from './browser.ts'
-import { getSceneSite, sceneDeck } from './built-site.ts'
+import { sceneDeck } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
-import { serveFolder } from './serve.ts'
 
 /**
  * The slides of tests/fixtures/scenes: 1 cover, 2 plain, 3 a scene, 4 a scene with custom input after a v-click, 5
@@ -19,22 +18,18 @@ import { serveFolder } from './serve.ts'
  * exercise.
  */
 let browser: Browser
-let server: FileServer
+let server: ServedSite
 let folder: string
 let site: string
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium, sceneSite }) => {
   folder = await mkdtemp(join(tmpdir(), 'scene-slides-'))
-  site = await getSceneSite()
-  server = await serveFolder(site)
-  browser = await launchBrowser()
+  site = sceneSite.folder
+  server = sceneSite
+  browser = chromium
 })
 
-afterAll(async () => {
-  await browser?.close()
-  await server?.close()
-  await rm(folder, { recursive: true, force: true })
-})
+afterAll(() => rm(folder, { recursive: true, force: true }))
 
 const VISIBLE_SCENE = '.slidev-page:not([style*="display: none"]) .scene'
 

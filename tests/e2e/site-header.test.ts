@@ -6,13 +6,13 @@ import type { FileServer } from './serve.ts'
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { renderSiteHeader } from '../../packages/cli/src/site/render-site-header.ts'
 import { getDeckPage } from '../../packages/cli/src/site/site.ts'
 import { writeSharedFiles } from '../../packages/cli/src/site/write-shared-files.ts'
 import { findAxeViolations } from './axe.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { serveFolder, serveWithoutSlashes } from './serve.ts'
 
 /** `texts` has each section's text, by its ID. */
@@ -43,7 +43,7 @@ let folder: string
 let server: FileServer
 let browser: Browser
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-test-'))
   const decks = LESSONS.map(({ lesson: name, folder, language, title }) => {
     return { entry: '', language, title, lesson: { name, folder, aliases: name === 'caching' ? ['slides'] : [] } }
@@ -71,10 +71,9 @@ beforeAll(async () => {
   await writeSharedFiles(out, site, LESSONS)
   await cp(out, join(folder, 'two'), { recursive: true })
   server = await serveFolder(folder)
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterAll(async () => {
-  await browser?.close()
   await server?.close()
   await rm(folder, { recursive: true, force: true })
 })

@@ -3,8 +3,8 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { resolveRequestPath } from '../../packages/cli/src/site/serve-folder.ts'
-import { useBuiltSite } from './built-site.ts'
 import { phone } from './exercise-page.ts'
+import { useBuiltSite } from './fixtures.ts'
 import { decks, readSourceSlides } from './source-slides.ts'
 
 const site = useBuiltSite()

@@ -8,7 +8,7 @@ import { projectRoot } from '../../packages/cli/src/log/run-command.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { getSceneCaptions } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findAxeViolations } from './axe.ts'
-import { useBuiltSite } from './built-site.ts'
+import { useBuiltSite } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { decksToTest, findLongScene, readSourceSlides } from './source-slides.ts'
 

@@ -6,17 +6,18 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createCanvas, loadImage } from '@napi-rs/canvas'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { replaceImagesWithStills } from '../../packages/cli/src/export/pdf/image-stills.ts'
 import { replaceVideosWithStills } from '../../packages/cli/src/export/pdf/video-stills.ts'
 import { serveFolder } from '../../packages/cli/src/site/serve-folder.ts'
 import { cropImage } from '../../packages/formats/src/images/crop-image.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 
 let browser: Browser
-beforeAll(async () => void (browser = await launchBrowser()))
-afterAll(() => browser.close())
+test.beforeAll(({ chromium }) => {
+  browser = chromium
+})
 
 function readFixture(name: string): Buffer {
   return readFileSync(resolveProjectPath(`tests/fixtures/${name}`))

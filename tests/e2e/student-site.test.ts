@@ -1,29 +1,22 @@
 import type { Browser, Frame, Page } from 'playwright-chromium'
-import type { FileServer } from './serve.ts'
+import type { ServedSite } from './fixtures.ts'
 import { Buffer } from 'node:buffer'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
-import { launchBrowser } from './browser.ts'
-import { getSceneSite, getSmallSite } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { serveFolder } from './serve.ts'
 
 const UNSAVED = 'Your progress isn’t saved here'
 
 let browser: Browser
-let site: FileServer
-let siteWithNotes: FileServer
+let site: ServedSite
+let siteWithNotes: ServedSite
 
-beforeAll(async () => {
-  site = await serveFolder(await getSmallSite())
-  siteWithNotes = await serveFolder(await getSceneSite())
-  browser = await launchBrowser()
-})
-
-afterAll(async () => {
-  await browser?.close()
-  await site?.close()
-  await siteWithNotes?.close()
+test.beforeAll(({ chromium, smallSite, sceneSite }) => {
+  site = smallSite
+  siteWithNotes = sceneSite
+  browser = chromium
 })
 
 /** Does what Chromium does to a frame when it blocks third-party cookies. The headless shell lacks that setting. */

@@ -3,13 +3,13 @@ import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import buildCommand from '../../packages/cli/src/commands/build.ts'
 import exportCommand from '../../packages/cli/src/commands/export.ts'
 import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { serveFolder } from '../../packages/cli/src/site/serve-folder.ts'
-import { launchBrowser } from './browser.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 
 const ARTICLE = `---
@@ -42,7 +42,7 @@ let folder: string
 let browser: Browser
 let site: Awaited<ReturnType<typeof serveFolder>>
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   folder = await mkdtemp(join(tmpdir(), 'podium-videos-'))
   await writeFile(join(folder, 'films.md'), ARTICLE)
   await copyFile(resolveProjectPath('tests/fixtures/red-rectangle.webm'), join(folder, 'film.webm'))
@@ -51,10 +51,9 @@ beforeAll(async () => {
   await exportCommand.execute([join(folder, 'films.md'), '--format', 'html'])
 
   site = await serveFolder(join(folder, 'films-site'))
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterAll(async () => {
-  await browser?.close()
   await site?.close()
   await rm(folder, { recursive: true, force: true })
 })

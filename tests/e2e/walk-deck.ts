@@ -1,17 +1,10 @@
 import type { Page } from 'playwright-chromium'
-import type { GeometryFinding } from './geometry.ts'
-import { checkSlideGeometry, waitForSlide } from './geometry.ts'
+import type { SourceSlide } from './source-slides.ts'
+import { checkSlideGeometry } from './geometry.ts'
 
-/** One state of a deck: a slide after a number of clicks. */
-export interface DeckStep {
-  /** 1-based. */
-  slide: number
+interface DeckPosition {
+  slide: SourceSlide
   clicks: number
-  findings: GeometryFinding[]
-  /** The visible words, excluding those hidden by CSS or until a later click. */
-  words: string[]
-  /** The results of the `inspect` option. */
-  found: string[]
 }
 
 /** The player's controls, which only appear on hover. */
@@ -63,15 +56,11 @@ async function readRoute(page: Page): Promise<string> {
   return page.evaluate(() => location.hash || location.pathname + location.search)
 }
 
-/**
- * Waits until only the slide in the URL is visible, and returns its position.
- * @param page shows the deck
- * @param names the slides' route aliases, in order
- */
-async function waitForPosition(page: Page, names: string[]): Promise<{ slide: number; clicks: number }> {
+/** Waits until only the slide in the URL is visible, and returns its position. */
+export async function waitForPosition(page: Page, slides: SourceSlide[]): Promise<DeckPosition> {
   const [path, query] = (await readRoute(page)).split('?')
   const name = decodeURIComponent(path!.split('/').at(-1)!) || '1'
-  const slide = names.includes(name) ? names.indexOf(name) + 1 : Number(name)
+  const slide = slides.find(({ alias }) => alias === name) ?? slides[Number(name) - 1]!
   await page.waitForFunction(
     slide => {
       const shown = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element =>
@@ -79,13 +68,18 @@ async function waitForPosition(page: Page, names: string[]): Promise<{ slide: nu
       )
       return shown.length === 1 && Number(shown[0]!.dataset.slidevNo) === slide
     },
-    slide,
+    slide.number,
     { polling: 20 },
   )
   return { slide, clicks: Number(new URLSearchParams(query).get('clicks') ?? 0) }
 }
 
-async function readVisibleWords(page: Page): Promise<string[]> {
+export async function findIllegibleText(page: Page): Promise<string[]> {
+  const findings = await checkSlideGeometry(page, { ignore: CONTROLS })
+  return findings.map(({ kind, text, where, detail }) => `${kind}: "${text}" ${detail} (${where})`)
+}
+
+export async function readVisibleWords(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const [slide] = [...document.querySelectorAll<HTMLElement>('#slide-content .slidev-page')].filter(element =>
       element.checkVisibility(),
@@ -105,54 +99,33 @@ async function readVisibleWords(page: Page): Promise<string[]> {
 }
 
 export interface WalkOptions {
-  inspect?: (page: Page) => Promise<string[]>
-  skip?: 'within scenes' | 'all but the last'
+  /** Skips the steps between a scene's first and last. */
+  skipsSceneSteps: boolean
 }
 
-/**
- * Steps through a deck with Page Down, after one click on its Next button, and inspects every state.
- * @param page shows the first slide
- * @param names the slides' route aliases, in order; the walk ends after the last click of the last one
- * @param options how thorough to be
- * @param options.inspect an extra check for every state
- * @param options.skip the steps to skip: those between a scene's first and last, or all but the last of each slide
- */
-export async function walkDeck(
+/** Steps through a deck with Page Down, after one click on its Next button. Yields as soon as each step begins. */
+export async function* walkDeck(
   page: Page,
-  names: string[],
-  { inspect = async () => [], skip }: WalkOptions = {},
-): Promise<DeckStep[]> {
-  const steps: DeckStep[] = []
-  const goToLastClick = () => page.evaluate(() => (location.hash += '?clicks=99'))
+  slides: SourceSlide[],
+  { skipsSceneSteps }: WalkOptions,
+): AsyncGenerator<DeckPosition> {
   for (;;) {
-    let at = await waitForPosition(page, names)
-    if (skip === 'all but the last' && at.clicks === 0) {
-      await goToLastClick()
-      at = await waitForPosition(page, names)
-    }
-    await waitForSlide(page)
-    steps.push({
-      ...at,
-      findings: await checkSlideGeometry(page, { ignore: CONTROLS }),
-      words: await readVisibleWords(page),
-      found: await inspect(page),
-    })
+    const { slide, clicks } = await waitForPosition(page, slides)
+    yield { slide, clicks }
+    if (slide === slides.at(-1) && (await page.locator(NEXT_BUTTON).isDisabled())) return
+
     const before = await readRoute(page)
-    if (at.slide === names.length && (await page.locator(NEXT_BUTTON).isDisabled())) return steps
-    if (
-      skip === 'within scenes' &&
-      at.clicks === 0 &&
-      (await page.locator('#slide-content .scene:visible').count()) > 0
-    )
-      await goToLastClick()
-    else if (steps.length === 1) await page.locator(NEXT_BUTTON).click()
+    if (skipsSceneSteps && clicks === 0 && (await page.locator('#slide-content .scene:visible').count()) > 0)
+      await page.evaluate(() => (location.hash += '?clicks=99'))
+    else if (slide.number === 1 && clicks === 0) await page.locator(NEXT_BUTTON).click()
     else await page.keyboard.press('PageDown')
+
     await page
       .waitForFunction(before => (location.hash || location.pathname + location.search) !== before, before, {
         polling: 20,
       })
       .catch(cause => {
-        throw new Error(`Slide ${at.slide} after ${at.clicks} clicks: Page Down leads nowhere`, { cause })
+        throw new Error(`Slide ${slide.number} after ${clicks} clicks: Page Down leads nowhere`, { cause })
       })
   }
 }

@@ -6,15 +6,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { promisify, stripVTControlCharacters } from 'node:util'
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { afterAll, afterEach, expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { projectRoot } from '../../packages/cli/src/log/run-command.ts'
 import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { hasKubectlSince } from '../../packages/live/test/real-kubectl.ts'
-import { launchBrowser } from './browser.ts'
 import { stopProcess } from './engines/engine.ts'
+import { test } from './fixtures.ts'
 import { serveFolder } from './serve.ts'
 
 const hasKubectl = hasKubectlSince(24)
@@ -27,21 +27,18 @@ let env: NodeJS.ProcessEnv
 let browser: Browser
 const started: ChildProcess[] = []
 
-beforeAll(async () => {
+test.beforeAll(async ({ chromium }) => {
   home = await mkdtemp(join(tmpdir(), 'podium-yours-'))
   // Never use the machine's kubeconfig. Podium's cache is reused, because replaying scenes takes minutes on a busy
   // machine.
   env = { ...process.env, KUBECONFIG: join(home, 'config') }
-  browser = await launchBrowser()
+  browser = chromium
 })
 afterEach(async () => {
   await Promise.all(browser.contexts().map(context => context.close()))
   await Promise.all(started.map(stopProcess))
 })
-afterAll(async () => {
-  await browser?.close()
-  await rm(home, { recursive: true })
-})
+afterAll(() => rm(home, { recursive: true }))
 
 /**
  * Starts a long-running command.

@@ -2,8 +2,8 @@ import type { Browser, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { launchBrowser } from './browser.ts'
 import { getSceneSite } from './built-site.ts'
+import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { presentArticle } from './present-article.ts'
 import { serveFolder } from './serve.ts'
@@ -38,10 +38,9 @@ async function reload(page: Page): Promise<void> {
 }
 
 let browser: Browser
-beforeAll(async () => {
-  browser = await launchBrowser()
+test.beforeAll(({ chromium }) => {
+  browser = chromium
 })
-afterAll(() => browser?.close())
 
 describe('a presenter and an audience window in different browsers', () => {
   let talk: PresentedArticle

@@ -6,21 +6,48 @@ import { projectRoot } from '#base/paths'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { forbidSources } from './forbid-sources.ts'
-import { environment, execOptions, run, usePackageFolder } from './run-npm.ts'
-import { testInstallation } from './test-installation.ts'
+import { environment, execOptions, installGlobally, run, usePackageFolder } from './run-npm.ts'
+import {
+  testFeatures,
+  testLibrary,
+  testModuleResolution,
+  testPackageContents,
+  useInstallation,
+} from './test-installation.ts'
 
 const { folder, getTarball } = usePackageFolder()
 
 describe('installed from a tarball', () => {
-  testInstallation({
-    directory: join(folder, "Sam's cours d'été (1) [a] & b"),
-    buildsTalk: isFullRun,
-    async install(directory) {
-      await run('npm', ['install', await getTarball()], { cwd: directory, ...execOptions })
-      forbidSources(join(directory, 'node_modules/podium-slides'))
-      return ['npx', 'podium']
-    },
+  const installation = useInstallation(join(folder, "Sam's cours d'été (1) [a] & b"), async directory => {
+    await run('npm', ['install', await getTarball()], { cwd: directory, ...execOptions })
+    forbidSources(join(directory, 'node_modules/podium-slides'))
+    return ['npx', 'podium']
   })
+
+  testModuleResolution(installation)
+  testFeatures(installation)
+  testPackageContents(installation)
+  testLibrary(installation)
+})
+
+describe.runIf(isFullRun)('installed globally from a tarball (needs npm run test:full)', () => {
+  const installation = useInstallation(join(folder, 'everywhere'), async directory =>
+    installGlobally(directory, await getTarball()),
+  )
+
+  testModuleResolution(installation)
+  testPackageContents(installation)
+})
+
+describe.runIf(isFullRun)('installed by pnpm from a tarball (needs npm run test:full)', () => {
+  const installation = useInstallation(join(folder, 'pnpm'), async directory => {
+    await run('npx', ['--yes', 'pnpm@10', 'add', await getTarball()], { cwd: directory, ...execOptions })
+    return ['npx', '--yes', 'pnpm@10', 'exec', 'podium']
+  })
+
+  testModuleResolution(installation)
+  testPackageContents(installation)
+  testLibrary(installation)
 })
 
 /** Its package.json and workflow are as `podium init` wrote them. Its lockfile is cut down to five packages. */

@@ -1,10 +1,11 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { randomUUID } from 'node:crypto'
+import { mkdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'
 import { promisify } from 'node:util'
-import { afterAll } from 'vitest'
+import { afterAll, beforeAll } from 'vitest'
 import { projectRoot } from '#base/paths'
 
 /** Variables that the test runner sets. The machine's trusted certificates must be kept. */
@@ -29,7 +30,9 @@ export interface PackageFolder {
 
 /** Creates a temporary folder for the tests of one file. */
 export function usePackageFolder(): PackageFolder {
-  const folder = mkdtempSync(join(tmpdir(), 'podium-package-'))
+  const folder = join(tmpdir(), `podium-package-${randomUUID()}`)
+  // Hooks don't run in a file whose tests are all skipped, so nothing is left behind.
+  beforeAll(() => mkdirSync(folder))
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
   async function pack(): Promise<string> {

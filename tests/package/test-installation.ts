@@ -10,6 +10,7 @@ import { beforeAll, expect, it, onTestFailed, onTestFinished } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { readPackageJson } from '../../packages/cli/src/package-json.ts'
+import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { launchBrowser } from '../e2e/browser.ts'
 import { waitForSlide } from '../e2e/geometry.ts'
@@ -52,18 +53,21 @@ async function readStyles(page: Page): Promise<{ hasFont: boolean; flex: string[
 
 interface Installation {
   directory: string
-  /** Installs Podium for the directory, and returns the command that runs it there. */
-  install: (directory: string) => Promise<string[]>
-  isGlobal?: boolean
-  /** Takes minutes, so the full run does it once for each layout of node_modules. */
-  buildsTalk?: boolean
+  runPodium: (...args: string[]) => Promise<{ stdout: string; stderr: string }>
+  /** Starts a presentation and a browser, which stop after the test. */
+  present: (...args: string[]) => Promise<{ page: Page; url: string }>
 }
 
-/** Defines the tests that every way of installing Podium must pass. */
-export function testInstallation({ directory, install, isGlobal, buildsTalk }: Installation): void {
+/**
+ * Installs Podium before the tests of a suite.
+ * @param directory becomes a git project with one article
+ * @param install returns the command that runs Podium there
+ */
+export function useInstallation(directory: string, install: (directory: string) => Promise<string[]>): Installation {
   let podium: string[]
   const runPodium = (...args: string[]) =>
     run(podium[0]!, [...podium.slice(1), ...args], { cwd: directory, ...execOptions })
+
   beforeAll(async () => {
     await run('git', ['init', directory])
     await writeFile(join(directory, 'package.json'), '{ "private": true }')
@@ -71,7 +75,6 @@ export function testInstallation({ directory, install, isGlobal, buildsTalk }: I
     podium = await install(directory)
   }, 3_600_000)
 
-  /** Starts a presentation and a browser, which stop after the test. */
   async function present(...args: string[]): Promise<{ page: Page; url: string }> {
     const child = spawn(podium[0]!, [...podium.slice(1), 'present', ...args, '--no-open'], {
       cwd: directory,
@@ -105,76 +108,19 @@ export function testInstallation({ directory, install, isGlobal, buildsTalk }: I
     return { page, url }
   }
 
-  it('presents the Kubernetes talk', async () => {
-    const { page, url } = await present()
-    await page.goto(`${url}scheduler-decision`)
-    await page.locator('.scene:visible').first().waitFor()
-    await expect.poll(() => readStyles(page)).toEqual({ hasFont: true, flex: ['flex'], absolute: ['absolute'] })
-  })
+  return { directory, runPodium, present }
+}
 
-  it('presents every feature without a failed request or a console error', async () => {
-    const font = '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2'
-    await cp(resolveProjectPath('tests/fixtures/renderers'), join(directory, 'features'), { recursive: true })
-    await cp(resolveProjectPath('tests/fixtures/articles/red.png'), join(directory, 'features/red.png'))
-    await cp(createRequire(import.meta.url).resolve(font), join(directory, 'features/mono.woff2'))
-    await runPodium('deck', 'features/every-feature.md', '--output', 'features/decks')
-    const { slides } = parseSync(readText(directory, 'features/decks/every-feature.md'), 'every-feature.md')
-
-    const { page, url } = await present('features/every-feature.md')
-    const errors = await collectPageErrors(page, url)
-    await page.goto(url)
-    await waitForSlide(page)
-    for (let number = 1; number <= slides.length; number++) {
-      await page.evaluate(`void __slidev__.nav.go(${number})`)
-      await page.locator(`#slide-content [data-slidev-no="${number}"]`).waitFor()
-      await waitForSlide(page)
-    }
-
-    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
-    const fonts = await page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`))
-    expect(fonts).toContain('KaTeX_Math loaded')
-  })
-
+/** The smoke test of every installation: the package is complete, and accepts released inputs. */
+export function testPackageContents({ directory, runPodium }: Installation): void {
   it('finds every file of the talk', async () => {
     const { stderr } = await runPodium('check', '--strict')
     expect(stderr).not.toContain('warning:')
   })
 
-  if (buildsTalk)
-    it('builds the talk’s own site', async () => {
-      await runPodium('build', '--out', 'talk')
-      expect(await readdir(join(directory, 'talk'))).toEqual(
-        expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']),
-      )
-    })
-
-  it('builds a site of an article, with its scene, fonts, licences and PDF', async () => {
-    await runPodium('build', 'pods.md')
-    const files = await readdir(join(directory, 'pods-site'), { recursive: true })
-    expect(files).toEqual(expect.arrayContaining(['index.html', 'slides.pdf', 'licenses.txt']))
-    expect(files.some(file => file.endsWith('.woff2'))).toBe(true)
-    expect(files.filter(file => /block-\w+-\w+\.wide\.json$/.test(file))).toHaveLength(1)
-    // Local paths must not leak into the site.
-    expect(files.filter(file => file.includes('node_modules'))).toEqual([])
-    expect(await readFile(join(directory, 'pods-site', 'licenses.txt'), 'utf8')).toContain('SIL OPEN FONT LICENSE')
-  })
-
   it('exports an article to PDF', async () => {
     await runPodium('export', 'pods.md')
     expect((await readFile(join(directory, 'pods.pdf'))).subarray(0, 5).toString()).toBe('%PDF-')
-  })
-
-  it("exports a project's own scene and a diagram", async () => {
-    const guide = readText(projectRoot, 'docs/contributing/writing-a-scene.md')
-    await mkdir(join(directory, 'scenes'))
-    await writeFile(join(directory, 'scenes/pod-deleted.ts'), /^```ts\n([\s\S]*?)^```/m.exec(guide)![1]!)
-    const slides =
-      '## Deleted\n\n<!-- slide: scene pod-deleted -->\n\n## Flow\n\n```mermaid\nflowchart LR\n  Ask --> Answer\n```\n'
-    await writeFile(join(directory, 'own.md'), `# Own\n\n${slides}`)
-    await runPodium('export', 'own.md', '--lang', 'en', '--strict')
-    const text = (await readPdfText(await readFile(join(directory, 'own.pdf')))).join(' ')
-    expect(text).toContain('no node yet')
-    expect(text).toMatch(/Ask\s+Answer/)
   })
 
   it.each([
@@ -209,10 +155,77 @@ export function testInstallation({ directory, install, isGlobal, buildsTalk }: I
     expect(stdout).toContain('package/dist/renderer/index.html')
     checkLockfile(join(directory, 'new'))
   })
+}
 
-  // A global package can't be imported.
-  if (isGlobal) return
+/** Runs Slidev and Vite, which depend on the layout of node_modules. */
+export function testModuleResolution({ directory, runPodium, present }: Installation): void {
+  it('presents the Kubernetes talk', async () => {
+    const { page, url } = await present()
+    await page.goto(`${url}scheduler-decision`)
+    await page.locator('.scene:visible').first().waitFor()
+    await expect.poll(() => readStyles(page)).toEqual({ hasFont: true, flex: ['flex'], absolute: ['absolute'] })
+  })
 
+  it('builds a site of an article, with its scene, fonts, licences and PDF', async () => {
+    await runPodium('build', 'pods.md')
+    const files = await readdir(join(directory, 'pods-site'), { recursive: true })
+    expect(files).toEqual(expect.arrayContaining(['index.html', 'slides.pdf', 'licenses.txt']))
+    expect(files.some(file => file.endsWith('.woff2'))).toBe(true)
+    expect(files.filter(file => /block-\w+-\w+\.wide\.json$/.test(file))).toHaveLength(1)
+    // Local paths must not leak into the site.
+    expect(files.filter(file => file.includes('node_modules'))).toEqual([])
+    expect(await readFile(join(directory, 'pods-site', 'licenses.txt'), 'utf8')).toContain('SIL OPEN FONT LICENSE')
+  })
+}
+
+/** The slow cases, which one installation runs. */
+export function testFeatures({ directory, runPodium, present }: Installation): void {
+  it('presents every feature without a failed request or a console error', async () => {
+    const font = '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2'
+    await cp(resolveProjectPath('tests/fixtures/renderers'), join(directory, 'features'), { recursive: true })
+    await cp(resolveProjectPath('tests/fixtures/articles/red.png'), join(directory, 'features/red.png'))
+    await cp(createRequire(import.meta.url).resolve(font), join(directory, 'features/mono.woff2'))
+    await runPodium('deck', 'features/every-feature.md', '--output', 'features/decks')
+    const { slides } = parseSync(readText(directory, 'features/decks/every-feature.md'), 'every-feature.md')
+
+    const { page, url } = await present('features/every-feature.md')
+    const errors = await collectPageErrors(page, url)
+    await page.goto(url)
+    await waitForSlide(page)
+    for (let number = 1; number <= slides.length; number++) {
+      await page.evaluate(`void __slidev__.nav.go(${number})`)
+      await page.locator(`#slide-content [data-slidev-no="${number}"]`).waitFor()
+      await waitForSlide(page)
+    }
+
+    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
+    const fonts = await page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`))
+    expect(fonts).toContain('KaTeX_Math loaded')
+  })
+
+  it.runIf(isFullRun)('builds the talk’s own site (needs npm run test:full)', async () => {
+    await runPodium('build', '--out', 'talk')
+    expect(await readdir(join(directory, 'talk'))).toEqual(
+      expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']),
+    )
+  })
+
+  it("exports a project's own scene and a diagram", async () => {
+    const guide = readText(projectRoot, 'docs/contributing/writing-a-scene.md')
+    await mkdir(join(directory, 'scenes'))
+    await writeFile(join(directory, 'scenes/pod-deleted.ts'), /^```ts\n([\s\S]*?)^```/m.exec(guide)![1]!)
+    const slides =
+      '## Deleted\n\n<!-- slide: scene pod-deleted -->\n\n## Flow\n\n```mermaid\nflowchart LR\n  Ask --> Answer\n```\n'
+    await writeFile(join(directory, 'own.md'), `# Own\n\n${slides}`)
+    await runPodium('export', 'own.md', '--lang', 'en', '--strict')
+    const text = (await readPdfText(await readFile(join(directory, 'own.pdf')))).join(' ')
+    expect(text).toContain('no node yet')
+    expect(text).toMatch(/Ask\s+Answer/)
+  })
+}
+
+/** Not for a global package, which can't be imported. */
+export function testLibrary({ directory }: Installation): void {
   it('provides every library entry point', async () => {
     const program = `
       import { ArticleError, compile, defineDecks } from 'podium-slides'

@@ -48,7 +48,7 @@ async function prepareBrowser({ isBrowserOptional }: Suite): Promise<string | un
   }
 }
 
-/** @param setStatus receives the script's messages */
+/** Runs a script, and passes its IPC messages to `setStatus`. */
 async function runNode(args: string[], env: NodeJS.ProcessEnv, setStatus?: (status: string) => void): Promise<boolean> {
   const child = spawn(process.execPath, args, {
     cwd: projectRoot,

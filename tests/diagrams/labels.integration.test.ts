@@ -60,7 +60,7 @@ it.each([
     expect(drawn.map((lines, index) => unwrap(lines, labels[index]!))).toEqual(labels)
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(2) })
+  await fc.assert(property, { numRuns: scaleRuns(2, 5) })
 })
 
 it.each([

@@ -126,6 +126,6 @@ it('survives any sequence of answers', async () => {
       }
     }
   })
-  await fc.assert(property, { numRuns: scaleRuns(10), endOnFailure: true })
-  expect(accepted).toBeGreaterThan(scaleRuns(10))
+  await fc.assert(property, { numRuns: scaleRuns(10, 15), endOnFailure: true })
+  expect(accepted).toBeGreaterThan(scaleRuns(10, 15))
 }, 600_000)

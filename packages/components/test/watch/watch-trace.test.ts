@@ -334,7 +334,7 @@ it('has the trace’s writer in every column and its events in every cell, and l
     expect(Math.max(...Object.values(stepCounts))).toBeLessThanOrEqual(6)
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(2) })
+  await fc.assert(property, { numRuns: scaleRuns(2, 10) })
 }, 180_000)
 
 it('continues the talk’s cluster with the events that its own components get', async () => {
@@ -359,7 +359,7 @@ it('continues the talk’s cluster with the events that its own components get',
     expectDrawn(frames, changes)
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(1) })
+  await fc.assert(property, { numRuns: scaleRuns(1, 10) })
 }, 180_000)
 
 it('keeps every text readable and every caption on two lines, on a slide and on a phone', async () => {
@@ -386,5 +386,5 @@ it('keeps every text readable and every caption on two lines, on a slide and on 
     }
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(2) })
+  await fc.assert(property, { numRuns: scaleRuns(2, 10) })
 }, 180_000)

@@ -68,7 +68,7 @@ it('joins exactly the nodes of each arrow, and keeps boxes and labels apart', { 
       expect(placement!.edges).toHaveLength(edges.length)
       expectReadable(placement!)
     }),
-    { numRuns: scaleRuns(1) },
+    { numRuns: scaleRuns(1, 12) },
   )
 })
 

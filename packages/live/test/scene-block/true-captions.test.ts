@@ -73,6 +73,18 @@ const timedCommand = fc
 /** kubectl deletes a pod that is already terminating. */
 const DELETE_WHILE_SCALING = ['kubectl scale deployment web --replicas=1\nsleep 0.3', 'kubectl delete pod A\nsleep 70']
 
+const PARTITIONED_UPDATE = {
+  replicas: 5,
+  template: { spec: { containers: [{ name: 'db', image: 'redis:8' }] } },
+  updateStrategy: { rollingUpdate: { partition: 1 } },
+}
+
+/** It has one click too many, so a merged click deletes db-1 and creates it again. */
+const STATEFUL_SET_ROLLOUT = [
+  'kubectl apply -f db.json',
+  `kubectl patch statefulset db -p '${JSON.stringify({ spec: PARTITIONED_UPDATE })}'`,
+]
+
 /** Plays the commands, leaving out those that fail or exceed a limit. */
 async function play(nodes: number, replicas: number, commands: string[]): Promise<[SceneScript, PlayedBlock]> {
   const script = parseSceneBlock(
@@ -129,7 +141,10 @@ it('says only what is true of the cluster at each click', async () => {
     {
       numRuns: scaleRuns(4, 5),
       endOnFailure: true,
-      examples: [[2, 4, DELETE_WHILE_SCALING]],
+      examples: [
+        [2, 4, DELETE_WHILE_SCALING],
+        [2, 1, STATEFUL_SET_ROLLOUT],
+      ],
     },
   )
   expect(checked.size).toBeGreaterThan(15)

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { onTestFinished } from 'vitest'
-import { projectRoot, resolveProjectPath } from '#base/paths'
+import { cacheFolder, projectRoot, resolveProjectPath } from '#base/paths'
 import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 
 export const FIXTURES = resolveProjectPath('tests/fixtures/released')
@@ -63,7 +63,10 @@ export function removeScenes(clone: string): void {
   fs.writeFileSync(article, readText(article).replaceAll('```scene', '```text'))
 }
 
+/** Clones share a cache, whose entries depend on their sources, so that each doesn't simulate the same scenes again. */
+const CLONE_CACHE = join(cacheFolder, 'clones')
+
 export function runNode(clone: string, ...args: string[]) {
-  const env = clone === projectRoot ? process.env : { ...process.env, PODIUM_CACHE: join(clone, '.cache') }
+  const env = clone === projectRoot ? process.env : { ...process.env, PODIUM_CACHE: CLONE_CACHE }
   return spawnSync(process.execPath, args, { cwd: clone, env, encoding: 'utf8' })
 }

@@ -22,7 +22,9 @@ import { schedulerInputs } from './scheduler-inputs.ts'
 const TEXT_HEIGHT = 14
 
 const translators = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
-const inputs = fc.sample(schedulerInputs, { numRuns: scaleRuns(8) })
+/** Its pod's card is cut after a line that has no room for an ellipsis. */
+const examples = fc.sample(schedulerInputs, { seed: 918273, numRuns: 1 })
+const inputs = fc.sample(schedulerInputs, { examples, numRuns: scaleRuns(8, 5) })
 
 /** Pairs each step with the trace of the replica that it shows. */
 function listSteps(input: unknown): DrawnStep[] {

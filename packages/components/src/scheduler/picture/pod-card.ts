@@ -228,15 +228,19 @@ function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, sty
   canvas.add(`pod/node/${chart.pod.name}`, box, field, { ...fadeIn(WRITTEN_AT), overlays })
 }
 
+/** After a full line, the ellipsis replaces the last character. The label would otherwise be cut in the middle too. */
+function fitEllipsis(line: string, maxWidth: number): string {
+  const isTooWide = line.endsWith('…') && measureLabel(line, { mono: true, size: SMALL.size }) > maxWidth
+  return isTooWide ? `${line.slice(0, -2)}…` : line
+}
+
 function createField(box: Box, field: Omit<PodField, 'id'>, style: LabelStyle, background?: string): Shape[] {
   const { lines } = field
   const labels = lines.map((line, index) => {
     const indent = FIELD.padding + getIndent(field, index)
     const maxWidth = box.w - indent - FIELD.padding
-    return createLabel(box.x + indent, box.y + (index + FIELD.baseline) * (box.h / lines.length), line, {
-      ...style,
-      maxWidth,
-    })
+    const baseline = box.y + (index + FIELD.baseline) * (box.h / lines.length)
+    return createLabel(box.x + indent, baseline, fitEllipsis(line, maxWidth), { ...style, maxWidth })
   })
 
   return background ? [fillBox(box, { r: 4, fill: background }), ...labels] : labels

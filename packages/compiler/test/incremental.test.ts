@@ -17,7 +17,7 @@ import { clearParseCache, parseCached } from '../src/parse/markdown/parse.ts'
 import { reparseSection } from '../src/parse/markdown/reparse-section.ts'
 import { scaleRuns } from './sweep.ts'
 
-const numRuns = scaleRuns(13, 50)
+const numRuns = scaleRuns(13)
 
 const processor = unified().use(remarkParse).use(remarkGfm).use(remarkFencesInHtml).freeze()
 const parse = (text: string) => processor.parse(text)

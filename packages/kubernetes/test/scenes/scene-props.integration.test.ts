@@ -13,6 +13,8 @@ import { createSceneWrappersPlugin } from '../../src/vite/scene-wrappers-plugin.
 it('reads any JSON value that is written as JavaScript', () => {
   const roundTrip = fc.property(fc.json(), json => {
     const source = inspect(JSON.parse(json), { depth: null, breakLength: Infinity })
+    // `inspect` puts a key that has both kinds of quotes in backticks, which isn't JavaScript.
+    fc.pre(!source.includes('`: '))
     expect(JSON.stringify(parseLiteral(source))).toBe(json)
   })
   fc.assert(roundTrip)

@@ -4,6 +4,10 @@ on:
   schedule:
     - cron: '17 3 * * *'
   workflow_dispatch:
+    inputs:
+      release:
+        description: Also install from git globally and with pnpm
+        type: boolean
 
 permissions:
   contents: read
@@ -32,3 +36,5 @@ jobs:
           version: v1.34.3
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc
       - run: .ci/run test:full:${{ matrix.part }}
+        env:
+          TEST_RELEASE: ${{ inputs.release && '1' || '' }}

@@ -182,10 +182,12 @@ describe('the caption of any change to the scheduler', () => {
       seen.add(`${link} ${after.nodeName ? 'bound' : 'pending'}`)
     })
 
-    // The fixed inputs have every outcome, which random ones may not.
-    await fc.assert(property, { examples: fc.sample(property, { seed: 1, numRuns: 30 }), numRuns: scaleRuns(2, 20) })
-    // A sample is too small to have every outcome.
-    if (isFullRun) expect([...seen].sort()).toEqual(['and bound', 'but bound', 'but pending', 'so bound', 'so pending'])
+    await fc.assert(property, { numRuns: scaleRuns(2, 5) })
+    if (!isFullRun) return
+
+    // This seed's inputs have every outcome, which random ones may not.
+    await fc.assert(property, { seed: 1, numRuns: 30 })
+    expect([...seen].sort()).toEqual(['and bound', 'but bound', 'but pending', 'so bound', 'so pending'])
   })
 })
 

@@ -27,6 +27,14 @@ it.each(['\n', '  \n', '\\\n'])('shows an address as plain lines, with %j betwee
   expect(text).toMatch(/^Room\s12<br>North building<br>Mondays at ten$/m)
 })
 
+it.each([
+  ['Ana Ruiz', '221B Baker Street', 'London'],
+  ['Ana Ruiz', '12, rue de la Paix', '75002 Paris'],
+])('keeps the lines of an address with numbers: %s, %s', (...address) => {
+  const text = compileText(`# Club\n\n## Where\n\n${address.join('\n')}\n`)
+  expect(text.replace(/\s/g, ' ')).toContain(address.join('<br>'))
+})
+
 it('shows every stanza of a long poem whole', () => {
   const stanzas = Array.from({ length: 12 }, (_, index) => [...lines, `The ${'very '.repeat(index % 6)}end.`])
   const text = compileText(`# Night\n\n## The poem\n\n${stanzas.map(stanza => stanza.join('\n')).join('\n\n')}\n`)

@@ -6,7 +6,8 @@ import { hasNode } from '../../model/tree.ts'
 const MIN_STANZA_LINES = 3
 /** Assumed minimum wrap width, in characters. */
 const DEFAULT_LINE_WIDTH = 60
-const RE_BEGINS = /^[^\p{L}\p{N}]*\p{Lu}/u
+/** A capital, or a house number or postcode before a word. */
+const RE_BEGINS = /^(?:[^\p{L}\p{N}]*\p{Lu}|\d[\w/-]*,?\s\p{L})/u
 
 /** A field such as `To: all`, in a letter header or a list of values. */
 const RE_FIELD = /^[^\s:]+(?: [^\s:]+)?:\s/
@@ -27,7 +28,7 @@ function splitLines({ children }: Paragraph): PhrasingContent[][] {
   return lines.map(line => line.filter(node => !isEmpty(node))).filter(line => line.length > 0)
 }
 
-/** Whether the breaks are deliberate: each line is capitalized, and the next word would have fitted on it. */
+/** Whether the breaks are deliberate: no line starts in lowercase, and the next word would have fitted on it. */
 function isVerse(lines: string[], lineWidth: number): boolean {
   return (
     lines.length >= MIN_STANZA_LINES &&

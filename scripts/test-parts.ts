@@ -81,6 +81,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/reactive-props.',
     'tests/e2e/rehearsal.',
     'tests/e2e/slidev',
+    'tests/e2e/slow-server.',
     'tests/e2e/watch-cluster.',
     'tests/e2e/window-sync.',
   ],

@@ -28,7 +28,6 @@ describe('a URL', () => {
   } as const
   const { execute } = defineSubcommand({
     name: 'test',
-    description: '',
     examples: [],
     args,
     maxPositionals: 2,

@@ -381,3 +381,25 @@ it.each(Object.entries(BLOCK_MARKERS))('%s works in an outline too', (_, { templ
   const deck = compileOutline(readOutline(text, 'ponds.outline.md')!, cited, { file: 'ponds.outline.md' })
   expect(JSON.stringify(readPublishedSlides(deck))).toMatch(/^(?!.*ZQ).*Publicbefore.*Publicafter/)
 })
+
+describe.each(['', 'density: reading', 'density: slides'])('captions that no picture takes, with "%s"', meta => {
+  const list = '<!-- slide: captions -->\n\n- Look closely\n  - ZQ1\n- Look again\n  1. ZQ2'
+
+  it.each([
+    ['the heading', ''],
+    ['a photo', '![Pond](pond.png)'],
+    ['a pause', '![Pond](pond.drawing.svg)\n\n<!-- slide: pause -->'],
+    ['other captions', `![Pond](pond.drawing.svg)\n\n${list}`],
+    ['a quiz', '- [ ] No\n- [x] Yes'],
+    ['the end', 'Text.\n\n<!-- slide: end -->'],
+  ])('keep their cues private below %s', (_, above) => {
+    const source = `---\ntitle: Ponds\n${meta}\n---\n\n## Water\n\n${above}\n\n${list}\n`
+    const options = { file: 'ponds.md', findImage: createImage }
+    const deck = compile(source, options)
+    const published = JSON.stringify([readPublishedSlides(deck), buildReadingView(source, options)])
+
+    expect(published).toContain('Look again')
+    expect(published).not.toContain('ZQ')
+    expect(deck.text).toMatch(/ZQ1.*ZQ2/s)
+  })
+})

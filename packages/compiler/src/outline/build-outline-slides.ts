@@ -12,6 +12,7 @@ import { buildSlidesWithNotes } from '../layout/slides/attach-speaker-notes.ts'
 import { isLabelOnly } from '../layout/slides/build-section-slides.ts'
 import { createSlide, findIllustration, resolveSectionConfig } from '../layout/slides/create-slide.ts'
 import { createIllustratedSlide } from '../layout/slides/illustrated-slide.ts'
+import { resolveCaptions } from '../layout/slides/resolve-captions.ts'
 import { addCoverAndClosing } from '../layout/title-slides/cover-and-closing.ts'
 import { buildFinalClaim } from '../layout/title-slides/final-claim.ts'
 import { applyActivityTitles, markActivityHeadings } from '../layout/titles/activity-headings.ts'
@@ -21,7 +22,6 @@ import { isParagraph } from '../model/slide.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { getFigureUrl } from '../text/prose/words.ts'
 import { parseQuiz } from '../transform/quiz/expand-quizzes.ts'
-import { moveCuesToNotes, resolveCaptions } from './resolve-captions.ts'
 
 /** The article's alt text, by resolved image URL. */
 export type AltTexts = ReadonlyMap<string, string>
@@ -161,8 +161,7 @@ export function buildOutlineSlides(
   }
 
   const body = applyActivityTitles(buildSlidesWithNotes(sections, language, buildSection), sections, language)
-  const closingBlocks = moveCuesToNotes(structure.closingBlocks, context.illustrations.get('end'))
-  const slides = addCoverAndClosing(body, { ...structure, closingBlocks }, context)
+  const slides = addCoverAndClosing(body, structure, context)
   reportDroppedBlocks(slides, structure, context)
 
   return { slides, kickers }

@@ -12,8 +12,8 @@ import { normalizeBlocks } from '../sections/normalize-blocks.ts'
 import { skipEmptyBlocks, skipFinalLeadIn } from '../selection/skip-boilerplate.ts'
 import { buildContentSlides } from './build-content-slides.ts'
 import { buildDivider } from './build-divider.ts'
-import { attachDrawingCaptions, findCaptionList } from './captions.ts'
 import { createSlide, findIllustration, isIntroduction, resolveSectionConfig } from './create-slide.ts'
+import { resolveCaptions } from './resolve-captions.ts'
 
 const BLOCK_PASSES = [normalizeBlocks, skipEmptyBlocks, mergeShellSessions]
 
@@ -42,11 +42,8 @@ function buildWithFurtherReading(blocks: RootContent[], input: SectionInput): Sl
 /** The first builder that applies wins. One that doesn't apply returns undefined, whereas `[]` omits the section. */
 function buildSlidesFromBlocks(blocks: RootContent[], input: SectionInput): Slide[] {
   const { illustration, context } = input
-  if (illustration) return buildContentSlides(blocks, input)
-
-  const captioned = attachDrawingCaptions(blocks, context)
-  // Warns about the captions that belong to no drawing.
-  findCaptionList(captioned, undefined, context.article)
+  const captioned = resolveCaptions(blocks, illustration, context)
+  if (illustration) return buildContentSlides(captioned, input)
 
   return (
     buildOpenQuestion(captioned, input) ??

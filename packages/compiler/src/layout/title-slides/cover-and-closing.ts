@@ -13,6 +13,7 @@ import { toNoteBlock } from '../sections/normalize-blocks.ts'
 import { attachSpeakerNotes } from '../slides/attach-speaker-notes.ts'
 import { findCaptionList, readCaptionCues, readCaptions } from '../slides/captions.ts'
 import { createEmptySlide, getSlideConfig } from '../slides/create-slide.ts'
+import { moveCuesToNotes } from '../slides/resolve-captions.ts'
 import { splitNames } from './authors.ts'
 
 /** Puts the cover before the sections' slides, and the closing slide between them and the appendix. */
@@ -59,7 +60,9 @@ function createClosingSlide(structure: ArticleStructure, context: DeckContext): 
   // An illustration leaves no room for text.
   const count = slide.slots.length > 0 ? 0 : countClosingParagraphs(structure.closingBlocks)
   const captions = findCaptionList(structure.closingBlocks, illustrations.get('end'), article)
-  const blocks = structure.closingBlocks.filter(block => block !== captions).map(toNoteBlock)
+  const blocks = moveCuesToNotes(structure.closingBlocks, illustrations.get('end'))
+    .filter(block => block !== captions)
+    .map(toNoteBlock)
   if (captions) {
     slide.props.captions = readCaptions(captions)
     slide.cues = readCaptionCues(captions, illustrations.get('end')?.replacedCaptions)

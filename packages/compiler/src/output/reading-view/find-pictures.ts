@@ -1,6 +1,6 @@
 import type { List, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
-import { findDrawingCaptions, readCaptions, removeCues } from '../../layout/slides/captions.ts'
+import { findDrawingCaptions, readCaptions } from '../../layout/slides/captions.ts'
 import { isCaptionList, isImageBlock } from '../../model/blocks.ts'
 import { describeDrawing } from '../describe-drawing.ts'
 
@@ -26,7 +26,7 @@ function isStepList(block: RootContent, { diagram, steps }: SlideConfig): block 
   return block.children.every(item => item.children.length === 1)
 }
 
-/** Reads the captions of a passage's own picture, and removes the presenter's cues from their list. */
+/** Reads the captions of a passage's own picture, and marks their list. */
 export function findOwnCaptions(
   blocks: RootContent[],
   config: SlideConfig,
@@ -35,7 +35,7 @@ export function findOwnCaptions(
   const list = blocks.find(isCaptionList) ?? stepList
   if (!list || !hasOwnPicture(config)) return { blocks }
 
-  const shown = { ...removeCues(list), data: { ...list.data, isCaptions: true } }
+  const shown = { ...list, data: { ...list.data, isCaptions: true } }
   return {
     blocks: blocks.map(block => (block === list ? shown : block)),
     captions: list === stepList ? ['', ...readCaptions(list)] : readCaptions(list),
@@ -67,7 +67,6 @@ export function findFigures(
     const captions = list && readCaptions(list)
     figures.push({ id: `${passageId}~${number}`, name, position, altText: describeDrawing(image), captions })
     blocks[index] = { ...block, data: { ...block.data, marker: position } }
-    if (list) blocks[index + 1] = removeCues(list)
   }
   return { blocks, figures }
 }

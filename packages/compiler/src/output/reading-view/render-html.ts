@@ -9,6 +9,7 @@ import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
 import { toDownloadNode } from '../../layout/links/download-links.ts'
 import { toExternalUrl } from '../../layout/links/resolve-links.ts'
+import { removeCues } from '../../layout/slides/captions.ts'
 import { hasOwnMarkers } from '../../model/list-markers.ts'
 import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
@@ -130,7 +131,7 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
     image: (_: State, node: Image) => renderImage(node, options),
     code: (_: State, node: Code) => (node.data?.drawn ? undefined : renderCode(node, options)),
     list(state: State, node: List) {
-      const list = defaultHandlers.list(state, node)
+      const list = defaultHandlers.list(state, node.data?.isCaptions ? removeCues(node) : node)
       if (node.data?.isCaptions) list.properties.className = ['captions']
       return hasOwnMarkers(node) ? { ...list, properties: { style: 'list-style: none' } } : list
     },

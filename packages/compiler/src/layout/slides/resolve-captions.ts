@@ -1,9 +1,9 @@
 import type { RootContent } from 'mdast'
-import type { SlideContext } from '../layout/slides/create-slide.ts'
-import type { Illustration } from '../model/illustration-types.ts'
-import { attachDrawingCaptions, findCaptionList, splitCues } from '../layout/slides/captions.ts'
-import { isCaptionList } from '../model/blocks.ts'
-import { withData } from '../model/nodes.ts'
+import type { Illustration } from '../../model/illustration-types.ts'
+import type { SlideContext } from './create-slide.ts'
+import { isCaptionList } from '../../model/blocks.ts'
+import { withData } from '../../model/nodes.ts'
+import { attachDrawingCaptions, findCaptionList, splitCues } from './captions.ts'
 
 /** A caption list that no picture takes is an ordinary list, but its cues are still speaker notes. */
 export function moveCuesToNotes(blocks: RootContent[], illustration?: Illustration): RootContent[] {

@@ -152,6 +152,8 @@ describe('a comment that changes no slide', () => {
     ['Ask Acme first', 'the acme cluster'],
     ['todo: ask acme', 'built for **Acme**'],
     ['IBM leaves', 'IBM'],
+    ['TODO: Acme this quarter', 'Acme'],
+    ['Show Acme the plan', 'Acme'],
     ['eBay leaves', 'the ebay cluster'],
     ['À faire : parler d’Élodie', 'merci elodie'],
     ['TODO: 华为', '华为'],
@@ -170,6 +172,8 @@ describe('a comment that changes no slide', () => {
 
   it.each([
     ['TODO: wait', 'Wait', '"wait"'],
+    ['TODO: Tighten this', 'Tighten limits', '"Tighten"'],
+    ['Dessiner un schéma', 'Dessiner', '"Dessiner"'],
     ['TODO: find a better example', 'A Better Example', '"better", "example"'],
     ['TODO: Simplify. Analogies help Zoé', 'Simplify with analogies (TODO)', '"TODO", "Simplify", "Analogies"'],
     ['TODO: TOO VAGUE', 'less vague', '"VAGUE"'],

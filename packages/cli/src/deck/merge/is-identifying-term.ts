@@ -7,11 +7,11 @@ const OPENING_WORDS = {
   en: `add ask avoid change check clarify compare consider cut delete drop explain find fix improve keep mention merge
     move remember remove rename rephrase replace review reword rewrite say shorten show simplify split translate try
     update verify also maybe perhaps please should i we demo draft example idea important recap reminder summary tip
-    warning`,
+    warning make use this that these the why how what when where is does can`,
   fr: `ajouter améliorer changer clarifier comparer corriger couper demander déplacer dire enlever essayer éviter
     expliquer faire garder mentionner mettre montrer penser préciser raccourcir rappeler réécrire reformuler relire
     remplacer renommer revoir simplifier supprimer traduire trouver vérifier je nous astuce attention brouillon
-    exemple idée rappel remarque résumé`,
+    exemple idée rappel remarque résumé utiliser pourquoi comment ce cette ces`,
 }
 const ORDINARY_TERMS = new Set(Object.values(OPENING_WORDS).flatMap(listTerms))
 
@@ -26,6 +26,8 @@ const RE_CAPITALIZED_IN_SENTENCE = /(?<=\p{Ll}[, '’*_]+)\p{Lu}\p{L}+|(?<!\p{L}
 const RE_CAPITALIZED_AFTER_LOWERCASE = /(?<=(?<!\p{L})\p{Ll}+[ '’][*_]*)\p{Lu}\p{Ll}+/gu
 /** Not in a URL, an address or inline code, where names are lowercase too. */
 const RE_LOWERCASE_WORD = /(?<=(?:^|[\s'’>])[*_("“«[]*)\p{Ll}+(?![-_./@]?[\p{L}\p{N}`])/gu
+/** A verb in the imperative, as in "Tighten this". French `le` and `la` are also pronouns, which can follow a name. */
+const RE_BEFORE_OBJECT = /(?<!\p{L})\p{Lu}\p{Ll}+(?= (?:(?:the|an|these|those|une?|ces) |(?:this|it)(?! ?\p{L})))/gu
 
 function listMatches(term: string, text: string, pattern: RegExp): string[] {
   return (text.match(pattern) ?? []).filter(match => listTerms(match).includes(term))
@@ -36,6 +38,7 @@ function isName(term: string, comment: string, edit: string): boolean {
 
   if (ORDINARY_TERMS.has(term)) return false
   if (isWritten(comment, RE_CAPITALIZED_IN_SENTENCE) || isWritten(edit, RE_CAPITALIZED_AFTER_LOWERCASE)) return true
+  if (isWritten(comment, RE_BEFORE_OBJECT)) return false
 
   // At the start of a sentence it could be either. A reset has a backup, and a leak can't be undone.
   return isWritten(comment, RE_CAPITALIZED) && !isWritten(`${comment}\n${edit}`, RE_LOWERCASE_WORD)

@@ -159,6 +159,15 @@ it('exports a Word document without hidden text, cropped-away pixels or metadata
   expect(imageSize(images[1]!)).toMatchObject({ width: 640, height: 200 })
 })
 
+/** A rotated WebP is published inside an SVG, whose base64 would hide its metadata from a search. */
+function unwrapImage(image: Buffer): Buffer {
+  const [, before, base64, after] = /^(<svg .*;base64,)([^"]+)(.*)$/s.exec(image.toString()) ?? []
+  if (!base64) return image
+
+  expect(`${before}${after}`).not.toContain('ZQ')
+  return Buffer.from(base64, 'base64')
+}
+
 it('exports images that look the same without their metadata, and saves the originals', async () => {
   const names = ['jpg', 'png', 'webp', 'gif', 'avif'].map(extension => `photo.${extension}`)
   const photos = await Promise.all(
@@ -168,7 +177,7 @@ it('exports images that look the same without their metadata, and saves the orig
   const text = `# Photos\n\n${names.map(name => `## ${name}\n\n![A photo](${name})\n\n`).join('')}`
   await dropFile('photos.zip', zipSync({ 'photos.md': Buffer.from(text), ...files }))
   await expect.poll(readTitles).toContain('photo.avif')
-  const { images } = await exportSingleFile()
+  const images = (await exportSingleFile()).images.map(unwrapImage)
   expect(images.filter(image => image.includes('ZQ'))).toEqual([])
   const render = (all: Buffer[]) =>
     page.evaluate(

@@ -161,7 +161,7 @@ it('exports a Word document without hidden text, cropped-away pixels or metadata
 
 /** A rotated WebP is published inside an SVG, whose base64 would hide its metadata from a search. */
 function unwrapImage(image: Buffer): Buffer {
-  const [, before, base64, after] = /^(<svg .*;base64,)([^"]+)(.*)$/s.exec(image.toString()) ?? []
+  const [, before, base64, after] = /^(<svg [^;]*;base64,)([^"]+)(".*)$/s.exec(image.toString()) ?? []
   if (!base64) return image
 
   expect(`${before}${after}`).not.toContain('ZQ')

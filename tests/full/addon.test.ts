@@ -1,11 +1,10 @@
 import type { Buffer } from 'node:buffer'
 import type { Browser, Page } from 'playwright-core'
 import type { TalkServer } from '../e2e/talk-server.ts'
-import { execFile } from 'node:child_process'
+import { installAddon } from './install-addon.ts'
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { ensureChromium, launchChromium } from '../../packages/cli/src/browser/chromium.ts'
@@ -35,9 +34,8 @@ beforeAll(async () => {
   browser = await launchChromium()
   await runCommand('npm', ['run', 'addon'])
 
-  await writeFile(join(folder, 'package.json'), '{ "private": true }')
   const [packed] = (await readdir(join(projectRoot, 'dist'))).filter(file => /^slidev-addon-podium-.*\.tgz$/.test(file))
-  await promisify(execFile)('npm', ['install', '--offline', join(projectRoot, 'dist', packed!)], { cwd: folder })
+  await installAddon(folder, join(projectRoot, 'dist', packed!))
 }, 1_800_000)
 afterAll(async () => {
   await browser?.close()

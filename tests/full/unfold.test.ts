@@ -1,10 +1,8 @@
 import type { Browser, Page } from 'playwright-core'
 import type { PrintServer } from '../../packages/cli/src/slidev/print-server.ts'
-import { execFile } from 'node:child_process'
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { launchChromium } from '../../packages/cli/src/browser/chromium.ts'
@@ -12,6 +10,7 @@ import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { startPrintServer } from '../../packages/cli/src/slidev/print-server.ts'
 import { runCommand } from '../e2e/command.ts'
 import { PAGE_LOAD_TIMEOUT } from '../e2e/talk-server.ts'
+import { installAddon } from './install-addon.ts'
 
 const deck = `---
 theme: default
@@ -100,8 +99,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-unfold-'))
   await runCommand('npm', ['run', 'addon', 'unfold'])
   const packed = (await readdir(join(projectRoot, 'dist'))).find(file => /^slidev-addon-unfold-.*\.tgz$/.test(file))!
-  await writeFile(join(folder, 'package.json'), '{ "private": true }')
-  await promisify(execFile)('npm', ['install', '--offline', join(projectRoot, 'dist', packed)], { cwd: folder })
+  await installAddon(folder, join(projectRoot, 'dist', packed))
   await writeFile(join(folder, 'slides.md'), deck)
   server = await startPrintServer(join(folder, 'slides.md'))
   browser = await launchChromium()

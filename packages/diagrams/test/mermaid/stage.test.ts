@@ -97,7 +97,19 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
     }
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(5) })
+  await fc.assert(property, {
+    numRuns: scaleRuns(5) + 1,
+    examples: [
+      [
+        'LR',
+        [
+          ['step 5', 'step 3', ''],
+          ['step 0', 'step 0', ''],
+          ['step 3', 'step 3', 'try again'],
+        ],
+      ],
+    ],
+  })
 })
 
 it('gives groups any direction, and keeps the arrows that cross their borders clear', async () => {
@@ -134,7 +146,20 @@ it('gives groups any direction, and keeps the arrows that cross their borders cl
     expect(Math.abs(getBox('a')[axis] - getBox('b')[axis])).toBeGreaterThan(getBox('a')[size])
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(10) })
+  await fc.assert(property, {
+    numRuns: scaleRuns(10) + 1,
+    examples: [
+      [
+        ['TB', 'LR', 'TB', 'LR'],
+        [
+          ['g', 'd', ''],
+          ['d', 'b', ''],
+          ['a', 'g', ''],
+          ['a', 'g', ''],
+        ],
+      ],
+    ],
+  })
 })
 
 it('draws a grid only if no arrow crosses a cell', async () => {

@@ -155,6 +155,21 @@ function createPadding({ turned, options }: Chart, id: string, sizes: Map<string
   return `[top=${top},left=${left + nameWidth},bottom=${GROUP_PADDING},right=${right}]`
 }
 
+/** Returns take the two sides in turn. ELK lets them cross a self-loop's label, so that loop prefers a free side. */
+function assignReturnSides({ links, turned }: Chart): Map<Link, number> {
+  const returns = links.filter(({ isReturn, ends }) => isReturn && !ends.some(id => turned.has(id)))
+  const sides = new Map(returns.map((link, index) => [link, index % 2]))
+
+  for (const loop of returns.filter(
+    ({ from, to, versions }) => from === to && versions.some(edge => edge?.lines.length),
+  )) {
+    const others = returns.filter(({ from, to }) => from !== to && [from, to].includes(loop.from))
+    const taken = new Set(others.map(other => sides.get(other)))
+    if (taken.size === 1) sides.set(loop, taken.has(0) ? 1 : 0)
+  }
+  return sides
+}
+
 /** Builds ELK's input. `paddings` has the extra room at the left and right of groups. */
 function createElkGraph(chart: Chart, paddings: Map<string, number[]>): ElkNode {
   const { series, links, turned } = chart
@@ -162,7 +177,7 @@ function createElkGraph(chart: Chart, paddings: Map<string, number[]>): ElkNode 
   const sizes = sizeNodes(chart)
   const forward = links.filter(link => !link.isReturn)
   const ports = new Map([...sizes.keys()].map(id => [id, new Map<string, ElkPort>()]))
-  let returns = 0
+  const sideIndexes = assignReturnSides(chart)
   const edges = links.map((link, i): ElkExtendedEdge => {
     const { from, to, versions, owner, ends, isReturn } = link
     const [, exit, entry, ...returnSides] = DIRECTIONS[getDirection(chart, owner)]
@@ -177,7 +192,7 @@ function createElkGraph(chart: Chart, paddings: Map<string, number[]>): ElkNode 
     const labels = label.width > 1 || (hasLabels(chart, owner) && !isReturn) ? [{ text: 'label', ...label }] : []
     if (isReturn) {
       // The side of a node in a turned group faces its neighbour.
-      const side = ends.some(id => turned.has(id)) ? undefined : returnSides[returns++ % 2]!
+      const side = ends.some(id => turned.has(id)) ? undefined : returnSides[sideIndexes.get(link)!]!
       return {
         id: `edge ${i}`,
         labels,
@@ -314,8 +329,10 @@ export async function placeFlowcharts(series: Graph[], options: FlowchartOptions
         )
         const missing = (group.text.width - group.width) / 2 + GROUP_PADDING + 1
         const isNarrow = missing > 1 && !paddings.has(group.id)
+        // An arrow may turn in the margin itself, so another attempt widens it.
+        const margin = group.text.width + (paddings.get(group.id)?.[1] === 0 ? attempt * GROUP_PADDING : 0)
         if (name) group.text = name
-        else paddings.set(group.id, isNarrow ? [missing, missing] : [group.text.width, 0])
+        else paddings.set(group.id, isNarrow ? [missing, missing] : [margin, 0])
         isDone &&= name !== undefined
       }
     }

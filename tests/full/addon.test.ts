@@ -1,7 +1,6 @@
 import type { Buffer } from 'node:buffer'
 import type { Browser, Page } from 'playwright-core'
 import type { TalkServer } from '../e2e/talk-server.ts'
-import { installAddon } from './install-addon.ts'
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,6 +14,7 @@ import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { SLIDEV_SELECTORS } from '../../packages/client/src/shared/slidev-internals.ts'
 import { runCommand } from '../e2e/command.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from '../e2e/talk-server.ts'
+import { installAddon } from './install-addon.ts'
 
 const schemes = ['light', 'dark'] as const
 

@@ -1,5 +1,28 @@
+import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
-import { getCue } from '../src/output/slidev/speaker-cues.ts'
+import { compile } from '../src/compile.ts'
+
+const LONG_TEXT = 'This sentence makes the notes long enough for cues. '.repeat(5).trim()
+const SENTENCE = 'The third node has no free CPU at all, and the pod doesn’t tolerate the last one’s taint.'
+
+function compileNotes(body: string) {
+  const slides = { a: { component: 'Keys', minutes: 1, wide: true, lead: false as const } }
+  const { text } = compile(`# T\n\n## A\n\n${body}\n\n${LONG_TEXT}\n`, {
+    file: 'a.md',
+    deckConfig: { article: 'a.md', language: 'en', output: 'slides.md', slides },
+    illustrations: new Map([['a', { markup: '<Keys />', captionCounts: [2] }]]),
+  })
+
+  const { note = '', frontmatter } = parseSync(text, 'slides.md').slides[1]!
+  const [above = '', below = ''] = note.split('\n\n***\n\n')
+  const ranges: [number, number][] = frontmatter.articleNotes
+  const published = ranges.flatMap(([first, last]) => note.split('\n').slice(first - 1, last))
+  return { cues: above.split('\n\n').slice(1), below, published }
+}
+
+function getCue(text: string): string | undefined {
+  return /^- (.*)/.exec(compileNotes(text).cues[0]!)?.[1]
+}
 
 it.each([
   [
@@ -40,3 +63,22 @@ it('does not cut a list before its last item', () => {
   const sentence = 'You can add a node to the cluster, free up a node, or request less CPU.'
   expect(getCue(sentence)).toBe(sentence)
 })
+
+it('shows the whole answer, the note’s first sentence and whole click cues, and publishes none of them', () => {
+  const text = `${SENTENCE} Two remain.`
+  const captions = `<!-- slide: captions -->\n\n1. One.\n   - ${text}\n2. Two.\n   - ${text}`
+  const { cues, below, published } = compileNotes(`<!-- note: ${text} -->\n\n<!-- answer: ${text} -->\n\n${captions}`)
+
+  expect(cues).toEqual([`Answer: ${text}`, SENTENCE, text, `[click] ${text}`])
+  expect(below).toBe(`${LONG_TEXT}\n\n${text}`)
+  expect(published).toEqual([LONG_TEXT])
+})
+
+it.each([SENTENCE, SENTENCE.replace('CPU', 'CPU vs. the others'), 'Pause. Then ask.'])(
+  'shows a note once if its cue is all of it: %s',
+  note => {
+    const { cues, below } = compileNotes(`<!-- note: ${note} -->`)
+    expect(cues.at(-1)).toBe(note)
+    expect(below).toBe(LONG_TEXT)
+  },
+)

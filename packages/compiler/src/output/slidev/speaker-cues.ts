@@ -46,10 +46,10 @@ export function buildSpeakerCues(notes: RootContent[], slideText: string, langua
   return cues.length > 1 ? cues.map(cue => `- ${serializeInline(cue, 'notes')}`).join('\n') : undefined
 }
 
-/** Returns the cue for a click: all of a short text, otherwise the opening clause of its first sentence. */
-export function getCue(text: string): string {
-  const first = text.length <= MAX_CUE_LENGTH ? text : text.split(/(?<=[.!?])\s/)[0]!
-  return first.slice(0, findCueEnd(first))
+/** Returns all of a short note, otherwise its first sentence. */
+export function getNoteCue(note: RootContent[], language: string): string {
+  const text = note.map(block => toPlainText(block).replace(/[\n ]+/g, ' ')).join(' ')
+  return text.length <= MAX_CUE_LENGTH ? text : text.slice(0, splitSentences(text, language)[0]?.end)
 }
 
 /**

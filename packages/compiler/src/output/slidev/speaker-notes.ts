@@ -6,7 +6,7 @@ import { formatTiming } from '../../layout/slides/running-times.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { escapeText } from './escape.ts'
-import { buildSpeakerCues, getCue } from './speaker-cues.ts'
+import { buildSpeakerCues, getNoteCue } from './speaker-cues.ts'
 import { serializeBlocks } from './to-markdown.ts'
 
 /** `article` lists the 1-based line ranges that are public: the article's text, without private content. */
@@ -18,44 +18,41 @@ export interface SerializedNotes {
 /**
  * Builds a slide's notes: timing, the article's text, the audience question and its answer, then one line per click. In
  * a timed talk, short cues come first and the full text follows below a rule. If clicks have their own lines, those
- * replace the cues.
+ * replace the cues. An answer and a click's line are never shortened.
  */
 export function serializeNotes(slide: Slide, language: string, timing?: SlideTiming): SerializedNotes {
-  const { config } = slide
-  const ask = getTranslation(config.ask, language)
-  const question = ask && formatLabel('question', language, { question: ask })
-  const answer = getTranslation(config.notes, language)
-  const [articleBlocks, noteBlocks] = [false, true].map(isNote =>
-    slide.notes.filter(({ data }) => (data?.isSpeakerNote ?? false) === isNote),
-  ) as [RootContent[], RootContent[]]
-  const [segments, authorNotes] = [splitByVisibility(articleBlocks), serializeBlocks(noteBlocks, 'notes')]
-  // An answer continues on its question's line.
-  const separator = /^[\p{L}\p{N}“«]/u.test(authorNotes) ? ' ' : '\n\n'
-  const questionLine = [escapeLine(question, answer), authorNotes].filter(Boolean).join(separator)
+  const articleBlocks = slide.notes.filter(({ data }) => !data?.isSpeakerNote)
+  const authorBlocks = slide.notes.filter(({ data }) => data?.isSpeakerNote)
+  const segments = splitByVisibility(articleBlocks)
   const time = timing?.minutes && formatTiming(timing, language)
-  // Skipped content is background reading, so it gets no cues.
-  const cues =
-    timing &&
-    buildSpeakerCues(
-      articleBlocks.filter(({ data }) => !data?.skipped),
-      slide.body.map(toPlainText).join('\n'),
-      language,
-    )
   const clicks = slide.cues.map(
     (cue, i) => cue && (i === 0 ? escapeLine(cue) : `[click] ${escapeText(cue, 'notes', false)}`),
   )
-  if (!cues) return assembleNotes(segments, [time], [questionLine, ...clicks])
-  const hasClickCues = slide.cues.some(Boolean)
-  const shortClicks = slide.cues.map(
-    (cue, i) => cue && `${i === 0 ? '' : '[click] '}${escapeText(getCue(cue), 'notes', i === 0)}`,
-  )
-  const answerText = answer ?? noteBlocks.map(block => toPlainText(block)).join(' ')
-  const isTruncated = (content: string) => getCue(content) !== content
-  const above = [time, !hasClickCues && cues, escapeLine(question, getCue(answerText)), ...shortClicks, '***']
-  return assembleNotes(segments, above, [
-    isTruncated(answerText) && questionLine,
-    ...slide.cues.map(cue => isTruncated(cue) && escapeLine(cue)),
-  ])
+
+  // Skipped content is background reading, so it gets no cues.
+  const spoken = articleBlocks.filter(({ data }) => !data?.skipped)
+  const cues = timing && buildSpeakerCues(spoken, slide.body.map(toPlainText).join('\n'), language)
+  if (!cues) return assembleNotes(segments, [time], [serializeQuestion(slide, authorBlocks, language), ...clicks])
+
+  const answerBlocks = authorBlocks.filter(({ data }) => data?.answer)
+  const noteBlocks = authorBlocks.filter(({ data }) => !data?.answer)
+  const question = serializeQuestion(slide, answerBlocks, language)
+  const note = serializeBlocks(noteBlocks, 'notes')
+  const noteCue = escapeLine(getNoteCue(noteBlocks, language))
+
+  const above = [time, !clicks.some(Boolean) && cues, question, noteCue, ...clicks, '***']
+  return assembleNotes(segments, above, [note !== noteCue && note])
+}
+
+/** Returns the audience question and the config's notes, followed by these blocks. */
+function serializeQuestion({ config }: Slide, blocks: RootContent[], language: string): string {
+  const ask = getTranslation(config.ask, language)
+  const question = ask && formatLabel('question', language, { question: ask })
+  const text = serializeBlocks(blocks, 'notes')
+
+  // An answer continues on its question's line.
+  const separator = /^[\p{L}\p{N}“«]/u.test(text) ? ' ' : '\n\n'
+  return [escapeLine(question, getTranslation(config.notes, language)), text].filter(Boolean).join(separator)
 }
 
 type NotePart = string | number | boolean | undefined

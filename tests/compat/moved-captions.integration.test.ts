@@ -87,6 +87,7 @@ it.each(
   expect(keys.filter(key => !reading.includes(key))).toEqual([])
   expect(notes).toContain('step-2 A pod is one or more containers')
   expect(notes).toContain('step-2 Pod B')
+  expect(notes).toContain('step-2 If D replaces C')
   expect(handout).toContain('five-checks.captions.step-4 B passes all five checks, and etcd stores it as revision 74.')
 })
 
@@ -114,7 +115,9 @@ it.runIf(isFullRun)(
   () => {
     const clone = createCloneWithReleasedCaptions()
     writeMovedMessages(clone, 'locales/en.yaml')
-    edit(clone, getArticle('en'), 'Like every object, B has its own key.', 'One object, one key.')
+    const [list] = /captions for EtcdKeys\/members -->\n\n(?:.+\n)+/.exec(readText(clone, getArticle('en')))!
+    const reworded = 'captions -->\n\n1. One object, one key.\n2. etcd is the only stateful component. Back it up.\n'
+    edit(clone, getArticle('en'), list, reworded)
 
     const { slides, reading } = inspect(clone, 'en')
     expect(slides).toContain('"One object, one key.","illustrations.etcd-keys.captions.step-2')

@@ -8,7 +8,15 @@ import type { Component } from 'vue'
 import type { ZodType } from 'zod'
 import type { StepPlayer, StepView } from '#client/pictures'
 import type { PrintDeck } from '#client/slidev'
-import type { Illustration, IllustrationRequest, ReadingPassage, ReadingView, Slide, TextLookup } from '#compiler'
+import type {
+  CaptionTarget,
+  Illustration,
+  IllustrationRequest,
+  ReadingPassage,
+  ReadingView,
+  Slide,
+  TextLookup,
+} from '#compiler'
 import type { DeckEntry, SlideConfig } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { CitedArticle } from '#compiler/outline'
@@ -204,6 +212,14 @@ export interface ExtensionContent {
   sources?: string[]
 }
 
+/** What shows which picture a section's captions were written for. */
+export interface CaptionSources {
+  /** A function, because it may have to parse the article. */
+  listTargets: () => CaptionTarget[]
+  /** The slides of a hand-edited deck, by route alias. */
+  editedSlides?: ReadonlyMap<string, { captionIds: string[] }>
+}
+
 /** `#extension/captions`, for Node: captions that users keep where earlier releases had them. */
 export interface CaptionExtension {
   /** The illustrations that had captions, by the ID that `useCaptions` takes. */
@@ -214,6 +230,10 @@ export interface CaptionExtension {
    */
   upgradeCaptions?: (id: string, language: string, written?: string[], isUntranslated?: boolean) => string[] | undefined
   upgradePassage?: (passage: ReadingPassage, language: string) => ReadingPassage
+  /** Returns the caption ID of a section's picture, if that has replaced one with other steps. */
+  getRedrawnId?: (sectionId: string) => string | undefined
+  /** Gives such a section its former picture, if the user's captions were written for that one. */
+  restoreFormerSlides?: (config: DeckEntry, sources: CaptionSources) => DeckEntry
 }
 
 /** `#extension/client`, for Slidev's pages. */

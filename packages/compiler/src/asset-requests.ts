@@ -2,9 +2,11 @@ import type { Article } from './model/article.ts'
 import type { TextLookup } from './model/compile-options.ts'
 import type { SlideConfig } from './model/deck-config.ts'
 import type { InputSource } from './model/directive.ts'
+import type { CaptionTarget } from './transform/caption-targets.ts'
 import { getIllustrationKey } from './model/illustration-types.ts'
 import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
+import { listCaptionTargets } from './transform/caption-targets.ts'
 import { extractDirectives } from './transform/directives/extract-directives.ts'
 import { findDiagrams } from './transform/images/replace-diagrams.ts'
 
@@ -27,6 +29,8 @@ export interface AssetRequests {
   diagrams: { source: string; line: number }[]
   /** The paths after `slide: file`. */
   customSlides: string[]
+  /** The lists after `slide: captions for`. */
+  captionTargets: CaptionTarget[]
   language?: string
   /** The site URL from the frontmatter. */
   site?: string
@@ -46,5 +50,12 @@ export function listAssetRequests(parsed: Article, source: string): AssetRequest
     return key === undefined ? [] : [{ key, line, config, inputSource }]
   })
   const customSlides = directives.flatMap(({ file }) => file ?? [])
-  return { requests, diagrams: findDiagrams(article), customSlides, language: meta.language, site: meta.site }
+  return {
+    requests,
+    diagrams: findDiagrams(article),
+    customSlides,
+    captionTargets: listCaptionTargets(article),
+    language: meta.language,
+    site: meta.site,
+  }
 }

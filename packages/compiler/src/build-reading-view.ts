@@ -10,6 +10,7 @@ import { createReadingView } from './output/reading-view/create-reading-view.ts'
 import { readArticle } from './parse/read-article.ts'
 import { resolveBlockLanguage } from './text/code/resolve-language.ts'
 import { adaptArticle } from './transform/adaptation/adapt-article.ts'
+import { removeMismatchedCaptions } from './transform/caption-targets.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { joinCjkLines } from './transform/join-cjk-lines.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
@@ -42,7 +43,8 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const normalized = normalizeArticle(original, { language, findImage: photos.findImage, diagrams })
   const adapted = adaptArticle(normalized, language, options)
   const hiddenParts = findHiddenParts(source, adapted.article, options)
-  const publicText = removeHiddenParts(adapted.article, hiddenParts, 'text')
+  const captioned = removeMismatchedCaptions(adapted.article, adapted.deckConfig)
+  const publicText = removeHiddenParts(captioned, hiddenParts, 'text')
   const article = joinCjkLines(photos.addToDrawings(publicText, photos.listPaths(publicText)), language)
   const deckConfig = removeHiddenOpenings(adapted.deckConfig, hiddenParts)
 

@@ -20,6 +20,7 @@ import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
 import { guessLanguage } from './text/prose/guess-language.ts'
 import { adaptArticle, adaptIllustrations } from './transform/adaptation/adapt-article.ts'
+import { removeMismatchedCaptions } from './transform/caption-targets.ts'
 import { allowPhotos } from './transform/images/photo-lookup.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
@@ -72,8 +73,9 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
   const hiddenParts = findHiddenParts(source, adapted.article, { ...options, isOutline: Boolean(hooks.createSlides) })
-  const slideText = removeHiddenParts(adapted.article, hiddenParts, 'deck')
-  const publicText = removeHiddenParts(adapted.article, hiddenParts, 'text')
+  const captioned = removeMismatchedCaptions(adapted.article, adapted.deckConfig)
+  const slideText = removeHiddenParts(captioned, hiddenParts, 'deck')
+  const publicText = removeHiddenParts(captioned, hiddenParts, 'text')
   const photoPaths = photos.listPaths(publicText)
   const article = photos.addToDrawings(slideText, photoPaths)
   const context: DeckContext = {

@@ -46,3 +46,17 @@ it('doesn’t publish a list that is a speaker note', () => {
   const { slides } = compileSection(`<!-- slide: skip -->\n\n<!-- slide: captions -->\n\n${LIST}`)
   expect(slides.filter(({ frontmatter }) => frontmatter.captions)).toEqual([])
 })
+
+it.each([
+  ['Keys', true],
+  ['Keys/members', false],
+  ['Locks', false],
+])('shows a list for %s only under that picture', (id, isShown) => {
+  const { slides, warnings } = compileSection(`<!-- slide: captions for ${id} -->\n\n${LIST}`)
+  expect(warnings).toEqual([])
+  expect(slides.map(({ raw }) => raw.includes('Restore it.'))).toEqual([isShown])
+})
+
+it('warns about "for" without an ID', () => {
+  expect(compileSection(`<!-- slide: captions for -->\n\n${LIST}`).warnings).toEqual([expect.stringMatching(/^7 /)])
+})

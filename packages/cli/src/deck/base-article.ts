@@ -1,4 +1,4 @@
-import type { BaseArticle, IllustrationRequest, TextLookup } from '#compiler'
+import type { BaseArticle, CaptionTarget, IllustrationRequest, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { ArticleSource } from './project-config.ts'
 import { basename, relative } from 'node:path'
@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { ArticleError, collectAssetRequests, readArticleMeta } from '#compiler'
 import { createTextLookup } from './include-lookup.ts'
+import { matchPictures } from './match-pictures.ts'
 import { loadBuiltInProject, selectDecks } from './project-config.ts'
 import { readSource } from './read-source.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -27,25 +28,29 @@ export interface LoadedBase {
   warnings: string[]
 }
 
+interface ParsedBase extends Pick<LoadedBase, 'base' | 'requests'> {
+  captionTargets: CaptionTarget[]
+}
+
 /** Keeps the talk's recordings apart from the author's, which may have the same name. */
 const BASE_PREFIX = 'podium:'
 
 /** By path. The talk is parsed once, however often the article that extends it is saved. */
-const parsedBases = new Map<string, Pick<LoadedBase, 'base' | 'requests'>>()
+const parsedBases = new Map<string, ParsedBase>()
 
 /** Beside the talk's article. */
 const FORMER_SECTIONS_FILE = 'former-sections.yaml'
 const FORMER_PLACES_FILE = 'former-places.yaml'
 
-async function readBase(path: string, file: string): Promise<Pick<LoadedBase, 'base' | 'requests'>> {
+async function readBase(path: string, file: string): Promise<ParsedBase> {
   const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
   let parsed = parsedBases.get(path)
   if (parsed?.base.source !== source) {
     const findText = createTextLookup(path)
     const formerSections = parse(findText(FORMER_SECTIONS_FILE) ?? '{}') as BaseArticle['formerSections']
     const formerPlaces = parse(findText(FORMER_PLACES_FILE) ?? '{}') as BaseArticle['formerPlaces']
-    const { requests } = collectAssetRequests(source, file, findText)
-    parsed = { base: { source, file, findText, formerSections, formerPlaces }, requests }
+    const { requests, captionTargets } = collectAssetRequests(source, file, findText)
+    parsed = { base: { source, file, findText, formerSections, formerPlaces }, requests, captionTargets }
     parsedBases.set(path, parsed)
   }
   return parsed
@@ -68,13 +73,17 @@ export async function loadBaseArticle(
   const decks = selectDecks(project)
   const findDeck = (code?: string) => decks.find(({ config }) => config.language === code?.split('-')[0])
   const requested = own?.language ?? meta.language ?? language
-  const { path, config } = findDeck(requested ?? basename(article).split('.').at(-2)) ?? decks[0]!
+  const { path, config: written } = findDeck(requested ?? basename(article).split('.').at(-2)) ?? decks[0]!
+  const { base, requests, captionTargets } = await readBase(path, written.article)
+  const config = matchPictures(written, { listTargets: () => captionTargets })
+
   const site = createSiteResolver(path)
   const findBaseText = createTextLookup(path, site)
   const ids = Object.keys({ ...config.slides, ...own?.slides })
   const languages = decks.map(deck => deck.config.language).join(' or ')
   return {
-    ...(await readBase(path, config.article)),
+    base,
+    requests,
     name: relative('.', path),
     config: {
       ...config,

@@ -8,9 +8,10 @@ import { join } from 'node:path'
 import { readMessages } from '#client/catalogs'
 import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
-import { buildReadingView, listCodeLanguages } from '#compiler'
+import { buildReadingView, collectAssetRequests, listCodeLanguages } from '#compiler'
 import extension from '#extension'
 import legacy from '#extension/captions'
+import { matchPictures } from '../deck/match-pictures.ts'
 import { projectRoot } from '../log/run-command.ts'
 import { createPictureLookup, renderFigures } from './article-pictures.ts'
 import { buildGlossary } from './build-glossary.ts'
@@ -75,15 +76,18 @@ export async function prepareReading({
   findOutlineText,
   ...options
 }: ReadingViewOptions): Promise<PreparedReading> {
+  const { deckConfig: written, base, file, findText } = options
+  const listTargets = () => collectAssetRequests(source, file, findText).captionTargets
+  const config = written && !base ? matchPictures(written, { listTargets, editedSlides: deckFigures?.slides }) : written
+
   const highlight = await createCodeHighlighter(listCodeLanguages(source, options))
-  const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), highlight })
+  const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), deckConfig: config, highlight })
   highlight.dispose()
 
   const followed = deckFigures ? followSlides(article, deckFigures) : article.passages
   const passages = followed.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)
   const { reading, pictures: configured } = await loadConfigDiagrams({ ...article, passages }, deckFigures?.svgs)
   const language = resolveLanguage(reading.language)
-  const { deckConfig: config, findText } = options
   const hasPlayground = links.cluster !== undefined
   const isIllustrated =
     config !== undefined || reading.passages.some(({ config: slideConfig }) => slideConfig.scene !== undefined)

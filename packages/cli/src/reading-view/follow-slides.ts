@@ -4,6 +4,8 @@ import type { DeckFigures, SlideDiagram, SlideFigures } from './read-slide-figur
 import { isDeepStrictEqual } from 'node:util'
 import { parseDrawing } from '#client/pictures'
 import { toRouteAlias } from '#compiler'
+import { listCaptionIds } from '#compiler/inputs'
+import legacy from '#extension/captions'
 import { createFigurePassage } from './figure-passage.ts'
 import { replaceCaptionList } from './shown-captions.ts'
 
@@ -35,6 +37,14 @@ function followDrawingCaptions(passage: ReadingPassage, slides: readonly SlideFi
 function followCaptions(passage: ReadingPassage, captions: string[] | undefined): ReadingPassage {
   if (!captions) return passage
   return { ...passage, captions, bodyHtml: replaceCaptionList(passage.bodyHtml, passage.captions ?? [], captions) }
+}
+
+/** The captions of a redrawn picture and those of any other aren't interchangeable. */
+function hasCaptionsFor({ id, config }: ReadingPassage, { captions, captionIds }: SlideFigures): boolean {
+  if (!captions) return false
+
+  const redrawnId = legacy.getRedrawnId?.(id)
+  return !redrawnId || captionIds.includes(redrawnId) === listCaptionIds(config).includes(redrawnId)
 }
 
 /** Returns undefined for a named diagram. */
@@ -78,7 +88,7 @@ function followDiagram(passage: ReadingPassage, own: SlideDiagram | undefined): 
 /** Returns the passage, and one for each further diagram of its slides. */
 function followOwnSlides(passage: ReadingPassage, slides: SlideFigures[], deck: DeckFigures): ReadingPassage[] {
   const own = findOwnDiagram(passage, slides, deck)
-  const { captions } = slides.find(slide => (own ? slide.diagrams.includes(own) : slide.captions)) ?? {}
+  const { captions } = slides.find(slide => (own ? slide.diagrams.includes(own) : hasCaptionsFor(passage, slide))) ?? {}
 
   const captioned = followCaptions(followDrawingCaptions(passage, slides), captions)
   const isUncaptioned = own && !captions && !fitsCaptions(own, passage, deck)

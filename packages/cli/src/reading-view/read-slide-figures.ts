@@ -18,6 +18,7 @@ import { findFences, replaceFences } from '../slidev/fences/find-fences.ts'
 import { findNamedTag } from '../slidev/fences/named-fences.ts'
 import { createFenceContext, readPublicSource } from '../slidev/fences/restore-fences.ts'
 import { parseDeck } from '../slidev/parse-deck.ts'
+import { readCaptionIds } from '../slidev/read-component-tags.ts'
 import { loadArticleDiagrams } from './article-diagrams.ts'
 import { inheritPortraitRows } from './inherit-portrait-rows.ts'
 
@@ -30,6 +31,8 @@ export interface SlideFigures {
   diagrams: SlideDiagram[]
   /** The names of its components. */
   components: string[]
+  /** The IDs that their captions can have. */
+  captionIds: string[]
   captions?: string[]
   /** A drawing has its captions in its tag. By the drawing's name. */
   drawingCaptions: Map<string, string[]>
@@ -73,7 +76,13 @@ function readFigures(markdown: string, captions: unknown, isDiagram: (name: stri
       numbered: findAttribute(tag, 'numbered') && true,
     })
   }
-  return { diagrams, drawingCaptions, components: tags.map(({ name }) => name), captions: parseCaptions(captions) }
+  return {
+    diagrams,
+    drawingCaptions,
+    components: tags.map(({ name }) => name),
+    captionIds: tags.flatMap(({ source }) => readCaptionIds(source)),
+    captions: parseCaptions(captions),
+  }
 }
 
 /** Lists the fences that have no committed SVG, with their 1-based lines in the deck. */

@@ -4,11 +4,13 @@ import { isDeepStrictEqual } from 'node:util'
 import { parseDocument } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { SLIDEV_LAYOUTS } from '#client/slidev'
+import { listCaptionIds } from '#compiler/inputs'
 import legacy from '#extension/captions'
 import content from '#extension/content'
 import { findComponentFile } from '../component-files.ts'
 import { readNamedSources } from '../named-diagrams.ts'
 import { convertFencesToTags } from './fences/named-fences.ts'
+import { readComponentTags, toPascalCase } from './read-component-tags.ts'
 
 interface CaptionedTag {
   markup: string
@@ -21,11 +23,11 @@ interface CaptionedTag {
 const RE_CAPTIONED_SLIDE = /^(captions:.*\n(?: .*\n)*)(?:(?!---).*\n)*---\n(?:(?!---|<[A-Z]).*\n)*(<([A-Z]\w*) .*)/gm
 const RE_SLIDE_SEPARATOR = /^(?=---)/m
 const RE_HIDING_KEY = /^["']?(?:hide|disabled)["']?[ \t]*:(?![ \t]*false\b)/m
-const RE_VARIANT = / (?:name|of|tells|view)="([\w-]+)"/
+const RE_VIEW = / view="([\w-]+)"/
+const RE_VARIANT = / (?:name|of|tells)="([\w-]+)"/
 const RE_CODE = /^(`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^\1|`[^`\n]+`/gm
 /** The name in an HTML tag or a Comark block. */
 const RE_TAG = /(?<=<|^:{2,9})(?!v-)[a-z][\w-]*/gim
-const RE_WORD_START = /(?:^|-)(\w)/g
 const RE_HTML_NAME = /^[a-z\d]+$/
 const RE_DYNAMIC = /\.vue["']|<component\s|:(?:name|of|tells|view)=|v-bind=/
 
@@ -82,7 +84,7 @@ function listCaptionedTags(language: string): CaptionedTag[] {
   return [...withDiagramTags(deck, path === paths[0] ? language.toLowerCase() : 'en').matchAll(RE_CAPTIONED_SLIDE)].map(
     ([, yaml, markup, name]) => ({
       markup: markup!,
-      id: [name, RE_VARIANT.exec(markup!)?.[1]].filter(Boolean).join('/'),
+      id: [name, (RE_VIEW.exec(markup!) ?? RE_VARIANT.exec(markup!))?.[1]].filter(Boolean).join('/'),
       isUntranslated: path !== paths[0],
       readCaptions: () => parseDocument(yaml!).toJS()?.captions,
     }),
@@ -102,8 +104,8 @@ function readTalkCaptions(tags: CaptionedTag[], id: string, language: string): s
 /** Returns the talk's captions for a component with these props. */
 export function findTalkCaptions(name: string, props: object, language: string): string[] | undefined {
   const tags = listCaptionedTags(language)
-  const candidates = [name, ...Object.values(props).map(value => `${name}/${value}`)]
-  const id = listIds(tags).find(known => candidates.includes(known))
+  const known = listIds(tags)
+  const id = listCaptionIds({ component: name, props: { ...props } }).find(candidate => known.includes(candidate))
   return id ? readTalkCaptions(tags, id, language) : undefined
 }
 
@@ -117,10 +119,16 @@ export function findCaptionsOfTag(markup: string, language: string): string[] | 
 /** Lists the components that markup uses, in PascalCase. */
 function listComponents(markup: string): string[] {
   return [...new Set(markup.match(RE_TAG))].flatMap(tag => {
-    const name = tag.replace(RE_WORD_START, (_, letter: string) => letter.toUpperCase())
+    const name = toPascalCase(tag)
     if (RE_HTML_NAME.test(tag) && !findComponentFile(name) && !findComponentFile(tag)) return []
     return name === 'Landscape' ? 'LandscapeLayers' : name
   })
+}
+
+/** Whether every tag of a component selects a view other than this variant. */
+function showsOtherView(markup: string, name: string, variant: string): boolean {
+  const tags = readComponentTags(markup).filter(({ component }) => component === name)
+  return tags.length > 0 && tags.every(({ props }) => props.view !== undefined && props.view !== variant)
 }
 
 function isCustomLayout(layout: unknown): boolean {
@@ -139,7 +147,7 @@ export function borrowCaptions(source: string, frontmatter: Record<string, unkno
   const ids = listIds(tags)
   const shown = ids.filter(id => {
     const [name, variant = ''] = id.split('/')
-    return used.includes(name!) && markup.includes(variant)
+    return used.includes(name!) && markup.includes(variant) && !showsOtherView(markup, name!, variant)
   })
 
   if (frontmatter.captions) {

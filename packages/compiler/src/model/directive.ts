@@ -21,6 +21,8 @@ export interface Directive {
   key?: true
   /** The next list has the captions of the slide's illustration. */
   captions?: true
+  /** Set by `captions for ID`: the illustration that the list was written for. */
+  captionsFor?: string
   /** Excludes the section from all output. */
   hide?: true
   /** Set by `hide only`: with `this`, hides one slide and none of the text around it. */

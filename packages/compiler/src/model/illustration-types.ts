@@ -7,6 +7,8 @@ export interface Illustration {
   markup: string
   /** Speaker cues: one when the slide appears, then one per click. */
   cues?: string[]
+  /** Its cues if the article has no list for its steps. */
+  defaultCues?: string[]
   /** The valid lengths of a `slide: captions` list, or empty if any is. Undefined if it can't show one. */
   captionCounts?: number[]
   /** Captions that it shows in other words. A cue that repeats one uses those words too. */

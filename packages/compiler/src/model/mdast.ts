@@ -266,6 +266,8 @@ declare module 'mdast' {
     isResumed?: boolean
     /** Follows `slide: captions`. */
     isCaptions?: boolean
+    /** The ID after `slide: captions for`. */
+    captionsFor?: string
   }
 
   interface ParagraphData {

@@ -24,6 +24,7 @@ import { resolveSceneBlock } from '#live/resolve-block'
 import { isCaptionedExample, limitToOwnPart } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
 import { getReplacedCaptions } from '../compat/talk/captions.ts'
+import { listFormerCues } from '../compat/talk/restore-former-slides.ts'
 import { getShadowedSceneWarning, listSceneNames } from '../scene-files/find-scene-files.ts'
 import { SNIPPET_READER_FILE, STORY_PLACEMENT } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
@@ -105,7 +106,7 @@ export async function resolveConfigIllustrations(
     try {
       if (files.problem) throw new UserError(files.problem)
       const illustration = await createIllustration(slide, language)
-      if (illustration) illustrations.set(key, illustration)
+      if (illustration) illustrations.set(key, { ...illustration, defaultCues: listFormerCues(key, slide, language) })
       for (const { severity = 'warning', code, message } of [
         ...(await checkScene(slide, language, files)),
         ...findPublishedKey(illustration),

@@ -54,7 +54,7 @@ export function createIllustratedSlide(
         ...(hidesText ? excludeExcerpts(lead.shown) : []),
         ...replaced.map(toAltText),
       ]),
-      cues: captionCues ?? illustration.cues ?? ownCues ?? [],
+      cues: captionCues ?? illustration.cues ?? ownCues ?? illustration.defaultCues ?? [],
       props: {
         ...illustration.props,
         ...(config.lead === 'below' && { captioned: true }),

@@ -18,6 +18,15 @@ export function parseOnly(text: string): ParsedValue<boolean> {
   return { value: word === 'only', length: word.length }
 }
 
+/** A flag that `for ID` may follow. The value is that ID. */
+export function parseCaptionTarget(text: string): ParsedValue<string | undefined> {
+  const [match, id] = /^for\b[ \t]*([\w/-]*)/.exec(text) ?? []
+  if (!match) return { value: undefined, length: parseFlag(text).length }
+
+  const { length } = match
+  return id ? { value: id, length } : { length, problem: `needs a component's name after "for"` }
+}
+
 /** An optional positive integer, 1 by default. */
 export function parseCount(text: string): ParsedValue<number> {
   const [count = ''] = /^[1-9]\d{0,3}\b/.exec(text) ?? []

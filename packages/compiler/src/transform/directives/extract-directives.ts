@@ -45,7 +45,8 @@ export function markCaptionLists(blocks: SourceBlock[], report: Reporter): void 
     if (!directive) return
     const nodes = blocks.find((next, i) => i > at && next.nodes.length > 0)?.nodes
     const list = nodes?.[0]
-    if (list?.type === 'list') nodes![0] = { ...list, data: { ...list.data, isCaptions: true } }
+    const { captionsFor } = directive
+    if (list?.type === 'list') nodes![0] = { ...list, data: { ...list.data, isCaptions: true, captionsFor } }
     else report.warn(directive.line, 'slide: captions needs a list right below it', 'directive-not-applied')
   })
 }

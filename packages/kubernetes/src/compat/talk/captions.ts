@@ -15,6 +15,7 @@ import { resolveLanguage } from '#client/messages'
 import { parseDrawing } from '#client/pictures'
 import { escapeHtml } from '#client/text'
 import { findMessage, parseMessage } from '#client/translate'
+import { listCaptionIds } from '#compiler/inputs'
 
 /** Its former key under `illustrations`, and its wording in the articles of 9d3ebe8a, by language. */
 type MovedCaption = { key?: string; en: string } & Record<Language, string>
@@ -45,6 +46,11 @@ function listWordings({ key, ...wordings }: MovedCaption): string[] {
   return Object.values(wordings).flatMap(wording => [wording, ...(REWORDED_CAPTIONS[wording] ?? [])])
 }
 
+function getLatestWording(caption: MovedCaption, language: string): string {
+  const wording = caption[language.split('-')[0]!.toLowerCase()] ?? caption.en
+  return REWORDED_CAPTIONS[wording]?.at(-1) ?? wording
+}
+
 function readCatalogCaption(key: string, language: Language): string | undefined {
   const message = findMessage(readTranslatedMessages(language), key)
   if (message === undefined) return undefined
@@ -54,6 +60,12 @@ function readCatalogCaption(key: string, language: Language): string | undefined
   } catch (cause) {
     throw new UserError(`locales/${language}.yaml: ${key} has an unmatched brace or an unknown placeholder`, { cause })
   }
+}
+
+/** Whether the user's catalogue for this language has any of an illustration's captions. */
+export function hasCatalogCaptions(id: string, language: Language): boolean {
+  const moved = MOVED_CAPTIONS.get(id) ?? []
+  return moved.some(({ key }) => readCatalogCaption(`illustrations.${key}`, language) !== undefined)
 }
 
 function readDiagramCaptions(diagram: string, language: string): (string | undefined)[] {
@@ -90,7 +102,7 @@ export function upgradeCaptions(
   if (!moved || (written && !Array.isArray(written))) return written
 
   const legacy = readLegacyCaptions(id, language)
-  const captions = written ?? moved.map(caption => caption[language.split('-')[0]!] ?? caption.en)
+  const captions = written ?? moved.map(caption => getLatestWording(caption, language))
   // A slide may have the captions in another order, or only some of them.
   const steps = captions.map((caption, step) =>
     isUntranslated ? step : moved.findIndex(candidate => listWordings(candidate).includes(caption)),
@@ -105,12 +117,8 @@ export function upgradeCaptions(
 }
 
 /** Maps Podium's wording of a slide's captions to the user's. */
-export function getReplacedCaptions(
-  { component, diagram, props }: SlideConfig,
-  language: string,
-): Record<string, string> {
-  const variants = Object.values(props ?? {}).map(value => `${component}/${String(value)}`)
-  const id = [`Diagram/${diagram}`, component ?? '', ...variants].find(name => MOVED_CAPTIONS.has(name))
+export function getReplacedCaptions(slide: SlideConfig, language: string): Record<string, string> {
+  const id = listCaptionIds(slide).find(name => MOVED_CAPTIONS.has(name))
   if (!id) return {}
 
   const legacy = readLegacyCaptions(id, language)

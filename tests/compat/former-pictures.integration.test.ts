@@ -1,0 +1,105 @@
+/** Which picture a redrawn section gets. moved-captions.integration.test.ts covers edited locale files. */
+import type { DeckEntry, SlideConfig } from '#compiler/config'
+import { parseSync } from '@slidev/parser'
+import { expect, it } from 'vitest'
+import { projectRoot, resolveProjectPath } from '#base/paths'
+import talk from '../../deck.config.ts'
+import { compileSources } from '../../packages/cli/src/deck/compile-sources.ts'
+import { prepareReading } from '../../packages/cli/src/reading-view/build.ts'
+import { readSlideFigures } from '../../packages/cli/src/reading-view/read-slide-figures.ts'
+import { listShownCaptions } from '../../packages/cli/src/reading-view/shown-captions.ts'
+import { FORMER_SLIDES } from '../../packages/kubernetes/src/compat/talk/former-slides.ts'
+import { readDeck } from './read-deck.ts'
+import { FIXTURES } from './upgraded-clone.ts'
+
+const IDS = [...FORMER_SLIDES.keys()]
+const ENTRY = resolveProjectPath('unwritten.md')
+
+const currentOptions = talk.decks[0]!.slides!
+const { open } = readDeck(FIXTURES, '0.12.0/slides.md')
+const released = IDS.map(id => open(id)!)
+const releasedCaptions: string[][] = released.map(({ frontmatter }) => frontmatter.captions)
+
+function createConfig(getOptions: (id: string) => SlideConfig, ids: string[] = IDS): DeckEntry {
+  const slides = Object.fromEntries(ids.map(id => [id, getOptions(id)]))
+  return { article: 'a.md', language: 'en', output: 'unwritten.md', slides }
+}
+
+function createArticle(getList: (id: string) => string): string {
+  return `# Talk\n\n${IDS.map(id => `## About ${id} {#${id}}\n\nSome text.\n\n${getList(id)}\n`).join('\n')}`
+}
+
+const currentConfig = createConfig(id => currentOptions[id]!)
+const currentArticle = createArticle(id => {
+  const list = '- NEW\n'.repeat(currentOptions[id]!.steps!.length + 1)
+  return `<!-- slide: captions for ${FORMER_SLIDES.get(id)!.currentId} -->\n\n${list}`
+})
+
+async function compileSlides(source: string, config: DeckEntry) {
+  const sources = { article: 'a.md', path: resolveProjectPath('a.md'), source, config, sourceWarnings: [] }
+  const { deck, resolved } = await compileSources(sources, ENTRY, { outDir: projectRoot })
+  expect([...deck.warnings, ...resolved.problems]).toEqual([])
+
+  return parseSync(deck.text, ENTRY).slides.filter(({ frontmatter }) => IDS.includes(frontmatter.routeAlias))
+}
+
+async function readPassages(source: string, deckConfig: DeckEntry, editedDeck?: string) {
+  const figureOptions = { language: 'en', includePortrait: false }
+  const deckFigures = editedDeck ? await readSlideFigures(editedDeck, ENTRY, figureOptions) : undefined
+  const options = { source, file: 'a.md', deckConfig, deckFigures, links: {}, slideOf: () => undefined }
+  const { reading, context } = await prepareReading(options)
+
+  const passages = reading.passages.filter(({ id }) => IDS.includes(id))
+  return { passages, captions: passages.map(passage => listShownCaptions(passage, context.pictures)) }
+}
+
+function describePicture({ content, frontmatter: { keyStep, clock, clockSays } }: (typeof released)[number]) {
+  return { tag: content.split('\n').at(-1), keyStep, clock, clockSays }
+}
+
+const formerPassages = [...FORMER_SLIDES.values()].map(({ options }) => ({
+  config: options,
+  bodyHtml: expect.not.stringContaining('NEW'),
+}))
+
+it.each([
+  [
+    'an unmarked list',
+    (id: string) => `<!-- slide: captions -->\n\n${'- Alt\n'.repeat(FORMER_SLIDES.get(id)!.clicks + 1)}`,
+  ],
+  ['no list', () => ''],
+])('gives a translated section with %s its former picture', async (_, getList) => {
+  const source = createArticle(getList)
+  const slides = await compileSlides(source, currentConfig)
+  const { passages } = await readPassages(source, currentConfig)
+
+  expect(slides.map(describePicture)).toEqual(released.map(describePicture))
+  expect(passages).toMatchObject(formerPassages)
+})
+
+it('keeps today’s captions away from the pictures of a released config', async () => {
+  const config = createConfig(id => {
+    const { options, clicks } = FORMER_SLIDES.get(id)!
+    return { ...options, steps: Array.from({ length: clicks }, () => []) }
+  })
+  const slides = await compileSlides(currentArticle, config)
+  const { passages, captions } = await readPassages(currentArticle, config)
+
+  expect(slides.map(({ raw }) => raw).join()).not.toContain('NEW')
+  expect(passages).toMatchObject(formerPassages)
+  expect(captions).toEqual(releasedCaptions)
+})
+
+it('shows a kept slide’s edited captions under its former picture in the reading view', async () => {
+  const deck = released.map(({ raw }) => raw.replace(/(captions:\n {2}- ).*/, '$1Mine')).join('\n')
+  const { passages, captions } = await readPassages(currentArticle, currentConfig, deck)
+
+  expect(passages).toMatchObject(formerPassages)
+  expect(captions).toEqual(releasedCaptions.map(list => list.with(0, 'Mine')))
+})
+
+it('leaves a new tag in the user’s own article', async () => {
+  const config = createConfig(() => ({ component: 'ExamPaths' }), ['exams'])
+  const [slide] = await compileSlides('# Mine\n\n## Exams\n\nSome text.\n', config)
+  expect(slide!.content).toContain('<ExamPaths />')
+})

@@ -57,19 +57,7 @@ const slides: Record<string, SlideConfig> = {
   'hub': { ...illustration('WrongChain', 2), minutes: 1.5 },
 
   'lab-cluster': { ...illustration('ClusterInfo', 0), actor: 'kubectl', opensChapter: true, minutes: 1 },
-  'the-thread': {
-    ...illustration('MarkedFile', 1, {
-      of: 'web.yaml',
-      drawn: true,
-      // The reading view labels these lines once the reader has answered.
-      marks: [
-        { line: 'replicas:', label: { en: 'how many', fr: 'combien' } },
-        { line: 'image:', label: { en: 'what', fr: 'quoi' } },
-        { line: 'resources:', label: { en: 'reserved', fr: 'réservé' } },
-      ],
-    }),
-    minutes: 1,
-  },
+  'the-thread': { ...illustration('MarkedFile', 1, { of: 'web.yaml', drawn: true }), minutes: 1 },
   'two-layers': { ...illustration('FirstCard', 1), minutes: 1 },
 
   'control-loop': {
@@ -87,19 +75,19 @@ const slides: Record<string, SlideConfig> = {
     minutes: 1.5,
   },
 
-  'map-etcd': { ...illustration('EtcdKeys', 1), ...componentOpener('etcd', 3), minutes: 1 },
+  'map-etcd': { ...illustration('EtcdKeys', 2, { view: 'members' }), ...componentOpener('etcd', 3), minutes: 1 },
   'etcd-watch': { component: 'EtcdWatch', wide: true, actor: 'etcd', short: true, minutes: 2.5, keyStep: 5 },
 
   'map-scheduler': { ...illustration('UsageOrRequests', 2), ...componentOpener('kube-scheduler', 4), minutes: 1 },
   'which-node': {
-    ...illustration('NodeJars', 0, { tells: 'question', asks: 'filter' }),
+    ...illustration('NodeJars', 1, { view: 'verdicts', tells: 'question', asks: 'filter' }),
     actor: 'kube-scheduler',
     minutes: 1,
   },
   'scheduler-decision': { component: 'SchedulerDecision', actor: 'kube-scheduler', short: true, minutes: 2.5 },
 
-  'the-service': { ...illustration('SameDoor', 2), actor: 'kubelet', opensChapter: true, minutes: 1, keyStep: 2 },
-  'worker-node': { ...illustration('WorkerNode', 3), actor: 'kubelet', minutes: 1.5 },
+  'the-service': { ...illustration('ServiceAddress', 2), actor: 'kubelet', opensChapter: true, minutes: 1 },
+  'worker-node': { ...illustration('PodStartup', 3), actor: 'kubelet', minutes: 1.5 },
   'first-visit': { scene: 'first-visit', wide: true, actor: 'kube-proxy', short: true, minutes: 1 },
   'rolling-update': {
     kicker: { en: 'Updates · kube-controller-manager', fr: 'Mises à jour · kube-controller-manager' },
@@ -117,7 +105,12 @@ const slides: Record<string, SlideConfig> = {
 
   'cloud-tasks': {
     ...illustration('CloudControllers', 2),
-    ...componentOpener('cloud-controller-manager', 5),
+    actor: 'cloud-controller-manager',
+    opensChapter: true,
+    kicker: {
+      en: 'Control plane components · only in a cloud',
+      fr: 'Composants du plan de contrôle · dans un cloud seulement',
+    },
     minutes: 1,
   },
 
@@ -144,10 +137,10 @@ const slides: Record<string, SlideConfig> = {
   'who-got-up': { ...illustration('Street', 7, { view: 'answer' }), night: true, short: true, minutes: 2 },
 
   'who-runs-what': { ...illustration('WhoRunsWhat', 2), opensChapter: true, minutes: 1.5 },
-  'then-and-now': { ...illustration('ThenAndNow', 1, { view: 'market' }), minutes: 1 },
+  'then-and-now': { ...illustration('BareMetal', 1), minutes: 1 },
 
   'landscape': { ...illustration('LandscapeLayers', 1), opensChapter: true, minutes: 1 },
-  'exams': { ...illustration('ExamOverview', 0), minutes: 1 },
+  'exams': { ...illustration('ExamPaths', 0), minutes: 1 },
 
   'cheat-sheet': {
     ...illustration('CheatSheet', 0),
@@ -251,12 +244,12 @@ const times: Record<string, StoryTime> = {
   'map-scheduler': SLOW_MOTION,
   'which-node': SLOW_MOTION,
   'scheduler-decision': SLOW_MOTION,
-  'the-service': SLOW_MOTION,
-  'worker-node': [['18:00', '18:00', '18:05', '18:05'], SLOW_MOTION[1]],
+  'the-service': ['18:00', { en: 'what if?', fr: 'imaginons' }],
+  'worker-node': SLOW_MOTION,
   'first-visit': ['18:05'],
   'rolling-update': ['20:00', { en: 'test cluster', fr: 'cluster de test' }],
   'scheduler-unschedulable': ['22:00', { en: 'another team', fr: 'une autre équipe' }],
-  'cloud-tasks': ['22:05'],
+  'cloud-tasks': ['22:05', { en: 'replay', fr: 'retour en arrière' }],
   'map-solutions': ['23:00', { en: 'before bed', fr: 'avant de dormir' }],
   'when-something-breaks': [['3:06', '3:07']],
   'node-silent': ['3:07'],

@@ -26,7 +26,7 @@ const props = withDefaults(
     marks?: ({ line: string } & Labelled)[]
     /** Shown at the last click, in the responsible actor's colour. */
     answer?: { actor: SymbolName; words: Words } & Labelled
-    /** Shows a Deployment schematically: its desired state is drawn and all other lines become grey bars. */
+    /** Shows a Deployment with all its labels at once, and then that no line picks a machine. */
     drawn?: boolean
   }>(),
   { marks: () => [] },
@@ -36,7 +36,13 @@ const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', im
 const problem = describeSnippetProblem('MarkedFile', props, files)
 
 const localize = (words: Words) => words[getDeckLanguage()] ?? words.en
-const getLabel = (item: Labelled) => localize('label' in item ? item.label : item.says)
+const getWords = (item: Labelled) => ('label' in item ? item.label : item.says)
+const getLabel = (item: Labelled) => localize(getWords(item))
+const drawnMarks = props.marks.map(mark => ({
+  line: mark.line,
+  label: getLabel(mark) ?? '',
+  isFallback: !(getDeckLanguage() in getWords(mark)),
+}))
 const count = props.marks.length + (props.answer ? 1 : 0)
 const clicks = useSteps(props.drawn ? 0 : count)
 const isSinglePagePrint = useSinglePagePrint()
@@ -61,7 +67,11 @@ const lines = computed(() =>
 
 <template>
   <SceneProblem v-if="problem" title="<MarkedFile>" :problem />
-  <SteppedIllustration v-else-if="drawn" name="MarkedFile" :frames="drawYourGoal(getDeckLanguage(), file)" />
+  <SteppedIllustration
+    v-else-if="drawn"
+    name="MarkedFile"
+    :frames="drawYourGoal(getDeckLanguage(), file, drawnMarks)"
+  />
   <div v-else class="marked-file takes-height" :class="{ marked: step > 0, short: lines.length <= 10 }">
     <pre><code><span
       v-for="({ at, pieces, label }, index) of lines" :key="index" class="line"

@@ -1,6 +1,6 @@
 import type { Buffer } from 'node:buffer'
 import type { VNode } from 'vue'
-import type { StreetView } from '../talk/components/street/steps.ts'
+import type { IllustrationPart } from '../packages/scenes/src/illustration/frame-parts.ts'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import * as fontkit from 'fontkit'
@@ -10,17 +10,20 @@ import { readColourTokens } from '../packages/cli/src/reading-view/scene-svg.ts'
 import { findTalkCaptions } from '../packages/cli/src/slidev/borrow-captions.ts'
 import { renderShape } from '../packages/scenes/src/draw/shapes-to-svg.ts'
 import { createText, ink } from '../packages/scenes/src/draw/shapes.ts'
+import { drawNightQuestion } from '../talk/components/illustrations/night-question.ts'
 import { getStreetCaption, STREET_STEPS } from '../talk/components/street/steps.ts'
 import { StreetPicture } from '../talk/components/street/StreetPicture.ts'
 
 /** Text is converted to paths, because an SVG shown as an image can't load fonts. */
 type FontsByWeight = Map<string, fontkit.Font>
 
+const DEFAULT_WEIGHT = '500'
+
 const font = createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2')
 
 async function loadFonts(svg: string): Promise<FontsByWeight> {
   const bytes = await readFile(font)
-  const weights = new Set([...svg.matchAll(/font-weight="(\d+)"/g)].map(match => match[1]!))
+  const weights = new Set([...svg.matchAll(/font-weight="(\d+)"/g)].map(match => match[1]!)).add(DEFAULT_WEIGHT)
   const subset = async (weight: string): Promise<Buffer> =>
     subsetFont(bytes, svg, { targetFormat: 'truetype', variationAxes: { wght: Number(weight), opsz: 32 } })
   return new Map(
@@ -35,11 +38,11 @@ function convertTextToPaths(svg: string, fonts: FontsByWeight, spacing: number):
       x,
       y,
       'font-size': size,
-      'font-weight': weight,
-      fill,
+      'font-weight': weight = DEFAULT_WEIGHT,
+      fill = ink,
       'text-anchor': anchor,
     } = Object.fromEntries([...attributes.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, name, value]) => [name!, value!]))
-    const font = fonts.get(weight!)!
+    const font = fonts.get(weight)!
     const scale = Number(size) / font.unitsPerEm
     const { glyphs, positions } = font.layout(
       text.replaceAll('&quot;', '"').replaceAll('&lt;', '<').replaceAll('&amp;', '&'),
@@ -65,21 +68,32 @@ interface Frame {
   lasts: number
 }
 
-async function renderFrames(view: StreetView, step: number, lasts: number, caption: string): Promise<Frame[]> {
-  const { children } = StreetPicture({ view, step, language: 'en' }, {} as never) as VNode
+const renderCaption = (caption: string) =>
+  renderShape(createText(73, 646, caption, { size: 31, weight: 600, fill: ink }))
+
+function renderQuestionPart({ shapes }: IllustrationPart): string {
+  return `<g transform="translate(73 92) scale(1.306)">${shapes.flat().map(renderShape).join('')}</g>`
+}
+
+/** A step with overlays first has a short frame for each of them. */
+function renderQuestionFrames(step: number, lasts: number, caption: string): Frame[] {
+  const frames = drawNightQuestion('en')
+  const { parts, overlays = [] } = frames[step]!
+  const isOld = ({ id }: IllustrationPart) => frames[step - 1]!.parts.some(part => part.id === id)
+
+  const passing = overlays.map(overlay => {
+    const shown = parts.filter(part => isOld(part) || part.turn! < overlay.until)
+    return { parts: [...shown, overlay].map(renderQuestionPart), lasts: 0.3 }
+  })
+  return [...passing, { parts: [...parts.map(renderQuestionPart), renderCaption(caption)], lasts }]
+}
+
+async function renderAnswerFrame(step: number, lasts: number, caption: string): Promise<Frame> {
+  const { children } = StreetPicture({ view: 'answer', step, language: 'en' }, {} as never) as VNode
   const parts = await Promise.all(
     (children as (VNode | false)[]).filter(part => part !== false).map(part => renderToString(part)),
   )
-  const captionSvg = renderShape(createText(73, 646, caption, { size: 31, weight: 600, fill: ink }))
-  const { clock, passing = [] } = STREET_STEPS[view][step]!
-  const isClock = (part: string) => part.includes(`>${clock}</text>`)
-  const at = (time: string) =>
-    parts.map(part =>
-      isClock(part) ? part.replace(/<g class="passing".*?<\/g>/g, '').replace(`>${clock}<`, `>${time}<`) : part,
-    )
-  // The new pod doesn't exist yet while the clock advances.
-  const before = (time: string) => at(time).map(part => part.replace(/<g class="pod new">.*?<\/g>/, ''))
-  return [...passing.map(time => ({ parts: before(time), lasts: 0.16 })), { parts: [...at(clock), captionSvg], lasts }]
+  return { parts: [...parts, renderCaption(caption)], lasts }
 }
 
 /** Renders the talk's night scene as an animated SVG: the question, then each component that reacted. */
@@ -89,8 +103,8 @@ export async function renderNightAnimation(): Promise<string> {
   ) as [string[], string[]]
   const frames = (
     await Promise.all([
-      ...question.map((caption, step) => renderFrames('question', step, [2.4, 2, 3][step]!, caption)),
-      ...answer.slice(1, 8).map((caption, at) => renderFrames('answer', at + 1, at === 6 ? 4 : 0.8, caption)),
+      ...question.map((caption, step) => renderQuestionFrames(step, [2.4, 2, 3][step]!, caption)),
+      ...answer.slice(1, 8).map((caption, at) => renderAnswerFrame(at + 1, at === 6 ? 4 : 0.8, caption)),
     ])
   ).flat()
   const all = frames.reduce((sum, { lasts }) => sum + lasts, 0)
@@ -98,7 +112,8 @@ export async function renderNightAnimation(): Promise<string> {
   const title = renderShape(
     createText(73, 60, '3:07. A machine dies. Who gets up?', { size: 44, weight: 700, fill: ink }),
   )
-  const parts = [title, ...new Set(frames.flatMap(frame => frame.parts))]
+  // Ordered by their last appearance, so that a machine's new background doesn't cover its pod.
+  const parts = [title, ...[...new Set(frames.flatMap(frame => frame.parts).reverse())].reverse()]
   const fonts = await loadFonts(parts.join(''))
   const rules: string[] = []
   const drawn = parts.map((part, number) => {

@@ -4,7 +4,7 @@ import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedI
 import { drawControlLoop } from '../../talk/components/illustrations/control-loop.ts'
 
 /** Illustrates a control loop: observe, diff, create what is missing, repeat. */
-const { there = [], writes = ['A', 'B', 'C'] } = defineProps<{
+const { there, writes } = defineProps<{
   /** Labels of the existing pods. */
   there?: string[]
   /** Labels of the pods to create. */

@@ -4,8 +4,15 @@ import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedI
 import { drawEtcdKeys } from '../../talk/components/illustrations/etcd-keys.ts'
 
 /** How etcd stores an object, and why it needs a backup. */
+const { view } = defineProps<{
+  /** Adds a step in the middle, where one of three members fails. */
+  view?: 'members'
+}>()
 </script>
 
 <template>
-  <SteppedIllustration name="EtcdKeys" :frames="drawEtcdKeys(getDeckLanguage())" />
+  <SteppedIllustration
+    :name="view ? `EtcdKeys/${view}` : 'EtcdKeys'"
+    :frames="drawEtcdKeys(getDeckLanguage(), false, view)"
+  />
 </template>

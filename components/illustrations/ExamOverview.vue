@@ -3,7 +3,10 @@ import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.t
 import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawExamOverview } from '../../talk/components/illustrations/exam-overview.ts'
 
-/** The five Kubernetes certifications, and what the CKA covers. */
+/**
+ * The five Kubernetes certifications, and what the CKA covers.
+ * @deprecated Use `ExamPaths`.
+ */
 </script>
 
 <template>

@@ -13,16 +13,18 @@ import {
 } from '../../talk/components/illustrations/node-jars.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
-const { tells, asks } = defineProps<{
+const { tells, asks, view } = defineProps<{
   /** The sequence to show: the opening question, filtering and scoring, no capacity left, or rescheduling at night. */
   tells: 'question' | 'choice' | 'no-room' | 'night'
   /** What a viewer answers by choosing a node: which one wins (the default), or which ones the filters rule out. */
   asks?: 'winner' | 'filter'
+  /** Adds a step to the question, with each node's verdict. */
+  view?: 'verdicts'
 }>()
 
 const language = getDeckLanguage()
 const stories = {
-  'question': () => drawNodeQuestion(language, nodes, getPodInput(web)),
+  'question': () => drawNodeQuestion(language, nodes, getPodInput(web), false, view),
   'choice': drawNodeChoice,
   'no-room': drawNoRoom,
   'night': drawRoomAtNight,
@@ -31,7 +33,7 @@ const stories = {
 
 <template>
   <SteppedIllustration
-    :name="`NodeJars/${tells}`"
+    :name="`NodeJars/${view ?? tells}`"
     :frames="stories[tells](language)"
     :load-feedback="() => loadNodeFeedback(language, asks)"
   />

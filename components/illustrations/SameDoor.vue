@@ -3,7 +3,10 @@ import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.t
 import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawSameDoor } from '../../talk/components/illustrations/same-door.ts'
 
-/** Pod IP addresses, then a Service's ClusterIP and NodePort. */
+/**
+ * Pod IP addresses, then a Service's ClusterIP and NodePort.
+ * @deprecated Use `ServiceAddress`.
+ */
 </script>
 
 <template>

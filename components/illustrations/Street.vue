@@ -8,6 +8,8 @@ import { usePortrait } from '../../packages/client/src/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../packages/client/src/slide/useSinglePagePrint.ts'
 import { useSteps } from '../../packages/client/src/slide/useSteps.ts'
 import { getClusterPageUrl, hasClusterPage } from '../../packages/live/src/ui/cluster-page-url.ts'
+import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
+import { drawNightQuestion } from '../../talk/components/illustrations/night-question.ts'
 import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
 import { getStreetCaption, neighbours, STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { StreetPicture } from '../../talk/components/street/StreetPicture.ts'
@@ -20,8 +22,9 @@ const props = defineProps<{ view: StreetView }>()
 
 const words = getStreetLabels(getDeckLanguage())
 const captions = useCaptions(`Street/${props.view}`)
+const isQuestion = props.view === 'question'
 const viewMoments = STREET_STEPS[props.view]
-const clicks = useSteps(viewMoments.length - 1)
+const clicks = useSteps(isQuestion ? 0 : viewMoments.length - 1)
 const isSinglePagePrint = useSinglePagePrint()
 /** On a single printed page, the answer has all its windows lit. */
 const step = computed(() => (isSinglePagePrint.value && props.view === 'answer' ? neighbours.length : clicks.value))
@@ -34,7 +37,7 @@ const isLive = computed(
   () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
 )
 /** On a portrait phone, the caption moves below the slide. */
-const isBelow = usePortrait(computed(() => isLive.value && $renderContext.value === 'slide'))
+const isBelow = usePortrait(computed(() => !isQuestion && isLive.value && $renderContext.value === 'slide'))
 
 /** Link to the site's exercises. A PDF is printed from a local server, so it needs the site's public URL. */
 const exercisesLink = shallowRef<{ url: string; href: string }>()
@@ -50,7 +53,8 @@ onMounted(() => {
 </script>
 
 <template>
-  <div class="street takes-height" :class="[view, { live: isLive }]">
+  <SteppedIllustration v-if="isQuestion" name="Street/question" :frames="drawNightQuestion(getDeckLanguage())" />
+  <div v-else class="street takes-height" :class="[view, { live: isLive }]">
     <StreetPicture :view :step :language="getDeckLanguage()" />
     <ol v-if="lit" class="sr-only">
       <li v-for="at of lit" :key="at">{{ words.names[at - 1] }}: {{ words.actions[at - 1] }}</li>

@@ -4,7 +4,10 @@ import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedI
 import { drawFrenchMarket } from '../../talk/components/illustrations/french-market.ts'
 import { drawThenAndNow } from '../../talk/components/illustrations/then-and-now.ts'
 
-/** The original article's two cases, and who owns each product today. */
+/**
+ * The original article's two cases, and who owns each product today.
+ * @deprecated Use `BareMetal`.
+ */
 defineProps<{
   /** `market` draws the products on their machines, instead of a table of their owners. */
   view?: 'market'

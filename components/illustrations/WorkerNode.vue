@@ -3,7 +3,10 @@ import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.t
 import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawWorkerNode } from '../../talk/components/illustrations/worker-node.ts'
 
-/** The kubelet, the runtime, the CNI plugin, CoreDNS and kube-proxy, one after the other. */
+/**
+ * The kubelet, the runtime, the CNI plugin, CoreDNS and kube-proxy, one after the other.
+ * @deprecated Use `PodStartup`.
+ */
 </script>
 
 <template>

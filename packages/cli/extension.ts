@@ -1,6 +1,7 @@
 /** The hooks that `#extension` implements. */
 export type {
   CaptionExtension,
+  CaptionSources,
   ClientExtension,
   ClusterOptions,
   DeckPlayground,

@@ -1,24 +1,30 @@
 /** What the talk's illustrations import. It is private, and runs in Node and in browsers. */
 export type { PageStep } from '#cli/markup'
 export { getMessages } from '#client/messages'
+export type { MessageFormatter } from '#client/messages'
 export { escapeHtml } from '#client/text'
 export type { Language } from '#client/translate'
 export { parseQuantity, toMilliValue } from '#cluster/quantity'
 export type { SlideConfig } from '#compiler/config'
-export { loadNodeFeedback } from '#components/questions'
+export { findFailedFilter, loadNodeFeedback } from '#components/questions'
 export type { NodeInput, NodeQuestion, PodInput } from '#components/questions'
 export type { ActorName, SymbolName } from '#diagrams/symbols'
 export {
+  createLabel,
   drawServiceBox,
   drawStripLabel,
+  drawSuccessBadge,
   drawTimeStrip,
+  drawTraffic,
   drawVisitorFigure,
   drawVisitorLane,
+  drawWheel,
   HIGHLIGHT,
   served,
+  wrapText,
 } from '#scenes/charts'
-export type { IllustrationFrame, IllustrationPart } from '#scenes/illustration'
-export { addCaptions, createPart, IllustrationSvg, moveParts } from '#scenes/illustration'
+export type { IllustrationFrame, IllustrationOverlay, IllustrationPart } from '#scenes/illustration'
+export { addCaptions, createPart, IllustrationSvg, moveParts, showBetween } from '#scenes/illustration'
 export {
   apiServerFill,
   createCross,
@@ -42,6 +48,7 @@ export {
   round,
   soft,
   splitInTwoLines,
+  TERMINAL,
 } from '#scenes/shapes'
 export type { Box, Hue, Shape } from '#scenes/shapes'
 export type { StaticIllustrations } from './src/reading-view/render-for-reading-view.ts'

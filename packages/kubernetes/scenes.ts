@@ -62,6 +62,7 @@ export type {
   RaftEntry,
   RaftView,
   RequestStagesView,
+  ServiceRulesChart,
   Text,
   Writer,
 } from '#scenes/frames'

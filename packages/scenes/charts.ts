@@ -30,9 +30,12 @@ export { formatTable } from './src/draw/charts/output-table.ts'
 export {
   drawServiceBox,
   drawStripLabel,
+  drawSuccessBadge,
   drawTimeStrip,
+  drawTraffic,
   drawVisitorFigure,
   drawVisitorLane,
   served,
 } from './src/draw/charts/visitors.ts'
+export { drawWheel } from './src/draw/charts/wheel.ts'
 export { fitsCommand, getCommandColumns, wrapColumns } from './src/draw/charts/workload-layout.ts'

@@ -15,6 +15,7 @@ export type {
   Rejection,
   SchedulingChart,
   ScorePlugin,
+  ServiceRulesChart,
   Victims,
   WatchChart,
 } from './src/frames/chart-types.ts'

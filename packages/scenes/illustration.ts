@@ -1,4 +1,4 @@
 /** The frames of an illustration, and their SVG. */
-export type { IllustrationFrame, IllustrationPart } from './src/illustration/frame-parts.ts'
-export { addCaptions, createPart, moveParts } from './src/illustration/frame-parts.ts'
+export type { IllustrationFrame, IllustrationOverlay, IllustrationPart } from './src/illustration/frame-parts.ts'
+export { addCaptions, createPart, moveParts, showBetween } from './src/illustration/frame-parts.ts'
 export { IllustrationSvg } from './src/illustration/IllustrationSvg.ts'

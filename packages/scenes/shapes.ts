@@ -35,5 +35,6 @@ export {
   round,
   soft,
   splitInTwoLines,
+  TERMINAL,
 } from './src/draw/shapes.ts'
 export { LABEL_SIZES, measureText } from './src/draw/text-metrics.ts'

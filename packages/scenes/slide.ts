@@ -10,6 +10,7 @@ export {
   isSinglePartInput,
   limitToOwnPart,
   listStepCandidates,
+  omitSinglePart,
   SINGLE_PART_INPUT,
 } from './src/frames/scene-sequences.ts'
 export type {

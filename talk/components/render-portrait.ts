@@ -3,7 +3,6 @@ import type { IllustrationFrame } from '#kubernetes/drawing'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { escapeHtml, IllustrationSvg } from '#kubernetes/drawing'
-import { PORTRAIT_WIDTH as LOOP_WIDTH } from './illustrations/control-loop.ts'
 import { PORTRAIT_SIZE as SIX_PICTURES_SIZE } from './illustrations/six-pictures.ts'
 
 type ViewBox = readonly [x: number, y: number, width: number, height: number]
@@ -15,23 +14,28 @@ const PHONE = { width: 352, height: 410, fontSize: 12.02 }
 
 /** The area that contains all steps, by component. */
 export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
-  CloudControllers: [0, 20, 648, 530],
+  BareMetal: [-2, 0, 624, 724],
+  CloudControllers: [-18, 16, 652, 668],
   ClusterInfo: [0, 30, 560, 400],
-  ControlLoop: [0, 22, LOOP_WIDTH, 476],
+  ControlLoop: [-2, 18, 564, 596],
   ControlPlaneOutage: [0, -90, 612, 522],
-  EtcdKeys: [288, -216, 582, 592],
+  EtcdKeys: [192, -116, 678, 504],
   EtcdQuorum: [0, 16, 632, 684],
   ExamOverview: [-2, 0, 540, 692],
-  FirstCard: [-2, 0, 520, 540],
+  ExamPaths: [286, -274, 584, 660],
+  FirstCard: [-2, -30, 576, 542],
   FiveChecks: [0, 0, 560, 740],
   FourWords: [-48, 38, 506, 722],
-  LandscapeLayers: [-2, 0, 564, 682],
+  LandscapeLayers: [-2, 18, 608, 520],
   NodeJars: [-2, -32, 610, 452],
   OrderOrGoal: [-28, -24, 464, 838],
+  PodStartup: [204, -184, 666, 660],
   PowerCut: [-6, 30, 580, 550],
   SameDoor: [-8, 0, 624, 420],
+  ServiceAddress: [-2, 10, 610, 646],
   SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
   StaticPods: [302, -254, 568, 634],
+  Street: [-8, 4, 610, 614],
   ThenAndNow: [-2, 0, 614, 452],
   UsageOrRequests: [-10, 26, 410, 724],
   WhoRunsWhat: [-2, 20, 644, 510],

@@ -13,6 +13,7 @@ import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { addCaptions, escapeHtml, IllustrationSvg, loadNodeFeedback } from '#kubernetes/drawing'
 import { readDefaultNodes, readDefaultPod } from '#kubernetes/scenes'
+import { drawBareMetal } from './illustrations/bare-metal.ts'
 import { drawCloudControllers } from './illustrations/cloud-controllers.ts'
 import { drawClusterInfo } from './illustrations/cluster-info.ts'
 import { drawCncfLandscape } from './illustrations/cncf-landscape.ts'
@@ -21,14 +22,18 @@ import { drawControlPlaneOutage } from './illustrations/control-plane-outage.ts'
 import { drawEtcdKeys } from './illustrations/etcd-keys.ts'
 import { drawEtcdQuorum } from './illustrations/etcd-quorum.ts'
 import { drawExamOverview } from './illustrations/exam-overview.ts'
+import { drawExamPaths } from './illustrations/exam-paths.ts'
 import { drawFirstCard } from './illustrations/first-card.ts'
 import { drawFiveChecks } from './illustrations/five-checks.ts'
 import { drawFourWords } from './illustrations/four-words.ts'
 import { drawFrenchMarket } from './illustrations/french-market.ts'
+import { drawNightQuestion } from './illustrations/night-question.ts'
 import { drawNodeChoice, drawNodeQuestion, drawNoRoom, drawRoomAtNight } from './illustrations/node-jars.ts'
 import { drawOrderOrGoal } from './illustrations/order-or-goal.ts'
+import { drawPodStartup } from './illustrations/pod-startup.ts'
 import { drawPowerCut } from './illustrations/power-cut.ts'
 import { drawSameDoor } from './illustrations/same-door.ts'
+import { drawServiceAddress } from './illustrations/service-address.ts'
 import { drawSixPictures } from './illustrations/six-pictures.ts'
 import { drawStaticPods } from './illustrations/static-pods.ts'
 import { drawThenAndNow } from './illustrations/then-and-now.ts'
@@ -95,11 +100,9 @@ type FrameFactories = Readonly<
   Record<string, (language: Language, props: Record<string, unknown>, isPortrait?: boolean) => IllustrationFrame[]>
 >
 
-const toLoop = ({ there = [], writes = ['A', 'B', 'C'] }: Record<string, unknown>) => ({ there, writes }) as LoopPods
-
 const jars = {
-  'question': (language: Language, isPortrait?: boolean) =>
-    drawNodeQuestion(language, readDefaultNodes(), readDefaultPod(), isPortrait),
+  'question': (language: Language, isPortrait?: boolean, view?: unknown) =>
+    drawNodeQuestion(language, readDefaultNodes(), readDefaultPod(), isPortrait, view as 'verdicts'),
   'choice': drawNodeChoice,
   'no-room': drawNoRoom,
   'night': drawRoomAtNight,
@@ -107,9 +110,9 @@ const jars = {
 
 /** The talk's stepped illustrations, by component name. */
 const FRAME_FACTORIES: FrameFactories = {
-  ControlLoop: (language, props, isPortrait) => drawControlLoop(language, toLoop(props), isPortrait),
+  ControlLoop: (language, props, isPortrait) => drawControlLoop(language, props as LoopPods, isPortrait),
   ClusterInfo: (language, _, isPortrait) => drawClusterInfo(language, isPortrait),
-  EtcdKeys: (language, _, isPortrait) => drawEtcdKeys(language, isPortrait),
+  EtcdKeys: (language, { view }, isPortrait) => drawEtcdKeys(language, isPortrait, view as 'members'),
   UsageOrRequests: (language, _, isPortrait) => drawUsageOrRequests(language, isPortrait),
   WorkerNode: (language, _, isPortrait) => drawWorkerNode(language, isPortrait),
   CloudControllers: (language, _, isPortrait) => drawCloudControllers(language, isPortrait),
@@ -121,15 +124,25 @@ const FRAME_FACTORIES: FrameFactories = {
   FiveChecks: (language, _, isPortrait) => drawFiveChecks(language, isPortrait),
   FourWords: (language, _, isPortrait) => drawFourWords(language, undefined, isPortrait),
   LandscapeLayers: (language, _, isPortrait) => drawCncfLandscape(language, isPortrait),
-  NodeJars: (language, { tells }, isPortrait) => jars[tells as keyof typeof jars](language, isPortrait),
+  NodeJars: (language, { tells, view }, isPortrait) => jars[tells as keyof typeof jars](language, isPortrait, view),
   OrderOrGoal: (language, _, isPortrait) => drawOrderOrGoal(language, isPortrait),
   PowerCut: (language, _, isPortrait) => drawPowerCut(language, isPortrait),
   SameDoor: (language, _, isPortrait) => drawSameDoor(language, isPortrait),
+  ServiceAddress: (language, _, isPortrait) => drawServiceAddress(language, isPortrait),
+  PodStartup: (language, _, isPortrait) => drawPodStartup(language, isPortrait),
+  BareMetal: (language, _, isPortrait) => drawBareMetal(language, isPortrait),
+  ExamPaths: (language, _, isPortrait) => drawExamPaths(language, isPortrait),
   SixPictures: (language, _, isPortrait) => drawSixPictures(language, isPortrait),
+  Street: (language, _, isPortrait) => drawNightQuestion(language, isPortrait),
   ThenAndNow: (language, { view }, isPortrait) =>
     (view === 'market' ? drawFrenchMarket : drawThenAndNow)(language, isPortrait),
   WhoRunsWhat: (language, _, isPortrait) => drawWhoRunsWhat(language, isPortrait),
   WrongChain: (language, _, isPortrait) => drawWrongChain(language, isPortrait),
+}
+
+/** The street's other views have their own renderer. */
+function isStreetPicture(component: string, { view }: Record<string, unknown>): boolean {
+  return component === 'Street' && view !== 'question'
 }
 
 /** Returns undefined if the component has no steps. */
@@ -139,7 +152,7 @@ export function getIllustrationFrames(
   language: Language,
   captions?: string[],
 ): IllustrationFrame[] | undefined {
-  if (!Object.hasOwn(FRAME_FACTORIES, component)) return undefined
+  if (!Object.hasOwn(FRAME_FACTORIES, component) || isStreetPicture(component, props)) return undefined
   return addCaptions(FRAME_FACTORIES[component]!(language, props), captions)
 }
 
@@ -170,12 +183,13 @@ async function renderIllustration(
   language: Language,
   captions?: string[],
 ): ReturnType<StaticIllustrations['render']> {
-  if (component === 'Street') return renderStreetSteps((props as { view: StreetView }).view, language, captions)
+  if (isStreetPicture(component, props))
+    return renderStreetSteps((props as { view: StreetView }).view, language, captions)
 
   const steps = getIllustrationFrames(component, props as Record<string, unknown>, language, captions)
   if (!steps) return undefined
 
-  const isNight = night !== undefined
+  const isNight = night !== undefined || component === 'Street'
   const { asks } = props as { asks?: NodeQuestion }
   const feedback = steps[0]!.parts.some(part => part.choice) ? await loadNodeFeedback(language, asks) : undefined
   const portraitFrames = FRAME_FACTORIES[component]!(language, props as Record<string, unknown>, true)

@@ -37,11 +37,13 @@ en:
     joins: Will etcd have to send the whole list?
     served: 'No: one number proves that the cache is up to date.'
   etcd-watch:
+    opened: 'Nobody polls: the scheduler sent this request when it started.'
+    heard: That revision is the resourceVersion that you see in YAML.
     created: etcd has one counter, and only the API server writes to it.
     cached: The revision is the resourceVersion that you see in YAML.
-    added: '{pod} has no node yet, so no kubelet’s selector matches.'
+    added: Each gate is a field selector, which the API server applies.
     bound: 'The scheduler never calls the kubelet: it only writes.'
-    matched: Same change, but for this kubelet the pod is new.
+    matched: The others get MODIFIED, but to this kubelet the pod is new.
     fan-out: The API server fans out from memory, to one kubelet only.
   watch-breaks:
     tape: There is one revision counter for the whole cluster.
@@ -68,7 +70,7 @@ en:
     pending: 'Grey is what other pods requested: actual load never counts.'
     filter: If no node passes, kubectl describe pod lists these reasons.
     free: Shares count, not amounts, and they include the new pod.
-    total: The slide leaves out scores that don’t change the winner.
+    total: The highest total wins, and a tie is broken at random.
     bound: '{pod} stays Pending until that node’s kubelet has started it.'
     spread: Without spreading, one failure would take out both pods.
   scheduler-unschedulable:
@@ -90,9 +92,9 @@ en:
     ready: Only now does kubectl get pods show it as Ready.
     again: 'No controller and no scheduler: the node handles it.'
   first-visit:
-    list: 'Remember this controller: we’ll need it tonight.'
-    rule: kube-proxy sets up the rules before any visitor arrives.
-    picks: The traffic touches neither kube-proxy nor the API server.
+    list: This list changes whenever a pod becomes Ready, or stops being so.
+    rule: A NodePort Service also opens the same port on every node.
+    picks: It’s random, not round robin, so the counts are uneven.
   without-kube-proxy:
     stopped: The visitor gets the page, just as before.
     crash: CrashLoopBackOff means ever longer waits between restarts.
@@ -108,7 +110,7 @@ en:
     asks: After a mere reboot, the answer would be yes.
     deleted: Its pods are then replaced on other nodes.
   node-silent:
-    heartbeat: This small write tells the control plane that {node} is alive.
+    heartbeat: Dots are visitors, and this heartbeat says that {node} is alive.
     off: 'A dead machine can’t report its death: {pod} still gets traffic.'
     not-ready: kubectl now shows the node as NotReady.
     out-of-service: The list has changed, but the nodes still use the old rules.
@@ -166,11 +168,13 @@ fr:
     joins: etcd va-t-il devoir envoyer toute la liste ?
     served: 'Non : un numéro suffit à prouver que le cache est à jour.'
   etcd-watch:
+    opened: Le scheduler a envoyé cette requête une fois, à son démarrage.
+    heard: Cette révision, c’est la resourceVersion que montre le YAML.
     created: etcd a un seul compteur, et seul le serveur d’API y écrit.
     cached: La révision, c’est la resourceVersion que montre le YAML.
-    added: '{pod} n’a pas de nœud : aucun sélecteur de kubelet ne correspond.'
+    added: Chaque barrière est un sélecteur, appliqué par le serveur d’API.
     bound: 'Le scheduler n’appelle jamais le kubelet : il écrit, c’est tout.'
-    matched: Même changement, mais pour ce kubelet le pod est nouveau.
+    matched: Les autres reçoivent MODIFIED. Ce kubelet, lui, découvre le pod.
     fan-out: Le serveur d’API diffuse depuis sa mémoire, à un seul kubelet.
   watch-breaks:
     tape: Il n’y a qu’un compteur de révisions pour tout le cluster.
@@ -197,7 +201,7 @@ fr:
     pending: 'En gris, les requests des autres pods : la charge ne compte pas.'
     filter: Si aucun nœud ne passe, kubectl describe pod liste ces motifs.
     free: On compare des parts, pas des quantités, nouveau pod compris.
-    total: Les scores qui ne changent pas le gagnant sont omis.
+    total: Le meilleur total gagne. En cas d’égalité, on tire au sort.
     bound: '{pod} reste Pending tant que le kubelet ne l’a pas démarré.'
     spread: Sans répartition, une seule panne emporterait les deux pods.
   scheduler-unschedulable:
@@ -219,9 +223,9 @@ fr:
     ready: C’est seulement maintenant que kubectl le voit prêt.
     again: 'Ni contrôleur ni scheduler : le nœud s’en charge seul.'
   first-visit:
-    list: 'Retenez ce contrôleur : il servira cette nuit.'
-    rule: kube-proxy prépare les règles avant toute visite.
-    picks: Le trafic ne passe ni par kube-proxy ni par le serveur d’API.
+    list: Cette liste change dès qu’un pod devient prêt ou cesse de l’être.
+    rule: Un Service NodePort ouvre aussi le même port sur chaque nœud.
+    picks: C’est un tirage au sort, d’où ces totaux inégaux.
   without-kube-proxy:
     stopped: Le visiteur reçoit sa page, comme avant.
     crash: 'CrashLoopBackOff : des redémarrages de plus en plus espacés.'
@@ -237,7 +241,7 @@ fr:
     asks: Après un simple redémarrage, la réponse serait oui.
     deleted: Ses pods sont ensuite remplacés sur d’autres nœuds.
   node-silent:
-    heartbeat: Cette petite écriture prouve que {node} est en vie.
+    heartbeat: Chaque point est un visiteur. Ce heartbeat prouve que {node} est en vie.
     off: 'Une machine morte ne prévient pas : {pod} reçoit encore du trafic.'
     not-ready: kubectl affiche maintenant le nœud en NotReady.
     out-of-service: La liste a changé, mais les nœuds gardent les anciennes règles.

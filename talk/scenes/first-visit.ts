@@ -1,10 +1,23 @@
-import { defineScene, getPodLetter, noInput, running } from '#kubernetes/scenes'
+import type { Pod, ServiceRulesChart, Simulation } from '#kubernetes/scenes'
+import { checkpoint, defineScene, getPodLetter, getShortName, listObjects, noInput, running } from '#kubernetes/scenes'
 import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
-import { visitUntilForwarded } from './helpers/visitor-requests.ts'
+import { listBackendPods, visitService, visitUntilForwarded } from './helpers/visitor-requests.ts'
+
+const ENTRANCE = ['kernel/node-1', '10.0.0.11', port] as const
+const VISITOR_COUNT = 30
 
 const listOnEveryNode = (part: string) => nodes.map(node => `${node}/${part}`).join(',')
 
-/** An external request reaches one of three pods through a kernel rule, without passing any Kubernetes component. */
+function listEndpoints(cluster: Simulation): ServiceRulesChart['endpoints'] {
+  const backends = listBackendPods(cluster, 'node-1')
+
+  return listObjects<Pod>(cluster, 'pods')
+    .filter(pod => backends.includes(getShortName(pod)))
+    .map(pod => ({ pod: getPodLetter(getShortName(pod)), address: pod.status!.podIP!, node: pod.spec.nodeName! }))
+    .sort((a, b) => a.node.localeCompare(b.node))
+}
+
+/** External requests reach three pods through a kernel rule, without passing any Kubernetes component. */
 export default defineScene<null>({
   name: 'first-visit',
   example: null,
@@ -13,20 +26,22 @@ export default defineScene<null>({
   script(_, show) {
     const cluster = running({ serviceType: 'NodePort' })
     const { recall, drawn, visited } = startTrafficStory(cluster)
+    const endpoints = listEndpoints(cluster)
+    const chart = { type: 'service-rules', service: 'web', nodePort: port, endpoints, picks: [] } as const
 
     const listed = drawn(recall([`endpointslice-controller writes ${slice}`]))
-    show('list', {}, { ...listed, nodes: listed.nodes!.map(node => ({ ...node, kernel: { rule: '', to: [] } })) })
-    show(
-      'rule',
-      {},
-      drawn(
-        recall([
-          `Service/web,${slice} notifies ${listOnEveryNode('kube-proxy')}`,
-          `${listOnEveryNode('kube-proxy')} writes ${listOnEveryNode('kernel')}`,
-        ]),
-      ),
-    )
-    const first = visitUntilForwarded(nodes, cluster, 'kernel/node-1', '10.0.0.11', port)
-    show('picks', { node: 'node-1', pod: getPodLetter(first.pod) }, visited(first))
+    show('list', {}, { ...listed, chart: { ...chart, stage: 'listed' } })
+
+    const written = recall([
+      `Service/web,${slice} notifies ${listOnEveryNode('kube-proxy')}`,
+      `${listOnEveryNode('kube-proxy')} writes ${listOnEveryNode('kernel')}`,
+    ])
+    show('rule', {}, { ...drawn(written), chart: { ...chart, stage: 'written' } })
+
+    // Links to this step start from the cluster after one forwarded visit, so the crowd visits a copy.
+    const copy = checkpoint(cluster)
+    const picks = Array.from({ length: VISITOR_COUNT }, () => getPodLetter(visitService(copy, ...ENTRANCE).pod))
+    const first = visited(visitUntilForwarded(nodes, cluster, ...ENTRANCE))
+    show('picks', { node: 'node-1', pod: picks.at(-1)! }, { ...first, chart: { ...chart, stage: 'visited', picks } })
   },
 })

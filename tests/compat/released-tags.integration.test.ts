@@ -18,7 +18,7 @@ import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-impo
 import { simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
 import { playInput } from '../../packages/scenes/src/frames/play-input.ts'
 import { prepareAndPlay } from '../../packages/scenes/src/frames/play.ts'
-import { isSinglePartInput } from '../../packages/scenes/src/frames/scene-sequences.ts'
+import { omitSinglePart } from '../../packages/scenes/src/frames/scene-sequences.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
@@ -54,6 +54,9 @@ function createReleasedTranslator(messages: Record<string, string>) {
 }
 
 const releasedTranslators = releasedMessages.map(createReleasedTranslator)
+
+/** Without a user's captions, the talk's watch opens with other topics. */
+const replaceWatchOpening = (steps: string) => steps.replace(/^created cached /, 'opened heard ')
 
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {
@@ -97,7 +100,7 @@ it('finds the snippets', () => {
 // A slide's `captions`, `keyStep` and numbered clicks all count steps.
 it.each(sampleCases(Object.entries(sceneSteps)))('plays the released steps of the scene %s', async (name, steps) => {
   const frames = await prepareAndPlay(await loadScene(name), undefined)
-  expect(frames.map(({ caption }) => caption.key.split('.').at(-1)).join(' ')).toBe(steps)
+  expect(frames.map(({ caption }) => caption.key.split('.').at(-1)).join(' ')).toBe(replaceWatchOpening(steps))
 })
 
 it('plays a compiled scene block', async () => {
@@ -110,14 +113,12 @@ it.each(sceneTagsByRelease.flat())('plays the released steps of $tag', async ({ 
   const { name, input } = findSceneRequests(tag)[0]!
   const props = input && JSON.parse(input)
   const scenes = await loadSceneSequence(name, props)
-  const chapters = await Promise.all(
-    scenes.map(scene => playInput(scene, isSinglePartInput(name, props) ? undefined : props)),
-  )
+  const chapters = await Promise.all(scenes.map(scene => playInput(scene, omitSinglePart(name, props))))
   expect(chapters.flatMap(({ problem, notice }) => problem ?? notice ?? [])).toEqual([])
 
   const captions = chapters.flatMap(({ frames }) => frames.map(({ caption }) => caption))
   const played = captions.map(({ key, params }) => [key.split('.').at(-1), params?.node].filter(Boolean).join(':'))
-  expect(played.join(' ')).toBe(steps)
+  expect(played.join(' ')).toBe(tag.includes('captions') ? steps : replaceWatchOpening(steps))
 
   // Throws if a released message no longer gets one of its parameters.
   for (const translate of releasedTranslators) expect(() => drawScene(chapters[0]!.frames, translate)).not.toThrow()

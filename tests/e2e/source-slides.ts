@@ -65,8 +65,9 @@ function hasStepCaptions(content: string, written: string[] = []): boolean {
 }
 
 function findIllustrationFrames(content: string) {
-  const [, component = '', tells] = /<([A-Z]\w+)(?: tells="([\w-]+)")? \/>/.exec(content) ?? []
-  return getCaptionedFrames(component, { tells }, 'en') ?? []
+  const [, component = '', attributes = ''] = /<([A-Z]\w+)((?: \w+="[\w-]+")*) \/>/.exec(content) ?? []
+  const props = Array.from(attributes.matchAll(/ (\w+)="([\w-]+)"/g), ([, name, value]) => [name, value])
+  return getCaptionedFrames(component, Object.fromEntries(props), 'en') ?? []
 }
 
 /** The time of each step that the PDF prints. */

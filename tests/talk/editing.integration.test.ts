@@ -10,7 +10,7 @@ import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { createClone, readText, removeScenes } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
-const CAPTION = findTalkCaptions('EtcdKeys', {}, 'en')![0]!
+const CAPTION = findTalkCaptions('EtcdKeys', { view: 'members' }, 'en')![0]!
 const RE_SCENE_TAG = /^<Scene .*\/>$/gm
 
 function openClone() {

@@ -46,9 +46,17 @@ describe('talk/article/landscape.json', () => {
       installer: Installer.length,
     })
     expect(landscape.categories).toHaveLength(LANDSCAPE.categoryCount)
+    expect(landscape.maturity).toMatchObject(LANDSCAPE.maturity)
   })
 
-  it.each(LANDSCAPE.categories)('lists $projects as graduated projects of $key', ({ key, projects }) => {
+  it('lists the slide’s projects as graduated', () => {
+    const graduated = projects.filter(({ maturity }) => maturity === 'graduated')
+    expect(graduated.map(({ name }) => name)).toEqual(expect.arrayContaining(LANDSCAPE.projects))
+  })
+
+  it.each(['app definition', 'runtime', 'provisioning', 'observability'])('has the article’s examples of %s', key => {
+    const section = readArticle('en').split('Other graduated projects')[1]!
+    const projects = section.split(`${key} (`)[1]!.split(')')[0]!.split(', ')
     const graduated = landscape.categories
       .find(({ name }) => name.toLowerCase().startsWith(key))!
       .subcategories.flatMap(sub => sub.projects)

@@ -17,8 +17,10 @@ const DIAGRAMS = ['apply-to-ready', 'control-plane', 'core-components', 'macro-a
 
 const slides: SlideConfig[] = [
   ...Object.keys(PORTRAIT_VIEW_BOXES)
-    .filter(component => component !== 'NodeJars')
+    .filter(component => component !== 'NodeJars' && component !== 'Street')
     .map(component => ({ component })),
+  { component: 'EtcdKeys', props: { view: 'members' } },
+  { component: 'NodeJars', props: { view: 'verdicts', tells: 'question' } },
   { component: 'ThenAndNow', props: { view: 'market' } },
   ...['question', 'choice', 'no-room', 'night'].map(tells => ({ component: 'NodeJars', props: { tells } })),
   ...['question', 'answer', 'morning'].map(view => ({ component: 'Street', props: { view } })),

@@ -7,6 +7,7 @@ import config from '../../deck.config.ts'
 import { readPresenter } from '../../packages/client/src/locales/read.ts'
 import { getSceneCaptions, loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
+import { markOwnCaptions } from '../../packages/scenes/src/frames/mark-own-captions.ts'
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { getCaptionedFrames } from './illustration-frames.ts'
 
@@ -45,6 +46,7 @@ describe.each(config.decks.map(({ language, output }) => [language as 'en' | 'fr
       // A slide's input can produce other steps than the scene's example.
       const getInputs = (name: string) => [
         undefined,
+        markOwnCaptions(name, undefined, []),
         ...scenes.flatMap(scene => (scene.name === name && scene.input ? [scene.input] : [])),
       ]
       const steps = await Promise.all(

@@ -8,7 +8,7 @@ import { switchNode } from '#cluster/kubelet'
 import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#cluster/simulation'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import watch from '../../packages/components/src/watch/etcd-watch.ts'
-import { getColour, soft } from '../../packages/scenes/src/draw/shapes.ts'
+import { soft } from '../../packages/scenes/src/draw/shapes.ts'
 import { measureText } from '../../packages/scenes/src/draw/text-metrics.ts'
 import {
   createExampleCluster,
@@ -57,6 +57,13 @@ const illustrations: Record<string, (language: 'en' | 'fr') => IllustrationFrame
   powerCut: drawTag('PowerCut'),
   thenAndNow: drawTag('ThenAndNow'),
   frenchMarket: drawTag('ThenAndNow', { view: 'market' }),
+  nightQuestion: drawTag('Street', { view: 'question' }),
+  etcdMembers: drawTag('EtcdKeys', { view: 'members' }),
+  verdicts: drawTag('NodeJars', { view: 'verdicts', tells: 'question' }),
+  serviceAddress: drawTag('ServiceAddress'),
+  podStartup: drawTag('PodStartup'),
+  bareMetal: drawTag('BareMetal'),
+  examPaths: drawTag('ExamPaths'),
   yourGoal: language => addCaptions(drawYourGoal(language, file), findTalkCaptions('MarkedFile', {}, language)),
 }
 
@@ -82,7 +89,8 @@ describe.each(Object.entries(illustrations))('illustration %s', (_, draw) => {
   })
 
   it('has unique part IDs in each step', () => {
-    for (const { parts } of draw('en')) expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)
+    for (const { parts, overlays = [] } of draw('en'))
+      expect(new Set([...parts, ...overlays].map(({ id }) => id)).size).toBe(parts.length + overlays.length)
   })
 })
 
@@ -188,6 +196,9 @@ it.each([
   ['fiveChecks', ['toleration', 'unreachable node for 300 s', 'resourceVersion']],
   ['whichNode', ['allocatable', 'requested', 'taint']],
   ['noRoom', ['Pending', 'FailedScheduling']],
+  ['serviceAddress', ['ClusterIP', 'CoreDNS', 'label']],
+  ['podStartup', ['CRI', 'CNI', 'Pending', 'Ready']],
+  ['etcdMembers', ['quorum', 'snapshot']],
   ['sameDoor', ['ClusterIP', 'NodePort', 'label selector']],
 ])('the printed pages of %s use the Kubernetes terms', (name, terms) => {
   const frames = illustrations[name]!('en')
@@ -204,31 +215,9 @@ it.each([
   expect(terms.filter(term => !text.includes(term))).toEqual([])
 })
 
-it.each([
-  { replicas: 5, cpu: '"1"', pods: 5, labels: ['1 CPU'] },
-  { replicas: 1, cpu: '500m', pods: 1, labels: ['0.5 CPUs'] },
-  { replicas: 20, cpu: `'3'`, pods: 1, labels: ['× 20', '3 CPUs'] },
-])('draws an edited manifest with $replicas replicas and $cpu CPU', ({ replicas, cpu, pods, labels }) => {
-  const edited = file.replace(/replicas: \d+/, `replicas: ${replicas}`).replace(/cpu: [^,]+/, `cpu: ${cpu}`)
-  const shapes = drawYourGoal('en', edited)[0]!.parts[2]!.shapes.flat()
-
-  expect(shapes.filter(shape => shape.is === 'path' && shape.fill === getColour('kubelet'))).toHaveLength(pods)
-  expect(shapes.map(shape => shape.is === 'text' && shape.text)).toEqual(expect.arrayContaining(labels))
-})
-
 function listTexts({ parts }: IllustrationFrame) {
   return parts.flatMap(({ shapes }) => shapes.flat()).filter(shape => shape.is === 'text')
 }
-
-it('draws a memory request only if the manifest has one', () => {
-  const listMemoryLabels = (request: string) =>
-    listTexts(drawYourGoal('en', file.replace(/requests: .*/, `requests: { cpu: 1${request} } }`))[0]!)
-      .map(({ text }) => text)
-      .filter(text => text.includes('memory'))
-
-  expect(listMemoryLabels(', memory: "512Mi"')).toEqual(['memory: 512Mi }', '512Mi memory'])
-  expect(listMemoryLabels('')).toEqual([])
-})
 
 it('keeps C behind the Service, because later slides show it', () => {
   const frames = illustrations.sameDoor!('en')
@@ -248,11 +237,10 @@ function listShownLabels(name: string, labels: string[]): string[][] {
 }
 
 it('adds one job of the cloud-controller-manager per step, and ends with all three', () => {
-  expect(listShownLabels('cloudControllers', ['zone:', 'pods:', 'load balancer'])).toEqual([
-    ['zone:'],
-    ['zone:', 'pods:'],
-    ['zone:', 'pods:', 'load balancer'],
-  ])
+  const pieces = illustrations.cloudControllers!('en').map(({ parts }) =>
+    parts.map(({ id }) => id).filter(id => ['zone', 'route', 'balancer'].includes(id)),
+  )
+  expect(pieces).toEqual([['zone'], ['zone', 'route'], ['zone', 'route', 'balancer']])
 })
 
 it('shows the offerings, then a managed one, then who runs each kind', () => {

@@ -20,9 +20,9 @@ it.each([
 })
 
 it.each([
-  ['<EtcdKeys />', 'fr-CA', 'EtcdKeys', 'slides.fr.md'],
-  ['<EtcdKeys />', 'FR', 'EtcdKeys', 'slides.fr.md'],
-  ['<etcd-keys />', 'de', 'EtcdKeys', 'slides.md'],
+  ['<EtcdKeys view="members" />', 'fr-CA', 'EtcdKeys/members', 'slides.fr.md'],
+  ['<EtcdKeys view="members" />', 'FR', 'EtcdKeys/members', 'slides.fr.md'],
+  ['<etcd-keys view="members" />', 'de', 'EtcdKeys/members', 'slides.md'],
   ['<Street view="morning" />', 'en', 'Street/morning', 'slides.md'],
   ['<Landscape />', 'en', 'LandscapeLayers', 'slides.md'],
   ['<Diagram name="own-nodes" />', 'en', 'Diagram/own-nodes', 'slides.md'],

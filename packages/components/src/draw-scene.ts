@@ -5,6 +5,7 @@ import type { StepDrawing } from '#scenes/shapes'
 import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
 import { drawScheduling } from './scheduler/picture/index.ts'
 import { drawWatchStreams } from './watch/picture/streams.ts'
+import { restoreRewordedSteps } from './watch/script/released-steps.ts'
 import { describeTimeline, drawTimeline, selectTimelinePages } from './watch/timeline/index.ts'
 
 export const CHART_RENDERERS: ChartRenderers = {
@@ -21,10 +22,10 @@ export const CHART_RENDERERS: ChartRenderers = {
 
 /** Draws any scene for a slide, including the charts of the two components. */
 export function drawScene(frames: readonly SceneFrame[], translate: Translate): StepDrawing[] {
-  return drawFrames(frames, translate, CHART_RENDERERS)
+  return drawFrames(restoreRewordedSteps(frames, translate), translate, CHART_RENDERERS)
 }
 
 /** Like `drawScene`, for a portrait phone. */
 export function drawPortraitScene(frames: readonly SceneFrame[], translate: Translate): PortraitScene {
-  return drawPortraitFrames(frames, translate, CHART_RENDERERS)
+  return drawPortraitFrames(restoreRewordedSteps(frames, translate), translate, CHART_RENDERERS)
 }

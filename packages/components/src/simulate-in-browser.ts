@@ -5,7 +5,7 @@ import type { SceneData } from '#scenes/register'
 import { BROWSER_SCRIPTS } from '#browser-scripts'
 import { createTranslator } from '#client/translate'
 import { playInput } from '#scenes/play'
-import { getScenesToPlay, isSinglePartInput } from '#scenes/slide'
+import { getScenesToPlay, omitSinglePart } from '#scenes/slide'
 import { drawStory } from './draw-story.ts'
 
 /** A PDF with clicks mounts a slide once per page, and a slider returns to earlier values. */
@@ -14,7 +14,7 @@ const CACHE_SIZE = 50
 
 async function playScript(name: string, input: unknown): Promise<Chapter> {
   const { default: scene } = await BROWSER_SCRIPTS[name]!()
-  return playInput(scene, isSinglePartInput(name, input) ? undefined : input)
+  return playInput(scene, omitSinglePart(name, input))
 }
 
 async function playAndDraw({ name, input, language }: SimulationRequest, messages: Messages): Promise<SceneData> {

@@ -1,179 +1,231 @@
-import type { Box, IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter } from '#kubernetes/drawing'
+import type { Point } from './component-shapes.ts'
 import {
+  createLabel,
   createPart,
   createPath,
   createRect,
   createSymbol,
   createText,
+  drawSuccessBadge,
+  drawTraffic,
   edge,
   getColour,
   getMessages,
-  ink,
+  HIGHLIGHT,
+  moveParts,
   paper,
-  raised,
+  served,
   soft,
   splitInTwoLines,
 } from '#kubernetes/drawing'
-import { drawBox, drawRoute, drawWatch, getStateAt } from './component-shapes.ts'
-import { drawCentredLines, drawMachine, drawPod, middle } from './shapes.ts'
+import { drawHexagon, drawName, drawPanel, drawRoute, drawTile, drawWatch, getTintedPaint } from './component-shapes.ts'
+import { drawArrow, drawBold, drawCentredLines, drawMachine } from './shapes.ts'
 
 const HUE = 'cloud-controller-manager'
 const hue = getColour(HUE)
+const ZONE = 'west-1'
+const EXTERNAL_IP = '198.51.100.1'
 
-/** One row per job. `field` is in the watched object, and `isWritten` if the controller reports it. */
-const JOBS = [
-  { key: 'node', verb: 'looks-up', field: 'zone: west-1', isWritten: true, drawTarget: drawCloudMachine },
-  { key: 'route', verb: 'creates', field: 'pods: 10.244.5.0/24', isWritten: false, drawTarget: drawCloudRoute },
-  { key: 'service', verb: 'creates', field: '198.51.100.1', isWritten: true, drawTarget: drawLoadBalancer },
-] as const
+const JOBS = ['node', 'route', 'service'] as const
+type Job = (typeof JOBS)[number]
 
+/** The order within each step. */
+const TURNS = { watch: 1, ask: 2, answer: 4, report: 6, traffic: 8 }
+
+/** `cloud` is an offset. The other points are arrows and their labels. */
 const LANDSCAPE_LAYOUT = {
-  columns: { api: { x: 1, w: 274 }, manager: { x: 319, w: 222 }, cloud: { x: 653, w: 214 } },
-  row: { pitch: 104, h: 92 },
+  server: { x: 1, y: 272, w: 308, h: 112 },
+  watch: [
+    [28, 268],
+    [28, 230],
+  ] as Point[],
+  report: [
+    [166, 228],
+    [166, 270],
+  ] as Point[],
+  labels: [
+    [46, 257],
+    [184, 257],
+  ] as Point[],
+  request: [
+    [380, 42],
+    [440, 42],
+    [440, 124],
+  ] as Point[],
+  cloud: [0, 0] as Point,
 }
-const PORTRAIT_LAYOUT = {
-  columns: { api: { x: 1, w: 184 }, manager: { x: 223, w: 180 }, cloud: { x: 503, w: 144 } },
-  row: { pitch: 160, h: 148 },
-}
-const COLUMN_TOP = 58
-const PADDING = 10
-
-function drawCloudMachine({ x, y, w, h }: Box): Shape[] {
-  return [
-    createSymbol('node', x + w / 2 - 26, y + h / 2 - 42, 52, ink),
-    createText(x + w / 2, y + h / 2 + 34, 'node-5', { ...middle, size: 24, weight: 650 }),
-  ]
-}
-
-function drawCloudRoute({ x, y, w, h }: Box): Shape[] {
-  const centreY = y + h / 2 - 16
-  const machineWidth = w / 3.4
-  const drawNode = (left: number): Shape[] => [
-    ...drawMachine(left, centreY - 22, machineWidth, 44, { width: 3 }),
-    ...drawPod(left + machineWidth / 2, centreY - 1, machineWidth * 0.33, ''),
-  ]
-
-  return [
-    ...drawNode(x + 4),
-    ...drawNode(x + w - 4 - machineWidth),
-    ...drawRoute(
-      [
-        [x + machineWidth + 10, centreY],
-        [x + w - machineWidth - 9, centreY],
-      ],
-      hue,
-      { width: 5 },
-    ),
-    createText(x + w / 2, y + h / 2 + 34, 'route', { ...middle, size: 24, weight: 650 }),
-  ]
+const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
+  ...LANDSCAPE_LAYOUT,
+  server: { x: 322, y: 190, w: 308, h: 112 },
+  watch: [
+    [480, 186],
+    [480, 112],
+    [312, 112],
+  ],
+  report: [
+    [310, 152],
+    [350, 152],
+    [350, 188],
+  ],
+  labels: [
+    [492, 140],
+    [364, 168],
+  ],
+  request: [
+    [0, 42],
+    [-12, 42],
+    [-12, 300],
+    [130, 300],
+    [130, 418],
+  ],
+  cloud: [-300, 294],
 }
 
-function drawLoadBalancer({ x, y, w, h }: Box): Shape[] {
-  const isNarrow = w < 160
-  const centreX = x + w / 2
-  const centreY = y + h / 2 - (isNarrow ? 32 : 18)
-  const branches = [-18, 0, 18].flatMap(dy => [
-    createPath(`M${centreX - 16} ${centreY}L${centreX + 34} ${centreY + dy}`, { stroke: hue, width: 4 }),
-    ...drawPod(centreX + 40, centreY + dy, 9, ''),
+type CloudContext = typeof LANDSCAPE_LAYOUT & { t: MessageFormatter }
+
+const CLOUD_OUTLINE =
+  'M410 384C320 384 304 280 364 244C336 180 390 114 460 130C480 56 640 48 692 120C770 92 846 150 832 228C886 262 884 384 790 384z'
+
+function drawManager(job: Job, t: MessageFormatter): IllustrationPart {
+  const rows = JOBS.map((key, row) => {
+    const y = 117 + row * 35
+    const style = key === job ? { weight: 700, fill: getColour(HUE, 'on') } : { fill: soft }
+    const name = createLabel(16, y + 24, t(`controllers.${key}`), { ...style, maxWidth: 282 })
+    return key === job ? [createRect(7, y, 296, 34, { fill: hue }), name] : [name]
+  })
+
+  return createPart('manager', [
+    drawPanel({ x: 1, y: 82, w: 308, h: 145 }, getTintedPaint(HUE)),
+    drawBold(155, 100, HUE, 20, hue),
+    ...rows,
   ])
+}
+
+function drawRequest(job: Job, { request, t }: CloudContext): IllustrationPart {
+  const shapes = [
+    drawTile({ x: 1, y: 20, w: 378, h: 45 }, t(`requests.${job}`), { fill: paper, stroke: hue, text: hue }),
+    createPath('M52 63.5v15l22 -15', { fill: paper, stroke: hue, width: 2.5, cap: 'butt' }),
+    drawRoute(request, hue, { width: 5 }),
+  ]
+  return createPart(`request-${job}`, shapes, { comes: 'right', turn: TURNS.ask })
+}
+
+/** The object that the controller watches, and the field that it reports. */
+function drawServer(job: Job, { server, watch, report, labels, t }: CloudContext): IllustrationPart[] {
+  const { x, y, w } = server
+  const api = getTintedPaint('kube-apiserver')
+  const value = { node: ZONE, route: t('available'), service: EXTERNAL_IP }[job]
 
   return [
-    ...branches,
-    createRect(centreX - 48, centreY - 18, 36, 36, { fill: hue }),
-    ...drawCentredLines(centreX, y + h / 2 + 28, `load${isNarrow ? '\n' : ' '}balancer`, { size: 24, weight: 650 }),
+    createPart('server', [
+      drawPanel(server, api),
+      drawName('kube-apiserver', [x + w / 2, y + 18], t('api-server'), api.text),
+      createRect(x + 6, y + 35, w - 12, 71, { fill: paper, stroke: edge }),
+      createText(x + 14, y + 60, job === 'service' ? `${t('service')} shop` : 'Node node-5', { size: 20, weight: 650 }),
+      createText(x + 14, y + 93, t(`fields.${job}`), { size: 20, fill: soft }),
+    ]),
+    createPart(
+      `watch-${job}`,
+      [drawWatch(...watch), createText(...labels[0]!, 'watch', { size: 20, fill: api.text })],
+      { comes: 'up', turn: TURNS.watch },
+    ),
+    createPart(
+      `report-${job}`,
+      [drawRoute(report, hue, { width: 5 }), createText(...labels[1]!, t('report'), { size: 20, fill: hue })],
+      { comes: 'down', turn: TURNS.report },
+    ),
+    createPart(`value-${job}`, drawTile({ x: x + 140, y: y + 70, w: 156, h: 31 }, value, HIGHLIGHT, { size: 21 }), {
+      turn: TURNS.report + 1,
+    }),
   ]
 }
 
-/** The cloud-controller-manager's three jobs, one per step. Each reads from left to right: object, controller, cloud. */
-export function drawCloudControllers(language: Language, isPortrait = false): IllustrationFrame[] {
-  const { columns, row } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
-  const t = getMessages('illustrations.cloud-controllers', language)
-  const wrap = (text: string): string => (isPortrait ? splitInTwoLines(text).join('\n') : text)
+function drawCloud(t: MessageFormatter): IllustrationPart {
+  const drawNode = (x: number, name: string) => [
+    createRect(x, 260, 140, 88, { r: 0, fill: paper }),
+    ...drawMachine(x, 260, 140, 88, { name }),
+  ]
 
-  function getCell(column: keyof typeof columns, job: number): Box {
-    const { x, w } = columns[column]
-    return { x: x + PADDING, y: COLUMN_TOP + PADDING + job * row.pitch, w: w - 2 * PADDING, h: row.h }
-  }
+  return createPart('cloud', [
+    createPath(CLOUD_OUTLINE, { fill: getColour(HUE, 'soft'), stroke: hue, width: 3 }),
+    drawBold(420, 190, splitInTwoLines(t('cloud')).join('\n'), 22, hue),
+    drawNode(394, 'node-4'),
+    drawNode(672, 'node-5'),
+    drawHexagon([436, 308], 31, 'C', { fill: getColour('kubelet', 'soft'), text: soft }, 28),
+  ])
+}
 
-  function drawColumns(): IllustrationPart {
-    const { api, manager, cloud } = columns
-    const area = { y: COLUMN_TOP, h: 2 * row.pitch + row.h + 2 * PADDING }
-    const drawHeading = ({ x, w }: typeof api, text: string, fill: string): Shape =>
-      createText(x + w / 2, COLUMN_TOP - 12, text, { ...middle, size: isPortrait ? 22 : 23, weight: 700, fill })
+/** What the cloud has after each job. Earlier pieces are grey. */
+function drawPieces(t: MessageFormatter): Record<Job, IllustrationPart[]> {
+  const zoneName = `${t('fields.node')} ${ZONE}`
+  const zone = createPart('zone', drawCentredLines(760, 240, zoneName, { fill: soft }))
+  const shop = createPart('shop', drawHexagon([768, 306], 37, 'shop', { fill: soft, text: paper }, 21))
+  const balancer = [
+    drawPanel({ x: 498, y: 126, w: 210, h: 74 }, { fill: hue }),
+    drawBold(603, 145, t('balancer'), 22, getColour(HUE, 'on')),
+    drawTile({ x: 521, y: 162, w: 164, h: 31 }, EXTERNAL_IP),
+    drawArrow([572, 200], [536, 258], hue, { width: 4, head: 9 }),
+  ]
+  const visitors = [
+    createSymbol('user', 716, 20, 38, served),
+    createText(760, 47, t('visitors'), { size: 22, weight: 700, fill: served }),
+    drawTraffic('M704 40H630Q603 40 603 68V126'),
+    drawTraffic('M634 200L694 268L732 292'),
+  ]
 
-    return createPart('columns', [
-      drawBox('kube-apiserver', { ...api, ...area }, 'idle').shape,
-      createRect(manager.x, area.y, manager.w, area.h, { stroke: hue, width: 2 }),
-      createRect(cloud.x, area.y, cloud.w, area.h, { r: 18, fill: raised, stroke: edge, width: 1.5 }),
-      drawHeading(api, t('api-server'), getColour('kube-apiserver')),
-      drawHeading(manager, HUE, hue),
-      drawHeading(cloud, t('cloud'), soft),
-    ])
-  }
-
-  function drawController(job: number, step: number): IllustrationPart {
-    const { key } = JOBS[job]!
-    const cell = getCell('manager', job)
-    const { shape, colour } = drawBox(HUE, cell, getStateAt(step, job))
-    const name = splitInTwoLines(t(`controllers.${key}`)).join('\n')
-    const style = { size: isPortrait ? 22 : 26, weight: 650, fill: colour }
-
-    return createPart(key, [shape, drawCentredLines(cell.x + cell.w / 2, cell.y + cell.h / 2, name, style)])
-  }
-
-  /** The object, its watch event, the call to the cloud and the write, in this order. */
-  function drawJob(job: number): IllustrationPart[] {
-    const { key, verb, field, isWritten, drawTarget } = JOBS[job]!
-    const card = getCell('api', job)
-    const controller = getCell('manager', job)
-    const cardRight = card.x + card.w
-    const centreX = card.x + card.w / 2
-    const centreY = card.y + card.h / 2
-    const nameY = card.y + card.h * 0.28
-    const fieldY = card.y + card.h * 0.73
-    const drawArrowAt = (y: number, from: number, to: number): Shape[] =>
-      drawRoute(
+  return {
+    node: [
+      createPart(
+        'zone',
         [
-          [from, y],
-          [to, y],
+          drawTile({ x: 667, y: 216, w: 150, h: 34 }, zoneName, HIGHLIGHT, { size: 21, r: 17 }),
+          drawSuccessBadge(742, 304, 25),
         ],
-        hue,
-        { width: 4 },
-      )
-
-    const object = [
-      createRect(card.x, card.y, card.w, card.h, { fill: paper, stroke: edge, width: 1.5 }),
-      drawCentredLines(centreX, nameY, key === 'service' ? wrap(t('service')) : 'Node node-5', {
-        size: 22,
-        weight: 700,
-      }),
-      isWritten ? [] : drawCentredLines(centreX, fieldY, wrap(field), { size: 22 }),
-    ]
-    const verbX = (columns.manager.x + columns.manager.w + columns.cloud.x) / 2
-    const call = [
-      drawArrowAt(centreY, controller.x + controller.w, columns.cloud.x - 1),
-      createText(verbX, centreY - 14, t(verb), { ...middle, size: 22, weight: 620, fill: hue }),
-    ]
-    const write = [
-      drawArrowAt(fieldY, controller.x, cardRight - 4),
-      createRect(card.x + 6, fieldY - 18, card.w - 12, 36, { r: 5, fill: hue }),
-      drawCentredLines(centreX, fieldY, field, { size: 22, weight: 650, fill: getColour(HUE, 'on') }),
-    ]
-
-    return [
-      createPart(`${key}-object`, object),
-      createPart(`${key}-watch`, [drawWatch([cardRight + 4, nameY], [controller.x - 1, nameY])], { comes: 'right' }),
-      createPart(`${key}-call`, call, { comes: 'right', turn: 1 }),
-      createPart(`${key}-target`, [drawTarget(getCell('cloud', job))], { turn: 2 }),
-      ...(isWritten ? [createPart(`${key}-write`, write, { comes: 'left', turn: 3 })] : []),
-    ]
+        { turn: TURNS.answer },
+      ),
+    ],
+    route: [
+      zone,
+      shop,
+      createPart(
+        'route',
+        [
+          drawPanel({ x: 528, y: 292, w: 150, h: 30 }, { ...HIGHLIGHT, stroke: hue }, 4),
+          drawBold(603, 272, t('route'), 22, hue),
+        ],
+        { comes: 'right', turn: TURNS.answer },
+      ),
+      createPart('packets', drawTraffic('M478 307H724', getColour('kubelet')), { comes: 'right', turn: TURNS.traffic }),
+    ],
+    service: [
+      zone,
+      shop,
+      createPart('route', [
+        createPath('M537 307H669', { stroke: edge, width: 3 }),
+        drawCentredLines(603, 328, t('route'), { fill: soft }),
+      ]),
+      createPart('visitors', visitors, { comes: 'down', turn: TURNS.traffic }),
+      createPart('balancer', balancer, { turn: TURNS.answer }),
+    ],
   }
+}
 
-  return JOBS.map((_, step) => ({
+/** At each step, one controller watches the API server, asks the cloud and reports the result. */
+export function drawCloudControllers(language: Language, isPortrait = false): IllustrationFrame[] {
+  const t = getMessages('illustrations.cloud-controllers', language)
+  const context = { ...(isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT), t }
+  const pieces = drawPieces(t)
+
+  return JOBS.map(job => ({
     parts: [
-      drawColumns(),
-      ...JOBS.flatMap((_, job) => [drawController(job, step), ...(job <= step ? drawJob(job) : [])]),
+      drawManager(job, t),
+      ...drawServer(job, context),
+      ...moveParts([drawCloud(t), ...pieces[job]], context.cloud),
+      drawRequest(job, context),
     ],
     altText: t('description'),
+    playsOnOpen: job === 'node',
+    isPrinted: true,
   }))
 }

@@ -1,169 +1,228 @@
-import type { Box, IllustrationFrame, IllustrationPart, Language, Shape } from '#kubernetes/drawing'
+import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { Point } from './component-shapes.ts'
 import {
   createPart,
+  createPath,
   createRect,
+  createSymbol,
   createText,
   edge,
+  faint,
   getMessages,
   HIGHLIGHT,
   ink,
   paper,
   raised,
+  round,
+  showBetween,
   soft,
 } from '#kubernetes/drawing'
-import { drawComponent } from './component-shapes.ts'
-import { drawArrow, drawCentredLines } from './shapes.ts'
+import { drawHeader, drawPanel, drawRoute, drawTile, getSolidPaint } from './component-shapes.ts'
+import { drawIcon } from './icons.ts'
+import { drawBold, drawCentredLines } from './shapes.ts'
 
-/**
- * The CNCF landscape of August 2026: four layers, and the category that spans them. A test checks
- * against talk/article/landscape.json that each project has graduated, and is in that category.
- */
+/** The CNCF landscape of August 2026. A test checks it against talk/article/landscape.json. */
 export const LANDSCAPE = {
   categoryCount: 15,
-  categories: [
-    { key: 'app', projects: ['Helm', 'Argo', 'Flux'] },
-    { key: 'orchestration', projects: ['Kubernetes', 'etcd', 'CoreDNS'] },
-    { key: 'runtime', projects: ['containerd', 'CRI-O', 'Cilium'] },
-    { key: 'provisioning', projects: ['Harbor', 'Falco', 'Kyverno'] },
-    { key: 'observability', projects: ['Prometheus', 'Jaeger', 'Fluentd'] },
-  ],
+  maturity: { sandbox: 151, incubating: 38, graduated: 38 },
+  /** The graduated projects that run in the talk's cluster. */
+  projects: ['Kubernetes', 'etcd', 'containerd', 'CoreDNS'],
 }
+
+const PROJECT_HUES = ['kube-apiserver', 'etcd', 'container-runtime', 'ink'] as const
 
 /** A few of the foundation's members. */
-const COMPANIES = ['Google', 'Microsoft', 'AWS', 'Red Hat', '…']
+const COMPANIES = ['Google', 'Microsoft', 'AWS', 'Red Hat']
 
-/** The projects that run in the talk's cluster, and who created them. Those that are components keep their colours. */
-const CREATORS = { Kubernetes: 'Google', etcd: 'CoreOS', containerd: 'Docker', CoreDNS: 'Miek Gieben' }
-const COMPONENT_HUES: Record<string, 'etcd' | 'container-runtime'> = { etcd: 'etcd', containerd: 'container-runtime' }
-
-/** No component has this colour. */
-const highlight = 'var(--part-1)'
-const LABEL_STYLE = { size: 22, weight: 700 }
-
-interface FoundationLayout {
-  width: number
-  /** The box around the companies. The foundation is below it. */
-  companies: Box
-  projects: Box
-  headingY: number
-  getCompanyBox: (index: number) => Box
-  getOwnProjectBox: (index: number) => Box
-  getCategoryBox: (category: number) => Box
-  getProjectBox: (category: Box, index: number) => Box
+/** `frame` is the foundation beside the companies, and `wideFrame` the foundation alone. */
+const LANDSCAPE_LAYOUT = {
+  frame: { x: 250, y: 22, w: 616, h: 361 },
+  wideFrame: { x: 2, y: 22, w: 864, h: 361 },
+  getCompanyBox: (index: number): Box => ({ x: 0, y: 126 + index * 53, w: 122, h: 42 }),
+  donation: [
+    [122, 147],
+    [574, 147],
+  ] as Point[],
+  bracket: 'M128 162h10V374h-10',
+  funding: [
+    [138, 284],
+    [247, 284],
+  ] as Point[],
+  fundingLabel: [194, 260] as Point,
+  columns: 38,
+  projectHeight: 52,
+}
+const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
+  frame: { x: 2, y: 22, w: 600, h: 361 },
+  wideFrame: { x: 2, y: 22, w: 600, h: 512 },
+  getCompanyBox: index => ({ x: index * 122, y: 470, w: 116, h: 42 }),
+  donation: [
+    [34, 470],
+    [34, 147],
+    [310, 147],
+  ],
+  bracket: 'M70 464v-10H560v10',
+  funding: [
+    [302, 454],
+    [302, 386],
+  ],
+  fundingLabel: [372, 422],
+  columns: 19,
+  projectHeight: 84,
 }
 
-const LANDSCAPE_LAYOUT: FoundationLayout = {
-  width: 868,
-  companies: { x: 0, y: 24, w: 868, h: 52 },
-  projects: { x: 0, y: 214, w: 868, h: 166 },
-  headingY: 204,
-  getCompanyBox: index => ({ x: 160 + index * 141, y: 31, w: 134, h: 38 }),
-  getOwnProjectBox: index => ({ x: 14 + index * 213, y: 264, w: 201, h: 66 }),
-  getCategoryBox: category => ({ x: category * 174.5, y: 214, w: 170, h: 166 }),
-  getProjectBox: ({ x, y }, index) => ({ x: x + 8, y: y + 37 + index * 42, w: 154, h: 37 }),
-}
+type FoundationContext = typeof LANDSCAPE_LAYOUT & { t: MessageFormatter }
 
-const PORTRAIT_LAYOUT: FoundationLayout = {
-  width: 560,
-  companies: { x: 0, y: 0, w: 560, h: 92 },
-  projects: { x: 0, y: 230, w: 560, h: 310 },
-  headingY: 248,
-  getCompanyBox: index => ({ x: 7 + index * 110, y: 46, w: 106, h: 38 }),
-  getOwnProjectBox: index => ({ x: 14 + (index % 2) * 272, y: 284 + Math.floor(index / 2) * 126, w: 260, h: 66 }),
-  getCategoryBox: category => ({ x: 0, y: 260 + category * 85, w: 560, h: 80 }),
-  getProjectBox: ({ y }, index) => ({ x: 12 + index * 182, y: y + 36, w: 172, h: 37 }),
-}
+const PADDING = 18
+const CELL = { h: 12, pitch: 16, gap: 4 }
+const TILE_SIZE = 220
+const kubernetes = getSolidPaint('kube-apiserver')
 
-type Translate = ReturnType<typeof getMessages>
-
-function drawPanel({ x, y, w, h }: Box): Shape {
-  return createRect(x, y, w, h, { r: 10, fill: raised })
-}
-
-/** Draws a company or a project. Those of the talk's cluster are filled. */
-function drawTile(name: string, box: Box, size = 20): Shape[] {
-  const hue = COMPONENT_HUES[name]
-  if (hue) return drawComponent(hue, box, name, 'active', { size })
-
-  const isOwn = name in CREATORS
-  const style = { size, weight: isOwn ? 720 : 560, fill: isOwn ? paper : ink }
-  return [
-    createRect(box.x, box.y, box.w, box.h, isOwn ? { fill: highlight } : { fill: paper, stroke: edge, width: 1.5 }),
-    ...drawCentredLines(box.x + box.w / 2, box.y + box.h / 2, name, style),
-  ]
-}
-
-function drawRelation(x: number, y: number, verb: string): Shape[] {
-  return [
-    ...drawArrow([x, y + 2], [x, y + 34], ink, { width: 5, head: 10 }),
-    createText(x + 20, y + 25, verb, { size: 22, weight: 620 }),
-  ]
-}
-
-function drawFoundation({ width, companies, getCompanyBox }: FoundationLayout, t: Translate): IllustrationPart {
-  const centre = width / 2
-  const top = companies.y + companies.h + 36
+function drawFoundation(frame: Box, t: MessageFormatter): Shape[] {
+  const { x, y } = frame
   const fill = HIGHLIGHT.text
 
-  return createPart('foundation', [
-    drawPanel(companies),
-    createText(14, companies.y + 34, t('companies'), LABEL_STYLE),
-    ...COMPANIES.map((name, index) => drawTile(name, getCompanyBox(index))),
-    drawRelation(centre, top - 36, t('fund')),
-
-    createRect(centre - 280, top, 560, 66, { r: 10, fill: HIGHLIGHT.fill }),
-    createText(centre - 264, top + 47, 'CNCF', { size: 38, weight: 750, fill }),
-    createText(centre - 138, top + 29, 'Cloud Native Computing Foundation', { size: 23, weight: 700, fill }),
-    createText(centre - 138, top + 54, t('parent'), { size: 20, fill }),
-    drawRelation(centre, top + 66, t('hosts')),
-  ])
+  return [
+    createRect(x, y, frame.w, frame.h, { r: 10, fill: paper, stroke: HIGHLIGHT.fill, width: 4 }),
+    drawHeader({ ...frame, h: 60 }, HIGHLIGHT.fill),
+    createText(x + PADDING, y + 44, 'CNCF', { size: 40, weight: 750, fill }),
+    createText(x + 146, y + 25, 'Cloud Native Computing Foundation', { size: 21, weight: 700, fill }),
+    createText(x + 146, y + 50, t('parent'), { size: 20, fill }),
+  ]
 }
 
-function drawOwnProjects({ projects, getOwnProjectBox }: FoundationLayout, t: Translate): IllustrationPart {
-  const tiles = Object.entries(CREATORS).map(([name, creator], index) => {
-    const box = getOwnProjectBox(index)
-    const credit = drawCentredLines(box.x + box.w / 2, box.y + box.h + 23, t('creator', { creator }), { fill: soft })
-    return [...drawTile(name, box, 26), ...credit]
-  })
-
-  return createPart('own-projects', [
-    drawPanel(projects),
-    createText(14, projects.y + 34, t('projects'), LABEL_STYLE),
-    ...tiles,
-  ])
+/** Its origin is its centre. */
+function drawKubernetesTile(): Shape[] {
+  return [
+    createRect(-TILE_SIZE / 2, -TILE_SIZE / 2, TILE_SIZE, TILE_SIZE, { r: 26, fill: kubernetes.fill }),
+    drawIcon('helm', [0, -24], 136, kubernetes.text),
+    ...drawBold(0, 76, 'Kubernetes', 31, kubernetes.text),
+  ]
 }
 
-function drawCategories(layout: FoundationLayout, t: Translate): IllustrationPart {
-  const categories = LANDSCAPE.categories.map(({ key, projects }, category) => {
-    const box = layout.getCategoryBox(category)
-    return [
-      drawPanel(box),
-      ...drawCentredLines(box.x + box.w / 2, box.y + 19, t(`categories.${key}`), { weight: 620 }),
-      ...projects.flatMap((name, index) => drawTile(name, layout.getProjectBox(box, index))),
-    ]
-  })
+const getTileCentre = ({ x, w }: Box): Point => [x + w - 178, 212]
 
-  // A released locale file has these numbers in its heading.
-  const heading = t('heading', { shown: categories.length, all: LANDSCAPE.categoryCount })
-  return createPart('categories', [
-    createText(0, layout.headingY, heading, { size: 20, fill: soft }),
-    createText(layout.width, layout.headingY, t('date'), { size: 20, fill: soft, anchor: 'end' }),
-    ...categories,
-  ])
-}
-
-/** The foundation between the companies and the projects: those of the talk's cluster, and then more of the landscape. */
-export function drawCncfLandscape(language: Language, isPortrait = false): IllustrationFrame[] {
-  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
-  const t = getMessages('illustrations.landscape-layers', language)
-
-  const foundation = drawFoundation(layout, t)
-  const rows = LANDSCAPE.categories.map(
-    ({ key, projects }) => `${t(`categories.${key}`)} – ${t(`jobs.${key}`)} (${projects.join(', ')}).`,
+function drawDonation(context: FoundationContext): IllustrationPart[] {
+  const { frame, getCompanyBox, donation, bracket, funding, fundingLabel, t } = context
+  const tile = getTileCentre(frame)
+  const companies = [...COMPANIES, t('more')].map((name, index) =>
+    drawTile(getCompanyBox(index), name, index === 0 ? kubernetes : { fill: raised, text: ink }, { size: 20 }),
   )
+  const gift = [
+    drawRoute(donation, kubernetes.fill, { width: 6 }),
+    drawBold(frame.x + 164, 118, t('donates'), 27, kubernetes.fill),
+    drawCentredLines(frame.x + 164, 176, t('accepted'), { fill: soft }),
+  ]
+  const money = [
+    createPath(bracket, { stroke: edge, width: 2.5 }),
+    drawRoute(funding, edge),
+    drawBold(...fundingLabel, t('fund'), 20, soft),
+  ]
 
   return [
-    { parts: [foundation, drawOwnProjects(layout, t)], altText: t('description'), isPrinted: true },
-    { parts: [foundation, drawCategories(layout, t)], altText: [t('description'), ...rows].join(' '), isPrinted: true },
+    createPart('foundation', drawFoundation(frame, t)),
+    createPart('companies', companies),
+    createPart('donation', gift, { comes: 'right', turn: 1 }),
+    createPart('kubernetes', drawKubernetesTile(), {
+      at: tile,
+      comes: { from: 'translate(61px, 147px) scale(0.2)' },
+      turn: 2,
+    }),
+    createPart('contributors', drawBold(tile[0], 352, t('contributors'), 24, kubernetes.fill), { turn: 3 }),
+    createPart('funding', money, { turn: 5 }),
+  ]
+}
+
+/** A heading's baseline and one cell per project, for each maturity level. */
+function layOutLevels({ wideFrame, columns }: FoundationContext): { level: string; baseline: number; cells: Box[] }[] {
+  const pitch = (wideFrame.w - 2 * PADDING + CELL.gap) / columns
+  let bottom = wideFrame.y + 62
+
+  return Object.entries(LANDSCAPE.maturity).map(([level, count]) => {
+    const baseline = bottom + 25
+    const cells = Array.from({ length: count }, (_, index) => ({
+      x: round(wideFrame.x + PADDING + (index % columns) * pitch),
+      y: baseline + 10 + Math.floor(index / columns) * CELL.pitch,
+      w: round(pitch - CELL.gap),
+      h: CELL.h,
+    }))
+    bottom = cells.at(-1)!.y + CELL.pitch
+    return { level, baseline, cells }
+  })
+}
+
+/** A project's cell, enlarged. */
+function drawProject(index: number, cell: Box, { wideFrame, projectHeight: h }: FoundationContext): Shape[] {
+  const hue = PROJECT_HUES[index]!
+  const { fill, text } = getSolidPaint(hue)
+  const w = (wideFrame.w - 2 * PADDING - 30) / 4
+  const x = wideFrame.x + PADDING + index * (w + 10)
+  const y = wideFrame.y + wideFrame.h - h - 13
+
+  const isStacked = h > 60
+  const icon: Point = isStacked ? [x + w / 2, y + 26] : [x + 28, y + h / 2]
+  const name: Point = isStacked ? [x + w / 2, y + 63] : [x + w / 2 + 20, y + h / 2]
+  const isComponent = hue === 'etcd' || hue === 'container-runtime'
+
+  return [
+    createPath(`M${cell.x} ${cell.y + cell.h}h${cell.w}L${x + w - 8} ${y}H${x + 8}z`, { fill, opacity: 0.2 }),
+    drawPanel(cell, { fill }, 2),
+    drawPanel({ x, y, w, h }, { fill }),
+    isComponent
+      ? createSymbol(hue, icon[0] - 15, icon[1] - 15, 30, text)
+      : drawIcon(hue === 'ink' ? 'directory' : 'helm', icon, 30, text),
+    ...drawBold(...name, LANDSCAPE.projects[index]!, 22, text),
+  ]
+}
+
+function drawProjects(context: FoundationContext): IllustrationFrame {
+  const { frame, wideFrame, columns, t } = context
+  const levels = layOutLevels(context)
+  const lastRow = levels.at(-1)!.cells.slice(-columns)
+  const ownCells = LANDSCAPE.projects.map((_, index) => lastRow[Math.floor(((index + 0.5) * columns) / 4)]!)
+  const headings = levels.map(({ level, cells }) => t(`levels.${level}`, { count: cells.length }))
+
+  const grid = levels.map(({ baseline, cells }, index) => [
+    createText(wideFrame.x + PADDING, baseline, headings[index]!, { size: 20, weight: 650 }),
+    createPath(cells.map(({ x, y, w, h }) => `M${x} ${y}h${w}v${h}H${x}z`).join(''), { fill: faint }),
+  ])
+  // A released locale file has these numbers in its heading.
+  const source = t('heading', { shown: LANDSCAPE.categoryCount, all: LANDSCAPE.categoryCount })
+  const sourceStyle = { anchor: 'end', size: 20, fill: soft } as const
+
+  const [tileX, tileY] = getTileCentre(frame)
+  const { x, y, w, h } = ownCells[0]!
+  const shrinking = createPart('kubernetes', drawKubernetesTile().slice(0, -1), {
+    at: [x + w / 2, y + h / 2],
+    scale: h / TILE_SIZE,
+    comes: { from: `translate(${tileX}px, ${tileY}px) scale(1)` },
+  })
+
+  return {
+    parts: [
+      createPart('foundation', drawFoundation(wideFrame, t)),
+      createPart(
+        'grid',
+        [...grid, createText(wideFrame.x + wideFrame.w - PADDING, levels[0]!.baseline, source, sourceStyle)],
+        { turn: 1 },
+      ),
+      ...ownCells.map((cell, index) =>
+        createPart(`project-${index}`, drawProject(index, cell, context), { comes: 'down', turn: 3 + index }),
+      ),
+    ],
+    overlays: [showBetween(0, 4, shrinking)],
+    altText: `${source}, ${t('date')}. ${headings.join('. ')}. ${t('projects')} (${LANDSCAPE.projects.join(', ')}).`,
+    isPrinted: true,
+  }
+}
+
+/** Google gives Kubernetes to the foundation, where it becomes one project among many. */
+export function drawCncfLandscape(language: Language, isPortrait = false): IllustrationFrame[] {
+  const t = getMessages('illustrations.landscape-layers', language)
+  const context = { ...(isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT), t }
+
+  return [
+    { parts: drawDonation(context), altText: t('description'), playsOnOpen: true, isPrinted: true },
+    drawProjects(context),
   ]
 }

@@ -1,6 +1,7 @@
 /** Components and the arrows between them, in px of the slide canvas. */
 import type { Box, Hue, Shape, SymbolName } from '#kubernetes/drawing'
 import {
+  createLabel,
   createPath,
   createRect,
   createSymbol,
@@ -10,14 +11,17 @@ import {
   faint,
   getActorId,
   getColour,
+  getHexagonPathData,
+  HIGHLIGHT,
   measureText,
   paper,
   round,
   soft,
+  TERMINAL,
 } from '#kubernetes/drawing'
-import { drawArrow, drawLines, middle } from './shapes.ts'
+import { drawArrow, drawBold, drawLines, middle } from './shapes.ts'
 
-type Point = readonly [x: number, y: number]
+export type Point = readonly [x: number, y: number]
 
 /** `active` acts in this step, `upcoming` hasn't been introduced yet, and the story has left a `dimmed` one. */
 export type ComponentState = 'active' | 'idle' | 'upcoming' | 'dimmed' | 'failed'
@@ -108,4 +112,51 @@ export function drawDisc([x, y]: Point, r: number, fill: string): Shape {
 /** The counterpart of the failure symbol. */
 export function drawTickBadge([x, y]: Point, hue: Hue): Shape[] {
   return [drawDisc([x, y], 16, getColour(hue)), createTick(x, y, getColour(hue, 'on'), 15)]
+}
+
+/** A background, an optional border and the colour of the text on it. */
+export interface Paint {
+  fill: string
+  text: string
+  stroke?: string
+  dash?: string
+}
+
+export const getSolidPaint = (hue: Hue): Paint => ({ fill: getColour(hue), text: getColour(hue, 'on') })
+
+export function getTintedPaint(hue: Hue): Paint {
+  return { fill: getColour(hue, 'soft'), stroke: getColour(hue), text: getColour(hue) }
+}
+
+export const PENDING_PAINT: Paint = { ...getTintedPaint('kubelet'), fill: paper, dash: DASH }
+export const FAILED_PAINT: Paint = { ...getTintedPaint('failure'), dash: DASH }
+
+export function drawPanel({ x, y, w, h }: Box, { fill, stroke, dash }: Omit<Paint, 'text'>, r = 10): Shape {
+  return createRect(x, y, w, h, { r, fill, stroke, dash, width: 2.5 })
+}
+
+/** The top of a panel, with square lower corners. */
+export function drawHeader({ x, y, w, h }: Box, fill: string): Shape {
+  return createPath(`M${x} ${y + h}V${y + 10}q0 -10 10 -10h${w - 20}q10 0 10 10V${y + h}z`, { fill })
+}
+
+/** Bold text in a box. By default it is yellow, for the value that a step is about. */
+export function drawTile(box: Box, text: string, paint: Paint = HIGHLIGHT, { size = 22, r = 8 } = {}): Shape[] {
+  return [drawPanel(box, paint, r), ...drawBold(box.x + box.w / 2, box.y + box.h / 2, text, size, paint.text)]
+}
+
+/** A pod with a letter or a word. */
+export function drawHexagon([x, y]: Point, r: number, text: string, paint: Paint, size = 22): Shape[] {
+  const { fill, stroke, dash } = paint
+  const style = { ...middle, size, weight: 700, fill: paint.text, maxWidth: text.length > 8 ? 2 * r : undefined }
+
+  return [
+    createPath(getHexagonPathData(x, y, r), { fill, stroke, dash, width: 2.5, cap: 'butt' }),
+    ...(text ? [createLabel(x, y + size * 0.36, text, style)] : []),
+  ]
+}
+
+export function drawCommand(box: Box, command: string, size = 22): Shape[] {
+  const style = { size, mono: true, weight: 600, fill: TERMINAL.text }
+  return [drawPanel(box, TERMINAL), createText(box.x + 16, box.y + 8 + size, `$ ${command}`, style)]
 }

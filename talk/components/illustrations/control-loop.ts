@@ -1,235 +1,234 @@
-import type { IllustrationFrame, IllustrationPart, Language } from '#kubernetes/drawing'
+import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { Point } from './component-shapes.ts'
 import {
-  apiServerFill,
   createPart,
-  createPath,
-  createRect,
-  createSymbol,
+  createText,
   getColour,
   getMessages,
-  moveParts,
+  paper,
+  red,
+  round,
+  showBetween,
   soft,
-  createText as write,
 } from '#kubernetes/drawing'
-import { drawArrow, drawCard, drawLines, middle } from './shapes.ts'
+import {
+  drawHexagon,
+  drawName,
+  drawPanel,
+  drawRoute,
+  drawTile,
+  drawWatch,
+  getSolidPaint,
+  getTintedPaint,
+  PENDING_PAINT,
+} from './component-shapes.ts'
+import { drawIcon } from './icons.ts'
+import { drawLoopArc, getPhasePoint } from './loop-ring.ts'
+import { drawBold, drawCentredLines, joinLines } from './shapes.ts'
 
-/** The ends of the arch and the card widths, in px. The portrait layout is narrower. */
+/** The labels of the pods that exist, and of those that the controller creates. Without either, pods have no letters. */
+export interface LoopPods {
+  there?: readonly string[]
+  writes?: readonly string[]
+}
+
+/** `watch` and `write` are arrows, and `created` is the middle of the pods on the second. */
 const LANDSCAPE_LAYOUT = {
-  x1: 206,
-  x2: 588,
-  card: 101,
-  wanted: 168,
-  sum: 58,
-  beside: 32,
-  podsAt: 638,
-  others: { x: 676, y: 26 },
+  server: { x: 1, y: 22, w: 282, h: 362 },
+  desired: { x: 13, y: 68, w: 258, h: 144 },
+  current: { x: 13, y: 228, w: 258, h: 144 },
+  ring: [640, 192] as Point,
+  watch: [
+    [290, 101],
+    [448, 101],
+  ] as Point[],
+  watchLabel: [362, 76] as Point,
+  write: [
+    [568, 340],
+    [273, 340],
+  ] as Point[],
+  created: [420, 340] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
-  x1: 140,
-  x2: 424,
-  card: 78,
-  wanted: 156,
-  sum: 52,
-  beside: 24,
-  podsAt: 410,
-  others: { x: 12, y: 428 },
-}
-export const PORTRAIT_WIDTH = 560
-/** A chapter's first slide has its title on a band, which covers the top of the picture. */
-const TITLE_BAND_OVERLAP = 22
-const top = 12
-const apiServer = { y: 246, h: 116 }
-const hue = getColour('replicaset-controller')
-
-/** The letters of the pods that exist, and of those that the controller creates. */
-export interface LoopPods {
-  there: readonly string[]
-  writes: readonly string[]
+  server: { x: 1, y: 22, w: 558, h: 202 },
+  desired: { x: 13, y: 68, w: 258, h: 144 },
+  current: { x: 289, y: 68, w: 258, h: 144 },
+  ring: [196, 424],
+  watch: [
+    [50, 230],
+    [50, 306],
+  ],
+  watchLabel: [96, 254],
+  write: [
+    [268, 572],
+    [530, 572],
+    [530, 214],
+  ],
+  created: [408, 572],
 }
 
-const OTHER_CONTROLLERS = ['Deployment', 'Node', 'EndpointSlice']
+type LoopContext = typeof LANDSCAPE_LAYOUT & { t: MessageFormatter; total: number }
 
-/** Says that the loop is one of many in its program. */
-function drawOtherControllers(
-  { x, y }: { x: number; y: number },
-  heading: string,
-  isPortrait: boolean,
-): IllustrationPart {
-  const names = OTHER_CONTROLLERS.map((name, index) => {
-    const left = x + (isPortrait ? [0, 190, 310][index]! : 0)
-    const baseline = y + (isPortrait ? 36 : 56 + index * 29)
-    return [
-      createSymbol('kube-controller-manager', left, baseline - 18, 22, hue),
-      write(left + 29, baseline, name, { size: 20, weight: 600, fill: hue }),
-    ]
+const RADIUS = 148
+const PHASES = ['observes', 'compares', 'acts']
+const ROW_WIDTH = 234
+const CONTROLLER = 'replicaset-controller'
+const hue = getColour(CONTROLLER)
+const desiredColour = getColour('kubectl')
+const currentColour = getColour('kubelet')
+
+function getSlot([x, y]: Point, index: number, count: number): { centre: Point; r: number } {
+  const pitch = Math.min(76, ROW_WIDTH / count)
+  return { centre: [round(x + (index - (count - 1) / 2) * pitch), y], r: round(Math.min(37, pitch * 0.54)) }
+}
+
+const getRowCentre = ({ x, y, w }: Box): Point => [x + w / 2, y + 95]
+
+function drawPodRow(row: Point, labels: readonly string[], count: number, paint = PENDING_PAINT): Shape[] {
+  return labels.flatMap((label, index) => {
+    const { centre, r } = getSlot(row, index, count)
+    return drawHexagon(centre, r, label, paint, label.length > 2 || r < 24 ? 20 : 26)
   })
-  const lines = drawLines(x, y, isPortrait ? heading.replace('\n', ' ') : heading, { size: 20, fill: soft })
+}
 
-  return createPart('other-controllers', [lines, ...names], { turn: 1 })
+function drawCount({ x, y, w }: Box, count: number, fill: string): Shape {
+  return createText(x + w - 14, y + 44, String(count), { anchor: 'end', size: 42, weight: 750, fill })
+}
+
+function drawServer({ server, desired, current, watch, watchLabel, t, total }: LoopContext): IllustrationPart {
+  const api = getTintedPaint('kube-apiserver')
+  const numbers = Array.from({ length: total }, (_, index) => String(index + 1))
+  const drawState = (box: Box, key: string, colour: string) => [
+    drawPanel(box, { fill: paper, stroke: colour }),
+    createText(box.x + 14, box.y + 37, t(key), { size: 23, weight: 700, fill: colour }),
+  ]
+
+  return createPart('server', [
+    drawPanel(server, api),
+    drawName('kube-apiserver', [server.x + server.w / 2, server.y + 24], joinLines(t('api-server')), api.text, 23),
+    drawState(desired, 'desired', desiredColour),
+    drawCount(desired, total, desiredColour),
+    drawPodRow(getRowCentre(desired), numbers, total, getTintedPaint('kubectl')),
+    drawState(current, 'current', currentColour),
+    drawWatch(...watch),
+    drawBold(...watchLabel, t('notifies'), 21, api.text),
+  ])
+}
+
+function drawCurrentPods({ current, total }: LoopContext, labels: readonly string[]): Shape[] {
+  return [drawCount(current, labels.length, currentColour), ...drawPodRow(getRowCentre(current), labels, total)]
+}
+
+function drawPhase({ ring, t }: LoopContext, phase: number, isActive = true): IllustrationPart {
+  const [x, y] = getPhasePoint(ring, RADIUS, phase)
+  const paint = { stroke: hue, ...(isActive ? getSolidPaint(CONTROLLER) : { fill: paper, text: hue }) }
+  const shapes = drawTile({ x: x - 72, y: y - 23, w: 144, h: 46 }, t(PHASES[phase]!), paint, { size: 25, r: 23 })
+
+  return createPart(`phase-${phase}`, shapes)
+}
+
+/** The arcs before `litCount` are lit. */
+function drawRing(context: LoopContext, litCount: number, activePhase?: number): IllustrationPart[] {
+  const { ring, t } = context
+  const arcs = PHASES.map((_, phase) =>
+    createPart(`arc-${phase}`, drawLoopArc(ring, RADIUS, phase, hue), { opacity: phase < litCount ? 1 : 0.28 }),
+  )
+  const name = drawCentredLines(ring[0], ring[1] - 38, joinLines(t('controller')), { weight: 600, fill: soft })
+
+  return [
+    ...arcs,
+    ...PHASES.map((_, phase) => drawPhase(context, phase, phase === activePhase)),
+    createPart('name', name),
+  ]
+}
+
+function drawObservation({ ring: [x, y], t, total }: LoopContext, count: number): IllustrationPart {
+  return createPart('observation', [
+    drawBold(x - 56, y + 10, String(total), 56, desiredColour),
+    drawBold(x - 56, y + 56, t('desired-count'), 22, desiredColour),
+    drawCentredLines(x, y + 18, t('versus'), { size: 26, fill: soft }),
+    drawBold(x + 56, y + 10, String(count), 56, currentColour),
+    drawBold(x + 56, y + 56, t('current-count'), 22, currentColour),
+  ])
+}
+
+function drawSum({ ring: [x, y], t, total }: LoopContext, count: number): IllustrationPart {
+  const colours = [desiredColour, hue, currentColour, hue, hue]
+  const terms = [total, '−', count, '=', total - count].map((term, index) =>
+    drawBold(x + (index - 2) * 48, y + 10, String(term), total > 9 ? 40 : 56, colours[index]),
+  )
+  return createPart(`sum-${count}`, [...terms, drawBold(x, y + 58, t('missing', { count: total - count }), 22, hue)])
+}
+
+function drawCreation({ write, created, t }: LoopContext, labels: readonly string[], turn: number): IllustrationPart[] {
+  if (labels.length === 0) return []
+
+  const shapes = [
+    drawRoute(write, hue, { width: 6 }),
+    drawPodRow(created, labels, labels.length),
+    drawBold(created[0], created[1] - 56, t('creates', { count: labels.length }), 22, hue),
+  ]
+  return [createPart(`creation-${turn}`, shapes, { comes: 'left', turn })]
+}
+
+/** The pods land and a lap finds nothing to do. Then one is deleted, and the next lap replaces it. */
+function drawRepetition(context: LoopContext, there: readonly string[], writes: readonly string[]): IllustrationFrame {
+  const { current, total, t } = context
+  const all = [...there, ...writes]
+  const left = all.slice(0, -1)
+  const { centre, r } = getSlot(getRowCentre(current), left.length, total)
+  const landed = createPart('landed', drawPodRow(getRowCentre(current), all, total), {
+    comes: there.length === 0 ? { from: 'translate(278px, 17px)' } : undefined,
+  })
+
+  return {
+    parts: [
+      drawServer(context),
+      ...drawRing(context, PHASES.length, 2),
+      createPart('after-deletion', [drawCurrentPods(context, left), drawIcon('bin', centre, 1.2 * r, red)], {
+        turn: 8,
+      }),
+      { ...drawSum(context, left.length), id: 'last-sum', turn: 11 },
+      ...drawCreation(context, [t('pod')], 14),
+    ],
+    overlays: [
+      showBetween(0, 8, landed),
+      showBetween(0, 2, createPart('count', [drawCount(current, there.length, currentColour)])),
+      showBetween(2, 8, createPart('count', [drawCount(current, total, currentColour)])),
+      showBetween(0, 13, drawPhase(context, 2, false)),
+      showBetween(0, 4, drawSum(context, there.length)),
+      showBetween(2, 4, drawPhase(context, 0)),
+      showBetween(4, 7, drawPhase(context, 1)),
+      showBetween(4, 11, drawSum(context, total)),
+      showBetween(9, 11, drawPhase(context, 0)),
+      showBetween(11, 13, drawPhase(context, 1)),
+    ],
+    isPrinted: true,
+  }
 }
 
 /** A control loop: observe, compare, act, and repeat. */
-export function drawControlLoop(
-  language: Language,
-  { there, writes }: LoopPods,
-  isPortrait = false,
-): IllustrationFrame[] {
-  const {
-    x1,
-    x2,
-    card: widest,
-    wanted: wantedWidth,
-    sum: sumSize,
-    beside,
-    podsAt,
-    others,
-  } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
-  const [crown, radius] = [(x1 + x2) / 2, (x2 - x1) / 2]
+export function drawControlLoop(language: Language, pods: LoopPods, isPortrait = false): IllustrationFrame[] {
   const t = getMessages('illustrations.control-loop', language)
-  const wanted = there.length + writes.length
-  const all = [...there, ...writes]
-  const ground = createPart('apiServer', [
-    createRect(-80, apiServer.y, 1040, apiServer.h + (isPortrait ? 36 : 0), {
-      r: 0,
-      fill: apiServerFill,
-      stroke: getColour('kube-apiserver'),
-      width: 3,
-    }),
-    drawCard(x1 - wantedWidth / 2, apiServer.y + 12, wantedWidth, 76, t('desired'), t('pods', { count: wanted }), {
-      size: isPortrait ? 22 : 24,
-    }),
-    drawLines(x2 + 38, apiServer.y - (isPortrait ? 38 : 12), t('current').replace(' ', isPortrait ? '\n' : ' '), {
-      size: isPortrait ? 22 : 24,
-      weight: 700,
-    }),
-    drawLines(
-      isPortrait ? 12 : 0,
-      apiServer.y + (isPortrait ? apiServer.h + 22 : 50),
-      t('api-server').replace('\n', isPortrait ? ' ' : '\n'),
-      { size: 22, weight: 700, fill: getColour('kube-apiserver') },
-    ),
-  ])
-  const name = createPart('name', [
-    createSymbol('kube-controller-manager', crown - 15, 30, 30, hue),
-    drawLines(crown, 81, t('controller'), { ...middle, size: 21, weight: 650, fill: soft }),
-  ])
-  const strand = { stroke: hue, width: 23, cap: 'butt' } as const
-  const looks = createPart(
-    'looks',
-    [
-      createPath(`M${x1} ${apiServer.y + 13}V${top + radius}a${radius} ${radius} 0 0 1 ${radius} ${-radius}`, strand),
-      write(x1 - beside, 144, t('observes'), { anchor: 'end', size: beside, weight: 700, fill: hue }),
-    ],
-    { comes: 'up' },
-  )
-  const ahead = createPart('ahead', [
-    createPath(`M${crown} ${top}a${radius} ${radius} 0 0 1 ${radius} ${radius}V${apiServer.y - 3}`, {
-      ...strand,
-      opacity: 0.18,
-    }),
-  ])
-  const acts = createPart(
-    'acts',
-    [
-      createPath(
-        `M${crown - 0.5} ${top}a${radius} ${radius} 0 0 1 ${radius + 0.5} ${radius}V${apiServer.y - 6}`,
-        strand,
-      ),
-      createPath(`M${x2} ${apiServer.y + 16}l-29 -32h58z`, { fill: hue }),
-      write(x2 + beside, 144, t('acts'), { size: beside, weight: 700, fill: hue }),
-    ],
-    { comes: 'down' },
-  )
-  const drawSum = (count: number): IllustrationPart =>
-    createPart(`sum-${count}`, [
-      write(crown, 144, t('compares'), { ...middle, size: beside, weight: 700, fill: hue }),
-      write(crown, 200, `${wanted} − ${count} = ${wanted - count}`, {
-        ...middle,
-        size: sumSize,
-        weight: 750,
-        fill: hue,
-      }),
-      write(crown, 232, t('missing', { count: wanted - count }), {
-        ...middle,
-        size: 22,
-        weight: 700,
-        fill: hue,
-      }),
-    ])
-  const wide = Math.min(widest, Math.floor(330 / all.length) - 8)
-  const first = podsAt - (all.length * (wide + 8)) / 2
-  const drawPods = (letters: readonly string[], isNew = false) =>
-    letters.map(letter =>
-      createPart(
-        `pod-${letter}`,
-        [
-          drawCard(first + all.indexOf(letter) * (wide + 8), apiServer.y + 12, wide, 76, `Pod ${letter}`, undefined, {
-            size: 23,
-            ...(isNew && { by: 'replicaset-controller' }),
-          }),
-        ],
-        { turn: 1 },
-      ),
-    )
-  const found = there.length
-    ? drawPods(there)
-    : [
-        createPart('no-pods', [
-          write(podsAt, apiServer.y + 58, t('pods', { count: 0 }), { ...middle, size: 24, fill: soft }),
-        ]),
-      ]
-  const back = createPart(
-    'wakes',
-    [
-      createPath(
-        `M${first + all.length * (wide + 8) + 10} ${apiServer.y + 102}H${x1 - wantedWidth / 2 - 18}a12 ` +
-          `12 0 0 1 -12 -12V${apiServer.y - 18}a12 12 0 0 1 12 -12`,
-        { stroke: getColour('kube-apiserver'), width: 5.5, dash: '0.1 10.4' },
-      ),
-      drawArrow(
-        [x1 - wantedWidth / 2 - 12, apiServer.y - 30],
-        [x1 - 16, apiServer.y - 30],
-        getColour('kube-apiserver'),
-        {
-          width: 5.5,
-          head: 11,
-          dotted: true,
-        },
-      ),
-      createRect(crown - 54, apiServer.y + 88, 108, 27, { r: 3, fill: apiServerFill }),
-      write(crown, apiServer.y + 109, t('notifies'), {
-        ...middle,
-        size: 21,
-        weight: 700,
-        fill: getColour('kube-apiserver'),
-      }),
-    ],
-    { comes: 'left', turn: 2 },
-  )
-  const frames = [
-    { parts: [ground, name, looks, ...found] },
-    {
-      parts: [ground, name, looks, ahead, drawSum(there.length), ...found],
-      isPrinted: true,
-    },
-    {
-      parts: [ground, name, looks, acts, drawSum(there.length), ...drawPods(there), ...drawPods(writes, true), back],
-      isPrinted: true,
-    },
-    {
-      parts: [
-        ground,
-        name,
-        looks,
-        ahead,
-        drawSum(wanted),
-        ...drawPods(all),
-        back,
-        drawOtherControllers(others, t('others'), isPortrait),
-      ],
-      isPrinted: true,
-    },
-  ]
+  const { there = [], writes = ['A', 'B', 'C'].map(letter => (pods.there ? letter : t('pod'))) } = pods
+  const total = there.length + writes.length
+  const context = { ...(isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT), t, total }
 
-  return frames.map(frame => ({ ...frame, parts: moveParts(frame.parts, [0, TITLE_BAND_OVERLAP]) }))
+  const state = [drawServer(context), createPart('current', drawCurrentPods(context, there))]
+  const gaps = writes.map((_, index) => {
+    const { centre } = getSlot(getRowCentre(context.current), there.length + index, total)
+    return drawBold(...centre, '?', 40, hue)
+  })
+  const difference = [{ ...drawSum(context, there.length), turn: 1 }, createPart('gaps', gaps, { turn: 2 })]
+  const acting = {
+    parts: [...state, ...drawRing(context, 2, 2), ...difference, ...drawCreation(context, writes, 1)],
+    isPrinted: true,
+  }
+
+  return [
+    { parts: [...state, ...drawRing(context, 0, 0), drawObservation(context, there.length)] },
+    { parts: [...state, ...drawRing(context, 1, 1), ...difference], isPrinted: true },
+    acting,
+    total > 0 ? drawRepetition(context, there, writes) : { parts: acting.parts },
+  ]
 }

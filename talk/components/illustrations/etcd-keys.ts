@@ -1,216 +1,198 @@
-import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { Point } from './component-shapes.ts'
 import {
+  createCross,
   createPart,
   createPath,
   createRect,
   createText,
+  drawSuccessBadge,
+  edge,
   getColour,
   getMessages,
   HIGHLIGHT,
-  moveParts,
+  ink,
   paper,
-  raised,
-  round,
+  red,
+  served,
+  showBetween,
   soft,
+  splitInTwoLines,
 } from '#kubernetes/drawing'
-import { drawBox, drawComponent, drawName, drawRoute } from './component-shapes.ts'
-import { facts } from './five-checks.ts'
-import { drawArrow, drawLines, drawPod, middle, MONO_ADVANCE } from './shapes.ts'
+import {
+  DASH,
+  drawCommand,
+  drawComponent,
+  drawHeader,
+  drawHexagon,
+  drawName,
+  drawPanel,
+  drawRoute,
+  FAILED_PAINT,
+  getSolidPaint,
+  getTintedPaint,
+  PENDING_PAINT,
+} from './component-shapes.ts'
+import { drawArrow, drawBold, drawCentredLines } from './shapes.ts'
 
-const KEYS = ['/registry/deployments/default/web', '/registry/replicasets/default/web-5cc9cc9585']
 const POD_KEY = '/registry/pods/default/web-5cc9cc9585-fvqk5'
-const KEY = { x: 316, size: 20.5 }
 
-const MEMBER = { x: 306, y: 168, w: 171, h: 140, pitch: 187 }
-
+/** Only the API server moves on a phone. `link` is its arrow to etcd. */
 const LANDSCAPE_LAYOUT = {
-  clients: [0, 0],
-  toStore: [
-    [251, 175],
-    [289, 175],
+  server: { x: 1, y: 158, w: 150, h: 84 },
+  note: [76, 276] as Point,
+  link: [
+    [152, 200],
+    [194, 200],
+  ] as Point[],
+}
+const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
+  server: { x: 196, y: -112, w: 176, h: 84 },
+  note: [480, -70],
+  link: [
+    [220, -27],
+    [220, 24],
   ],
-  backup: [0, 0],
-  toBackup: [
-    [290, 328],
-    [258, 328],
-  ],
-} as const
-const PORTRAIT_LAYOUT = {
-  clients: [290, -240],
-  toStore: [
-    [251, 175],
-    [284, 175],
-    [284, 266],
-  ],
-  backup: [610, -396],
-  toBackup: [
-    [128, 423],
-    [128, 375],
-  ],
-} as const
+}
 
-/** Draws a member with its own copy of pod B, below the pod's key. */
-function drawMember(index: number, name: string): Shape[] {
-  const { y, w, h } = MEMBER
-  const x = MEMBER.x + index * MEMBER.pitch
+const STORE = { x: 196, y: 26, w: 670, h: 352 }
+const MEMBERS = [0, 1, 2]
+/** The middle of the column beside the members. */
+const ASIDE_X = 786
+const etcd = getSolidPaint('etcd')
+
+const getMemberBox = (index: number): Box => ({ x: STORE.x + index * 168, y: 82, w: 148, h: 226 })
+
+function drawClient({ server, note, link }: typeof LANDSCAPE_LAYOUT, t: MessageFormatter, isCutOff: boolean): Shape[] {
+  const api = getColour('kube-apiserver')
+  const [from, to] = link as [Point, Point]
+  const brokenLink = [
+    createPath(`M${from.join(' ')}L${to.join(' ')}`, { stroke: red, width: 4, dash: DASH, cap: 'butt' }),
+    ...createCross((from[0] + to[0]) / 2, (from[1] + to[1]) / 2, 13),
+  ]
+
+  return [
+    ...drawComponent('kube-apiserver', server, t('api-server'), isCutOff ? 'idle' : 'active'),
+    ...drawBold(...note, splitInTwoLines(t(isCutOff ? 'no-objects' : 'only-client')).join('\n'), 21, api),
+    ...(isCutOff ? brokenLink : drawRoute(link, api, { width: 6 })),
+  ]
+}
+
+function drawStore(t: MessageFormatter): IllustrationPart {
+  const { x, y, w } = STORE
   const centre = x + w / 2
-  const hue = getColour('etcd')
+  const heading = { size: 26, weight: 700, fill: etcd.fill }
 
+  return createPart('store', [
+    drawPanel(STORE, getTintedPaint('etcd')),
+    drawHeader({ ...STORE, h: 46 }, etcd.fill),
+    drawName('etcd', [x + 58, y + 23], 'etcd', etcd.text, 24),
+    createText(x + 114, y + 31.5, t('key-value'), { size: 24, fill: etcd.text }),
+    createText(x + 22, 111, t('key'), heading),
+    createRect(x + 20, 124, w - 40, 54, { fill: etcd.fill }),
+    drawCentredLines(centre, 151, POD_KEY, { size: 24, mono: true, weight: 700, fill: etcd.text }),
+    drawArrow([centre, 178], [centre, 228], etcd.fill, { width: 6, head: 12 }),
+    createText(x + 22, 218, t('value'), heading),
+    drawPanel({ x: x + 20, y: 230, w: w - 40, h: 128 }, { fill: paper, stroke: etcd.fill }),
+    drawHexagon([x + 186, 294], 51, 'B', PENDING_PAINT, 48),
+    createText(x + 256, 288, t('pod-record'), { size: 32, weight: 720 }),
+    createText(x + 256, 323, `${t('spec')}, Pending`, { size: 25, fill: soft }),
+  ])
+}
+
+function drawRecord(x: number, t: MessageFormatter, colour = ink): Shape[] {
+  return [...drawHexagon([x, 206], 44, 'B', PENDING_PAINT, 42), ...drawBold(x, 273, t('record'), 22, colour)]
+}
+
+function drawMember(index: number, t: MessageFormatter): IllustrationPart {
+  const box = getMemberBox(index)
+  const x = box.x + box.w / 2
+
+  return createPart(`member-${index}`, [
+    drawPanel(box, getTintedPaint('etcd')),
+    drawHeader({ ...box, h: 42 }, etcd.fill),
+    drawBold(x, box.y + 21, t('member', { number: index + 1 }), 23, etcd.text),
+    createRect(box.x + 11, box.y + 54, box.w - 22, box.h - 66, { fill: paper, stroke: etcd.fill, width: 1.5 }),
+    drawRecord(x, t),
+  ])
+}
+
+function drawFailedMember(index: number, state: 'down' | 'lost', t: MessageFormatter, turn: number): IllustrationPart {
+  const box = getMemberBox(index)
+  const x = box.x + box.w / 2
+  const shapes = [
+    drawPanel(box, FAILED_PAINT),
+    drawBold(x, box.y + 21, t('member', { number: index + 1 }), 23, red),
+    createCross(x, 200, 34),
+    drawBold(x, 270, t(state), 25, red),
+  ]
+  return createPart(`${state}-${index}`, shapes, { turn })
+}
+
+function drawQuestion(key: string, t: MessageFormatter): IllustrationPart {
+  return createPart(key, drawBold(STORE.x + STORE.w / 2, 44, t(key), 28))
+}
+
+function drawQuorumStep(client: IllustrationPart, t: MessageFormatter): IllustrationFrame {
+  const quorum = [
+    createPath(`M${STORE.x} 320v12h316v-12`, { stroke: etcd.fill, width: 3 }),
+    createText(STORE.x, 364, t('quorum'), { size: 24, weight: 700, fill: etcd.fill }),
+  ]
+  const verdict = [drawSuccessBadge(ASIDE_X, 160, 37), drawBold(ASIDE_X, 244, t('writes-continue'), 26, served)]
+
+  return {
+    parts: [
+      client,
+      drawQuestion('one-fails', t),
+      drawMember(0, t),
+      drawMember(1, t),
+      drawFailedMember(2, 'down', t, 4),
+      createPart('quorum', quorum, { turn: 6 }),
+      createPart('verdict', verdict, { turn: 7 }),
+    ],
+    overlays: [showBetween(0, 5, drawMember(2, t))],
+    altText: t('members-description'),
+  }
+}
+
+function drawBackup(t: MessageFormatter): IllustrationPart[] {
+  const command = [
+    createText(386, 370, t('beforehand'), { anchor: 'end', size: 23, weight: 650 }),
+    createPath(`M${ASIDE_X} 308V340`, { stroke: edge, width: 3 }),
+    drawCommand({ x: 394, y: 340, w: 474, h: 44 }, 'etcdctl snapshot save backup.db'),
+  ]
+  const file = [
+    createPath(`M${ASIDE_X - 80} 82h126l34 34V308h-160z`, { fill: HIGHLIGHT.fill }),
+    createPath(`M${ASIDE_X + 46} 82v34h34z`, { fill: HIGHLIGHT.text, opacity: 0.25 }),
+    drawBold(ASIDE_X, 138, 'backup.db', 25, HIGHLIGHT.text),
+    drawRecord(ASIDE_X, t, HIGHLIGHT.text),
+  ]
   return [
-    ...drawArrow([centre, y - 36], [centre, y - 1], hue, { width: 3.5, head: 8.5 }),
-    createRect(x, y, w, h, { fill: paper, stroke: hue, width: 2 }),
-    ...drawName('etcd', [centre, y + 26], name, hue, 22),
-    ...drawPod(centre, y + 90, 40, 'B', 'coming'),
+    createPart('command', command),
+    createPart('backup', file, { turn: 2, comes: { from: 'translateX(-348px)' } }),
   ]
 }
 
-/** Draws a labelled bracket below `count` members. */
-function drawBracket(first: number, count: number, label: string, colour: string): Shape[] {
-  const x = MEMBER.x + first * MEMBER.pitch
-  const y = MEMBER.y + MEMBER.h + 9
-  const w = (count - 1) * MEMBER.pitch + MEMBER.w
-
-  return [
-    createPath(`M${x} ${y}v9h${w}v-9`, { stroke: colour, width: 3 }),
-    createText(x + w / 2, y + 38, label, { ...middle, size: 22, weight: 700, fill: colour }),
-  ]
-}
-
-/** Where pod B is stored, then its copy on each of three members, and why etcd is the component to back up. */
-export function drawEtcdKeys(language: Language, isPortrait = false): IllustrationFrame[] {
+/** B's key and value, and then the backup that outlives etcd. The view `members` adds a failed member in between. */
+export function drawEtcdKeys(language: Language, isPortrait = false, view?: 'members'): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.etcd-keys', language)
-  const [hue, api] = [getColour('etcd'), getColour('kube-apiserver')]
-  const drawClients = (isActive: boolean) =>
-    createPart('clients', [
-      drawComponent('kube-controller-manager', { x: 6, y: 36, w: 126, h: 78 }, t('controllers'), 'idle'),
-      drawComponent('kube-scheduler', { x: 139, y: 36, w: 112, h: 78 }, 'scheduler', 'idle'),
-      drawRoute(
-        [
-          [69, 114],
-          [69, 145],
-        ],
-        getColour('kube-controller-manager'),
-      ),
-      drawRoute(
-        [
-          [192, 114],
-          [192, 145],
-        ],
-        getColour('kube-scheduler'),
-      ),
-      drawComponent('kube-apiserver', { x: 6, y: 146, w: 245, h: 58 }, t('api-server'), isActive ? 'active' : 'idle', {
-        size: 22,
-      }),
-      drawRoute(layout.toStore, api, { width: 5 }),
-    ])
-  const store = createPart('store', [
-    drawBox('etcd', { x: 290, y: 27, w: 577, h: 346 }, 'idle').shape,
-    drawName('etcd', [348, 55], 'etcd', hue, 24),
-    createText(398, 63, t('key-value'), { size: 22, weight: 560, fill: hue }),
-  ])
-  const value = createPart('value', [
-    drawRoute(
-      [
-        [368, 198],
-        [368, 250],
-      ],
-      hue,
-    ),
-    createRect(306, 251, 545, 106, { fill: paper, stroke: hue, width: 2 }),
-    drawPod(368, 304, 40, 'B', 'coming'),
-    ...[
-      ['spec', t('spec')],
-      ['status', 'Pending'],
-    ].map(([field = '', value = ''], row) => [
-      createText(434, 293 + row * 37, field, { size: 20, fill: soft }),
-      createText(508, 293 + row * 37, value, { size: 22, weight: 620 }),
-    ]),
-    createText(786, 289, t('revision'), { ...middle, size: 20, fill: soft }),
-    createText(786, 333, String(facts.number), { ...middle, size: 40, weight: 750, fill: hue }),
-  ])
-  const keys = createPart(
-    'keys',
-    KEYS.map((key, row) => createText(KEY.x, 103 + row * 32, key, { size: KEY.size, fill: soft })),
-    { typed: true },
-  )
-  const podKey = createPart(
-    'pod-key',
-    [
-      createRect(306, 153, 545, 45, { fill: hue }),
-      createText(KEY.x, 183, POD_KEY, { size: KEY.size, weight: 700, fill: getColour('etcd', 'on') }),
+  const client = createPart('client', drawClient(layout, t, false))
+
+  const backupStep = {
+    parts: [
+      createPart('cut-off', drawClient(layout, t, true), { turn: 8 }),
+      drawQuestion('all-lost', t),
+      ...MEMBERS.map(index => drawFailedMember(index, 'lost', t, 4 + index)),
+      ...drawBackup(t),
     ],
-    { typed: true },
-  )
-  const segments = createPart(
-    'segments',
-    Object.entries({ type: 'pods', namespace: 'default', name: 'web-5cc9cc9585-fvqk5' }).map(([label, text]) => {
-      const [x, w] = [POD_KEY.indexOf(text), text.length].map(length => round(length * KEY.size * MONO_ADVANCE)) as [
-        number,
-        number,
-      ]
-      return [
-        createPath(`M${KEY.x + x} 204v6h${w}v-6`, { stroke: hue, width: 2 }),
-        createText(KEY.x + x + w / 2 + (label === 'type' ? -4 : 4), 233, t(`segments.${label}`), {
-          ...middle,
-          size: 20,
-          weight: 620,
-          fill: hue,
-        }),
-      ]
-    }),
-  )
-  const note = { ...middle, size: 20, weight: 650 }
-  const backup = [
-    createPart(
-      'backup',
-      [
-        createPath('M0 272H230l26 26V373H0z', { fill: HIGHLIGHT.fill }),
-        createPath('M230 272v26h26', { stroke: paper, width: 2 }),
-        createText(14, 303, 'backup.db', { size: 24, weight: 750, fill: HIGHLIGHT.text }),
-        drawLines(14, 334, 'etcdctl snapshot\nsave backup.db', {
-          size: 20,
-          weight: 600,
-          fill: HIGHLIGHT.text,
-          mono: true,
-        }),
-        drawRoute(layout.toBackup, hue, { width: 4 }),
-      ],
-      { at: layout.backup, comes: 'left', turn: 1 },
-    ),
-    createPart('stateful', [createText(851, 63, t('stateful'), { ...note, anchor: 'end' })]),
-  ]
-  const stateless = createPart('stateless', [
-    createRect(0, 27, 257, 222, { fill: raised }),
-    createText(128, 234, t('stateless'), note),
-  ])
-  const onlyClient = createPart('only-client', [createText(128, 234, t('only-client'), { ...note, fill: api })])
-  const members = createPart(
-    'members',
-    [
-      ...[0, 1, 2].map(index => drawMember(index, t('member', { number: index + 1 }))),
-      drawBracket(0, 2, t('quorum'), hue),
-      drawBracket(2, 1, t('spare'), soft),
-    ],
-    { comes: 'down', turn: 1 },
-  )
+    overlays: [showBetween(0, 8, client), ...MEMBERS.map(index => showBetween(0, 5 + index, drawMember(index, t)))],
+    altText: t('backup-description'),
+  }
 
   return [
-    {
-      parts: [...moveParts([onlyClient, drawClients(true)], layout.clients), store, keys, podKey, value, segments],
-      altText: t('description'),
-      isPrinted: true,
-    },
-    {
-      parts: [
-        ...moveParts([stateless, drawClients(false)], layout.clients),
-        store,
-        ...moveParts([podKey], [0, -66]),
-        members,
-        ...backup,
-      ],
-      altText: `${t('members-description')} ${t('description')}`,
-      isPrinted: true,
-    },
-  ]
+    { parts: [client, drawStore(t)], altText: t('description') },
+    ...(view === 'members' ? [drawQuorumStep(client, t)] : []),
+    backupStep,
+  ].map(frame => ({ ...frame, isPrinted: true }))
 }

@@ -1,4 +1,5 @@
-import type { Hue, IllustrationFrame, Language } from '#kubernetes/drawing'
+import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { Point } from './component-shapes.ts'
 import {
   apiServerFill,
   createPart,
@@ -7,91 +8,144 @@ import {
   createSymbol,
   createText,
   edge,
+  faint,
   getColour,
   getMessages,
+  HIGHLIGHT,
   ink,
   paper,
   soft,
 } from '#kubernetes/drawing'
-import { drawArrow, drawCard, drawLines } from './shapes.ts'
+import {
+  drawCommand,
+  drawDisc,
+  drawHeader,
+  drawHexagon,
+  drawName,
+  getSolidPaint,
+  getTintedPaint,
+} from './component-shapes.ts'
+import { drawArrow, drawBold, drawCentredLines, joinLines } from './shapes.ts'
 
-const BAND = { top: 90, h: 236 }
-/** `x` is the centre, so that the card can flip around it. */
-const CARD = { x: 318, top: 104, w: 348, h: 208 }
-const SECTION_HEIGHT = 66
-const SECTIONS: { key: string; top: number; writer: Hue; yaml: [string, string] }[] = [
-  { key: 'spec', top: 174, writer: 'kubectl', yaml: ['spec:', 'replicas: 3'] },
-  { key: 'status', top: 242, writer: 'kube-controller-manager', yaml: ['status:', 'readyReplicas: 3'] },
-]
-const api = getColour('kube-apiserver')
-
+/** `nodes` are the centres of the Node cards. */
 const LANDSCAPE_LAYOUT = {
-  width: 868,
-  legend: [0, 0],
-} as const
-const PORTRAIT_LAYOUT = {
-  width: 516,
-  legend: [-380, 228],
-} as const
+  board: { x: 2, y: 66, w: 864, h: 280 },
+  commandTop: 0,
+  nodes: [
+    [86, 142],
+    [86, 272],
+    [782, 142],
+    [782, 272],
+  ] as Point[],
+}
+const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
+  board: { x: 2, y: 66, w: 568, h: 404 },
+  commandTop: -28,
+  nodes: [
+    [80, 404],
+    [217, 404],
+    [355, 404],
+    [492, 404],
+  ],
+}
 
-/** A Deployment as a card in the API server. The card then flips to show its spec and status. */
-export function drawFirstCard(language: Language, isPortrait = false): IllustrationFrame[] {
-  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
-  const t = getMessages('illustrations.first-card', language)
-  const left = -CARD.w / 2
-  const bottom = BAND.top + BAND.h
-  const server = createPart('server', [
-    createRect(0, BAND.top, layout.width, BAND.h, { r: 10, fill: apiServerFill, stroke: api, width: 3 }),
-    createSymbol('kube-apiserver', 20, BAND.top + 64, 40, api),
-    drawLines(20, BAND.top + 136, t('api-server'), { size: 26, weight: 700, fill: api }),
-    createRect(0, bottom + 6, layout.width, 48, { fill: getColour('etcd') }),
-    createSymbol('etcd', 22, bottom + 15, 30, getColour('etcd', 'on')),
-    createText(66, bottom + 39, t('etcd'), { size: 26, weight: 700, fill: getColour('etcd', 'on') }),
-  ])
-  const kubectl = createPart('kubectl', [
-    createRect(CARD.x - 124, 6, 248, 54, { fill: getColour('kubectl') }),
-    createSymbol('kubectl', CARD.x - 108, 17, 32, getColour('kubectl', 'on')),
-    createText(CARD.x - 64, 42, 'kubectl apply', { size: 26, weight: 700, fill: getColour('kubectl', 'on') }),
-    drawArrow([CARD.x, 60], [CARD.x, CARD.top - 2], getColour('kubectl')),
-  ])
-  const front = [
-    createPart('front', [
-      drawCard(CARD.x + left, CARD.top, CARD.w, CARD.h, 'Deployment web', 'replicas: 3', { size: 36, by: 'kubectl' }),
-    ]),
-    createPart(
-      'term',
-      [
-        createText(524, 196, t('object.name'), { size: 36, weight: 720 }),
-        drawLines(524, 232, t('object.description'), { size: 22, fill: soft }),
-      ],
-      { at: layout.legend },
-    ),
-  ]
-  const code = { size: 22, weight: 600, fill: ink }
-  const back = createPart(
-    'back',
-    [
-      createRect(left, CARD.top, CARD.w, CARD.h, { fill: paper, stroke: edge, width: 2 }),
-      drawLines(left + 18, CARD.top + 31, 'kind: Deployment\nmetadata: { name: web }', code),
-      ...SECTIONS.map(({ top, writer, yaml: [name, field] }) => [
-        createRect(left + 4, top, CARD.w - 8, SECTION_HEIGHT, { r: 5, fill: getColour(writer) }),
-        createText(left + 18, top + 27, name, { ...code, fill: getColour(writer, 'on') }),
-        createText(left + 44, top + 54, field, { ...code, fill: getColour(writer, 'on') }),
-      ]),
-    ],
-    { at: [CARD.x, 0], typed: true, comes: { from: `translate(${CARD.x}px, 0) scaleX(0)` } },
-  )
-  const legend = createPart(
-    'legend',
-    SECTIONS.map(({ key, top, writer }) => [
-      createPath(`M${CARD.x - left} ${top + 20}h22`, { stroke: getColour(writer), width: 4 }),
-      createText(524, top + 28, t(`${key}.name`), { size: 28, weight: 720, fill: getColour(writer) }),
-      createText(524, top + 55, t(`${key}.writer`), { size: 22, fill: soft }),
-    ]),
-    { at: layout.legend, turn: 1 },
-  )
+const api = getColour('kube-apiserver')
+const spec = getSolidPaint('kubectl')
+const status = getSolidPaint('kube-controller-manager')
+
+function drawBoard(board: Box, t: MessageFormatter): Shape[] {
+  const { x, y, w, h } = board
+  const cork = Array.from({ length: Math.floor(h / 16) - 1 }, (_, row) => `M${x + 16} ${y + 18 + row * 16}h${w - 28}`)
+  const onEtcd = getColour('etcd', 'on')
+
   return [
-    { parts: [server, kubectl, ...front], isPrinted: true },
-    { parts: [server, kubectl, back, legend], isPrinted: true },
+    drawHeader({ x: 0, y: y - 40, w: 210, h: 50 }, api),
+    ...drawName('kube-apiserver', [105, y - 19], joinLines(t('api-server')), getColour('kube-apiserver', 'on'), 23),
+    createRect(x, y, w, h, { r: 10, fill: apiServerFill, stroke: api, width: 4 }),
+    createPath(cork.join(''), { stroke: api, width: 2, dash: '0.01 16', opacity: 0.25 }),
+    createRect(0, y + h + 6, w + 4, 33, { fill: getColour('etcd') }),
+    createSymbol('etcd', 14, y + h + 11, 23, onEtcd),
+    createText(46, y + h + 30, t('etcd'), { size: 21, weight: 650, fill: onEtcd }),
+  ]
+}
+
+function drawNodeCard([x, y]: Point, index: number, isFaded: boolean): IllustrationPart {
+  const shapes = [
+    createRect(x - 62, y - 46, 124, 92, {
+      r: 3,
+      fill: isFaded ? apiServerFill : paper,
+      stroke: isFaded ? faint : edge,
+    }),
+    drawDisc([x, y - 40], 8, isFaded ? faint : api),
+    drawCentredLines(x, y - 8, 'Node', { size: 21, fill: soft }),
+    drawCentredLines(x, y + 20, `node-${index + 1}`, {
+      size: 21,
+      weight: isFaded ? 400 : 700,
+      fill: isFaded ? soft : ink,
+    }),
+  ]
+  return createPart(`node-${index}`, shapes, { turns: index % 3 === 0 ? -3 : 2 })
+}
+
+function drawPinnedCard(x: number): IllustrationPart {
+  const shapes = [
+    createRect(x - 154, 116, 320, 196, { r: 5, fill: api, opacity: 0.2 }),
+    createRect(x - 160, 110, 320, 196, { r: 5, fill: paper, stroke: spec.fill, width: 3 }),
+    drawCentredLines(x, 152, 'Deployment', { size: 29, weight: 600, fill: soft }),
+    drawBold(x, 202, 'web', 56),
+    createRect(x - 160, 246, 320, 60, { r: 3, fill: spec.fill }),
+    drawCentredLines(x, 276, 'replicas: 3', { size: 27, mono: true, weight: 600, fill: spec.text }),
+    drawDisc([x, 112], 13, HIGHLIGHT.fill),
+  ]
+  return createPart('front', shapes, { turns: -2, turn: 1, comes: { from: 'translateY(-90px) scale(0.5)' } })
+}
+
+/** Its origin is the card's centre line, from which it widens. */
+function drawOpenCard(x: number, t: MessageFormatter): IllustrationPart[] {
+  const code = { size: 22, mono: true, weight: 700 }
+  const drawLegend = (key: string, centre: number, colour: string) => [
+    ...drawBold(centre, 287, t(`${key}.name`), 24, colour),
+    ...drawCentredLines(centre, 314, t(`${key}.writer`), { fill: soft }),
+  ]
+
+  const card = [
+    createRect(-267, 86, 534, 246, { r: 5, fill: paper, stroke: spec.fill, width: 3 }),
+    createText(-250, 117, 'Deployment web', { size: 24, weight: 650 }),
+    drawDisc([0, 90], 13, HIGHLIGHT.fill),
+    createRect(-267, 130, 267, 62, { r: 0, fill: spec.fill }),
+    createText(-250, 154, 'spec:', { ...code, fill: spec.text }),
+    createText(-224, 182, 'replicas: 3', { ...code, fill: spec.text }),
+    createRect(0, 130, 266, 62, { r: 0, fill: status.fill }),
+    createText(16, 154, 'status: {}', { ...code, fill: status.text }),
+    createText(16, 182, t('no-pods'), { size: 21, fill: status.text }),
+  ]
+  const pods = [1, 2, 3].map(pod => drawHexagon([-272 + pod * 66, 235], 34, String(pod), getTintedPaint('kubectl'), 26))
+  const none = [drawBold(0, 233, '≠', 50), drawBold(134, 235, '0', 70, status.fill)]
+
+  return [
+    createPart('back', card, { at: [x, 0], comes: { from: `translate(${x}px, 0) scaleX(0.6)` } }),
+    createPart('spec', [...pods, drawLegend('spec', -140, spec.fill)], { at: [x, 0], turn: 1 }),
+    createPart('status', [...none, drawLegend('status', 134, status.fill)], { at: [x, 0], turn: 3 }),
+  ]
+}
+
+/** kubectl pins a Deployment to the API server's board. The card then widens to show its spec and its status. */
+export function drawFirstCard(language: Language, isPortrait = false): IllustrationFrame[] {
+  const { board, commandTop, nodes } = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
+  const t = getMessages('illustrations.first-card', language)
+  const x = board.x + board.w / 2
+
+  const drawBackground = (isOpen: boolean) => [
+    createPart('server', drawBoard(board, t)),
+    ...nodes.map((centre, index) => drawNodeCard(centre, index, isOpen)),
+    createPart('kubectl', [
+      drawArrow([x, commandTop + 44], [x, isOpen ? 77 : 98], spec.fill, { width: 6, head: 12 }),
+      drawCommand({ x: x - 190, y: commandTop, w: 380, h: 44 }, 'kubectl apply -f web.yaml'),
+    ]),
+  ]
+
+  return [
+    { parts: [...drawBackground(false), drawPinnedCard(x)], playsOnOpen: true, isPrinted: true },
+    { parts: [...drawBackground(true), ...drawOpenCard(x, t)], isPrinted: true },
   ]
 }

@@ -192,3 +192,11 @@ export function drawCentredLines(x: number, y: number, text: string, style: Text
   const extraLines = text.split('\n').length - 1
   return drawLines(x, y + size * (0.36 - 0.61 * extraLines), text, { ...middle, ...style })
 }
+
+/** Bold text, centred on a point. */
+export function drawBold(x: number, y: number, text: string, size = 22, fill = ink): Shape[] {
+  return drawCentredLines(x, y, text, { size, weight: 700, fill })
+}
+
+/** For a message whose line breaks were made for another layout. */
+export const joinLines = (text: string): string => text.replaceAll('\n', ' ')

@@ -5,15 +5,18 @@ import {
   createPath,
   createRect,
   createSymbol,
+  drawTraffic,
+  drawWheel,
   edge,
   getColour,
   getHexagonPathData,
   getMessages,
-  ink,
   paper,
   raised,
+  served,
   createText as write,
 } from '#kubernetes/drawing'
+import { drawLoopArc } from './loop-ring.ts'
 import { drawArrow, drawLines, drawMachine, drawPerson, drawPod, middle } from './shapes.ts'
 
 const api = getColour('kube-apiserver')
@@ -25,9 +28,7 @@ const pictures: readonly (() => (Shape | Shape[])[])[] = [
   () => {
     const hue = getColour('replicaset-controller')
     return [
-      drawApiServer(130, 34),
-      createPath('M71 132V88a68 68 0 0 1 136 0V114', { stroke: hue, width: 13, cap: 'butt' }),
-      createPath('M207 134l-20 -24h40z', { fill: hue }),
+      ...[0, 1, 2].map(phase => drawLoopArc([139, 88], 66, phase, hue)),
       write(139, 98, '3 − 2', { ...middle, size: 32, weight: 750, fill: hue }),
     ]
   },
@@ -68,15 +69,10 @@ const pictures: readonly (() => (Shape | Shape[])[])[] = [
     createSymbol('container-runtime', 185, 72, 28, getColour('container-runtime')),
   ],
   () => [
-    createRect(18, 82, 243, 40, { r: 0, fill: getColour('kube-proxy', 'soft') }),
-    createPath('M86 102H184a12 12 0 0 0 12 -12V84', { stroke: ink, width: 10, cap: 'butt' }),
-    drawMachine(18, 8, 243, 116),
-    createSymbol('kube-proxy', 42, 16, 42, getColour('kube-proxy')),
-    createPath('M63 61V82', { stroke: getColour('kube-proxy'), width: 9, cap: 'butt' }),
-    createRect(41, 84, 45, 38, { r: 0, fill: getColour('kube-proxy') }),
-    createPath('M63 135V124', { stroke: ink, width: 10, cap: 'butt' }),
-    drawPod(196, 48, 36, 'N'),
-    drawPerson(43, 128, 40),
+    drawTraffic('M48 88H74M172 58Q200 50 214 72'),
+    drawPerson(10, 68, 38, served),
+    drawWheel([126, 88], 52, ['A', 'C', 'N']),
+    drawPod(238, 88, 32, 'N'),
   ],
 ]
 

@@ -1,169 +1,221 @@
-import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { Paint } from './component-shapes.ts'
+import type { ManifestMark, ManifestRow } from './manifest-rows.ts'
 import {
+  createLabel,
   createPart,
   createPath,
   createRect,
+  createText,
   edge,
   faint,
   getColour,
-  getHexagonPathData,
   getMessages,
+  ink,
+  measureText,
+  paper,
   raised,
-  createText as write,
+  round,
+  soft,
 } from '#kubernetes/drawing'
-import { drawCard, drawMachine, drawPod, middle } from './shapes.ts'
+import {
+  DASH,
+  drawComponent,
+  drawHexagon,
+  drawPanel,
+  drawTile,
+  getSolidPaint,
+  getTintedPaint,
+  PENDING_PAINT,
+} from './component-shapes.ts'
+import { drawIcon } from './icons.ts'
+import { foldRows, MAX_ROWS, readRows, stripDash } from './manifest-rows.ts'
+import { drawBold, drawMachine, middle, MONO_ADVANCE } from './shapes.ts'
 
-const scheduler = getColour('kube-scheduler')
-const FILE_HEIGHT = 304
+const SHEET = { x: 0, y: 0, w: 596, h: 384 }
+const ROWS_LEFT = 38
+const INDENT_WIDTH = 8
+const ASIDE = { x: 620, w: 246, centre: 743 }
+const JAR = { y: 286, w: 54, h: 66, pitch: 64 }
+/** The jar that each of the story's pods goes to. */
+const PLACEMENTS = { A: 0, B: 1, C: 3 }
+const FULL_JAR = 2
+const MAX_KEY_ROWS = 6
 
-/** More pods than this are drawn as one, with their number. */
-const MAX_DRAWN_REPLICAS = 6
+const SEARCH = 'node'
+const RE_NODE_RULE = /\bnode(?:Name|Selector|Affinity):/
 
-function parseCpu(quantity: string): number {
-  return Number.parseFloat(quantity) / (quantity.endsWith('m') ? 1000 : 1)
+const scheduler = getTintedPaint('kube-scheduler')
+const marked = { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') }
+const unrelated = { fill: raised, stroke: edge, text: soft }
+
+const getJarCentre = (jar: number) => ASIDE.x + jar * JAR.pitch + JAR.w / 2
+
+function truncate(text: string, width: number, size: number): string {
+  const length = Math.max(2, Math.floor(width / (size * MONO_ADVANCE)))
+  return text.length > length ? `${text.slice(0, length - 1)}…` : text
 }
 
-function drawReplicas(count: number, y: number): Shape[] {
-  const isAbridged = count > MAX_DRAWN_REPLICAS
-  const length = isAbridged ? 1 : count
-  const width = Math.min(56, 196 / length)
-  const pods = Array.from({ length }, (_, index) =>
-    createPath(getHexagonPathData(508 + (index + 0.5) * width, y, width / 2 - 1), { fill: getColour('kubelet') }),
-  )
+function drawRow(
+  { number, indent, text, label }: ManifestRow,
+  y: number,
+  h: number,
+  size: number,
+  paint: Paint,
+): Shape[] {
+  const right = SHEET.w - 16
+  // Indentation is narrower than text, so a list item's dash hangs to keep its keys aligned.
+  const hang = text.startsWith('- ') ? 2 * (size * MONO_ADVANCE - INDENT_WIDTH) : 0
+  const left = round(ROWS_LEFT + 10 + Math.min(indent, 20) * INDENT_WIDTH - hang)
+  const getBaseline = (fontSize: number) => round(y + h / 2 + fontSize * 0.35)
+  const labelStyle = { anchor: 'end', size: 20, weight: 700, fill: paint.text, maxWidth: 320 } as const
+  const labelWidth = label ? Math.min(measureText(label, 20, 700), labelStyle.maxWidth) + 12 : 0
+  const isMarked = label !== undefined
 
-  return isAbridged || count === 0
-    ? [...pods, write(512 + length * 62, y + 9, `× ${count}`, { size: 26, weight: 700 })]
-    : pods
-}
-
-function drawPlacedReplicas(count: number, y: number): Shape[][] {
-  const length = Math.min(count, MAX_DRAWN_REPLICAS)
-  const scale = Math.min(1, 3 / length)
-
-  return Array.from({ length }, (_, index) => [
-    ...drawMachine(512 + index * 68 * scale, y - 28 * scale, 54 * scale, 48 * scale),
-    ...drawPod(512 + (27 + index * 68) * scale, y - 6 * scale, 18 * scale, ''),
-  ])
-}
-
-function drawAmounts(amounts: readonly string[], centreY: number): Shape[] {
-  return amounts.flatMap((amount, row) => {
-    const y = centreY + (row - (amounts.length - 1) / 2) * 42
-    return [
-      createRect(512, y - 19, 190, 38, { r: 4, fill: faint }),
-      write(607, y + 8, amount, { ...middle, size: 23, weight: 700 }),
-    ]
-  })
-}
-
-/** A Deployment manifest with four key lines, grey bars for the rest, and the question it leaves open: where. */
-export function drawYourGoal(language: Language, file: string): IllustrationFrame[] {
-  const t = getMessages('illustrations.your-goal', language)
-  const lines = file.trimEnd().split('\n')
-  const findValue = (pattern: RegExp) => pattern.exec(file)?.[1] ?? ''
-  const [replicas, image, cpu] = [
-    findValue(/replicas: (\d+)/),
-    findValue(/image: (\S+)/),
-    findValue(/cpu: ["']?([\w.]+)/),
-  ]
-  const kind = findValue(/kind: (\w+)/)
-  const memory = findValue(/memory: ["']?([\w.]+)/)
-  const requests = memory ? [`requests: { cpu: "${cpu}",`, `memory: ${memory} }`] : [`requests: { cpu: "${cpu}" }`]
-  const amounts = [t('cpus', { count: parseCpu(cpu) }), ...(memory ? [t('memory', { quantity: memory })] : [])]
-  const marks = [
-    [/^kind:/, `kind: ${kind}`],
-    [/replicas:/, `replicas: ${replicas}`],
-    [/image:/, `image: ${image}`],
-    [/cpu:/, 'resources:'],
-  ] as const
-  const marked = lines.map(line => marks.findIndex(([pattern]) => pattern.test(line)))
-  const getIndent = (line: string) => line.length - line.trimStart().length
-
-  // Key lines get a readable height, and the grey bars share the rest.
-  const heights = [40, 40, 40, 39 + requests.length * 27]
-  const low = (FILE_HEIGHT - 12 - heights.reduce((sum, height) => sum + height)) / (lines.length - marks.length)
-  let y = 6
-  const tops = marked.map(mark => {
-    const top = y
-    y += mark < 0 ? low : heights[mark]!
-    return top
-  })
-  const middles = marks.map((_, mark) => tops[marked.indexOf(mark)]! + heights[mark]! / 2)
-  const [type = 0, many = 0, what = 0, much = 0] = middles
-  const where = FILE_HEIGHT + 42
-  const drawLabel = (y: number, text: string, fill?: string) =>
-    write(716, y + 9, text, { size: 26, weight: 700, ...(fill && { fill }) })
-  const sheet = createPart('file', [
-    createRect(0, 0, 430, FILE_HEIGHT, { r: 9, fill: raised }),
-    ...lines.flatMap((line, at) =>
-      marked[at]! < 0
-        ? [
-            createRect(
-              22 + getIndent(line) * 7,
-              tops[at]! + low / 2 - 3,
-              Math.min(line.trim().length * 7, 380 - getIndent(line) * 7),
-              6,
-              { r: 3, fill: faint },
-            ),
-          ]
-        : [
-            createRect(0, tops[at]! + 2, 430, heights[marked[at]!]! - 4, {
-              r: 5,
-              fill: getColour('kube-scheduler', 'soft'),
-            }),
-          ],
-    ),
-    ...middles.map(y => createPath(`M440 ${y}H496`, { stroke: edge, width: 4 })),
-  ])
-  const typed = createPart(
-    'lines',
-    marks.map(([, text], mark) => {
-      const x = 22 + getIndent(lines[marked.indexOf(mark)]!) * 7
-      const y = tops[marked.indexOf(mark)]! + 28
-      const style = { size: 24, weight: 600 }
-      return [
-        write(x, y, text, style),
-        ...(text === 'resources:'
-          ? requests.map((line, row) => write(x + 14 * (row + 1), y + 27 * (row + 1), line, style))
-          : []),
-      ]
-    }),
-    { typed: true },
-  )
-  const caption = createPart('says', [
-    drawCard(502, type - 21, 170, 42, kind),
-    ...drawReplicas(Number(replicas), many),
-    createRect(512, what - 20, 130, 40, {
-      r: 6,
-      fill: getColour('container-runtime', 'soft'),
-      stroke: getColour('container-runtime'),
-      width: 3,
-    }),
-    write(577, what + 8, image, { ...middle, size: 25, weight: 700, fill: getColour('container-runtime') }),
-    ...drawAmounts(amounts, much),
-    drawLabel(type, t('kind')),
-    drawLabel(many, t('replicas')),
-    drawLabel(what, t('image')),
-    drawLabel(much, t('resources')),
-    drawLabel(where, t('node'), scheduler),
-  ])
   return [
+    ...(isMarked
+      ? [
+          createRect(ROWS_LEFT, y, right + 10 - ROWS_LEFT, h, {
+            r: 5,
+            fill: paint.fill,
+            stroke: paint.stroke,
+            width: 1,
+          }),
+        ]
+      : []),
+    ...(number
+      ? [createText(30, getBaseline(18), String(number), { anchor: 'end', size: 18, mono: true, fill: soft })]
+      : []),
+    createText(left, getBaseline(size), truncate(text, right - left - labelWidth, size), {
+      size,
+      mono: true,
+      weight: isMarked ? 750 : 450,
+    }),
+    ...(label ? [createLabel(right, getBaseline(20), label, labelStyle)] : []),
+  ]
+}
+
+function drawListing(rows: readonly ManifestRow[]): IllustrationPart {
+  const height = (SHEET.h - 9) / MAX_ROWS
+  const lines = foldRows(rows).map((row, index) =>
+    drawRow(row, 4 + index * height, height, 20, { ...marked, stroke: undefined }),
+  )
+  return createPart('listing', [drawPanel(SHEET, { fill: paper, stroke: faint }), ...lines])
+}
+
+/** The labelled lines, and those that might seem to pick a machine. */
+function drawKeyRows(rows: readonly ManifestRow[], t: MessageFormatter): IllustrationPart {
+  const keyRows = rows.flatMap(row => {
+    if (row.label) return { row, paint: marked }
+    if (RE_NODE_RULE.test(row.text)) return { row: { ...row, label: t('node') }, paint: scheduler }
+    return row.text.startsWith('selector:') ? { row: { ...row, label: t('selector') }, paint: unrelated } : []
+  })
+
+  const shown = keyRows.slice(0, MAX_KEY_ROWS)
+  const pitch = 272 / Math.max(4, shown.length)
+  const lines = shown.map(({ row, paint }, index) => {
+    const text = stripDash(row.text).replace(/:(?: [{[].*)?$/, ': …')
+    return drawRow({ ...row, text, indent: 0 }, round(12 + index * pitch), round(pitch - 12), 28, paint)
+  })
+  return createPart('key-rows', [drawPanel({ ...SHEET, h: 284 }, { fill: paper, stroke: faint }), ...lines])
+}
+
+/** It is below the file, so that the rows don't look like its results. */
+function drawSearch(rows: readonly ManifestRow[], t: MessageFormatter): IllustrationPart {
+  const count = rows.reduce((sum, { text }) => sum + text.toLowerCase().split(SEARCH).length - 1, 0)
+  const shapes = [
+    drawPanel({ x: 1, y: 314, w: SHEET.w - 1, h: 64 }, { ...scheduler, fill: paper }, 32),
+    drawIcon('search', [38, 346], 30, ink),
+    createText(68, 356, SEARCH, { size: 30, mono: true, weight: 700 }),
+    drawTile({ x: 382, y: 323, w: 204, h: 46 }, t('matches', { count }), getSolidPaint('kube-scheduler'), {
+      size: 28,
+      r: 23,
+    }),
+  ]
+  return createPart('search', shapes, { comes: 'right', turn: 2 })
+}
+
+function drawJars(t: MessageFormatter): IllustrationPart {
+  const jars = [0, 1, 2, 3].map(jar => drawMachine(ASIDE.x + jar * JAR.pitch, JAR.y, JAR.w, JAR.h, { width: 3.5 }))
+  return createPart('jars', [...jars, drawBold(ASIDE.centre, 372, t('machines'), 20, soft)])
+}
+
+function drawQuestion(letters: readonly string[], heading: string, t: MessageFormatter): IllustrationPart {
+  const pods = letters.map((letter, index) =>
+    drawHexagon([ASIDE.centre + (index - (letters.length - 1) / 2) * 78, 116], 38, letter, PENDING_PAINT, 34),
+  )
+
+  return createPart('question', [
+    createLabel(ASIDE.centre, 60, heading, { ...middle, size: 24, weight: 700, fill: marked.text, maxWidth: ASIDE.w }),
+    ...pods,
+    drawTile(
+      { ...ASIDE, y: 178, h: 64 },
+      t('question', { where: t('node') }),
+      { ...scheduler, dash: DASH },
+      { size: 34 },
+    ),
+    ...[0, 1, 2, 3].map(jar => drawBold(getJarCentre(jar), 320, '?', 34, scheduler.text)),
+  ])
+}
+
+function drawPlacement(letter: string, index: number): IllustrationPart[] {
+  const from = ASIDE.centre + (index - 1) * 76
+  const x = getJarCentre(Object.values(PLACEMENTS)[index]!)
+  const arrow = [
+    createPath(`M${from} 152C${from} 220 ${x} 210 ${x} 272`, { stroke: scheduler.text, width: 4 }),
+    createPath(`M${x} 286l-10 -15h20z`, { fill: scheduler.text }),
+  ]
+  const turn = 6 + index
+
+  return [
+    createPart(`arrow-${letter}`, arrow, { comes: 'down', turn }),
+    createPart(`pod-${letter}`, drawHexagon([x, 320], 26, letter, PENDING_PAINT, 25), {
+      comes: { from: `translate(${from - x}px, -170px)` },
+      turn,
+    }),
+  ]
+}
+
+/** If an edited manifest has a rule about nodes, the story's placement no longer holds. */
+function drawAnswer(rows: readonly ManifestRow[], letters: readonly string[], t: MessageFormatter): IllustrationPart[] {
+  const rule = rows.find(({ text }) => RE_NODE_RULE.test(text))
+  const verdict = rule ? t('line', { number: rule.number! }) : t('none')
+  const answer = createPart('answer', drawBold(ASIDE.centre, 44, verdict, 56, scheduler.text), { turn: 4 })
+  if (rule) return [answer]
+
+  const full = { x: getJarCentre(FULL_JAR) - 25, y: JAR.y, w: 50, h: JAR.h - 2 }
+  return [
+    answer,
+    createPart(
+      'scheduler',
+      drawComponent('kube-scheduler', { ...ASIDE, y: 94, h: 58 }, 'scheduler', 'active', { size: 27 }),
+      { comes: { from: 'translateY(84px)' } },
+    ),
+    createPart('full', drawTile(full, t('full'), { fill: faint, text: ink }, { size: 18, r: 0 })),
+    ...letters.flatMap(drawPlacement),
+  ]
+}
+
+/** A numbered Deployment manifest, and the question that it leaves open: where do its pods run? */
+export function drawYourGoal(
+  language: Language,
+  file: string,
+  marks: readonly ManifestMark[] = [],
+): IllustrationFrame[] {
+  const t = getMessages('illustrations.your-goal', language)
+  const defaults = ['replicas', 'image', 'resources'].map(key => ({ line: `${key}:`, label: t(key) }))
+  const rows = readRows(file, [...marks.filter(({ isFallback }) => !isFallback), ...defaults, ...marks])
+
+  const code = rows.map(({ text }) => text).join('\n')
+  const count = Number(/replicas: *(\d+)/.exec(code)?.[1] ?? 1)
+  const image = /image: *["']?([^\s"',}]+)/.exec(code)?.[1] ?? ''
+  const heading = t('pods', { count, image: image.split('/').at(-1)!.split(/[:@]/)[0]! })
+  const letters = Object.keys(PLACEMENTS).slice(0, count)
+
+  return [
+    { parts: [drawListing(rows), drawJars(t), drawQuestion(letters, heading, t)], isPrinted: true },
     {
-      parts: [
-        sheet,
-        typed,
-        caption,
-        createPart('asks', [write(512, where + 18, '?', { size: 52, weight: 750, fill: scheduler })]),
-      ],
-      isPrinted: true,
-    },
-    {
-      parts: [
-        sheet,
-        typed,
-        caption,
-        createPart('nodes', drawPlacedReplicas(Number(replicas), where), { comes: 'right' }),
-      ],
+      parts: [drawKeyRows(rows, t), drawSearch(rows, t), drawJars(t), ...drawAnswer(rows, letters, t)],
       isPrinted: true,
     },
   ]

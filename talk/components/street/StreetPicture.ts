@@ -205,10 +205,9 @@ function renderMachines({ pods, isOff }: StreetStep, { x, y, w, h: height, gap, 
   })
 }
 
-function drawMachineNames(view: StreetView, { x, y, w, h, gap }: MachineLayout, language: Language): Shape[] {
-  const { machine } = getStreetLabels(language)
+function drawMachineNames({ x, y, w, h, gap }: MachineLayout): Shape[] {
   return STREET_NODES.map((name, at) =>
-    createText(x + at * (w + gap) + w / 2, y + h + 28, view === 'question' ? machine : name, {
+    createText(x + at * (w + gap) + w / 2, y + h + 28, name, {
       size: 26,
       weight: 560,
       fill: soft,
@@ -218,35 +217,14 @@ function drawMachineNames(view: StreetView, { x, y, w, h, gap }: MachineLayout, 
 }
 
 /** Renders a time with tight letter spacing. */
-function renderTime(
-  name: string,
-  time: string,
-  baseline: number,
-  size: number,
-  attributes: Record<string, unknown> = {},
-): VNode {
-  const shape = createText(67, baseline, time, { weight: 750, size, fill: ink })
+function renderClock({ clock }: StreetStep, baseline: number, size: number): VNode {
+  const shape = createText(67, baseline, clock, { weight: 750, size, fill: ink })
   return h('g', {
-    'key': name,
-    'class': name,
+    'key': clock,
+    'class': 'now',
     'letter-spacing': -Math.floor(size / 18),
-    ...attributes,
     'innerHTML': renderShape(shape),
   })
-}
-
-/** Renders the clock, including the times that it runs through. */
-function renderClock({ clock, passing = [] }: StreetStep, baseline: number, size: number): VNode {
-  return h('g', { key: clock, class: { runs: passing.length > 0 } }, [
-    ...passing.map((each, at) =>
-      renderTime('passing', each, baseline, size, {
-        key: each,
-        visibility: 'hidden',
-        style: { '--at': at },
-      }),
-    ),
-    renderTime('now', clock, baseline, size),
-  ])
 }
 
 function drawMoon([x, y]: readonly [number, number], r = 22) {
@@ -285,7 +263,7 @@ export const StreetPicture: FunctionalComponent<StreetProps> = ({ view, step, la
       }),
     ]),
     ...renderMachines(now, layout.machines),
-    renderGroup('names', drawMachineNames(view, layout.machines, language)),
+    renderGroup('names', drawMachineNames(layout.machines)),
     isDay && renderGroup('ground', [createPath(`M-100 ${ground}H1400`, { stroke: ink, width: 4 })]),
   ])
 }

@@ -7,8 +7,6 @@ interface StreetLabels {
   program: string
   /** The label above the pods. */
   copies: string
-  /** Label for a node, shown until the talk introduces the word "node". */
-  machine: string
   /** The components behind the seven windows, and what each did that night. */
   names: string[]
   actions: string[]
@@ -37,7 +35,6 @@ export function getStreetLabels(language: Language): StreetLabels {
     you: t('you'),
     program: t('program'),
     copies: t('replicas'),
-    machine: t('machine'),
     names: ACTORS.map(actor => t(`actors.${actor}.name`)),
     actions: ACTORS.map(actor => t(`actors.${actor}.action`)),
   }

@@ -48,7 +48,7 @@ export const STREET_STEPS: Record<StreetView, StreetStep[]> = {
     {
       clock: '3:13',
       // B stays, so that this step tells the whole story in a PDF.
-      pods: [createPod('A'), createPod('B', 'lost'), createPod('C'), createPod('?', 'new')],
+      pods: [createPod('A'), createPod('B', 'lost'), createPod('C'), createPod('N', 'new')],
       isOff: true,
       passing: ['3:07', '3:08', '3:09', '3:10', '3:11', '3:12'],
     },

@@ -1,4 +1,5 @@
 import type { RenderedPart } from '../../../packages/scenes/src/draw/drawing-pieces.ts'
+import type { ServiceRulesChart } from '../../../packages/scenes/src/frames/chart-types.ts'
 import type { Scene } from '../../../packages/scenes/src/frames/scene.ts'
 import { describe, expect, it } from 'vitest'
 import schedulerDecision from '../../../packages/components/src/scheduler/scheduler-decision.ts'
@@ -6,12 +7,15 @@ import etcdWatch from '../../../packages/components/src/watch/etcd-watch.ts'
 import { drawInEnglish, getArrivalTime } from '../../../packages/components/test/chart-timing.ts'
 import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { planTweens } from '../../../packages/scenes/src/player/plan-tweens.ts'
+import firstVisit from '../../../talk/scenes/first-visit.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
 import { sceneVariants } from './all-scenes.ts'
 
 const scenes = [
-  ...[etcdWatch, schedulerDecision, nodeSilent, nodeLost].map(scene => [scene.name, scene as Scene] as const),
+  ...[etcdWatch, schedulerDecision, firstVisit, nodeSilent, nodeLost].map(
+    scene => [scene.name, scene as Scene] as const,
+  ),
   ...sceneVariants,
 ]
 
@@ -46,7 +50,7 @@ describe.each(scenes)('the motion of %s', (_, scene) => {
 })
 
 it.each([
-  [etcdWatch, ['etcd', 'kube-apiserver', 'kubelet']],
+  [etcdWatch, ['etcd', 'kube-apiserver']],
   [schedulerDecision, ['kube-apiserver', 'kube-scheduler']],
   [nodeSilent, ['kube-apiserver']],
   [nodeLost, ['kube-apiserver']],
@@ -64,16 +68,23 @@ it.each([nodeSilent, nodeLost])('$name shows its cluster from the first frame', 
   expect(still.filter(({ tweens }) => tweens.length > 0).map(({ part }) => part.id)).toEqual([])
 })
 
-it('keeps a watch event out of the streams of those who don’t get it', () => {
-  const { parts } = drawInEnglish(playScene(etcdWatch))[2]!
-  const closed = parts.filter(({ id }) => id.startsWith('shutter/'))
-  const tokens = parts.flatMap(({ motion }) => motion?.overlays ?? [])
-  expect([closed.length, tokens.length]).toEqual([2, 2])
-  for (const { x, y, w, h, motion } of tokens) {
-    for (const [, , to] of motion!.tweens!.filter(([property]) => property === 'transform')) {
-      const [dx = 0, dy = 0] = to.match(/-?[\d.]+/g)?.map(Number) ?? []
-      const entered = closed.filter(box => x + dx + w > box.x + 20 && y + dy < box.y + box.h && y + dy + h > box.y)
-      expect(entered.map(({ id }) => id)).toEqual([])
-    }
-  }
+it('forks the watch cache’s arrow to the receivers only', () => {
+  const receivers = drawInEnglish(playScene(etcdWatch)).map(({ parts }) =>
+    parts.filter(({ id }) => id.startsWith('branch/')).map(({ id }) => id.split('/')[1]),
+  )
+
+  const both = ['replicaset-controller', 'kube-scheduler']
+  expect(receivers).toEqual([[], ['kube-scheduler'], both, [], [...both, 'node-2'], ['node-2']])
+})
+
+it('counts each simulated visitor beside the pod that answered, with one spin each', () => {
+  const frames = playScene(firstVisit)
+  const { picks } = frames.at(-1)!.chart as ServiceRulesChart
+  const { parts } = drawInEnglish(frames).at(-1)!
+  const findPart = (id: string) => parts.find(part => part.id === id)!
+  const counts = ['A', 'B', 'C'].map(pod => Number(/>(\d+)</.exec(findPart(`visits/${pod}`).marks)![1]))
+
+  expect(counts).toEqual(['A', 'B', 'C'].map(pod => picks.filter(pick => pick === pod).length))
+  expect(new Set(counts).size).toBeGreaterThan(1)
+  expect(findPart('needle').motion!.tweens).toHaveLength(30)
 })

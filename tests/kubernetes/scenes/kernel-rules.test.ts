@@ -29,7 +29,7 @@ const cases = allScenes.flatMap(scene =>
 )
 
 it('several captions mention a backend count', () => {
-  expect(cases.map(([step]) => step)).toEqual(['first-visit 2', 'first-visit 3', 'without-kube-proxy 3'])
+  expect(cases.map(([step]) => step)).toEqual(['first-visit 2', 'without-kube-proxy 3'])
 })
 
 it.each(cases)('%s: the rules match the caption', (_, frame, count) => {

@@ -189,6 +189,8 @@ scene:
     revisions: revisions
     watch-cache: watch cache
     one: one
+    for-pods: for pods
+    only-pods-of: only {node}’s pods
     write: write
     no-match: no match
     other-namespace: other namespace
@@ -200,6 +202,17 @@ scene:
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: ReplicaSet controller
+    duration: '{minutes, plural, =0 {} other {# min }}{seconds} s'
+    rules:
+      api-server: API server
+      slice: '{service}’s EndpointSlice'
+      controller: EndpointSlice controller
+      close-up: '{node} (close-up)'
+      none: no kernel rules yet
+      name: kernel rules
+      writes: writes
+      node-port: NodePort, on every node
+      visitors: visitors
   # Why the scheduler's filters rule nodes out, in a caption.
   rejection:
     subject: '{form, select, single {{first}} pair {{first} and {second}} every {every node} number {{count, plural, one {one} other {#}}} other {{count, plural, one {one node} other {# nodes}}}}'

@@ -94,7 +94,7 @@ scene:
     avoided-pods: '{count, plural, one {un pod} other {# pods}} {form, select, unnamed {à éviter} other {{app}}}{topology, select, node {} other { (même {topology})}}'
     row:
       verdict: '{length, select, long {{pod} peut} other {Peut-il}} tourner ici ?'
-      replicas: Loin des réplicas
+      replicas: Réplicas répartis
       sum: Somme
       equal: 'Égalité{length, select, long {, tirage au sort} other {}}'
       same: Égal partout
@@ -117,7 +117,7 @@ scene:
       share: '{resource, select, cpu {CPU restant} other {Mémoire restante}}'
       assumed-share: '{resource, select, cpu {CPU restant (100m supposés)} other {Mémoire (200Mi supposés)}}'
       short-mean: Moyenne
-      mean: 'Part libre : la moyenne'
+      mean: Moyenne disponible
       preferred-label: 'Label {name} préféré ?'
       weights: Poids satisfaits
       affinity-points: Points d’affinité
@@ -127,10 +127,10 @@ scene:
       tie: 'Total : égalité{length, select, long {, au sort} other {}}'
       victims: Pods à évincer
       priority: Leur priorité maximale
-    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {en cordon} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} VolumeBinding {volume ailleurs} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
+    rejected: '{cause, select, NodeResourcesFit {{resource, select, pods {Trop de pods} cpu {CPU insuffisant} memory {Mémoire insuffisante} other {Manque de {resource}}}} NodeUnschedulable {non planifiable} TaintToleration {taint non toléré} NodeAffinity {mauvais labels} VolumeBinding {volume ailleurs} hostPort {port occupé} spread {écart élevé} podAffinity {sans affinité} podAntiAffinity {anti-affinité} refusal {anti-affinité} other {{cause}}}'
     verdict: >-
       {cause, select,
-      NodeUnschedulable {en cordon}
+      NodeUnschedulable {{length, select, long {non planifiable} other {fermé}}}
       TaintToleration {taint{length, select, long { non toléré} other {}}}
       NodeAffinity {{length, select, long {mauvais } other {}}labels}
       VolumeBinding {volume{length, select, long { ailleurs} other {}}}
@@ -144,7 +144,7 @@ scene:
       PodOSSelectorNodeLabelDoesNotMatch {autre OS}
       other {{cause}}}
     fits: oui
-    no-room: sans place
+    no-room: saturé
     none-free: '{resource, select, cpu {aucun CPU libre} gpu {aucun GPU libre} pods {trop de pods} memory {mémoire pleine} storage {stockage plein} other {pas de {resource} libre}}'
     only: seulement {free}
     equal: égal
@@ -189,6 +189,8 @@ scene:
     revisions: révisions
     watch-cache: watch cache
     one: un seul
+    for-pods: des pods
+    only-pods-of: que les pods de {node}
     write: écriture
     no-match: hors sélecteur
     other-namespace: autre namespace
@@ -200,11 +202,22 @@ scene:
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
     replicaset-controller: contrôleur de ReplicaSet
+    duration: '{minutes, plural, =0 {} other {# min }}{seconds} s'
+    rules:
+      api-server: serveur d’API
+      slice: EndpointSlice de {service}
+      controller: contrôleur d’EndpointSlice
+      close-up: '{node} (gros plan)'
+      none: pas encore de règles
+      name: règles du noyau
+      writes: écrit
+      node-port: NodePort, sur chaque nœud
+      visitors: visiteurs
   rejection:
     subject: '{form, select, single {{first}} pair {{first} et {second}} every {tous les nœuds} number {{count, number}} other {{count, plural, one {un nœud} other {# nœuds}}}}'
     clause: >-
       {cause, select,
-      NodeUnschedulable {{count, plural, one {nœud} other {nœuds}} en cordon}
+      NodeUnschedulable {{count, plural, one {nœud non planifiable} other {nœuds non planifiables}}}
       TaintToleration {taint non toléré}
       NodeAffinity {mauvais labels}
       NodeResourcesFit {{resource, select, pods {trop de pods} cpu {CPU insuffisant} gpu {GPU insuffisants} memory {mémoire insuffisante} storage {stockage insuffisant} other {manque de {resource}}}}
@@ -666,7 +679,7 @@ scene-block:
     node-lost: '{delay} plus tard, le contrôleur de nœuds marque {node} NotReady : il ne donne plus signe de vie.'
     node-not-ready: '{node} est NotReady.'
     node-ready: '{node} est Ready.'
-    node-cordoned: '{actor} met {node} en cordon : le nœud devient non planifiable.'
+    node-cordoned: '{actor} marque {node} comme non planifiable (cordon).'
     node-uncordoned: '{actor} lève le cordon de {node}. Il redevient planifiable, mais les pods existants n’y migrent pas.'
     node-tainted: '{actor} pose le taint {taints} sur {node}.'
     node-untainted: '{actor} retire {taints} de {node}.'

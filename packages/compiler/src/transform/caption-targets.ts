@@ -5,6 +5,7 @@ import type { DeckEntry } from '../model/deck-config.ts'
 import { isCaptionList } from '../model/blocks.ts'
 import { listCaptionIds } from '../model/caption-ids.ts'
 import { getHeadingId } from '../model/headings.ts'
+import { getStartLine } from '../model/nodes.ts'
 
 export interface CaptionTarget {
   sectionId: string
@@ -31,6 +32,11 @@ export function removeMismatchedCaptions(article: Article, deckConfig: DeckEntry
   const mismatched = listCaptionTargets(article).filter(target => hasOtherPicture(target, deckConfig))
   const lists = new Set<RootContent>(mismatched.map(({ list }) => list).filter(isCaptionList))
   if (lists.size === 0) return article
+
+  for (const { captionId, list } of mismatched.filter(({ list }) => lists.has(list))) {
+    const message = `the captions for ${captionId} are left out, because this slide shows another picture. Check the ID, and the slide's component in deck.config.ts`
+    article.report.notify(getStartLine(list, article), message, 'directive-not-applied')
+  }
 
   const children = article.tree.children.filter(block => !lists.has(block))
   return { ...article, tree: { ...article.tree, children } }

@@ -1,11 +1,11 @@
-import type { Taint, Toleration } from '#cluster/objects'
+import type { Toleration } from '#cluster/objects'
 import type { ControlsOptions, SchedulerOptions } from '#scenes/slide'
 import { parseQuantity } from '#cluster/quantity'
 import { toleratesTaint } from '#cluster/scheduler'
 import { isObject } from '#scenes/input'
-import { isSinglePartInput } from '#scenes/slide'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { CORDON_TAINT } from '../scheduler/controls/scheduler-settings.ts'
+import { parseTaint } from '../scheduler/input/parse-taint.ts'
 import { MAX_NODES, MAX_REPLICAS } from '../scheduler/input/scheduling-fields.ts'
 
 /** The largest fit on none of the talk's nodes. */
@@ -24,13 +24,6 @@ function isShortNode(value: unknown): value is SchedulerOptions['input']['nodes'
 
   const { name, taints = [] } = value
   return Array.isArray(taints) && [name, ...taints].every(text => typeof text === 'string')
-}
-
-/** Parses `key=value:NoSchedule`. */
-function parseTaint(text: string): Taint {
-  const [pair = '', effect] = text.split(':')
-  const [key = '', value] = pair.split('=')
-  return { key, value, effect } as Taint
 }
 
 function findUntoleratedTaint({ nodes, pod }: SchedulerOptions['input']): string | undefined {
@@ -75,6 +68,6 @@ export function resolveControlsOptions(name: string, input: unknown): ControlsOp
   const fields = isObject(input) ? input : {}
   if (name === 'scheduler-decision') return resolveSchedulerOptions(fields)
 
-  const isExample = Object.keys(fields).length === 0 || isSinglePartInput(name, input)
+  const isExample = Object.keys(fields).every(field => field === 'part' || field === 'hasCaptions')
   return name === 'etcd-watch' && isExample ? { scene: name } : undefined
 }

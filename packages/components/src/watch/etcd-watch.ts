@@ -15,6 +15,7 @@ export type { WatchedResource, WatcherInput } from './input/watch-input.ts'
 type EtcdWatchInput =
   | (WatchInput & { recording?: RecordedWrite[] })
   | (EtcdInput & { recording?: EtcdRecording })
+  | 'captioned-example'
   | null
 
 /** `markOwnCaptions` adds `hasCaptions`, which is no field for authors. */
@@ -25,7 +26,8 @@ function readInput(value: unknown): EtcdWatchInput {
   if (isEtcdInput(fields)) return readEtcdInput(fields)
 
   const input = readWatchInput(fields)
-  return input && { ...input, hasCaptions: hasCaptions === true }
+  if (!input) return hasCaptions ? 'captioned-example' : null
+  return { ...input, hasCaptions: hasCaptions === true }
 }
 
 /**
@@ -36,16 +38,16 @@ export default defineScene<EtcdWatchInput>({
   name: 'etcd-watch',
   example: null,
   read: readInput,
-  printedSteps: ['created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
+  printedSteps: ['opened', 'heard', 'created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
 
   async prepare(input) {
-    if (!input) return input
+    if (!input || input === 'captioned-example') return input
     if ('server' in input) return { ...input, recording: await recordEtcdWrites(input) }
     return { ...input, recording: await recordWrites(input) }
   },
 
   script(input, show, warn) {
-    if (!input) return showWatchExample(show)
+    if (!input || input === 'captioned-example') return showWatchExample(show, input !== null)
 
     if (!input.recording) throw new Error('The writes have not run yet. Play this input with prepareAndPlay().')
     if ('server' in input) showEtcdWrites(input, input.recording, show)

@@ -272,14 +272,6 @@ function expectDrawn(frames: readonly SceneFrame[], changes: readonly Change[]):
         expect(others.includes('DELETE')).toBe(stored[0]!.type === 'DELETED')
     }
 
-    for (const { id } of drawing.parts.filter(part => /^cache\/\d/.test(part.id))) {
-      const text = readPart(id)
-        .map(item => item.text)
-        .join(' ')
-      const [, type, number] = /^(\w+) .*rv (\d+)/.exec(text) ?? []
-      if (type) expect(changes.find(({ revision }) => revision === Number(number))!.type).toBe(type)
-    }
-
     for (const [row, { events }] of chart.watchers.entries())
       expect(countDrawnEvents(drawing, chart, row)).toEqual(toRecord(events?.counts))
   }

@@ -2,6 +2,7 @@ import type { Language } from '#client/translate'
 import type { Scene } from '#scenes/input'
 import { readMessages, readPresenter } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
+import { restoreRewordedSteps } from '#components/input'
 import { SceneInputError } from '#scenes/input'
 import { getScenesToPlay } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
@@ -42,14 +43,14 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
     const { frames, problem } = (await simulateChapter(scene.name, input)).value.chapter
     if (problem !== undefined) throw new SceneInputError(problem)
 
-    for (const { caption, simplified, chart, warnings = [] } of frames) {
+    for (const { caption, simplified, chart, warnings = [] } of restoreRewordedSteps(frames, translateScene)) {
       const step = caption.key.split('.').at(-1)!
       const cue =
         lines[scene.name]?.[step] === undefined
           ? ''
           : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
       summary.captions.push(translateScene(caption))
-      summary.cues.push([cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join(' '))
+      summary.cues.push([cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join('\n\n'))
       summary.warnings.push(...warnings)
       if (chart?.type === 'scheduling') summary.chosenNode ??= chart.chosen
     }

@@ -6,7 +6,7 @@ import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { evaluateModules } from '#cli/evaluate'
 import { isBlockName, loadBlockFrames } from '#live/load-block'
-import { getScenesToPlay, isSinglePartInput } from '#scenes/slide'
+import { getScenesToPlay, omitSinglePart } from '#scenes/slide'
 import { resolveSceneFile } from '../scene-files/find-scene-files.ts'
 import { addOriginalFiles } from '../scene-files/rewrite-imports.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
@@ -25,7 +25,7 @@ interface PlayerModule {
  */
 export async function simulateChapter(name: string, input?: unknown): Promise<Evaluated<PlayedChapter>> {
   const file = resolveSceneFile(name)
-  const result = file && (await simulateSceneFile(file, isSinglePartInput(name, input) ? undefined : input))
+  const result = file && (await simulateSceneFile(file, omitSinglePart(name, input)))
   if (result && result.value.chapter.name === name)
     return { value: result.value, dependencies: addOriginalFiles(result.dependencies) }
 

@@ -32,7 +32,7 @@ export async function resolveSceneBlock(
     const commands = script.commands.map(formatCommand)
     const cues = played.steps.map(({ command }, index) => {
       const cue = captions[index] || commands[command?.index ?? -1] || ''
-      return index === captions.length - 1 ? `${cue} ${simplified}`.trim() : cue
+      return index === captions.length - 1 ? `${cue}\n\n${simplified}`.trim() : cue
     })
     const listing = script.commands.flatMap(({ text, mustFail, seconds }, index) => [
       ...played.steps.flatMap(({ command }, step) =>

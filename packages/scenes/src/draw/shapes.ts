@@ -97,6 +97,9 @@ export const raised = 'var(--raised)'
 /** Failures. */
 export const red = 'var(--failure)'
 
+/** A terminal is dark in both colour schemes. */
+export const TERMINAL = { fill: '#2b3544', text: '#f4f3ef' }
+
 /** A component's colour, the neutral text colour, or the failure colour. */
 export type Hue = Writer | 'ink' | 'failure'
 

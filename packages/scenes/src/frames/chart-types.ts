@@ -1,8 +1,9 @@
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
 import type { PanelChart } from '../compat/index.ts'
 import type { CommandWatchChart } from './command-watch-types.ts'
+import type { Message } from './message-types.ts'
 import type { Writer } from './program-by-writer.ts'
-import type { Text } from './text-types.ts'
+import type { Phrase, Text } from './text-types.ts'
 import type { WatchTimelineChart } from './timeline-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
 
@@ -12,8 +13,20 @@ export type Chart =
   | WatchTimelineChart
   | SchedulingChart
   | NodeFailureChart
+  | ServiceRulesChart
   | PanelChart
   | WorkloadChart
+
+/** A Service's three pods, each on its own node, and the kernel rules that pick among them. */
+export interface ServiceRulesChart {
+  type: 'service-rules'
+  stage: 'listed' | 'written' | 'visited'
+  service: string
+  nodePort: number
+  endpoints: readonly { pod: string; address: string; node: string }[]
+  /** The pod that each visitor of the first node reached, in order. */
+  picks: readonly string[]
+}
 
 /** A watch event about the chart's pod. */
 export interface PodEvent {
@@ -49,6 +62,10 @@ export interface WatchChart {
   watchers: readonly PodWatcher[]
   /** Replaces the watchers: this many kubelets watch pods, and the API server has `etcdWatches` on etcd for them. */
   fanOut?: { kubelets: number; etcdWatches: number }
+  /** Shows only this watcher, with its HTTP request and response. */
+  closeUp?: { watcher: string; request: string; status: string; speech: Text; remark: Text }
+  /** What this step showed up to 0.12.0. */
+  released?: { caption: Phrase; chart: Omit<WatchChart, 'released'>; messages: readonly Message[] }
 }
 
 /** The resource that a node is drawn with: the one that it is short of, if any. */

@@ -2,10 +2,13 @@ const MARK = { hasCaptions: true }
 
 function dependsOnCaptions(scene: unknown, input: unknown = {}): boolean {
   if (typeof input !== 'object' || Array.isArray(input)) return false
-  return scene === 'scheduler-decision' || (scene === 'etcd-watch' && Object.hasOwn(input ?? {}, 'writes'))
+  if (scene !== 'etcd-watch') return scene === 'scheduler-decision'
+
+  const fields = Object.keys(input ?? {})
+  return fields.includes('writes') || fields.every(field => field === 'part')
 }
 
-/** An author's captions go by position and may quote numbers, so their scene keeps the steps and numbers of 0.11.0. */
+/** An author's captions go by position and may quote numbers, so their scene keeps the steps and numbers that it was released with. */
 export function markOwnCaptions<Input>(scene: unknown, input: Input, captions: unknown): Input {
   return captions && dependsOnCaptions(scene, input) ? { ...input, ...MARK } : input
 }

@@ -1,4 +1,5 @@
 import type { Chapter } from './play-chapter.ts'
+import { isCaptionedExample } from './mark-own-captions.ts'
 
 /**
  * Sequences of scenes that were a single scene in earlier releases. Used alone, the old name plays the whole sequence.
@@ -36,9 +37,17 @@ export function isSinglePartInput(scene: string, input: unknown): boolean {
   return getSequence(scene).length > 0 && JSON.stringify(input) === JSON.stringify(SINGLE_PART_INPUT)
 }
 
+/** Returns the input for a scene's script, which knows nothing of sequences. */
+export function omitSinglePart(scene: string, input: unknown): unknown {
+  if (isSinglePartInput(scene, input)) return undefined
+
+  const { part, ...others } = new Object(input) as Record<string, unknown>
+  return part === true && isCaptionedExample(others) ? others : input
+}
+
 /** Returns the scenes that a slide plays, in order. */
 export function getScenesToPlay(scene: string, input?: unknown): readonly string[] {
-  const isWhole = input === undefined || input === null || JSON.stringify(input) === '{}'
+  const isWhole = input === undefined || input === null || JSON.stringify(input) === '{}' || isCaptionedExample(input)
   return isWhole && getSequence(scene).length ? getSequence(scene) : [scene]
 }
 
@@ -48,8 +57,9 @@ export function limitToOwnPart<Plan extends { scene?: string; input?: unknown }>
   deck: Iterable<{ scene?: string }>,
 ): Plan {
   const others = getSequence(config.scene ?? '').filter(scene => scene !== config.scene)
-  return config.input === undefined && [...deck].some(({ scene = '' }) => others.includes(scene))
-    ? { ...config, input: SINGLE_PART_INPUT }
+  const isExample = config.input === undefined || isCaptionedExample(config.input)
+  return isExample && [...deck].some(({ scene = '' }) => others.includes(scene))
+    ? { ...config, input: { ...SINGLE_PART_INPUT, ...(config.input as object) } }
     : config
 }
 

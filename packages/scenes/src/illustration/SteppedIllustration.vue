@@ -66,11 +66,17 @@ watch(step, (now, last) => (before.value = live.value && now === last + 1 ? step
   flush: 'sync',
 })
 
+function playOpening(isLive: boolean): void {
+  const { playsOnOpen, parts } = frame.value
+  before.value = isLive && playsOnOpen ? { parts: parts.filter(({ turn }) => turn === undefined) } : undefined
+}
+watch(live, playOpening, { immediate: true })
+
 /** On a chapter's first slide, the title is on a band, with a locator if the chapter is about a component. */
 const opener = Boolean($frontmatter.opensChapter)
 const actor = useActor()
 
-const feedback = useChoiceFeedback(figure, { isLive: live, load: props.loadFeedback })
+const feedback = useChoiceFeedback(figure, { isLive: live, step, load: props.loadFeedback })
 const caption = computed(() => feedback.value?.text ?? frame.value.caption)
 
 const isBelow = usePortrait(computed(() => live.value && caption.value !== undefined))

@@ -17,13 +17,23 @@ export interface IllustrationPart {
   comes?: 'right' | 'left' | 'down' | 'up' | { from: string }
   /** Animation order, from 0. Parts with the same turn appear together. */
   turn?: number
+  /** Makes the part a link to this URL. */
+  href?: string
   /** Makes the part an answer to the picture's question, named by its id. The reader can tap this area. */
   choice?: { x: number; y: number; width: number; height: number }
+}
+
+/** A part that is shown only while its step plays, from its `turn` until another. */
+export interface IllustrationOverlay extends IllustrationPart {
+  until: number
 }
 
 /** One step of an illustration. Its caption comes from the slide, except in the variants that the talk doesn't use. */
 export interface IllustrationFrame extends Omit<PictureStep<unknown>, 'frame'> {
   parts: readonly IllustrationPart[]
+  overlays?: readonly IllustrationOverlay[]
+  /** For a first step: the parts that have a `turn` are animated when the slide opens. */
+  playsOnOpen?: boolean
 }
 
 /** In px of the slide canvas. An illustration without captions also uses their space. */
@@ -42,4 +52,8 @@ export function addCaptions(frames: readonly IllustrationFrame[], captions?: rea
 
 export function moveParts(parts: readonly IllustrationPart[], [x, y]: readonly [number, number]): IllustrationPart[] {
   return parts.map(({ at = [0, 0], ...part }) => ({ ...part, at: [at[0] + x, at[1] + y] }))
+}
+
+export function showBetween(turn: number, until: number, part: IllustrationPart): IllustrationOverlay {
+  return { ...part, id: `${part.id}/${turn}-${until}`, turn, until }
 }

@@ -25,14 +25,18 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
   const authorBlocks = slide.notes.filter(({ data }) => data?.isSpeakerNote)
   const segments = splitByVisibility(articleBlocks)
   const time = timing?.minutes && formatTiming(timing, language)
-  const clicks = slide.cues.map(
-    (cue, i) => cue && (i === 0 ? escapeLine(cue) : `[click] ${escapeText(cue, 'notes', false)}`),
+  // A cue's further paragraphs are background, such as what a scene simplifies.
+  const paragraphs = slide.cues.map(cue => cue.split('\n\n'))
+  const remarks = paragraphs.flatMap(all => all.slice(1)).map(remark => escapeLine(remark))
+  const clicks = paragraphs.map(
+    ([cue], i) => cue && (i === 0 ? escapeLine(cue) : `[click] ${escapeText(cue, 'notes', false)}`),
   )
 
   // Skipped content is background reading, so it gets no cues.
   const spoken = articleBlocks.filter(({ data }) => !data?.skipped)
   const cues = timing && buildSpeakerCues(spoken, slide.body.map(toPlainText).join('\n'), language)
-  if (!cues) return assembleNotes(segments, [time], [serializeQuestion(slide, authorBlocks, language), ...clicks])
+  if (!cues)
+    return assembleNotes(segments, [time], [serializeQuestion(slide, authorBlocks, language), ...clicks, ...remarks])
 
   const answerBlocks = authorBlocks.filter(({ data }) => data?.answer)
   const noteBlocks = authorBlocks.filter(({ data }) => !data?.answer)
@@ -40,8 +44,8 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
   const note = serializeBlocks(noteBlocks, 'notes')
   const noteCue = escapeLine(getNoteCue(noteBlocks, language))
 
-  const above = [time, !clicks.some(Boolean) && cues, question, noteCue, ...clicks, '***']
-  return assembleNotes(segments, above, [note !== noteCue && note])
+  const above = [time, !clicks.some(Boolean) && cues, noteCue, question, ...clicks, '***']
+  return assembleNotes(segments, above, [note !== noteCue && note, ...remarks])
 }
 
 /** Returns the audience question and the config's notes, followed by these blocks. */

@@ -5,7 +5,7 @@ import type { Box, Shape } from '#scenes/shapes'
 import type { Lane, Layout } from './layout.ts'
 import type { Cell, Row } from './row-types.ts'
 import type { Table } from './rows.ts'
-import { centreLabel, createBox, createLabel, fadeIn, fillBox, LEAD, measureLabel } from '#scenes/charts'
+import { centreLabel, createBox, createLabel, fadeIn, fillBox, LEAD, measureLabel, served } from '#scenes/charts'
 import { createCross, createPath, createTick, faint, ink, paper, raised, red, round, soft } from '#scenes/shapes'
 import { isBrief } from '../script/scheduler-plugins.ts'
 import { drawFailure } from './failure.ts'
@@ -154,7 +154,7 @@ function createReason(box: Box, texts: readonly string[]): Shape[] {
 /** A tick or a cross, and the value beside it. */
 function createVerdict(box: Box, texts: readonly string[], isPassed: boolean): Shape[] {
   const maxWidth = box.w - ICON_WIDTH - 2 * CELL.padding
-  const style: LabelStyle = isPassed ? { maxWidth } : { maxWidth, weight: 650, fill: red }
+  const style: LabelStyle = isPassed ? { maxWidth, fill: served } : { maxWidth, weight: 650, fill: red }
   const text = pickLargeText(texts.length > 0 ? texts : [''], maxWidth, style)
 
   // A whole word says more than a cross beside half of it.
@@ -171,7 +171,7 @@ function createVerdict(box: Box, texts: readonly string[], isPassed: boolean): S
   if (!isPassed) return [tint, ...createCross(x, y, ICON.radius + 1), ...label]
 
   const disc = createBox(left, y - ICON.radius, 2 * ICON.radius, 2 * ICON.radius)
-  return [fillBox(disc, { r: ICON.radius, fill: ACCENT }), createTick(x, y, ON_ACCENT, ICON.tickSize), ...label]
+  return [fillBox(disc, { r: ICON.radius, fill: served }), createTick(x, y, paper, ICON.tickSize), ...label]
 }
 
 /** Why a node has no scores: a cross, the reason and the node's value, as far as they fit. */

@@ -2,14 +2,13 @@ import type { ChartCanvas } from '#scenes/charts'
 /** The box of a watcher or a writer. */
 import type { Box, Shape } from '#scenes/shapes'
 import type { Client } from './read-chart.ts'
-import { createBox, drawComponentBox, drawPodHexagon, drawStackedName, measureLabel } from '#scenes/charts'
-import { createSymbol, getActorId, getColour, round, splitInTwoLines } from '#scenes/shapes'
+import { createBox, drawComponentBox, drawStackedName, measureLabel } from '#scenes/charts'
+import { createSymbol, getActorId, round, splitInTwoLines } from '#scenes/shapes'
 import { insetBox } from './layout.ts'
 import { drawFittedText, MIN_SIZE } from './text.ts'
 
 const SYMBOL = { left: 12, size: 28, textIndent: 50 }
 const SMALL_SYMBOL = { left: 7, size: 22, textIndent: 33 }
-const POD = { centreX: 26, radius: 21 }
 const PADDING = { x: 4, y: 0 }
 const NAME_STYLE = { size: 21, weight: 700 }
 
@@ -19,12 +18,12 @@ function listNameLines({ t }: ChartCanvas, { name, program, isComponent }: Clien
   return isLong && text.includes(' ') ? splitInTwoLines(text) : [text]
 }
 
-/** A `pod` replaces the symbol, and a long name leaves no room for either. */
+/** A long name leaves no room for the symbol. */
 export function drawClient(
   canvas: ChartCanvas,
   client: Client,
   box: Box,
-  { isActive, pod }: { isActive: boolean; pod?: string },
+  { isActive }: { isActive: boolean },
 ): Shape[] {
   const { name, program, isComponent } = client
   const { shape, colour } = drawComponentBox(program, box, isActive)
@@ -38,16 +37,14 @@ export function drawClient(
     return [shape, ...drawFittedText(insetBox(box, PADDING), [{ text: name, style }])]
   }
 
-  const { left, size, textIndent } = pod || fits(20, SYMBOL) ? SYMBOL : SMALL_SYMBOL
+  const { left, size, textIndent } = fits(20, SYMBOL) ? SYMBOL : SMALL_SYMBOL
   const middle = box.y + box.h / 2
-  const icon = pod
-    ? drawPodHexagon(box.x + POD.centreX, middle, POD.radius, pod, colour, getColour(program))
-    : [createSymbol(getActorId(program), box.x + left, round(middle - size / 2), size, colour)]
+  const icon = createSymbol(getActorId(program), box.x + left, round(middle - size / 2), size, colour)
 
   const paragraphs = lines.map((text, index) => {
     const isNodeName = program === 'kubelet' && index > 0
     return { text, style: { ...NAME_STYLE, weight: isNodeName ? 500 : 700, fill: colour } }
   })
   const textBox = createBox(box.x + textIndent, box.y, box.w - PADDING.x - textIndent, box.h)
-  return [shape, ...icon, ...drawFittedText(textBox, paragraphs)]
+  return [shape, icon, ...drawFittedText(textBox, paragraphs)]
 }

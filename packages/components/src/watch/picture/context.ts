@@ -9,4 +9,6 @@ export interface WatchContext {
   step: WatchStep
   layout: WatchLayout
   times: WatchTimes
+  /** The previous step showed only one of the watchers. */
+  followsCloseUp: boolean
 }

@@ -1,57 +1,53 @@
 /** The API server's watches on etcd: one stream for each resource. */
 import type { Box } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
-import { centreLabel, createBox, createLabel, fillBox, slideIn, wipe } from '#scenes/charts'
-import { edge, getColour, soft } from '#scenes/shapes'
-import { ETCD_LABEL_HEIGHT } from './layout.ts'
-import { getOperation } from './read-chart.ts'
-import { HEADING_STYLE } from './storage.ts'
-import { drawChevrons, drawStream, drawToken, TOKEN } from './tokens.ts'
+import { centreLabel, createBox, createLabel, drawArrow, fadeIn, fillBox, wipe } from '#scenes/charts'
+import { getColour, soft } from '#scenes/shapes'
+import { ETCD_LABEL_HEIGHT, getBottom, getMiddleY } from './layout.ts'
+import { HEADING_STYLE, layOutCards } from './storage.ts'
+import { ARROW_BOX, drawStream } from './tokens.ts'
 
-const CHEVRON_PITCH = 20
-/** Positions are relative to the top of the first stream. */
-const SINGLE_LABEL = { top: -102, height: 90, countBaseline: -48, wordBaseline: -42, baseline: -18 }
+const LABEL = { padding: 5, lineHeight: 24, bottom: 10, height: 112, countSize: 64 }
+/** From the top of the first stream. */
 const SHARED_LABEL_BASELINES = [-30, -8]
-/** The token starts in etcd, this far to the left. */
-const OPERATION_TOKEN = { left: 9, w: 88, distance: 130 }
 
 /** "One watch". Beside the kubelet grid it is a large digit, to compare with the number of kubelets. */
-function drawWatchCount({ canvas, step: { fanOut } }: WatchContext, stream: Box, fill: string): void {
-  const x = stream.x + stream.w / 2
-  const style = { ...HEADING_STYLE, fill }
-  const count = fanOut
-    ? createLabel(x, stream.y + SINGLE_LABEL.countBaseline, String(fanOut.etcdWatches), { ...style, size: 60 })
-    : createLabel(x, stream.y + SINGLE_LABEL.wordBaseline, canvas.t('one'), style)
+function drawWatchCount({ canvas, step: { fanOut }, times }: WatchContext, stream: Box): void {
+  const lines = fanOut ? [String(fanOut.etcdWatches), 'watch', canvas.t('for-pods')] : [canvas.t('one'), 'watch']
+  const labels = lines.map((text, row) => {
+    const baseline = stream.y - LABEL.bottom - (lines.length - 1 - row) * LABEL.lineHeight
+    const size = fanOut && row === 0 ? LABEL.countSize : HEADING_STYLE.size
+    const style = { ...HEADING_STYLE, size, fill: getColour('etcd'), maxWidth: stream.w - LABEL.padding }
+    return createLabel(stream.x + stream.w / 2, baseline, text, style)
+  })
 
-  const box = createBox(stream.x, stream.y + SINGLE_LABEL.top, stream.w, SINGLE_LABEL.height)
-  canvas.add('etcd/stream/label', box, [count, createLabel(x, stream.y + SINGLE_LABEL.baseline, 'watch', style)])
+  const box = createBox(stream.x, stream.y - LABEL.height, stream.w, LABEL.height)
+  canvas.add('etcd/stream/label', box, labels, fadeIn(times.reported ?? 0))
 }
 
-function drawOperationToken({ canvas, step, times }: WatchContext, stream: Box): void {
+/** From the latest revision to the watch cache. It stays while later steps deliver that revision. */
+function drawEventArrow(context: WatchContext, stream: Box): void {
+  const { canvas, layout, times } = context
+  const y = getMiddleY(stream)
+  const card = layOutCards(context).at(-1)
+  const isAbove = card?.labels && getBottom(card.box) < y - ARROW_BOX.halfWidth
+  const x = isAbove ? card.box.x + card.box.w / 2 : stream.x
+  const top = isAbove ? getBottom(card.box) : y - ARROW_BOX.halfWidth
+
+  const arrow = drawArrow([...(isAbove ? [[x, top] as const] : []), [x, y], [layout.cache.x, y]], getColour('etcd'))
+  const box = createBox(x, top, layout.cache.x - x, y + ARROW_BOX.halfWidth - top)
   const message = canvas.messages.find(({ from }) => from === 'etcd')
-  if (!message) return
 
-  const { counts, revision } = step.cached.at(-1)!
-  const operation = getOperation(counts.at(-1)!.type)
-  const total = counts.reduce((sum, { type, count }) => sum + (getOperation(type) === operation ? count : 0), 0)
-
-  const { left, w, distance } = OPERATION_TOKEN
-  const box = createBox(stream.x + left, stream.y + (stream.h - TOKEN.h) / 2, w, TOKEN.h)
-  const token = drawToken(box, [operation, String(revision ?? `×${total}`)], 'etcd')
-  canvas.addMessage(message, box, { x: stream.x }, token, slideIn(-distance, 0, times.reported!, times.hop))
+  if (message) canvas.addMessage(message, box, { x }, arrow, wipe('right', times.reported!, times.hop))
+  else canvas.add('etcd/event', box, arrow, {})
 }
 
-/** It is grey until its first event. */
 function drawSingleWatch(context: WatchContext, stream: Box): void {
-  const hasEvents = context.step.cached.length > 0 && !context.step.noRevision
-  const colour = getColour('etcd')
+  context.canvas.add('etcd/stream', stream, drawStream(stream, 'etcd'))
+  if (context.step.cacheState !== 'current') return
 
-  context.canvas.add('etcd/stream', stream, [
-    drawStream(stream, hasEvents ? 'etcd' : undefined),
-    drawChevrons(stream, CHEVRON_PITCH, hasEvents ? colour : edge),
-  ])
-  drawWatchCount(context, stream, hasEvents ? colour : soft)
-  drawOperationToken(context, stream)
+  drawWatchCount(context, stream)
+  drawEventArrow(context, stream)
 }
 
 /** Each stream has its resource's name, and fills while it carries the step's events. */
@@ -75,7 +71,7 @@ function drawNamedWatches({ canvas, step, layout: { etcdStreams }, times }: Watc
   const box = createBox(x, y, w, etcdStreams.at(-1)!.y + etcdStreams.at(-1)!.h - y)
   if (message) canvas.addMessage(message, box, { x }, filled, wipe('right', times.reported!, times.hop))
 
-  const headingStyle = { ...HEADING_STYLE, fill: getColour('etcd'), maxWidth: w - CHEVRON_PITCH / 2 }
+  const headingStyle = { ...HEADING_STYLE, fill: getColour('etcd'), maxWidth: w - 2 * LABEL.padding }
   const heading = [canvas.t('one-watch'), canvas.t('each')].map((text, line) =>
     createLabel(x + w / 2, y + SHARED_LABEL_BASELINES[line]!, text, { ...headingStyle, size: 19 }),
   )

@@ -35,7 +35,7 @@ const FILLED = LEAD + FILL_DURATION
 const SENT = FILLED + CHANGE
 
 const GRID = { columns: 25, maxRows: 40, top: 40, w: 196, squareSize: 5.8 }
-const CURVES = { originY: 281, pitch: 3.2, gap: 3 }
+const CURVES = { originY: 290, pitch: 3.2, gap: 3 }
 const COUNTER = { left: 14, w: 200, h: 84, baseline: 46, unitIndent: 2, unitBaseline: 78 }
 /** The counter starts with the kubelets of the previous steps. */
 const INITIAL_COUNT = 2
@@ -63,7 +63,12 @@ function drawCurves(canvas: ChartCanvas, { area, grid, rowCentres, originY }: Gr
   const path = createPath(curves.join(''), { stroke: getColour('kube-apiserver'), width: 1.3, opacity: 0.5 })
 
   const box = createBox(area.x, grid.y, grid.x - area.x, grid.h)
-  canvas.add('fan', box, [path], wipe('up', LEAD, FILL_DURATION, 'linear'))
+  const matching = createPath(`M${area.x} ${originY}H${grid.x}`, {
+    stroke: getColour('kube-apiserver'),
+    width: 6,
+    cap: 'butt',
+  })
+  canvas.add('fan', box, [path, matching], wipe('up', LEAD, FILL_DURATION, 'linear'))
 }
 
 /** One square per kubelet. They are the dashes of one path, which avoids a thousand elements. */
@@ -107,7 +112,7 @@ function drawHeading(canvas: ChartCanvas, { area, grid }: GridLayout, kubeletCou
 function drawRecipient(canvas: ChartCanvas, { area, grid, originY }: GridLayout, watcher: Watcher): void {
   const box = createBox(grid.x + RECIPIENT.left, originY - RECIPIENT.h / 2, RECIPIENT.w, RECIPIENT.h)
   const halo = fillBox(box, { r: 10, stroke: paper, width: 10 })
-  const client = drawClient(canvas, watcher, box, { isActive: true, pod: watcher.pod })
+  const client = drawClient(canvas, watcher, box, { isActive: true })
   canvas.add(watcher.id, box, [halo, client], popIn(SENT + TRIP))
 
   const token = createBox(box.x - ARROW.length - TOKEN.w, originY - TOKEN.h / 2, TOKEN.w, TOKEN.h)

@@ -20,7 +20,6 @@ export interface WatchLayout {
   etcd: Box
   apiServer: Box
   cache: Box
-  cacheSlots: Box[]
   /** One per resource. */
   etcdStreams: Box[]
   /** Around the rows. */
@@ -42,9 +41,11 @@ const MAX_LINES = { command: 2, portraitCommand: 5, key: 3 }
 const KEY_LINE_HEIGHT = 23
 
 const ETCD_WIDTH = 148
-const API_SERVER = { x: 252, w: 177 }
-const PORTRAIT = { columnHeight: 192, streamsTop: 58, marginTop: 24, slots: { top: 67, pitch: 62, h: 56 } }
-const CACHE = { h: 183, slots: { top: 42, pitch: 72, h: 60 } }
+const API_SERVER = { x: 252, w: 188, portraitWidth: 177 }
+const PORTRAIT = { columnHeight: 192, streamsTop: 58, marginTop: 24 }
+const CACHE = { left: 24, w: 112, h: 60 }
+/** Without a key below it, etcd still ends this much higher, so that the cache is between the last two streams. */
+const ETCD_CLEARANCE = 40
 const ETCD_STREAM = { h: 40, marginBottom: 14, maxCount: 5, pitch: 27, maxExtraWidth: 30, labelPadding: 10 }
 
 const CLIENT_WIDTH = 168
@@ -56,7 +57,8 @@ export function insetBox({ x, y, w, h }: Box, padding: { x: number; y: number })
   return createBox(x + padding.x, y + padding.y, w - 2 * padding.x, h - 2 * padding.y)
 }
 
-const getBottom = ({ y, h }: Box) => y + h
+export const getBottom = ({ y, h }: Box): number => y + h
+export const getMiddleY = ({ y, h }: Box): number => y + h / 2
 
 /** Below the command, the bar says why there is no revision. */
 function layOutCommand(canvas: ChartCanvas, steps: readonly WatchStep[]): Box | undefined {
@@ -104,27 +106,22 @@ function layOutColumns(
     return {
       etcdKey: keyHeight > 0 ? createBox(MARGIN, top, keyWidth, keyHeight) : undefined,
       etcd: createBox(MARGIN, top + keySpace, ETCD_WIDTH - extraGap, height),
-      apiServer: createBox(API_SERVER.x, top + keySpace, API_SERVER.w, height),
+      apiServer: createBox(API_SERVER.x, top + keySpace, API_SERVER.portraitWidth, height),
     }
   }
 
   const bottom = VIEW_SIZE.height - MARGIN
   return {
     etcdKey: keyHeight > 0 ? createBox(MARGIN, bottom - keyHeight, keyWidth, keyHeight) : undefined,
-    etcd: createBox(MARGIN, top, ETCD_WIDTH, bottom - top - keySpace),
+    etcd: createBox(MARGIN, top, ETCD_WIDTH, bottom - top - (keySpace || ETCD_CLEARANCE)),
     apiServer: createBox(API_SERVER.x + extraGap, top, API_SERVER.w, bottom - top),
   }
 }
 
-function layOutCache({ isPortrait }: ChartCanvas, apiServer: Box): Pick<WatchLayout, 'cache' | 'cacheSlots'> {
-  const { x, w } = insetBox(apiServer, { x: PADDING, y: 0 })
-  const cache = isPortrait ? apiServer : createBox(x, getBottom(apiServer) - PADDING - CACHE.h, w, CACHE.h)
-  const { top, pitch, h } = isPortrait ? PORTRAIT.slots : CACHE.slots
-
-  return {
-    cache,
-    cacheSlots: [0, 1].map(slot => createBox(x + PADDING, cache.y + top + slot * pitch, w - 2 * PADDING, h)),
-  }
+/** It is level with the streams from etcd. */
+function layOutCache(apiServer: Box, etcdStreams: readonly Box[]): Box {
+  const middle = (etcdStreams[0]!.y + getBottom(etcdStreams.at(-1)!)) / 2
+  return createBox(apiServer.x + CACHE.left, middle - CACHE.h / 2, CACHE.w, CACHE.h)
 }
 
 function layOutEtcdStreams(etcd: Box, apiServer: Box, resourceCount: number): Box[] {
@@ -199,12 +196,13 @@ export function layOutWatch(canvas: ChartCanvas, steps: readonly WatchStep[]): W
   const resources = steps[0]!.etcdWatches?.map(({ resource }) => resource) ?? []
   const command = layOutCommand(canvas, steps)
   const columns = layOutColumns(canvas, steps, command ? getBottom(command) + GAP : MARGIN, resources)
+  const etcdStreams = layOutEtcdStreams(columns.etcd, columns.apiServer, resources.length)
 
   return {
     command,
     ...columns,
-    ...layOutCache(canvas, columns.apiServer),
-    etcdStreams: layOutEtcdStreams(columns.etcd, columns.apiServer, resources.length),
+    cache: layOutCache(columns.apiServer, etcdStreams),
+    etcdStreams,
     ...layOutRows(canvas, steps, columns.apiServer),
   }
 }

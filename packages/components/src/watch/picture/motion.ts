@@ -1,5 +1,5 @@
 import type { ChartCanvas } from '#scenes/charts'
-/** Plans a step of the watch chart, and moves an event from the watch cache into a stream. Times are in ms from the click. */
+/** Plans a step of the watch chart. Times are in ms from the click. */
 import type { Box, RenderedPart, Shape, TimedMessage, Tween } from '#scenes/shapes'
 import type { WatchStep } from './read-chart.ts'
 import { CHANGE, createOverlay, LEAD, TRIP } from '#scenes/charts'
@@ -24,26 +24,12 @@ export interface WatchTimes {
   stored?: number
   /** When etcd sends the revision to the watch cache. */
   reported?: number
-  cached?: number
   /** When events leave the cache. */
   dispatched: number
   /** When they reach the streams. */
   atStream: number
   /** When a message leaves its stream's entrance. */
   getDeparture: (message?: TimedMessage) => number
-}
-
-interface EventCopy {
-  /** The token with the type that the event has in the cache. */
-  cached: Shape[]
-  /** The token that the watcher gets, if its selector changes the type. */
-  converted: Shape[] | undefined
-  /** From the cache to the stream's entrance. */
-  travel: Tween[]
-  /** When it leaves the cache. */
-  leavesAt: number
-  /** When the message itself leaves the entrance. */
-  sentAt: number
 }
 
 /** Each turn waits for the one before it. */
@@ -71,17 +57,19 @@ export function planTimes(canvas: ChartCanvas, step: WatchStep): WatchTimes {
   const hop = isStoring && step.watchers.some(({ events }) => events) ? CHANGE : TRIP
 
   const requested = isRequesting ? LEAD + hop : LEAD
-  const stored = isStoring ? requested + PAUSE + Math.min(hop, STORE_DURATION) : undefined
+  // The close-up leaves out the writer, so its revision just appears.
+  const appeared = step.closeUp && isReporting ? LEAD : undefined
+  const stored = isStoring ? requested + PAUSE + Math.min(hop, STORE_DURATION) : appeared
   const reportable = stored === undefined ? requested : stored + CHANGE + PAUSE
   const reported = isReporting ? reportable : undefined
   const cached = isReporting ? reportable + hop : undefined
 
-  const dispatched = cached === undefined ? reportable : cached + CHANGE
-  const atStream = dispatched + TRIP
+  const dispatched = cached === undefined ? reportable : cached + PAUSE
+  const atStream = dispatched + CHANGE
   const departures = planDepartures(canvas, step, atStream)
   const getDeparture = (message?: TimedMessage) => (message ? departures.get(message.turn)! : atStream + PAUSE)
 
-  return { hop, requested, stored, reported, cached, dispatched, atStream, getDeparture }
+  return { hop, requested, stored, reported, dispatched, atStream, getDeparture }
 }
 
 /** Where a token enters its stream. */
@@ -89,17 +77,14 @@ export function getEntrance({ stream, token }: Record<'stream' | 'token', Box>):
   return { ...token, x: stream.x + ENTRANCE_INSET }
 }
 
-/** A copy of a cached event travels to a stream's entrance, and flips over there if its type changes. */
-export function animateCopy(entrance: Box, { cached, converted, travel, leavesAt, sentAt }: EventCopy): RenderedPart[] {
-  const hiddenAt = sentAt + OVERLAP
-  if (!converted) return [createOverlay(entrance, cached, [leavesAt, hiddenAt], travel)]
-
-  const flippedAt = sentAt - CHANGE
+/** An event waits at a stream's entrance, and flips over to the type that the selector gives it. */
+export function animateConversion(entrance: Box, cached: Shape[], converted: Shape[], sentAt: number): RenderedPart[] {
+  const flippedAt = sentAt - HALF_FLIP
   const fold: Tween = ['transform', 'none', 'scaleY(0)', flippedAt - HALF_FLIP, flippedAt]
-  const unfold: Tween = ['transform', 'scaleY(0)', 'none', flippedAt, flippedAt + HALF_FLIP]
+  const unfold: Tween = ['transform', 'scaleY(0)', 'none', flippedAt, sentAt]
 
   return [
-    createOverlay(entrance, cached, [leavesAt, flippedAt], [...travel, fold]),
-    createOverlay(entrance, converted, [flippedAt, hiddenAt], [unfold]),
+    createOverlay(entrance, cached, [sentAt - CONVERSION_DELAY, flippedAt], [fold]),
+    createOverlay(entrance, converted, [flippedAt, sentAt + OVERLAP], [unfold]),
   ]
 }

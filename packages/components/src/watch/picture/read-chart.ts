@@ -5,7 +5,9 @@ import type { LocalizedFrame } from '#scenes/shapes'
 
 type CommandChart = Localized<CommandWatchChart>
 
-/** The events on a token or in the watch cache. */
+export type CloseUp = NonNullable<Localized<WatchChart>['closeUp']>
+
+/** The events on a token. */
 export interface Events {
   /** One or two. */
   counts: readonly EventCount[]
@@ -17,6 +19,8 @@ export interface Events {
   labels: readonly string[]
   /** How many more events the step has. */
   otherCount: number
+  /** The letter of the talk's pod, which is drawn instead of the labels. */
+  pod?: string
 }
 
 /** A card in etcd. One without labels stands for other revisions. */
@@ -27,6 +31,8 @@ export interface StoredRevision {
   labels?: readonly string[]
   note?: string
   operation?: string
+  /** The letter of the talk's pod, which is drawn instead of the labels. */
+  pod?: string
 }
 
 export interface Client {
@@ -42,13 +48,13 @@ export interface Watcher extends Client {
   id: string
   /** In the IDs of its parts. */
   partId: string
-  selector: string
+  selector?: string
+  /** A kubelet's node. Its stream has a gate, which only that node's pods open. */
+  node?: string
   events?: Events
   /** Its selector gave the events another type than they have in the cache. */
   isConverted?: boolean
   missReason?: string
-  /** The letter that replaces a kubelet's symbol. */
-  pod?: string
   /** The label of the request that it sends in this step. */
   request?: string
 }
@@ -58,7 +64,9 @@ export interface WatchStep extends Pick<CommandChart, 'etcdKey' | 'etcdWatches' 
   /** A client that writes in this step and isn't among the watchers. */
   writer?: Client & { request: string }
   stored: readonly StoredRevision[]
-  cached: readonly Events[]
+  /** `idle` if the step's write hasn't reached the watch cache. */
+  cacheState: 'empty' | 'idle' | 'current'
+  closeUp?: CloseUp
   watchers: readonly Watcher[]
   fanOut?: WatchChart['fanOut']
 }
@@ -68,36 +76,41 @@ const RE_KIND = /^[a-z]+[/ ]/
 const countEvents = (counts: readonly EventCount[]) => counts.reduce((total, { count }) => total + count, 0)
 
 /** The watch cache has DELETED for etcd's DELETE, and ADDED or MODIFIED for its PUT. */
-export function getOperation(type: string): string {
+function getOperation(type: string): string {
   return type === 'DELETED' ? 'DELETE' : 'PUT'
 }
 
+function getCacheState({ cache, revisions }: Localized<WatchChart>): WatchStep['cacheState'] {
+  if (cache.length === 0) return 'empty'
+  return cache.at(-1)!.revision === revisions.at(-1)?.number ? 'current' : 'idle'
+}
+
 function readPodChart(chart: Localized<WatchChart>, { messages = [] }: LocalizedFrame): WatchStep {
-  const { pod, revisions, cache, watchers, etcdKey, fanOut } = chart
+  const { pod, revisions, cache, watchers, etcdKey, fanOut, closeUp } = chart
   const labels = [`pod/${pod}`]
-  const isDelivery = watchers.some(({ event }) => event)
   const readEvent = ({ type, revision }: PodEvent): Events => {
-    return { counts: [{ type, count: 1 }], id: revision, revision, labels, otherCount: 0 }
+    return { counts: [{ type, count: 1 }], id: revision, revision, labels, otherCount: 0, pod }
   }
 
   return {
     etcdKey,
     fanOut,
-    stored: revisions.map(({ number, node }) => {
-      return { id: number, number: String(number), labels: node ? labels : undefined, note: node }
+    closeUp,
+    stored: revisions.map(({ number, node }, index) => {
+      const placeholder = { id: number, number: String(number) }
+      return node && index === revisions.length - 1 ? { ...placeholder, labels, note: node, pod } : placeholder
     }),
-    cached: cache.map(readEvent),
+    cacheState: getCacheState(chart),
     watchers: watchers.map(({ id, program, selector, event }) => ({
       id,
       partId: id,
       name: program === 'kubelet' ? `${program} ${id}` : program,
       program,
       isComponent: true,
-      selector,
+      selector: program === 'kubelet' && event ? selector : undefined,
+      node: program === 'kubelet' ? id : undefined,
       events: event && readEvent(event),
       isConverted: event && event.type !== cache.at(-1)?.type,
-      missReason: isDelivery && !event ? 'no-match' : undefined,
-      pod: event && program === 'kubelet' ? pod : undefined,
       request: messages.find(({ from }) => from === id)?.word,
     })),
   }
@@ -147,7 +160,7 @@ function readCommandChart(chart: CommandChart, { messages = [] }: LocalizedFrame
     noRevision,
     writer: writer && { name: writer.name, program: writer.program, request: request.text },
     stored: history.flatMap(readStored),
-    cached: history.map(readEvents),
+    cacheState: noRevision || history.length === 0 ? 'idle' : 'current',
     watchers: watchers.map(watcher => ({
       ...watcher,
       id: `watcher/${watcher.name}`,

@@ -1,18 +1,29 @@
-/** The left half of the watch chart: etcd's revisions, the current key, and the API server's watch cache. */
+/** The left half of the watch chart: etcd's revisions and the current key. */
 import type { Box, Shape } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
 import type { StoredRevision } from './read-chart.ts'
-import { CHANGE, createBox, createLabel, fadeIn, fillBox, LEAD, measureLabel, morph, slideIn } from '#scenes/charts'
+import {
+  centreLabel,
+  createBox,
+  createLabel,
+  fadeIn,
+  fillBox,
+  LEAD,
+  measureLabel,
+  morph,
+  slideIn,
+} from '#scenes/charts'
 import { createPath, faint, getColour, ink, paper, soft } from '#scenes/shapes'
-import { drawColumn, drawCompactColumns } from './columns.ts'
+import { drawColumn } from './columns.ts'
 import { insetBox, KEY_PADDING } from './layout.ts'
 import { drawFittedText, findFitting } from './text.ts'
-import { drawCachedEvents } from './tokens.ts'
+import { drawPodMark } from './tokens.ts'
 
 export const HEADING_STYLE = { anchor: 'middle', weight: 700, size: 21 } as const
-const HEADING = { etcdBaseline: 102, cacheBaseline: 28, padding: 4 }
+const HEADING_BASELINE = 61
 
-const CARDS_TOP = { landscape: 113, portrait: 67 }
+const CARDS_TOP = 69
+const POD_CARD = { h: 84, middle: 29, radius: 22, inset: 32, numberSize: 32, baseline: 41, noteHeight: 34 }
 const CARD = { h: 55, margin: 7, gap: 5, padding: 7, baselines: [25, 47], slideDistance: 40 } as const
 /** Longer numbers are smaller. */
 const NUMBER_SIZE = { short: 28, long: 22 }
@@ -20,25 +31,12 @@ const PLACEHOLDER = { h: 29, baseline: 22, barGap: 14 }
 /** It joins the key to etcd. */
 const KEY_STEM_WIDTH = 24
 
-const CACHE_SLIDE_DISTANCE = 60
-const LEGEND = { baseline: 24, lineHeight: 25 }
+export function drawStorageColumns({ canvas, layout: { etcd, apiServer } }: WatchContext): void {
+  const style = { ...HEADING_STYLE, fill: getColour('etcd') }
+  const heading = createLabel(etcd.x + etcd.w / 2, etcd.y + HEADING_BASELINE, canvas.t('revisions'), style)
 
-export function drawStorageColumns({ canvas, layout: { etcd, apiServer, cache } }: WatchContext): void {
-  if (canvas.isPortrait) return drawCompactColumns(canvas, etcd, apiServer)
-
-  const etcdStyle = { ...HEADING_STYLE, fill: getColour('etcd') }
-  canvas.add('etcd', etcd, [
-    drawColumn('etcd', etcd),
-    createLabel(etcd.x + etcd.w / 2, etcd.y + HEADING.etcdBaseline, canvas.t('revisions'), etcdStyle),
-  ])
-
-  const colour = getColour('kube-apiserver')
-  const cacheStyle = { ...HEADING_STYLE, fill: colour, maxWidth: cache.w - 2 * HEADING.padding }
-  canvas.add('api', apiServer, [
-    drawColumn('kube-apiserver', apiServer),
-    fillBox(cache, { fill: paper, stroke: colour, width: 1.5 }),
-    createLabel(cache.x + cache.w / 2, cache.y + HEADING.cacheBaseline, canvas.t('watch-cache'), cacheStyle),
-  ])
+  canvas.add('etcd', etcd, [drawColumn('etcd', etcd), heading])
+  canvas.add('api', apiServer, drawColumn('kube-apiserver', apiServer))
 }
 
 export function drawEtcdKey({ canvas, step, layout: { etcd, etcdKey: box }, times }: WatchContext): void {
@@ -99,6 +97,19 @@ function drawRevision(box: Box, revision: StoredRevision, isLatest: boolean, isA
   ]
 }
 
+/** The talk's pod is beside the number, above its node. */
+function drawPodRevision(box: Box, { number, note = '' }: StoredRevision, pod: string): Shape[] {
+  const style = { weight: 700, fill: getColour('etcd', 'on') }
+  const noteBox = { ...box, y: box.y + box.h - POD_CARD.noteHeight, h: POD_CARD.noteHeight }
+
+  return [
+    fillBox(box, { fill: getColour('etcd') }),
+    createLabel(box.x + 2 * CARD.padding, box.y + POD_CARD.baseline, number, { ...style, size: POD_CARD.numberSize }),
+    ...drawPodMark(box.x + box.w - POD_CARD.inset, box.y + POD_CARD.middle, POD_CARD.radius, pod, true),
+    centreLabel(noteBox, note, { ...style, size: 22 }),
+  ]
+}
+
 /** A revision that the step isn't about, with a grey bar instead of text. */
 function drawPlaceholder(box: Box, number: string): Shape[] {
   const style = { size: NUMBER_SIZE.long, weight: 600, fill: soft }
@@ -111,7 +122,10 @@ function drawPlaceholder(box: Box, number: string): Shape[] {
   ]
 }
 
-const getCardHeight = ({ labels }: StoredRevision) => (labels ? CARD.h : PLACEHOLDER.h)
+function getCardHeight({ labels, pod }: StoredRevision): number {
+  if (pod) return POD_CARD.h
+  return labels ? CARD.h : PLACEHOLDER.h
+}
 
 /** The last revisions, as many as fit. */
 function listVisibleRevisions(revisions: readonly StoredRevision[], height: number): readonly StoredRevision[] {
@@ -119,59 +133,35 @@ function listVisibleRevisions(revisions: readonly StoredRevision[], height: numb
   return neededHeight <= height ? revisions : listVisibleRevisions(revisions.slice(1), height)
 }
 
-export function drawEtcd({ canvas, step, layout: { etcd }, times }: WatchContext): void {
-  const top = canvas.isPortrait ? CARDS_TOP.portrait : CARDS_TOP.landscape
-  // A phone has no room for placeholders.
-  const revisions = step.stored.filter(({ labels }) => labels || !canvas.isPortrait)
-  const visible = listVisibleRevisions(revisions, etcd.h - top)
-  const latest = revisions.findLast(({ labels }) => labels)
+export function layOutCards({ canvas, step, layout: { etcd } }: WatchContext): (StoredRevision & { box: Box })[] {
+  // A phone has no room for a command's placeholders.
+  const revisions = step.stored.filter(({ labels }) => labels || !canvas.isPortrait || step.command === undefined)
+
+  let y = etcd.y + CARDS_TOP
+  return listVisibleRevisions(revisions, etcd.h - CARDS_TOP).map(revision => {
+    const box = createBox(etcd.x + CARD.margin, y, etcd.w - 2 * CARD.margin, getCardHeight(revision))
+    y += box.h + CARD.gap
+    return { ...revision, box }
+  })
+}
+
+export function drawEtcd(context: WatchContext): void {
+  const { canvas, step, times } = context
+  const cards = layOutCards(context)
+  const latest = cards.findLast(({ labels }) => labels)
 
   const isActive = times.stored !== undefined || times.reported !== undefined
   const arrival = times.stored !== undefined && slideIn(0, -CARD.slideDistance, times.stored)
-  // The talk's placeholders come before its first write.
-  const isArriving = (revision: StoredRevision) =>
-    revision === latest || (!revision.labels && step.command !== undefined)
+  const scrolling = step.command !== undefined && morph(LEAD)
 
-  let y = etcd.y + top
-  for (const revision of visible) {
-    const box = createBox(etcd.x + CARD.margin, y, etcd.w - 2 * CARD.margin, getCardHeight(revision))
-    const shapes = revision.labels
-      ? drawRevision(box, revision, revision === latest, isActive)
-      : drawPlaceholder(box, revision.number)
-
-    const scrolling = step.command !== undefined && morph(LEAD)
-    canvas.add(`etcd/${revision.id}`, box, shapes, (isArriving(revision) && arrival) || scrolling)
-    y += box.h + CARD.gap
-  }
-}
-
-/** Explains "rv" in the cache's second slot, while that is free. */
-function drawLegend({ canvas, layout, times }: WatchContext): void {
-  const box = layout.cacheSlots[1]!
-  const style = { anchor: 'middle', fill: soft } as const
-  const labels = ['rv =', 'resourceVersion'].map((text, row) =>
-    createLabel(box.x + box.w / 2, box.y + LEGEND.baseline + row * LEGEND.lineHeight, text, style),
-  )
-
-  canvas.add('cache/legend', box, labels, times.cached !== undefined && fadeIn(times.cached + CHANGE))
-}
-
-export function drawWatchCache(context: WatchContext): void {
-  const { canvas, step, layout, times } = context
-  const visible = step.cached.slice(-layout.cacheSlots.length)
-  const isScrolling = step.cached.length > visible.length
-
-  for (const [index, events] of visible.entries()) {
-    const slot = layout.cacheSlots[index]!
-    const isLatest = index === visible.length - 1
-    const getMotion = (cachedAt: number) => {
-      if (isLatest) return slideIn(-CACHE_SLIDE_DISTANCE, 0, cachedAt)
-      return isScrolling ? morph(LEAD) : fadeIn(cachedAt)
-    }
-
-    const shapes = drawCachedEvents(slot, events, isLatest && !step.noRevision)
-    canvas.add(`cache/${events.id}`, slot, shapes, times.cached !== undefined && getMotion(times.cached))
+  function drawCard(card: StoredRevision, box: Box): Shape[] {
+    if (card.pod) return drawPodRevision(box, card, card.pod)
+    return card.labels ? drawRevision(box, card, card === latest, isActive) : drawPlaceholder(box, card.number)
   }
 
-  if (visible.length === 1 && visible[0]!.revision !== undefined) drawLegend(context)
+  for (const card of cards) {
+    // The talk's placeholders come before its write.
+    const isArriving = card === latest || (!card.labels && step.command !== undefined)
+    canvas.add(`etcd/${card.id}`, card.box, drawCard(card, card.box), (isArriving && arrival) || scrolling)
+  }
 }

@@ -1,6 +1,7 @@
 import type { ChartCanvas } from '#scenes/charts'
 /** The watch chart: writes go left as arrows, and events go right as tokens, each in its own stream. */
 import type { LocalizedFrame } from '#scenes/shapes'
+import { drawCloseUp } from './close-up.ts'
 import { drawPortraitConnector } from './columns.ts'
 import { drawCommandBar } from './command-bar.ts'
 import { drawEtcdWatches } from './etcd-watches.ts'
@@ -9,7 +10,8 @@ import { layOutWatch } from './layout.ts'
 import { planTimes } from './motion.ts'
 import { readWatchStep } from './read-chart.ts'
 import { drawWatcherRows } from './rows.ts'
-import { drawEtcd, drawEtcdKey, drawStorageColumns, drawWatchCache } from './storage.ts'
+import { drawEtcd, drawEtcdKey, drawStorageColumns } from './storage.ts'
+import { drawWatchCache } from './watch-cache.ts'
 import { drawWrite } from './write.ts'
 
 export function drawWatchStreams(canvas: ChartCanvas, frames: readonly LocalizedFrame[]): void {
@@ -17,7 +19,8 @@ export function drawWatchStreams(canvas: ChartCanvas, frames: readonly Localized
   const steps = frames.flatMap(frame => readWatchStep(frame) ?? [])
   const layout = layOutWatch(canvas, steps)
   const times = planTimes(canvas, step)
-  const context = { canvas, step, layout, times }
+  const followsCloseUp = !step.closeUp && steps[canvas.frame.index - 1]?.closeUp !== undefined
+  const context = { canvas, step, layout, times, followsCloseUp }
 
   if (layout.command) drawCommandBar(canvas, step, layout.command, times.requested)
   drawEtcdKey(context)
@@ -27,6 +30,7 @@ export function drawWatchStreams(canvas: ChartCanvas, frames: readonly Localized
   drawWatchCache(context)
   drawEtcdWatches(context)
 
+  if (step.closeUp) drawCloseUp(context, step.closeUp)
   if (step.fanOut) drawKubeletGrid(context, step.fanOut.kubelets)
   else drawWatcherRows(context)
 

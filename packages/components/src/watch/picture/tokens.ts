@@ -3,7 +3,7 @@ import type { EventCount, Writer } from '#scenes/frames'
 import type { Box, Shape } from '#scenes/shapes'
 /** The shapes of watch events, which travel as pointed boxes called tokens, and of the streams that carry them. */
 import type { Events } from './read-chart.ts'
-import { createBox, createLabel, drawArrow, fillBox, measureLabel } from '#scenes/charts'
+import { centreLabel, createBox, createLabel, drawArrow, drawPodHexagon, fillBox, measureLabel } from '#scenes/charts'
 import { createPath, edge, getColour, ink, paper, raised } from '#scenes/shapes'
 import { findFitting, MIN_SIZE } from './text.ts'
 
@@ -23,6 +23,7 @@ const LINES = {
   regular: { title: { size: 23, baseline: -3 }, detail: { size: 20, baseline: 19 } },
   compact: { title: { size: 19, baseline: -3 }, detail: { size: 18, baseline: 14 } },
 }
+const POD = { radius: 20, inset: 19, typePadding: 7 }
 const CHEVRON = { w: 8, halfHeight: 7 }
 
 function getTokenColours(program: Writer, isSolid: boolean): TokenColours {
@@ -102,9 +103,21 @@ function drawTokenShape(box: Box, sender: Writer, fill: string): Shape[] {
 
 const getTextBox = (token: Box): Box => ({ ...token, w: token.w - TOKEN.tip + INSET })
 
-export function drawToken(box: Box, text: TokenText, sender: Writer): Shape[] {
-  const colours = getTokenColours(sender, true)
-  return [...drawTokenShape(box, sender, colours.fill), ...drawTokenText(getTextBox(box), text, colours)]
+/** The talk's pod, on a solid or a plain background. */
+export function drawPodMark(x: number, y: number, radius: number, letter: string, isOnSolid: boolean): Shape[] {
+  const colour = getColour('kubelet')
+  return drawPodHexagon(x, y, radius, letter, isOnSolid ? paper : colour, isOnSolid ? colour : paper)
+}
+
+function drawPodEvent(box: Box, type: string, pod: string, colours: TokenColours): Shape[] {
+  const podX = box.x + box.w - POD.inset
+  const typeBox = createBox(box.x + POD.typePadding, box.y, podX - POD.radius - box.x - POD.typePadding, box.h)
+  const isSolid = colours.fill !== paper
+
+  return [
+    centreLabel(typeBox, type, { mono: true, weight: 800, size: isSolid ? 26 : 20, fill: colours.title }),
+    ...drawPodMark(podX, box.y + box.h / 2, POD.radius, pod, isSolid),
+  ]
 }
 
 /** ADDED is solid and other types are outlined, so that the audience can tell them apart from a distance. */
@@ -117,24 +130,18 @@ function getEventColours({ counts }: Events): TokenColours {
 
 export function drawEventToken(box: Box, events: Events): Shape[] {
   const colours = getEventColours(events)
-  return [...drawTokenShape(box, 'kube-apiserver', colours.fill), ...drawEventText(getTextBox(box), events, colours)]
+  const text = events.pod
+    ? drawPodEvent(getTextBox(box), events.counts[0]!.type, events.pod, colours)
+    : drawEventText(getTextBox(box), events, colours)
+
+  return [...drawTokenShape(box, 'kube-apiserver', colours.fill), ...text]
 }
 
-/** The latest events have the colours of their token, and older ones are dimmed. */
-export function drawCachedEvents(box: Box, events: Events, isLatest: boolean): Shape[] {
-  const colour = getColour('kube-apiserver')
-  const dimmed = { fill: getColour('kube-apiserver', 'soft'), title: colour, detail: colour }
-  const colours = isLatest ? getEventColours(events) : dimmed
-  const border = isLatest ? { stroke: colour, width: 3 } : {}
-
-  return [fillBox(box, { fill: colours.fill, ...border }), ...drawEventText(box, events, colours)]
-}
-
-/** An open watch. It takes the sender's colour while it carries events. */
+/** An open watch. It is grey without a sender, as behind a shut gate. */
 export function drawStream(box: Box, sender?: Writer): Shape[] {
   const { x, y, w, h } = box
   const fill = sender ? getColour(sender, 'soft') : raised
-  const border = sender ? { stroke: getColour(sender), width: 3 } : { stroke: edge, width: 1.5 }
+  const border = sender ? { stroke: getColour(sender), width: 2 } : { stroke: edge, width: 1.5 }
 
   return [fillBox(box, { r: 0, fill }), createPath(`M${x} ${y}h${w}m0 ${h}h${-w}`, { ...border, cap: 'butt' })]
 }

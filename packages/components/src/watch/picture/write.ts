@@ -2,12 +2,13 @@
 import type { Box, Shape } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
 import type { Client } from './read-chart.ts'
-import { createBox, createLabel, fadeIn, fillBox, LEAD, measureLabel, wipe } from '#scenes/charts'
-import { createPath, getColour, paper, red, soft } from '#scenes/shapes'
+import { createBox, createLabel, drawArrow, fadeIn, fillBox, LEAD, measureLabel, wipe } from '#scenes/charts'
+import { getColour, paper, red, soft } from '#scenes/shapes'
 import { drawClient } from './clients.ts'
 import { HEADER_HEIGHT, MARGIN } from './columns.ts'
-import { insetBox } from './layout.ts'
-import { OVERLAP, PAUSE } from './motion.ts'
+import { getMiddleY, insetBox } from './layout.ts'
+import { PAUSE } from './motion.ts'
+import { layOutCards } from './storage.ts'
 import { drawFittedText, findFitting, MIN_SIZE } from './text.ts'
 import { ARROW_BOX, drawHorizontalArrow } from './tokens.ts'
 
@@ -18,12 +19,11 @@ interface Request extends Client {
 
 /** The request's label is off centre, to leave room for the arrowhead. */
 const PILL = { h: 34, size: 20, padding: 12, narrowPadding: 8, offsetX: 8, margin: 14 }
-const DOTTED_LINE = { h: 6, insetLeft: 6, insetRight: 4 }
 const STORE_LABEL = { offsetX: 7, baseline: 26 }
 /** From the top of the API server. */
 const STORE_ARROW_TOP = 17
-/** The arrow to etcd stays this far above etcd's streams, which have a label. */
-const STORE_CLEARANCE = 100
+/** From etcd's edge. */
+const STORE_BEND = 50
 const NO_REVISION_HEIGHT = 50
 
 /** A text that is too long for one line of code is set in narrower type, and wraps. */
@@ -63,42 +63,51 @@ function listRequests({ step: { writer, watchers }, layout }: WatchContext): Req
   })
 }
 
-/** Joins the two arrows across the API server. */
-function drawDottedLine({ canvas, layout: { apiServer }, times }: WatchContext, y: number, stroke: string): void {
-  const { h, insetLeft, insetRight } = DOTTED_LINE
-  const length = apiServer.w - insetLeft - insetRight
-  const line = createPath(`M${apiServer.x + insetLeft} ${y}h${length}`, { stroke, width: 4, dash: '0.1 9' })
+/** If the step ends with the write, the arrow leads to its card. Otherwise it keeps clear of the events' arrows. */
+function routeStoreArrow(context: WatchContext, request: Box): [x: number, y: number][] {
+  const { canvas, step, layout } = context
+  const { etcd, apiServer } = layout
+  const left = etcd.x + etcd.w + MARGIN
+  const card = layOutCards(context).at(-1)?.box
 
-  const box = createBox(apiServer.x, y - h / 2, apiServer.w, h)
-  canvas.add('write/through', box, [line], wipe('left', times.requested - OVERLAP, OVERLAP + PAUSE, 'linear'))
+  if (!card || canvas.isPortrait || step.cacheState === 'current')
+    return [apiServer.x, left].map(x => [x, apiServer.y + STORE_ARROW_TOP])
+
+  const y = getMiddleY(request)
+  const start = y > apiServer.y + HEADER_HEIGHT ? apiServer.x + apiServer.w : apiServer.x
+  return [
+    [start, y],
+    [left + STORE_BEND, y],
+    [left + STORE_BEND, getMiddleY(card)],
+    [left, getMiddleY(card)],
+  ]
 }
 
-/** The arrow continues the request's line if nothing is in its way. */
-function drawStoreArrow(context: WatchContext, { box: request, program }: Request): void {
-  const { canvas, layout, times } = context
-  const { etcd, apiServer, cache, etcdStreams } = layout
+function drawStoreArrow(context: WatchContext, request: Request): void {
+  const {
+    canvas,
+    layout: { apiServer },
+    times,
+  } = context
   const message = canvas.messages.find(({ to }) => to === 'etcd')
   if (!message) return
 
-  const requestY = request.y + request.h / 2
-  const isInLine = requestY < Math.min(cache.y - DOTTED_LINE.h, etcdStreams[0]!.y - STORE_CLEARANCE)
-  const y = isInLine ? requestY : apiServer.y + STORE_ARROW_TOP
-  if (y > apiServer.y + HEADER_HEIGHT) drawDottedLine(context, y, getColour(program))
+  const points = routeStoreArrow(context, request.box)
+  const [right, startY] = points[0]!
+  const [left, endY] = points.at(-1)!
 
   const colour = getColour('kube-apiserver')
-  const left = etcd.x + etcd.w + MARGIN
-  const arrow = drawHorizontalArrow({ from: apiServer.x, to: left, y }, colour)
-  const style = { anchor: 'middle', weight: 700, fill: colour } as const
-  const label = createLabel(
-    (left + apiServer.x) / 2 + STORE_LABEL.offsetX,
-    y + STORE_LABEL.baseline,
-    canvas.t('write'),
-    style,
-  )
+  const isBent = points.length > 2
+  const labelX = isBent ? apiServer.x + apiServer.w / 2 : (left + right) / 2 + STORE_LABEL.offsetX
+  const labelY = (isBent ? Math.max(startY, apiServer.y + HEADER_HEIGHT) : startY) + STORE_LABEL.baseline
+  const label = createLabel(labelX, labelY, canvas.t('write'), { anchor: 'middle', weight: 700, fill: colour })
 
-  const box = createBox(left, y - ARROW_BOX.halfWidth, apiServer.x - left, ARROW_BOX.heightWithLabel)
+  const top = Math.min(startY, endY) - ARROW_BOX.halfWidth
+  const width = apiServer.x + (isBent ? apiServer.w : 0) - left
+  const box = createBox(left, top, width, Math.abs(endY - startY) + ARROW_BOX.heightWithLabel)
   const start = times.requested + PAUSE
-  canvas.addMessage(message, box, { x: apiServer.x }, [arrow, label], wipe('left', start, times.stored! - start))
+  const shapes = [drawArrow(points, colour), label]
+  canvas.addMessage(message, box, { x: right }, shapes, wipe('left', start, times.stored! - start))
 }
 
 /** It takes the place of the arrow to etcd. */

@@ -1,4 +1,4 @@
-/** The steps of the talk's watch: a pod is created and bound, then a thousand kubelets watch. */
+/** The steps of the talk's watch: the scheduler opens it, a pod is created and bound, then a thousand kubelets watch. */
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import type { Message, Phrase, PodWatcher, WatchChart } from '#scenes/frames'
 import type { Show } from '#scenes/input'
@@ -25,30 +25,79 @@ interface WatchStep {
   params?: Phrase['params']
 }
 
-export function showWatchExample(show: Show): void {
+type CaptionedStep = [caption: string, step: WatchStep]
+
+/** An author's captions go by position, so they get the first steps of 0.12.0. */
+export function showWatchExample(show: Show, hasCaptions = false): void {
   const cluster = createExampleCluster({ serviceType: 'none' })
   const emptyCluster = checkpoint(cluster)
   const watchers = listWatchers(cluster)
 
-  function showStep(caption: string, { chart, messages, params }: WatchStep): void {
-    show(caption, { pod: chart.pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart })
+  function showStep(current: CaptionedStep, released?: CaptionedStep): void {
+    const [caption, { chart, messages, params }] = (hasCaptions && released) || current
+    const shown = { ...chart, released: released && toReleasedStep(released) }
+    show(caption, { pod: chart.pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart: shown })
   }
 
   createOnePodDeployment(cluster)
   const creation = waitForWrite(cluster, 'ADDED')
   const created = describeCreation(watchers, creation)
   const cached = describeCaching(created.chart, creation)
-  showStep('created', created)
-  showStep('cached', cached)
-  showStep('added', deliverLatestEvent(cluster, cached.chart, SCHEDULER))
+  showStep(['opened', describeOpening(created.chart)], ['created', created])
+
+  // Links to this step store commands for the cluster as it is now, so a copy runs ahead.
+  const heard = describeFirstEvent(cached, deliverLatestEvent(checkpoint(cluster), cached.chart, SCHEDULER))
+  showStep(['heard', heard], ['cached', cached])
+
+  const added = deliverLatestEvent(cluster, cached.chart, SCHEDULER)
+  showStep(['added', { ...added, messages: added.messages.filter(({ to }) => to !== SCHEDULER) }], ['added', added])
 
   const binding = waitForWrite(cluster, 'MODIFIED')
   const node = binding.pod.spec.nodeName!
   const bound = describeBinding(cached.chart, binding)
-  showStep('bound', bound)
-  showStep('matched', deliverLatestEvent(cluster, bound.chart, node))
+  showStep(['bound', bound])
 
-  showStep('fan-out', replayWithManyKubelets(emptyCluster, bound.chart, node))
+  const recached = describeCaching(bound.chart, binding)
+  showStep(['matched', joinSteps(recached, deliverLatestEvent(cluster, recached.chart, node))])
+  showStep(['fan-out', replayWithManyKubelets(emptyCluster, recached.chart, node)])
+}
+
+function toReleasedStep([caption, { chart, messages, params }]: CaptionedStep): WatchChart['released'] {
+  return { caption: { key: `captions.${caption}`, params: { pod: chart.pod, ...params } }, chart, messages }
+}
+
+function joinSteps(caching: WatchStep, delivery: WatchStep): WatchStep {
+  const later = delivery.messages.map(message => ({ ...message, turn: message.turn! + caching.messages.length }))
+  return { ...delivery, messages: [...caching.messages, ...later] }
+}
+
+function describeCloseUp(state: 'waiting' | 'notified', pod: string): WatchChart['closeUp'] {
+  return {
+    watcher: SCHEDULER,
+    request: 'GET /api/v1/pods?watch=true',
+    status: '200 OK',
+    speech: { key: `${state}.speech`, params: { pod } },
+    remark: { key: `${state}.remark` },
+  }
+}
+
+/** The scheduler opened its watch when it started, before the pod's revision. */
+function describeOpening(chart: WatchChart): WatchStep {
+  return {
+    chart: { ...chart, revisions: chart.revisions.slice(0, -1), closeUp: describeCloseUp('waiting', chart.pod) },
+    messages: [{ id: 'watch', kind: 'asks', from: SCHEDULER, to: 'api', word: { key: 'one-request' } }],
+  }
+}
+
+function describeFirstEvent(caching: WatchStep, { chart, messages }: WatchStep): WatchStep {
+  const watchers = chart.watchers.map(watcher =>
+    watcher.id === SCHEDULER ? watcher : { ...watcher, event: undefined },
+  )
+
+  return joinSteps(caching, {
+    chart: { ...chart, watchers, closeUp: describeCloseUp('notified', chart.pod) },
+    messages: messages.filter(({ to }) => to === SCHEDULER),
+  })
 }
 
 function listWatchers(cluster: Simulation): PodWatcher[] {
@@ -75,7 +124,7 @@ function describeCreation(watchers: readonly PodWatcher[], write: PodWrite): Wat
   const revisions = [{ number: revision - 2 }, { number: revision - 1 }, { number: revision, node: { key: 'no-node' } }]
 
   return {
-    chart: { type: 'watch', pod, etcdKey: write.etcdKey, revisions, cache: [], watchers },
+    chart: { type: 'watch', pod, revisions, cache: [], watchers },
     messages: listWriteMessages(write, CONTROLLER, { key: 'create', params: { pod } }),
     params: { revision: String(revision) },
   }
@@ -89,15 +138,14 @@ function describeCaching(chart: WatchChart, { event, etcdEvent }: PodWrite): Wat
   }
 }
 
-/** The scheduler binds the pod. This second write is stored and cached in one step. */
+/** The scheduler binds the pod. */
 function describeBinding(chart: WatchChart, write: PodWrite): WatchStep {
   const node = write.pod.spec.nodeName!
   const { revision } = write.event
-  const cached = describeCaching(chart, write)
 
   return {
-    chart: { ...cached.chart, revisions: [...chart.revisions, { number: revision, node }] },
-    messages: [...listWriteMessages(write, SCHEDULER, { key: 'bind', params: { node } }), ...cached.messages],
+    chart: { ...chart, revisions: [...chart.revisions, { number: revision, node }] },
+    messages: listWriteMessages(write, SCHEDULER, { key: 'bind', params: { node } }),
     params: { node, revision: String(revision) },
   }
 }

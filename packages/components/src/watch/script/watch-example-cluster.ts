@@ -10,7 +10,6 @@ import { DEPLOYMENT_MANIFEST } from '#scenes/script'
 
 export interface PodWrite {
   pod: Pod
-  etcdKey: string
   /** The event in the watch cache. */
   event: PodEvent
   /** The client's request to the API server. */
@@ -87,10 +86,9 @@ export function waitForWrite(cluster: Simulation, type: 'ADDED' | 'MODIFIED'): P
   const findEvent = () => getApiServer(cluster).server.caches.pods!.events.find(event => event.type === type)
   runUntil(cluster, clusterHandlers, () => findEvent() !== undefined, TIMEOUT_MS)
 
-  const { revision, object, key } = findEvent()!
+  const { revision, object } = findEvent()!
   return {
     pod: object as unknown as Pod,
-    etcdKey: key,
     event: { type, revision },
     request: cluster.trace.findLast(isPodRequest)!,
     etcdResponse: cluster.trace.find(({ kind, summary }) => kind === 'TxnResponse' && summary.revision === revision)!,

@@ -27,17 +27,21 @@ const FULL_NODES: FixedValues = { fields: ['cpu'], nodes: ALL_NODES, showsCapaci
 
 /** By the name of a component, a diagram or a scene. */
 export const FIXED_VALUES: Record<string, FixedValues> = {
+  'CloudControllers': { nodes: ['node-4'] },
   'ControlLoop': { fields: ['replicas'] },
   'ControlPlaneOutage': NODE_FAILURE,
   'EtcdKeys': { fields: ['image', 'cpu'] },
-  'FirstCard': { fields: ['replicas'] },
+  'FirstCard': { fields: ['replicas'], nodes: ['node-1', 'node-2', 'node-3', 'node-4'] },
   'FourWords': { fields: ['replicas', 'image'] },
+  'MarkedFile/web.yaml': { nodes: ['node-3'], showsCapacity: true },
   'NodeJars/choice': FULL_NODES,
   'NodeJars/night': { ...FULL_NODES, fields: ['replicas', 'cpu'] },
   'NodeJars/no-room': { ...FULL_NODES, fields: ['replicas', 'cpu'] },
   'OrderOrGoal': { fields: ['replicas'] },
+  'PodStartup': { fields: ['image'], nodes: ['node-2'] },
   'PowerCut': { fields: ['cpu'], nodes: ['node-2'] },
   'SameDoor': { fields: ['replicas'] },
+  'ServiceAddress': { fields: ['replicas', 'image'] },
   'SixPictures': { nodes: ['node-2'] },
   'Street': PLACED_PODS,
   'UsageOrRequests': { ...FULL_NODES, nodes: ['node-1', 'node-3'] },

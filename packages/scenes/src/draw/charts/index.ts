@@ -5,6 +5,7 @@ import { drawPanels } from '../../compat/index.ts'
 import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
 import { drawNodeTimeline } from './node-failure-chart.ts'
+import { drawServiceRules } from './service-rules.ts'
 import { drawWorkloads } from './workloads.ts'
 
 type LocalizedChart = NonNullable<LocalizedFrame['chart']>
@@ -32,6 +33,7 @@ export type ChartRenderers = {
 export const BASE_RENDERERS: ChartRenderers = {
   'workloads': { draw: (canvas, _, { frames }) => drawWorkloads(canvas, frames) },
   'panels': { draw: (canvas, chart) => drawPanels(canvas, chart) },
+  'service-rules': { draw: drawServiceRules },
   'node-failure': { draw: (canvas, chart) => drawNodeTimeline(canvas, chart) },
 }
 

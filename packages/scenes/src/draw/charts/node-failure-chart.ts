@@ -85,10 +85,16 @@ function drawClock(canvas: ChartCanvas, chart: FailureView, box: Box): void {
   canvas.add('clock/label', { ...box, h: 24 }, [label], !isOpeningStage(chart) && fadeIn(start))
   const time = createBox(box.x, box.y + 24, box.w, 38)
   const draw = (seconds: number): Shape[] => [
-    createLabel(time.x, time.y + 32, `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`, {
-      size: 36,
-      weight: 700,
-    }),
+    createLabel(
+      time.x,
+      time.y + 32,
+      canvas.t('duration', { minutes: Math.floor(seconds / 60), seconds: seconds % 60 }),
+      {
+        maxWidth: time.w,
+        size: 36,
+        weight: 700,
+      },
+    ),
   ]
   const motion = clock.seconds > chart.previous && count(time, draw, [chart.previous, clock.seconds], start, duration)
   // On a new slide, no previous step shows the time until it starts to run.

@@ -1,7 +1,19 @@
 /** Steady traffic to a Service: the lanes to its pods, a figure that sums them up, and a strip of its history. */
 import type { Outage } from '../../frames/workload-chart-types.ts'
 import type { Box, Shape } from '../shapes.ts'
-import { createCross, createPath, createRect, edge, faint, getColour, red, round, soft } from '../shapes.ts'
+import {
+  createCross,
+  createPath,
+  createRect,
+  createTick,
+  edge,
+  faint,
+  getColour,
+  paper,
+  red,
+  round,
+  soft,
+} from '../shapes.ts'
 import { centreLabel, createBox, createLabel, drawComponentBox, measureLabel } from './chart-builder.ts'
 
 /** The colour of visitors who get an answer. */
@@ -61,6 +73,22 @@ export function drawVisitorLane({ from, to, isFailing, isIdle, colour, phase = 0
           ...(isFailing ? createCross(x, y + 7, 10) : []),
         ],
   }
+}
+
+/** Draws large dots that keep moving along a path. */
+export function drawTraffic(pathData: string, colour = served): Shape[] {
+  return [
+    createPath(pathData, { stroke: edge, width: 1.2, opacity: 0.6 }),
+    createPath(pathData, { stroke: colour, width: 12, dash: `0.01 ${FLOW_PERIOD / 6 - 0.01}`, flows: true }),
+  ]
+}
+
+/** The counterpart of `createCross`. */
+export function drawSuccessBadge(x: number, y: number, r: number): Shape[] {
+  return [
+    createRect(x - r, y - r, 2 * r, 2 * r, { r, fill: served, stroke: paper, width: 2 }),
+    createTick(x, y, paper, r),
+  ]
 }
 
 /** Draws the Service's box, with its name above its endpoints. */

@@ -5,6 +5,7 @@ const RE_TAG_START = /<(?=[a-z])/gi
 
 /** The components without a directive, except those whose names other sites use too, such as `Diagram`. */
 const OTHER_COMPONENTS = new Set([
+  'BareMetal',
   'CloudControllers',
   'ClusterInfo',
   'ClusterMap',
@@ -14,6 +15,7 @@ const OTHER_COMPONENTS = new Set([
   'EtcdKeys',
   'EtcdQuorum',
   'ExamOverview',
+  'ExamPaths',
   'FirstCard',
   'FiveChecks',
   'FourWords',
@@ -21,8 +23,10 @@ const OTHER_COMPONENTS = new Set([
   'MarkedFile',
   'NodeJars',
   'OrderOrGoal',
+  'PodStartup',
   'PowerCut',
   'SameDoor',
+  'ServiceAddress',
   'SixPictures',
   'StaticPods',
   'TerminalSession',

@@ -1,0 +1,2 @@
+/** Taints and tolerations, without the simulator. */
+export { findUntoleratedTaints, HARD_TAINT_EFFECTS } from './src/scheduler/tolerations.ts'

@@ -1,0 +1,31 @@
+import type { Point } from '../edge-routing.ts'
+import type { Shape } from '../shapes.ts'
+import { createPath, getColour, paper, round } from '../shapes.ts'
+import { createLabel } from './chart-builder.ts'
+
+/** In degrees, clockwise from the right. The first slice faces left, and the others follow anticlockwise. */
+export const getSliceAngle = (index: number, count: number): number => 180 - (360 * index) / count
+
+export function getWheelPoint([x, y]: Point, radius: number, degrees: number): Point {
+  const angle = (degrees * Math.PI) / 180
+  return [round(x + radius * Math.cos(angle)), round(y + radius * Math.sin(angle))]
+}
+
+/** A Service's kernel rules, as a wheel with an equal slice for each of at least two pods. */
+export function drawWheel(centre: Point, radius: number, labels: readonly string[]): Shape[] {
+  const colour = getColour('kube-proxy')
+  const locate = (degrees: number) => getWheelPoint(centre, radius, degrees).join(' ')
+
+  return labels.flatMap((label, index) => {
+    const angle = getSliceAngle(index, labels.length)
+    const half = 180 / labels.length
+    const slice = `M${centre.join(' ')}L${locate(angle - half)}A${radius} ${radius} 0 0 1 ${locate(angle + half)}z`
+    const [x, y] = getWheelPoint(centre, 0.66 * radius, angle)
+    const style = { anchor: 'middle', size: Math.round(0.42 * radius), weight: 750, fill: colour } as const
+
+    return [
+      createPath(slice, { fill: index % 2 ? paper : getColour('kube-proxy', 'soft'), stroke: colour, width: 3 }),
+      ...(label ? [createLabel(x, y + 0.36 * style.size, label, style)] : []),
+    ]
+  })
+}

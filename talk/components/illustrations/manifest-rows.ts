@@ -1,0 +1,72 @@
+/** Folds a manifest until it fits a slide. */
+
+export interface ManifestRow {
+  /** 1-based. A row that continues a line has none. */
+  number?: number
+  indent: number
+  text: string
+  /** Set if the row is highlighted. It is empty on the rows that continue a labelled one. */
+  label?: string
+}
+
+/** `line` is the start of a line, without indentation. */
+export interface ManifestMark {
+  line: string
+  label: string
+  /** The label isn't in the deck's language, so the locale file's comes first. */
+  isFallback?: boolean
+}
+
+export const MAX_ROWS = 15
+
+const RE_COMMENT = /(?:^|\s)#.*/
+const RE_FOLDED_KEY = /^(?:metadata|ports):/
+const RE_INLINE_RESOURCES = /^resources: \{(.+)\}$/
+
+export const stripDash = (text: string): string => text.replace(/^- /, '')
+
+/** Lists the lines that have more than a comment. */
+export function readRows(file: string, marks: readonly ManifestMark[]): ManifestRow[] {
+  return file.split('\n').flatMap((line, index) => {
+    const text = line.replace(RE_COMMENT, '').trim()
+    const label = marks.find(mark => stripDash(text).startsWith(mark.line))?.label
+    return text ? { number: index + 1, indent: line.length - line.trimStart().length, text, label } : []
+  })
+}
+
+/** A list may have the same indentation as its key. */
+function isInside(row: ManifestRow, parent: ManifestRow): boolean {
+  return row.indent > parent.indent || (row.indent === parent.indent && row.text.startsWith('- '))
+}
+
+/** Hides the values of some keys, and highlights those of labelled keys. */
+function foldBlocks(rows: readonly ManifestRow[]): ManifestRow[] {
+  let block: ManifestRow | undefined
+
+  return rows.flatMap(row => {
+    if (block && isInside(row, block) && !row.label) return block.label ? { ...row, label: '' } : []
+
+    const foldedKey = row.label ? undefined : RE_FOLDED_KEY.exec(row.text)?.[0]
+    block = foldedKey || (row.label && row.text.endsWith(':')) ? row : undefined
+    return foldedKey ? { ...row, text: `${foldedKey} …` } : row
+  })
+}
+
+function wrapResources(row: ManifestRow): ManifestRow[] {
+  const value = RE_INLINE_RESOURCES.exec(row.text)?.[1]
+  if (!value) return [row]
+
+  return [
+    { ...row, text: 'resources:' },
+    { indent: row.indent + 2, text: value.trim(), label: row.label && '' },
+  ]
+}
+
+/** The deepest plain rows are left out first. The line numbers show the gaps. */
+export function foldRows(rows: readonly ManifestRow[]): ManifestRow[] {
+  const all = foldBlocks(rows).flatMap(wrapResources)
+  const getRank = ({ label }: ManifestRow) => (label === undefined ? 2 : Number(label === ''))
+  const kept = all.toSorted((a, b) => getRank(a) - getRank(b) || a.indent - b.indent).slice(0, MAX_ROWS)
+
+  return all.filter(row => kept.includes(row))
+}

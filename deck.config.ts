@@ -252,7 +252,7 @@ const times: Record<string, StoryTime> = {
   'cloud-tasks': ['22:05', { en: 'replay', fr: 'retour en arrière' }],
   'map-solutions': ['23:00', { en: 'before bed', fr: 'avant de dormir' }],
   'when-something-breaks': [['3:06', '3:07']],
-  'node-silent': ['3:07'],
+  'node-silent': [['3:06', '3:07', '3:07', '3:07', '3:07']],
   'node-lost': [['3:10', '3:12', '3:12', '3:12', '3:13', '3:13']],
   'who-got-up': ['3:13', { en: 'replay', fr: 'récapitulatif' }],
   'who-runs-what': ['7:30', OVER_BREAKFAST],

@@ -14,7 +14,7 @@ const PHONE = { width: 352, height: 410, fontSize: 12.02 }
 
 /** The area that contains all steps, by component. */
 export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
-  BareMetal: [-2, 0, 624, 724],
+  BareMetal: [-2, 0, 624, 684],
   CloudControllers: [-18, 16, 652, 668],
   ClusterInfo: [0, 30, 560, 400],
   ControlLoop: [-2, 18, 564, 596],

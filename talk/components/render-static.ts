@@ -198,7 +198,14 @@ async function renderIllustration(
       const { caption, altText, isPrinted, isStill } = step
       const wide = await renderFrame(step, isNight, FULL_BLEED_COMPONENTS.has(component))
       const portrait = await renderPortrait(component, { ...step, parts: portraitFrames[index]!.parts }, isNight)
-      return { frame: { wide, portrait }, caption, altText, isPrinted, isStill, feedback }
+      return {
+        frame: { wide, portrait },
+        caption,
+        altText,
+        isPrinted,
+        isStill,
+        feedback: index === 0 ? feedback : undefined,
+      }
     }),
   )
 }

@@ -42,6 +42,11 @@ describe('the manifest', () => {
     expect(text).toContain('requests: { cpu: 500m }')
   })
 
+  it('wraps long requests', () => {
+    const edited = manifest.replace('"2", memory: 1Gi', '"1500m", memory: 512Mi')
+    expect(readText(drawYourGoal('en', edited)[0]!)).toContain('requests: { cpu: "1500m",|memory: 512Mi }')
+  })
+
   it('names a line that does pick machines', () => {
     const edited = manifest.replace('      containers:', '      nodeSelector: { disk: ssd }\n$&')
     expect(readText(drawYourGoal('en', edited)[1]!)).toMatch(/10\|nodeSelector: ….*1 match\|.*Line 10\./)

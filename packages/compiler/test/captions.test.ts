@@ -6,13 +6,13 @@ import { compile } from '../src/compile.ts'
 const LIST = '1. One *key*.\n2. Back it\n   up.\n   - Ask who has a backup.\n3. Restore it.'
 
 function compileSection(body: string, illustration: Illustration = { markup: '<Keys />', captionCounts: [3] }) {
-  const { text, warnings } = compile(`# T\n\n## Keys {#keys}\n\nSome text.\n\n${body}\n`, {
+  const { text, warnings, notices } = compile(`# T\n\n## Keys {#keys}\n\nSome text.\n\n${body}\n`, {
     file: 'a.md',
     deckConfig: { article: 'a.md', language: 'en', output: 'slides.md', slides: { keys: { component: 'Keys' } } },
     illustrations: new Map([['keys', illustration]]),
   })
   const slides = parseSync(text, 'slides.md').slides.slice(1, -1)
-  return { slides, warnings: warnings.map(({ line, code }) => `${line} ${code}`) }
+  return { slides, notices, warnings: warnings.map(({ line, code }) => `${line} ${code}`) }
 }
 
 it('puts the captions in the front matter, and the cues in the notes', () => {
@@ -52,9 +52,10 @@ it.each([
   ['Keys/members', false],
   ['Locks', false],
 ])('shows a list for %s only under that picture', (id, isShown) => {
-  const { slides, warnings } = compileSection(`<!-- slide: captions for ${id} -->\n\n${LIST}`)
+  const { slides, warnings, notices } = compileSection(`<!-- slide: captions for ${id} -->\n\n${LIST}`)
   expect(warnings).toEqual([])
   expect(slides.map(({ raw }) => raw.includes('Restore it.'))).toEqual([isShown])
+  expect(notices.some(({ message }) => message.includes(`for ${id} are left out`))).toBe(!isShown)
 })
 
 it('warns about "for" without an ID', () => {

@@ -6,13 +6,13 @@ import {
   createRect,
   createText,
   edge,
+  faint,
   getMessages,
   HIGHLIGHT,
-  ink,
   moveParts,
   paper,
-  raised,
   red,
+  soft,
   wrapText,
 } from '#kubernetes/drawing'
 import {
@@ -25,7 +25,7 @@ import {
   getTintedPaint,
 } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
-import { drawBold, drawCentredLines, drawMachine, joinLines } from './shapes.ts'
+import { drawBold, drawLines, drawMachine, joinLines } from './shapes.ts'
 
 /** What stands on each support. */
 const SUPPORTS = [
@@ -34,14 +34,14 @@ const SUPPORTS = [
   { key: 'balancers', icon: 'balancer', pod: undefined },
 ] as const
 
-const LANDSCAPE_LAYOUT = { cloud: [0, 0] as Point, metal: [450, 0] as Point, strip: { x: 0, y: 286, w: 868, h: 98 } }
+const LANDSCAPE_LAYOUT = { cloud: [0, 0] as Point, metal: [464, 0] as Point, strip: { x: 0, y: 296, w: 868, h: 88 } }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   cloud: [100, 0],
   metal: [100, 278],
   strip: { x: 0, y: 556, w: 620, h: 164 },
 }
 
-const SUPPORT = { y: 114, w: 134, h: 154, pitch: 141 }
+const SUPPORT = { y: 114, w: 130, h: 154, pitch: 136 }
 const LABEL_Y = SUPPORT.y + SUPPORT.h - 24
 /** How far a load falls into its gap. */
 const DROP = 92
@@ -57,7 +57,7 @@ function drawLoad(index: number, t: MessageFormatter, isPending = false): Shape[
   const paint = isPending ? { ...getTintedPaint(hue), fill: paper, dash: DASH } : getSolidPaint(hue)
 
   if (pod) return drawHexagon([x, SUPPORT.y - 39], 37, pod, paint, 23)
-  return drawTile({ x: x - 60, y: SUPPORT.y - 49, w: 120, h: 46 }, t('external-ip'), paint, { size: 20 })
+  return drawTile({ x: x - 48, y: SUPPORT.y - 59, w: 96, h: 56 }, t('external-ip'), paint, { size: 20 })
 }
 
 function drawCloudSide(t: MessageFormatter): IllustrationPart {
@@ -100,7 +100,7 @@ function drawGap(index: number, t: MessageFormatter): IllustrationPart[] {
   return [
     createPart(`gap-${index}`, gap),
     createPart(`load-${index}`, drawLoad(index, t, true), {
-      at: [0, DROP - (index - 1) * 10],
+      at: [0, DROP - (index - 1) * 6],
       turns: index === 1 ? -14 : 12,
       comes: fall,
       turn: 2 * index,
@@ -111,15 +111,15 @@ function drawGap(index: number, t: MessageFormatter): IllustrationPart[] {
 
 /** The vendors are apart from both sides, because the gaps aren't any vendor's. */
 function drawVendors(key: string, strip: Box, t: MessageFormatter): IllustrationPart {
-  const style = { anchor: undefined, size: 20, fill: ink }
+  const [lead = '', ...others] = t(`vendors.${key}`).split('\n')
   // A phone enlarges the text.
-  const lines = t(`vendors.${key}`)
-    .split('\n')
-    .flatMap(sentence => wrapText(sentence, strip.w * 0.93 - 16, style))
+  const wrap = (text: string, weight: number) => wrapText(text, strip.w * 0.94, { weight })
+  const leadLines = wrap(lead, 700)
 
   return createPart(`vendors-${key}`, [
-    drawPanel(strip, { fill: raised }),
-    drawCentredLines(strip.x + 16, strip.y + strip.h / 2, lines.join('\n'), style),
+    createPath(`M${strip.x} ${strip.y}h${strip.w}`, { stroke: faint, width: 2 }),
+    drawLines(strip.x, strip.y + 32, leadLines.join('\n'), { weight: 700 }),
+    drawLines(strip.x, strip.y + 34 + 25 * leadLines.length, wrap(others.join(' '), 500).join('\n'), { fill: soft }),
   ])
 }
 

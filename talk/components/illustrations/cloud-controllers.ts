@@ -152,7 +152,7 @@ function drawCloud(t: MessageFormatter): IllustrationPart {
     drawBold(420, 190, splitInTwoLines(t('cloud')).join('\n'), 22, hue),
     drawNode(394, 'node-4'),
     drawNode(672, 'node-5'),
-    drawHexagon([436, 308], 31, 'C', { fill: getColour('kubelet', 'soft'), text: soft }, 28),
+    drawHexagon([436, 308], 31, 'C', getTintedPaint('kubelet'), 28),
   ])
 }
 
@@ -165,13 +165,14 @@ function drawPieces(t: MessageFormatter): Record<Job, IllustrationPart[]> {
     drawPanel({ x: 498, y: 126, w: 210, h: 74 }, { fill: hue }),
     drawBold(603, 145, t('balancer'), 22, getColour(HUE, 'on')),
     drawTile({ x: 521, y: 162, w: 164, h: 31 }, EXTERNAL_IP),
-    drawArrow([572, 200], [536, 258], hue, { width: 4, head: 9 }),
+    drawArrow([572, 200], [536, 258], served, { width: 5, head: 10 }),
+    drawArrow([634, 200], [670, 258], served, { width: 5, head: 10 }),
   ]
   const visitors = [
     createSymbol('user', 716, 20, 38, served),
     createText(760, 47, t('visitors'), { size: 22, weight: 700, fill: served }),
     drawTraffic('M704 40H630Q603 40 603 68V126'),
-    drawTraffic('M634 200L694 268L732 292'),
+    drawTraffic('M684 270L732 298'),
   ]
 
   return {

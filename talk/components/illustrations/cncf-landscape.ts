@@ -11,6 +11,7 @@ import {
   getMessages,
   HIGHLIGHT,
   ink,
+  measureText,
   paper,
   raised,
   round,
@@ -161,7 +162,7 @@ function drawProject(index: number, cell: Box, { wideFrame, projectHeight: h }: 
 
   const isStacked = h > 60
   const icon: Point = isStacked ? [x + w / 2, y + 26] : [x + 28, y + h / 2]
-  const name: Point = isStacked ? [x + w / 2, y + 63] : [x + w / 2 + 20, y + h / 2]
+  const name: Point = isStacked ? [x + w / 2, y + 63] : [x + 54, y + h / 2]
   const isComponent = hue === 'etcd' || hue === 'container-runtime'
 
   return [
@@ -171,7 +172,12 @@ function drawProject(index: number, cell: Box, { wideFrame, projectHeight: h }: 
     isComponent
       ? createSymbol(hue, icon[0] - 15, icon[1] - 15, 30, text)
       : drawIcon(hue === 'ink' ? 'directory' : 'helm', icon, 30, text),
-    ...drawBold(...name, LANDSCAPE.projects[index]!, 22, text),
+    ...drawCentredLines(...name, LANDSCAPE.projects[index]!, {
+      anchor: isStacked ? 'middle' : undefined,
+      size: 22,
+      weight: 700,
+      fill: text,
+    }),
   ]
 }
 
@@ -180,10 +186,16 @@ function drawProjects(context: FoundationContext): IllustrationFrame {
   const levels = layOutLevels(context)
   const lastRow = levels.at(-1)!.cells.slice(-columns)
   const ownCells = LANDSCAPE.projects.map((_, index) => lastRow[Math.floor(((index + 0.5) * columns) / 4)]!)
-  const headings = levels.map(({ level, cells }) => t(`levels.${level}`, { count: cells.length }))
+  const headings = levels.map(({ level, cells }) => `${cells.length} ${level}`)
 
-  const grid = levels.map(({ baseline, cells }, index) => [
-    createText(wideFrame.x + PADDING, baseline, headings[index]!, { size: 20, weight: 650 }),
+  const grid = levels.map(({ level, baseline, cells }, index) => [
+    createText(wideFrame.x + PADDING, baseline, headings[index]!, { size: 21, weight: 700 }),
+    createText(
+      round(wideFrame.x + PADDING + measureText(headings[index]!, 21, 700) + 8),
+      baseline,
+      `· ${t(`levels.${level}`)}`,
+      { size: 20, fill: soft },
+    ),
     createPath(cells.map(({ x, y, w, h }) => `M${x} ${y}h${w}v${h}H${x}z`).join(''), { fill: faint }),
   ])
   // A released locale file has these numbers in its heading.

@@ -17,7 +17,6 @@ import {
   drawPanel,
   drawRoute,
   drawTile,
-  drawWatch,
   getSolidPaint,
   getTintedPaint,
   PENDING_PAINT,
@@ -45,9 +44,9 @@ const LANDSCAPE_LAYOUT = {
   watchLabel: [362, 76] as Point,
   write: [
     [568, 340],
-    [273, 340],
+    [285, 340],
   ] as Point[],
-  created: [420, 340] as Point,
+  created: [432, 340] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   server: { x: 1, y: 22, w: 558, h: 202 },
@@ -62,7 +61,7 @@ const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   write: [
     [268, 572],
     [530, 572],
-    [530, 214],
+    [530, 226],
   ],
   created: [408, 572],
 }
@@ -110,7 +109,7 @@ function drawServer({ server, desired, current, watch, watchLabel, t, total }: L
     drawCount(desired, total, desiredColour),
     drawPodRow(getRowCentre(desired), numbers, total, getTintedPaint('kubectl')),
     drawState(current, 'current', currentColour),
-    drawWatch(...watch),
+    drawRoute(watch, api.text, { width: 6, dotted: true }),
     drawBold(...watchLabel, t('notifies'), 21, api.text),
   ])
 }
@@ -164,7 +163,7 @@ function drawCreation({ write, created, t }: LoopContext, labels: readonly strin
   if (labels.length === 0) return []
 
   const shapes = [
-    drawRoute(write, hue, { width: 6 }),
+    drawRoute(write, hue, { width: 8 }),
     drawPodRow(created, labels, labels.length),
     drawBold(created[0], created[1] - 56, t('creates', { count: labels.length }), 22, hue),
   ]
@@ -178,7 +177,7 @@ function drawRepetition(context: LoopContext, there: readonly string[], writes: 
   const left = all.slice(0, -1)
   const { centre, r } = getSlot(getRowCentre(current), left.length, total)
   const landed = createPart('landed', drawPodRow(getRowCentre(current), all, total), {
-    comes: there.length === 0 ? { from: 'translate(278px, 17px)' } : undefined,
+    comes: there.length === 0 ? { from: 'translate(290px, 17px)' } : undefined,
   })
 
   return {

@@ -130,7 +130,7 @@ function drawFailedMember(index: number, state: 'down' | 'lost', t: MessageForma
 }
 
 function drawQuestion(key: string, t: MessageFormatter): IllustrationPart {
-  return createPart(key, drawBold(STORE.x + STORE.w / 2, 44, t(key), 28))
+  return createPart(key, drawBold(STORE.x + 270, 44, t(key), 28))
 }
 
 function drawQuorumStep(client: IllustrationPart, t: MessageFormatter): IllustrationFrame {

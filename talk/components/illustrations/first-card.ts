@@ -8,7 +8,6 @@ import {
   createSymbol,
   createText,
   edge,
-  faint,
   getColour,
   getMessages,
   HIGHLIGHT,
@@ -74,9 +73,10 @@ function drawNodeCard([x, y]: Point, index: number, isFaded: boolean): Illustrat
     createRect(x - 62, y - 46, 124, 92, {
       r: 3,
       fill: isFaded ? apiServerFill : paper,
-      stroke: isFaded ? faint : edge,
+      stroke: isFaded ? paper : edge,
+      width: isFaded ? 2 : 1,
     }),
-    drawDisc([x, y - 40], 8, isFaded ? faint : api),
+    drawDisc([x, y - 40], 8, isFaded ? apiServerFill : api),
     drawCentredLines(x, y - 8, 'Node', { size: 21, fill: soft }),
     drawCentredLines(x, y + 20, `node-${index + 1}`, {
       size: 21,
@@ -110,7 +110,8 @@ function drawOpenCard(x: number, t: MessageFormatter): IllustrationPart[] {
 
   const card = [
     createRect(-267, 86, 534, 246, { r: 5, fill: paper, stroke: spec.fill, width: 3 }),
-    createText(-250, 117, 'Deployment web', { size: 24, weight: 650 }),
+    createText(-112, 117, 'Deployment', { anchor: 'end', size: 24, fill: soft }),
+    createText(-104, 117, 'web', { size: 24, weight: 750 }),
     drawDisc([0, 90], 13, HIGHLIGHT.fill),
     createRect(-267, 130, 267, 62, { r: 0, fill: spec.fill }),
     createText(-250, 154, 'spec:', { ...code, fill: spec.text }),
@@ -139,7 +140,7 @@ export function drawFirstCard(language: Language, isPortrait = false): Illustrat
     createPart('server', drawBoard(board, t)),
     ...nodes.map((centre, index) => drawNodeCard(centre, index, isOpen)),
     createPart('kubectl', [
-      drawArrow([x, commandTop + 44], [x, isOpen ? 77 : 98], spec.fill, { width: 6, head: 12 }),
+      drawArrow([x, commandTop + 44], [x, isOpen ? 63 : 98], spec.fill, { width: 6, head: 12 }),
       drawCommand({ x: x - 190, y: commandTop, w: 380, h: 44 }, 'kubectl apply -f web.yaml'),
     ]),
   ]

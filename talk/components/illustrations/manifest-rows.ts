@@ -18,6 +18,8 @@ export interface ManifestMark {
 }
 
 export const MAX_ROWS = 15
+/** What fits in one row at a container's indentation. */
+const MAX_RESOURCES_LENGTH = 36
 
 const RE_COMMENT = /(?:^|\s)#.*/
 const RE_FOLDED_KEY = /^(?:metadata|ports):/
@@ -53,13 +55,12 @@ function foldBlocks(rows: readonly ManifestRow[]): ManifestRow[] {
 }
 
 function wrapResources(row: ManifestRow): ManifestRow[] {
-  const value = RE_INLINE_RESOURCES.exec(row.text)?.[1]
+  const value = RE_INLINE_RESOURCES.exec(row.text)?.[1]?.trim()
   if (!value) return [row]
 
-  return [
-    { ...row, text: 'resources:' },
-    { indent: row.indent + 2, text: value.trim(), label: row.label && '' },
-  ]
+  const lines = value.length > MAX_RESOURCES_LENGTH ? value.split(/(?<=,) /) : [value]
+  const continued = lines.map((text, index) => ({ indent: row.indent + (index ? 4 : 2), text, label: row.label && '' }))
+  return [{ ...row, text: 'resources:' }, ...continued]
 }
 
 /** The deepest plain rows are left out first. The line numbers show the gaps. */

@@ -1,5 +1,4 @@
 import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
-import type { StreetPod, StreetStep } from '../street/steps.ts'
 import type { Point } from './component-shapes.ts'
 import {
   createCross,
@@ -22,26 +21,27 @@ import {
   showBetween,
   soft,
 } from '#kubernetes/drawing'
-import { neighbours, STREET_STEPS } from '../street/steps.ts'
 import { drawHexagon, drawPanel, FAILED_PAINT, getSolidPaint, getTintedPaint } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
 import { drawBold, drawMachine } from './shapes.ts'
+import type { StreetPod, StreetStep } from '../street/steps.ts'
+import { neighbours, STREET_STEPS } from '../street/steps.ts'
 
-/** `house` is an offset. `label` and `sign`, a heartbeat or a plug, are relative to a machine's lower left corner. */
+/** `house` is an offset. `sign`, the heartbeat, is relative to a machine's lower left corner. */
 const LANDSCAPE_LAYOUT = {
   house: [0, 0] as Point,
   top: 200,
   w: 194,
   pitch: 223,
-  label: [0, 32] as Point,
+  plugWidth: 44,
   sign: [148, 25] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
-  house: [-326, 186],
+  house: [-310, 186],
   top: 396,
   w: 138,
   pitch: 150,
-  label: [0, 30],
+  plugWidth: 0,
   sign: [44, 58],
 }
 
@@ -71,12 +71,13 @@ function drawHouse(t: MessageFormatter): IllustrationPart {
 
   return createPart('house', [
     createRect(387, 32, 466, 151, { r: 0, fill: raised, stroke: edge, width: 2 }),
+    createPath('M338 2a16 16 0 1 0 16 24a20 20 0 0 1 -16 -24z', { fill: MOON }),
     createPath(ROOF, { fill: edge }),
     ...windows,
     drawPanel(yours, { fill: paper, stroke: ink }, 5),
     createPath(bed, { stroke: ink, width: 2.5 }),
     drawBold(yours.x + 22, yours.y + 18, 'zZ', 20, soft),
-    createText(yours.x + yours.w - 6, yours.y + 25, t('you'), { anchor: 'end', size: 24, weight: 700 }),
+    createText(yours.x + yours.w - 9, yours.y + 25, t('you'), { anchor: 'end', size: 22, weight: 700 }),
   ])
 }
 
@@ -123,7 +124,7 @@ function drawCopy({ letter, state }: StreetPod, [x, y]: Point, { w, t }: NightCo
 }
 
 function drawMachines({ pods, passing }: StreetStep, context: NightContext): IllustrationPart[] {
-  const { top, w, pitch, label, sign, t } = context
+  const { top, w, pitch, plugWidth, sign, t } = context
   const floor = top + MACHINE_HEIGHT
 
   return [0, 1, 2, 3].flatMap(index => {
@@ -136,9 +137,13 @@ function drawMachines({ pods, passing }: StreetStep, context: NightContext): Ill
     const machine = createPart(`machine-${index}`, [
       lost ? createRect(x, top, w, MACHINE_HEIGHT, { r: 0, fill: FAILED_PAINT.fill }) : [],
       drawMachine(x, top, w, MACHINE_HEIGHT, { lost }),
-      createText(x + label[0], floor + label[1], name, { size: 21, weight: lost ? 700 : 500, fill: lost ? red : soft }),
+      createText(x + (lost ? plugWidth : 0), floor + 31, name, {
+        size: 21,
+        weight: lost ? 700 : 500,
+        fill: lost ? red : soft,
+      }),
       lost
-        ? drawIcon('plug', [x + sign[0] + 28, floor + sign[1]], 32, red)
+        ? drawIcon('plug', [x + 17, floor + sign[1]], 32, red)
         : createPath(heartbeat, { stroke: getColour('kubelet'), width: 2.5 }),
     ])
     if (!pod) return [machine]

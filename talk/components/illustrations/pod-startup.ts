@@ -41,7 +41,7 @@ import { drawArrow, drawBold, drawCentredLines, drawLines, drawMachine } from '.
 
 /** What is outside the node moves on a phone. `link` leads from the API server to the kubelet. */
 const LANDSCAPE_LAYOUT = {
-  server: { x: 1, y: 6, w: 148, h: 132 },
+  server: { x: 1, y: 2, w: 148, h: 132 },
   link: [
     [152, 60],
     [246, 60],
@@ -128,9 +128,9 @@ function drawServer({ server, t }: StartupContext, isReady: boolean): Illustrati
   return createPart('server', [
     drawPanel(server, api),
     drawBold(x, server.y + 20, t('api-server'), 20, api.text),
-    drawPanel(card, { fill: isReady ? served : paper }, 7),
+    drawPanel(card, { fill: isReady ? served : paper, stroke: isReady ? served : faint }, 7),
     drawCentredLines(x, card.y + (isReady ? 16 : 27), 'Pod B', { fill: isReady ? paper : ink }),
-    drawBold(x, card.y + 56, isReady ? 'Running,\nReady' : 'Pending', 22, isReady ? paper : soft),
+    drawBold(x, card.y + 56, isReady ? 'Running,\nReady' : 'Pending', 21, isReady ? paper : soft),
   ])
 }
 

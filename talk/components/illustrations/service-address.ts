@@ -1,4 +1,4 @@
-import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
 import type { Paint, Point } from './component-shapes.ts'
 import {
   createCross,
@@ -34,14 +34,14 @@ const POD_IPS = ['10.244.1.9', '10.244.1.7', '10.244.4.5']
 
 /** `pods` is the centre of the middle pod. `figures` has the share's centre, without the Service and with it. */
 const LANDSCAPE_LAYOUT = {
-  oldPod: [94, 94] as Point,
-  pods: [628, 94] as Point,
+  oldPod: [94, 100] as Point,
+  pods: [628, 100] as Point,
   replacement: [
-    [150, 94],
-    [424, 94],
+    [150, 100],
+    [424, 100],
   ] as Point[],
-  question: [284, 68] as Point,
-  client: { x: 0, y: 302, w: 290, h: 82 },
+  question: [284, 74] as Point,
+  client: { x: 0, y: 302, w: 276, h: 82 },
   service: { x: 478, y: 290, w: 300, h: 94 },
   figures: [
     [628, 292],
@@ -80,13 +80,16 @@ function drawAddressedPod([x, y]: Point, name: string, ip: string, paint = runni
   ]
 }
 
-function drawClient({ client, t }: ServiceContext, host: string, isServed: boolean): Shape[] {
-  const style = { size: 23, mono: true, weight: 600, fill: OUTPUT_COLOURS[isServed ? 'success' : 'failure'] }
-  return [
+function drawClient({ client, t }: ServiceContext, host: string): IllustrationPart {
+  return createPart('client', [
     createText(client.x + client.w, client.y - 10, t('client'), { anchor: 'end', size: 20, fill: soft }),
-    ...drawCommand(client, `curl ${host}`, 23),
-    createText(client.x + 16, client.y + 64, isServed ? 'Welcome to nginx!' : 'Failed to connect', style),
-  ]
+    drawCommand(client, `curl ${host}`, 23),
+  ])
+}
+
+function drawOutput(client: Box, isServed: boolean): Shape {
+  const style = { size: 23, mono: true, weight: 600, fill: OUTPUT_COLOURS[isServed ? 'success' : 'failure'] }
+  return createText(client.x + 16, client.y + 64, isServed ? 'Welcome to nginx!' : 'Failed to connect', style)
 }
 
 function drawShare([x, y]: Point, isServed: boolean, t: MessageFormatter): Shape[] {
@@ -97,17 +100,21 @@ function drawShare([x, y]: Point, isServed: boolean, t: MessageFormatter): Shape
 }
 
 /** The client calls one pod's address. */
-function drawDirectCall(context: ServiceContext, isServed: boolean): IllustrationPart {
+function drawDirectCall(context: ServiceContext, isServed: boolean): IllustrationPart[] {
   const { oldPod, client, figures, t } = context
   const [x, y] = oldPod
   const badgeY = y + 104
 
-  return createPart(isServed ? 'call' : 'failed-call', [
-    drawTraffic(`M${x} ${client.y}V${badgeY}`, isServed ? served : red),
-    isServed ? drawSuccessBadge(x, badgeY, 18) : createCross(x, badgeY, 18),
-    drawClient(context, OLD_IP, isServed),
-    drawShare(figures[0]!, isServed, t),
-  ])
+  return [
+    createPart('call', [
+      drawTraffic(`M${x} ${client.y}V${badgeY}`, isServed ? served : red),
+      isServed ? drawSuccessBadge(x, badgeY, 18) : createCross(x, badgeY, 18),
+    ]),
+    drawClient(context, OLD_IP),
+    createPart(isServed ? 'success' : 'failure', [drawOutput(client, isServed), drawShare(figures[0]!, isServed, t)], {
+      turn: 4,
+    }),
+  ]
 }
 
 function drawLookup({ client, t }: ServiceContext): Shape[] {
@@ -134,7 +141,7 @@ function drawLookup({ client, t }: ServiceContext): Shape[] {
 function drawService(context: ServiceContext): IllustrationPart[] {
   const { pods, client, service, figures, t } = context
   const x = service.x + service.w / 2
-  const end = pods[1] + 92
+  const end = pods[1] + 86
   const bend = (service.y + end) / 2
   const lanes = [-1, 0, 1].map(side => {
     const podX = pods[0] + side * POD_PITCH
@@ -152,9 +159,9 @@ function drawService(context: ServiceContext): IllustrationPart[] {
         r: 17,
       }),
     ]),
-    createPart('client', drawClient(context, 'web', true)),
+    drawClient(context, 'web'),
     createPart('lookup', drawLookup(context), { turn: 2 }),
-    createPart('share', drawShare(figures[1]!, true, t), { turn: 6 }),
+    createPart('share', [drawOutput(client, true), drawShare(figures[1]!, true, t)], { turn: 6 }),
   ]
 }
 
@@ -172,12 +179,12 @@ export function drawServiceAddress(language: Language, isPortrait = false): Illu
   const drawNewPod = (ipPaint: Paint) =>
     createPart('new-pod', drawAddressedPod([x - POD_PITCH, y], t('new'), POD_IPS[0]!, running, ipPaint), { turn: 3 })
   const selection = createPart('selection', [
-    drawPanel({ x: x - 238, y: y - 62, w: 476, h: 158 }, proxy, 14),
-    drawTile({ x: x - 100, y: y - 78, w: 200, h: 28 }, 'label app: web', getSolidPaint('kube-proxy'), { size: 20 }),
+    drawPanel({ x: x - 238, y: y - 68, w: 476, h: 166 }, proxy, 14),
+    drawTile({ x: x - 100, y: y - 82, w: 200, h: 28 }, 'label app: web', getSolidPaint('kube-proxy'), { size: 20 }),
   ])
 
   const steps = [
-    [createPart('old-pod', drawAddressedPod(oldPod, t('pod'), OLD_IP)), others, drawDirectCall(context, true)],
+    [createPart('old-pod', drawAddressedPod(oldPod, t('pod'), OLD_IP)), others, ...drawDirectCall(context, true)],
     [
       createPart('gone', drawAddressedPod(oldPod, t('gone'), OLD_IP, FAILED_PAINT, getTintedPaint('failure'))),
       createPart(
@@ -185,9 +192,9 @@ export function drawServiceAddress(language: Language, isPortrait = false): Illu
         [drawRoute(replacement, edge, { width: 5 }), drawBold(...question, t('question'), 22, soft)],
         { turn: 2, comes: 'right' },
       ),
-      drawNewPod(HIGHLIGHT),
+      drawNewPod({ ...HIGHLIGHT, stroke: ink }),
       others,
-      drawDirectCall(context, false),
+      ...drawDirectCall(context, false),
     ],
     [selection, drawNewPod(address), others, ...drawService(context)],
   ]

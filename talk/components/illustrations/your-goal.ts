@@ -1,6 +1,5 @@
 import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
 import type { Paint } from './component-shapes.ts'
-import type { ManifestMark, ManifestRow } from './manifest-rows.ts'
 import {
   createLabel,
   createPart,
@@ -14,7 +13,6 @@ import {
   ink,
   measureText,
   paper,
-  raised,
   round,
   soft,
 } from '#kubernetes/drawing'
@@ -29,14 +27,17 @@ import {
   PENDING_PAINT,
 } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
-import { foldRows, MAX_ROWS, readRows, stripDash } from './manifest-rows.ts'
 import { drawBold, drawMachine, middle, MONO_ADVANCE } from './shapes.ts'
+import type { ManifestMark, ManifestRow } from './manifest-rows.ts'
+import { foldRows, MAX_ROWS, readRows, stripDash } from './manifest-rows.ts'
 
-const SHEET = { x: 0, y: 0, w: 596, h: 384 }
+const SHEET = { x: 0, y: 0, w: 606, h: 384 }
 const ROWS_LEFT = 38
-const INDENT_WIDTH = 8
-const ASIDE = { x: 620, w: 246, centre: 743 }
-const JAR = { y: 286, w: 54, h: 66, pitch: 64 }
+const MAX_INDENT = 16
+const ROW_HEIGHT = (SHEET.h - 9) / MAX_ROWS
+const PODS_Y = 116.5
+const ASIDE = { x: 626, w: 240, centre: 746 }
+const JAR = { y: 286, w: 54, h: 66, pitch: 62 }
 /** The jar that each of the story's pods goes to. */
 const PLACEMENTS = { A: 0, B: 1, C: 3 }
 const FULL_JAR = 2
@@ -47,7 +48,7 @@ const RE_NODE_RULE = /\bnode(?:Name|Selector|Affinity):/
 
 const scheduler = getTintedPaint('kube-scheduler')
 const marked = { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') }
-const unrelated = { fill: raised, stroke: edge, text: soft }
+const unrelated = { fill: faint, stroke: edge, text: ink }
 
 const getJarCentre = (jar: number) => ASIDE.x + jar * JAR.pitch + JAR.w / 2
 
@@ -63,10 +64,8 @@ function drawRow(
   size: number,
   paint: Paint,
 ): Shape[] {
-  const right = SHEET.w - 16
-  // Indentation is narrower than text, so a list item's dash hangs to keep its keys aligned.
-  const hang = text.startsWith('- ') ? 2 * (size * MONO_ADVANCE - INDENT_WIDTH) : 0
-  const left = round(ROWS_LEFT + 10 + Math.min(indent, 20) * INDENT_WIDTH - hang)
+  const right = SHEET.w - 14
+  const left = round(ROWS_LEFT + 8 + Math.min(indent, MAX_INDENT) * size * MONO_ADVANCE)
   const getBaseline = (fontSize: number) => round(y + h / 2 + fontSize * 0.35)
   const labelStyle = { anchor: 'end', size: 20, weight: 700, fill: paint.text, maxWidth: 320 } as const
   const labelWidth = label ? Math.min(measureText(label, 20, 700), labelStyle.maxWidth) + 12 : 0
@@ -75,7 +74,7 @@ function drawRow(
   return [
     ...(isMarked
       ? [
-          createRect(ROWS_LEFT, y, right + 10 - ROWS_LEFT, h, {
+          createRect(ROWS_LEFT, y, right + 8 - ROWS_LEFT, h, {
             r: 5,
             fill: paint.fill,
             stroke: paint.stroke,
@@ -96,11 +95,20 @@ function drawRow(
 }
 
 function drawListing(rows: readonly ManifestRow[]): IllustrationPart {
-  const height = (SHEET.h - 9) / MAX_ROWS
-  const lines = foldRows(rows).map((row, index) =>
-    drawRow(row, 4 + index * height, height, 20, { ...marked, stroke: undefined }),
+  const folded = foldRows(rows)
+  const getTop = (index: number) => 4 + index * ROW_HEIGHT
+  const lines = folded.map((row, index) =>
+    drawRow(row, getTop(index), ROW_HEIGHT, 19, { ...marked, stroke: undefined }),
   )
-  return createPart('listing', [drawPanel(SHEET, { fill: paper, stroke: faint }), ...lines])
+
+  const replicas = folded.findIndex(({ text }) => text.startsWith('replicas:'))
+  const link = `M${SHEET.w - 6} ${getTop(replicas + 0.5)}h18V${PODS_Y}H${ASIDE.centre - 72}`
+
+  return createPart('listing', [
+    drawPanel(SHEET, { fill: paper, stroke: faint }),
+    ...lines,
+    replicas < 0 ? [] : createPath(link, { stroke: marked.text, width: 3, cap: 'butt' }),
+  ])
 }
 
 /** The labelled lines, and those that might seem to pick a machine. */
@@ -115,19 +123,19 @@ function drawKeyRows(rows: readonly ManifestRow[], t: MessageFormatter): Illustr
   const pitch = 272 / Math.max(4, shown.length)
   const lines = shown.map(({ row, paint }, index) => {
     const text = stripDash(row.text).replace(/:(?: [{[].*)?$/, ': …')
-    return drawRow({ ...row, text, indent: 0 }, round(12 + index * pitch), round(pitch - 12), 28, paint)
+    return drawRow({ ...row, text, indent: 0 }, round(112 + index * pitch), round(pitch - 12), 28, paint)
   })
-  return createPart('key-rows', [drawPanel({ ...SHEET, h: 284 }, { fill: paper, stroke: faint }), ...lines])
+  return createPart('key-rows', [drawPanel({ ...SHEET, y: 100, h: 284 }, { fill: paper, stroke: faint }), ...lines])
 }
 
-/** It is below the file, so that the rows don't look like its results. */
+/** It is outside the file's frame, so that the rows don't look like its results. */
 function drawSearch(rows: readonly ManifestRow[], t: MessageFormatter): IllustrationPart {
   const count = rows.reduce((sum, { text }) => sum + text.toLowerCase().split(SEARCH).length - 1, 0)
   const shapes = [
-    drawPanel({ x: 1, y: 314, w: SHEET.w - 1, h: 64 }, { ...scheduler, fill: paper }, 32),
-    drawIcon('search', [38, 346], 30, ink),
-    createText(68, 356, SEARCH, { size: 30, mono: true, weight: 700 }),
-    drawTile({ x: 382, y: 323, w: 204, h: 46 }, t('matches', { count }), getSolidPaint('kube-scheduler'), {
+    drawPanel({ x: 1, y: 6, w: SHEET.w - 1, h: 64 }, { ...scheduler, fill: paper }, 32),
+    drawIcon('search', [38, 38], 30, ink),
+    createText(68, 48, SEARCH, { size: 30, mono: true, weight: 700 }),
+    drawTile({ x: 392, y: 15, w: 204, h: 46 }, t('matches', { count }), getSolidPaint('kube-scheduler'), {
       size: 28,
       r: 23,
     }),
@@ -142,7 +150,7 @@ function drawJars(t: MessageFormatter): IllustrationPart {
 
 function drawQuestion(letters: readonly string[], heading: string, t: MessageFormatter): IllustrationPart {
   const pods = letters.map((letter, index) =>
-    drawHexagon([ASIDE.centre + (index - (letters.length - 1) / 2) * 78, 116], 38, letter, PENDING_PAINT, 34),
+    drawHexagon([ASIDE.centre + (index - (letters.length - 1) / 2) * 78, PODS_Y], 38, letter, PENDING_PAINT, 34),
   )
 
   return createPart('question', [

@@ -157,7 +157,7 @@ export function createCross(centreX: number, centreY: number, radius = 11): Shap
 
   return [
     createPath(disc, { fill: red, stroke: paper, width: 2 }),
-    createPath(cross, { stroke: getColour('failure', 'on'), width: 2.6 }),
+    createPath(cross, { stroke: getColour('failure', 'on'), width: Math.max(2.6, round(radius / 7)) }),
   ]
 }
 
@@ -167,7 +167,7 @@ export function createTick(centreX: number, centreY: number, stroke = ink, size 
   const downstroke = `l${round(size * 0.35)} ${round(size * 0.38)}`
   const upstroke = `l${round(size * 0.62)} ${round(-size * 0.8)}`
 
-  return createPath(start + downstroke + upstroke, { stroke, width: 3 })
+  return createPath(start + downstroke + upstroke, { stroke, width: Math.max(3, round(size / 7)) })
 }
 
 /** A regular hexagon with a corner at the top. */

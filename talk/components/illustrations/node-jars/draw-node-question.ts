@@ -77,7 +77,7 @@ function drawRequested(jar: QuestionJar, { scale, t }: QuestionContext): Shape[]
   ]
 }
 
-function drawJar(jar: QuestionJar, context: QuestionContext): IllustrationPart {
+function drawJar(jar: QuestionJar, context: QuestionContext, nameColour = ink): IllustrationPart {
   const { jars, width, scale, t, isPortrait } = context
   const { x, y, w, h, centre, rim, taint } = jar
   const areaWidth = width / jars.length - 4
@@ -97,7 +97,13 @@ function drawJar(jar: QuestionJar, context: QuestionContext): IllustrationPart {
     drawRequested(jar, context),
     drawMachine(x, y - 2, w, h + 2),
     taint ? lid : [],
-    createLabel(centre, FLOOR + 27, jar.name, { ...middle, size: 22, weight: 700, maxWidth: areaWidth }),
+    createLabel(centre, FLOOR + 27, jar.name, {
+      ...middle,
+      size: 22,
+      weight: 700,
+      fill: nameColour,
+      maxWidth: areaWidth,
+    }),
     drawLines(centre, FLOOR + 52, allocatable, { ...middle, fill: soft }),
   ]
   const choice = {
@@ -191,9 +197,10 @@ export function drawNodeQuestion(
   const question = { parts: [...jars, drawWaitingPod(context), ...drawTaintNote(context)] }
   if (view !== 'verdicts') return [question]
 
+  const judged = context.jars.map(jar => drawJar(jar, context, jar.failedFilter && red))
   const trials = context.jars.flatMap((jar, index) => drawTrial(jar, index, context))
   return [
     { ...question, isPrinted: true },
-    { parts: [...jars, ...trials], isPrinted: true },
+    { parts: [...judged, ...trials], isPrinted: true },
   ]
 }

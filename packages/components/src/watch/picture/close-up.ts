@@ -26,6 +26,7 @@ function drawSpeech({ canvas, layout: { area } }: WatchContext, speaker: Box, te
 function drawRequest(panel: Box, stream: Box, request: string): Shape[] {
   const [path = '', query = ''] = request.split(/(?<=\?)/)
   const left = panel.x + RESPONSE.padding
+  const queryLeft = left + measureLabel(path, CODE_STYLE)
   const baseline = panel.y + RESPONSE.baseline
   const beam = `M${stream.x + stream.w / 4} ${getBottom(stream) + 2}h${stream.w / 4}L${panel.x + panel.w - INDENT} ${panel.y}H${left}z`
   const rule = `M${left} ${panel.y + RESPONSE.ruleTop}h${panel.w - 2 * RESPONSE.padding}`
@@ -33,8 +34,8 @@ function drawRequest(panel: Box, stream: Box, request: string): Shape[] {
   return [
     createPath(beam, { fill: raised }),
     fillBox(panel, { r: 10, fill: TERMINAL.fill }),
-    createLabel(left, baseline, path, CODE_STYLE),
-    createLabel(left + measureLabel(path, CODE_STYLE), baseline, query, { ...CODE_STYLE, fill: HIGHLIGHT.fill }),
+    createLabel(queryLeft, baseline, path, { ...CODE_STYLE, anchor: 'end' }),
+    createLabel(queryLeft, baseline, query, { ...CODE_STYLE, fill: HIGHLIGHT.fill }),
     createPath(rule, { stroke: TERMINAL.text, width: 1, opacity: 0.4 }),
   ]
 }

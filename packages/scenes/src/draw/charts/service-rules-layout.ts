@@ -29,7 +29,7 @@ function layOutNode(box: Box, index: number): RulesNodeLayout {
   const isCloseUp = index === 0
   const centre = box.x + box.w / 2
   const podY = box.y + box.h - POD_RADIUS - 5
-  const wheel: Point = isCloseUp ? [centre + 4, box.y + 172] : [box.x + 66, podY]
+  const wheel: Point = isCloseUp ? [centre + 12, box.y + 172] : [box.x + 73, podY]
 
   return {
     box,

@@ -216,6 +216,6 @@ export function drawServiceRules(canvas: ChartCanvas, chart: ServiceRulesChart):
   drawLabels(canvas, chart, closeUp)
   if (chart.stage === 'visited') return drawVisits(canvas, chart, layout)
 
-  canvas.add('needle', getWheelBox(closeUp), drawNeedle(closeUp, 0), popIn(WRITTEN))
+  canvas.add('needle', getWheelBox(closeUp), drawNeedle(closeUp), popIn(WRITTEN))
   drawWrites(canvas, layout)
 }

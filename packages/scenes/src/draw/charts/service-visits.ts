@@ -14,6 +14,7 @@ import { getSliceAngle, getWheelPoint } from './wheel.ts'
 const HUB_RADIUS = 9
 /** In degrees from the middle of a slice, so that the needle leaves its letter clear. */
 const NEEDLE_OFFSET = -36
+const REST_ANGLE = 24
 const BEND = 30
 /** In ms. The first spins are slow enough to follow. */
 const SPIN = { slowCount: 3, slow: 450, fast: 80 }
@@ -27,7 +28,7 @@ export function getWheelBox({ wheel: [x, y], radius }: RulesNodeLayout): Box {
   return createBox(x - radius, y - radius, 2 * radius, 2 * radius)
 }
 
-export function drawNeedle({ wheel, radius }: RulesNodeLayout, angle: number): Shape[] {
+export function drawNeedle({ wheel, radius }: RulesNodeLayout, angle = REST_ANGLE): Shape[] {
   const corners = [-90, 0, 90].map(side => getWheelPoint(wheel, side ? HUB_RADIUS - 1 : 0.85 * radius, angle + side))
   const hub = createRect(wheel[0] - HUB_RADIUS, wheel[1] - HUB_RADIUS, 2 * HUB_RADIUS, 2 * HUB_RADIUS, {
     r: HUB_RADIUS,
@@ -40,7 +41,7 @@ export function drawNeedle({ wheel, radius }: RulesNodeLayout, angle: number): S
 function drawSpins(canvas: ChartCanvas, { endpoints, picks }: ServiceRulesChart, node: RulesNodeLayout): void {
   const pods = endpoints.map(({ pod }) => pod)
   const angles = [
-    0,
+    REST_ANGLE,
     ...picks.map((pod, visit) => 360 * (visit + 1) + getSliceAngle(pods.indexOf(pod), pods.length) + NEEDLE_OFFSET),
   ]
   const rotate = (visit: number) => `rotate(${angles[visit]! - angles.at(-1)!}deg)`

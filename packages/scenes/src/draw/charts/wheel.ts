@@ -1,7 +1,10 @@
 import type { Point } from '../edge-routing.ts'
 import type { Shape } from '../shapes.ts'
-import { createPath, getColour, paper, round } from '../shapes.ts'
-import { createLabel } from './chart-builder.ts'
+import { createPath, getColour, round } from '../shapes.ts'
+import { createLabel, HIGHLIGHT } from './chart-builder.ts'
+
+/** Opacities that tell neighbouring slices apart. */
+const SHADES = [0.14, 0.28, 0]
 
 /** In degrees, clockwise from the right. The first slice faces left, and the others follow anticlockwise. */
 export const getSliceAngle = (index: number, count: number): number => 180 - (360 * index) / count
@@ -24,7 +27,9 @@ export function drawWheel(centre: Point, radius: number, labels: readonly string
     const style = { anchor: 'middle', size: Math.round(0.42 * radius), weight: 750, fill: colour } as const
 
     return [
-      createPath(slice, { fill: index % 2 ? paper : getColour('kube-proxy', 'soft'), stroke: colour, width: 3 }),
+      createPath(slice, { fill: getColour('kube-proxy', 'soft') }),
+      createPath(slice, { fill: HIGHLIGHT.fill, opacity: SHADES[index % SHADES.length] }),
+      createPath(slice, { stroke: colour, width: 3 }),
       ...(label ? [createLabel(x, y + 0.36 * style.size, label, style)] : []),
     ]
   })

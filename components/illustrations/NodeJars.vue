@@ -13,9 +13,13 @@ import {
 } from '../../talk/components/illustrations/node-jars.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
-const { tells, asks, view } = defineProps<{
+const {
+  tells = 'question',
+  asks,
+  view,
+} = defineProps<{
   /** The sequence to show: the opening question, filtering and scoring, no capacity left, or rescheduling at night. */
-  tells: 'question' | 'choice' | 'no-room' | 'night'
+  tells?: 'question' | 'choice' | 'no-room' | 'night'
   /** What a viewer answers by choosing a node: which one wins (the default), or which ones the filters rule out. */
   asks?: 'winner' | 'filter'
   /** Adds a step to the question, with each node's verdict. */

@@ -6,7 +6,7 @@ export { escapeHtml } from '#client/text'
 export type { Language } from '#client/translate'
 export { parseQuantity, toMilliValue } from '#cluster/quantity'
 export type { SlideConfig } from '#compiler/config'
-export { findFailedFilter, loadNodeFeedback } from '#components/questions'
+export { findBlockingTaint, findFailedFilter, loadNodeFeedback } from '#components/questions'
 export type { NodeInput, NodeQuestion, PodInput } from '#components/questions'
 export type { ActorName, SymbolName } from '#diagrams/symbols'
 export {

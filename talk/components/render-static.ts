@@ -124,7 +124,8 @@ const FRAME_FACTORIES: FrameFactories = {
   FiveChecks: (language, _, isPortrait) => drawFiveChecks(language, isPortrait),
   FourWords: (language, _, isPortrait) => drawFourWords(language, undefined, isPortrait),
   LandscapeLayers: (language, _, isPortrait) => drawCncfLandscape(language, isPortrait),
-  NodeJars: (language, { tells, view }, isPortrait) => jars[tells as keyof typeof jars](language, isPortrait, view),
+  NodeJars: (language, { tells = 'question', view }, isPortrait) =>
+    jars[tells as keyof typeof jars](language, isPortrait, view),
   OrderOrGoal: (language, _, isPortrait) => drawOrderOrGoal(language, isPortrait),
   PowerCut: (language, _, isPortrait) => drawPowerCut(language, isPortrait),
   SameDoor: (language, _, isPortrait) => drawSameDoor(language, isPortrait),

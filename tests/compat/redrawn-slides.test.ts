@@ -71,3 +71,15 @@ it('redraws a slide whose edit doesn’t depend on its steps', () => {
   const edited = released.replace('routeAlias: exams\n', '$&class: mine\n')
   expect(readSlide(merge(edited), 'exams')).toEqual(readSlide(current, 'exams'))
 })
+
+it('warns if a Git merge leaves former captions under the new tag', () => {
+  const { captions } = readSlide(current, 'worker-node')
+  const saved = addPartChecksums({ text: current, hidden: [] }).replace(
+    captions[2],
+    readSlide(released, 'worker-node').captions[2],
+  )
+
+  expect(mergeDecks(saved, { text: current, hidden: [] }, 'slides.md').warnings).toEqual([
+    expect.stringMatching(/^slides\.md:\d+: slide "worker-node" has a new picture/),
+  ])
+})

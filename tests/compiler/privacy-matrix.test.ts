@@ -391,6 +391,8 @@ describe.each(['', 'density: reading', 'density: slides'])('captions that no pic
     ['a pause', '![Pond](pond.drawing.svg)\n\n<!-- slide: pause -->'],
     ['other captions', `![Pond](pond.drawing.svg)\n\n${list}`],
     ['a quiz', '- [ ] No\n- [x] Yes'],
+    ['a subsection without a slide', 'Text.\n\n### Depth\n\n<!-- slide: text -->\n\nMore.'],
+    ['a section without a slide', 'Text.\n\n## Depth\n\n<!-- slide: text -->\n\nMore.'],
     ['the end', 'Text.\n\n<!-- slide: end -->'],
   ])('keep their cues private below %s', (_, above) => {
     const source = `---\ntitle: Ponds\n${meta}\n---\n\n## Water\n\n${above}\n\n${list}\n`

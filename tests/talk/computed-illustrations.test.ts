@@ -59,6 +59,16 @@ describe('the manifest', () => {
     expect(readText(frames[0]!)).toMatch(/replicas: 3.*image: nginx.*cpu: "2".*memory: 1Gi/)
   })
 
+  it('keeps the structure and the node rule of a long manifest, and names its main image', () => {
+    const deployment = parse(manifest)
+    const { template } = deployment.spec
+    template.spec = { nodeSelector: { disk: 'ssd' }, initContainers: [{ image: 'busybox' }], ...template.spec }
+
+    expect(readText(drawYourGoal('en', stringify(deployment))[0]!)).toMatch(
+      /template:.*spec:.*nodeSelector:.*\|containers:.*- name: nginx.*image: nginx.*3 nginx pods/,
+    )
+  })
+
   it('shows a user’s marks in both steps', () => {
     const frames = drawYourGoal('en', manifest, [
       { line: 'replicas', label: 'copies' },
@@ -105,4 +115,13 @@ describe('the control loop', () => {
     const acting = drawControlLoop('en', { there: ['X', 'Y'], writes: ['P', 'Q'] })[2]!
     expect(readText(acting)).toMatch(/\|X\|Y\|.*4\|−\|2\|=\|2.*\|P\|Q\|creates 2/)
   })
+})
+
+it('names the taint that keeps the pod out, and has no lid for a preference', () => {
+  const nodes = [['gpu:NoSchedule', 'team:NoExecute'], ['spot:PreferNoSchedule']].map((taints, index) => {
+    return { name: `node-${index}`, cpu: 4, memory: '8Gi', taints }
+  })
+  const [question] = drawNodeQuestion('en', nodes, { cpu: 1, tolerations: [{ key: 'gpu', operator: 'Exists' }] })
+
+  expect(readText(question!).match(/taint: \w+/g)).toEqual(['taint: team'])
 })

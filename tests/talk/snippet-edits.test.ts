@@ -52,3 +52,13 @@ it('lists only pictures that exist', () => {
   const names = folders.flatMap(folder => readdirSync(folder).map(file => file.split('.')[0]))
   expect(Object.keys(FIXED_VALUES).filter(key => !names.includes(key.split('/')[0]))).toEqual([])
 })
+
+it('reports a node rule, which the scheduler’s slides ignore', () => {
+  const edit = listDeploymentEdits({
+    spec: { template: { spec: { containers: [{}], nodeSelector: { disk: 'ssd' } } } },
+  }).at(-1)!
+  const pictures = Object.keys(FIXED_VALUES).filter(name => edit.isContradictedBy(FIXED_VALUES[name]!, ''))
+
+  expect(edit.description).toBe('nodeSelector was added')
+  expect(pictures).toEqual(['MarkedFile/web.yaml', 'NodeJars/question', 'scheduler-decision'])
+})

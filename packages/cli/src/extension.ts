@@ -232,6 +232,8 @@ export interface CaptionExtension {
   upgradePassage?: (passage: ReadingPassage, language: string) => ReadingPassage
   /** Returns the caption ID of a section's picture, if that has replaced one with other steps. */
   getRedrawnId?: (sectionId: string) => string | undefined
+  /** Lists the default captions of the picture that one replaced, in all languages. */
+  listFormerCaptions?: (captionId: string) => string[]
   /** Gives such a section its former picture, if the user's captions were written for that one. */
   restoreFormerSlides?: (config: DeckEntry, sources: CaptionSources) => DeckEntry
 }

@@ -5,6 +5,7 @@ import {
   createText,
   getColour,
   getMessages,
+  measureText,
   paper,
   red,
   round,
@@ -84,8 +85,11 @@ function getSlot([x, y]: Point, index: number, count: number): { centre: Point; 
 const getRowCentre = ({ x, y, w }: Box): Point => [x + w / 2, y + 95]
 
 function drawPodRow(row: Point, labels: readonly string[], count: number, paint = PENDING_PAINT): Shape[] {
+  const isCrowded = labels.some(label => measureText(label, 20, 700) > ROW_WIDTH / count)
+
   return labels.flatMap((label, index) => {
-    const { centre, r } = getSlot(row, index, count)
+    const zigzag = index % 2 === 0 ? -18 : 18
+    const { centre, r } = getSlot([row[0], row[1] + (isCrowded ? zigzag : 0)], index, count)
     return drawHexagon(centre, r, label, paint, label.length > 2 || r < 24 ? 20 : 26)
   })
 }

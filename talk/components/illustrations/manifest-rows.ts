@@ -21,6 +21,8 @@ export const MAX_ROWS = 15
 /** What fits in one row at a container's indentation. */
 const MAX_RESOURCES_LENGTH = 36
 
+export const RE_NODE_RULE = /\bnode(?:Name|Selector|Affinity):/
+const RE_CONTEXT_KEY = /^(?:kind|selector):/
 const RE_COMMENT = /(?:^|\s)#.*/
 const RE_FOLDED_KEY = /^(?:metadata|ports):/
 const RE_INLINE_RESOURCES = /^resources: \{(.+)\}$/
@@ -63,11 +65,28 @@ function wrapResources(row: ManifestRow): ManifestRow[] {
   return [{ ...row, text: 'resources:' }, ...continued]
 }
 
-/** The deepest plain rows are left out first. The line numbers show the gaps. */
+/** Lists the keys and list items that contain a row. */
+function listAncestors(row: ManifestRow, rows: readonly ManifestRow[]): ManifestRow[] {
+  const getDepth = ({ indent, text }: ManifestRow) => indent + Number(text.startsWith('- '))
+  const parent = rows.slice(0, rows.indexOf(row)).findLast(other => getDepth(other) < getDepth(row))
+  return parent ? [...listAncestors(parent, rows), parent] : []
+}
+
+/** Keeps the rows that the question is about, each with its ancestors, and then the least indented. Line numbers show the gaps. */
 export function foldRows(rows: readonly ManifestRow[]): ManifestRow[] {
   const all = foldBlocks(rows).flatMap(wrapResources)
-  const getRank = ({ label }: ManifestRow) => (label === undefined ? 2 : Number(label === ''))
-  const kept = all.toSorted((a, b) => getRank(a) - getRank(b) || a.indent - b.indent).slice(0, MAX_ROWS)
+  const byImportance = [
+    ...all.filter(({ text, label }) => label || RE_NODE_RULE.test(text)),
+    ...all.filter(({ text, label }) => label === '' || RE_CONTEXT_KEY.test(text)),
+    ...all.toSorted((a, b) => a.indent - b.indent),
+  ]
 
-  return all.filter(row => kept.includes(row))
+  const kept = new Set<ManifestRow>()
+  for (const row of byImportance) {
+    if (kept.size === MAX_ROWS) break
+
+    const missing = [...listAncestors(row, all), row].filter(needed => !kept.has(needed))
+    if (kept.size + missing.length <= MAX_ROWS) missing.forEach(needed => kept.add(needed))
+  }
+  return all.filter(row => kept.has(row))
 }

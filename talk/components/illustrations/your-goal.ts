@@ -29,7 +29,7 @@ import {
 import { drawIcon } from './icons.ts'
 import { drawBold, drawMachine, middle, MONO_ADVANCE } from './shapes.ts'
 import type { ManifestMark, ManifestRow } from './manifest-rows.ts'
-import { foldRows, MAX_ROWS, readRows, stripDash } from './manifest-rows.ts'
+import { foldRows, MAX_ROWS, RE_NODE_RULE, readRows, stripDash } from './manifest-rows.ts'
 
 const SHEET = { x: 0, y: 0, w: 606, h: 384 }
 const ROWS_LEFT = 38
@@ -44,7 +44,6 @@ const FULL_JAR = 2
 const MAX_KEY_ROWS = 6
 
 const SEARCH = 'node'
-const RE_NODE_RULE = /\bnode(?:Name|Selector|Affinity):/
 
 const scheduler = getTintedPaint('kube-scheduler')
 const marked = { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') }
@@ -216,7 +215,7 @@ export function drawYourGoal(
 
   const code = rows.map(({ text }) => text).join('\n')
   const count = Number(/replicas: *(\d+)/.exec(code)?.[1] ?? 1)
-  const image = /image: *["']?([^\s"',}]+)/.exec(code)?.[1] ?? ''
+  const image = /image: *["']?([^\s"',}]+)/.exec(code.split('containers:').at(-1)!)?.[1] ?? ''
   const heading = t('pods', { count, image: image.split('/').at(-1)!.split(/[:@]/)[0]! })
   const letters = Object.keys(PLACEMENTS).slice(0, count)
 

@@ -1,5 +1,5 @@
 import type { CaptionExtension } from '#cli/extension'
-import { MOVED_CAPTION_IDS, upgradeCaptions, upgradePassage } from '../compat/talk/captions.ts'
+import { listFormerCaptions, MOVED_CAPTION_IDS, upgradeCaptions, upgradePassage } from '../compat/talk/captions.ts'
 import { FORMER_SLIDES } from '../compat/talk/former-slides.ts'
 import { restoreFormerSlides } from '../compat/talk/restore-former-slides.ts'
 
@@ -8,6 +8,7 @@ const extension: CaptionExtension = {
   upgradeCaptions,
   upgradePassage,
   getRedrawnId: sectionId => FORMER_SLIDES.get(sectionId)?.currentId,
+  listFormerCaptions,
   restoreFormerSlides,
 }
 

@@ -1,12 +1,12 @@
 /** Lays out the jars of any nodes, with room above them for the pod, its verdicts and the note on taints. */
 import type { Box, NodeInput, PodInput } from '#kubernetes/drawing'
-import { findFailedFilter, parseQuantity, round, toMilliValue } from '#kubernetes/drawing'
+import { findBlockingTaint, findFailedFilter, parseQuantity, round, toMilliValue } from '#kubernetes/drawing'
 
 export interface QuestionJar extends Box {
   name: string
   cpu: number
   requested: number
-  /** The key of its first taint. */
+  /** The key of the taint that keeps out this pod, or else other pods. */
   taint?: string
   failedFilter: ReturnType<typeof findFailedFilter>
   centre: number
@@ -45,7 +45,7 @@ export function layOutQuestion(nodes: readonly NodeInput[], pod: PodInput, width
     name: node.name,
     cpu: toCpus(node.cpu),
     requested: toCpus((node.requested ?? node.used)?.cpu),
-    taint: node.taints?.[0]?.split(/[=:]/)[0],
+    taint: findBlockingTaint(node, pod) ?? findBlockingTaint(node, {}),
     failedFilter: findFailedFilter(node, pod),
   }))
 

@@ -7,6 +7,7 @@ import type { SplitSlide } from './slide-parts.ts'
 import { ArticleError } from '#compiler'
 import { normalizeDeck } from '../../slidev/checksum-block.ts'
 import { applyHiding } from './apply-hiding.ts'
+import { describeFormerCaptions } from './describe-former-captions.ts'
 import { findDamage } from './find-damage.ts'
 import { matchSlides } from './match-slides.ts'
 import { addMergeBase, getSlideId, hashParts, hashSlides, readMergeBase } from './merge-base.ts'
@@ -26,7 +27,7 @@ export interface MergedDeck {
   text: string
   /** `file:line: message`, for each slide that both files changed, or that keeps its edits despite hiding. */
   notices: string[]
-  /** The same, for each slide that lost an edit to hiding, or whose edits have words of a new comment. */
+  /** The same, for each slide that lost an edit to hiding, has words of a new comment, or has another picture's captions. */
   warnings: string[]
 }
 
@@ -131,7 +132,11 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     ...(slide.conflict ? [describe(slide, `${slide.conflict}, or run "npm run deck" to replace all edits`)] : []),
     ...(slide.sharedWords?.length === 0 ? [describe(slide, KEPT_DESPITE_HIDING)] : []),
   ])
-  if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: [] }
+  const mismatches = ordered.flatMap(slide => {
+    const message = describeFormerCaptions(slide.merged!)
+    return message ? describe(slide, message) : []
+  })
+  if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: mismatches }
 
   const malformed = findMalformedSlide(ordered, reread)
   if (malformed)
@@ -148,5 +153,9 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     return describe(slide, `${slide.merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`)
   })
 
-  return { text: saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text, notices, warnings }
+  return {
+    text: saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text,
+    notices,
+    warnings: [...warnings, ...mismatches],
+  }
 }

@@ -36,7 +36,7 @@ function mergeParts(edited: SplitSlide, generated: SplitSlide, base: PartChecksu
   }
 
   const isUnedited = different.length > 0 && unedited.length === different.length
-  const names = conflicts.map(formatPartName).join(' and ')
+  const names = new Intl.ListFormat('en-GB').format(conflicts.map(formatPartName))
   return {
     merged: isUnedited ? generated : takeParts(edited, generated, unedited),
     nextBase,

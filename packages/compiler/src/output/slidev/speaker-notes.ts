@@ -2,6 +2,7 @@ import type { RootContent } from 'mdast'
 import type { SlideTiming } from '../../layout/slides/running-times.ts'
 import type { LocalizedText } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
+import { moveCuesToNotes } from '../../layout/slides/resolve-captions.ts'
 import { formatTiming } from '../../layout/slides/running-times.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { toPlainText } from '../../model/nodes.ts'
@@ -21,7 +22,8 @@ export interface SerializedNotes {
  * replace the cues. An answer and a click's line are never shortened.
  */
 export function serializeNotes(slide: Slide, language: string, timing?: SlideTiming): SerializedNotes {
-  const articleBlocks = slide.notes.filter(({ data }) => !data?.isSpeakerNote)
+  // A section without a slide brings its caption lists here whole.
+  const articleBlocks = moveCuesToNotes(slide.notes.filter(({ data }) => !data?.isSpeakerNote))
   const authorBlocks = slide.notes.filter(({ data }) => data?.isSpeakerNote)
   const segments = splitByVisibility(articleBlocks)
   const time = timing?.minutes && formatTiming(timing, language)

@@ -16,6 +16,7 @@ import { parseDrawing } from '#client/pictures'
 import { escapeHtml } from '#client/text'
 import { findMessage, parseMessage } from '#client/translate'
 import { listCaptionIds } from '#compiler/inputs'
+import { FORMER_SLIDES } from './former-slides.ts'
 
 /** Its former key under `illustrations`, and its wording in the articles of 9d3ebe8a, by language. */
 type MovedCaption = { key?: string; en: string } & Record<Language, string>
@@ -44,6 +45,12 @@ export const MOVED_CAPTION_IDS = [...MOVED_CAPTIONS.keys()]
 
 function listWordings({ key, ...wordings }: MovedCaption): string[] {
   return Object.values(wordings).flatMap(wording => [wording, ...(REWORDED_CAPTIONS[wording] ?? [])])
+}
+
+/** See `CaptionExtension`. */
+export function listFormerCaptions(captionId: string): string[] {
+  const former = [...FORMER_SLIDES.values()].find(({ currentId }) => currentId === captionId)
+  return former ? MOVED_CAPTIONS.get(former.formerId)!.flatMap(listWordings) : []
 }
 
 function getLatestWording(caption: MovedCaption, language: string): string {

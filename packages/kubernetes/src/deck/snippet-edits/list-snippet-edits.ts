@@ -1,5 +1,5 @@
 /** Compares the files in snippets/ with the values that the story is built on. */
-import type { Deployment } from '#cluster/objects'
+import type { Deployment, Pod } from '#cluster/objects'
 import type { DeploymentField, FixedValues } from './story-values.ts'
 import { parseQuantity, QuantityError, toMilliValue } from '#cluster/quantity'
 import { QUOTED_VALUES, STORY_DEPLOYMENT, STORY_NODES } from './story-values.ts'
@@ -46,10 +46,20 @@ export function listDeploymentEdits(document: unknown): SnippetEdit[] {
     return normalize(values[field]) !== normalize(STORY_DEPLOYMENT[field])
   }
 
-  return (Object.keys(values) as DeploymentField[]).filter(isEdited).map(field => ({
+  const edits = (Object.keys(values) as DeploymentField[]).filter(isEdited).map((field): SnippetEdit => ({
     description: `${field} changed from ${STORY_DEPLOYMENT[field]} to ${values[field]}`,
     isContradictedBy: ({ fields = [] }, text) => fields.includes(field) || QUOTED_VALUES[field].test(text),
   }))
+  return [...edits, ...listNodeRules(template.spec!)]
+}
+
+function listNodeRules({ nodeName, nodeSelector, affinity }: Pod['spec']): SnippetEdit[] {
+  return Object.entries({ nodeName, nodeSelector, nodeAffinity: affinity?.nodeAffinity })
+    .filter(([, rule]) => rule)
+    .map(([name]) => ({
+      description: `${name} was added`,
+      isContradictedBy: ({ allowsAnyNode = false }) => allowsAnyNode,
+    }))
 }
 
 function formatCapacity({ cpu, used, requested = used, taints = [] }: ListedNode): string {

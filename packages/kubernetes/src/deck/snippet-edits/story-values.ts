@@ -18,6 +18,8 @@ export interface FixedValues {
   nodes?: string[]
   /** It also shows how much room those nodes have. */
   showsCapacity?: boolean
+  /** It, or its caption, assumes that the manifest has no rule about nodes. */
+  allowsAnyNode?: boolean
 }
 
 const ALL_NODES = STORY_NODES.map(({ name }) => name)
@@ -33,10 +35,11 @@ export const FIXED_VALUES: Record<string, FixedValues> = {
   'EtcdKeys': { fields: ['image', 'cpu'] },
   'FirstCard': { fields: ['replicas'], nodes: ['node-1', 'node-2', 'node-3', 'node-4'] },
   'FourWords': { fields: ['replicas', 'image'] },
-  'MarkedFile/web.yaml': { nodes: ['node-3'], showsCapacity: true },
+  'MarkedFile/web.yaml': { nodes: ['node-3'], showsCapacity: true, allowsAnyNode: true },
   'NodeJars/choice': FULL_NODES,
   'NodeJars/night': { ...FULL_NODES, fields: ['replicas', 'cpu'] },
   'NodeJars/no-room': { ...FULL_NODES, fields: ['replicas', 'cpu'] },
+  'NodeJars/question': { allowsAnyNode: true },
   'OrderOrGoal': { fields: ['replicas'] },
   'PodStartup': { fields: ['image'], nodes: ['node-2'] },
   'PowerCut': { fields: ['cpu'], nodes: ['node-2'] },
@@ -58,7 +61,7 @@ export const FIXED_VALUES: Record<string, FixedValues> = {
   'pod-starts': { fields: ['image'], nodes: ['node-2'] },
   'preemption': FULL_NODES,
   'proxy-stops': PLACED_PODS,
-  'scheduler-decision': { fields: ['replicas'] },
+  'scheduler-decision': { fields: ['replicas'], allowsAnyNode: true },
   'scheduler-unschedulable': FULL_NODES,
   'watch-breaks': { nodes: ['node-2'] },
   'without-kube-proxy': PLACED_PODS,

@@ -115,7 +115,7 @@ it.runIf(isFullRun)(
   () => {
     const clone = createCloneWithReleasedCaptions()
     writeMovedMessages(clone, 'locales/en.yaml')
-    const [list] = /captions for EtcdKeys\/members -->\n\n(?:.+\n)+/.exec(readText(clone, getArticle('en')))!
+    const [list] = /captions for EtcdKeys\/members -->\n(?:.+\n)+/.exec(readText(clone, getArticle('en')))!
     const reworded = 'captions -->\n\n1. One object, one key.\n2. etcd is the only stateful component. Back it up.\n'
     edit(clone, getArticle('en'), list, reworded)
 

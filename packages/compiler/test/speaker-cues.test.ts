@@ -69,7 +69,7 @@ it('shows the whole answer, the note’s first sentence and whole click cues, an
   const captions = `<!-- slide: captions -->\n\n1. One.\n   - ${text}\n2. Two.\n   - ${text}`
   const { cues, below, published } = compileNotes(`<!-- note: ${text} -->\n\n<!-- answer: ${text} -->\n\n${captions}`)
 
-  expect(cues).toEqual([`Answer: ${text}`, SENTENCE, text, `[click] ${text}`])
+  expect(cues).toEqual([SENTENCE, `Answer: ${text}`, text, `[click] ${text}`])
   expect(below).toBe(`${LONG_TEXT}\n\n${text}`)
   expect(published).toEqual([LONG_TEXT])
 })

@@ -10,9 +10,11 @@ import {
   drawSuccessBadge,
   drawTraffic,
   edge,
+  faint,
   getColour,
   getMessages,
   HIGHLIGHT,
+  ink,
   moveParts,
   paper,
   served,
@@ -152,7 +154,7 @@ function drawCloud(t: MessageFormatter): IllustrationPart {
     drawBold(420, 190, splitInTwoLines(t('cloud')).join('\n'), 22, hue),
     drawNode(394, 'node-4'),
     drawNode(672, 'node-5'),
-    drawHexagon([436, 308], 31, 'C', getTintedPaint('kubelet'), 28),
+    drawHexagon([436, 308], 31, 'C', { fill: faint, text: ink }, 28),
   ])
 }
 

@@ -37,17 +37,17 @@ const LANDSCAPE_LAYOUT = {
   server: { x: 1, y: 22, w: 282, h: 362 },
   desired: { x: 13, y: 68, w: 258, h: 144 },
   current: { x: 13, y: 228, w: 258, h: 144 },
-  ring: [640, 192] as Point,
+  ring: [660, 192] as Point,
   watch: [
     [290, 101],
-    [448, 101],
+    [468, 101],
   ] as Point[],
-  watchLabel: [362, 76] as Point,
+  watchLabel: [372, 76] as Point,
   write: [
-    [568, 340],
+    [588, 340],
     [285, 340],
   ] as Point[],
-  created: [432, 340] as Point,
+  created: [418, 340] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   server: { x: 1, y: 22, w: 558, h: 202 },
@@ -88,7 +88,7 @@ function drawPodRow(row: Point, labels: readonly string[], count: number, paint 
   const isCrowded = labels.some(label => measureText(label, 20, 700) > ROW_WIDTH / count)
 
   return labels.flatMap((label, index) => {
-    const zigzag = index % 2 === 0 ? -18 : 18
+    const zigzag = index % 2 === 0 ? -12 : 12
     const { centre, r } = getSlot([row[0], row[1] + (isCrowded ? zigzag : 0)], index, count)
     return drawHexagon(centre, r, label, paint, label.length > 2 || r < 24 ? 20 : 26)
   })
@@ -181,7 +181,7 @@ function drawRepetition(context: LoopContext, there: readonly string[], writes: 
   const left = all.slice(0, -1)
   const { centre, r } = getSlot(getRowCentre(current), left.length, total)
   const landed = createPart('landed', drawPodRow(getRowCentre(current), all, total), {
-    comes: there.length === 0 ? { from: 'translate(290px, 17px)' } : undefined,
+    comes: there.length === 0 ? { from: 'translate(276px, 17px)' } : undefined,
   })
 
   return {

@@ -69,14 +69,15 @@ function drawBoard(board: Box, t: MessageFormatter): Shape[] {
 }
 
 function drawNodeCard([x, y]: Point, index: number, isFaded: boolean): IllustrationPart {
+  const opacity = isFaded ? 0.4 : undefined
   const shapes = [
     createRect(x - 62, y - 46, 124, 92, {
       r: 3,
-      fill: isFaded ? apiServerFill : paper,
-      stroke: isFaded ? paper : edge,
-      width: isFaded ? 2 : 1,
+      fill: paper,
+      stroke: edge,
+      opacity,
     }),
-    drawDisc([x, y - 40], 8, isFaded ? apiServerFill : api),
+    { ...drawDisc([x, y - 40], 8, api), opacity },
     drawCentredLines(x, y - 8, 'Node', { size: 21, fill: soft }),
     drawCentredLines(x, y + 20, `node-${index + 1}`, {
       size: 21,
@@ -110,9 +111,9 @@ function drawOpenCard(x: number, t: MessageFormatter): IllustrationPart[] {
 
   const card = [
     createRect(-267, 86, 534, 246, { r: 5, fill: paper, stroke: spec.fill, width: 3 }),
-    createText(-112, 117, 'Deployment', { anchor: 'end', size: 24, fill: soft }),
-    createText(-104, 117, 'web', { size: 24, weight: 750 }),
-    drawDisc([0, 90], 13, HIGHLIGHT.fill),
+    createText(-250, 117, 'Deployment', { size: 24, fill: soft }),
+    createText(-108, 117, 'web', { size: 24, weight: 750 }),
+    drawDisc([0, 98], 12, HIGHLIGHT.fill),
     createRect(-267, 130, 267, 62, { r: 0, fill: spec.fill }),
     createText(-250, 154, 'spec:', { ...code, fill: spec.text }),
     createText(-224, 182, 'replicas: 3', { ...code, fill: spec.text }),
@@ -140,7 +141,7 @@ export function drawFirstCard(language: Language, isPortrait = false): Illustrat
     createPart('server', drawBoard(board, t)),
     ...nodes.map((centre, index) => drawNodeCard(centre, index, isOpen)),
     createPart('kubectl', [
-      drawArrow([x, commandTop + 44], [x, isOpen ? 63 : 98], spec.fill, { width: 6, head: 12 }),
+      drawArrow([x, commandTop + 44], [x, isOpen ? 84 : 98], spec.fill, { width: 6, head: 12 }),
       drawCommand({ x: x - 190, y: commandTop, w: 380, h: 44 }, 'kubectl apply -f web.yaml'),
     ]),
   ]

@@ -72,7 +72,12 @@ function listAncestors(row: ManifestRow, rows: readonly ManifestRow[]): Manifest
   return parent ? [...listAncestors(parent, rows), parent] : []
 }
 
-/** Keeps the rows that the question is about, each with its ancestors, and then the least indented. Line numbers show the gaps. */
+function markHiddenValue(row: ManifestRow, index: number, rows: readonly ManifestRow[]): ManifestRow {
+  const next = rows[index + 1]
+  return row.text.endsWith(':') && !(next && isInside(next, row)) ? { ...row, text: `${row.text} …` } : row
+}
+
+/** Keeps the rows that the question is about, each with its ancestors, and then the least indented. */
 export function foldRows(rows: readonly ManifestRow[]): ManifestRow[] {
   const all = foldBlocks(rows).flatMap(wrapResources)
   const byImportance = [
@@ -88,5 +93,5 @@ export function foldRows(rows: readonly ManifestRow[]): ManifestRow[] {
     const missing = [...listAncestors(row, all), row].filter(needed => !kept.has(needed))
     if (kept.size + missing.length <= MAX_ROWS) missing.forEach(needed => kept.add(needed))
   }
-  return all.filter(row => kept.has(row))
+  return all.filter(row => kept.has(row)).map(markHiddenValue)
 }

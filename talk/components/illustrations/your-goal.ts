@@ -63,7 +63,7 @@ function drawRow(
   size: number,
   paint: Paint,
 ): Shape[] {
-  const right = SHEET.w - 14
+  const right = SHEET.w - 17
   const left = round(ROWS_LEFT + 8 + Math.min(indent, MAX_INDENT) * size * MONO_ADVANCE)
   const getBaseline = (fontSize: number) => round(y + h / 2 + fontSize * 0.35)
   const labelStyle = { anchor: 'end', size: 20, weight: 700, fill: paint.text, maxWidth: 320 } as const
@@ -73,7 +73,7 @@ function drawRow(
   return [
     ...(isMarked
       ? [
-          createRect(ROWS_LEFT, y, right + 8 - ROWS_LEFT, h, {
+          createRect(ROWS_LEFT, y, right + 7 - ROWS_LEFT, h, {
             r: 5,
             fill: paint.fill,
             stroke: paint.stroke,
@@ -96,12 +96,10 @@ function drawRow(
 function drawListing(rows: readonly ManifestRow[]): IllustrationPart {
   const folded = foldRows(rows)
   const getTop = (index: number) => 4 + index * ROW_HEIGHT
-  const lines = folded.map((row, index) =>
-    drawRow(row, getTop(index), ROW_HEIGHT, 19, { ...marked, stroke: undefined }),
-  )
+  const lines = folded.map((row, index) => drawRow(row, getTop(index), ROW_HEIGHT, 19, marked))
 
   const replicas = folded.findIndex(({ text }) => text.startsWith('replicas:'))
-  const link = `M${SHEET.w - 6} ${getTop(replicas + 0.5)}h18V${PODS_Y}H${ASIDE.centre - 72}`
+  const link = `M${SHEET.w - 10} ${getTop(replicas + 0.5)}h18V${PODS_Y}H${ASIDE.centre - 72}`
 
   return createPart('listing', [
     drawPanel(SHEET, { fill: paper, stroke: faint }),
@@ -127,7 +125,7 @@ function drawKeyRows(rows: readonly ManifestRow[], t: MessageFormatter): Illustr
   return createPart('key-rows', [drawPanel({ ...SHEET, y: 100, h: 284 }, { fill: paper, stroke: faint }), ...lines])
 }
 
-/** It is outside the file's frame, so that the rows don't look like its results. */
+/** It is set apart, so that the rows don't look like its results. */
 function drawSearch(rows: readonly ManifestRow[], t: MessageFormatter): IllustrationPart {
   const count = rows.reduce((sum, { text }) => sum + text.toLowerCase().split(SEARCH).length - 1, 0)
   const shapes = [
@@ -176,7 +174,7 @@ function drawPlacement(letter: string, index: number): IllustrationPart[] {
 
   return [
     createPart(`arrow-${letter}`, arrow, { comes: 'down', turn }),
-    createPart(`pod-${letter}`, drawHexagon([x, 320], 26, letter, PENDING_PAINT, 25), {
+    createPart(`pod-${letter}`, drawHexagon([x, 320], 23, letter, PENDING_PAINT, 23), {
       comes: { from: `translate(${from - x}px, -170px)` },
       turn,
     }),

@@ -258,7 +258,8 @@ describe('the talk’s controls', () => {
     const [start, ...others] = await listCharts<CommandWatchChart>({ continues: true, writes: [] })
     const earlier = start!.history.slice(0, -1).map(({ lastRevision }) => lastRevision)
 
-    expect(talk).toMatchObject({ etcdKey: start!.etcdKey, cache: earlier.map(revision => ({ revision })) })
+    expect(talk).toMatchObject({ pod: 'B', cache: earlier.map(revision => ({ revision })) })
+    expect(start!.history.map(({ label }) => label)).toEqual(['pod/B', 'pod/B', 'pod/B'])
     expect([start!.command, others]).toEqual(['', []])
   })
 

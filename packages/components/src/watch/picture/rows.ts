@@ -90,7 +90,7 @@ function drawSelector(
   if (!events) return canvas.add(id, box, drawText(soft))
   if (!isConverted) return canvas.add(id, box, drawText(ink), slideIn(0, rise, times.dispatched))
 
-  const highlighted = [fillBox(box, { r: 5, fill: HIGHLIGHT.fill }), drawText(HIGHLIGHT.text)]
+  const highlighted = [fillBox(insetBox(box, { x: 0, y: 2 }), { r: 5, fill: HIGHLIGHT.fill }), drawText(HIGHLIGHT.text)]
   canvas.add(id, box, highlighted, slideIn(0, rise, sentAt - HIGHLIGHT_LEAD))
 }
 

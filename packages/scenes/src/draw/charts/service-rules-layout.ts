@@ -29,14 +29,14 @@ function layOutNode(box: Box, index: number): RulesNodeLayout {
   const isCloseUp = index === 0
   const centre = box.x + box.w / 2
   const podY = box.y + box.h - POD_RADIUS - 5
-  const wheel: Point = isCloseUp ? [centre + 12, box.y + 172] : [box.x + 73, podY]
+  const wheel: Point = isCloseUp ? [centre, box.y + 168] : [box.x + 73, podY]
 
   return {
     box,
     proxy: createBox(centre - 80, box.y, 160, isCloseUp ? 40 : 32),
     port: createBox(box.x - PORT.w / 2, wheel[1] - PORT.h / 2, PORT.w, PORT.h),
     wheel,
-    radius: isCloseUp ? 70 : 22,
+    radius: isCloseUp ? 66 : 22,
     pod: [isCloseUp ? wheel[0] : box.x + box.w - POD_RADIUS - 4, podY],
   }
 }
@@ -62,9 +62,9 @@ export function layOutRules(isPortrait: boolean): RulesLayout {
     controller: createBox(709, 36, 158, 96),
     watch: [
       [436, 32],
-      [338, 32],
+      [340, 32],
     ],
-    watchLabel: [402, 19],
-    nodes: [createBox(146, 4, 216, 332), createBox(420, 212, 194, 124), createBox(671, 212, 194, 124)].map(layOutNode),
+    watchLabel: [406, 19],
+    nodes: [createBox(142, 4, 228, 332), createBox(420, 212, 194, 124), createBox(671, 212, 194, 124)].map(layOutNode),
   }
 }

@@ -4,7 +4,7 @@ import type { Tween } from '../drawing-pieces.ts'
 import type { Box, Shape } from '../shapes.ts'
 import type { ChartCanvas } from './chart-builder.ts'
 import type { RulesLayout, RulesNodeLayout } from './service-rules-layout.ts'
-import { createPath, createRect, getBoundingBox, ink } from '../shapes.ts'
+import { createPath, createRect, getBoundingBox, ink, paper } from '../shapes.ts'
 import { centreLabel, createBox, createLabel } from './chart-builder.ts'
 import { createOverlay, fadeIn, LEAD, TRIP, wipe } from './motion-presets.ts'
 import { POD_RADIUS } from './service-rules-layout.ts'
@@ -35,7 +35,10 @@ export function drawNeedle({ wheel, radius }: RulesNodeLayout, angle = REST_ANGL
     fill: ink,
   })
 
-  return [createPath(`M${corners.map(corner => corner.join(' ')).join('L')}z`, { fill: ink }), hub]
+  return [
+    createPath(`M${corners.map(corner => corner.join(' ')).join('L')}z`, { fill: ink, stroke: paper, width: 1.5 }),
+    hub,
+  ]
 }
 
 function drawSpins(canvas: ChartCanvas, { endpoints, picks }: ServiceRulesChart, node: RulesNodeLayout): void {

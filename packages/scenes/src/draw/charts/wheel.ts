@@ -1,10 +1,14 @@
 import type { Point } from '../edge-routing.ts'
 import type { Shape } from '../shapes.ts'
-import { createPath, getColour, round } from '../shapes.ts'
+import { createPath, getColour, paper, round } from '../shapes.ts'
 import { createLabel, HIGHLIGHT } from './chart-builder.ts'
 
-/** Opacities that tell neighbouring slices apart. */
-const SHADES = [0.14, 0.28, 0]
+/** So that neighbouring slices differ. */
+const SLICE_PAINTS = [
+  { fill: getColour('kube-proxy', 'soft'), text: getColour('kube-proxy') },
+  HIGHLIGHT,
+  { fill: paper, text: getColour('kube-proxy') },
+]
 
 /** In degrees, clockwise from the right. The first slice faces left, and the others follow anticlockwise. */
 export const getSliceAngle = (index: number, count: number): number => 180 - (360 * index) / count
@@ -24,12 +28,11 @@ export function drawWheel(centre: Point, radius: number, labels: readonly string
     const half = 180 / labels.length
     const slice = `M${centre.join(' ')}L${locate(angle - half)}A${radius} ${radius} 0 0 1 ${locate(angle + half)}z`
     const [x, y] = getWheelPoint(centre, 0.66 * radius, angle)
-    const style = { anchor: 'middle', size: Math.round(0.42 * radius), weight: 750, fill: colour } as const
+    const { fill, text } = SLICE_PAINTS[index % SLICE_PAINTS.length]!
+    const style = { anchor: 'middle', size: Math.round(0.42 * radius), weight: 750, fill: text } as const
 
     return [
-      createPath(slice, { fill: getColour('kube-proxy', 'soft') }),
-      createPath(slice, { fill: HIGHLIGHT.fill, opacity: SHADES[index % SHADES.length] }),
-      createPath(slice, { stroke: colour, width: 3 }),
+      createPath(slice, { fill, stroke: colour, width: 3 }),
       ...(label ? [createLabel(x, y + 0.36 * style.size, label, style)] : []),
     ]
   })

@@ -35,7 +35,7 @@ export const PORTRAIT_VIEW_BOXES: Readonly<Record<string, ViewBox>> = {
   ServiceAddress: [-2, 10, 610, 646],
   SixPictures: [0, 0, ...SIX_PICTURES_SIZE],
   StaticPods: [302, -254, 568, 634],
-  Street: [-8, 4, 610, 614],
+  Street: [-8, -16, 610, 634],
   ThenAndNow: [-2, 0, 614, 452],
   UsageOrRequests: [-10, 26, 410, 724],
   WhoRunsWhat: [-2, 20, 644, 510],

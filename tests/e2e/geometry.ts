@@ -244,12 +244,12 @@ export async function checkSlideGeometry(page: Page, options: GeometryOptions = 
             drawn instanceof SVGTextElement && matrix && Math.abs(matrix.b) > 0.001 ? drawn.getBBox() : undefined
           const getSamplePoint = (x: number, y: number) => {
             const { x: left, y: top } = own
-              ? new DOMPoint(own.x + own.width * x, own.y + own.height * y).matrixTransform(matrix!)
+              ? new DOMPoint(own.x + 2 + (own.width - 4) * x, own.y + own.height * y).matrixTransform(matrix!)
               : { x: ink.x + 2 + (ink.width - 4) * x, y: ink.y + ink.height * y }
             return [left, top] as const
           }
           const points = Array.from({ length: across + 1 }, (_, at) => at / across).flatMap(x =>
-            [0.3, 0.7].map(y => getSamplePoint(own ? 0.02 + 0.96 * x : x, y)),
+            [0.3, 0.7].map(y => getSamplePoint(x, y)),
           )
           const cover = points.reduce<Element | undefined>((found, [x, y]) => found ?? findCover(x, y), undefined)
           if (cover) {

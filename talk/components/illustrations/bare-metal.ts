@@ -25,7 +25,7 @@ import {
   getTintedPaint,
 } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
-import { drawBold, drawLines, drawMachine, joinLines } from './shapes.ts'
+import { drawBold, drawLines, drawMachine } from './shapes.ts'
 
 /** What stands on each support. */
 const SUPPORTS = [
@@ -57,7 +57,7 @@ function drawLoad(index: number, t: MessageFormatter, isPending = false): Shape[
   const paint = isPending ? { ...getTintedPaint(hue), fill: paper, dash: DASH } : getSolidPaint(hue)
 
   if (pod) return drawHexagon([x, SUPPORT.y - 39], 37, pod, paint, 23)
-  return drawTile({ x: x - 48, y: SUPPORT.y - 59, w: 96, h: 56 }, t('external-ip'), paint, { size: 20 })
+  return drawTile({ x: x - 48, y: SUPPORT.y - 63, w: 96, h: 60 }, t('external-ip'), paint, { size: 20 })
 }
 
 function drawCloudSide(t: MessageFormatter): IllustrationPart {
@@ -137,7 +137,7 @@ export function drawBareMetal(language: Language, isPortrait = false): Illustrat
         ...moveParts([heading, ...columns], layout.metal),
         drawVendors(vendors, layout.strip, t),
       ],
-      altText: joinLines(`${t('description')} ${t(`vendors.${vendors}`)}`),
+      altText: t('description'),
       playsOnOpen: step === 0,
       isPrinted: true,
     }

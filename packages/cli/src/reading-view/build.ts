@@ -20,6 +20,7 @@ import { followSlides } from './follow-slides.ts'
 import { createCodeHighlighter } from './highlight-code.ts'
 import { markKeySteps } from './mark-key-steps.ts'
 import { renderReadingPage } from './page.ts'
+import { removeUnusedRules } from './remove-unused-rules.ts'
 import { removeUnusedTokens } from './remove-unused-tokens.ts'
 import { removeShownCaptions } from './shown-captions.ts'
 import { findReadingAssets, writeClient, writePrintStyles } from './write-client.ts'
@@ -139,7 +140,7 @@ export async function writeReadingView(
   const print = await writePrintStyles(out, around.printColourCss)
 
   // The CSS is inlined to save a render-blocking request. Pictures load the remaining tokens with their styles.
-  const css = await readFile(join(out, 'read.css'), 'utf8')
+  const css = removeUnusedRules(await readFile(join(out, 'read.css'), 'utf8'), html + frames.join(''))
   const headerCss = await readFile(join(projectRoot, 'packages/client/src/site/header.css'), 'utf8')
   const style = removeUnusedTokens(css.trim(), html + headerCss + print.css, around.brandingCss)
   const link = RE_INLINE_PICTURE.test(html) ? `<link rel="stylesheet" href="${pictureStyles}">` : ''

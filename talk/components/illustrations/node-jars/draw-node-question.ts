@@ -71,9 +71,7 @@ function drawRequested(jar: QuestionJar, { scale, t }: QuestionContext): Shape[]
   return [
     drawPanel(box, { fill: faint }, 5),
     ...(hasTwoLines ? drawBold(jar.centre, y - 13, t('cpus', { count: jar.requested })) : []),
-    ...(box.h >= 25
-      ? drawCentredLines(jar.centre, hasTwoLines ? y + 13 : y, t('requested', { count: jar.requested }))
-      : []),
+    ...(box.h >= 25 ? drawCentredLines(jar.centre, hasTwoLines ? y + 13 : y, t('requested')) : []),
   ]
 }
 

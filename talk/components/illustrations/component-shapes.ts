@@ -28,7 +28,10 @@ export type ComponentState = 'active' | 'idle' | 'upcoming' | 'dimmed' | 'failed
 
 export const DASH = '7 5'
 
-/** Returns a component's state at a step, given the steps at which it acts. */
+/**
+ * Returns a component's state at a step, given the steps at which it acts.
+ * @public Copies of released illustrations import it.
+ */
 export function getStateAt(step: number, ...activeSteps: [number, ...number[]]): ComponentState {
   return activeSteps.includes(step) ? 'active' : step > activeSteps[0] ? 'idle' : 'upcoming'
 }

@@ -1,4 +1,5 @@
 import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
+import type { StreetPod, StreetStep } from '../street/steps.ts'
 import type { Point } from './component-shapes.ts'
 import {
   createCross,
@@ -21,11 +22,10 @@ import {
   showBetween,
   soft,
 } from '#kubernetes/drawing'
+import { neighbours, STREET_STEPS } from '../street/steps.ts'
 import { drawHexagon, drawPanel, FAILED_PAINT, getSolidPaint, getTintedPaint } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
 import { drawBold, drawMachine } from './shapes.ts'
-import type { StreetPod, StreetStep } from '../street/steps.ts'
-import { neighbours, STREET_STEPS } from '../street/steps.ts'
 
 /** `house` is an offset. `sign`, the heartbeat, is relative to a machine's lower left corner. */
 const LANDSCAPE_LAYOUT = {

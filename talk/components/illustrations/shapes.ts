@@ -92,7 +92,10 @@ export function drawArrow(
   ]
 }
 
-/** Draws an API object with its name and one field, in the colour of the component that just wrote it. */
+/**
+ * Draws an API object with its name and one field, in the colour of the component that just wrote it.
+ * @public Copies of released illustrations import it.
+ */
 export function drawCard(
   x: number,
   y: number,

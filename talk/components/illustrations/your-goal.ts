@@ -1,5 +1,6 @@
 import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
 import type { Paint } from './component-shapes.ts'
+import type { ManifestMark, ManifestRow } from './manifest-rows.ts'
 import {
   createLabel,
   createPart,
@@ -27,9 +28,8 @@ import {
   PENDING_PAINT,
 } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
-import { drawBold, drawMachine, middle, MONO_ADVANCE } from './shapes.ts'
-import type { ManifestMark, ManifestRow } from './manifest-rows.ts'
 import { foldRows, MAX_ROWS, RE_NODE_RULE, readRows, stripDash } from './manifest-rows.ts'
+import { drawBold, drawMachine, middle, MONO_ADVANCE } from './shapes.ts'
 
 const SHEET = { x: 0, y: 0, w: 606, h: 384 }
 const ROWS_LEFT = 38

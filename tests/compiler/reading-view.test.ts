@@ -43,7 +43,7 @@ function getArticleWords(source: string): string[] {
 
 /** A caption list's nested items are for the presenter. */
 function removeCues(source: string): string {
-  return source.replace(/<!-- slide: captions -->\n\n(?:.+\n)+/g, list => list.replace(/^ +- .*\n/gm, ''))
+  return source.replace(/<!-- slide: captions(?: for \S+)? -->\n+(?:.+\n)+/g, list => list.replace(/^ +- .*\n/gm, ''))
 }
 
 function stripTags(html: string): string {

@@ -25,7 +25,8 @@ export function removeCues(list: List): List {
 
 /** Splits a caption list into its public part and the presenter's cues. Any other block has no cues. */
 export function splitCues(block: RootContent): { shown: RootContent; cues: List[] } {
-  if (!isCaptionList(block)) return { shown: block, cues: [] }
+  // A list that is left off the slides is still published as text.
+  if (block.type !== 'list' || !block.data?.isCaptions || block.data.private) return { shown: block, cues: [] }
 
   const cues = block.children.flatMap(item => item.children.filter(child => child.type === 'list'))
   return { shown: removeCues(block), cues }

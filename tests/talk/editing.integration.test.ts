@@ -70,7 +70,7 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
     'allocatable: 16',
     'big-1 wins',
     'cpu: "3"',
-    'B requests 3 CPUs',
+    '3 CPUs B A taint',
     'It requests 3 CPUs',
   ])
     expect(text).toContain(words)

@@ -30,7 +30,8 @@ export const DASH = '7 5'
 
 /**
  * Returns a component's state at a step, given the steps at which it acts.
- * @public Copies of released illustrations import it.
+ * Copies of released illustrations import it.
+ * @public
  */
 export function getStateAt(step: number, ...activeSteps: [number, ...number[]]): ComponentState {
   return activeSteps.includes(step) ? 'active' : step > activeSteps[0] ? 'idle' : 'upcoming'

@@ -94,7 +94,8 @@ export function drawArrow(
 
 /**
  * Draws an API object with its name and one field, in the colour of the component that just wrote it.
- * @public Copies of released illustrations import it.
+ * Copies of released illustrations import it.
+ * @public
  */
 export function drawCard(
   x: number,

@@ -147,7 +147,7 @@ routeAlias: borrowed
 
 ::picture::
 
-<EtcdKeys att="1" />
+<EtcdKeys att="1" view="members" />
 
 ---
 routeAlias: scaled

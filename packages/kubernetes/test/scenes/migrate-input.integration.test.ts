@@ -60,7 +60,7 @@ describe('a scene with the input of an earlier release', () => {
 describe('a scene that was split in two', () => {
   it.each([
     ['node-lost', 'heartbeat', 'repaired'],
-    ['etcd-watch', 'created', 'relisted'],
+    ['etcd-watch', 'opened', 'relisted'],
     ['rolling-update', 'wish', 'undone'],
     ['scheduler-unschedulable', 'full', 'takes'],
     ['first-visit', 'list', 'old-rule'],

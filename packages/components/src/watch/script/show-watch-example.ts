@@ -27,14 +27,14 @@ interface WatchStep {
 
 type CaptionedStep = [caption: string, step: WatchStep]
 
-/** An author's captions go by position, so they get the first steps of 0.12.0. */
-export function showWatchExample(show: Show, hasCaptions = false): void {
+/** Without the close-up, the first steps are those of 0.12.0, which an author's captions and copies of the scene need. */
+export function showWatchExample(show: Show, { hasCloseUp = false } = {}): void {
   const cluster = createExampleCluster({ serviceType: 'none' })
   const emptyCluster = checkpoint(cluster)
   const watchers = listWatchers(cluster)
 
   function showStep(current: CaptionedStep, released?: CaptionedStep): void {
-    const [caption, { chart, messages, params }] = (hasCaptions && released) || current
+    const [caption, { chart, messages, params }] = hasCloseUp ? current : (released ?? current)
     const shown = { ...chart, released: released && toReleasedStep(released) }
     show(caption, { pod: chart.pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart: shown })
   }

@@ -70,7 +70,7 @@ describe.each(config.decks)('searching the talk in $language', deck => {
   it('opens the step that has a label', () => {
     const listLinks = (view: View) => search('etcdctl', view).map(({ link }) => link)
     expect(listLinks('slides')).toContain('./#/map-etcd?clicks=2')
-    expect(listLinks('read')).toContain('read/#map-etcd~step-2')
+    expect(listLinks('read')).toContain('read/#map-etcd~step-3')
   })
 
   it('finds a question by its answer, without quoting it', () => {

@@ -64,7 +64,7 @@ const KEY_TEXTS = {
   'Diagram': 'The cache asks the database.',
   'Chosen drawing': 'Stale',
   'Drawing': 'Fresh',
-  'Watch': 'so that kubelet gets ADDED',
+  'Watch': 'so that kubelet hears too',
   'Scheduler': 'sets spec.nodeName',
   'Loop': 'reconciliation',
   'Review': 'Go back',

@@ -45,7 +45,9 @@ it('shows each effect after its cause', () => {
   expect(getStartTime(opening!, 'stream/kube-scheduler')).toBeGreaterThanOrEqual(getArrivalTime(opening!.lines[0]!))
   expect(getStartTime(first!, 'http/response')).toBeGreaterThanOrEqual(getArrivalTime(first!.lines.at(-1)!))
   expect(getStartTime(binding!, `etcd/${bound}`)).toBeGreaterThanOrEqual(getArrivalTime(binding!.lines.at(-1)!))
-  expect(getStartTime(delivery!, `branch/node-2/${bound}`)).toBeGreaterThanOrEqual(getArrivalTime(delivery!.lines[0]!))
+  expect(getStartTime(first!, `branch/kube-scheduler/${created}`)).toBeGreaterThanOrEqual(
+    getArrivalTime(first!.lines[0]!),
+  )
   expect(getStartTime(delivery!, 'node-2')).toBeGreaterThanOrEqual(getArrivalTime(delivery!.lines.at(-1)!))
 })
 

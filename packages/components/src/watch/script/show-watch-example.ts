@@ -57,8 +57,9 @@ export function showWatchExample(show: Show, { hasCloseUp = false } = {}): void 
   const bound = describeBinding(cached.chart, binding)
   showStep(['bound', bound])
 
+  // A click has at most three messages, so this one starts with the event in the cache.
   const recached = describeCaching(bound.chart, binding)
-  showStep(['matched', joinSteps(recached, deliverLatestEvent(cluster, recached.chart, node))])
+  showStep(['matched', deliverLatestEvent(cluster, recached.chart, node)])
   showStep(['fan-out', replayWithManyKubelets(emptyCluster, recached.chart, node)])
 }
 

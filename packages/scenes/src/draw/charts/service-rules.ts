@@ -188,7 +188,7 @@ function drawWrites(canvas: ChartCanvas, { watch, watchLabel, nodes }: RulesLayo
     ),
   )
   const { proxy, wheel } = nodes[0]!
-  const verb = createLabel(wheel[0] + 16, proxy.y + proxy.h + 24, canvas.t('rules.writes'), {
+  const verb = createLabel(wheel[0] + 12, proxy.y + proxy.h + 24, canvas.t('rules.writes'), {
     weight: 700,
     fill: proxyColour,
   })

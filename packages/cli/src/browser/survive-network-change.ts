@@ -2,19 +2,26 @@
  * Chromium aborts all requests, even to localhost, when the machine's network changes. Without these workarounds, a
  * container that starts would fail or hang a build.
  */
-import type { Page } from 'playwright-core'
+import type { Page, Route } from 'playwright-core'
 import { DROPPED_REQUEST_KEY } from '#client/slidev'
+
+/** On a busy machine, the server can close an idle connection just as a request reuses it. */
+const MAX_RETRIES = 3
+
+async function proxyRequest(route: Route): Promise<void> {
+  // Compression would only cost time on the way to this same process.
+  const headers = { ...route.request().headers(), 'accept-encoding': 'identity' }
+  // Playwright's 30 seconds are too few on a busy machine.
+  const response = await route.fetch({ headers, maxRetries: MAX_RETRIES, timeout: 0 }).catch(() => undefined)
+
+  // A page waits forever for a request that is neither fulfilled nor aborted.
+  await (response ? route.fulfill({ response }) : route.abort())
+}
 
 /** Fetches the page's requests in Node, which network changes don't affect. */
 export async function proxyPageRequests(page: Page): Promise<void> {
   // Requests fail if the page has been closed, and then nothing waits for them.
-  await page.route('**/*', route =>
-    route
-      // Compression would only cost time on the way to this same process.
-      .fetch({ headers: { ...route.request().headers(), 'accept-encoding': 'identity' } })
-      .then(response => route.fulfill({ response }))
-      .catch(() => {}),
-  )
+  await page.route('**/*', route => proxyRequest(route).catch(() => {}))
 }
 
 /** Opens a page of the dev server, retrying after a network change. A service worker retries the later requests. */

@@ -12,12 +12,12 @@ import SceneProblem from '../packages/scenes/src/player/SceneProblem.vue'
 import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 
 /** Text by language, with English as the fallback. */
-type Words = Record<string, string>
+type Translations = Record<string, string>
+
+/** `says` is the released name of `label`. */
+type Labelled = { label: Translations } | { says: Translations }
 
 /** Shows a file and annotates one line per click. An optional last click adds something that no line states. */
-/** `says` is the released name. */
-type Labelled = { label: Words } | { says: Words }
-
 const props = withDefaults(
   defineProps<{
     /** Name of a file in snippets/. */
@@ -25,7 +25,7 @@ const props = withDefaults(
     /** `line` is the start of the line to annotate, without indentation. */
     marks?: ({ line: string } & Labelled)[]
     /** Shown at the last click, in the responsible actor's colour. */
-    answer?: { actor: SymbolName; words: Words } & Labelled
+    answer?: { actor: SymbolName; words: Translations } & Labelled
     /** Shows a Deployment with all its labels at once, and then that no line picks a machine. */
     drawn?: boolean
   }>(),
@@ -35,13 +35,13 @@ const props = withDefaults(
 const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', import: 'default', eager: true })
 const problem = describeSnippetProblem('MarkedFile', props, files)
 
-const localize = (words: Words) => words[getDeckLanguage()] ?? words.en
-const getWords = (item: Labelled) => ('label' in item ? item.label : item.says)
-const getLabel = (item: Labelled) => localize(getWords(item))
+const localize = (words: Translations) => words[getDeckLanguage()] ?? words.en
+const getTranslations = (item: Labelled) => ('label' in item ? item.label : item.says)
+const getLabel = (item: Labelled) => localize(getTranslations(item))
 const drawnMarks = props.marks.map(mark => ({
   line: mark.line,
   label: getLabel(mark) ?? '',
-  isFallback: !(getDeckLanguage() in getWords(mark)),
+  isFallback: !(getDeckLanguage() in getTranslations(mark)),
 }))
 const count = props.marks.length + (props.answer ? 1 : 0)
 const clicks = useSteps(props.drawn ? 0 : count)

@@ -27,7 +27,7 @@ import {
 import { drawIcon } from './icons.ts'
 import { drawBold, drawLines, drawMachine } from './shapes.ts'
 
-/** What stands on each support. */
+/** The object drawn above each support. */
 const SUPPORTS = [
   { key: 'machines', icon: 'servers', pod: 'web' },
   { key: 'volumes', icon: 'disk', pod: 'db' },
@@ -123,7 +123,7 @@ function drawVendors(key: string, strip: Box, t: MessageFormatter): Illustration
   ])
 }
 
-/** Two pods and an address stand on what a cloud supplies. On bare metal, two of them wait until you supply it. */
+/** Two pods and an address depend on what a cloud supplies. On bare metal, two of them wait until you supply it. */
 export function drawBareMetal(language: Language, isPortrait = false): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.bare-metal', language)

@@ -7,7 +7,7 @@ const ORDINARY_TERMS = new Set(Object.values(OPENING_WORDS).flatMap(listTerms))
 const RE_DIGIT = /\p{N}/u
 /** Such as `db-7`. */
 const RE_COMPOUND = /[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)+/gu
-/** A script without capitals counts too, because any of its words could be a name. */
+/** A script without capitals counts too, because any word in it could be a name. */
 const RE_CAPITALIZED = /\p{Ll}*[\p{Lu}\p{Lo}][\p{L}\p{M}]*/gu
 /** Also matches `iPhone` and `OpenAI`, wherever they are. */
 const RE_CAPITALIZED_IN_SENTENCE = /(?<=\p{Ll}[, '’*_]+)\p{Lu}\p{L}+|(?<!\p{L})\p{Lu}*\p{Ll}+\p{Lu}\p{L}*/gu

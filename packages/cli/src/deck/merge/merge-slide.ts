@@ -1,7 +1,7 @@
 import type { SlideVersions } from './match-slides.ts'
 import type { PartChecksums } from './merge-base.ts'
 import type { SplitSlide } from './slide-parts.ts'
-import { listKeptPictureParts } from './list-kept-picture-parts.ts'
+import { listPinnedParts } from './list-pinned-parts.ts'
 import { hashName, hashParts, isSlideUnchanged, markFormerSlide, matchesBase } from './merge-base.ts'
 import { BODY, COMMENT, listDifferentParts, NOTE, takeParts } from './slide-parts.ts'
 
@@ -24,8 +24,8 @@ function formatPartName(name: string): string {
 
 function mergeParts(edited: SplitSlide, generated: SplitSlide, base: PartChecksums): SlideOutcome {
   const different = listDifferentParts(edited, generated)
-  const kept = listKeptPictureParts(edited, generated, base)
-  const unedited = different.filter(name => !kept.includes(name) && matchesBase(edited, name, base))
+  const pinned = listPinnedParts(edited, generated, base)
+  const unedited = different.filter(name => !pinned.includes(name) && matchesBase(edited, name, base))
   const conflicts = different.filter(name => !unedited.includes(name) && !matchesBase(generated, name, base))
 
   // A conflict keeps its old checksum, so that undoing the edit takes the article's version.

@@ -164,8 +164,8 @@ function assignReturnSides({ links, turned }: Chart): Map<Link, number> {
     ({ from, to, versions }) => from === to && versions.some(edge => edge?.lines.length),
   )) {
     const others = returns.filter(({ from, to }) => from !== to && [from, to].includes(loop.from))
-    const taken = new Set(others.map(other => sides.get(other)))
-    if (taken.size === 1) sides.set(loop, taken.has(0) ? 1 : 0)
+    const usedSides = new Set(others.map(other => sides.get(other)))
+    if (usedSides.size === 1) sides.set(loop, usedSides.has(0) ? 1 : 0)
   }
   return sides
 }

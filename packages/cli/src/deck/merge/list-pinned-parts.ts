@@ -12,8 +12,8 @@ function showsPicture({ parts }: SplitSlide, captionId: string): boolean {
   return readCaptionIds(parts.get(BODY)?.text ?? '').includes(captionId)
 }
 
-/** Lists the parts that stay together because the slide has been redrawn, and one of them was edited by hand. */
-export function listKeptPictureParts(edited: SplitSlide, generated: SplitSlide, base: PartChecksums): string[] {
+/** Lists the parts that a merge must not update: the slide has a new component, and one of them was edited by hand. */
+export function listPinnedParts(edited: SplitSlide, generated: SplitSlide, base: PartChecksums): string[] {
   const captionId = legacy.getRedrawnId?.(generated.alias ?? '')
   if (!captionId || matchesBase(generated, BODY, base)) return []
 

@@ -56,7 +56,7 @@ describe('the filter step', () => {
     expect(readStep(frames, 'filter')).toMatchObject({
       'caption': 'Filter: a lacks memory; b lacks GPUs; c has too many pods.',
       'a/pod/train': 'train: 6 GiB',
-      'a/row/verdict': 'only 4 GiB free',
+      'a/row/verdict': 'needs 6 GiB, has 4',
       'b/row/verdict': 'no free GPU',
       'c/row/verdict': 'no room',
     })
@@ -116,9 +116,11 @@ describe('the last page', () => {
 
   it('names and counts pods that are too small to draw', () => {
     const pods = Array.from({ length: 12 }, (_, index) => ({ name: `job-${index}`, node: 'a', cpu: '10m' }))
-    expect(readStep(playScene(scene, { nodes: [createNode('a')], pods }), 'bound')['a/covered/label']).toBe(
-      '+ job-0, job-1 +10',
-    )
+    const readJar = (cpu: string) => readStep(playScene(scene, { nodes: [createNode('a', { cpu })], pods }), 'bound')
+
+    expect(readJar('4')[`a/pod/${pods.map(({ name }) => name).join()}`]).toBe('job-0, job-1 +10: 120m')
+    // A larger block would push the pod over the rim.
+    expect(readJar('2120m')['a/covered/label']).toBe('+ job-0, job-1 +10')
   })
 
   it('blames an unbound claim, not the nodes', () => {

@@ -146,7 +146,7 @@ scene:
     fits: fits
     no-room: no room
     none-free: 'no {resource, select, cpu {CPU left free} gpu {free GPU} pods {room for more pods} other {free {resource}}}'
-    only: only {free}
+    only: 'needs {needed}, has {available}'
     equal: equal
     lower: lower
     evicted: '{pods} {count, plural, other {evicted}}'
@@ -235,6 +235,18 @@ scene:
     tolerates: '{pod} tolerates {form, select, single {{node}’s taint} other {the taints of {count, plural, one {one node} other {# nodes}}}}'
     other-filters: '{count, number} fail other filters'
     list: '{first}; {rest}'
+  # Why a pod went to its node, in the scheduler's last caption.
+  binding:
+    single: '{pod} fits on {node}, the only node{taint, select, tolerated {, and tolerates its taint} discourages {. A PreferNoSchedule taint doesn’t rule it out} other {, so there is nothing to score}}.'
+    labelled: '{pod} goes to {node}, the only node with {labels}.'
+    filtered: 'Only {node} can run {pod}: {reasons}.'
+    which: which
+    scored: '{pod} goes to {node}{outcome, select, clause {, {reason}} different {: {reason}} other {: a random pick among {among, select, replicas {the nodes with the fewest replicas} other {{count, number} equal nodes}}}}.'
+    tolerated: '{scored} {pod} tolerates the node’s taint.'
+    with-filter: '{scored} Filter: {filter}.'
+    remaining: '{pod} goes to {node}, {outcome, select, equal {a random pick among} other {the best of}} the nodes left: {filter}.'
+    preempted: '{pod} fit nowhere, so it preempted {victims} on {node}{outcome, select, lowest {, where the victims have the lowest priority} other {: its priority ({priority, number}) is higher}}.'
+    pinned: '{pod} goes to {node}: the DaemonSet pinned it there.'
   change:
     cordoned: '{node} is cordoned'
     uncordoned: '{node} is uncordoned'

@@ -146,7 +146,7 @@ scene:
     fits: oui
     no-room: saturé
     none-free: '{resource, select, cpu {aucun CPU libre} gpu {aucun GPU libre} pods {trop de pods} memory {mémoire pleine} storage {stockage plein} other {pas de {resource} libre}}'
-    only: seulement {free}
+    only: 'il faut {needed}, reste {available}'
     equal: égal
     lower: inférieur
     evicted: '{pods} {count, plural, one {évincé} other {évincés}}'
@@ -234,6 +234,17 @@ scene:
     tolerates: '{pod} tolère {form, select, single {le taint du nœud {node}} other {les taints {count, plural, one {d’un nœud} other {de # nœuds}}}}'
     other-filters: 'autres filtres ({count, number})'
     list: '{first}, {rest}'
+  binding:
+    single: '{pod} tient sur {node}, le seul nœud{taint, select, tolerated {, et tolère son taint} discourages {. Un taint PreferNoSchedule ne l’écarte pas} other { : il n’y a rien à départager}}.'
+    labelled: '{pod} va sur {node}, le seul nœud qui porte {labels}.'
+    filtered: 'Seul {node} peut accueillir {pod} : {reasons}.'
+    which: qui
+    scored: '{pod} va sur {node}{outcome, select, clause {, {reason}} different { : {reason}} other { : tirage au sort entre {among, select, replicas {les nœuds qui ont le moins de réplicas} other {{count, number} nœuds à égalité}}}}.'
+    tolerated: '{scored} {pod} tolère le taint du nœud.'
+    with-filter: '{scored} Filtrage : {filter}.'
+    remaining: '{pod} va sur {node}, {outcome, select, equal {tiré au sort parmi les} other {le meilleur des}} nœuds restants : {filter}.'
+    preempted: 'Faute de place, {pod} a préempté {victims} sur {node}{outcome, select, lowest {, où les victimes sont les moins prioritaires} other { : sa priorité ({priority, number}) est plus haute}}.'
+    pinned: '{pod} va sur {node} : le DaemonSet l’a lié à ce nœud.'
   change:
     cordoned: '{node} est fermé (cordon)'
     uncordoned: '{node} est rouvert (uncordon)'

@@ -50,7 +50,7 @@ export default defineScene<SchedulingInput>({
   script(input, show, warn) {
     const [first, ...others] = recordScheduling(input, warn)
     const isBrief = !input.points && !input.hasCaptions
-    const firstSteps = explainFirstPod(first!, input.points, isBrief)
+    const firstSteps = explainFirstPod(first!, input.points, isBrief, !input.isExample)
     const isShortForm = input.kind === 'short'
     const steps = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm), isBrief)]
 

@@ -32,10 +32,13 @@ const WORDS_BY_FILTER: Record<string, RegExp> = {
   TaintToleration: /taint/,
   NodeAffinity: /label|zone=/,
   NodePorts: /port/,
-  NodeResourcesFit: /free|room/,
+  NodeResourcesFit: /free|room|^needs .+, has \d/,
   PodTopologySpread: /skew|label/,
   InterPodAffinity: /pod|anti-affinity|refused|label| (?:is|are) /,
 }
+
+/** A node that passes may say how it meets the pod's rule. */
+const RE_PASSED = /^fits$|^zone=| tolerated$| (?:is|are) /
 
 export function readPart({ parts }: StepDrawing, id: string): string | undefined {
   const part = parts.find(candidate => candidate.id === id)
@@ -51,7 +54,7 @@ export function listDrawnNodes({ parts }: StepDrawing): string[] {
   return parts.filter(({ id }) => id.endsWith('/name')).map(({ id }) => id.slice(0, -'/name'.length))
 }
 
-function listCells(drawing: StepDrawing, node: string): DrawnCell[] {
+export function listCells(drawing: StepDrawing, node: string): DrawnCell[] {
   return drawing.parts
     .filter(({ id }) => id.startsWith(`${node}/row/`))
     .map(({ id, marks }) => {
@@ -59,6 +62,13 @@ function listCells(drawing: StepDrawing, node: string): DrawnCell[] {
       const verdict = marks.includes('var(--failure)') ? 'failed' : passed
       return { row: id.slice(`${node}/row/`.length), text: readPart(drawing, id)!, verdict }
     })
+}
+
+/** The required labels are above the scores, and every scored node has them. */
+function listScoreCells(drawing: StepDrawing, node: string): DrawnCell[] {
+  const cells = listCells(drawing, node)
+  expect(cells.filter(({ row, verdict }) => row === 'labels' && verdict !== 'passed')).toEqual([])
+  return cells.filter(({ row }) => row !== 'labels')
 }
 
 /** The words with which the scheduler rejects a node for a row's filter. */
@@ -130,7 +140,7 @@ function checkBriefScores(step: DrawnStep, nodes: NodeVerdict[]): void {
   const best = record.decision.best.filter(name => nodes.some(node => node.name === name))
 
   const sums = nodes.map(node => {
-    const cells = listCells(drawing, node.name).filter(({ row }) => !row.startsWith('preferred/'))
+    const cells = listScoreCells(drawing, node.name).filter(({ row }) => !row.startsWith('preferred/'))
     const values = Object.fromEntries(cells.map(({ row, text }) => [row, Number.parseInt(text)]))
     const { 'free-cpu': cpu, 'free-memory': memory, mean, sum, tie, ...points } = values
     if (cpu !== undefined) points.NodeResourcesFit = Math.floor((cpu + memory!) / 2)
@@ -160,12 +170,13 @@ function checkBriefTable(step: DrawnStep): void {
     const [cell, ...others] = listCells(drawing, node.name)
     const fits = node.feasible || (node.name === record.nodeName && ['bind', 'next'].includes(chart.stage))
 
-    expect([cell!.verdict, cell!.text === 'fits']).toEqual([fits ? 'passed' : 'failed', fits])
-    if (!fits) expect(cell!.text).toMatch(WORDS_BY_FILTER[node.firstFailure!.plugin]!)
+    expect(cell!.verdict).toBe(fits ? 'passed' : 'failed')
+    expect(cell!.text).toMatch(fits ? RE_PASSED : WORDS_BY_FILTER[node.firstFailure!.plugin]!)
     if (others.length > 0) checkPreemptionCells(step, node, others)
   }
 
-  if (chart.stage === 'preferred') feasible.forEach(node => checkScoreCells(step, node, listCells(drawing, node.name)))
+  if (chart.stage === 'preferred')
+    feasible.forEach(node => checkScoreCells(step, node, listScoreCells(drawing, node.name)))
   else if (isScored) checkBriefScores(step, feasible)
 }
 

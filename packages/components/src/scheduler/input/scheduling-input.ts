@@ -31,6 +31,8 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   points?: boolean
   /** Whether the author has written captions. */
   hasCaptions?: boolean
+  /** Whether the pod and its cluster are the talk's. */
+  isExample: boolean
   podPath: string
   /** The display name of each pod to schedule. */
   replicaNames: string[]
@@ -105,6 +107,7 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   return {
     ...workload,
     points: readOptional(fields.points, field => readBoolean(field, true)),
+    isExample: [fields.nodes, fields.pod, fields.pods].every(({ value }) => value === undefined),
     podPath: document.path,
     replicaNames,
     nodes,

@@ -12,7 +12,7 @@ import {
 } from '../script/scheduler-plugins.ts'
 import { formatTaint } from './filter-rows.ts'
 import { isScored } from './rows.ts'
-import { listNameTexts } from './text.ts'
+import { formatAmount, listNameTexts } from './text.ts'
 import { LINE_HEIGHT } from './theme.ts'
 
 export interface JarItem {
@@ -72,6 +72,8 @@ export const SLOT = { landscape: 26, portrait: 76 }
 const PORTRAIT_TEXT = { maxWidth: 104, maxLidWidth: 170, padding: 10 }
 const MIN_BLOCK_LENGTH = 6
 const MIN_RIM = 10
+/** By how much the small pods of a jar may grow in all, so that their names fit. */
+const MAX_GROWTH = SLOT.landscape
 /** How far a pod that doesn't fit is drawn above its jar, as a share of the largest jar. */
 const MAX_OVERFLOW = 0.6
 /** With these, the pod doesn't get into the jar. */
@@ -177,7 +179,12 @@ function getKind({ victims }: CandidateNode, { isMatch, isVictim }: NodePod): Ja
   return isMatch ? 'match' : 'other'
 }
 
-function listPodTexts({ t }: ChartCanvas, chart: SchedulingChart, pods: readonly NodePod[]): string[] {
+function listPodTexts(
+  { t }: ChartCanvas,
+  chart: SchedulingChart,
+  pods: readonly NodePod[],
+  quantity?: string,
+): string[] {
   const names = pods.flatMap(({ name }) => name ?? [])
   if (names.length === 0) return [t('requested'), t('others')]
   if (names.length < pods.length) return listNameTexts([...names, t('others')])
@@ -186,6 +193,7 @@ function listPodTexts({ t }: ChartCanvas, chart: SchedulingChart, pods: readonly
   const hasPriority = pods.length === 1 && (chart.pod.priority || priority)
   return [
     ...(hasPriority ? [t('with-priority', { name: name!, priority }), `${name} (${priority})`] : []),
+    ...(quantity ? listNameTexts(names).map(pod => t('pod-quantity', { pod, quantity })) : []),
     ...listNameTexts(names),
   ]
 }
@@ -200,10 +208,11 @@ function createPodBlock(
   node: CandidateNode,
   pods: NodePod[],
   length: number,
+  quantity?: string,
 ): Block {
   const id = `pod/${pods.map(({ name }) => name ?? '').join()}`
   const names = pods.flatMap(({ name }) => name ?? [])
-  return { id, kind: getKind(node, pods[0]!), texts: listPodTexts(canvas, chart, pods), names, length }
+  return { id, kind: getKind(node, pods[0]!), texts: listPodTexts(canvas, chart, pods, quantity), names, length }
 }
 
 /** Groups pods by how they are drawn, from the floor: others, those that a rule matches, and possible victims. */
@@ -212,22 +221,60 @@ function listLayers(pods: readonly NodePod[]): NodePod[][] {
   return [0, 1, 2].map(layer => pods.filter(pod => getLayer(pod) === layer)).filter(layer => layer.length > 0)
 }
 
-/** In each layer, pods too small for their names share a block. */
+/** What named pods request in all. A replica's request is on the card. */
+function formatRequest({ t }: ChartCanvas, { resource }: CandidateNode, pods: readonly NodePod[]): string | undefined {
+  const amount = pods.reduce((sum, pod) => sum + pod.amount, 0)
+  if (resource.name === 'pods' || amount === 0 || pods.some(({ isMatch }) => isMatch)) return undefined
+  return formatAmount(t, resource.unit, amount)
+}
+
+/**
+ * Below a larger block, a small one has no room for a label above it, so it grows to hold its name. If that would distort
+ * the jar, or make the incoming pod seem not to fit, the small pods of each layer share a block.
+ */
 function listScaledBlocks(
   canvas: ChartCanvas,
   chart: SchedulingChart,
   node: CandidateNode,
   pods: readonly NodePod[],
   unit: number,
-  { slot }: JarScale,
+  { slot, length }: JarScale,
 ): Block[] {
   const isLarge = ({ amount }: NodePod) => amount * unit >= slot
   const getLength = (group: readonly NodePod[]) => group.reduce((sum, { amount }) => sum + amount * unit, 0)
+  const createBlock = (group: NodePod[]) =>
+    createPodBlock(canvas, chart, node, group, getLength(group), formatRequest(canvas, node, group))
 
-  return listLayers(pods.filter(({ name, amount, isVictim }) => name || amount > 0 || isVictim))
+  const groups = listLayers(pods.filter(({ name, amount, isVictim }) => name || amount > 0 || isVictim))
     .flatMap(layer => [...layer.filter(isLarge).map(pod => [pod]), layer.filter(pod => !isLarge(pod))])
     .filter(group => group.length > 0)
-    .map(group => createPodBlock(canvas, chart, node, group, getLength(group)))
+  const shared = groups.map(createBlock)
+  const separate = pods.length * slot <= length ? groups.flat().map(pod => createBlock([pod])) : shared
+
+  const incomingLength = node.resource.request * unit
+  const free = node.resource.allocatable * unit - getLength(pods)
+  const maxGrowth = Math.min(MAX_GROWTH, free >= incomingLength ? free - incomingLength : free)
+  const grow = (blocks: Block[]) => growCoveredBlocks(blocks, incomingLength, slot, maxGrowth)
+
+  return grow(separate) ?? grow(shared) ?? shared
+}
+
+/** Returns undefined if the blocks would grow by more than `maxGrowth`, or if several stay too small for their names. */
+function growCoveredBlocks(
+  blocks: readonly Block[],
+  incomingLength: number,
+  slot: number,
+  maxGrowth: number,
+): Block[] | undefined {
+  const coveredCount = [...blocks.map(({ length }) => length), incomingLength].findLastIndex(length => length >= slot)
+  const grown = blocks.map((block, index) =>
+    index < coveredCount && block.length > 0 && block.names!.length > 0
+      ? { ...block, length: Math.max(slot, block.length) }
+      : block,
+  )
+  const growth = grown.reduce((sum, { length }, index) => sum + length - blocks[index]!.length, 0)
+
+  return growth <= maxGrowth && grown.filter(({ length }) => length < slot).length <= 1 ? grown : undefined
 }
 
 function getPodLength({ length, slot, podCount }: JarScale): number {
@@ -269,7 +316,7 @@ function createIncomingBlock(
   if (unit === undefined) return kind && { id, kind, texts: listNameTexts([name]), length: getPodLength(scale) }
 
   const { request } = node.resource
-  const quantity = t('quantity', { unit: node.resource.unit, count: request })
+  const quantity = formatAmount(t, node.resource.unit, request)
   const texts = [...(request > 0 ? [t('pod-quantity', { pod: name, quantity })] : []), ...listNameTexts([name])]
   return kind && { id, kind, texts, length: request * unit }
 }

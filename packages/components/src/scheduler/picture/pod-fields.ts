@@ -12,6 +12,10 @@ export interface PodField {
   isRequest?: boolean
 }
 
+/** How many characters a line of the card has beside four nodes. */
+const LINE_LENGTH = 30
+const RE_ONE_VALUE = / In (?=[^,]+$)/
+
 /** The author's rules come first, and then the requests. */
 export function listPodFields(chart: SchedulingChart, charts: readonly SchedulingChart[]): PodField[] {
   // Only a DaemonSet's pods differ from each other.
@@ -66,9 +70,18 @@ function listTerms({ terms }: LabelRule): string[] {
   )
 }
 
+/** If one would wrap, all are written as selectors, because a crowded card would cut its second line. */
+function formatPreferences(rules: readonly LabelRule[]): string[] {
+  const lines = rules.map(rule => `weight ${rule.weight}: ${listTerms(rule).join(', ')}`)
+  if (lines.every(line => line.length <= LINE_LENGTH)) return lines
+
+  const formatSelector = (rule: LabelRule) => listTerms(rule).map(term => term.replace(RE_ONE_VALUE, '='))
+  return rules.map(rule => `${rule.weight}: ${formatSelector(rule).join(', ')}`)
+}
+
 function listLabelFields(rules: readonly LabelRule[]): PodField[] {
   const preferences = rules.filter(({ source }) => source === 'preferred')
-  const weighted = preferences.map(rule => `weight ${rule.weight}: ${listTerms(rule).join(', ')}`)
+  const weighted = formatPreferences(preferences)
 
   return [
     ...rules

@@ -46,10 +46,12 @@ export function createTable(canvas: ChartCanvas, chart: SchedulingChart, charts:
     chart.stage === 'next'
       ? chart.nodes.flatMap(node => findRejectionCause(chart, node) ?? []).filter(({ rule }) => rule)
       : []
-  const table = { rows, fields: rules.length > 0 ? rules.map(({ id }) => id) : listFields(rows) }
-  return isBrief(chart)
-    ? { ...table, getVerdict: createVerdictRow(t, chart, filters).getCell }
-    : { ...table, explainRejection: node => explainRejection(t, chart, filters, node) }
+  const fields = rules.length > 0 ? rules.map(({ id }) => id) : listFields(rows)
+  if (!isBrief(chart)) return { rows, fields, explainRejection: node => explainRejection(t, chart, filters, node) }
+
+  // Nothing else on the last page shows the labels that let a node pass.
+  const labelRows = filters.filter(({ id }) => id === 'labels' && rows.length < MAX_ROWS)
+  return { rows: [...labelRows, ...rows], fields, getVerdict: createVerdictRow(t, chart, filters, true).getCell }
 }
 
 function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {

@@ -19,6 +19,7 @@ const ICON = { radius: 10, gap: 4, tickSize: 10 }
 const ICON_WIDTH = 2 * ICON.radius + ICON.gap
 const PILL_PADDING = 12
 const REJECTION_PADDING = 8
+const RE_AFTER_COMMA = /(?<=,) /
 const SUM_STYLE = { size: 22, weight: 700 }
 const SUM_LINE = { stroke: ink, width: 2 }
 /** Light enough for the text on it, in both colour schemes. */
@@ -48,15 +49,31 @@ export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, table: Ta
 
   for (const lane of rejectedLanes) {
     const verdict = table.getVerdict?.(findNode(lane))
-    const box = insetCell(layout.getRowBox(lane.cells, table, 0, verdict && !canvas.isPortrait ? 1 : table.rows.length))
+    const getBox = (rowCount: number) => insetCell(layout.getRowBox(lane.cells, table, 0, rowCount))
 
-    // It has the ID of the filter's cell, so that it stays on screen.
-    if (verdict) canvas.add(`${lane.name}/row/verdict`, box, createReason(box, verdict.texts), fadeIn(LEAD))
-    else drawRejection(canvas, table, findNode(lane), box)
+    if (verdict) drawVerdict(canvas, lane, verdict, getBox(canvas.isPortrait ? table.rows.length : 1))
+    else drawRejection(canvas, table, findNode(lane), getBox(table.rows.length))
   }
 
   const area = { x: CANVAS_MARGIN, y: layout.getBottom(table) + CELL.marginY, w: canvas.width - 2 * CANVAS_MARGIN }
   if (table.failure) drawFailure(canvas, table.failure, area)
+}
+
+/** A node without scores has an empty column, so on a slide its reason may continue on a second line. */
+function drawVerdict(canvas: ChartCanvas, lane: Lane, { texts }: Cell, firstLine: Box): void {
+  const style = getReasonStyle(firstLine)
+  const fits = (line: string) => measureLabel(line, { ...style, size: 18 }) <= style.maxWidth!
+  const lines = texts
+    .flatMap(text => [[text], text.split(RE_AFTER_COMMA)])
+    .find(candidate => candidate.length <= (canvas.isPortrait ? 1 : 2) && candidate.every(fits)) ?? [texts.at(-1)!]
+  const box = { ...firstLine, h: firstLine.h + (lines.length - 1) * LINE_HEIGHT }
+  const size = lines.length > 1 ? { size: 18 } : {}
+  const labels = lines.map((line, row) =>
+    centreLabel({ ...firstLine, y: firstLine.y + row * LINE_HEIGHT }, line, { ...style, ...size }),
+  )
+
+  // It has the ID of the filter's cell, so that it stays on screen.
+  canvas.add(`${lane.name}/row/verdict`, box, labels, fadeIn(LEAD))
 }
 
 function drawLaneDividers(canvas: ChartCanvas, { lanes }: Layout): void {
@@ -68,17 +85,14 @@ function drawLaneDividers(canvas: ChartCanvas, { lanes }: Layout): void {
 
 /** If one cell of a row has no room for its fullest wording, none uses it. Reasons differ anyway. */
 function matchWording(cells: readonly (Cell | undefined)[], width: number): (Cell | undefined)[] {
+  const canShorten = ({ texts, state }: Cell) => state !== 'rejected' && texts.length > 1
   const isTooWide = ({ texts, state }: Cell) => {
     const iconWidth = state === 'passed' || state === 'failed' ? ICON_WIDTH : 0
-    return (
-      state !== 'rejected' &&
-      texts.length > 1 &&
-      measureLabel(texts[0]!, { weight: 650 }) > width - iconWidth - 2 * CELL.padding
-    )
+    return measureLabel(texts[0]!, { weight: 650 }) > width - iconWidth - 2 * CELL.padding
   }
-  if (!cells.some(cell => cell && isTooWide(cell))) return [...cells]
+  if (!cells.some(cell => cell && canShorten(cell) && isTooWide(cell))) return [...cells]
 
-  return cells.map(cell => (cell && cell.texts.length > 1 ? { ...cell, texts: cell.texts.slice(1) } : cell))
+  return cells.map(cell => (cell && canShorten(cell) ? { ...cell, texts: cell.texts.slice(1) } : cell))
 }
 
 function insetCell({ x, y, w, h }: Box): Box {
@@ -146,8 +160,12 @@ function createCell(row: Row, { texts, state, share }: Cell, box: Box): Shape[] 
   ]
 }
 
+function getReasonStyle({ w }: Box): LabelStyle {
+  return { weight: 600, fill: red, maxWidth: w - 2 * CELL.padding }
+}
+
 function createReason(box: Box, texts: readonly string[]): Shape[] {
-  const style: LabelStyle = { weight: 600, fill: red, maxWidth: box.w - 2 * CELL.padding }
+  const style = getReasonStyle(box)
   return [centreLabel(box, pickFittingText(texts, style.maxWidth!, style), style)]
 }
 

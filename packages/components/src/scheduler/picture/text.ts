@@ -1,5 +1,5 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
-import type { LabelStyle } from '#scenes/charts'
+import type { ChartCanvas, LabelStyle } from '#scenes/charts'
 import { measureLabel } from '#scenes/charts'
 import { LABEL_SIZES } from '#scenes/shapes'
 import { dropHash } from '../script/label-pods.ts'
@@ -37,6 +37,12 @@ export function wrapAnywhere(text: string, maxWidth: number, style: LabelStyle):
 export function clampLines(lines: readonly string[], maxLines: number): string[] {
   if (lines.length <= maxLines) return [...lines]
   return [...lines.slice(0, maxLines - 1), `${lines[maxLines - 1]!.slice(0, -2)}…`]
+}
+
+/** A fraction of a CPU is in millicores, as in a manifest. `isBare` leaves out any other unit. */
+export function formatAmount(t: ChartCanvas['t'], unit: string, count: number, isBare = false): string {
+  if (unit === 'cpu' && !Number.isInteger(count)) return `${Math.round(count * 1000)}m`
+  return isBare ? t('number', { value: count }) : t('quantity', { unit, count })
 }
 
 /** All names, and then fewer and fewer with a count of the rest: `a, b, c`, `a, b +1`, `a +2`. */

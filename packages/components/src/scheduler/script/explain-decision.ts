@@ -1,14 +1,14 @@
 /** Chooses the steps and captions that explain a recorded scheduling decision. */
-import type { LabelComparison, Phrase, SchedulingChart, Victims } from '#scenes/frames'
+import type { LabelComparison, Phrase, SchedulingChart } from '#scenes/frames'
 import type { Snapshot } from '#scenes/script'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RecordedPod } from './record-scheduling.ts'
 import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { applyPreemption, describeRecord } from './describe-decision.ts'
 import { describeMainRequest } from './describe-resources.ts'
-import { describeAvoidedPods } from './explain-anti-affinity.ts'
+import { explainBinding } from './explain-binding.ts'
 import { explainRejections, explainVerdicts } from './explain-rejections.ts'
-import { describeSpreading, describeWin, getNodeName } from './explain-win.ts'
+import { describeSpreading, describeUnmetPreference, describeVictims, describeWin, getNodeName } from './explain-win.ts'
 import { findRejectionCause, getTargetLabel, getUncutName, isAdmission } from './scheduler-filters.ts'
 import {
   getChosenNode,
@@ -36,11 +36,14 @@ type Caption = Pick<Step, 'caption' | 'params'>
 const FILTER_REASONS = 3
 const OUTCOME_REASONS = 2
 
-/** Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. */
-export function explainFirstPod(record: RecordedPod, points = true, brief = false): Step[] {
+/**
+ * Every phase of the first pod's decision. Without `points`, the totals appear only if they are needed. With `summarizes`,
+ * the last caption says why the node won, instead of what a binding is.
+ */
+export function explainFirstPod(record: RecordedPod, points = true, brief = false, summarizes = false): Step[] {
   const chart = describeRecord(record, brief)
   if (isAdmission(chart)) return explainAdmission(record, chart)
-  if (record.daemonSet) return explainDaemonPod(record, chart)
+  if (record.daemonSet) return explainDaemonPod(record, chart, summarizes)
 
   const scoring = record.decision.scoringSkipped ? [] : explainScores(record, chart, points)
 
@@ -48,7 +51,7 @@ export function explainFirstPod(record: RecordedPod, points = true, brief = fals
     explainPending(record, chart),
     ...explainFilters(record, chart),
     ...scoring,
-    ...explainOutcome(record, scoring.at(-1)?.chart ?? chart),
+    ...explainOutcome(record, scoring.at(-1)?.chart ?? chart, summarizes),
   ]
 }
 
@@ -78,13 +81,13 @@ function explainKubeletVerdict(record: RecordedPod, chart: SchedulingChart): Ste
   )
 }
 
-function explainDaemonPod(record: RecordedPod, chart: DecisionChart): Step[] {
+function explainDaemonPod(record: RecordedPod, chart: DecisionChart, summarizes: boolean): Step[] {
   const params = { node: getTargetLabel(chart), ...explainRejections(chart, OUTCOME_REASONS) }
 
   return [
     { caption: 'daemon', params, chart: { ...chart, stage: 'pending' }, snapshot: record.notified },
     createDecidingStep(record, { caption: 'daemon-filter', params }, { ...chart, stage: 'filter' }),
-    ...explainOutcome(record, chart),
+    ...explainOutcome(record, chart, summarizes),
   ]
 }
 
@@ -186,7 +189,8 @@ function explainScores(record: RecordedPod, chart: DecisionChart, points: boolea
   return [freeShares, ...preferences, createDecidingStep(record, totals, { ...chart, stage: 'total' })]
 }
 
-function explainOutcome({ decision, pod, preemption, nodeName, written }: RecordedPod, chart: DecisionChart): Step[] {
+function explainOutcome(record: RecordedPod, chart: DecisionChart, summarizes: boolean): Step[] {
+  const { decision, pod, preemption, nodeName, written } = record
   if (!nodeName) {
     return [
       {
@@ -201,9 +205,10 @@ function explainOutcome({ decision, pod, preemption, nodeName, written }: Record
   const finalChart = preemption ? applyPreemption(chart, preemption) : chart
   const winner = getChosenNode(finalChart)
   const node = getUncutName(winner)
+  const summary = summarizes ? explainBinding(finalChart, compareRequiredLabels(pod, record.nodes)) : ''
   const binding: Step = {
     caption: 'bound',
-    params: { node },
+    params: { node, outcome: summary && 'explained', summary },
     chart: { ...finalChart, stage: 'bind' },
     snapshot: written,
   }
@@ -241,10 +246,6 @@ function explainReplica(chart: DecisionChart): Caption {
 }
 
 function explainUnmetPreference(chart: DecisionChart): Caption | undefined {
-  const pods = describeAvoidedPods(chart, getChosenNode(chart))
-  return pods && { caption: 'only-preferred', params: { ...describeWin(chart), pods } }
-}
-
-function describeVictims({ kind, names }: Victims): Phrase {
-  return { key: 'scene.chart.victims', params: { kind, names } }
+  const params = describeUnmetPreference(chart)
+  return params && { caption: 'only-preferred', params }
 }

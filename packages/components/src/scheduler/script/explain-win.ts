@@ -1,28 +1,38 @@
-/** Says in a caption why the chosen node scored best. */
-import type { CandidateNode, Phrase, Text } from '#scenes/frames'
+/** Says in a caption why the chosen node won. */
+import type { CandidateNode, Phrase, Text, Victims } from '#scenes/frames'
 import type { DecisionChart } from './describe-decision.ts'
 import type { Advantage } from './scheduler-plugins.ts'
 import { describeAvoidedPods } from './explain-anti-affinity.ts'
 import { getCaptionName } from './label-pods.ts'
 import { getUncutName } from './scheduler-filters.ts'
 import {
+  countReplicas,
   findDecidingAdvantage,
   getChosenNode,
   getPoints,
   isBrief,
   listFeasibleNodes,
   listLeaders,
+  NODE_AFFINITY,
   POD_AFFINITY,
   RESOURCES_FIT,
+  TAINT_TOLERATION,
   TOPOLOGY_SPREAD,
 } from './scheduler-plugins.ts'
 
 type Params = NonNullable<Phrase['params']>
 
-/** `subject` is how a brief reason refers to the winner. */
-export function describeWin(chart: DecisionChart, subject: Text = { key: 'scene.chart.it' }): Params {
+/** They score what the author wrote, so a caption says if spreading outweighs one. */
+const PREFERENCE_PLUGINS = [NODE_AFFINITY, POD_AFFINITY, TAINT_TOLERATION]
+
+/** `subject` is how a brief reason refers to the winner. The reason explains the choice among `nodes`. */
+export function describeWin(
+  chart: DecisionChart,
+  subject: Text = { key: 'scene.chart.it' },
+  nodes = chart.nodes,
+): Params {
   const winner = getChosenNode(chart)
-  const advantage = findDecidingAdvantage(chart)
+  const advantage = findDecidingAdvantage({ ...chart, nodes })
 
   return {
     node: getUncutName(winner),
@@ -30,7 +40,35 @@ export function describeWin(chart: DecisionChart, subject: Text = { key: 'scene.
     count: listLeaders(chart.nodes, chart.plugins).length,
     outcome: advantage ? 'different' : 'equal',
     reason: advantage ? explainAdvantage(chart, advantage, subject) : '',
+    among: isTiedOnReplicas(chart) ? 'replicas' : 'all',
   }
+}
+
+/** Whether the leaders are exactly the nodes with the fewest replicas, and spreading put the others behind. */
+function isTiedOnReplicas(chart: DecisionChart): boolean {
+  const winner = getChosenNode(chart)
+  const leaders = listLeaders(chart.nodes, chart.plugins)
+  const others = listFeasibleNodes(chart.nodes).filter(node => !leaders.includes(node))
+
+  return (
+    others.length > 0 &&
+    leaders.every(node => countReplicas(node) === countReplicas(winner)) &&
+    others.every(node => countReplicas(node) > countReplicas(winner) && isAhead(winner, node, TOPOLOGY_SPREAD))
+  )
+}
+
+function isAhead(node: CandidateNode, other: CandidateNode, plugin: string): boolean {
+  return getPoints(node, plugin) > getPoints(other, plugin)
+}
+
+/** Returns undefined unless the winner has pods that a preferred anti-affinity avoids. */
+export function describeUnmetPreference(chart: DecisionChart): Params | undefined {
+  const pods = describeAvoidedPods(chart, getChosenNode(chart))
+  return pods && { ...describeWin(chart), pods }
+}
+
+export function describeVictims({ kind, names }: Victims): Phrase {
+  return { key: 'scene.chart.victims', params: { kind, names } }
 }
 
 /** Returns undefined unless spreading kept the pod away from its replicas. */
@@ -39,15 +77,16 @@ export function describeSpreading(chart: DecisionChart): Params | undefined {
   const occupied = listFeasibleNodes(chart.nodes).filter(node => node.replicas?.length)
   const otherPlugins = chart.plugins.filter(({ name }) => name !== TOPOLOGY_SPREAD)
   const avoided = listLeaders(chart.nodes, otherPlugins).find(node => occupied.includes(node))
-  const isPenalized = (node: CandidateNode) => getPoints(node, TOPOLOGY_SPREAD) < getPoints(winner, TOPOLOGY_SPREAD)
-  if (!avoided || !occupied.every(isPenalized)) return undefined
+  if (!avoided || !occupied.every(node => isAhead(winner, node, TOPOLOGY_SPREAD))) return undefined
 
   // The rest of the caption explains the choice among the nodes that have no replica.
   const nodes = listFeasibleNodes(chart.nodes).filter(node => !occupied.includes(node))
-  const win = describeWin(isBrief(chart) ? { ...chart, nodes } : chart, getUncutName(winner))
+  const win = describeWin(chart, getUncutName(winner), isBrief(chart) ? nodes : chart.nodes)
+  const preference = PREFERENCE_PLUGINS.find(plugin => isAhead(avoided, winner, plugin))
 
   return {
     ...win,
+    ...(preference && { outcome: 'outweighed', preference }),
     choice: nodes.length > 1 ? win.outcome! : 'only',
     other: getNodeName(avoided),
     replica: getCaptionName(avoided.replicas![0]!),
@@ -57,14 +96,16 @@ export function describeSpreading(chart: DecisionChart): Params | undefined {
 
 /** Names the plugin that decided, and the node that it put behind the winner. */
 function explainAdvantage(chart: DecisionChart, advantage: Advantage, subject: Text): Phrase {
-  const { plugin, rival, rivalLead } = advantage
+  const { plugin, rival } = advantage
   const winner = getChosenNode(chart)
   const pods = plugin === POD_AFFINITY && describeAvoidedPods(chart, rival, winner)
   if (pods) return { key: 'scene.chart.already-has', params: { plugin, rival: getNodeName(rival), pods } }
 
   const others = listFeasibleNodes(chart.nodes).filter(node => node !== winner)
-  const isBeaten = (node: CandidateNode) => getPoints(node, plugin) < getPoints(winner, plugin)
-  const leadsAll = others.length > 1 && others.every(isBeaten) && rivalLead <= 0
+  const getOtherPoints = (node: CandidateNode) => node.score!.total - getPoints(node, plugin)
+  const isBeaten = (node: CandidateNode) =>
+    isAhead(winner, node, plugin) && getOtherPoints(node) <= getOtherPoints(winner)
+  const leadsAll = others.length > 1 && others.every(isBeaten)
   const allRivals = { key: isBrief(chart) ? 'scene.chart.other-candidates' : 'scene.chart.other-nodes' }
   const params = { plugin, rival: leadsAll ? allRivals : getNodeName(rival) }
   if (!isBrief(chart)) return { key: 'scene.chart.advantage', params }
@@ -77,7 +118,6 @@ function explainAdvantage(chart: DecisionChart, advantage: Advantage, subject: T
 /** Names what the winner has and the rival lacks, or else the plugin. */
 function findCause(chart: DecisionChart, plugin: string, rival: CandidateNode): string {
   const winner = getChosenNode(chart)
-  const countReplicas = ({ replicas = [] }: CandidateNode) => replicas.length
   const countPods = ({ ruleResults }: CandidateNode, index: number) => ruleResults![index]!.pods.length
   const isNearer = chart.podRules?.some(
     ({ kind }, index) => kind === 'podAffinity' && countPods(winner, index) > countPods(rival, index),

@@ -73,23 +73,30 @@ export interface Advantage {
 }
 
 /**
- * The advantage over a drawn node that the chosen node could least do without. Undefined for a tie, or if there was no
- * choice.
+ * The plugin that the chosen node could least do without, and the best drawn node that it put behind. Undefined for a
+ * tie, or if there was no choice.
  */
 export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Advantage | undefined {
   const winner = chart.nodes.find(node => node.name === chart.chosen)
   const rivals = listFeasibleNodes(chart.nodes).filter(node => node !== winner)
   if (!winner || rivals.some(rival => rival.score!.total === winner.score!.total)) return undefined
 
+  const plugins = listShownPlugins(chart)
   const advantages = (rivals.every(rival => rival.isHidden) ? rivals : rivals.filter(rival => !rival.isHidden))
-    .flatMap(rival => listShownPlugins(chart).flatMap(({ name }) => compareNodes(winner, rival, name) ?? []))
+    .flatMap(rival => plugins.flatMap(({ name }) => compareNodes(winner, rival, name) ?? []))
     .sort((a, b) => b.rivalLead - a.rivalLead)
 
   // A further replica raises another question: why not the node that won before?
-  const fromEarlierWinner = advantages.find(
-    ({ rival }) => (rival.replicas?.length ?? 0) > (winner.replicas?.length ?? 0),
-  )
-  return fromEarlierWinner ?? advantages[0]
+  const overEarlierWinners = advantages.filter(({ rival }) => countReplicas(rival) > countReplicas(winner))
+  const relevant = overEarlierWinners.length > 0 ? overEarlierWinners : advantages
+
+  return relevant
+    .filter(({ plugin }) => plugin === relevant[0]!.plugin)
+    .sort((a, b) => sumPoints(b.rival, plugins) - sumPoints(a.rival, plugins))[0]
+}
+
+export function countReplicas({ replicas = [] }: CandidateNode): number {
+  return replicas.length
 }
 
 function compareNodes(winner: CandidateNode, rival: CandidateNode, plugin: string): Advantage | undefined {

@@ -2,7 +2,16 @@
 import type { ScorePlugin } from '#scenes/frames'
 import type { DecisionChart } from './describe-decision.ts'
 import { PLUGIN_BY_RULE } from './scheduler-filters.ts'
-import { getPointRange, listFeasibleNodes, listLeaders, NODE_AFFINITY, TAINT_TOLERATION } from './scheduler-plugins.ts'
+import {
+  countReplicas,
+  getMaxPoints,
+  getPointRange,
+  listFeasibleNodes,
+  listLeaders,
+  NODE_AFFINITY,
+  TAINT_TOLERATION,
+  TOPOLOGY_SPREAD,
+} from './scheduler-plugins.ts'
 
 /** `plugins` has every score plugin. Where several would do, the one whose points differ most is chosen. */
 export function selectScores(chart: DecisionChart, plugins: readonly ScorePlugin[]): ScorePlugin[] {
@@ -26,11 +35,14 @@ export function selectScores(chart: DecisionChart, plugins: readonly ScorePlugin
     .find(keepsResult)!
 }
 
-/** The plugins that score what the author wrote. */
+/** The plugins that score what the author wrote, which includes having several replicas. */
 function listPreferences({ pod, nodes, podRules = [] }: DecisionChart): string[] {
   const plugins = podRules.filter(rule => !rule.isRequired).map(rule => PLUGIN_BY_RULE[rule.kind])
   if (pod.labelRules?.some(rule => rule.source === 'preferred')) plugins.push(NODE_AFFINITY)
   if (listFeasibleNodes(nodes).some(({ taint }) => taint?.effect === 'PreferNoSchedule')) plugins.push(TAINT_TOLERATION)
+
+  const hasReplicas = listFeasibleNodes(nodes).some(node => countReplicas(node) > 0)
+  if (hasReplicas && getMaxPoints(nodes, TOPOLOGY_SPREAD) > 0) plugins.push(TOPOLOGY_SPREAD)
 
   return plugins
 }

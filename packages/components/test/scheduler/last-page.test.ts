@@ -1,0 +1,126 @@
+// @module-tag slow
+import type { StepDrawing } from '#scenes/shapes'
+import { describe, expect, it } from 'vitest'
+import { Document } from 'yaml'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import { playScene } from '#scenes/play'
+import { drawScene } from '../../src/draw-scene.ts'
+import scene from '../../src/scheduler/scheduler-decision.ts'
+import { drawInEnglish } from '../chart-timing.ts'
+import { readPart } from './check-scheduling-chart.ts'
+import { createNodes, PREFERRING_REPLICAS } from './course-inputs.ts'
+import { createAntiAffinity, createDeployment, createSpec, HOSTNAME } from './scheduler-inputs.ts'
+
+const SSD = { labels: { disk: 'ssd' } }
+const GPU_TAINT = { taints: ['gpu:NoSchedule'] }
+const TOLERANT = { tolerations: [{ key: 'gpu', operator: 'Exists' }] }
+
+/** The caption, and the text of each part by ID. */
+function readPage(drawing: StepDrawing): Record<string, string> {
+  const entries = [['caption', drawing.caption], ...drawing.parts.map(({ id }) => [id, readPart(drawing, id)!])]
+  return Object.fromEntries(entries.map(([id, text]) => [id, text!.replaceAll(/\s/g, ' ')]))
+}
+
+function readLastPage(input?: object): Record<string, string> {
+  return readPage(drawInEnglish(playScene(scene, input)).find(({ isStill }) => isStill)!)
+}
+
+describe('the last page', () => {
+  it.each<[caption: string, input: object, parts: Record<string, string>]>([
+    [
+      'B goes to n2, the only node with disk=ssd.',
+      { nodes: createNodes({}, SSD), pod: { nodeSelector: SSD.labels } },
+      { 'n2/row/verdict': 'disk=ssd' },
+    ],
+    [
+      'Only n2 can run B: n1 lacks CPU; B tolerates n2’s taint.',
+      { nodes: createNodes({ cpu: 1 }, GPU_TAINT), pod: TOLERANT },
+      { 'n1/row/verdict': 'needs 2 CPUs, has 1', 'n2/row/verdict': 'gpu tolerated' },
+    ],
+    [
+      'B goes to n3, which would stay emptier than n2. Filter: n1 lacks the labels.',
+      { nodes: createNodes({}, SSD, { ...SSD, cpu: 8 }), pod: { nodeSelector: SSD.labels } },
+      { 'n3/row/labels': 'disk=ssd', 'n2/row/mean': '68', 'n3/row/mean': '81' },
+    ],
+    [
+      'B goes to n1, which would stay emptier than n2. B tolerates the node’s taint.',
+      { nodes: createNodes({ ...GPU_TAINT, cpu: 8 }, {}), pod: TOLERANT },
+      { 'n1/taint': 'taint: gpu NoSchedule' },
+    ],
+    [
+      'B goes to n2, which has fewer taints to avoid than n1.',
+      { nodes: createNodes({ cpu: 16, taints: ['spot:PreferNoSchedule'] }, {}) },
+      { 'n1/row/TaintToleration': '0', 'n2/row/TaintToleration': '300' },
+    ],
+    ['B goes to n1: a random pick among 3 equal nodes.', { nodes: createNodes({}, {}, {}) }, { 'n3/row/tie': 'equal' }],
+    [
+      'B goes to n3, the best of the nodes left: n1 already has a pod with app=db.',
+      {
+        nodes: createNodes({}, {}, { cpu: 8 }),
+        pods: [{ name: 'db', node: 'n1' }],
+        pod: createAntiAffinity('db', HOSTNAME),
+      },
+      { 'n1/row/verdict': 'db is here', 'n3/row/mean': '81' },
+    ],
+    [
+      'B fit nowhere, so it preempted batch on n1: its priority (10) is higher.',
+      { nodes: createNodes({}), pods: [{ name: 'batch', node: 'n1', cpu: 3 }], pod: { priority: 10 } },
+      { 'n1/row/victims': 'batch', 'n1/row/priority': '0' },
+    ],
+    [
+      'Replica web-2 goes to n2: a random pick among the nodes with the fewest replicas.',
+      { nodes: createNodes({}, {}, {}), pod: createDeployment('web', 2, createSpec({})) },
+      { 'n1/row/PodTopologySpread': '100', 'n2/row/PodTopologySpread': '200' },
+    ],
+  ])('says: %s', (caption, input, parts) => {
+    expect(readLastPage(input)).toMatchObject({ caption, ...parts })
+  })
+
+  it.each([undefined, { points: true }])('says what a binding is in the talk’s example, with %j', input => {
+    expect(readLastPage(input).caption).toBe('Bind: one write sets spec.nodeName to node-2. Nothing runs yet.')
+  })
+
+  it('has a user’s wording of `bound`', () => {
+    const catalog = new Document(readMessages('en'))
+    catalog.setIn(['scenes', 'scheduler-decision', 'captions', 'bound'], '{pod} is on {node}.')
+    const drawings = drawScene(playScene(scene, { nodes: createNodes({}) }), createTranslator('en', catalog.toJS()))
+
+    expect(readPage(drawings.at(-1)!).caption).toBe('B is on n1.')
+  })
+
+  it('has each running pod’s name and request on its bar', () => {
+    const pods = [
+      { name: 'dns', node: 'n1', cpu: '275m' },
+      { name: 'logs', node: 'n1', cpu: '200m' },
+    ]
+    const page = readLastPage({ nodes: createNodes({ cpu: 2 }), pods, pod: { cpu: 1 } })
+
+    expect(page).toMatchObject({ 'n1/pod/dns': 'dns: 275m', 'n1/pod/logs': 'logs: 200m' })
+    expect(page).not.toHaveProperty(['n1/covered/label'])
+  })
+
+  it.each([4, 5])('compares a shortage with the request, among the scores of %i nodes', count => {
+    const nodes = createNodes({}, { cpu: 11 }, { cpu: 14 }, {}, {}).slice(0, count)
+    expect(readLastPage({ nodes, pod: { cpu: 10 } })['n1/row/verdict']).toBe('needs 10, has 4')
+  })
+})
+
+describe('replicas with preferred labels', () => {
+  const readReplica = (index: number) => readPage(drawInEnglish(playScene(scene, PREFERRING_REPLICAS)).at(index)!)
+
+  it('say when spreading outweighs the preference, whose rules are whole', () => {
+    expect(readReplica(-2)).toMatchObject({
+      'caption': 'Spreading sends replica shop-2 to n2, although n1 matches the preferred labels better.',
+      'pod/field/0': 'nodeAffinity: preferred 80: server-location=north 20: storage-class=fast-flash',
+    })
+  })
+
+  it('keep the row for spreading, and compare the winner with the runner-up', () => {
+    expect(readReplica(-1)).toMatchObject({
+      'caption': 'Replica shop-3 goes to n1: it matches the preferred labels better than n2.',
+      'row/PodTopologySpread': 'Away from replicas',
+      'n2/row/sum': '260',
+    })
+  })
+})

@@ -22,7 +22,9 @@ export {
   createUnauthorized,
   StatusError,
 } from './src/apiserver/status-errors.ts'
+export { formatPodStatus } from './src/apiserver/tables/pods.ts'
 export { createStreamingError } from './src/apiserver/unserved-resources.ts'
 export { isQualifiedName } from './src/apiserver/validation/names.ts'
 export { isValidLabelValue } from './src/apiserver/validation/selectors-and-tolerations.ts'
 export type { WatchEvent } from './src/apiserver/watchers.ts'
+export { compileWatchSelectors } from './src/apiserver/watchers.ts'

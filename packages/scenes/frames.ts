@@ -52,6 +52,8 @@ export { writers } from './src/frames/program-by-writer.ts'
 export { shortenNames } from './src/frames/shorten-names.ts'
 export type { Phrase, Text } from './src/frames/text-types.ts'
 export type {
+  TimelineCache,
+  TimelineCacheItem,
   TimelineCell,
   TimelineColumn,
   TimelineEvent,

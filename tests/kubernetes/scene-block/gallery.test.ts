@@ -105,10 +105,10 @@ it('shows no error in the time strip before it happens', async () => {
   expect([hasErrors[0], hasErrors.at(-1)]).toEqual([false, true])
 })
 
-it('plays three examples of each component, without a warning', async () => {
+it('plays the examples of each component, without a warning', async () => {
   const examples = await playComponentExamples(page)
 
   const chartTypes = examples.map(({ frames, step }) => frames[step]?.chart?.type)
-  expect(chartTypes.join(' ')).toBe('watch-timeline watch-timeline watch-timeline scheduling scheduling scheduling')
+  expect(chartTypes.join(' ')).toBe(`${'watch-timeline '.repeat(5)}scheduling scheduling scheduling`)
   expect(examples.flatMap(({ frames }) => frames[0]!.warnings ?? [])).toEqual([])
 })

@@ -74,7 +74,7 @@ async function playToEnd(input: object) {
 it('shows the Ready pod for which the next one has waited', async () => {
   const { altText, caption } = await playToEnd(applyStatefulSet())
 
-  expect(altText).toMatch(/queue-0 Ready.*\n.*queue-1 created/)
+  expect(altText).toMatch(/queue-0 Running.*\n.*queue-1 Pending/)
   expect(caption).toMatch(/^The previous pod is Ready/)
 })
 
@@ -92,7 +92,7 @@ it('keeps the command and the trigger when columns scroll, and prints every colu
   expect(altText).not.toContain('pod B')
   expect(listCards(slides.filter(({ isPrinted }) => isPrinted))).toEqual(listCards(slides))
   for (const step of [...slides, ...drawPortraitScene(frames, french).drawings])
-    expect([...listCards([step])]).toContain('column/0/card')
+    expect([...listCards([step])]).toContain('column/1/card')
 })
 
 it('ends with the replica that fits nowhere, and the reason', async () => {
@@ -113,7 +113,7 @@ it('ends with the replica that fits nowhere, and the reason', async () => {
 it('says why the kubelet rejects a pod', async () => {
   const { altText, caption } = await playToEnd(apply(createPod('p', { os: { name: 'windows' } })))
 
-  expect(altText).toContain('Failed (PodOSNotSupported)')
+  expect(altText).toContain('pod p PodOSNotSupported')
   expect(caption).toBe('The kubelet rejects pod p: “PodOSNotSupported”.')
 })
 
@@ -124,7 +124,7 @@ it('traces a replacement back to its node', async () => {
     writes: ['stop node-1', 'sleep 400'],
   })
 
-  expect(altText).toMatch(/stopped.*NoExecute.*Terminating.*E created.*E Ready/s)
+  expect(altText).toMatch(/stopped.*NoExecute.*Terminating.*pod E Pending.*pod E Running/s)
 })
 
 it('keeps a creation rather than routine writes', async () => {
@@ -133,7 +133,7 @@ it('keeps a creation rather than routine writes', async () => {
     writes: ['kubectl create job hello --image=busybox -- echo hello', 'sleep 30'],
   })
 
-  expect(altText).toMatch(/A created.*A Succeeded.*Complete/s)
+  expect(altText).toMatch(/pod A Pending.*pod A Completed.*hello Complete/s)
 })
 
 it('ends with the quota that blocks a replica', async () => {
@@ -164,7 +164,7 @@ it('has a long name in full', async () => {
     writes: [`kubectl run ${name} --image=nginx`],
   })
 
-  expect(altText).toContain(`pod ${name} Ready`)
+  expect(altText).toContain(`pod ${name} Running`)
   expect(caption).toContain(name)
 })
 

@@ -46,6 +46,19 @@ spec:
   containers: [{ name: web, image: nginx }]
 `
 
+/** Its objects are in the watcher's list and cache, but on no card. */
+const EXISTING = `apiVersion: v1
+kind: Pod
+metadata: { name: unlisted-pod }
+spec:
+  containers: [{ name: web, image: nginx }]
+---
+apiVersion: v1
+kind: Secret
+metadata: { name: unlisted-secret }
+stringData: { password: CANARY }
+`
+
 const SLIDES = `<SchedulerDecision pod="${createPod('from-attribute')}" />
 
 ---
@@ -54,7 +67,12 @@ const SLIDES = `<SchedulerDecision pod="${createPod('from-attribute')}" />
 
 ---
 
-<EtcdWatch :watchers="[{ name: 'audit' }]" :files="['./watched.yaml']" :writes="['kubectl apply -f watched.yaml']" />
+<EtcdWatch
+  :watchers="[{ name: 'audit' }, { name: 'vault', resource: 'secrets' }]"
+  :files="['./watched.yaml', './existing.yaml']"
+  :setup="['kubectl apply -f existing.yaml']"
+  :writes="['kubectl apply -f watched.yaml']"
+/>
 
 ---
 
@@ -105,6 +123,7 @@ const FILES = {
   'deck.config.ts': CONFIG,
   'pod.yaml': createPod('from-file'),
   'watched.yaml': WATCHED,
+  'existing.yaml': EXISTING,
 }
 
 function locate(file: keyof typeof FILES, text: string): string {
@@ -148,6 +167,8 @@ it('reports the line of each field, and builds a site without what scheduling do
   const search = (text: string) => texts.filter(([, content]) => content.includes(text)).map(([file]) => file)
 
   expect([...search('CANARY'), ...search(KEY)]).toEqual([])
+  expect([...search('unlisted-pod'), ...search('unlisted-secret')]).toEqual([])
+  expect(search('Cache of vault: db, +1')).not.toEqual([])
   for (const source of ['attribute', 'template', 'directive', 'config', 'file', 'watched-file'])
     expect(search(`from-${source}`), source).not.toEqual([])
   expect(search('from-watched-file')).toContain(join('site', 'read', 'index.html'))

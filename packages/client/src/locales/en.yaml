@@ -395,6 +395,8 @@ scene:
       sleep: '{seconds, plural, one {One second passes} other {# seconds pass}}.'
       stop: '{target, select, scheduler {The scheduler stops} controllers {The controllers stop} other {{target} stops}}. That writes nothing to etcd, so no watcher hears of it.'
       start: '{target, select, scheduler {The scheduler starts, and lists} controllers {The controllers start, and list} other {{target} starts, and its kubelet lists}} the current objects to catch up.'
+      stop-server: The API server stops, which closes every watch. Each watcher keeps its cache.
+      start-server: The API server starts with a new watch cache, which has no past events.
       exec: The command runs inside the container. That writes nothing to etcd, so no watcher hears of it.
     unschedulable: 'No node fits {object}: “{reasons}”.'
     rejected: 'The kubelet rejects {object}: “{reason}”.'
@@ -410,6 +412,29 @@ scene:
     received: '{subject} {count, plural, one {gets} other {get}} {type}.'
     quoted-error: '{status}: “{error}”. No revision, so no event.'
     resume: resume after {revision}
+    server:
+      stop: stops
+      start: starts
+    expired: '{subject} {count, plural, one {asks} other {ask}} for the events after {revision}. The new watch cache starts later, so the answer is 410 Gone.'
+    relisted: 'The events after {revision} are gone, so {first} and {last}.'
+    relist:
+      listed: '{isNamed, select, true {{subject}} other {the watcher}} {count, plural, one {lists} other {list}} again'
+      dropped: '{count, plural, one {drops} other {drop}} {objects}'
+      added: '{count, plural, one {finds} other {find}} {objects}'
+      updated: '{count, plural, one {updates} other {update}} {objects}'
+      unchanged: '{count, plural, one {finds} other {find}} no change'
+    outcomes:
+      objects: '{count, number} {isPod, select, true {pod} other {object}}{count, plural, one {} other {s}}'
+      counted: 'The controller counted {current} of {desired, plural, one {# pod} other {# pods}}, so it {action}.'
+      resized: 'The ReplicaSet wants {desired, plural, one {# pod} other {# pods}} and had {current, plural, =0 {none} other {#}}, so the controller {action}.'
+      acted: '{writer} {action}.'
+      started: '{type, select, ADDED {created} other {bound}} {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {status}{node, select, none {} other { on {node}}}}}'
+      replaced: created {pods} to replace {replaced}
+      recreated: created {pods} again
+      deleted: deleted {pods}
+      terminated: 'deleted {pods}, which stayed Terminating until the kubelet had stopped {count, plural, one {it} other {them}}'
+      rolled-out: 'The pod template changed, so {pods} replaced {isListed, select, true {{replaced}} other {the old ones}}.'
+      ready: 'As a result, {object} has {ready} of {desired, plural, one {# pod} other {# pods}} Ready.'
     unwatched: These watches are only for {resources}.
     skipped: '“…” marks skipped revisions: earlier steps, other resources, and further MODIFIED events.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
@@ -422,6 +447,19 @@ scene:
     no-revision: no revision
     canceled: canceled
     more: and {count, number} more
+    before: before
+    now: now
+    list: '{count, plural, =0 {empty list} other {full list}}'
+    controller: controller
+    compacted: compacted
+    cache: its cache
+    cache-of: 'Cache of {name}: {content}.'
+    empty: empty
+    stale: stale
+    at-revision: at rev {number}
+    replicas: '{current} of {desired}'
+    not-counted: not counted
+    pod-state: '{appearance, select, starting {Pending} ready {Running} terminating {Terminating} completed {Completed} failed {failing} other {not Ready}}'
   etcdctl:
     key: key
     prefix: prefix

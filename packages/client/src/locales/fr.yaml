@@ -393,6 +393,8 @@ scene:
       sleep: '{seconds, plural, one {# seconde s’écoule} other {# secondes s’écoulent}}.'
       stop: '{target, select, scheduler {Le scheduler s’arrête} controllers {Les contrôleurs s’arrêtent} other {{target} s’arrête}}. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
       start: '{target, select, scheduler {Le scheduler démarre et relit} controllers {Les contrôleurs démarrent et relisent} other {{target} démarre, et son kubelet relit}} l’état actuel des objets.'
+      stop-server: Le serveur d’API s’arrête, ce qui ferme tous les watches. Chaque client garde son cache.
+      start-server: Le serveur d’API redémarre avec un watch cache neuf, sans aucun événement passé.
       exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
     unschedulable: 'Aucun nœud pour {object} : « {reasons} ».'
     rejected: 'Le kubelet rejette {object} : « {reason} ».'
@@ -408,6 +410,29 @@ scene:
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
     quoted-error: '{status} : « {error} ». Ni révision ni événement.'
     resume: reprise après {revision}
+    server:
+      stop: s’arrête
+      start: démarre
+    expired: '{subject} {count, plural, one {demande} other {demandent}} les événements après {revision}. Le nouveau watch cache ne remonte pas si loin : 410 Gone.'
+    relisted: 'Les événements après {revision} sont perdus : {first} et {last}.'
+    relist:
+      listed: '{isNamed, select, true {{subject}} other {le client}} {count, plural, one {relit} other {relisent}} tout'
+      dropped: '{count, plural, one {retire} other {retirent}} {objects}'
+      added: '{count, plural, one {découvre} other {découvrent}} {objects}'
+      updated: '{count, plural, one {met} other {mettent}} à jour {objects}'
+      unchanged: 'ne {count, plural, one {trouve} other {trouvent}} aucun changement'
+    outcomes:
+      objects: '{count, number} {isPod, select, true {pod} other {objet}}{count, plural, one {} other {s}}'
+      counted: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} sur {desired} : il {action}.'
+      resized: 'Le ReplicaSet veut {desired, plural, one {# pod} other {# pods}} et {current, plural, =0 {n’en avait aucun} other {en avait #}} : le contrôleur {action}.'
+      acted: '{writer} {action}.'
+      started: 'a {type, select, ADDED {créé} other {placé}} {pods}{status, select, none {} Completed {, qui {count, plural, one {a} other {ont}} terminé} other {, qui {count, plural, one {est} other {sont}} maintenant {status}{node, select, none {} other { sur {node}}}}}'
+      replaced: a créé {pods} pour remplacer {replaced}
+      recreated: a recréé {pods}
+      deleted: a supprimé {pods}
+      terminated: 'a supprimé {pods}, {count, plural, one {resté Terminating jusqu’à son} other {restés Terminating jusqu’à leur}} arrêt par le kubelet'
+      rolled-out: 'Le modèle de pod a changé : le contrôleur a remplacé {replaced}{isListed, select, true { par {pods}} other {}}.'
+      ready: 'Résultat : {object} a {ready, plural, one {# pod} other {# pods}} Ready sur {desired}.'
     unwatched: Ces watches ne portent que sur les {resources}.
     skipped: '« … » signale des révisions omises : étapes passées, autres ressources et autres MODIFIED.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
@@ -420,6 +445,19 @@ scene:
     no-revision: sans rév.
     canceled: annulé
     more: 'et {count, plural, one {# autre} other {# autres}}'
+    before: avant
+    now: à présent
+    list: '{count, plural, =0 {liste vide} other {liste}}'
+    controller: contrôleur
+    compacted: compactée
+    cache: son cache
+    cache-of: 'Cache de {name} : {content}.'
+    empty: vide
+    stale: périmé
+    at-revision: rév. {number}
+    replicas: '{current} sur {desired}'
+    not-counted: non compté
+    pod-state: '{appearance, select, starting {Pending} ready {Running} terminating {Terminating} completed {Completed} failed {en échec} other {non Ready}}'
   etcdctl:
     key: clé
     prefix: préfixe

@@ -44,14 +44,18 @@ const lastBookmark = 2_000
 /** Compiled selectors per watcher. Not simulation state: recompiled when missing. */
 const selections = new WeakMap<Watcher, (object: Unstructured) => boolean>()
 
+/** Returns a test for a watch's label and field selectors. */
+export function compileWatchSelectors(
+  request: Pick<WatchRequest, 'resource' | 'labels' | 'fields'>,
+): (object: Unstructured) => boolean {
+  const type = getResourceType(request.resource)
+  const labels = parseLabelSelector(request.labels)
+  const fields = parseFieldSelector(request.fields, type)
+  return object => matchesFieldSelector(fields, object, type) && matchesSelector(labels, object.metadata.labels)
+}
+
 function matchesWatcher(watcher: Watcher, object: Unstructured): boolean {
-  const known = selections.get(watcher)
-  if (known) return known(object)
-  const type = getResourceType(watcher.resource)
-  const labels = parseLabelSelector(watcher.labels)
-  const fields = parseFieldSelector(watcher.fields, type)
-  const matches = (each: Unstructured) =>
-    matchesFieldSelector(fields, each, type) && matchesSelector(labels, each.metadata.labels)
+  const matches = selections.get(watcher) ?? compileWatchSelectors(watcher)
   selections.set(watcher, matches)
   return matches(object)
 }

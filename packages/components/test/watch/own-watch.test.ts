@@ -25,11 +25,11 @@ it.each(['ReplicaSet controller', 'replicaset-controller', 'contrôleur de Repli
 
     expect(await playColumns(input)).toEqual([
       'kubectl delete | pod A: Terminating | MODIFIED',
-      `[${name}] create | pod B: created | ADDED`,
+      `[${name}] create | pod B: Pending | ADDED`,
       'scheduler bind | pod B: on node-1 | MODIFIED',
       'kubelet status | pod A: stopped | MODIFIED',
       'kubelet delete | pod A: deleted | DELETED',
-      'kubelet status | pod B: Ready | MODIFIED',
+      'kubelet status | pod B: Running | MODIFIED',
     ])
     expect(await getWatchCaptions(input, 'en')).toContain(
       'There are too few pods, so the ReplicaSet controller creates pod B.',
@@ -71,7 +71,7 @@ it('replays what an offline watcher missed, from its last resourceVersion', asyn
   expect((await playColumns(input)).slice(1)).toEqual([
     'kubectl create | ConfigMap b: created | offline',
     'kubectl delete | ConfigMap a: deleted | offline',
-    `[cache] resume after ${chart!.columns[0]!.revisions[0]} | - | ADDED, DELETED`,
+    `[cache] resume after ${chart!.columns[1]!.revisions[0]} | - | ADDED, DELETED`,
     'kubectl delete | ConfigMap b: deleted | DELETED',
   ])
 })
@@ -93,7 +93,7 @@ describe('a command that is no write', () => {
     const columns = await playColumns({ watchers: [{ name: 'scheduler' }], setup: ['stop scheduler'], writes })
 
     expect(columns.slice(0, 3)).toEqual([
-      'kubectl create | pod a: created | offline',
+      'kubectl create | pod a: Pending | offline',
       '[scheduler] list | scheduler: started | -',
       '[scheduler] bind | pod a: on node-2 | MODIFIED',
     ])
@@ -118,8 +118,8 @@ describe('a command that is no write', () => {
   it.each([
     ['sleep', 'sleep takes a number of seconds, up to 900'],
     ['sleep 16m', 'sleep takes a number of seconds, up to 900'],
-    ['stop node-9', 'stop takes one of controllers, scheduler, node-1'],
-    ['stop kube-apiserver', 'not modelled'],
+    ['stop node-9', 'stop takes one of controllers, scheduler, api-server, node-1'],
+    ['start kube-apiserver', 'api-server is already on'],
     ['start node-1', 'node-1 is already on'],
     ['! stop node-1', `"stop node-1" can't be shown as a failure`],
     ['kubectl exec Z -- date', '"kubectl exec Z -- date" failed'],

@@ -17,18 +17,20 @@ function formatCell({ events, missReason }: TimelineCell): string {
   return events.map(({ type }) => type).join(', ') || (missReason ?? '-')
 }
 
-/** Each column of the timeline as `WRITER VERB | CARD | CELLS`. A writer with a lane is in brackets. */
+/** Each column of the steps as `WRITER VERB | CARD | CELLS`. A writer with a lane is in brackets. */
 export async function playColumns(input: unknown): Promise<string[]> {
   const { lanes, columns } = (await listCharts(input)).at(-1)!
 
-  return columns.map(({ requests, changes, cells }) => {
-    const writers = requests.map(
-      ({ from, verb }) => `${typeof from === 'number' ? `[${lanes[from]!.name}]` : from.name} ${verb}`,
-    )
-    const card = changes.map(({ subject, change }) => `${subject}: ${change}`)
+  return columns
+    .filter(({ isOpening }) => !isOpening)
+    .map(({ requests, changes, cells }) => {
+      const writers = requests.map(
+        ({ from, verb }) => `${typeof from === 'number' ? `[${lanes[from]!.name}]` : from.name} ${verb}`,
+      )
+      const card = changes.map(({ subject, change }) => `${subject}: ${change}`)
 
-    return [writers.join(', ') || '-', card.join(', ') || '-', ...cells.map(formatCell)].join(' | ')
-  })
+      return [writers.join(', ') || '-', card.join(', ') || '-', ...cells.map(formatCell)].join(' | ')
+    })
 }
 
 export async function getWatchCaptions(input: unknown, language: Language): Promise<string[]> {

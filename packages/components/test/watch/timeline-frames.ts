@@ -1,5 +1,12 @@
 /** Builds the frames of a timeline without the simulator. */
-import type { SceneFrame, TimelineCell, TimelineColumn, TimelineLane, WatchTimelineChart } from '#scenes/frames'
+import type {
+  SceneFrame,
+  TimelineCache,
+  TimelineCell,
+  TimelineColumn,
+  TimelineLane,
+  WatchTimelineChart,
+} from '#scenes/frames'
 import fc from 'fast-check'
 
 export interface TimelineStory extends Pick<WatchTimelineChart, 'server' | 'lanes'> {
@@ -83,6 +90,31 @@ const cell: fc.Arbitrary<TimelineCell> = fc.oneof(
   fc.constant({ events: [], error: COMPACTED }),
 )
 
+const cacheItem = fc.record({
+  name: fc.constantFrom('', 'A', 'web', 'kube-root-ca.crt', `/jobs/1 = ${'x'.repeat(90)}`),
+  appearance: fc.constantFrom(undefined, 'ready', 'terminating'),
+  isUncounted: fc.boolean(),
+})
+const cache: fc.Arbitrary<TimelineCache> = fc
+  .record({
+    known: fc.array(cacheItem, { maxLength: 8 }),
+    hidden: fc.nat(120),
+    isStale: fc.boolean(),
+    hasCount: fc.boolean(),
+  })
+  .map(({ known, hidden, isStale, hasCount }) => {
+    const items = known.map((item, rank) => ({ ...item, rank, isUncounted: hasCount && item.isUncounted }))
+    const uncounted = items.filter(({ isUncounted }) => isUncounted).length
+    const size = items.length + hidden
+    return {
+      items,
+      size,
+      isStale,
+      replicas: hasCount ? { current: size - uncounted, desired: 100, uncounted } : undefined,
+    }
+  })
+const cellWithCache = fc.tuple(cell, cache).map(([fields, cache]) => ({ ...fields, cache }))
+
 function generateColumn(laneCount: number): fc.Arbitrary<TimelineColumn> {
   const request = fc.record({
     from: fc.oneof(fc.nat(laneCount - 1), fc.record({ name })),
@@ -96,7 +128,7 @@ function generateColumn(laneCount: number): fc.Arbitrary<TimelineColumn> {
       followsGap: fc.boolean(),
       changes: fc.oneof({ weight: 4, arbitrary: fc.tuple(change) }, fc.array(change, { minLength: 2, maxLength: 10 })),
       requests: fc.array(request, { maxLength: 2 }),
-      cells: fc.array(cell, { minLength: laneCount, maxLength: laneCount }),
+      cells: fc.array(laneCount > 2 ? cell : cellWithCache, { minLength: laneCount, maxLength: laneCount }),
     })
     .map(column => ({
       ...column,

@@ -106,7 +106,7 @@ it('credits the API server with what a request makes it write elsewhere', async 
   })
   expect(quota).toEqual([
     'API server status | ResourceQuota q: used.pods: 1 | MODIFIED',
-    'kubectl create | pod a: created | -',
+    'kubectl create | pod a: Pending | -',
   ])
 
   const backups = await playColumns({
@@ -237,7 +237,8 @@ it.each([
   ['pods', 'kubectl run a --image=busybox -- false'],
 ])('watches %s', async (resource, command) => {
   const columns = await playColumns({ resource, watchers: [{ name: 'all' }], writes: [command] })
-  expect(columns[0]!.toLowerCase()).toBe(`kubectl create | ${resource.slice(0, -1)} a: created | added`)
+  const change = resource === 'pods' ? 'pending' : 'created'
+  expect(columns[0]!.toLowerCase()).toBe(`kubectl create | ${resource.slice(0, -1)} a: ${change} | added`)
 })
 
 it.each([

@@ -30,7 +30,7 @@ describe('a rolling update', () => {
       expect.stringMatching(/reports that pod [A-Z] is Ready\./),
       expect.stringContaining('scales the old ReplicaSet down to 2.'),
       expect.stringContaining('scales the old ReplicaSet down to 1.'),
-      expect.stringContaining('scales the old ReplicaSet down to 0.'),
+      expect.stringContaining('The pod template changed, so D, E and F replaced A, B and C.'),
     ])
   })
 
@@ -121,7 +121,9 @@ it.each(['en', 'fr'])('keeps the reason for DELETED beside a long name (%s)', as
 
 it('lets only the API server delete from etcd', async () => {
   const input = { watchers: [PODS], setup: ['kubectl run a --image=nginx'], writes: ['kubectl delete pod a'] }
-  expect((await getWatchCaptions(input, 'en')).at(-1)).toContain('has the API server delete pod a.')
+  expect((await getWatchCaptions({ ...input, hasCaptions: true }, 'en')).at(-1)).toContain(
+    'has the API server delete pod a.',
+  )
 })
 
 it.each([

@@ -123,7 +123,7 @@ describe('a timeline', () => {
 
   it('plays the write, the revision and the event in order, column by column', () => {
     const step = drawLastStep([[{}, {}]])
-    const ids = ['0/request/0', '0/write', '0/card', '0/report', '0/send/0', '0/cell/0', '1/request/0']
+    const ids = ['0/verb', '0/write', '0/card', '0/report', '0/send/0', '0/cell/0', '1/verb']
     const times = ids.map(id => getStartTime(step, `column/${id}`))
 
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))

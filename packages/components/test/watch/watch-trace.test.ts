@@ -286,7 +286,7 @@ it('has the trace’s writer in every column and its events in every cell, and l
     const numbers = columns.flatMap(({ revisions }) => revisions)
     const findChanges = (revisions: readonly number[]) => changes.filter(({ revision }) => revisions.includes(revision))
 
-    expect(added.map(({ column }) => column)).toEqual(columns)
+    expect(added.map(({ column }) => column)).toEqual(columns.filter(({ isOpening }) => !isOpening))
     expect(numbers).toEqual(findChanges(numbers).map(({ revision }) => revision))
 
     for (const { revisions, requests, followsGap } of columns.filter(({ kind }) => kind === 'revision')) {
@@ -308,7 +308,7 @@ it('has the trace’s writer in every column and its events in every cell, and l
           expect(missReason).toBe(events.length > 0 ? undefined : predictMiss(selection, shown))
         } else if (column.kind === 'resume' && !offline.includes(write + 1)) {
           const missed = recording.slice(lastOnline, write).flatMap(({ revisions }) => revisions)
-          expect(events).toEqual(predictEvents(selection, findChanges(missed.map(({ number }) => number))))
+          expect(events).toMatchObject(predictEvents(selection, findChanges(missed.map(({ number }) => number))))
         } else {
           expect([events, missReason]).toEqual([[], 'offline'])
         }
@@ -316,7 +316,7 @@ it('has the trace’s writer in every column and its events in every cell, and l
 
       const isKept = ({ type }: TimelineEvent) => type !== 'MODIFIED'
       const drawn = columns.flatMap(({ cells }) => cells[lane]!.events)
-      expect(drawn.filter(isKept)).toEqual(predictEvents(selection, changes).filter(isKept))
+      expect(drawn.filter(isKept)).toMatchObject(predictEvents(selection, changes).filter(isKept))
     }
 
     const predicted = example.watchers.flatMap(({ selection }) => predictEvents(selection, changes))

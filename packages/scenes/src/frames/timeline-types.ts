@@ -1,6 +1,7 @@
 /** The chart of a watch with its own input: a column for each thing that happened, and a lane for each client. */
 import type { Writer } from './program-by-writer.ts'
 import type { Text } from './text-types.ts'
+import type { PodAppearance } from './workload-chart-types.ts'
 
 /** The watchers of one name. */
 export interface TimelineLane {
@@ -19,6 +20,32 @@ export interface TimelineEvent {
   watch: number
   /** That watch's selector has changed its type. */
   isConverted?: boolean
+  /** What a replayed event is about, since its column has no card: `pod A`, `a = 1`. */
+  detail?: Text
+}
+
+export interface TimelineCacheItem {
+  /** Empty for a pod whose name may not be published. */
+  name: string
+  /** Set for a pod. */
+  appearance?: PodAppearance
+  /** From 0, for the latest to change. The highest are the first to become "+N". */
+  rank: number
+  /** The ReplicaSet controller doesn't count it as a replica. */
+  isUncounted?: boolean
+}
+
+/** What a client knows, from its lists and events alone. */
+export interface TimelineCache {
+  /** The oldest first. It may leave some out. */
+  items: readonly TimelineCacheItem[]
+  size: number
+  /** The ReplicaSet controller's count. */
+  replicas?: { current: number; desired: number; uncounted: number }
+  /** Set while the client is offline, and after its lists if it ever is. */
+  revision?: number
+  /** It has missed a change. */
+  isStale?: boolean
 }
 
 /** What a lane receives in a column. */
@@ -29,10 +56,14 @@ export interface TimelineCell {
   missReason?: 'no-match' | 'other-namespace' | 'offline' | 'canceled'
   /** Why its watch was refused. */
   error?: Text
+  /** Set if it receives a list: the number of objects. */
+  listSize?: number
+  /** After the column. Missing for a stopped component, and with more than two lanes. */
+  cache?: TimelineCache
 }
 
 export interface TimelineRequest {
-  /** The index of the lane in which it starts, or a client without a lane, which writes from below. */
+  /** The index of the lane in which it starts, or a client without a lane. */
   from: number | { name: Text; program?: Writer }
   /** `patch`, `bind`, `resume after 95`. */
   verb: Text
@@ -40,13 +71,19 @@ export interface TimelineRequest {
 
 export interface TimelineColumn {
   /** A `resume` also starts a watch from an earlier revision. A `command` or a `failure` makes no revision. */
-  kind: 'revision' | 'resume' | 'command' | 'failure'
+  kind: 'revision' | 'list' | 'resume' | 'command' | 'failure'
+  /** The list with which the watchers start. It is no step's own column, and the first to give way. */
+  isOpening?: boolean
   /** In order. There are several if one writer does the same to several objects. */
   revisions: readonly number[]
   /** Revisions between the previous column's and these have no column. */
   followsGap?: boolean
   /** Its card: `{ subject: 'pod A', change: 'label app removed' }`, for each object or key. Empty for a resume. */
   changes: readonly { subject: Text; change: Text }[]
+  /** What happens to the API server itself, instead of a card. */
+  serverChange?: Text
+  /** The index of the column that removes its revision from etcd's history. */
+  compactedBy?: number
   /** Empty if no client asked, as when a lease expires. Several lanes can resume at once. */
   requests: readonly TimelineRequest[]
   /** One for each lane. */

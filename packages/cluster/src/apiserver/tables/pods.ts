@@ -86,13 +86,19 @@ function getPodStatusText(pod: Unstructured, sidecars: Set<string>, count: Conta
       : 'Terminating'
 }
 
+function listSidecars({ spec }: Unstructured): Set<string> {
+  const containers: Unstructured[] = spec.initContainers ?? []
+  return new Set(containers.filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name))
+}
+
+/** The STATUS column of `kubectl get pods`. */
+export function formatPodStatus(pod: Unstructured): string {
+  return getPodStatusText(pod, listSidecars(pod), { ready: 0, restarts: 0, ended: '' })
+}
+
 export function getPodCells(pod: Unstructured, now: number): unknown[] {
   const { spec, status, metadata } = pod
-  const sidecars = new Set<string>(
-    (spec.initContainers ?? [])
-      .filter((each: Unstructured) => each.restartPolicy === 'Always')
-      .map((each: Unstructured) => each.name),
-  )
+  const sidecars = listSidecars(pod)
   const count: ContainerCounts = { ready: 0, restarts: 0, ended: '' }
   const statusText = getPodStatusText(pod, sidecars, count)
   const gates: Unstructured[] = spec.readinessGates ?? []

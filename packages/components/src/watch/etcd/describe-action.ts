@@ -13,10 +13,19 @@ interface ActionDescription {
 /** As in `get "" --prefix`, whose card would have no title. */
 const EMPTY_KEY = '""'
 
+function formatValue(value: string): string {
+  return `= ${value.replace(/\s+/g, ' ').trim() || JSON.stringify(value)}`
+}
+
+/** `a = 1`, or only the key if it is deleted. */
+export function formatKey({ key, value }: KeyState): string {
+  return value === undefined ? key : `${key} ${formatValue(value)}`
+}
+
 export function describeKey({ key, value, lease }: KeyState): TimelineColumn['changes'][number] {
   if (value === undefined) return { subject: key, change: createPhrase('cards.deleted') }
 
-  const change = `= ${value.replace(/\s+/g, ' ').trim() || JSON.stringify(value)}`
+  const change = formatValue(value)
   return { subject: key, change: lease ? createPhrase('cards.leased', { change }) : change }
 }
 

@@ -1,6 +1,7 @@
 import type { InputValue } from '#scenes/input'
 import { isObject } from '#cluster/json'
 import { createInputError, readFields, readInteger, readList, readString } from '#scenes/input'
+import { WATCH_FIELDS } from '../input/watch-props.ts'
 
 export interface EtcdWatcherInput {
   /** Watchers with the same name share a lane. */
@@ -34,6 +35,10 @@ const MAX_COMMANDS = 12
 const MAX_REVISION = 999_999_999
 /** Only at the start, because kubectl can run etcdctl in a pod. */
 const RE_ETCDCTL = /^[\s!$]*(?:\w+=\S*\s+)*(?:\w+=\$\()?etcdctl\s/
+const RE_COMPACTION = /\betcdctl\s.*\bcompact(?:ion)?\b/
+const RE_KUBECTL = /^[\s!$]*(?:kubectl|k)\s/
+/** The props and the watchers' fields that only a watch on the API server has. */
+const API_FIELDS = ['resource', 'files', 'namespace', 'labelSelector', 'fieldSelector']
 
 export const MIXED_INPUT =
   'a watch is either on etcd (key, prefix, etcdctl) or on the API server (resource, selectors, files, kubectl). Use a slide for each'
@@ -54,7 +59,7 @@ function readEtcdFields<Name extends string>(input: InputValue, names: readonly 
   if (!isObject(input.value)) return readFields(input, names)
 
   const value = Object.fromEntries(Object.entries(input.value).filter(([, field]) => field !== undefined))
-  const mixed = ['resource', 'files', 'namespace', 'labelSelector', 'fieldSelector'].find(name => name in value)
+  const mixed = API_FIELDS.find(name => name in value)
   if (mixed) throw createInputError({ value, path: input.path ? `${input.path}.${mixed}` : mixed }, MIXED_INPUT)
 
   return readFields({ ...input, value }, names)
@@ -80,9 +85,24 @@ function readWatcher(input: InputValue, writeCount: number): EtcdWatcher {
   }
 }
 
+/** A compaction among kubectl commands is meant to show 410 Gone. @throws SceneInputError */
+function refuseCompaction({ setup, writes }: Record<string, unknown>): void {
+  const commands = [writes].flat().map(String)
+  const index = commands.findIndex(command => RE_COMPACTION.test(command))
+  if (index < 0 || ![setup, commands].flat().some(command => RE_KUBECTL.test(String(command)))) return
+
+  throw createInputError(
+    { value: commands[index], path: `writes[${index}]` },
+    'not modelled: compaction under the API server. For 410 Gone, restart it with "stop api-server" and "start api-server"',
+  )
+}
+
 /** @throws SceneInputError */
 export function readEtcdInput(value: unknown): EtcdInput {
-  const fields = readEtcdFields({ value, path: '' }, ['watchers', 'setup', 'writes'])
+  if (isObject(value)) refuseCompaction(value)
+
+  const names = WATCH_FIELDS.filter(name => !API_FIELDS.includes(name))
+  const fields = readEtcdFields({ value, path: '' }, names)
   const writes = readOptionalList(fields.writes).map(readString)
 
   return {

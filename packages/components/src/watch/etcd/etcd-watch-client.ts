@@ -9,7 +9,7 @@ import {
   openStream,
   serveWatchCreate,
 } from '#cluster/etcd'
-import { createKeyRange } from './byte-strings.ts'
+import { createKeyRange, decodeKeyValue } from './byte-strings.ts'
 
 export interface EtcdWatchClient {
   /** Opens the watch unless it is offline during this write. Returns whether it asked for a revision. */
@@ -48,7 +48,9 @@ export function createEtcdWatchClient(server: EtcdServer, watcher: EtcdWatcher, 
 
   function receive(changes: readonly KeyValue[]): EtcdDelivery {
     const responses = state === 'open' ? drainWatchResponses(server, stream) : []
-    const events = responses.flatMap(({ events }) => events).map(({ type, kv }) => ({ type, revision: kv.modRevision }))
+    const events = responses
+      .flatMap(({ events }) => events)
+      .map(({ type, kv }) => ({ type, revision: kv.modRevision, change: decodeKeyValue(kv) }))
     if (events.length > 0) startRevision = events.at(-1)!.revision + 1
 
     const error = responses.some(({ canceled }) => canceled) ? createEtcdError('compacted').message : undefined

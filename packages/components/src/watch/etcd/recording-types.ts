@@ -20,7 +20,7 @@ export type EtcdAction =
 /** What one watcher gets from an action. */
 export interface EtcdDelivery {
   state: 'open' | 'offline' | 'canceled'
-  events: { type: 'PUT' | 'DELETE'; revision: number }[]
+  events: { type: 'PUT' | 'DELETE'; revision: number; change: KeyState }[]
   /** The action changes one of its keys, whether or not it gets an event. */
   isMatch: boolean
   /** Set if it opens its watch now. */

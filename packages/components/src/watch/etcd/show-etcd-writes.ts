@@ -9,7 +9,9 @@ import type {
 import type { Show } from '#scenes/input'
 import type { EtcdInput, EtcdWatcher } from './etcd-input.ts'
 import type { EtcdDelivery, EtcdRecording, EtcdStep } from './recording-types.ts'
-import { describeAction, describeKey } from './describe-action.ts'
+import { MAX_CACHED_LANES } from '../create-cache.ts'
+import { describeAction, describeKey, formatKey } from './describe-action.ts'
+import { describeKeyCache } from './describe-key-cache.ts'
 import { explainDeliveries } from './explain-deliveries.ts'
 import { createPhrase } from './phrases.ts'
 
@@ -32,7 +34,9 @@ function createLane(watchers: readonly EtcdWatcher[]): TimelineLane {
 
 function createCell(deliveries: readonly EtcdDelivery[], hasRevision: boolean): TimelineCell {
   const events = deliveries
-    .flatMap((delivery, watch) => delivery.events.map(event => ({ ...event, watch })))
+    .flatMap((delivery, watch) =>
+      delivery.events.map(({ type, revision, change }) => ({ type, revision, watch, detail: formatKey(change) })),
+    )
     .sort((a, b) => a.revision - b.revision)
   const error = deliveries.find(delivery => delivery.error)?.error
   if (events.length > 0 || error) return { events, error }
@@ -61,11 +65,32 @@ function listRequests({ action, deliveries }: EtcdStep, watchers: readonly EtcdW
   })
 }
 
-function createColumn(step: EtcdStep, { watchers }: EtcdInput, { leaseNames }: EtcdRecording): TimelineColumn {
+function createCells(step: EtcdStep, { watchers }: EtcdInput, { steps }: EtcdRecording): TimelineCell[] {
+  const past = steps.slice(0, steps.indexOf(step) + 1)
+  const lanes = groupByLane(
+    watchers.map((_, watcher) => past.map(({ deliveries }) => deliveries[watcher]!)),
+    watchers,
+  )
+
+  return lanes.map(histories => ({
+    ...createCell(
+      histories.map(history => history.at(-1)!),
+      step.changes.length > 0,
+    ),
+    cache: lanes.length > MAX_CACHED_LANES ? undefined : describeKeyCache(histories),
+  }))
+}
+
+function findCompaction({ revision }: EtcdStep, steps: readonly EtcdStep[]): number | undefined {
+  const index = steps.findIndex(({ action }) => action.type === 'compact' && action.revision > revision)
+  return index < 0 ? undefined : index
+}
+
+function createColumn(step: EtcdStep, input: EtcdInput, recording: EtcdRecording): TimelineColumn {
   const { type } = step.action
-  const lanes = groupByLane(step.deliveries, watchers)
+  const { steps, leaseNames } = recording
   const hasRevision = step.changes.length > 0
-  const traffic = { requests: listRequests(step, watchers), cells: lanes.map(lane => createCell(lane, hasRevision)) }
+  const traffic = { requests: listRequests(step, input.watchers), cells: createCells(step, input, recording) }
 
   if (!hasRevision) {
     const kind = type === 'watch' ? 'resume' : type === 'failure' ? 'failure' : 'command'
@@ -76,7 +101,7 @@ function createColumn(step: EtcdStep, { watchers }: EtcdInput, { leaseNames }: E
   const changes = step.changes.map(change =>
     endsLease ? { subject: change.key, change: createPhrase('cards.lease-ended', { type }) } : describeKey(change),
   )
-  return { kind: 'revision', revisions: [step.revision], changes, ...traffic }
+  return { kind: 'revision', revisions: [step.revision], changes, compactedBy: findCompaction(step, steps), ...traffic }
 }
 
 /** The commands that would open the step's watches. */

@@ -3,7 +3,7 @@ import type { InputValue } from '#scenes/input'
 import { isObject } from '#cluster/json'
 import { createInputError, readFields, readInteger, readList, readString, removeIndent } from '#scenes/input'
 import { EXAMPLE_WATCHERS } from '../script/watch-example-cluster.ts'
-import { WATCH_PROPS } from './watch-props.ts'
+import { WATCH_FIELDS } from './watch-props.ts'
 
 /** A resource's plural name, such as `pods` or `endpointslices`. */
 export type WatchedResource = string
@@ -108,13 +108,11 @@ function readContinuation(value: unknown): WatchInput {
   }
 }
 
-const FIELD_NAMES = (Object.keys(WATCH_PROPS) as (keyof typeof WATCH_PROPS)[]).filter(name => name !== 'prebuilt')
-
 /** Returns null if the input is empty, which stands for the talk's example. @throws SceneInputError */
 export function readWatchInput(value: unknown): WatchInput | null {
   if (isObject(value) && value.continues === true) return readContinuation(value)
 
-  const fields = readFields({ value: value ?? {}, path: '' }, FIELD_NAMES)
+  const fields = readFields({ value: value ?? {}, path: '' }, WATCH_FIELDS)
   if (Object.values(fields).every(field => field.value === undefined)) return null
 
   const missing = [fields.watchers, fields.writes].find(field => field.value === undefined)

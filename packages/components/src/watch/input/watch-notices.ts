@@ -14,11 +14,15 @@ export type Stall = keyof typeof STALL_NOTICES
 export const CORRECTION_NOTICE =
   'up to 0.11.0, the status or the node of a pod in this watch could be wrong. Check that your captions match the steps'
 
+export const SILENCE_NOTICE = 'so no watcher receives an event. Check the selectors and namespaces'
+
 /** A word that is also in one of the input's Secrets is masked, so it can be any word. */
 export function isWatchNotice(message: string): boolean {
   const words = message.split(' ')
   const isEnding = (notice: string[]) =>
     words.slice(-notice.length).every((word, index) => word === notice[index] || word.includes('***'))
 
-  return [CORRECTION_NOTICE, ...Object.values(STALL_NOTICES)].some(notice => isEnding(notice.split(' ')))
+  return [CORRECTION_NOTICE, SILENCE_NOTICE, ...Object.values(STALL_NOTICES)].some(notice =>
+    isEnding(notice.split(' ')),
+  )
 }

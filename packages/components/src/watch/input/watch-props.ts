@@ -25,3 +25,8 @@ export const WATCH_PROPS = {
   /** @internal */
   prebuilt: Object as PropType<PrebuiltWatch>,
 }
+
+/** The props that an author writes. */
+export const WATCH_FIELDS = (Object.keys(WATCH_PROPS) as (keyof typeof WATCH_PROPS)[]).filter(
+  name => name !== 'prebuilt',
+)

@@ -1,6 +1,7 @@
 /** The commands that change the cluster without a write: `sleep`, `stop`, `start` and `kubectl exec`. */
 import type { Simulation } from '#cluster/simulation'
-import { operate, pass } from '#cluster/simulation'
+import { getApiServer, isApiServerReady } from '#cluster/apiserver'
+import { clusterHandlers, operate, pass, runUntil } from '#cluster/simulation'
 import { MAX_SLEEP_SECONDS, parseSleepSeconds, SLEEP_USAGE } from '#compiler/sleep'
 import { getSwitches, getSwitchOperations, resolveSwitchId } from '#live/actions'
 import { SceneInputError } from '#scenes/input'
@@ -11,6 +12,9 @@ export interface WatchAction {
   /** The duration, the node or component, or the container's command. */
   target: string
 }
+
+/** As `stop` and `start` call it. */
+export const API_SERVER = 'api-server'
 
 const RE_BUILTIN = /^(?:\$ )?(sleep|stop|start)(?:\s([^#]*)|$)/
 const RE_EXEC = /^(?:\$ )?(?:(?:kubectl|k) +)?(?:-[^\s=]+(?:=| +)\S+ +)*exec .*? -- +(.+)/
@@ -45,16 +49,17 @@ export function runBuiltin(
     return
   }
 
-  if (target === 'api-server')
-    throw new SceneInputError(`${inputPath}: not modelled: a watch without its API server. Set a watcher's offline`)
-
-  const switches = getSwitches(cluster).filter(({ id }) => id !== 'api-server')
+  const switches = getSwitches(cluster)
   const state = switches.find(({ id }) => id === target)?.state
   if (!state) throw new SceneInputError(`${inputPath}: ${verb} takes one of ${switches.map(({ id }) => id).join(', ')}`)
   if ((state === 'on') === (verb === 'start'))
     throw new SceneInputError(`${inputPath}: ${target} is already ${state}. Remove the command`)
 
   for (const operation of getSwitchOperations(cluster, { verb, id: target })!) operate(cluster, operation)
+
+  // Its watch caches are missing until it has read etcd.
+  if (verb === 'start' && target === API_SERVER)
+    runUntil(cluster, clusterHandlers, () => isApiServerReady(getApiServer(cluster)))
 }
 
 /** As in a scene block, the cluster runs until it settles, unless a `sleep` follows. @throws SceneInputError */

@@ -29,6 +29,7 @@ function followComponent(cluster: Simulation, watcher: ExampleWatcher): WatchCli
     isNamespaced: true,
     component: { program, client, selector: describeSelector(cluster, watcher) },
     events,
+    receipts: [],
     receive,
     disconnect: () => getCurrentRevision(cluster),
     resume: receive,
@@ -51,7 +52,7 @@ export function startExample(cluster: Simulation): { clients: WatchClient[]; sta
     command: '',
     earlierRevisions: revisions.filter(({ number }) => number <= boundRevision),
     revisions: revisions.filter(({ number }) => number > boundRevision),
-    watchers: clients.map(client => ({ ...client, resumes: false })),
+    watchers: clients.map(client => ({ ...client, resumes: false, received: { before: 0, after: 0 } })),
     warnings: [],
     time: Math.round(cluster.now),
   }

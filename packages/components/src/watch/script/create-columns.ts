@@ -1,19 +1,24 @@
 /** The lanes and columns of a timeline. */
+import type { Unstructured } from '#cluster/apiserver'
 import type { TimelineCell, TimelineColumn, TimelineLane, TimelineRequest } from '#scenes/frames'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { WatchAction } from './cluster-actions.ts'
 import type { NoRevision } from './describe-command.ts'
-import type { CommandContext } from './list-deliveries.ts'
+import type { ClientWatch, CommandContext } from './list-deliveries.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import type { RecordedWatcher } from './record-writes.ts'
 import { parseSleepSeconds } from '#compiler/sleep'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
+import { API_SERVER, isStoppedBy } from './cluster-actions.ts'
 import { describeCard } from './describe-card.ts'
 import { describeWriter } from './describe-revisions.ts'
+import { groupBy } from './group-by.ts'
 import { findSendingWatcher, findSwitchId, identifyComponent } from './identify-clients.ts'
 import { shortenResource } from './label-objects.ts'
 import { listClients, listDeliveries, listEvents } from './list-deliveries.ts'
 import { createPhrase } from './phrases.ts'
+
+type Moment = keyof RecordedWatcher['received']
 
 const SUBRESOURCE_VERBS: Readonly<Record<string, string>> = {
   binding: 'bind',
@@ -23,7 +28,7 @@ const SUBRESOURCE_VERBS: Readonly<Record<string, string>> = {
 }
 const RE_DIRECTORY = /(?<=\s)\/\S+\/(?=\S)/g
 const RE_CAUSE =
-  /exceeded quota|disruption budget|already exists|not found|has been modified|already has a value|immutable|violates PodSecurity|may not change|cannot \w+(?= resource)/
+  /exceeded quota|disruption budget|already exists|not found|has been modified|already has a value|immutable|violates PodSecurity|may not change|connection to the server was refused|cannot \w+(?= resource)/
 
 export function createLanes(context: CommandContext): TimelineLane[] {
   const { watchers } = context.input
@@ -70,6 +75,14 @@ export function createRevisionColumn(context: CommandContext, revisions: readonl
   }
 }
 
+function readList({ receipts, received }: ClientWatch, moment: Moment): readonly Unstructured[] {
+  return receipts.slice(0, received[moment]).findLast(({ type }) => type === 'LIST')!.objects
+}
+
+function createListCell(watches: readonly ClientWatch[], moment: Moment): TimelineCell {
+  return { events: [], listSize: watches.flatMap(watch => readList(watch, moment)).length }
+}
+
 export function createActionColumn(context: CommandContext, { verb, target }: WatchAction): TimelineColumn {
   const column = { kind: 'command' as const, revisions: [], requests: [], cells: listDeliveries(context, []) }
   if (verb === 'sleep') return { ...column, changes: [{ subject: 'sleep', change: `${parseSleepSeconds(target)} s` }] }
@@ -84,10 +97,38 @@ export function createActionColumn(context: CommandContext, { verb, target }: Wa
     return { ...column, changes, requests: [createKubectlRequest(context, verb)] }
   }
 
-  const requests = listClients(context).flatMap(({ name }, from) =>
+  if (target === API_SERVER) return { ...column, changes: [], serverChange: createPhrase(`server.${verb}`) }
+
+  const clients = listClients(context)
+  const requests = clients.flatMap(({ name }, from) =>
     verb === 'start' && findSwitchId(name, context.input.watchers) === target ? [{ from, verb: 'list' }] : [],
   )
-  return { ...column, changes: [{ subject: target, change: createPhrase(`cards.${verb}`) }], requests }
+  const cells = column.cells.map((cell, lane) =>
+    requests.some(({ from }) => from === lane) ? createListCell(clients[lane]!.watches, 'before') : cell,
+  )
+  return { ...column, changes: [{ subject: target, change: createPhrase(`cards.${verb}`) }], requests, cells }
+}
+
+/** `before` for the lists with which the watchers start, and `after` for those that follow 410 Gone. */
+export function createListColumn(context: CommandContext, moment: Moment): TimelineColumn {
+  const clients = listClients(context)
+  const { setup, watchers } = context.input
+  const isListing = ({ name, isExpired }: ClientWatch) =>
+    moment === 'before' ? !isStoppedBy(setup, findSwitchId(name, watchers)) : isExpired
+  const lists = clients.map(({ watches }) => watches.filter(isListing))
+
+  const changes = groupBy(lists.flat(), ({ kind }) => kind).map(watches => {
+    const { kind, resource } = watches[0]!
+    const { size } = new Set(watches.flatMap(watch => readList(watch, moment).map(({ metadata }) => metadata.uid)))
+    return { subject: '', change: `${size} ${size === 1 ? kind.toLowerCase() : shortenResource(resource)}` }
+  })
+
+  const cells = listDeliveries(context, []).map((idle, lane) => {
+    if (lists[lane]!.length > 0) return createListCell(lists[lane]!, moment)
+    return clients[lane]!.watches[0]!.resumes && moment === 'after' ? { events: [] } : idle
+  })
+  const requests = lists.flatMap((watches, from) => (watches.length > 0 ? [{ from, verb: 'list' }] : []))
+  return { kind: 'list', isOpening: moment === 'before', revisions: [], changes, requests, cells }
 }
 
 export function createNoRevisionColumn(context: CommandContext, noRevision: NoRevision): TimelineColumn {
@@ -113,6 +154,7 @@ export function createResumeColumn(context: CommandContext, history: readonly Re
   const cells = listDeliveries(context, []).map((idle, lane): TimelineCell => {
     const { watches } = clients[lane]!
     if (!watches[0]!.resumes) return idle
+    if (watches.some(({ isExpired }) => isExpired)) return { events: [], error: '410 Gone' }
 
     const events = listEvents(watches, history).filter(({ watch, revision }) => isMissed(watches[watch]!, revision))
     return { events, missReason: events.length > 0 ? undefined : 'no-match' }

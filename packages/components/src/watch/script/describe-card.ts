@@ -5,13 +5,14 @@ import type { WatchInput } from '../input/watch-input.ts'
 import type { ChangedField } from './list-changed-fields.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
+import { formatPodStatus } from '#cluster/apiserver'
 import {
   endsGracePeriod,
-  findRejection,
   findReplicaFailure,
   findResult,
   gainsReplicaFailure,
   isHeartbeat,
+  isStatusUpdate,
   isUnschedulable,
 } from './classify-revision.ts'
 import { formatField, shortenPath, summarizeStep } from './describe-revisions.ts'
@@ -68,7 +69,11 @@ function describeCreation({ object, request }: Revision, selectedPaths: readonly
   const label = Object.entries(object.metadata.labels ?? {}).find(([name]) =>
     selectedPaths.includes(LABEL_PREFIX + name),
   )
-  return label ? createCard('created-with', { label: label.join('=').replace(RE_DOMAIN, '') }) : createCard('created')
+  const selected = label?.join('=').replace(RE_DOMAIN, '')
+  if (object.kind !== 'Pod') return selected ? createCard('created-with', { label: selected }) : createCard('created')
+
+  const status = formatPodStatus(object)
+  return selected ? createPhrase('list', { first: status, last: selected }) : status
 }
 
 function describeLabel({ path, value, isRemoved }: ChangedField, previous: Unstructured): Text {
@@ -143,10 +148,13 @@ function describeProgress(revision: Revision, [field]: readonly ChangedField[]):
   return countRestarts(object) > countRestarts(previous) ? createCard('restarted') : undefined
 }
 
-function describeResult({ object }: Revision): string {
-  const result = findResult(object) ?? 'status'
-  const rejection = findRejection(object)
-  return rejection ? `${result} (${rejection})` : result
+/** kubectl's STATUS, if the kubelet's report changes it. */
+function findNewPodStatus(revision: Revision): string | undefined {
+  const { object, previous = object } = revision
+  if (object.kind !== 'Pod' || !isStatusUpdate(revision) || object.metadata.deletionTimestamp) return undefined
+
+  const status = formatPodStatus(object)
+  return status === formatPodStatus(previous) ? undefined : status
 }
 
 export function describeCard({ input, write }: CommandContext, revision: Revision): Text {
@@ -154,11 +162,13 @@ export function describeCard({ input, write }: CommandContext, revision: Revisio
   const selectedPaths = listSelectedPaths(input, revision)
   const selected = fields.find(({ path }) => selectedPaths.includes(path) && isConverted(revision, write))
 
+  const podStatus = selected ? undefined : findNewPodStatus(revision)
+  if (podStatus) return podStatus
   if (outcome === 'created') return describeCreation(revision, selectedPaths)
   if (outcome === 'bound') return createCard('bound', { node: revision.object.spec.nodeName })
   if (outcome === 'terminating' && endsGracePeriod(revision))
     return createCard('grace', { seconds: revision.object.metadata.deletionGracePeriodSeconds ?? 0 })
-  if (outcome === 'finished') return describeResult(revision)
+  if (outcome === 'finished') return findResult(revision.object) ?? 'status'
   if (!selected && !['changed', 'scaled', 'status'].includes(outcome))
     return createCard(outcome, { kind: revision.object.kind })
 

@@ -150,7 +150,9 @@ function foldEffects(write: RecordedWrite, maxSteps: number): Fold[] {
 }
 
 export function getMaxFolds(write: RecordedWrite): number {
-  const otherSteps = [write.action, write.noRevision, write.watchers.some(({ resumes }) => resumes)].filter(Boolean)
+  const resumes = write.watchers.some(watcher => watcher.resumes)
+  const relists = write.watchers.some(watcher => watcher.isExpired)
+  const otherSteps = [write.action, write.noRevision, resumes, relists].filter(Boolean)
   return MAX_STEPS_PER_COMMAND - otherSteps.length
 }
 

@@ -14,7 +14,7 @@ export interface CommandContext {
   label: ObjectLabeller
 }
 
-type ClientWatch = Watcher & RecordedWatcher
+export type ClientWatch = Watcher & RecordedWatcher
 
 /** Watchers with the same name are one client. */
 export function listClients({ input, write }: CommandContext): { name: string; watches: ClientWatch[] }[] {

@@ -1,11 +1,16 @@
 /** Names the objects of a timeline. Its columns stay, so each object has one name in all steps. */
+import type { Unstructured } from '#cluster/apiserver'
 import type { Text } from '#scenes/frames'
+import type { WatchInput } from '../input/watch-input.ts'
 import type { ObjectLabeller } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import { groupBy } from './group-by.ts'
 import { countObjects, findRollout, findShortName, findSuffix, REVISION_ANNOTATION } from './label-objects.ts'
 import { createPhrase, nameInCaption } from './phrases.ts'
+
+/** Returns undefined if the name may not be published. */
+export type ObjectNamer = (object: Unstructured) => string | undefined
 
 /** In characters. A longer subject has kubectl's short name for its kind. */
 const MAX_SUBJECT_LENGTH = 17
@@ -44,10 +49,44 @@ function formatSubject({ object, resource }: Revision, name: string, maxLength =
   return isLong ? `${findShortName(resource) ?? kind} ${fullName}` : subject
 }
 
+export function getObjectId({ kind, metadata }: Unstructured): string {
+  return `${kind}/${metadata.namespace ?? ''}/${metadata.name}`
+}
+
+function mapLetters({ podNames }: RecordedWrite): Map<string, string> {
+  return new Map(Array.from(podNames ?? [], ([letter, name]) => [name, letter]))
+}
+
+/**
+ * Names objects as their cards do, without the kind. A file may be private, so with `files`, an object that is on no
+ * card has at most its letter. `shown` has the revisions that are on a card.
+ */
+export function createObjectNamer(
+  { files }: WatchInput,
+  recording: readonly RecordedWrite[],
+  shown: ReadonlySet<number>,
+): ObjectNamer {
+  const revisions = recording.flatMap(write => write.revisions)
+  const written = groupBy(revisions, ({ key }) => key).map(([first]) => first!)
+  const letters = mapLetters(recording[0]!)
+  const names = new Map(written.map(first => [getObjectId(first.object), getName(first, written, letters)]))
+  const publicIds = new Set(
+    revisions.filter(({ number }) => shown.has(number)).map(({ object }) => getObjectId(object)),
+  )
+
+  return object => {
+    const id = getObjectId(object)
+    const letter = object.kind === 'Pod' ? letters.get(object.metadata.name) : undefined
+    if (letter || (Object.keys(files).length > 0 && !publicIds.has(id))) return letter
+
+    return names.get(id) ?? object.metadata.name
+  }
+}
+
 export function createSubjectLabeller(recording: readonly RecordedWrite[], write: RecordedWrite): ObjectLabeller {
   const allRevisions = recording.flatMap(({ revisions }) => revisions)
   const objects = groupBy(allRevisions, ({ key }) => key).map(([first]) => first!)
-  const letters = new Map(Array.from(write.podNames ?? [], ([letter, name]) => [name, letter]))
+  const letters = mapLetters(write)
   const names = objects.map(revision => getName(revision, objects, letters))
 
   // Another command could make the old ReplicaSet the new one.

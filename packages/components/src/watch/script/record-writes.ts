@@ -9,10 +9,10 @@ import type { Revision } from './list-revisions.ts'
 import type { WatchClient } from './watch-client.ts'
 import type { CommandRunner, CommandWarning } from './watch-commands.ts'
 import { getApiServer } from '#cluster/apiserver'
-import { pass } from '#cluster/simulation'
+import { list, pass } from '#cluster/simulation'
 import { SceneInputError } from '#scenes/input'
 import { createExampleCluster } from '#scenes/script'
-import { isStoppedBy, parseAction, runBuiltin, waitForAction } from './cluster-actions.ts'
+import { API_SERVER, isStoppedBy, parseAction, runBuiltin, waitForAction } from './cluster-actions.ts'
 import { expandPodLetters, startExample } from './continue-example.ts'
 import { checkResult, describeNoRevision, findUser, formatCommand, isReadOnly } from './describe-command.ts'
 import { findStalls } from './find-stalls.ts'
@@ -24,13 +24,22 @@ import { startWatchClient } from './watch-client.ts'
 import { createCommandRunner } from './watch-commands.ts'
 
 /** A watcher during one command. */
-export interface RecordedWatcher extends Pick<WatchClient, 'kind' | 'isNamespaced' | 'component'> {
+export interface RecordedWatcher extends Pick<
+  WatchClient,
+  'kind' | 'isNamespaced' | 'component' | 'receipts' | 'selects'
+> {
+  /** How many of its `receipts` it has before the command, and after it. */
+  received: { before: number; after: number }
   /** The type of every event that it receives in the whole recording, by revision. */
   events: ReadonlyMap<number, string>
   /** If it is offline, the last `resourceVersion` that it has seen. */
   offlineSince?: number
   /** Whether it watches again after the command. */
   resumes: boolean
+  /** Its program isn't running. */
+  isStopped?: boolean
+  /** When it watches again, it gets 410 Gone and lists. */
+  isExpired?: boolean
 }
 
 export interface RecordedWrite {
@@ -50,6 +59,8 @@ export interface RecordedWrite {
   noRevision?: NoRevision
   /** Those of the watched resources, and all that kubectl wrote, in order. */
   revisions: Revision[]
+  /** The ReplicaSets before the command, then their changes, whether or not they are watched. */
+  replicaSets?: Pick<Revision, 'number' | 'type' | 'object'>[]
   /** In the input's order. */
   watchers: RecordedWatcher[]
   /** The first write also has those of the setup. */
@@ -184,24 +195,47 @@ async function runWrite(
   return { ...write, revisions, noRevision: noRevision.isFailure || revisions.length === 0 ? noRevision : undefined }
 }
 
-/** Disconnects a watcher that is offline during a write, or whose component is stopped. */
+function isStoppedAfter({ setup, writes }: WatchInput, writeCount: number, switchId: string | undefined): boolean {
+  return isStoppedBy([...setup, ...writes.slice(0, writeCount)], switchId)
+}
+
+/** Disconnects a watcher that is offline during a write, or whose component or API server is stopped. */
 function prepareWatcher({ input, clients }: Recorder, watcher: number, index: number): RecordedWatcher {
-  const { kind, isNamespaced, component, events, disconnect, restart } = clients[watcher]!
+  const { kind, isNamespaced, component, events, receipts, selects, disconnect, restart } = clients[watcher]!
   const { name, offline } = input.watchers[watcher]!
   const switchId = component ? undefined : findSwitchId(name, input.watchers)
-  const isStoppedAfter = (count: number) => isStoppedBy([...input.setup, ...input.writes.slice(0, count)], switchId)
+  const wasServerDown = !component && isStoppedAfter(input, index, API_SERVER)
+  const isServerDown = !component && isStoppedAfter(input, index + 1, API_SERVER)
 
-  const isStopped = isStoppedAfter(index + 1)
-  if (!isStopped && isStoppedAfter(index)) restart()
+  const isStopped = isStoppedAfter(input, index + 1, switchId)
+  if (!isStopped && isStoppedAfter(input, index, switchId)) {
+    if (isServerDown) throw new SceneInputError(`writes[${index}]: ${name} can't list. Start ${API_SERVER} first`)
+    restart()
+  }
 
-  const isOffline = isStopped || offline.includes(index + 1)
-  const resumes = isOffline && !isStopped && !offline.includes(index + 2)
-  return { kind, isNamespaced, component, events, offlineSince: isOffline ? disconnect() : undefined, resumes }
+  const isOffline = isStopped || wasServerDown || isServerDown || offline.includes(index + 1)
+  const resumes = isOffline && !isStopped && !isServerDown && !offline.includes(index + 2)
+  const offlineSince = isOffline ? disconnect() : undefined
+  const received = { before: receipts.length, after: receipts.length }
+  return { kind, isNamespaced, component, events, receipts, selects, received, offlineSince, resumes, isStopped }
+}
+
+function finishWatcher(watcher: RecordedWatcher): RecordedWatcher {
+  const { receipts, received } = watcher
+  const isExpired = receipts.slice(received.before).some(({ type }) => type === 'LIST')
+  return { ...watcher, isExpired, received: { ...received, after: receipts.length } }
+}
+
+function listReplicaSetChanges(cluster: Simulation): NonNullable<RecordedWrite['replicaSets']> {
+  const events = getApiServer(cluster).server.caches.replicasets?.events ?? []
+  return events.map(({ revision, type, object }) => ({ number: revision, type, object }))
 }
 
 async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
   const { cluster, input, clients, podNames } = recorder
   const watchers = clients.map((_, watcher) => prepareWatcher(recorder, watcher, index))
+  const startRevision = getCurrentRevision(cluster)
+  const existing = list(cluster, 'replicasets').map(object => ({ number: 0, type: 'ADDED', object }))
 
   const action = input.continues ? undefined : parseAction(input.writes[index])
   const write = await (action
@@ -213,7 +247,8 @@ async function recordWrite(recorder: Recorder, index: number, afterRevision: num
   pass(cluster, DELIVERY_MS)
   for (const client of clients) client.receive()
 
-  return { ...write, watchers, podNames, time: Math.round(cluster.now) }
+  const replicaSets = [...existing, ...listReplicaSetChanges(cluster).filter(({ number }) => number > startRevision)]
+  return { ...write, watchers: watchers.map(finishWatcher), replicaSets, podNames, time: Math.round(cluster.now) }
 }
 
 /** The pods that the setup has replaced take no letters, so the slide starts with A. */
@@ -242,6 +277,9 @@ async function runSetup(cluster: Simulation, input: WatchInput, runCommand: Comm
     warnings.push(...result.warnings)
     waitUntilQuiet(cluster, input)
   }
+
+  if (isStoppedBy(input.setup, API_SERVER))
+    throw new SceneInputError(`setup: the watchers need the API server to list. Move "stop ${API_SERVER}" to writes`)
 
   return warnings
 }

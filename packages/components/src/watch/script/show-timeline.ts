@@ -2,20 +2,27 @@
 import type { Phrase, Text, TimelineColumn, WatchTimelineChart } from '#scenes/frames'
 import type { Show } from '#scenes/input'
 import type { WatchInput } from '../input/watch-input.ts'
+import type { TimedColumn } from './describe-caches.ts'
+import type { Story } from './explain-outcome.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
+import type { ObjectNamer } from './name-subjects.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import type { SelectedStep } from './select-columns.ts'
-import { chooseSteps, omitPeriodicWrites } from './choose-steps.ts'
+import { chooseSteps, endsWithOutcome, omitPeriodicWrites } from './choose-steps.ts'
 import {
   createActionColumn,
   createLanes,
+  createListColumn,
   createNoRevisionColumn,
   createResumeColumn,
   createRevisionColumn,
 } from './create-columns.ts'
+import { addCaches } from './describe-caches.ts'
+import { explainOutcome } from './explain-outcome.ts'
+import { explainExpiry, explainRelist } from './explain-relist.ts'
 import { addTriggers } from './find-trigger.ts'
-import { createSubjectLabeller } from './name-subjects.ts'
+import { createObjectNamer, createSubjectLabeller } from './name-subjects.ts'
 import { createPhrase } from './phrases.ts'
 import {
   explainAction,
@@ -30,11 +37,11 @@ interface TimelineStep {
   /** Both phases of a revision have the same column. */
   columns: TimelineColumn[]
   phase?: WatchTimelineChart['phase']
-  /** For its caption. */
-  params: NonNullable<Phrase['params']>
+  /** For its caption. Missing for a list, whose caption depends on the names that all steps publish. */
+  params?: Phrase['params']
 }
 
-type CommandStep = TimelineStep & { write: RecordedWrite }
+type CommandStep = TimelineStep & { context: CommandContext }
 
 const createStep = (columns: TimelineColumn[], reasons: Phrase): TimelineStep => ({ columns, params: { reasons } })
 
@@ -56,7 +63,10 @@ function createCommandSteps(context: CommandContext, history: readonly Revision[
   if (action) steps.unshift(createStep([createActionColumn(context, action)], explainAction(action)))
   if (noRevision) steps.push(createStep([createNoRevisionColumn(context, noRevision)], explainError(noRevision)))
 
-  if (watchers.some(({ resumes }) => resumes)) {
+  if (watchers.some(({ isExpired }) => isExpired)) {
+    steps.push(createStep([createResumeColumn(context, history)], explainExpiry(context)))
+    steps.push({ columns: [createListColumn(context, 'after')] })
+  } else if (watchers.some(({ resumes }) => resumes)) {
     const column = createResumeColumn(context, history)
     steps.push(createStep([column], explainResume(context, column.cells)))
   }
@@ -79,7 +89,7 @@ function listTriggerColumns(steps: readonly CommandStep[]): TimelineColumn[] {
   const findColumn = (among: readonly TimelineColumn[], { number }: Revision) =>
     among.find(column => column.revisions.includes(number))
 
-  const revisions = [...new Set(steps.flatMap(({ write }) => write.revisions))]
+  const revisions = [...new Set(steps.flatMap(({ context }) => context.write.revisions))]
   const latest = steps.findLast(({ columns }) => columns[0]!.kind === 'revision')?.columns ?? []
   const effects = revisions.filter(revision => findColumn(latest, revision))
 
@@ -91,11 +101,32 @@ function hasEvent({ cells }: TimelineColumn, type: string): boolean {
   return cells.some(({ events }) => events.some(event => event.type === type))
 }
 
-/** The columns that explain the last of these steps, the most important first. */
-function listCauses(steps: readonly CommandStep[]): TimelineColumn[] {
-  // What happens during a `sleep` follows from the command before it.
-  const origin = steps.findLast(({ write }) => write.action?.verb !== 'sleep') ?? steps.at(-1)!
-  const story = steps.slice(steps.findIndex(({ write }) => write === origin.write))
+function hasMiscount({ cells }: TimelineColumn): boolean {
+  return cells.some(({ cache }) => cache?.replicas?.current !== cache?.replicas?.desired)
+}
+
+/** The steps of the last command. What happens during a `sleep` follows from the command before it. */
+function listStorySteps(steps: readonly CommandStep[]): CommandStep[] {
+  const origin = steps.findLast(({ context }) => context.write.action?.verb !== 'sleep') ?? steps.at(-1)!
+  return steps.slice(steps.findIndex(({ context }) => context === origin.context))
+}
+
+/** A new list follows from 410 Gone, and that from the restart and from what the watcher has missed. */
+function listRelistCauses(steps: readonly CommandStep[]): TimelineColumn[] {
+  const [, expiry, ...earlier] = steps.flatMap(({ columns }) => columns).reverse()
+  const missed = earlier.filter(
+    ({ kind, cells }) => kind === 'revision' && cells.some(({ missReason }) => missReason === 'offline'),
+  )
+  const restart = earlier.find(({ serverChange }) => serverChange)
+
+  return [expiry!, ...(restart ? [restart] : []), ...missed]
+}
+
+/** The columns that explain the last of these steps, the most important first. `miscounts` have too few or too many pods. */
+function listCauses(steps: readonly CommandStep[], miscounts: readonly TimelineColumn[]): TimelineColumn[] {
+  if (steps.at(-1)!.columns[0]!.kind === 'list') return listRelistCauses(steps)
+
+  const story = listStorySteps(steps)
   const command = story[0]!.columns[0]!
   const latestFirst = story.flatMap(({ columns }) => columns).reverse()
 
@@ -105,7 +136,9 @@ function listCauses(steps: readonly CommandStep[]): TimelineColumn[] {
     (_, lane) => [...ranked, ...latestFirst].find(({ cells }) => cells[lane]!.events.length > 0) ?? [],
   )
 
-  return [...new Set([command, ...onePerLane, ...ranked])]
+  const miscount = latestFirst.findLast(column => miscounts.includes(column)) ?? []
+
+  return [...new Set([command, miscount, onePerLane, ranked].flat())]
 }
 
 /** Its one line has room for the effect of only one stall. */
@@ -117,32 +150,88 @@ function createBanner(recording: readonly RecordedWrite[]): Phrase | undefined {
   return createPhrase('not-modelled', { names: texts.reduce((first, last) => createPhrase('list', { first, last })) })
 }
 
+/** The opening list, if a watcher starts with objects, and then the columns of the steps. */
+function listTimedColumns(steps: readonly CommandStep[]): TimedColumn[] {
+  const { context: first } = steps[0]!
+  const list = createListColumn(first, 'before')
+  const hasList = list.cells.some(({ listSize }) => listSize)
+  const timed: TimedColumn[] = hasList ? [{ column: list, context: first, revision: 0 }] : []
+
+  for (const { columns, context, phase } of steps) {
+    for (const column of phase === 'delivered' ? [] : columns) {
+      const isAction = context.write.action && column.kind === 'command'
+      timed.push({ column, context, revision: column.revisions.at(-1) ?? (isAction ? 0 : Infinity) })
+    }
+  }
+
+  return timed
+}
+
+/** A replayed event names its object. */
+function addReplayDetails(
+  column: TimelineColumn,
+  revisions: readonly Revision[],
+  getName: ObjectNamer,
+): TimelineColumn {
+  if (column.kind !== 'resume') return column
+
+  const findName = (revision: number) => getName(revisions.find(({ number }) => number === revision)!.object)
+  const cells = column.cells.map(cell => ({
+    ...cell,
+    events: cell.events.map(event => ({ ...event, detail: findName(event.revision) })),
+  }))
+  return { ...column, cells }
+}
+
+/** Replaces a last caption that would only describe the last of several writes. */
+function findOutcome(steps: readonly CommandStep[], story: Pick<Story, 'columns' | 'getName'>): Phrase | undefined {
+  const { context, columns, phase } = steps.at(-1)!
+  const contexts = new Set(listStorySteps(steps).map(step => step.context))
+  const writes = Array.from(contexts, ({ write }) => write)
+
+  const isPlain = !phase && columns[0]!.kind === 'revision' && !writes.some(({ noRevision }) => noRevision)
+  // A selector that changes an event's type is the lesson of its step.
+  const hasConversion = columns.some(({ cells }) => cells.some(({ events }) => events.some(event => event.isConverted)))
+  if (context.input.hasCaptions || !isPlain || hasConversion || endsWithOutcome(context.write)) return undefined
+
+  return explainOutcome({ ...story, context, revisions: writes.flatMap(({ revisions }) => revisions) })
+}
+
 export function showTimeline(input: WatchInput, writes: readonly RecordedWrite[], show: Show): void {
   const recording = input.hasCaptions ? writes : writes.map(omitPeriodicWrites)
   const contexts = recording.map(write => ({ input, write, label: createSubjectLabeller(recording, write) }))
   const steps = contexts.flatMap((context, index) => {
     const history = recording.slice(0, index + 1).flatMap(({ revisions }) => revisions)
-    return createCommandSteps(context, history).map(step => ({ ...step, write: context.write }))
+    return createCommandSteps(context, history).map(step => ({ ...step, context }))
   })
 
-  const allColumns = [...new Set(steps.flatMap(({ columns }) => columns))]
-  const timeline = { lanes: createLanes(contexts[0]!), columns: markGaps(allColumns), banner: createBanner(recording) }
+  const timed = listTimedColumns(steps)
+  const findIndex = (column: TimelineColumn) => timed.findIndex(item => item.column === column)
+  const getName = createObjectNamer(input, recording, new Set(timed.flatMap(({ column }) => column.revisions)))
 
-  for (const [index, { columns, phase, params, write }] of steps.entries()) {
-    const first = allColumns.indexOf(columns[0]!)
-    const current = { first, last: first + columns.length - 1 }
+  const allRevisions = recording.flatMap(({ revisions }) => revisions)
+  const columns = markGaps(addCaches(timed, recording, getName)).map(column =>
+    addReplayDetails(column, allRevisions, getName),
+  )
+  const timeline = { lanes: createLanes(contexts[0]!), columns, banner: createBanner(recording) }
+  const miscounts = timed.filter((_, index) => hasMiscount(columns[index]!)).map(({ column }) => column)
+  const outcome = findOutcome(steps, { columns, getName })
+
+  for (const [index, step] of steps.entries()) {
+    const { context, phase, params = { reasons: explainRelist(context, getName) } } = step
+    const first = findIndex(step.columns[0]!)
     const chart: WatchTimelineChart = {
       type: 'watch-timeline',
       server: 'api',
-      command: write.command,
+      command: context.write.command,
       ...timeline,
-      current,
-      causes: listCauses(steps.slice(0, index + 1)).map(column => allColumns.indexOf(column)),
+      current: { first, last: first + step.columns.length - 1 },
+      causes: listCauses(steps.slice(0, index + 1), miscounts).map(findIndex),
       phase,
     }
 
-    const simplified = index === steps.length - 1 ? createPhrase('skipped') : undefined
-    const content = { simplified, time: write.time, chart }
-    show(phase ?? 'delivered', params, content)
+    const isLast = index === steps.length - 1
+    const content = { simplified: isLast ? createPhrase('skipped') : undefined, time: context.write.time, chart }
+    show(phase ?? 'delivered', isLast && outcome ? { reasons: outcome } : params, content)
   }
 }

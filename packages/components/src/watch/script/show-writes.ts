@@ -1,17 +1,41 @@
 import type { Show, Warn } from '#scenes/input'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import { CORRECTION_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
+import { ALL_NAMESPACES } from '../input/watch-input.ts'
+import { CORRECTION_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
 import { showPipes } from './show-pipes.ts'
 import { showTimeline } from './show-timeline.ts'
 
-function reportNotices({ hasCaptions }: WatchInput, recording: readonly RecordedWrite[], warn: Warn): void {
+/** Says where the watched objects are, if they change and no watcher hears of it. */
+function explainSilence({ watchers }: WatchInput, recording: readonly RecordedWrite[]): string | undefined {
+  const clients = recording[0]!.watchers
+  const objects = recording
+    .flatMap(({ revisions }) => revisions.map(({ object }) => object))
+    .filter(object => clients.some(({ kind }) => kind === object.kind))
+  const wasOffline = recording.some(write => write.watchers.some(({ offlineSince }) => offlineSince !== undefined))
+  if (objects.length === 0 || wasOffline || clients.some(({ events }) => events.size > 0)) return undefined
+
+  const nodes = new Set(objects.flatMap(({ spec }) => spec?.nodeName ?? []))
+  if (nodes.size > 0 && watchers.some(({ fieldSelector }) => fieldSelector.includes('spec.nodeName')))
+    return `the pods are on ${[...nodes].join(' and ')}`
+
+  const namespaces = new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))
+  const isElsewhere = watchers.every(({ namespace }) => namespace !== ALL_NAMESPACES && !namespaces.has(namespace))
+  if (namespaces.size > 0 && isElsewhere) return `the changes are in the namespace ${[...namespaces].join(' and ')}`
+
+  return 'no changed object matches'
+}
+
+function reportNotices(input: WatchInput, recording: readonly RecordedWrite[], warn: Warn): void {
   for (const stall of new Set(recording.flatMap(({ stalls }) => stalls ?? []))) {
     const index = recording.findIndex(({ stalls }) => stalls?.includes(stall))
     warn(`writes[${index}]`, STALL_NOTICES[stall])
   }
 
-  if (hasCaptions && recording.some(({ isCorrected }) => isCorrected)) warn('captions', CORRECTION_NOTICE)
+  const silence = explainSilence(input, recording)
+  if (silence) warn('watchers', `${silence}, ${SILENCE_NOTICE}`)
+
+  if (input.hasCaptions && recording.some(({ isCorrected }) => isCorrected)) warn('captions', CORRECTION_NOTICE)
 }
 
 /** The talk's controls continue its picture. Any other input is a timeline. */

@@ -14,6 +14,7 @@ import {
   isStatusUpdate,
   isUnschedulable,
 } from './classify-revision.ts'
+import { API_SERVER } from './cluster-actions.ts'
 import { describeScaling, describeSender, summarizeStep } from './describe-revisions.ts'
 import { findCause } from './find-cause.ts'
 import { listFitReasons } from './fit-reasons.ts'
@@ -65,15 +66,15 @@ const LENGTH = {
   unschedulable: 36,
 }
 
-const joinSentences = (phrases: readonly Phrase[]) =>
+export const joinSentences = (phrases: readonly Phrase[]) =>
   phrases.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))
 
-function joinNames(names: readonly string[]): Text {
+export function joinNames(names: readonly string[]): Text {
   if (names.length === 1) return names[0]!
   return { key: 'and', params: { first: names.slice(0, -1).join(', '), last: names.at(-1)! } }
 }
 
-function formatNames(names: readonly string[]): { subject: Text; count: number; length: number } {
+export function formatNames(names: readonly string[]): { subject: Text; count: number; length: number } {
   const count = names.length
   const { length } = names.join(' and ')
 
@@ -288,6 +289,7 @@ export function explainStep(context: CommandContext, main: readonly Revision[]):
 }
 
 export function explainAction({ verb, target }: WatchAction): Phrase {
+  if (target === API_SERVER) return createPhrase(`actions.${verb}-server`)
   return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: parseSleepSeconds(target) } : { target })
 }
 

@@ -1,14 +1,24 @@
 /** A watcher of a custom watch, as a client of the simulated API server. */
-import type { ResourceType, Unstructured } from '#cluster/apiserver'
+import type { ResourceType, Unstructured, WatchEvent } from '#cluster/apiserver'
 import type { Simulation } from '#cluster/simulation'
 import type { PodWatcher } from '#scenes/frames'
 import type { Watcher } from '../input/watch-input.ts'
-import { getApiServer, resourceTypes, sendAndWait } from '#cluster/apiserver'
+import { compileWatchSelectors, getApiServer, resourceTypes, sendAndWait } from '#cluster/apiserver'
 import { clusterHandlers, connect, runUntil } from '#cluster/simulation'
 import { readChoice, SceneInputError } from '#scenes/input'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
+import { getCachedResource } from './list-revisions.ts'
 
 type ServedResource = Pick<ResourceType, 'group' | 'version' | 'resource' | 'kind' | 'namespaced'>
+
+/** A list or an event, as a client receives it. */
+export interface Receipt {
+  /** `LIST`, or the event's type. */
+  type: string
+  revision: number
+  /** An event has one. */
+  objects: readonly Unstructured[]
+}
 
 export interface WatchClient {
   kind: string
@@ -17,18 +27,23 @@ export interface WatchClient {
   component?: Pick<PodWatcher, 'program' | 'selector'> & { client: string }
   /** The type of each event that it has received, by revision. */
   events: ReadonlyMap<number, string>
+  /** Every list and event that it has received, in order. */
+  receipts: readonly Receipt[]
+  /** Whether its watch is for this version of an object. Missing for a component, which is never offline. */
+  selects?: (object: Unstructured) => boolean
   /** Closes the watch if it is open, and returns the last `resourceVersion` that it has seen. */
   disconnect: () => number
   /** Watches from that `resourceVersion`. */
   resume: () => void
   /** Lists again and watches from there, as a program does when it starts. */
   restart: () => void
-  /** Takes the events that have arrived. */
+  /** Takes the events that have arrived. After 410 Gone, it lists again. */
   receive: () => void
 }
 
 /** Longer than all commands together, so that the API server never ends the watch. */
 const TIMEOUT_SECONDS = '86400'
+const GONE = 410
 const CRD_RESOURCE: ServedResource = {
   group: 'apiextensions.k8s.io',
   version: 'v1',
@@ -63,13 +78,27 @@ function getCollectionPath({ group, version, resource, namespaced }: ServedResou
     : `${root}/${resource}`
 }
 
-/** Returns the `resourceVersion` of a list, from which a client watches. @throws SceneInputError */
-function listObjects(cluster: Simulation, path: string, inputPath: string): number {
+/** @throws SceneInputError */
+function listObjects(cluster: Simulation, path: string, inputPath: string): Receipt {
   const { status, body } = sendAndWait(cluster, clusterHandlers, 'kubectl', { method: 'GET', path })!
-  const { message, metadata } = body as Unstructured
+  const { message, metadata, items } = body as Unstructured
   if (status !== 200) throw new SceneInputError(`${inputPath}: the API server refuses the selector: ${message}`)
 
-  return Number(metadata.resourceVersion)
+  return { type: 'LIST', revision: Number(metadata.resourceVersion), objects: items }
+}
+
+/** The resource must have been listed, so that the API server has a cache for it. */
+function createSelection(cluster: Simulation, watcher: Watcher, kind: string): WatchClient['selects'] {
+  const { namespace, labelSelector: labels, fieldSelector: fields } = watcher
+  const resource = Object.keys(getApiServer(cluster).server.caches).find(
+    name => getCachedResource(name) === watcher.resource,
+  )!
+  const matches = compileWatchSelectors({ resource, labels, fields })
+
+  return object =>
+    object.kind === kind &&
+    [ALL_NAMESPACES, object.metadata.namespace ?? namespace].includes(namespace) &&
+    matches(object)
 }
 
 /** Lists, then watches. `inputPath` names the watcher in errors. @throws SceneInputError */
@@ -80,21 +109,26 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
   const connection = connect(cluster)
   const events = new Map<number, string>()
-  let resourceVersion = listObjects(cluster, path, inputPath)
+  const receipts = [listObjects(cluster, path, inputPath)]
+  const getResourceVersion = () => receipts.at(-1)!.revision
   let closeWatch: () => void
+  let isExpired = false
+
+  function handleEvent({ type, object }: WatchEvent): void {
+    if (type === 'ERROR') {
+      isExpired = object.code === GONE
+      return
+    }
+
+    const revision = Number(object.metadata.resourceVersion)
+    events.set(revision, type)
+    receipts.push({ type, revision, objects: [object] })
+  }
 
   function openWatch(): void {
-    const query = `watch=1&resourceVersion=${resourceVersion}&timeoutSeconds=${TIMEOUT_SECONDS}`
-    closeWatch = connection.open(
-      { method: 'GET', path: `${path}&${query}` },
-      {
-        answer: () => {},
-        event({ type, object }) {
-          resourceVersion = Number(object.metadata.resourceVersion)
-          events.set(resourceVersion, type)
-        },
-      },
-    )
+    const query = `watch=1&resourceVersion=${getResourceVersion()}&timeoutSeconds=${TIMEOUT_SECONDS}`
+    isExpired = false
+    closeWatch = connection.open({ method: 'GET', path: `${path}&${query}` }, { answer: () => {}, event: handleEvent })
 
     runUntil(cluster, clusterHandlers, () => {
       connection.deliver()
@@ -104,17 +138,23 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
   function disconnect(): number {
     closeWatch()
-    return resourceVersion
+    return getResourceVersion()
   }
 
   function restart(): void {
     closeWatch()
-    resourceVersion = listObjects(cluster, path, inputPath)
+    receipts.push(listObjects(cluster, path, inputPath))
     openWatch()
+  }
+
+  function receive(): void {
+    connection.deliver()
+    if (isExpired) restart()
   }
 
   openWatch()
 
   const { kind, namespaced: isNamespaced } = resource
-  return { kind, isNamespaced, events, disconnect, resume: openWatch, restart, receive: connection.deliver }
+  const selects = createSelection(cluster, watcher, kind)
+  return { kind, isNamespaced, events, receipts, selects, disconnect, resume: openWatch, restart, receive }
 }

@@ -7,7 +7,8 @@ import type { ColumnLayout, HeaderLayout, LocalizedTimeline, TimelineContext, Ti
 import type { TextBox, TextPaint } from './text-block.ts'
 import type { ColumnTimes } from './timing.ts'
 import { CHANGE, createBox, createOverlay, drawComponentBox, fadeIn, fillBox } from '#scenes/charts'
-import { createSymbol, getActorId, getColour, ink, paper } from '#scenes/shapes'
+import { createSymbol, getActorId, getColour, ink, paper, soft } from '#scenes/shapes'
+import { drawCachePanel } from './draw-cache.ts'
 import { drawColumn } from './draw-column.ts'
 import { describeColumn } from './labels.ts'
 import { layOutLandscape } from './landscape-layout.ts'
@@ -46,6 +47,13 @@ function drawServer(canvas: ChartCanvas, id: string, program: Writer, { header, 
   canvas.add(id, header, [fillBox(header, { fill: getColour(program) }), name])
 }
 
+function drawLanePanel(canvas: ChartCanvas, { cache }: HeaderLayout, lane: number): void {
+  if (!cache) return
+
+  canvas.add(`lane/${lane}/panel`, cache.panel, [drawCachePanel(cache.panel)])
+  canvas.add(`lane/${lane}/cache`, cache.title, drawText(cache.title, { fill: soft }))
+}
+
 /** A lane that is offline or refused in the latest column stays dashed up to the edge. */
 function drawLaneBand(
   canvas: ChartCanvas,
@@ -53,7 +61,7 @@ function drawLaneBand(
   { lanes, columns }: TimelineLayout,
   lane: number,
 ): void {
-  const { band } = lanes[lane]!
+  const { band, cache } = lanes[lane]!
   if (!band) return
   canvas.add(`lane/${lane}/band`, band, drawTrack(chart, band, { isVertical: canvas.isPortrait }))
 
@@ -65,7 +73,7 @@ function drawLaneBand(
 
   const { x } = latest.cells[lane]!.track
   const rest = createBox(x, band.y, canvas.width - x, band.h)
-  canvas.add(`lane/${lane}/offline`, rest, drawTrack(chart, rest, { isOffline: true }))
+  canvas.add(`lane/${lane}/offline`, rest, drawTrack(chart, rest, { isOffline: true, isOnPanel: Boolean(cache) }))
 }
 
 /** It turns solid when its client first acts in the step. A selector that converts an event is highlighted. */
@@ -119,6 +127,7 @@ export function drawTimeline(canvas: ChartCanvas, context: TimelineContext, fram
   canvas.add('command', layout.command, command, { tweens: fadeIn(0).tweens })
 
   for (const [lane, header] of layout.lanes.entries()) {
+    drawLanePanel(canvas, header, lane)
     drawLaneBand(canvas, chart, layout, lane)
     drawLaneHeader(canvas, chart, header, lane, timesByColumn)
   }
@@ -126,10 +135,11 @@ export function drawTimeline(canvas: ChartCanvas, context: TimelineContext, fram
   drawServer(canvas, 'etcd', 'etcd', layout.etcd)
   if (layout.api) drawServer(canvas, 'api', 'kube-apiserver', layout.api)
 
+  const hasPanels = layout.lanes.map(({ cache }) => cache !== undefined)
   for (const [position, column] of layout.columns.entries()) {
     const previous = layout.columns[position - 1]
     const hasGap = previous ? column.index > previous.end || Boolean(column.column.followsGap) : column.index > 0
-    drawColumn({ canvas, chart, layout: column, times: timesByColumn.get(column), hasGap })
+    drawColumn({ canvas, chart, layout: column, times: timesByColumn.get(column), hasGap, hasPanels })
   }
 }
 
@@ -138,8 +148,13 @@ export function describeTimeline(context: TimelineContext, frames: readonly Loca
   const { chart, translate } = context
   const { columns, sizes } = planTimeline(frames, translate)
 
-  const lines = listVisibleColumns(columns, sizes, chart).map(({ column, index }) =>
-    describeColumn(context, column, index < chart.current.first || chart.phase !== 'stored'),
+  const lines = listVisibleColumns(columns, sizes, chart).map(({ column, index }, position, visible) =>
+    describeColumn(
+      context,
+      column,
+      index < chart.current.first || chart.phase !== 'stored',
+      visible[position - 1]?.column,
+    ),
   )
   return [chart.banner, chart.command, ...lines].filter(Boolean).join('\n')
 }

@@ -1,22 +1,37 @@
 /** The timeline's words: on cards, lanes and events, and for screen readers. */
-import type { TimelineEvent } from '#scenes/frames'
-import type { CellLabelKind, LocalizedColumn, LocalizedLane, TimelineContext } from './layout-types.ts'
+import type { Localized } from '#scenes/draw'
+import type { TimelineCache, TimelineEvent } from '#scenes/frames'
+import type {
+  CellLabelKind,
+  LocalizedColumn,
+  LocalizedLane,
+  LocalizedTimeline,
+  TimelineContext,
+} from './layout-types.ts'
 import type { TextBlock, TextLine } from './text-block.ts'
 import { groupBy } from '../script/group-by.ts'
-import { fitText } from './text-block.ts'
+import { fitText, sum } from './text-block.ts'
 
 interface CellLabel {
   kind: CellLabelKind
   text: string
+  /** A second line. */
+  detail?: string
 }
+
+type LocalizedEvent = Localized<TimelineEvent>
 
 const BOLD = 700
 /** One for each type of event. */
 const MAX_EVENT_LABELS = 3
+/** In px: the labels of a replay fit side by side beside the widest header, in the largest font. */
+const REPLAY = { maxWidth: 440, fontSize: 20 }
 /** A card only counts further changes. */
 const MAX_CHANGES = 8
 /** `2 → 1` stays on one line. */
 const RE_NUMBER_ARROW = /(?<=\d) → (?=\d)/g
+/** So does `rev 2`. */
+const RE_REVISION_SPACE = / (?=\d+$)/
 
 export function toBold(text: string): TextLine[] {
   return [[{ text, weight: BOLD }]]
@@ -34,8 +49,52 @@ export function formatEtcdName({ translate }: TimelineContext): TextLine[] {
   return [...toBold('etcd'), [{ text: translate({ key: 'scene.chart.revisions' }) }]]
 }
 
-export function formatVerbs({ requests }: LocalizedColumn): TextLine[] {
-  return toBold(joinUnique(requests.map(({ verb }) => verb)))
+export function formatVerbs({ requests, serverChange = '' }: LocalizedColumn): TextLine[] {
+  return toBold(joinUnique([...requests.map(({ verb }) => verb.replace(RE_REVISION_SPACE, '\u00A0')), serverChange]))
+}
+
+/** A controller with a lane needs no full name, unless another controller writes too. */
+function getRequesterName(
+  { chart, translate }: TimelineContext,
+  { from }: LocalizedColumn['requests'][number],
+): string {
+  if (typeof from !== 'number') return from.name
+
+  const isController = (sender: typeof from | { program?: string }) =>
+    (typeof sender === 'number' ? chart.lanes[sender]! : sender).program === 'kube-controller-manager'
+  const isOnlyController =
+    isController(from) &&
+    chart.columns.every(({ requests }) => requests.every(other => other.from === from || !isController(other.from)))
+
+  return isOnlyController ? translate({ key: 'scene.timeline.controller' }) : chart.lanes[from]!.name
+}
+
+/** For the API server's row: who asks, and below that for what. */
+export function formatRequests(context: TimelineContext, column: LocalizedColumn): TextLine[] {
+  const { kind, requests } = column
+  if (requests.length === 0) return formatVerbs(column)
+
+  const names =
+    kind !== 'revision' && requests.length > 1
+      ? context.translate({ key: 'scene.watch.watchers', params: { count: requests.length } })
+      : joinUnique(requests.map(request => getRequesterName(context, request)))
+  return [...toBold(names), [{ text: joinUnique(requests.map(({ verb }) => verb)) }]]
+}
+
+export function formatCacheStatus(
+  { translate }: TimelineContext,
+  { isStale, replicas, revision }: TimelineCache,
+): string {
+  if (isStale) return translate({ key: 'scene.timeline.stale' })
+  if (replicas) return translate({ key: 'scene.timeline.replicas', params: replicas })
+
+  return revision === undefined
+    ? ''
+    : translate({ key: 'scene.timeline.at-revision', params: { number: String(revision) } })
+}
+
+export function isCompacted({ current }: LocalizedTimeline, { compactedBy = Infinity }: LocalizedColumn): boolean {
+  return compactedBy <= current.last
 }
 
 export function formatWriters({ requests }: LocalizedColumn): TextLine[] {
@@ -67,7 +126,10 @@ export function fitLaneName(lane: LocalizedLane, size: number, width?: number, m
 }
 
 /** A range would claim the revisions in between, so only consecutive ones get a dash. */
-function formatHeading({ translate }: TimelineContext, { kind, revisions }: LocalizedColumn): string {
+function formatHeading({ translate }: TimelineContext, column: LocalizedColumn): string {
+  const { kind, revisions } = column
+  if (kind === 'list') return translate({ key: `scene.timeline.${column.isOpening ? 'before' : 'now'}` })
+
   const first = revisions[0]
   if (first === undefined) return (kind === 'failure' ? '× ' : '') + translate({ key: 'scene.timeline.no-revision' })
 
@@ -107,6 +169,7 @@ export function formatCard(
 ): TextLine[] {
   // Without the API server's band, the card says what a watcher asks for.
   if (column.kind === 'resume') return context.chart.server === 'etcd' ? formatVerbs(column) : []
+  if (column.changes.length === 0 && column.serverChange) return []
 
   const heading = [{ text: formatHeading(context, column).replaceAll(' ', '\u00A0'), weight: BOLD, isHeading: true }]
   const changes = formatChanges(column.changes.slice(0, count))
@@ -137,37 +200,90 @@ export function fitCard(
   return { ...card, cutCount: full.cutCount }
 }
 
-function groupEvents(events: readonly TimelineEvent[]): TimelineEvent[][] {
+function groupEvents(events: readonly LocalizedEvent[]): LocalizedEvent[][] {
   const runs = groupRuns(events, ({ type, isConverted = false }) => `${type} ${isConverted}`)
   return runs.length <= MAX_EVENT_LABELS ? runs : groupBy(events, ({ type }) => type)
 }
 
-/** An event has its revision only if it is replayed, because that is then on another column's card. */
-export function listCellLabels({ translate }: TimelineContext, column: LocalizedColumn, lane: number): CellLabel[] {
-  const { events, error, missReason } = column.cells[lane]!
+function getEventKind(events: readonly LocalizedEvent[]): CellLabelKind {
+  return events.some(({ isConverted }) => isConverted) ? 'converted' : 'event'
+}
+
+/** Each event has its revision and its object, because those are on another column's card. Too many are grouped. */
+function listReplayLabels(
+  context: TimelineContext,
+  column: LocalizedColumn,
+  events: readonly LocalizedEvent[],
+): CellLabel[] {
+  function createLabel(group: readonly LocalizedEvent[]): CellLabel {
+    const { type, revision, detail } = group[0]!
+    const kind = getEventKind(group)
+    if (group.length === 1) return { kind, text: `${type} ${revision}`, detail }
+
+    const revisions = group.map(event => event.revision)
+    return { kind, text: `${type} ×${group.length}`, detail: formatHeading(context, { ...column, revisions }) }
+  }
+
+  const single = events.map(event => createLabel([event]))
+  const grouped = groupEvents(events).map(createLabel)
+  const omitDetails = (labels: readonly CellLabel[]) => labels.map(({ kind, text }) => ({ kind, text }))
+  const fits = (labels: readonly CellLabel[]) =>
+    sum(labels.map(label => fitText(formatCellLabel(label), REPLAY.fontSize).w)) <= REPLAY.maxWidth
+
+  return [single, omitDetails(single), grouped].find(fits) ?? omitDetails(grouped)
+}
+
+export function listCellLabels(context: TimelineContext, column: LocalizedColumn, lane: number): CellLabel[] {
+  const { translate } = context
+  const { events, error, missReason, listSize } = column.cells[lane]!
   if (error) return [{ kind: 'error', text: error }]
+  if (listSize !== undefined && events.length === 0)
+    return [{ kind: 'list', text: translate({ key: 'scene.timeline.list', params: { count: listSize } }) }]
+
   if (missReason && events.length === 0) {
     const key = missReason === 'canceled' ? 'scene.timeline.canceled' : `scene.chart.${missReason}`
     return [{ kind: 'note', text: translate({ key }) }]
   }
 
-  return groupEvents(events).map(group => {
-    const { type, revision } = group[0]!
-    const single = column.kind === 'resume' ? `${type} ${revision}` : type
+  if (column.kind === 'resume') return listReplayLabels(context, column, events)
 
-    return {
-      kind: group.some(({ isConverted }) => isConverted) ? 'converted' : 'event',
-      text: group.length > 1 ? `${type} ×${group.length}` : single,
-    }
+  return groupEvents(events).map(group => ({
+    kind: getEventKind(group),
+    text: group[0]!.type + (group.length > 1 ? ` ×${group.length}` : ''),
+  }))
+}
+
+export function formatCellLabel({ kind, text, detail }: CellLabel): TextLine[] {
+  const title = [{ text, weight: kind === 'note' ? 500 : 650 }]
+  return detail ? [title, [{ text: detail }]] : [title]
+}
+
+function describeCache(context: TimelineContext, name: string, cache: TimelineCache): string {
+  const { translate } = context
+  const items = cache.items.map(({ name, appearance, isUncounted }) => {
+    const state = appearance && translate({ key: 'scene.timeline.pod-state', params: { appearance } })
+    return [name, state, isUncounted && translate({ key: 'scene.timeline.not-counted' })].filter(Boolean).join(' ')
+  })
+  if (cache.size > items.length) items.push(`+${cache.size - items.length}`)
+
+  const content = items.join(', ') || translate({ key: 'scene.timeline.empty' })
+  const status = formatCacheStatus(context, cache)
+  return translate({
+    key: 'scene.timeline.cache-of',
+    params: { name, content: status ? `${content} (${status})` : content },
   })
 }
 
-export function formatCellLabel({ kind, text }: CellLabel): TextLine[] {
-  return [[{ text, weight: kind === 'note' ? 500 : 650 }]]
-}
-
-/** Describes a column in the order in which it happens: requests, changes, events. Nothing is cut. */
-export function describeColumn(context: TimelineContext, column: LocalizedColumn, isDelivered: boolean): string {
+/**
+ * Describes a column in the order in which it happens: requests, changes, events. Nothing is cut, but a cache is left
+ * out if it is the same in the `previous` column.
+ */
+export function describeColumn(
+  context: TimelineContext,
+  column: LocalizedColumn,
+  isDelivered: boolean,
+  previous?: LocalizedColumn,
+): string {
   const { lanes, server } = context.chart
   const serverName = server === 'api' ? 'kube-apiserver' : 'etcd'
 
@@ -176,12 +292,22 @@ export function describeColumn(context: TimelineContext, column: LocalizedColumn
     return `${name} ${verb} → ${serverName}.`
   })
   const changes = column.changes.map(({ subject, change }) => `${subject} ${change}`.trim())
-  const card = column.kind === 'resume' ? [] : [`${[formatHeading(context, column), ...changes].join(', ')}.`]
-  const cells = lanes.flatMap(({ name }, lane) =>
-    listCellLabels(context, column, lane).map(({ kind, text }) =>
-      kind === 'note' ? `${name} (${text}).` : `${text} → ${name}.`,
-    ),
-  )
+  if (isCompacted(context.chart, column)) changes.push(context.translate({ key: 'scene.timeline.compacted' }))
 
-  return [...requests, ...card, ...(isDelivered ? cells : [])].join(' ')
+  const card =
+    formatCard(context, column).length > 0 && column.kind !== 'resume'
+      ? [`${[formatHeading(context, column), ...changes].join(', ')}.`]
+      : []
+  const serverChange = column.serverChange ? [`${serverName} ${column.serverChange}.`] : []
+  const cells = lanes.flatMap(({ name }, lane) => {
+    const [cache, previousCache] = [column, previous]
+      .map(item => item?.cells[lane]!.cache)
+      .map(item => item && describeCache(context, name, item))
+    const labels = listCellLabels(context, column, lane).map(({ kind, text, detail }) =>
+      kind === 'note' ? `${name} (${text}).` : `${detail ? `${text} (${detail})` : text} → ${name}.`,
+    )
+    return cache && cache !== previousCache ? [...labels, cache] : labels
+  })
+
+  return [...requests, ...serverChange, ...card, ...(isDelivered ? cells : [])].join(' ')
 }

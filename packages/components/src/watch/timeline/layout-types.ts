@@ -3,6 +3,7 @@ import type { Translate } from '#client/translate'
 import type { Localized } from '#scenes/draw'
 import type { TimelineColumn, TimelineLane, WatchTimelineChart } from '#scenes/frames'
 import type { Box, Point } from '#scenes/shapes'
+import type { CacheLayout } from './cache-layout.ts'
 import type { TextBox } from './text-block.ts'
 
 export type LocalizedTimeline = Localized<WatchTimelineChart>
@@ -15,7 +16,7 @@ export interface TimelineContext {
 }
 
 /** A `note` says why there is no event. */
-export type CellLabelKind = 'event' | 'converted' | 'error' | 'note'
+export type CellLabelKind = 'event' | 'converted' | 'list' | 'error' | 'note'
 
 export interface CellLayout {
   /** The column's stretch of the lane. */
@@ -23,6 +24,7 @@ export interface CellLayout {
   /** From the server to the first label. */
   route: Point[]
   labels: (TextBox & { kind: CellLabelKind })[]
+  cache?: CacheLayout
 }
 
 export interface ColumnLayout {
@@ -34,10 +36,10 @@ export interface ColumnLayout {
   card: TextBox
   /** The place of the "…" before it. */
   gap: Box
-  /** The name of a client without a lane. */
-  writer: TextBox
-  /** One for each request, from its client to the server. */
-  requestRoutes: Point[][]
+  /** The name of a client without a lane, unless the API server's row has it. */
+  writer?: TextBox
+  /** One for each request, from its client to the server. Missing if the request has no arrow. */
+  requestRoutes: (Point[] | undefined)[]
   api?: { verb: TextBox; toEtcd: Point[]; fromEtcd: Point[] }
   cells: CellLayout[]
 }
@@ -46,6 +48,8 @@ export interface ColumnLayout {
 export interface HeaderLayout {
   header: TextBox
   band?: Box
+  /** The panel behind a lane's caches, and its title. */
+  cache?: { panel: Box; title: TextBox }
 }
 
 export interface TimelineLayout {

@@ -1,9 +1,10 @@
 /** Gives each column its width on a slide, in px, and decides which columns a step shows. */
 import type { LocalizedColumn, LocalizedTimeline, TimelineContext } from './layout-types.ts'
-import type { TimelineSizes } from './plan-rows.ts'
+import type { TimelineRows, TimelineSizes } from './plan-rows.ts'
 import type { TextLine } from './text-block.ts'
 import { VIEW_SIZE } from '#scenes/size'
-import { formatCard, formatCellLabel, formatVerbs, formatWriters, listCellLabels } from './labels.ts'
+import { measureCache } from './cache-layout.ts'
+import { formatCard, formatCellLabel, formatRequests, formatWriters, listCellLabels } from './labels.ts'
 import { CELL_LINES } from './plan-rows.ts'
 import { fitText, measureLongestWord, sum } from './text-block.ts'
 
@@ -18,19 +19,20 @@ export interface PlannedColumn {
   cardMargin: number
   /** From its left edge to its cells' labels. */
   cellIndent: number
+  /** The event's arrow comes straight down to its label, because it has nothing to pass. */
+  isDirect: boolean
 }
 
 interface PlanContext extends TimelineContext {
   /** The results of `findWidth`, since the layouts that are compared share most of them. */
   widthCache: Map<string, number>
+  rows: TimelineRows
 }
 
 export const COLUMN_GAP = 5
 export const ELLIPSIS_WIDTH = 20
-/** The request's and the event's arrows are left of a cell's labels. */
-const CELL_INDENT = 29
-/** Only the request's arrow is. */
-const COMPACT_INDENT = 14
+/** The arrows that are left of a cell's labels. */
+const ARROW_WIDTH = { request: 14, event: 17 }
 export const LABEL_GAP = 3
 
 const MIN_WIDTH = 90
@@ -75,36 +77,76 @@ function findWidth(
 
 function measureCell(context: PlanContext, column: LocalizedColumn, lane: number, size: number): number {
   const widths = listCellLabels(context, column, lane).map(label => {
-    const maxLines = label.kind === 'error' || label.kind === 'note' ? CELL_LINES : 1
+    const maxLines = label.kind === 'error' || label.kind === 'note' || label.detail ? CELL_LINES : 1
     return findWidth(context, formatCellLabel(label), size, maxLines) + LABEL_GAP
   })
 
   return sum(widths)
 }
 
-/** With labels in several lanes, an arrow that came straight down would pass through the upper ones. */
-function getCellIndent(context: PlanContext, { isCompact }: TimelineSizes, column: LocalizedColumn): number {
-  const labelled = column.cells.filter((_, lane) => listCellLabels(context, column, lane).length > 0)
-  return isCompact && labelled.length === 1 && !labelled[0]!.error ? COMPACT_INDENT : CELL_INDENT
+/** The API server's row names a client without a lane, and a list has its own, wider arrow. */
+export function hasRequestArrow(
+  { server }: LocalizedTimeline,
+  column: LocalizedColumn,
+  { from }: LocalizedColumn['requests'][number],
+): boolean {
+  return server === 'etcd' || (typeof from === 'number' && column.kind !== 'list')
+}
+
+/** An arrow that came straight down to a lower lane would pass through the labels and caches above it. */
+function planArrows(context: PlanContext, column: LocalizedColumn): Pick<PlannedColumn, 'cellIndent' | 'isDirect'> {
+  const labels = column.cells.map((_, lane) => listCellLabels(context, column, lane))
+  const lowest = labels.findLastIndex(([label]) => label && label.kind !== 'note')
+  const isDirect = labels.every(
+    ({ length }, lane) => lane >= lowest || (length === 0 && !context.rows.lanes[lane]!.cache),
+  )
+  const hasRequest = column.requests.some(request => hasRequestArrow(context.chart, column, request))
+
+  return { isDirect, cellIndent: (hasRequest ? ARROW_WIDTH.request : 0) + (isDirect ? 0 : ARROW_WIDTH.event) }
+}
+
+/** No arrow passes the last lane's cache, unless the writers are below it. */
+export function getCacheIndent({ lanes, writer }: TimelineRows, cellIndent: number, lane: number): number {
+  return writer || lane < lanes.length - 1 ? cellIndent : 0
+}
+
+function measureLane(
+  context: PlanContext,
+  column: LocalizedColumn,
+  lane: number,
+  size: number,
+  cellIndent: number,
+): number {
+  const { cache } = column.cells[lane]!
+  const rows = context.rows.lanes[lane]!.cache
+  const cacheWidth = cache && rows ? measureCache(context, cache, rows) + COLUMN_GAP : 0
+
+  return Math.ceil(
+    Math.max(
+      cellIndent + measureCell(context, column, lane, size),
+      getCacheIndent(context.rows, cellIndent, lane) + cacheWidth,
+    ),
+  )
 }
 
 function measureColumn(
   context: PlanContext,
   sizes: TimelineSizes,
-  planned: Omit<PlannedColumn, 'width' | 'cellIndent'>,
+  planned: Omit<PlannedColumn, 'width' | 'cellIndent' | 'isDirect'>,
 ): PlannedColumn {
   const { fontSize, cardLines, writerLines } = sizes
   const { column, cardMargin } = planned
-  const cellIndent = getCellIndent(context, sizes, column)
+  const arrows = planArrows(context, column)
 
   const width = Math.max(
     MIN_WIDTH,
     findWidth(context, formatCard(context, column, cardLines), fontSize, cardLines) + cardMargin,
-    findWidth(context, formatWriters(column), fontSize, writerLines) + COLUMN_GAP,
-    context.chart.server === 'api' ? fitText(formatVerbs(column), fontSize).w : 0,
-    ...column.cells.map((_, lane) => cellIndent + measureCell(context, column, lane, fontSize)),
+    context.chart.server === 'api'
+      ? findWidth(context, formatRequests(context, column), fontSize, writerLines + 1)
+      : findWidth(context, formatWriters(column), fontSize, writerLines) + COLUMN_GAP,
+    ...column.cells.map((_, lane) => measureLane(context, column, lane, fontSize, arrows.cellIndent)),
   )
-  return { ...planned, cellIndent, width: Math.min(width, getMaxColumnWidth(sizes)) }
+  return { ...planned, ...arrows, width: Math.min(width, getMaxColumnWidth(sizes)) }
 }
 
 function mergeColumns(first: LocalizedColumn, second: LocalizedColumn): LocalizedColumn {
@@ -115,8 +157,8 @@ function mergeColumns(first: LocalizedColumn, second: LocalizedColumn): Localize
     changes: [...first.changes, ...second.changes],
     requests: [...first.requests, ...second.requests],
     cells: first.cells.map((cell, lane) => {
-      const { events, missReason = cell.missReason, error = cell.error } = second.cells[lane]!
-      return { events: [...cell.events, ...events], missReason, error }
+      const { events, missReason = cell.missReason, error = cell.error, cache } = second.cells[lane]!
+      return { events: [...cell.events, ...events], missReason, error, cache }
     }),
   }
 }
@@ -171,7 +213,7 @@ export function planColumns(
     return measureColumn(context, sizes, { index, end: index + 1, column, cardMargin })
   })
 
-  const columns: PlannedColumn[] = []
+  const columns = measured.filter(({ column }) => column.isOpening)
   for (const chart of charts) {
     const added = measured.slice(columns.at(-1)?.end, chart.current.last + 1)
     const pinned = columns.filter(({ index }) => index === chart.causes?.[0])

@@ -1,7 +1,9 @@
 /** Shares a slide's height between the command, the cards and the lanes, in px. */
+import type { CacheRows } from './cache-layout.ts'
 import type { LocalizedTimeline } from './layout-types.ts'
 import type { TextBlock } from './text-block.ts'
 import { VIEW_SIZE } from '#scenes/size'
+import { getCacheHeight } from './cache-layout.ts'
 import { formatCommand, listLaneNames } from './labels.ts'
 import { fitText, getLineHeight, shareLines, sum } from './text-block.ts'
 
@@ -10,9 +12,8 @@ export interface TimelineSizes {
   fontSize: number
   headerWidth: number
   cardLines: number
+  /** The API server's row has one more, for the verb. */
   writerLines: number
-  /** Columns are narrower where an event's arrow can end on top of its label. */
-  isCompact: boolean
 }
 
 interface Row {
@@ -24,8 +25,9 @@ export interface TimelineRows {
   commandLines: number
   etcd: Row
   api?: Row
-  lanes: (Row & { text: TextBlock })[]
-  writer: Row
+  lanes: (Row & { text: TextBlock; cache?: CacheRows & { padding: number } })[]
+  /** Without an API server, the writers are below the lanes. */
+  writer?: Row
   /** How far the lanes' names are abridged, from 0. */
   nameForm: number
   /** How many lines of the command and of the lanes' names don't fit. */
@@ -39,6 +41,7 @@ export const BANNER_HEIGHT = 23
 export const CELL_LINES = 2
 
 const MAX_COMMAND_LINES = 3
+const MAX_CACHE_LINES = 3
 /** Each grows from its minimum to its maximum with the height that the text leaves. */
 const SPACING = {
   belowCommand: [3, 12],
@@ -48,6 +51,7 @@ const SPACING = {
   aboveLanes: [3, 16],
   aboveLane: [3, 14],
   lanePadding: [3, 16],
+  cachePadding: [0, 12],
   aboveWriter: [0, 12],
   writerPadding: [3, 8],
 } as const
@@ -56,8 +60,16 @@ export function getCommandTop({ banner }: LocalizedTimeline): number {
   return banner ? BANNER_HEIGHT + 2 : 0
 }
 
+type LaneCaches = readonly (CacheRows | undefined)[]
+
 /** `slack` goes from 0, the tightest spacing, to 1. */
-function stackRows(chart: LocalizedTimeline, sizes: TimelineSizes, lineCounts: readonly number[], slack: number) {
+function stackRows(
+  chart: LocalizedTimeline,
+  sizes: TimelineSizes,
+  caches: LaneCaches,
+  lineCounts: readonly number[],
+  slack: number,
+) {
   const [commandLines = 0, ...laneLines] = lineCounts
   const lineHeight = getLineHeight(sizes.fontSize)
   const getSpace = ([min, max]: readonly [number, number]) => Math.floor(min + (max - min) * slack)
@@ -70,10 +82,17 @@ function stackRows(chart: LocalizedTimeline, sizes: TimelineSizes, lineCounts: r
   }
 
   const etcd = addRow('belowCommand', sizes.cardLines, 'etcdPadding')
-  const api = chart.server === 'api' ? addRow('aboveApi', 1, 'apiPadding') : undefined
+  const api = chart.server === 'api' ? addRow('aboveApi', sizes.writerLines + 1, 'apiPadding') : undefined
   bottom += getSpace(SPACING.aboveLanes)
-  const lanes = laneLines.map(count => addRow('aboveLane', count, 'lanePadding'))
-  const writer = addRow('aboveWriter', sizes.writerLines, 'writerPadding')
+  const lanes = laneLines.map((count, lane) => {
+    const row = addRow('aboveLane', count, 'lanePadding')
+    const cache = caches[lane]
+    const cachePadding = getSpace(SPACING.cachePadding)
+    if (cache) bottom += getCacheHeight(cache) + cachePadding
+
+    return { ...row, cache: cache && { ...cache, padding: cachePadding } }
+  })
+  const writer = api ? undefined : addRow('aboveWriter', sizes.writerLines, 'writerPadding')
 
   return { commandLines, etcd, api, lanes, writer, spareHeight: VIEW_SIZE.height - bottom }
 }
@@ -90,25 +109,67 @@ function chooseLaneNames({ lanes }: LocalizedTimeline, { fontSize, headerWidth }
   return choices.find(({ lineCounts }) => sum(lineCounts) <= maxLines) ?? choices.at(-1)!
 }
 
-/** Returns undefined if the cards leave the lanes too little room. */
-export function planRows(charts: readonly LocalizedTimeline[], sizes: TimelineSizes): TimelineRows | undefined {
+function findSmallestCache({ columns }: LocalizedTimeline, lane: number): CacheRows | undefined {
+  const caches = columns.flatMap(({ cells }) => cells[lane]!.cache ?? [])
+  const hasStatus = caches.some(({ isStale, replicas, revision }) => isStale || replicas || revision !== undefined)
+
+  return caches.length > 0 ? { lineCount: 1, hasStatus, hasUncounted: false } : undefined
+}
+
+/** Spare height goes to the rows of pods that aren't counted, and then to further lines. */
+function growCaches(
+  { columns }: LocalizedTimeline,
+  smallest: LaneCaches,
+  maxLines: readonly number[],
+  fits: (caches: LaneCaches) => boolean,
+): LaneCaches {
+  let caches = smallest
+
+  function tryToChange(lane: number, change: Partial<CacheRows>): void {
+    const changed = caches.with(lane, caches[lane] && { ...caches[lane], ...change })
+    if (fits(changed)) caches = changed
+  }
+
+  for (const lane of caches.keys())
+    tryToChange(lane, { hasUncounted: columns.some(({ cells }) => cells[lane]!.cache?.replicas?.uncounted) })
+  for (let lineCount = 2; lineCount <= MAX_CACHE_LINES; lineCount++)
+    for (const lane of caches.keys()) if (lineCount <= (maxLines[lane] ?? lineCount)) tryToChange(lane, { lineCount })
+
+  return caches
+}
+
+/**
+ * Returns undefined if the cards leave the lanes too little room. The caches are left out rather than cut a name.
+ * `maxCacheLines` is by lane.
+ */
+export function planRows(
+  charts: readonly LocalizedTimeline[],
+  sizes: TimelineSizes,
+  maxCacheLines: readonly number[] = [],
+): TimelineRows | undefined {
   const chart = charts[0]!
   const { fontSize, headerWidth } = sizes
+  const getSpareHeight = (caches: LaneCaches, lineCounts: readonly number[], slack = 0) =>
+    stackRows(chart, sizes, caches, lineCounts, slack).spareHeight
 
   const commands = charts.map(({ command }) => fitText(formatCommand(command), COMMAND_SIZE, VIEW_SIZE.width))
   const commandLines = Math.min(Math.max(1, ...commands.map(({ lines }) => lines.length)), MAX_COMMAND_LINES)
   const minima = [1, ...chart.lanes.map(({ watches }) => 1 + watches.length)]
 
-  const spareLines = Math.floor(stackRows(chart, sizes, minima, 0).spareHeight / getLineHeight(fontSize))
+  const wanted = chart.lanes.map((_, lane) => findSmallestCache(chart, lane))
+  const shortestNames = chooseLaneNames(chart, sizes, 0).lineCounts
+  const smallest = getSpareHeight(wanted, [commandLines, ...shortestNames]) >= 0 ? wanted : []
+  const spareLines = Math.floor(getSpareHeight(smallest, minima) / getLineHeight(fontSize))
   if (spareLines < 0) return undefined
 
   const maxLines = sum(minima) + spareLines
   const { form, names, lineCounts } = chooseLaneNames(chart, sizes, maxLines - commandLines)
   const counts = shareLines([commandLines, ...lineCounts], maxLines, minima)
+  const caches = growCaches(chart, smallest, maxCacheLines, grown => getSpareHeight(grown, counts) >= 0)
 
-  const tight = stackRows(chart, sizes, counts, 0).spareHeight
-  const loose = stackRows(chart, sizes, counts, 1).spareHeight
-  const rows = stackRows(chart, sizes, counts, Math.min(1, tight / (tight - loose)))
+  const tight = getSpareHeight(caches, counts)
+  const loose = getSpareHeight(caches, counts, 1)
+  const rows = stackRows(chart, sizes, caches, counts, Math.min(1, tight / (tight - loose)))
 
   const lanes = rows.lanes.map((row, index) => ({
     ...row,

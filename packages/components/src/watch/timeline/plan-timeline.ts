@@ -4,8 +4,9 @@ import type { LocalizedFrame } from '#scenes/shapes'
 import type { LocalizedTimeline, TimelineContext } from './layout-types.ts'
 import type { PlannedColumn } from './plan-columns.ts'
 import type { TimelineRows, TimelineSizes } from './plan-rows.ts'
+import { countCacheLines } from './cache-layout.ts'
 import { fitCard, fitLaneName, toBold } from './labels.ts'
-import { findCauses, listVisibleColumns, planColumns } from './plan-columns.ts'
+import { COLUMN_GAP, findCauses, getCacheIndent, listVisibleColumns, planColumns } from './plan-columns.ts'
 import { planRows } from './plan-rows.ts'
 import { measureLongestWord, sum } from './text-block.ts'
 
@@ -16,11 +17,7 @@ export interface TimelinePlan {
   printed: LocalizedTimeline[]
 }
 
-const DENSITIES = [
-  { fontSize: 20, isCompact: false },
-  { fontSize: 18, isCompact: false },
-  { fontSize: 18, isCompact: true },
-]
+const FONT_SIZES = [20, 18]
 const LINE_COUNTS = [
   { cardLines: 3, writerLines: 1 },
   { cardLines: 3, writerLines: 2 },
@@ -38,7 +35,7 @@ const HEADER_PADDING = 4
 const plans = new WeakMap<readonly LocalizedFrame[], TimelinePlan>()
 
 function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
-  return DENSITIES.flatMap(({ fontSize, isCompact }) => {
+  return FONT_SIZES.flatMap(fontSize => {
     const names = ['kube-apiserver', ...lanes.map(({ name }) => name)].flatMap(toBold)
     const minWidth = Math.min(measureLongestWord(names, fontSize), MAX_HEADER_WIDTHS[1]!)
     const widths = MAX_HEADER_WIDTHS.map(maxWidth => {
@@ -47,12 +44,12 @@ function listSizes({ lanes }: LocalizedTimeline): TimelineSizes[] {
     })
 
     return LINE_COUNTS.flatMap(lineCounts =>
-      [...new Set(widths)].map(headerWidth => ({ fontSize, isCompact, headerWidth, ...lineCounts })),
+      [...new Set(widths)].map(headerWidth => ({ fontSize, headerWidth, ...lineCounts })),
     )
   })
 }
 
-/** A step is printed if it is the last, or the last to show a column that is on no page yet. */
+/** A step is printed if it is the last, or the last to show a column that is on no page yet. The opening list gets no page of its own. */
 function listPrinted(
   charts: readonly LocalizedTimeline[],
   columns: readonly PlannedColumn[],
@@ -64,7 +61,7 @@ function listPrinted(
 
   for (const [step, visible] of visibleByStep.slice(0, -1).entries()) {
     const elsewhere = new Set([...printedColumns, ...visibleByStep.slice(step + 1).flat()])
-    if (visible.every(column => elsewhere.has(column))) continue
+    if (visible.every(planned => planned.column.isOpening || elsewhere.has(planned))) continue
 
     printed.push(charts[step]!)
     printedColumns.push(...visible)
@@ -76,24 +73,25 @@ function listPrinted(
 /** What a plan gives up, the most important first. */
 function listCosts(context: TimelineContext, { sizes, rows, columns, printed }: TimelinePlan): number[] {
   const { fontSize, cardLines } = sizes
-  const cards = columns.map(({ column, width, cardMargin }) =>
-    fitCard(context, column, fontSize, width - cardMargin, cardLines),
-  )
+  const cards = columns
+    .filter(({ column }) => !column.isOpening)
+    .map(({ column, width, cardMargin }) => fitCard(context, column, fontSize, width - cardMargin, cardLines))
 
   const mergedCount = context.chart.columns.length - columns.length
   const visible = listVisibleColumns(columns, sizes, context.chart)
   const hiddenCauses = findCauses(columns, context.chart).map(cause => Number(!visible.includes(cause)))
-  const hiddenCount = columns.length - visible.length
+  const hidden = columns.filter(column => !visible.includes(column))
   const lineCount = cardLines + sizes.writerLines + sum(rows.lanes.map(({ text }) => text.lines.length))
   return [
     hiddenCauses[0] ?? 0,
     sum(cards.map(({ cutCount }) => cutCount)),
+    Number(!rows.lanes.some(({ cache }) => cache)),
     mergedCount,
     rows.cutCount,
     sum(hiddenCauses),
     printed.length,
-    hiddenCount,
-    Number(sizes.isCompact),
+    hidden.filter(({ column }) => !column.isOpening).length,
+    hidden.length,
     rows.nameForm,
     lineCount,
     -fontSize,
@@ -104,6 +102,18 @@ function compareCosts(first: readonly number[], second: readonly number[]): numb
   return first.map((cost, index) => cost - second[index]!).find(difference => difference !== 0) ?? 0
 }
 
+/** By lane. The other lines go back to the spacing. */
+function countUsedCacheLines({ rows, columns }: TimelinePlan): number[] {
+  return rows.lanes.map(({ cache: cacheRows }, lane) => {
+    const counts = columns.map(({ column, width, cellIndent }) => {
+      const { cache } = column.cells[lane]!
+      const cacheWidth = width - COLUMN_GAP - getCacheIndent(rows, cellIndent, lane)
+      return cache && cacheRows ? countCacheLines(cache, cacheRows, cacheWidth) : 0
+    })
+    return Math.max(...counts)
+  })
+}
+
 function choosePlan(charts: readonly LocalizedTimeline[], translate: Translate): TimelinePlan {
   const context = { chart: charts.at(-1)!, translate, widthCache: new Map<string, number>() }
 
@@ -111,12 +121,13 @@ function choosePlan(charts: readonly LocalizedTimeline[], translate: Translate):
     const rows = planRows(charts, sizes)
     if (!rows) return []
 
-    const columns = planColumns(context, charts, sizes)
+    const columns = planColumns({ ...context, rows }, charts, sizes)
     const plan = { sizes, rows, columns, printed: listPrinted(charts, columns, sizes) }
     return [{ plan, costs: listCosts(context, plan) }]
   })
 
-  return candidates.sort((a, b) => compareCosts(a.costs, b.costs))[0]!.plan
+  const { plan } = candidates.sort((a, b) => compareCosts(a.costs, b.costs))[0]!
+  return { ...plan, rows: planRows(charts, plan.sizes, countUsedCacheLines(plan))! }
 }
 
 /** At least one of the frames must have a timeline. */

@@ -6,6 +6,7 @@ import type { Point } from '#scenes/shapes'
 import type { CellLayout, ColumnLayout, LocalizedColumn, TimelineContext, TimelineLayout } from './layout-types.ts'
 import type { PlannedColumn } from './plan-columns.ts'
 import type { TextBlock, TextBox } from './text-block.ts'
+import { layOutCacheStrip } from './cache-layout.ts'
 import {
   fitCard,
   fitLaneName,
@@ -51,6 +52,21 @@ function createRoute(from: Point, turnY: number, to: Point): Point[] {
   return [from, [from[0], turnY], [to[0], turnY], to]
 }
 
+/** Its panel covers the lane's track. */
+function layOutLaneCache(
+  context: PortraitContext,
+  column: LocalizedColumn,
+  lane: number,
+  y: number,
+): CellLayout['cache'] {
+  const { cache } = column.cells[lane]!
+  if (!cache) return undefined
+
+  const w = getLaneWidth(context) - 2 * PADDING
+  const title = context.chart.lanes.length === 1 ? context.translate({ key: 'scene.timeline.cache' }) : undefined
+  return layOutCacheStrip(context, cache, { x: getLaneCentre(context, lane) - w / 2, y, w }, title)
+}
+
 function layOutCells(context: PortraitContext, column: LocalizedColumn, rowTop: number, source: Point): CellLayout[] {
   const turnY = source[1] + PADDING
   const top = turnY + ARROW_LENGTH - LABEL_GAP
@@ -64,12 +80,14 @@ function layOutCells(context: PortraitContext, column: LocalizedColumn, rowTop: 
       return { ...box, kind: label.kind }
     })
   })
-  const bottom = Math.max(top, ...stacks.flat().map(({ y, h }) => y + h)) + ROW_GAP
+  const labelsBottom = Math.max(top, ...stacks.flat().map(({ y, h }) => y + h))
+  const caches = stacks.map((_, lane) => layOutLaneCache(context, column, lane, labelsBottom + PADDING))
+  const bottom = Math.max(labelsBottom, ...caches.map(cache => (cache ? cache.y + cache.h : 0))) + ROW_GAP
 
   return stacks.map((labels, lane) => {
     const x = getLaneCentre(context, lane)
     const track = { x: x - TRACK_WIDTH / 2, y: rowTop, w: TRACK_WIDTH, h: bottom - rowTop }
-    return { labels, track, route: createRoute(source, turnY, [x, top]) }
+    return { labels, track, cache: caches[lane], route: createRoute(source, turnY, [x, top]) }
   })
 }
 

@@ -94,7 +94,7 @@ const scale = useFitScale(box, size)
 
 const stepCount = computed(() => {
   if (isQuestion || problem.value) return 1
-  return scene.value?.count ?? props.maxSteps ?? getMaxSteps(props.name)
+  return scene.value?.count ?? props.maxSteps ?? getMaxSteps(props.name, props.input)
 })
 const { step, go } = useSceneSteps(stepCount, { at: props.at, steps: () => (isQuestion ? [] : drawings.value) })
 

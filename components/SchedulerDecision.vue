@@ -16,6 +16,9 @@ import Scene from './Scene.vue'
  *   :pod="{ name: 'db', cpu: 2, nodeSelector: { disk: 'ssd' } }"
  * />
  *
+ * @example
+ * <SchedulerDecision nodes="./nodes.yaml" pod="./moth.yaml" :commands="['kubectl taint node node-1 maintenance-']" />
+ *
  * @see {@link file://./../packages/components/src/scheduler/input/scheduler-props.ts} the props
  * @see {@link file://./../packages/components/src/scheduler/scheduler-decision.ts} the script
  * @see {@link file://./../packages/components/src/scheduler/picture/index.ts} the chart

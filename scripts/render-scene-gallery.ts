@@ -9,6 +9,7 @@ import { getStandaloneColourCss } from '../packages/cli/src/reading-view/scene-s
 import { readMessages } from '../packages/client/src/locales/read.ts'
 import { createTranslator } from '../packages/client/src/locales/translate.ts'
 import { drawScene } from '../packages/components/src/draw-scene.ts'
+import { loadRenderers } from '../packages/components/src/load-renderers.ts'
 import { describeScene } from '../packages/kubernetes/src/scene-files/describe-scene.ts'
 import { listSceneNames } from '../packages/kubernetes/src/scene-files/find-scene-files.ts'
 import { loadScene } from '../packages/kubernetes/src/scene-files/presenter-cues.ts'
@@ -28,7 +29,8 @@ const MARGIN = 20
 const RE_COMPONENT_EXAMPLE = /```vue\n([\s\S]+?)\n```\n\n!\[Step (\d+):.*\/([\w-]+)\.svg\)/g
 
 async function writeImage(name: string, frames: readonly SceneFrame[], step: number): Promise<void> {
-  const { parts, lines, caption } = drawScene(frames, createTranslator('en', readMessages('en')))[step]!
+  const translate = createTranslator('en', readMessages('en'))
+  const { parts, lines, caption } = drawScene(frames, translate, await loadRenderers(frames))[step]!
   const captionLines = wrapText(caption, VIEW_SIZE.width, { size: 24 }).map((line, row) =>
     renderShape(createText(0, VIEW_SIZE.height + 31 + row * 30, line, { size: 24 })),
   )

@@ -1,4 +1,5 @@
 /** The simulation engine, and functions that start and drive a whole cluster. */
+export { getMachineAddress, getPodCIDR } from './src/addresses.ts'
 export type { ClusterOptions } from './src/cluster.ts'
 export {
   clusterHandlers,

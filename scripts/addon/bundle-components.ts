@@ -2,7 +2,10 @@ import type { Plugin } from 'vite'
 import vue from '@vitejs/plugin-vue'
 import { normalizePath } from 'vite'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { createMessageCatalogsPlugin } from '../../packages/cli/src/slidev/message-catalogs-plugin.ts'
+import {
+  createMessageCatalogsPlugin,
+  selectSceneMessages,
+} from '../../packages/cli/src/slidev/message-catalogs-plugin.ts'
 import { LICENSES_FILE } from '../../packages/cli/src/slidev/strip-unused-client.ts'
 import { buildForProduction } from '../../packages/cli/src/vite/production-build.ts'
 import { listLanguages, readMessages } from '../../packages/client/src/locales/read.ts'
@@ -14,8 +17,8 @@ const RE_COMPILER = /[\\/]packages[\\/]compiler[\\/]/
 
 function generateMessageReader(): string {
   const catalogs = listLanguages().map(language => {
-    const { scene, scenes, 'scene-block': block } = readMessages(language)
-    return [language, { scene, scenes, 'scene-block': block }]
+    const messages = readMessages(language)
+    return [language, { ...selectSceneMessages(messages), 'scene-block': messages['scene-block'] }]
   })
   return `const catalogs = ${JSON.stringify(Object.fromEntries(catalogs))}
 export const readMessages = language => catalogs[language]`

@@ -36,16 +36,18 @@ export async function packScenes(names: readonly string[]): Promise<AddonScene[]
     const { value: story } = await simulateStory(name)
     const stillStep = story.flatMap(({ frames }) => frames).findIndex(({ isStill }) => isStill)
     const packed = Object.fromEntries(
-      languages.map((language): [string, PackedScene] => {
-        const { steps, wide, answer } = toReadableScene(story, language)
-        const packed = {
-          captions: steps.map(({ caption }) => caption),
-          altText: steps.map(({ altText }) => altText),
-          stillStep: stillStep < 0 ? undefined : stillStep,
-          animation: wide,
-        }
-        return [language, answer ? appendAnswerStep(packed, answer) : packed]
-      }),
+      await Promise.all(
+        languages.map(async (language): Promise<[string, PackedScene]> => {
+          const { steps, wide, answer } = await toReadableScene(story, language)
+          const packed = {
+            captions: steps.map(({ caption }) => caption),
+            altText: steps.map(({ altText }) => altText),
+            stillStep: stillStep < 0 ? undefined : stillStep,
+            animation: wide,
+          }
+          return [language, answer ? appendAnswerStep(packed, answer) : packed]
+        }),
+      ),
     ) as AddonScene['packed']
     result.push({ name, part: findOwnSteps(story, name), packed })
   }

@@ -11,7 +11,7 @@ async function inspectScene(name: string): Promise<string> {
   if (chapter.problem !== undefined) throw new Error(chapter.problem)
   for (const language of ['en', 'fr'] as const) {
     const translate = createTranslator(language, readMessages(language))
-    const drawn = JSON.stringify(drawSceneData([chapter], { name, input: '', language }).data)
+    const drawn = JSON.stringify((await drawSceneData([chapter], { name, input: '', language })).data)
     const texts = [drawn, ...chapter.frames.map(({ caption }) => translate(caption))].join('\n')
     if (!drawn.includes('</text>')) throw new Error('nothing is drawn')
     const broken = /.{0,40}\b(?:NaN|undefined)\b.{0,40}/.exec(texts)

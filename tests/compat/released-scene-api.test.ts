@@ -9,10 +9,10 @@ it('plays and draws a script that calls every #scene export of 9d3ebe8a', async 
   const { chapter } = await playChapter(scene)
   expect(chapter.frames).toHaveLength(3)
 
-  const draw = (language: string) =>
-    JSON.stringify(drawSceneData([chapter], { name: chapter.name, input: '', language }))
-  const english = draw('en')
+  const draw = async (language: string) =>
+    JSON.stringify(await drawSceneData([chapter], { name: chapter.name, input: '', language }))
+  const english = await draw('en')
   expect(english).toContain('You delete B.')
   expect(english).toContain('deletes')
-  expect(draw('fr')).toContain('On supprime B.')
+  expect(await draw('fr')).toContain('On supprime B.')
 })

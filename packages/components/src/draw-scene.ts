@@ -20,12 +20,20 @@ export const CHART_RENDERERS: ChartRenderers = {
   },
 }
 
-/** Draws any scene for a slide, including the charts of the two components. */
-export function drawScene(frames: readonly SceneFrame[], translate: Translate): StepDrawing[] {
-  return drawFrames(restoreRewordedSteps(frames, translate), translate, CHART_RENDERERS)
+/** Draws any scene for a slide, including the charts of the two components. A lab needs `loadRenderers`. */
+export function drawScene(
+  frames: readonly SceneFrame[],
+  translate: Translate,
+  renderers = CHART_RENDERERS,
+): StepDrawing[] {
+  return drawFrames(restoreRewordedSteps(frames, translate), translate, renderers)
 }
 
 /** Like `drawScene`, for a portrait phone. */
-export function drawPortraitScene(frames: readonly SceneFrame[], translate: Translate): PortraitScene {
-  return drawPortraitFrames(restoreRewordedSteps(frames, translate), translate, CHART_RENDERERS)
+export function drawPortraitScene(
+  frames: readonly SceneFrame[],
+  translate: Translate,
+  renderers = CHART_RENDERERS,
+): PortraitScene {
+  return drawPortraitFrames(restoreRewordedSteps(frames, translate), translate, renderers)
 }

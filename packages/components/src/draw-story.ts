@@ -4,13 +4,15 @@ import type { SceneData } from '#scenes/register'
 import { dedupeParts, getPlayerLabels } from '#scenes/draw'
 import { getCheckpointNames } from '#scenes/slide'
 import { drawScene } from './draw-scene.ts'
+import { loadRenderers } from './load-renderers.ts'
 
 /** Draws the sequence of scenes that a slide refers to by one name. Runs in Node and in the browser. */
-export function drawStory(story: readonly Chapter[], name: string, translate: Translate): SceneData {
+export async function drawStory(story: readonly Chapter[], name: string, translate: Translate): Promise<SceneData> {
   const problem = story.find(({ problem }) => problem !== undefined)?.problem
   if (problem !== undefined) return { title: translate({ key: 'scene.problem', params: { name } }), problem }
 
-  const drawings = story.flatMap(({ frames }) => drawScene(frames, translate))
+  const renderers = await loadRenderers(story.flatMap(({ frames }) => frames))
+  const drawings = story.flatMap(({ frames }) => drawScene(frames, translate, renderers))
   const { all, ofSteps } = dedupeParts(drawings)
   return {
     parts: all,

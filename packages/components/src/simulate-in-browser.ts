@@ -19,7 +19,11 @@ async function playScript(name: string, input: unknown): Promise<Chapter> {
 
 async function playAndDraw({ name, input, language }: SimulationRequest, messages: Messages): Promise<SceneData> {
   const story = await Promise.all(getScenesToPlay(name, input).map(chapter => playScript(chapter, input)))
-  return drawStory(story, name, createTranslator(language, messages))
+  const translate = createTranslator(language, messages)
+  if (story[0]?.frames[0]?.chart?.type !== 'scheduling-lab') return drawStory(story, name, translate)
+
+  const { addLabMessages } = await import('./scheduler/lab/add-lab-messages.ts')
+  return drawStory(story, name, addLabMessages(translate, language))
 }
 
 /**

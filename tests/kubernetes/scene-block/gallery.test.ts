@@ -105,10 +105,13 @@ it('shows no error in the time strip before it happens', async () => {
   expect([hasErrors[0], hasErrors.at(-1)]).toEqual([false, true])
 })
 
-it('plays the examples of each component, without a warning', async () => {
+it('plays the examples of each component and of a lab, without a warning', async () => {
   const examples = await playComponentExamples(page)
 
   const chartTypes = examples.map(({ frames, step }) => frames[step]?.chart?.type)
-  expect(chartTypes.join(' ')).toBe(`${'watch-timeline '.repeat(5)}scheduling scheduling scheduling`)
+  const counts = { 'watch-timeline': 5, 'scheduling': 3, 'scheduling-lab': 3 }
+  expect(chartTypes).toEqual(
+    Object.entries(counts).flatMap(([type, count]) => Array.from({ length: count }).fill(type)),
+  )
   expect(examples.flatMap(({ frames }) => frames[0]!.warnings ?? [])).toEqual([])
 })

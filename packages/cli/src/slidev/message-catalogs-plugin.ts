@@ -1,4 +1,5 @@
 import type { Plugin } from 'vite'
+import type { Messages } from '#client/translate'
 import { normalizePath } from 'vite'
 import { resolveProjectPath } from '#base/paths'
 import { getCatalog, listCatalogFiles, listLanguages, readMessages } from '#client/catalogs'
@@ -22,11 +23,16 @@ function generateNamespace(namespace: string): string {
 namespaces[${JSON.stringify(namespace)}] = ${JSON.stringify(catalogs)}`
 }
 
+/** The scheduler's lab imports its own namespace, so that a deck without a lab doesn't load it. */
+export function selectSceneMessages({ scene, scenes }: Messages): Messages {
+  const { 'scheduler-lab': _lab, ...others } = scenes as Messages
+  return { scene: scene!, scenes: others }
+}
+
 /** Scene labels and captions are large, so each language is a chunk of its own. */
 function generateSceneMessages(language?: string): string {
   if (language) {
-    const { scene, scenes } = readMessages(language)
-    return `export default ${JSON.stringify({ scene, scenes })}`
+    return `export default ${JSON.stringify(selectSceneMessages(readMessages(language)))}`
   }
   const loaders = listLanguages().map(name => `'${name}': () => import('${PREFIX}scenes/${name}')`)
   return `export default { ${loaders.join(', ')} }`

@@ -152,7 +152,7 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   [`${KUBERNETES}view/draw/scene.ts`]: `${KUBERNETES}compat/draw-scene.ts`,
   [`${KUBERNETES}watch/`]: `${COMPONENTS}watch/`,
   [`${KUBERNETES}watch/input/`]: `${KUBERNETES}deck/input-files/`,
-  [`${KUBERNETES}watch/input/prebuilt-watch.ts`]: `${SCENES}frames/prebuilt-watch.ts`,
+  [`${KUBERNETES}watch/input/prebuilt-watch.ts`]: `${SCENES}frames/prebuilt-scene.ts`,
   [`${KUBERNETES}watch/picture/command-watch-types.ts`]: `${SCENES}frames/command-watch-types.ts`,
   [`${KUBERNETES}watch/timeline/timeline-types.ts`]: `${SCENES}frames/timeline-types.ts`,
 

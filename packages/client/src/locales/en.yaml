@@ -560,6 +560,124 @@ scenes:
       next-preempt: 'Replica {pod} fits nowhere, so it preempts {victims} on {node}.'
       next-pending: 'Replica {pod} stays Pending{others, plural, =0 {} one {, like one more} other {, like # more}}{outcome, select, explained {: {reasons}} other {}}.'
       preempt: 'Preemption: {pod} has higher priority ({priority, number}), so {victims} must leave {node}.{outcome, select, lowest { Elsewhere, more important pods would have to go.} other {}}'
+  # `<SchedulerDecision>` with `commands`. A note has shorter wordings after " | ".
+  scheduler-lab:
+    simplified: 'Not shown: scores that don’t change the winner, and retries with the same result.'
+    captions:
+      change: '{text}'
+      decision: '{text}'
+    sentences: '{first} {rest}'
+    and: '{first} and {last}'
+    count:
+      pods: '{count, number} pods'
+      nodes: '{count, number} nodes'
+    replacement: '{pod}, which replaces {replaced},'
+    recreated: The new {pod}
+    change:
+      start: '{count, plural, =0 {No pod runs} one {One pod runs} other {# pods run}} on {nodes, plural, one {the node} other {the # nodes}}{count, plural, =0 { yet} other {}}.'
+      none: No pod is added or removed, and no node changes.
+      pod-labels: The labels of {pods} change.
+      joined: '{nodes} {count, plural, one {joins} other {join}} the cluster{length, select, long {, and {count, plural, one {its kubelet starts} other {their kubelets start}}} other {}}.'
+      cordoned: '{nodes} {count, plural, one {is} other {are}} cordoned{length, select, long {: the scheduler places no new pods there, but running pods stay} other {}}.'
+      uncordoned: '{nodes} {count, plural, one {takes} other {take}} new pods again.{length, select, long { Running pods stay where they are.} other {}}'
+      tainted: '{nodes} {count, plural, one {gets} other {get}} the taint {text}{length, select, long {. {effect, select, PreferNoSchedule {New pods avoid it if they can, unless they tolerate it} NoSchedule {New pods must tolerate it, but running pods stay} other {Only pods that tolerate it can run there}}} other {:{effect}}}.'
+      untainted: '{nodes} {count, plural, one {loses} other {lose}} the taint {text}.'
+      labelled: '{nodes} {count, plural, one {gets} other {get}} the label {text}.'
+      unlabelled: '{nodes} {count, plural, one {loses} other {lose}} the label {text}.{length, select, long { Running pods stay where they are.} other {}}'
+      left:
+        deleted: '{pods} {count, plural, one {is} other {are}} deleted.'
+        drained: The drain evicts {pods}.
+        tainted: '{pods} {count, plural, one {doesn’t tolerate it and is} other {don’t tolerate it and are}} evicted.'
+        expired: '{pods} {count, plural, one {is} other {are}} evicted after {detail} s.'
+        preempted: '{detail} preempts {pods}.'
+        completed: '{pods} {count, plural, one {completes} other {complete}}.'
+        failed: '{pods} {count, plural, one {fails} other {fail}} on {node} ({detail}).'
+      stays:
+        tolerant: '{pods} {count, plural, one {tolerates it and stays} other {tolerate it and stay}}.'
+        daemon: '{pods} {count, plural, one {stays: it belongs to a DaemonSet} other {stay: they belong to DaemonSets}}.'
+        budget: A disruption budget keeps {pods} there.
+      created: '{owner, select, none {{pods} {count, plural, one {is created, and has} other {are created, and have}} no node yet} other {The {owner} creates {pods}}}.'
+      field: '{count, plural, one {It} other {Each}} {field, select, labels {requires a node with} tolerations {tolerates} priority {has priority} other {requests}} {value}.'
+      replaced: '{pods} {count, plural, one {is created as a replacement} other {are created as replacements}}.'
+      node-name: '{pods} {count, plural, one {sets nodeName, so it skips} other {set nodeName, so they skip}} the scheduler.'
+      unscheduled: '{pods} {count, plural, one {stays} other {stay}} Pending, because of a scheduling gate or another schedulerName.'
+      waiting: '{pods} still {count, plural, one {waits} other {wait}}.'
+    decision:
+      pending: '{count, plural, one {{subject} stays} other {{pods} stay}} Pending: {reasons}.'
+      still-pending: The scheduler retries {pods}, but {reasons}.
+      preempts: '{pod} fits nowhere, so it preempts {pods} on {node}: priority {priority, number} is higher than {lower, number}.'
+      preempted: '{pod} preempted {pods}, so it now fits on {node}, and the scheduler binds it there.'
+      retried: '{cause}, so the scheduler retries {pod} and binds it {outcome, select, only {there} equal {to {node}, after a tie} other {to {node}: {reason}}}.'
+      daemon: '{subject} goes to {node}: its DaemonSet pinned it there.'
+      tolerated: '{subject} tolerates the taint of {node}, so it goes there.'
+      matched: '{subject} goes to {node}, the only node with {rule}.'
+      only: '{subject} goes to {node}{outcome, select, explained {: {reasons}} other {, the only node}}.'
+      scored: '{subject} goes to {node}: {filtered, select, yes {{reasons}, and } other {}}{reason}.'
+      tied: '{subject} goes to {node}: {filtered, select, yes {{reasons}, and the scheduler} other {the scheduler}} picks at random among {count, number} equal nodes.'
+    retry:
+      joined: '{node} has joined'
+      uncordoned: '{node} is no longer cordoned'
+      untainted: '{node} lost its taint'
+      labelled: '{node} now has {text}'
+      unlabelled: '{node} lost the label {text}'
+      near: '{node} is now near a pod with {selector}'
+      left: '{pods} {count, plural, one {has} other {have}} left {node}'
+    note:
+      pending: >-
+        Pending: {cause, select,
+        TaintToleration {{count, plural, one {node} other {# nodes}} tainted | Pending: taints}
+        NodeUnschedulable {{count, plural, one {node} other {# nodes}} cordoned | Pending: cordoned}
+        NodeAffinity {no label matches | Pending: labels}
+        NodeResourcesFit {{resource, select, cpu {not enough CPU} gpu {no free GPU} pods {too many pods} other {not enough {resource}}} | Pending: no room}
+        podAntiAffinity {anti-affinity}
+        refusal {anti-affinity}
+        podAffinity {pod affinity}
+        spread {maxSkew}
+        hostPort {port in use}
+        other {no node fits}}
+      preempts: priority {priority, number} > {lower, number} | priority {priority, number} | higher priority
+      preempted: preempted {pods} | after preemption
+      retried: '{count, plural, =2 {on its second try} other {on a retry}}'
+      matches: requires {rule} | matches the labels
+      recreated: created again
+      replaces: replaces {replaced} | a replacement
+      tolerates: tolerates {taint} | tolerates its taint
+      daemon: pinned by its DaemonSet | DaemonSet pod
+      only: the only node that fits | the only fit
+      scored: the best score
+      tied: a tie, picked at random | a tie
+      node-name: sets nodeName
+      stays:
+        tolerant: tolerates the taint
+        daemon: 'stays: a DaemonSet pod | DaemonSet pod'
+        budget: kept by its budget
+      left:
+        deleted: deleted
+        drained: drained from {node} | evicted by the drain
+        tainted: evicted by the taint
+        expired: evicted after {detail} s
+        preempted: preempted by {detail} | preempted
+        completed: Completed
+        failed: 'Failed: {detail}'
+    chart:
+      pods: Pods
+      more-pods: +{count, number} more
+      with-state: '{pod}: {state, select, pending {Pending} terminating {Terminating} other {gone}}'
+      final-minus: the final minus removes it
+      removed: '{name} removed'
+      removed-short: removed
+      uncordoned: uncordoned
+      requested: '{requested, number} of {quantity}'
+      fits: '{pod} fits'
+      tolerates: '{length, select, long {{pod} } other {}}tolerates {taint}'
+      kept-out: '{length, select, long {{pod} kept out by the taint} other {kept out by {taint}}}'
+      needs: 'needs {length, select, long {{quantity}} other {{request, number}}}, has {free, number}'
+      needs-label: needs {rule}
+      unchecked: not checked
+      alt:
+        item: '{name}: {facts}.'
+        cordoned: cordoned
+        pods: '{count, plural, =0 {no pods} other {runs {pods}}}'
 scene-controls:
   title: Change the scene
   open: Change it

@@ -558,6 +558,123 @@ scenes:
       next-preempt: 'Faute de place, le réplica {pod} préempte {victims} sur {node}.'
       next-pending: 'Le réplica {pod} reste Pending{others, plural, =0 {} one {, comme un autre} other {, comme # autres}}{outcome, select, explained { : {reasons}} other {}}.'
       preempt: 'Préemption : {pod} est plus prioritaire ({priority, number}) et évince {victims} de {node}.{outcome, select, lowest { Ailleurs, des pods plus importants partiraient.} other {}}'
+  scheduler-lab:
+    simplified: 'Non montrés : les scores sans effet sur le choix, et les nouveaux essais au même résultat.'
+    captions:
+      change: '{text}'
+      decision: '{text}'
+    sentences: '{first} {rest}'
+    and: '{first} et {last}'
+    count:
+      pods: '{count, number} pods'
+      nodes: '{count, number} nœuds'
+    replacement: '{pod}, qui remplace {replaced},'
+    recreated: Le nouveau {pod}
+    change:
+      start: '{count, plural, =0 {Aucun pod ne tourne encore} one {Un pod tourne} other {# pods tournent}} sur {nodes, plural, one {le nœud} other {les # nœuds}}.'
+      none: Aucun pod n’est ajouté ni supprimé, et aucun nœud ne change.
+      pod-labels: Les labels de {pods} changent.
+      joined: '{nodes} {count, plural, one {rejoint} other {rejoignent}} le cluster{length, select, long {, et {count, plural, one {son kubelet démarre} other {leurs kubelets démarrent}}} other {}}.'
+      cordoned: '{nodes} {count, plural, one {est fermé} other {sont fermés}}{length, select, long { (cordon) : le scheduler n’y place plus de pod, mais ceux qui y tournent restent} other {}}.'
+      uncordoned: '{nodes} {count, plural, one {accepte} other {acceptent}} de nouveau des pods.{length, select, long { Ceux qui tournent restent où ils sont.} other {}}'
+      tainted: '{nodes} {count, plural, one {reçoit} other {reçoivent}} le taint {text}{length, select, long {. {effect, select, PreferNoSchedule {Les nouveaux pods l’évitent si possible, sauf s’ils le tolèrent} NoSchedule {Les nouveaux pods doivent le tolérer, mais ceux qui tournent restent} other {Seuls les pods qui le tolèrent peuvent y tourner}}} other {:{effect}}}.'
+      untainted: '{nodes} {count, plural, one {perd} other {perdent}} le taint {text}.'
+      labelled: '{nodes} {count, plural, one {reçoit} other {reçoivent}} le label {text}.'
+      unlabelled: '{nodes} {count, plural, one {perd} other {perdent}} le label {text}.{length, select, long { Les pods qui tournent restent où ils sont.} other {}}'
+      left:
+        deleted: '{pods} {count, plural, one {est supprimé} other {sont supprimés}}.'
+        drained: Le drain évince {pods}.
+        tainted: '{pods} {count, plural, one {est évincé} other {sont évincés}}.'
+        expired: '{pods} {count, plural, one {est évincé} other {sont évincés}} après {detail} s.'
+        preempted: '{detail} préempte {pods}.'
+        completed: '{pods} {count, plural, one {se termine} other {se terminent}}.'
+        failed: '{pods} {count, plural, one {échoue} other {échouent}} sur {node} ({detail}).'
+      stays:
+        tolerant: '{pods} {count, plural, one {le tolère et reste} other {le tolèrent et restent}}.'
+        daemon: '{pods} {count, plural, one {reste : il appartient à un DaemonSet} other {restent : ils appartiennent à des DaemonSets}}.'
+        budget: Un PodDisruptionBudget y retient {pods}.
+      created: '{owner, select, none {{pods} {count, plural, one {est créé, et n’a} other {sont créés, et n’ont}} pas encore de nœud} other {Le {owner} crée {pods}}}.'
+      field: '{count, plural, one {Il} other {Chacun}} {field, select, labels {exige un nœud avec} tolerations {tolère} priority {a la priorité} other {demande}} {value}.'
+      replaced: '{pods} {count, plural, one {est créé} other {sont créés}} en remplacement.'
+      node-name: '{pods} {count, plural, one {fixe nodeName, et contourne} other {fixent nodeName, et contournent}} donc le scheduler.'
+      unscheduled: '{pods} {count, plural, one {reste} other {restent}} Pending, à cause d’une scheduling gate ou d’un autre schedulerName.'
+      waiting: '{pods} {count, plural, one {attend} other {attendent}} toujours.'
+    decision:
+      pending: '{count, plural, one {{subject} reste} other {{pods} restent}} Pending : {reasons}.'
+      still-pending: 'Le scheduler réessaie {pods}, en vain : {reasons}.'
+      preempts: '{pod} ne tient nulle part et préempte {pods} sur {node} : la priorité {priority, number} l’emporte sur {lower, number}.'
+      preempted: '{pod} a préempté {pods} : il tient maintenant sur {node}, et le scheduler l’y place.'
+      retried: '{cause} : le scheduler réessaie {pod} et {outcome, select, only {l’y place} equal {le place sur {node}, après une égalité} other {le place sur {node}, car {reason}}}.'
+      daemon: '{subject} va sur {node} : son DaemonSet l’y a épinglé.'
+      tolerated: '{subject} tolère le taint de {node} : il y est donc placé.'
+      matched: '{subject} va sur {node}, le seul nœud avec {rule}.'
+      only: '{subject} va sur {node}{outcome, select, explained {. Ailleurs : {reasons}} other {, le seul nœud}}.'
+      scored: '{subject} va sur {node} : {reason}.{filtered, select, yes { Ailleurs : {reasons}.} other {}}'
+      tied: '{subject} va sur {node} : tirage au sort parmi {count, number} nœuds à égalité.{filtered, select, yes { Ailleurs : {reasons}.} other {}}'
+    retry:
+      joined: '{node} a rejoint le cluster'
+      uncordoned: '{node} est rouvert'
+      untainted: '{node} a perdu son taint'
+      labelled: '{node} porte maintenant {text}'
+      unlabelled: '{node} a perdu le label {text}'
+      near: '{node} est maintenant près d’un pod {selector}'
+      left: '{pods} {count, plural, one {a} other {ont}} quitté {node}'
+    note:
+      pending: >-
+        Pending : {cause, select,
+        TaintToleration {taint non toléré | Pending : taints}
+        NodeUnschedulable {{count, plural, one {nœud fermé} other {# nœuds fermés}} | Pending : cordon}
+        NodeAffinity {mauvais labels | Pending : labels}
+        NodeResourcesFit {{resource, select, cpu {CPU insuffisant} gpu {aucun GPU libre} pods {trop de pods} memory {mémoire insuffisante} other {manque de {resource}}} | Pending : pas de place}
+        podAntiAffinity {anti-affinité}
+        refusal {anti-affinité}
+        podAffinity {affinité}
+        spread {maxSkew}
+        hostPort {port occupé}
+        other {aucun nœud}}
+      preempts: priorité {priority, number} > {lower, number} | priorité {priority, number} | prioritaire
+      preempted: a préempté {pods} | après préemption
+      retried: '{count, plural, =2 {au deuxième essai} other {après un nouvel essai}}'
+      matches: exige {rule} | labels conformes
+      recreated: recréé
+      replaces: remplace {replaced} | un remplaçant
+      tolerates: tolère {taint} | tolère son taint
+      daemon: épinglé par son DaemonSet | pod de DaemonSet
+      only: le seul nœud possible
+      scored: le meilleur score
+      tied: égalité, tirage au sort
+      node-name: fixe nodeName
+      stays:
+        tolerant: tolère le taint
+        daemon: pod de DaemonSet
+        budget: retenu par son budget
+      left:
+        deleted: supprimé
+        drained: évincé de {node} | évincé par le drain
+        tainted: évincé par le taint
+        expired: évincé après {detail} s
+        preempted: préempté par {detail} | préempté
+        completed: Completed
+        failed: 'Failed : {detail}'
+    chart:
+      pods: Pods
+      more-pods: '+{count, plural, one {# autre} other {# autres}}'
+      with-state: '{pod} : {state, select, pending {Pending} terminating {Terminating} other {parti}}'
+      final-minus: le tiret final le retire
+      removed: '{name} retiré'
+      removed-short: retiré
+      uncordoned: rouvert
+      requested: '{requested, number} sur {quantity}'
+      fits: 'convient à {pod}'
+      tolerates: '{length, select, long {{pod} } other {}}tolère {taint}'
+      kept-out: '{length, select, long {le taint écarte {pod}} other {écarté par {taint}}}'
+      needs: '{length, select, long {demande {quantity}} other {veut {request, number}}}, reste {free, number}'
+      needs-label: exige {rule}
+      unchecked: non examiné
+      alt:
+        item: '{name} : {facts}.'
+        cordoned: fermé (cordon)
+        pods: '{count, plural, =0 {aucun pod} other {héberge {pods}}}'
 scene-controls:
   title: Modifier la scène
   open: Modifier

@@ -41,6 +41,8 @@ function insertRequest(requests: readonly string[], request: string): string[] {
 }
 
 function resolveSchedulerOptions({ hasCaptions, ...input }: Record<string, unknown>): SchedulerOptions | undefined {
+  if (input.commands || input.prebuilt) return undefined
+
   const nodes = input.nodes ?? readDefaultNodes()
   const pod = input.pod ?? readDefaultPod()
   if (!Array.isArray(nodes) || !nodes.every(isShortNode) || !isShortForm(pod)) return undefined

@@ -2,6 +2,7 @@ import type { SchedulingInput } from './input/scheduling-input.ts'
 import type { Step } from './script/explain-decision.ts'
 import type { RecordedPod } from './script/record-scheduling.ts'
 import { defineScene } from '#scene'
+import { isLabInput } from '#scenes/slide'
 import { readSchedulingInput } from './input/scheduling-input.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
 import { getCaptionName } from './script/label-pods.ts'
@@ -17,6 +18,8 @@ export default defineScene<SchedulingInput>({
     return readSchedulingInput({})
   },
   read: readSchedulingInput,
+  loadVariant: async input =>
+    isLabInput('scheduler-decision', input) ? (await import('./lab/scheduler-lab.ts')).default : undefined,
   printedSteps: [
     'pending',
     'required',

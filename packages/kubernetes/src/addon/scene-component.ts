@@ -26,7 +26,7 @@ function checkName(scenes: SceneCatalogue, request: SimulationRequest): ScenePro
 function countReservedSteps(scenes: SceneCatalogue, request: SimulationRequest, maxSteps?: number): number {
   const range = findPackedRange(scenes, request)
   if (range) return range[1] - range[0]
-  return maxSteps ?? (isPastedBlock(request) ? MAX_CLICKS + 1 : getMaxSteps(request.name))
+  return maxSteps ?? (isPastedBlock(request) ? MAX_CLICKS + 1 : getMaxSteps(request.name, request.input))
 }
 
 function renderProblem({ title, problem }: SceneProblem): VNode {

@@ -2,6 +2,8 @@
 import type { TagProblem } from '#cli/extension'
 import type { FoundSceneTag, SceneAttribute } from '../vite/find-scene-tags.ts'
 import { UserError } from '#base/errors'
+import { SCENE_TAGS } from '#components/tags'
+import { isLabInput } from '#scenes/slide'
 import { findSceneTags, getPropValues } from '../vite/find-scene-tags.ts'
 import { DYNAMIC } from '../vite/parse-literal.ts'
 import { getLineAt } from './field-lines.ts'
@@ -38,13 +40,22 @@ export function rejectStrayQuotes(markup: string, file: string, lineOffset = 0):
 export function findUnstrippedManifests(tag: FoundSceneTag, markup: string): TagProblem[] {
   if (tag.component !== 'SchedulerDecision' && getPropValues(tag).name !== 'scheduler-decision') return []
 
+  const isVariable = ({ name, value }: SceneAttribute) => value === DYNAMIC || name === 'v-bind'
+  // With commands, one variable makes the browser apply all manifests.
+  const labVariable = isLabInput('scheduler-decision', getPropValues(tag))
+    ? tag.attributes.find(({ name, value }) => value === DYNAMIC && SCENE_TAGS.SchedulerDecision.props.includes(name))
+    : undefined
+
+  const describeCause = ({ name }: SceneAttribute) =>
+    labVariable
+      ? `"${labVariable.name}" isn't a literal prop, so "${name}" is published whole. Make all props literal`
+      : `"${name}" isn't a literal prop, so its manifest is published whole. Move the manifest to a literal prop of <SchedulerDecision>`
+
   return tag.attributes
-    .filter(({ name, value, text }) => (value === DYNAMIC || name === 'v-bind') && RE_PRIVATE_FIELD.test(text))
-    .map(({ name, start }) => ({
+    .filter(attribute => (labVariable || isVariable(attribute)) && RE_PRIVATE_FIELD.test(attribute.text))
+    .map(attribute => ({
       code: 'not-hidden',
-      line: getLineAt(markup, start),
-      message:
-        `<${tag.component}>: "${name}" isn't a literal prop, so its manifest is published whole. ` +
-        'Move the manifest to a literal prop of <SchedulerDecision>, or remove its annotations, addresses and env',
+      line: getLineAt(markup, attribute.start),
+      message: `<${tag.component}>: ${describeCause(attribute)}, or remove its annotations, addresses and env`,
     }))
 }

@@ -5,7 +5,7 @@ import { UserError } from '#base/errors'
 import { readMessages } from '#client/catalogs'
 import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
-import { drawScene } from '#components/draw'
+import { drawScene, loadRenderers } from '#components/draw'
 import { getCheckpointNames } from '#scenes/slide'
 import { packAnimation, packPortraitAnimation } from './pack-animation.ts'
 
@@ -13,16 +13,17 @@ import { packAnimation, packPortraitAnimation } from './pack-animation.ts'
  * Renders consecutive chapters as one scene.
  * @throws UserError if one of them failed to run
  */
-export function toReadableScene(
+export async function toReadableScene(
   chapters: readonly Chapter[],
   language: string,
-): ReadableScene & Record<'wide' | 'portrait', PackedAnimation> {
+): Promise<ReadableScene & Record<'wide' | 'portrait', PackedAnimation>> {
   const problem = chapters.find(({ problem }) => problem !== undefined)?.problem
   if (problem !== undefined) throw new UserError(problem)
   const uiLanguage = resolveLanguage(language)
   const translate = createTranslator(uiLanguage, readMessages(uiLanguage))
   const frameLists = chapters.map(({ frames }) => frames)
-  const drawings = frameLists.flatMap(frames => drawScene(frames, translate))
+  const renderers = await loadRenderers(frameLists.flat())
+  const drawings = frameLists.flatMap(frames => drawScene(frames, translate, renderers))
   const runs = chapters.flatMap(getCheckpointNames)
   const last = drawings.at(-1)!
   return {
@@ -37,6 +38,6 @@ export function toReadableScene(
     ...(last.simplified && { simplified: last.simplified }),
     ...(last.answer && { answer: last.answer }),
     wide: packAnimation(drawings),
-    portrait: packPortraitAnimation(frameLists, translate),
+    portrait: packPortraitAnimation(frameLists, translate, renderers),
   }
 }

@@ -1,4 +1,5 @@
 import type { Translate } from '#client/translate'
+import type { ChartRenderers } from '#scenes/draw'
 import type { SceneFrame } from '#scenes/frames'
 import type { StepDrawing } from '#scenes/shapes'
 import type { PackedAnimation } from './scene-animation.ts'
@@ -16,8 +17,9 @@ export function packAnimation(drawings: readonly StepDrawing[], size = WIDE_SIZE
 export function packPortraitAnimation(
   frameLists: readonly (readonly SceneFrame[])[],
   translate: Translate,
+  renderers?: ChartRenderers,
 ): PackedAnimation {
-  const all = frameLists.map(frames => drawPortraitScene(frames, translate))
+  const all = frameLists.map(frames => drawPortraitScene(frames, translate, renderers))
   const getMaxSize = (side: 0 | 1) => Math.max(...all.map(({ size }) => size[side]))
   return packAnimation(
     all.flatMap(({ drawings }) => drawings),

@@ -13,8 +13,8 @@ export interface DrawnScene {
 }
 
 /** Draws a sequence of scenes for a slide. */
-export function drawSceneData(story: readonly Chapter[], { name, language }: SceneRequest): DrawnScene {
+export async function drawSceneData(story: readonly Chapter[], { name, language }: SceneRequest): Promise<DrawnScene> {
   const supportedLanguage = languages.find(item => item === language) ?? 'en'
   const translate = createTranslator(supportedLanguage, readMessages(supportedLanguage))
-  return { data: drawStory(story, name, translate), notice: story.find(({ notice }) => notice)?.notice }
+  return { data: await drawStory(story, name, translate), notice: story.find(({ notice }) => notice)?.notice }
 }

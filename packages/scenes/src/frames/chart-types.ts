@@ -3,6 +3,7 @@ import type { PanelChart } from '../compat/index.ts'
 import type { CommandWatchChart } from './command-watch-types.ts'
 import type { Message } from './message-types.ts'
 import type { Writer } from './program-by-writer.ts'
+import type { SchedulingLabChart } from './scheduling-lab-types.ts'
 import type { Phrase, Text } from './text-types.ts'
 import type { WatchTimelineChart } from './timeline-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
@@ -12,6 +13,7 @@ export type Chart =
   | CommandWatchChart
   | WatchTimelineChart
   | SchedulingChart
+  | SchedulingLabChart
   | NodeFailureChart
   | ServiceRulesChart
   | PanelChart

@@ -4,8 +4,8 @@
  */
 import type { Scene } from './scene.ts'
 import { isObject } from './field-filters.ts'
-import { findPrebuiltWatch } from './prebuilt-watch.ts'
-import { MAX_SCHEDULER_NODES } from './reactive-scenes.ts'
+import { findPrebuiltScene } from './prebuilt-scene.ts'
+import { isLabInput, MAX_SCHEDULER_NODES } from './reactive-scenes.ts'
 import { isSinglePartInput } from './scene-sequences.ts'
 import { SceneInputError } from './scene.ts'
 
@@ -100,7 +100,7 @@ function migrateCaptionedInput(scene: Pick<Scene, 'name' | 'read'>, { hasCaption
  */
 export function migrateSceneInput(scene: Pick<Scene, 'name' | 'read'>, input: unknown): MigratedInput {
   if (isSinglePartInput(scene.name, input)) return { input: undefined }
-  if (findPrebuiltWatch(scene.name, input)) return { input }
+  if (findPrebuiltScene(scene.name, input) || isLabInput(scene.name, input)) return { input }
   try {
     scene.read(input)
     return { input }

@@ -5,7 +5,7 @@ import type { Phrase } from './text-types.ts'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { upgradeFrames } from '../compat/index.ts'
 import { migrateSceneInput } from './migrate-input.ts'
-import { findPrebuiltWatch } from './prebuilt-watch.ts'
+import { findPrebuiltScene } from './prebuilt-scene.ts'
 import { SceneInputError } from './scene.ts'
 
 /** Prefix of the message keys that all scenes share. */
@@ -31,9 +31,12 @@ export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): reado
 
 /** Like `playScene`, but runs the scene's `prepare` first, so it takes any slide's input. */
 export async function prepareAndPlay<Input>(scene: Scene<Input>, rawInput?: unknown): Promise<readonly SceneFrame[]> {
-  const prebuilt = findPrebuiltWatch(scene.name, rawInput)
+  const prebuilt = findPrebuiltScene(scene.name, rawInput)
   if (prebuilt && 'problem' in prebuilt) throw new SceneInputError(prebuilt.problem)
   if (prebuilt) return prebuilt.frames
+
+  const variant = await scene.loadVariant?.(rawInput)
+  if (variant) return prepareAndPlay(variant, rawInput)
 
   const { input } = migrateSceneInput(scene, rawInput)
   if (!scene.prepare || input === undefined) return playScene(scene, input)

@@ -4,6 +4,14 @@ const MAX_STEPS: Readonly<Record<string, number>> = { 'etcd-watch': 36, 'schedul
 /** The most nodes that the input of `scheduler-decision` can have. */
 export const MAX_SCHEDULER_NODES = 50
 
+/** The most steps that `scheduler-decision` has with `commands`. */
+export const MAX_LAB_STEPS = 24
+
+/** Whether the input is a lab: a scheduler's input with `commands`. */
+export function isLabInput(name: unknown, input: unknown): boolean {
+  return name === 'scheduler-decision' && (input as { commands?: unknown } | undefined)?.commands !== undefined
+}
+
 export function isReactiveScene(name: string): boolean {
   return Object.hasOwn(MAX_STEPS, name)
 }
@@ -12,6 +20,7 @@ export function isReactiveScene(name: string): boolean {
  * Slidev limits `?clicks=` to a slide's total when it mounts, before its scene is simulated. The clicks that the scene
  * doesn't need are released afterwards.
  */
-export function getMaxSteps(name: string): number {
+export function getMaxSteps(name: string, input?: unknown): number {
+  if (isLabInput(name, input)) return MAX_LAB_STEPS
   return isReactiveScene(name) ? MAX_STEPS[name]! : 1
 }

@@ -21,6 +21,8 @@ export interface Scene<Input = unknown> {
    * @throws SceneInputError
    */
   prepare?: (input: Input) => Promise<Input>
+  /** Imports another scene to play a slide's input, so that other inputs don't load its code. */
+  loadVariant?: (input: unknown) => Promise<Scene<any> | undefined>
   /**
    * Caption keys of the steps that summarize the scene in print. Each caption must stand alone. Defaults to the first
    * step, the last one and two in between.

@@ -8,6 +8,9 @@ export const CORRECTION_NOTICE = 'Check that your captions match the steps and t
 export const OS_NOTICE =
   'the scheduler ignores os, so the kubelet would reject this pod. Select nodes by kubernetes.io/os'
 
+/** The pods still appear where the scheduler put them. */
+export const STEP_LIMIT_NOTICE = 'To see each decision, use fewer replicas or split the commands over two slides'
+
 export function isSchedulerNotice(message: string): boolean {
-  return [LIMIT_NOTICE, CORRECTION_NOTICE, OS_NOTICE].some(notice => message.includes(notice))
+  return [LIMIT_NOTICE, CORRECTION_NOTICE, OS_NOTICE, STEP_LIMIT_NOTICE].some(notice => message.includes(notice))
 }

@@ -1,4 +1,5 @@
 import type { PropType } from 'vue'
+import type { PrebuiltScene } from '#scenes/frames'
 import type { NodeInput, PodInput, RunningPodInput } from './cluster-input.ts'
 
 /** A Kubernetes object, or a List of them. A string is the path of its file, or its YAML. */
@@ -29,4 +30,16 @@ export const SCHEDULER_PROPS = {
   /** With `false`, skips the weighted totals and the next replica if free resources alone explain the choice. */
   // Without a default, Vue would turn a missing boolean into false.
   points: { type: Boolean, default: undefined },
+  /**
+   * Up to six kubectl commands that run after the first decision. They add or delete a pod or a workload, scale, label,
+   * taint, cordon, uncordon, drain or add a node.
+   */
+  commands: Array as PropType<string[]>,
+  /**
+   * The paths of the files that the commands read, relative to the slide. They are read at build time, and aren't
+   * published. An object with YAML by file name works too.
+   */
+  files: [Array, Object] as PropType<string[] | Record<string, string>>,
+  /** @internal */
+  prebuilt: Object as PropType<PrebuiltScene>,
 }

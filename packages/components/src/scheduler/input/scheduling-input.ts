@@ -48,7 +48,9 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   warnings: Parameters<InputWarn>[]
 }
 
-const FIELD_NAMES = Object.keys(SCHEDULER_PROPS) as (keyof typeof SCHEDULER_PROPS)[]
+export const FIELD_NAMES = (Object.keys(SCHEDULER_PROPS) as (keyof typeof SCHEDULER_PROPS)[]).filter(
+  name => name !== 'prebuilt',
+)
 
 /** The defaults are in snippets/. @throws SceneInputError */
 export function readSchedulingInput(input: unknown): SchedulingInput {
@@ -58,6 +60,8 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   rejectReplicas({ value: input, path: '' })
 
   const fields = readFields({ value: input ?? {}, path: '' }, FIELD_NAMES)
+  rejectLabFields(fields)
+
   const warnings: SchedulingInput['warnings'] = []
   const warn: InputWarn = (...warning) => warnings.push(warning)
 
@@ -69,7 +73,8 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
 
   const document = selectWorkload(fields.pod, podDocuments, warn)
   const { replicas, ...workload } = readWorkload(document, { classes, documents }, warn)
-  const { nodes, loads } = readNodeList(withDefault(fields.nodes, readDefaultNodes), warn)
+  const nodesField = withDefault(fields.nodes, readDefaultNodes)
+  const { nodes, loads } = readNodeList(nodesField, readDocuments(nodesField), warn)
 
   const nodeNames = nodes.map(node => node.object.metadata.name!)
   const { nodeName } = workload.pod.spec
@@ -123,6 +128,14 @@ export function isListedReplica(input: SchedulingInput, { object, origin }: Inpu
   return input.ownsListedPods && origin === 'pods' && selectsPod(input, object.metadata)
 }
 
+/** The scene passes an input with `commands` to the lab, but a project's copy from an earlier release doesn't. */
+function rejectLabFields({ commands, files }: Record<'commands' | 'files', InputValue>): void {
+  if (commands.value !== undefined)
+    throw createInputError(commands, "your copy of the scene can't run commands. Remove or rename it")
+  if (files.value !== undefined)
+    throw createInputError(files, 'only commands read these files. Add "commands", or pass the manifest as "pod"')
+}
+
 /** `markOwnCaptions` adds `hasCaptions`, which is no field for authors. */
 function readCaptionedInput({ hasCaptions, ...fields }: Record<string, unknown>): SchedulingInput {
   return { ...readSchedulingInput(fields), hasCaptions: hasCaptions === true }
@@ -157,7 +170,7 @@ function mayShareService({ metadata }: Pod, { metadata: other }: Pod): boolean {
   return metadata.namespace === other.namespace && labels.some(([key, value]) => other.labels?.[key] === value)
 }
 
-function withDefault(input: InputValue, readDefault: () => unknown): InputValue {
+export function withDefault(input: InputValue, readDefault: () => unknown): InputValue {
   return { ...input, value: input.value ?? readDefault() }
 }
 
@@ -168,7 +181,11 @@ function selectWorkload(input: InputValue, documents: readonly InputDocument[], 
     const fix = 'For another workload, write its template as a Pod'
     throw createInputError(input, `expected a Pod, a Deployment, a ReplicaSet, a StatefulSet or a DaemonSet. ${fix}`)
   }
-  if (second) throw createInputError(second, 'only one workload is scheduled. List running pods in "pods"')
+  if (second) {
+    const example = `:files="['./next.yaml']" :commands="['kubectl apply -f next.yaml']"`
+    const fix = `To schedule another, move it to a file and add ${example}. List running pods in "pods"`
+    throw createInputError(second, `only one workload is scheduled. ${fix}`)
+  }
   return first
 }
 
@@ -200,8 +217,12 @@ function nameReplicas(workload: Workload, listed: readonly ListedPod[], warn: (m
   return listReplicaNames(firstName, count, takenNames, WORKLOAD_KINDS.includes(kind) && kind !== 'StatefulSet')
 }
 
-function readNodeList(input: InputValue, warn: InputWarn): { nodes: Located<Node>[]; loads: InputPod[] } {
-  const documents = selectKinds(readDocuments(input), ['Node'], warn)
+export function readNodeList(
+  input: InputValue,
+  all: readonly InputDocument[],
+  warn: InputWarn,
+): { nodes: Located<Node>[]; loads: InputPod[] } {
+  const documents = selectKinds(all, ['Node'], warn)
   if (documents.length === 0 || documents.length > MAX_NODES) {
     const fix = documents.length > 0 ? '. Name the ones to compare: kubectl get nodes NAME NAME -o yaml' : ''
     throw createInputError(input, `expected 1 to ${MAX_NODES} nodes, but got ${documents.length}${fix}`)

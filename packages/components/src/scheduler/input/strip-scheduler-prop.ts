@@ -9,7 +9,7 @@ import { findScheduledKinds, SCHEDULED_KINDS, SCHEDULING_FIELDS, STORAGE_KINDS }
 
 export const MAX_YAML_LENGTH = 2_000_000
 /** A list of strings, each with several documents, each a List. YAML aliases could nest lists without end. */
-const MAX_DEPTH = 3
+export const MAX_DEPTH = 3
 
 /** The fields of a spec that only `matchClaim` reads. */
 const COMPARED_FIELDS = ['capacity', 'resources', 'storageClassName', 'volumeMode']
@@ -22,7 +22,7 @@ interface UsedStorage {
 }
 
 /** Returns the only document, or a list of them. Invalid text becomes a `yamlError`, which doesn't quote it. */
-function parseYaml(text: string): unknown {
+export function parseYaml(text: string): unknown {
   if (text.length > MAX_YAML_LENGTH)
     return { yamlError: 'the YAML is larger than 2 MB. Paste fewer nodes, and only their pods' }
 

@@ -34,7 +34,7 @@ const POD = getColour('kubelet')
 const POD_TINT = getColour('kubelet', 'soft')
 const DASH = '7 5'
 
-const STYLES: Record<JarItem['kind'], { box?: RectStyle; text: LabelStyle; isStruck?: boolean }> = {
+export const STYLES: Record<JarItem['kind'], { box?: RectStyle; text: LabelStyle; isStruck?: boolean }> = {
   other: { box: { fill: faint }, text: { fill: ink } },
   match: { box: { fill: POD_TINT, stroke: POD, width: 1.5 }, text: { fill: POD, weight: 650 } },
   victim: { box: { fill: ACCENT_TINT, stroke: ACCENT, width: 2 }, text: { fill: ACCENT, weight: 650 }, isStruck: true },
@@ -55,7 +55,7 @@ const REJECTED_STYLES: typeof STYLES = {
   lid: { box: { fill: faint }, text: { fill: ink } },
 }
 
-function getAvailableLength({ isPortrait }: ChartCanvas, { jar }: Lane): number {
+export function getAvailableLength({ isPortrait }: ChartCanvas, { jar }: Lane): number {
   return (isPortrait ? jar.w : jar.h) - JAR.padding
 }
 
@@ -114,13 +114,17 @@ function getSpan({ isPortrait }: ChartCanvas, { jar }: Lane, from: number, to: n
   return createBox(jar.x + (jar.w - width) / 2, jar.y + jar.h - to, width, to - from)
 }
 
-function getItemBox(canvas: ChartCanvas, lane: Lane, { kind, from, to }: JarItem): Box {
+export function getItemBox(
+  canvas: ChartCanvas,
+  lane: Lane,
+  { kind, from, to }: Pick<JarItem, 'kind' | 'from' | 'to'>,
+): Box {
   const inset = ON_TOP.includes(kind) ? -JAR.wall - 1 : JAR.padding + 1
   return getSpan(canvas, lane, from + JAR.padding, to + JAR.padding - BLOCK.gap, inset)
 }
 
 /** Has one grid line per unit above its contents, if they are far enough apart. */
-function drawOutline(
+export function drawOutline(
   canvas: ChartCanvas,
   lane: Lane,
   { rim, unit = 0, items }: JarContents,
@@ -145,9 +149,9 @@ function drawOutline(
   )
 }
 
-function drawName(
+export function drawName(
   canvas: ChartCanvas,
-  { name, label }: CandidateNode,
+  { name, label }: Pick<CandidateNode, 'name' | 'label'>,
   lane: Lane,
   fill: string,
   motion: Motion | false,
@@ -163,7 +167,11 @@ function drawName(
   if (lane.rowLabel) canvas.add(`${name}/row-name`, lane.rowLabel, [centreLabel(lane.rowLabel, rowText, style)], motion)
 }
 
-function createItem({ kind, texts, details, isBlank, isLabel }: JarItem, box: Box, styles: typeof STYLES): Shape[] {
+export function createItem(
+  { kind, texts, details, isBlank, isLabel }: JarItem,
+  box: Box,
+  styles: typeof STYLES,
+): Shape[] {
   const { text: textStyle, box: boxStyle, isStruck } = styles[kind]
   const style = isLabel && kind === 'bound' ? { ...textStyle, fill: POD } : textStyle
   const block = boxStyle && !isLabel ? [fillBox(box, { r: BLOCK.radius, ...boxStyle })] : []

@@ -130,7 +130,7 @@ function findNode(cluster: Simulation, name?: string): Node | undefined {
 }
 
 /** A kubelet registers its own node, so the only sign of an invalid one is that it is missing. */
-function assertNodesRegistered(cluster: Simulation, nodes: readonly Located<Node>[]): void {
+export function assertNodesRegistered(cluster: Simulation, nodes: readonly Located<Node>[]): void {
   const missing = nodes.find(({ object }) => !findNode(cluster, object.metadata.name))
   if (!missing) return
 
@@ -140,7 +140,7 @@ function assertNodesRegistered(cluster: Simulation, nodes: readonly Located<Node
 }
 
 /** Reports a refusal by the API server as an error in the input at `path`. */
-function blameRefusal(path: string, sendRequests: () => void): void {
+export function blameRefusal(path: string, sendRequests: () => void): void {
   try {
     sendRequests()
   } catch (error) {
@@ -157,7 +157,7 @@ function create<T extends KubernetesObject>(cluster: Simulation, object: T): voi
   kubectl(cluster, { method: 'POST', path: getObjectPaths(object).all, body: JSON.parse(JSON.stringify(object)) })
 }
 
-function patch(cluster: Simulation, object: KubernetesObject, body: object, subresource = ''): void {
+export function patch(cluster: Simulation, object: KubernetesObject, body: object, subresource = ''): void {
   kubectl(cluster, {
     method: 'PATCH',
     path: `${getObjectPaths(object).one}${subresource}`,
@@ -175,12 +175,12 @@ function getPriorityClassName({ priority = 0, preemptionPolicy }: Pod['spec']): 
   return priority === 0 ? undefined : `priority-${priority}`
 }
 
-function withPriorityClass(spec: Pod['spec']): Pod['spec'] {
+export function withPriorityClass(spec: Pod['spec']): Pod['spec'] {
   return { ...spec, priority: undefined, preemptionPolicy: undefined, priorityClassName: getPriorityClassName(spec) }
 }
 
 /** Creates the Namespace and PriorityClass that a pod refers to. */
-function createDependencies(cluster: Simulation, { metadata, spec }: Pod): void {
+export function createDependencies(cluster: Simulation, { metadata, spec }: Pod): void {
   const isMissing = (resource: string, name?: string) =>
     name !== undefined && !list(cluster, resource).some(object => object.metadata.name === name)
 
@@ -201,7 +201,7 @@ function createDependencies(cluster: Simulation, { metadata, spec }: Pod): void 
 }
 
 /** The conditions come first, or the node controller would remove the taints that stand for them. */
-function setNodeState(cluster: Simulation, node: Node): void {
+export function setNodeState(cluster: Simulation, node: Node): void {
   patch(cluster, node, { status: { conditions: listConditions(node), images: node.status!.images } }, '/status')
   patch(cluster, node, { spec: { unschedulable: isCordoned(node), taints: node.spec!.taints } })
 }
@@ -211,7 +211,7 @@ function buildOwnerReferences({ metadata }: Node): Pod['metadata']['ownerReferen
   return [{ apiVersion: 'v1', kind: 'Node', name: metadata.name!, uid: metadata.uid!, controller: true }]
 }
 
-function tolerateNoExecuteTaints({ spec }: Node): Toleration[] | undefined {
+export function tolerateNoExecuteTaints({ spec }: Node): Toleration[] | undefined {
   return spec?.taints
     ?.filter(({ effect }) => effect === 'NoExecute')
     .map(({ key, effect }) => ({ key, effect, operator: 'Exists' }))

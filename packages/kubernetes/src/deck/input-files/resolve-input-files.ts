@@ -2,19 +2,28 @@ import type { TextLookup } from '#compiler'
 import type { Json, SlideConfig } from '#compiler/config'
 import type { ResolvedInput } from './types.ts'
 import { isSceneTag, SCENE_TAGS, withTagScene } from '#components/tags'
-import { isInputPath } from '#formats/files'
+import { listInputPaths } from '#formats/files'
 import { isObject } from '#scenes/input'
+import { isLabInput, isReactiveScene } from '#scenes/slide'
+import { DYNAMIC } from '../../vite/parse-literal.ts'
+import { hasFilePaths, prebuildScene, rejectInput } from './prebuild-scene.ts'
 import { resolveSchedulerFiles } from './resolve-scheduler-files.ts'
-import { rejectWatch, resolveWatchFiles } from './resolve-watch-files.ts'
 
 /** Reads the files that a scene's input names. Tags, directives and the config all go through this function. */
 export async function resolveInputFiles(scene: unknown, input: unknown, findText?: TextLookup): Promise<ResolvedInput> {
-  if (isObject(input)) {
-    if (scene === 'scheduler-decision') return resolveSchedulerFiles(input, findText)
-    if (scene === 'etcd-watch' && (Array.isArray(input.files) || isInputPath(input.files)))
-      return resolveWatchFiles(input, findText)
-  }
-  return { input, warnings: [], locate: message => message }
+  const unchanged = { input, warnings: [], locate: (message: string) => message }
+  if (!isObject(input)) return unchanged
+
+  const isPrebuilt = isLabInput(scene, input) || (scene === 'etcd-watch' && hasFilePaths(input))
+  if (!isPrebuilt) return scene === 'scheduler-decision' ? resolveSchedulerFiles(input, findText) : unchanged
+
+  const variable = Object.keys(input).find(prop => input[prop] === DYNAMIC)
+  if (!variable) return prebuildScene(scene as string, input, findText)
+
+  // Without paths, the browser plays it.
+  const field = hasFilePaths(input) ? 'files' : listInputPaths(input)[0]?.field
+  if (!field) return unchanged
+  return rejectInput(`${field}: paths are read at build time, so "${variable}" must be a literal, not a variable`)
 }
 
 export interface ResolvedSlide extends Omit<ResolvedInput, 'input'> {
@@ -25,9 +34,9 @@ export interface ResolvedSlide extends Omit<ResolvedInput, 'input'> {
 export async function resolveSlideFiles(slide: SlideConfig, findText?: TextLookup): Promise<ResolvedSlide> {
   const { scene, input: written } = withTagScene(slide)
   // An article may be untrusted, and frames are drawn without being validated.
-  const isForged = scene === 'etcd-watch' && isObject(written) && 'prebuilt' in written
+  const isForged = isReactiveScene(scene ?? '') && isObject(written) && 'prebuilt' in written
   const { input, ...details } = isForged
-    ? rejectWatch('prebuilt: only the build sets this field. Write watchers, writes and files')
+    ? rejectInput('prebuilt: only the build sets this field. Remove it')
     : await resolveInputFiles(scene, written, findText)
   if (input === written) return { ...details, slide }
 

@@ -13,7 +13,11 @@ function readManifestFile(source: InputPath, findText: TextLookup | undefined): 
   throw new SceneInputError(`${source.field}: ${source.path} isn't read. End its name with .yaml, .yml or .json`)
 }
 
-function locateInFiles(files: readonly InputFile[], message: string): string {
+function listFileProps(input: Record<string, unknown>): string[] {
+  return ['nodes', 'pod', 'pods'].filter(name => [input[name]].flat().some(isInputPath))
+}
+
+export function locateInFiles(files: readonly InputFile[], message: string): string {
   for (const { field, path, text } of files.filter(file => message.startsWith(file.field))) {
     const line = findFieldLine(listYamlFields(text, field, 1), message)
     if (line) return `${path}:${line}: ${message}`
@@ -21,8 +25,11 @@ function locateInFiles(files: readonly InputFile[], message: string): string {
   return message
 }
 
-/** Replaces each path with what scheduling reads of its file. Props without a path keep their identity. */
-export function resolveSchedulerFiles(input: Record<string, unknown>, findText?: TextLookup): ResolvedInput {
+/** Replaces each path in `nodes`, `pod` and `pods` with the whole content of its file, which must not be published. */
+export function readManifestProps(
+  input: Record<string, unknown>,
+  findText?: TextLookup,
+): { input: Record<string, unknown>; files: InputFile[]; problems: string[] } {
   const files: InputFile[] = []
   const problems: string[] = []
 
@@ -41,16 +48,22 @@ export function resolveSchedulerFiles(input: Record<string, unknown>, findText?:
   }
 
   const resolved = { ...input }
-  const fileProps = ['nodes', 'pod', 'pods'].filter(name => [input[name]].flat().some(isInputPath))
-  for (const prop of fileProps) {
+  for (const prop of listFileProps(input)) {
     const value = input[prop]
     resolved[prop] = Array.isArray(value)
       ? value.map((entry, index) => resolveEntry(entry, `${prop}[${index}]`))
       : resolveEntry(value, prop)
   }
 
+  return { input: resolved, files, problems }
+}
+
+/** Replaces each path with what scheduling reads of its file. Props without a path keep their identity. */
+export function resolveSchedulerFiles(input: Record<string, unknown>, findText?: TextLookup): ResolvedInput {
+  const { input: resolved, files, problems } = readManifestProps(input, findText)
+
   const stripped = stripSchedulerInput(resolved)
-  for (const prop of fileProps) resolved[prop] = stripped[prop]
+  for (const prop of listFileProps(input)) resolved[prop] = stripped[prop]
 
   return { input: resolved, problem: problems[0], warnings: [], locate: message => locateInFiles(files, message) }
 }

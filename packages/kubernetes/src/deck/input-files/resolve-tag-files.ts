@@ -33,12 +33,13 @@ async function listTagEdits(tag: FoundSceneTag, markup: string, findText: TextLo
   const { input } = await resolveTagFiles(tag, findText)
   const names = isSceneTag(component) ? SCENE_TAGS[component].props : ['input']
   const values = (isSceneTag(component) ? new Object(input) : { input }) as Record<string, unknown>
+  // Prebuilt frames take the place of this prop, and the others become undefined.
+  const framesProp = component === 'SchedulerDecision' ? 'commands' : 'files'
 
   return attributes
     .filter(({ name }) => names.includes(name))
     .flatMap(attribute => {
-      // A watch's frames take the place of its files, and its other props become undefined.
-      const name = attribute.name === 'files' && values.prebuilt ? 'prebuilt' : attribute.name
+      const name = attribute.name === framesProp && values.prebuilt ? 'prebuilt' : attribute.name
       const isUnchanged = JSON.stringify(values[name]) === JSON.stringify(attribute.value)
       return isUnchanged && !values.prebuilt ? [] : replaceAttribute(markup, tag, attribute, name, values[name])
     })

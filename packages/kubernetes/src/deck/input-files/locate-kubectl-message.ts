@@ -27,7 +27,7 @@ function listMentions(file: InputFile, message: string): { location: string; ran
 }
 
 /** Prefixes one of kubectl's messages with the file and the line of the field that it mentions. */
-export function locateWatchMessage(message: string, files: readonly InputFile[]): string {
+export function locateKubectlMessage(message: string, files: readonly InputFile[]): string {
   const cause = message.replace(RE_WARNINGS_BEFORE_ERROR, '')
   const manifests = files.filter(({ documents }) => documents.length > 0)
   const named = manifests.filter(({ name }) => cause.includes(posix.basename(name)))

@@ -1,0 +1,109 @@
+/** Says what a command has changed, from the cluster's state before and after it. */
+import type { Phrase, SchedulingChart, Text } from '#scenes/frames'
+import type { NodeChange } from './compare-nodes.ts'
+import type { Departure, PodChanges } from './list-pod-changes.ts'
+import type { ObservedPod } from './observe-scheduler.ts'
+import type { PlannedChange } from './plan-steps.ts'
+import { compareNodes } from './compare-nodes.ts'
+import { findOnlyLabelRule } from './find-only-label-rule.ts'
+import { findPod } from './list-pod-changes.ts'
+import { findController } from './name-pods.ts'
+import { createPhrase, describePods, joinSentences, listNames } from './phrases.ts'
+
+/** More don't fit in a caption. */
+const MAX_SENTENCES = 3
+
+function explainNodes(changes: readonly NodeChange[], isAlone: boolean): Phrase {
+  const [{ kind, text = '', effect = '' }] = changes as [NodeChange]
+  const nodes = [...new Set(changes.filter(change => change.kind === kind).map(({ node }) => node))]
+  const params = { nodes: listNames(nodes, 'nodes'), count: nodes.length, text, effect }
+
+  return createPhrase(`change.${kind}`, { ...params, length: isAlone ? 'long' : 'short' })
+}
+
+/** One sentence for each cause. */
+function explainDepartures(departures: readonly Departure[]): Phrase[] {
+  return [...new Set(departures.map(({ cause }) => cause))].map(cause => {
+    const pods = departures.filter(departure => departure.cause === cause)
+    return createPhrase(`change.left.${cause}`, {
+      ...describePods(pods),
+      detail: pods[0]!.detail,
+      node: pods[0]!.nodeName ?? '',
+    })
+  })
+}
+
+function explainStaying({ staying }: PodChanges): Phrase[] {
+  return [...new Set(staying.map(({ reason }) => reason))].map(reason =>
+    createPhrase(`change.stays.${reason}`, describePods(staying.filter(pod => pod.reason === reason))),
+  )
+}
+
+function explainPodLabels({ command, before, after }: PlannedChange): Phrase[] {
+  const getLabels = (observed?: ObservedPod) => JSON.stringify(observed?.pod.metadata.labels)
+  const relabelled = before.pods.filter(
+    pod => findPod(after.pods, pod) && getLabels(findPod(after.pods, pod)) !== getLabels(pod),
+  )
+  return command && relabelled.length > 0 ? [createPhrase('change.pod-labels', describePods(relabelled))] : []
+}
+
+/** The field that the author most likely wants to teach. A DaemonSet's pods get rules that the author didn't write. */
+function findMainField(pod: SchedulingChart['pod'], owner?: string): { field: string; value: string } | undefined {
+  const written = {
+    labels: findOnlyLabelRule(pod),
+    tolerations: pod.tolerations?.length === 1 ? pod.tolerations[0]!.replace(' Exists', '') : undefined,
+    priority: pod.priority ? String(pod.priority) : undefined,
+  }
+  const fields = { ...(owner !== 'DaemonSet' && written), requests: pod.requests }
+
+  const [field, value] = Object.entries(fields).find(([, text]) => text && text !== 'Exists') ?? []
+  return field ? { field, value: value! } : undefined
+}
+
+function explainCreated({ decisions }: PlannedChange, { created, departures, replaced }: PodChanges): Phrase[] {
+  const [first] = created
+  if (!first) return []
+
+  const params = describePods(created)
+  const chart = decisions.find(({ attempt }) => attempt.subject.uid === first.uid)?.chart
+  if (!chart) return [createPhrase(first.nodeName ? 'change.node-name' : 'change.unscheduled', params)]
+  const isReplacing = departures.some(({ isImmediate }) => isImmediate) && created.every(({ uid }) => replaced.has(uid))
+  if (isReplacing) return [createPhrase('change.replaced', params)]
+
+  const owners = new Set(created.map(({ pod }) => findController(pod)?.uid))
+  const owner = owners.size === 1 ? findController(first.pod)?.kind : undefined
+  const sentence = createPhrase('change.created', { ...params, owner: owner ?? 'none' })
+  const field = (created.length === 1 || owner) && findMainField(chart.pod, owner)
+  return field ? [sentence, createPhrase('change.field', { ...params, ...field })] : [sentence]
+}
+
+/** Names the pods that are still Pending after the change. */
+export function explainWaiting({ after }: PlannedChange, except: readonly ObservedPod[]): Phrase[] {
+  const waiting = after.pods.filter(pod => !pod.nodeName && !findPod(except, pod))
+  return waiting.length > 0 ? [createPhrase('change.waiting', describePods(waiting))] : []
+}
+
+function explainNoChange({ command, after }: PlannedChange): Phrase {
+  if (command) return createPhrase('change.none')
+
+  const count = after.pods.filter(({ nodeName }) => nodeName).length
+  return createPhrase('change.start', { count, nodes: after.nodes.length })
+}
+
+export function explainChange(change: PlannedChange, pods: PodChanges): Text {
+  const isOutcome = change.decisions.length === 0
+  const nodeChanges = compareNodes(change.before.nodes, change.after.nodes)
+  const departures = pods.departures.filter(({ isImmediate, cause }) => isImmediate || isOutcome || cause === 'expired')
+
+  const effects = [
+    ...explainPodLabels(change),
+    ...explainDepartures(departures),
+    ...explainStaying(pods),
+    ...explainCreated(change, pods),
+  ]
+  const sentences = nodeChanges.length > 0 ? [explainNodes(nodeChanges, effects.length === 0), ...effects] : effects
+  if (sentences.length === 0) sentences.push(explainNoChange(change))
+  if (isOutcome) sentences.push(...explainWaiting(change, pods.created))
+
+  return joinSentences(sentences.slice(0, MAX_SENTENCES))
+}

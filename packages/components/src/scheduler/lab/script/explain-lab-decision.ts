@@ -1,0 +1,167 @@
+/** Says why a pod went to its node or still waits: in a caption, and in a few words for the list of pods. */
+import type { Phrase, Text } from '#scenes/frames'
+import type { DecisionChart } from '../../script/describe-decision.ts'
+import type { NodeChange } from './compare-nodes.ts'
+import type { Caption } from './phrases.ts'
+import type { LabDecision } from './plan-steps.ts'
+import { explainRejections } from '../../script/explain-rejections.ts'
+import { describeWin } from '../../script/explain-win.ts'
+import { dropHash } from '../../script/label-pods.ts'
+import { findRejectionCause, getUncutName, NODE_UNSCHEDULABLE, stripPrefix } from '../../script/scheduler-filters.ts'
+import { getChosenNode, listFeasibleNodes, NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
+import { compareNodes } from './compare-nodes.ts'
+import { findOnlyLabelRule } from './find-only-label-rule.ts'
+import { findPod } from './list-pod-changes.ts'
+import { findController } from './name-pods.ts'
+import { createPhrase, describePods } from './phrases.ts'
+
+interface Explanation extends Caption {
+  note: Text
+}
+
+const MAX_REASONS = 2
+
+/** The change to a node that lifts each filter's rejection. */
+const REMEDIES: Readonly<Record<string, readonly NodeChange['kind'][]>> = {
+  [NODE_UNSCHEDULABLE]: ['uncordoned'],
+  [TAINT_TOLERATION]: ['untainted'],
+  [NODE_AFFINITY]: ['labelled', 'unlabelled'],
+}
+
+/** The DaemonSet controller pins each of its pods to one node, and the scheduler checks no other. */
+export function findPinnedNode({ attempt }: LabDecision): string | undefined {
+  const isDaemon = findController(attempt.subject.pod)?.kind === 'DaemonSet'
+  return isDaemon ? attempt.decision.preFilter.onlyNodes?.[0] : undefined
+}
+
+function selectCheckedNodes(decision: LabDecision): DecisionChart {
+  const pinned = findPinnedNode(decision)
+  return { ...decision.chart, nodes: decision.chart.nodes.filter(({ name }) => !pinned || name === pinned) }
+}
+
+function explainPending(decision: LabDecision): Explanation {
+  const chart = selectCheckedNodes(decision)
+  const causes = chart.nodes.flatMap(node => findRejectionCause(chart, node) ?? [])
+  const shared = causes.every(({ id }) => id === causes[0]!.id) ? causes[0] : undefined
+  const note = createPhrase('note.pending', {
+    cause: shared?.rule?.kind ?? shared?.plugin ?? 'mixed',
+    resource: stripPrefix(shared?.resource ?? '').replace('ephemeral-', ''),
+    count: causes.length,
+  })
+
+  const { reasons } = explainRejections(chart, MAX_REASONS)
+  const params = { ...describePods([decision.attempt.subject, ...decision.alike]), reasons }
+  return { caption: decision.previous ? 'still-pending' : 'pending', params, note }
+}
+
+function explainPreemption({ attempt: { subject, victims }, chart }: LabDecision): Explanation {
+  const node = getUncutName(chart.nodes.find(({ name }) => name === victims[0]!.nodeName)!)
+  const priorities = {
+    priority: subject.pod.spec.priority ?? 0,
+    lower: Math.max(...victims.map(({ pod }) => pod.spec.priority ?? 0)),
+  }
+
+  return {
+    caption: 'preempts',
+    params: { ...describePods(victims), ...priorities, node },
+    note: createPhrase('note.preempts', priorities),
+  }
+}
+
+/** What has changed on the chosen node since it rejected the pod. */
+function findRetryCause({ attempt, chart }: LabDecision, previous: LabDecision): Phrase | undefined {
+  const chosen = getChosenNode(chart)
+  const node = getUncutName(chosen)
+  const earlier = previous.chart.nodes.find(({ name }) => name === chosen.name)
+  if (!earlier) return createPhrase('retry.joined', { node })
+
+  const cause = findRejectionCause(previous.chart, earlier)
+  const remedies = REMEDIES[cause?.lacksDomain ? NODE_AFFINITY : (cause?.plugin ?? '')]
+  if (remedies) {
+    const change = compareNodes(previous.attempt.nodes, attempt.nodes).find(
+      ({ node: name, kind }) => name === chosen.name && remedies.includes(kind),
+    )
+    return change && createPhrase(`retry.${change.kind}`, { node, text: change.text ?? '' })
+  }
+
+  if (cause?.rule?.kind === 'podAffinity') return createPhrase('retry.near', { node, selector: cause.rule.selector })
+
+  const left = previous.attempt.pods.filter(pod => pod.nodeName === chosen.name && !findPod(attempt.pods, pod))
+  return left.length > 0 ? createPhrase('retry.left', { ...describePods(left), node }) : undefined
+}
+
+function explainScores(chart: DecisionChart): Explanation {
+  const { outcome, reasons } = explainRejections(chart, 1)
+  const rejected = chart.nodes.filter(node => node.rejection)
+  const hasOneCause = new Set(rejected.map(node => findRejectionCause(chart, node)!.id)).size === 1
+  const hasRejections = outcome === 'explained' && hasOneCause
+  const win = describeWin(chart, hasRejections ? getUncutName(getChosenNode(chart)) : undefined)
+  const caption = win.outcome === 'equal' ? 'tied' : 'scored'
+
+  return {
+    caption,
+    params: { ...win, reasons, filtered: hasRejections ? 'yes' : 'no' },
+    note: createPhrase(`note.${caption}`),
+  }
+}
+
+function explainChoice(decision: LabDecision): Explanation {
+  const { chart } = decision
+  if (findPinnedNode(decision)) return { caption: 'daemon', params: {}, note: createPhrase('note.daemon') }
+  if (listFeasibleNodes(chart.nodes).length > 1) return explainScores(chart)
+
+  const { taint } = getChosenNode(chart)
+  const isKeptOffOthers = chart.nodes.every(({ rejection }) => !rejection || rejection.plugin === TAINT_TOLERATION)
+  if (taint?.outcome === 'tolerated' && isKeptOffOthers)
+    return {
+      caption: 'tolerated',
+      params: {},
+      note: createPhrase('note.tolerates', { taint: stripPrefix(taint.name) }),
+    }
+
+  const rule = findOnlyLabelRule(chart.pod)
+  const rejections = chart.nodes.flatMap(({ rejection }) => rejection ?? [])
+  if (rule && rejections.every(({ plugin }) => plugin === NODE_AFFINITY))
+    return { caption: 'matched', params: { rule }, note: createPhrase('note.matches', { rule }) }
+
+  return { caption: 'only', params: explainRejections(chart, MAX_REASONS), note: createPhrase('note.only') }
+}
+
+function explainBinding(decision: LabDecision, replaced?: string): Explanation {
+  const { attempt, chart, previous } = decision
+  const choice = explainChoice(decision)
+  const params = { ...choice.params, node: getUncutName(getChosenNode(chart)) }
+  const origin = replaced === dropHash(attempt.subject.name) ? 'note.recreated' : 'note.replaces'
+  if (!previous) return { ...choice, params, note: replaced ? createPhrase(origin, { replaced }) : choice.note }
+
+  const victims = previous.attempt.victims.filter(({ nodeName }) => nodeName === chart.chosen)
+  if (victims.length > 0) {
+    const preempted = describePods(victims)
+    return {
+      caption: 'preempted',
+      params: { ...params, ...preempted },
+      note: createPhrase('note.preempted', preempted),
+    }
+  }
+
+  const note = createPhrase('note.retried', { count: attempt.count })
+  const cause = findRetryCause(decision, previous)
+  if (!cause) return { ...choice, params, note }
+
+  const isOnly = listFeasibleNodes(chart.nodes).length === 1
+  const win = isOnly ? { outcome: 'only', reason: '' } : describeWin(chart)
+  return { caption: 'retried', params: { ...params, ...win, cause }, note }
+}
+
+/** `replaced` is the name of the pod that this one replaces. */
+export function explainLabDecision(decision: LabDecision, replaced?: string): Explanation {
+  const { decision: result, subject, victims } = decision.attempt
+  const pod = dropHash(subject.name)
+  const old = replaced && dropHash(replaced)
+
+  const explainFailure = victims.length > 0 ? explainPreemption : explainPending
+  const explanation = result.schedulable ? explainBinding(decision, old) : explainFailure(decision)
+  const origin = old && createPhrase(old === pod ? 'recreated' : 'replacement', { pod, replaced: old })
+
+  return { ...explanation, params: { ...explanation.params, pod, subject: origin || pod } }
+}

@@ -1,0 +1,121 @@
+/** Finds the pods that a change creates and removes, and why. */
+import type { ObservedPod } from './observe-scheduler.ts'
+import type { RecordedChange } from './record-lab.ts'
+import { compareNodes } from './compare-nodes.ts'
+import { findEvictionDelay } from './find-eviction-delay.ts'
+import { findController } from './name-pods.ts'
+
+export interface Departure extends ObservedPod {
+  cause: 'preempted' | 'drained' | 'tainted' | 'expired' | 'deleted' | 'completed' | 'failed'
+  /** The preempting pod, the seconds of a toleration, or the kubelet's reason. */
+  detail: string
+  /** Whether it is the command's immediate effect. */
+  isImmediate: boolean
+}
+
+/** A pod that is still on its node after a drain or a NoExecute taint. */
+interface StayingPod extends ObservedPod {
+  reason: 'tolerant' | 'daemon' | 'budget'
+}
+
+export interface PodChanges {
+  staying: StayingPod[]
+  /** Those that the controllers create at once. */
+  created: ObservedPod[]
+  departures: Departure[]
+  /** The name of the pod that each new one replaces, by UID. */
+  replaced: Map<string, string>
+}
+
+export function findPod<T extends ObservedPod>(pods: readonly T[], { uid }: ObservedPod): T | undefined {
+  return pods.find(pod => pod.uid === uid)
+}
+
+function findCause(leaving: ObservedPod, change: RecordedChange): Pick<Departure, 'cause' | 'detail'> {
+  const preemption = change.attempts.find(({ victims }) => findPod(victims, leaving))
+  if (preemption) return { cause: 'preempted', detail: preemption.subject.name }
+
+  const status = findPod(change.after.finished, leaving)?.pod.status
+  if (status) return { cause: status.phase === 'Failed' ? 'failed' : 'completed', detail: status.reason ?? 'Error' }
+
+  const delay = findEvictionDelay(leaving.pod, change.after.nodes)
+  const verb = change.command?.verb
+  if (verb === 'drain') return { cause: 'drained', detail: '' }
+  if (delay === Infinity || verb === 'delete' || verb === 'scale') return { cause: 'deleted', detail: '' }
+  return { cause: delay > 0 ? 'expired' : 'tainted', detail: String(delay) }
+}
+
+function listDepartures(change: RecordedChange, known: readonly ObservedPod[]): Departure[] {
+  return known
+    .filter(pod => !findPod(change.after.pods, pod))
+    .map(pod => {
+      const reason = findCause(pod, change)
+      const early = findPod(change.reaction, pod)
+      const hasLeft = !early || Boolean(early.pod.metadata.deletionTimestamp)
+      const isScheduled = change.attempts.some(({ subject }) => subject.uid === pod.uid)
+      return { ...pod, ...reason, isImmediate: hasLeft && !isScheduled && reason.cause !== 'preempted' }
+    })
+}
+
+function listStayingPods({ command, before, after, isBlocked }: RecordedChange): StayingPod[] {
+  const words = command?.verb === 'drain' ? command.line.split(/[\s/]/) : []
+  const tainted = compareNodes(before.nodes, after.nodes).filter(
+    ({ kind, effect }) => kind === 'tainted' && effect === 'NoExecute',
+  )
+
+  return after.pods
+    .filter(pod => findPod(before.pods, pod)?.nodeName)
+    .flatMap((pod): StayingPod[] => {
+      if (tainted.some(({ node }) => node === pod.nodeName)) return [{ ...pod, reason: 'tolerant' }]
+      if (!words.includes(pod.nodeName!)) return []
+      if (findController(pod.pod)?.kind === 'DaemonSet') return [{ ...pod, reason: 'daemon' }]
+      return isBlocked ? [{ ...pod, reason: 'budget' }] : []
+    })
+}
+
+/** The same for all pods of a workload, also across a Deployment's ReplicaSets. */
+function getWorkloadId({ pod }: ObservedPod): string | undefined {
+  const controller = findController(pod)
+  const hash = pod.metadata.labels?.['pod-template-hash']
+  return controller && `${pod.metadata.namespace}/${controller.kind}/${controller.name.replace(`-${hash}`, '')}`
+}
+
+/** A workload replaces its pods in the order in which they leave. A StatefulSet's keep their names. */
+function matchReplacements(added: readonly ObservedPod[], departures: readonly Departure[]): Map<string, string> {
+  const waiting = departures.filter(({ pod }) => findController(pod))
+  const replaced = new Map<string, string>()
+
+  for (const pod of added) {
+    const isNamed = findController(pod.pod)?.kind === 'StatefulSet'
+    const index = waiting.findIndex(
+      old => old.uid !== pod.uid && getWorkloadId(old) === getWorkloadId(pod) && (!isNamed || old.name === pod.name),
+    )
+    if (index >= 0) replaced.set(pod.uid, waiting.splice(index, 1)[0]!.name)
+  }
+  return replaced
+}
+
+export function listPodChanges(change: RecordedChange): PodChanges {
+  const { before, after, reaction, attempts } = change
+  const all = [...after.pods, ...after.finished, ...attempts.map(({ subject }) => subject)]
+  const added = all.filter(
+    (pod, index) => all.indexOf(findPod(all, pod)!) === index && !findPod([...before.pods, ...before.finished], pod),
+  )
+  const departures = listDepartures(change, [...before.pods, ...added]).sort(
+    (a, b) => Number(b.isImmediate) - Number(a.isImmediate),
+  )
+
+  const replaced = matchReplacements(added, departures)
+
+  // A StatefulSet's pod waits for its name to be free, and a victim's replacement for the preemption.
+  const isImmediate = (pod: ObservedPod) =>
+    findPod(reaction, pod) &&
+    !before.pods.some(old => getPodId(old) === getPodId(pod)) &&
+    !departures.some(({ name, cause }) => cause === 'preempted' && name === replaced.get(pod.uid))
+
+  return { created: added.filter(isImmediate), departures, replaced, staying: listStayingPods(change) }
+}
+
+export function getPodId({ name, pod }: ObservedPod): string {
+  return `${pod.metadata.namespace}/${name}`
+}

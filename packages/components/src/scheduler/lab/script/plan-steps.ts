@@ -1,0 +1,107 @@
+/** Chooses which of the scheduler's cycles get a step. */
+import type { Warn } from '#scenes/input'
+import type { DecisionChart } from '../../script/describe-decision.ts'
+import type { RecordedPod } from '../../script/record-scheduling.ts'
+import type { LabAttempt, ObservedPod } from './observe-scheduler.ts'
+import type { RecordedChange, RecordedLab } from './record-lab.ts'
+import { MAX_LAB_STEPS } from '#scenes/slide'
+import { STEP_LIMIT_NOTICE } from '../../input/scheduler-notices.ts'
+import { describeRecord } from '../../script/describe-decision.ts'
+import { findRejectionCause } from '../../script/scheduler-filters.ts'
+import { findNode } from './compare-nodes.ts'
+import { findController } from './name-pods.ts'
+
+export interface LabDecision {
+  attempt: LabAttempt
+  chart: DecisionChart
+  /** The pod's last decision, in which it found no node. */
+  previous?: LabDecision
+  /** The further replicas that stay Pending for the same reasons, and share this step. */
+  alike: ObservedPod[]
+  hasStep: boolean
+}
+
+export interface PlannedChange extends RecordedChange {
+  decisions: LabDecision[]
+}
+
+export interface LabPlan {
+  setup: PlannedChange
+  changes: PlannedChange[]
+}
+
+/** `drawnNodes` is undefined until they are chosen. */
+export function describeAttempt(attempt: LabAttempt, { after }: RecordedChange, drawnNodes?: string[]): DecisionChart {
+  const { subject } = attempt
+  const nodes = after.nodes.flatMap(({ metadata }) => findNode(attempt.nodes, metadata.name) ?? [])
+  const record = { ...attempt, name: subject.name, pod: subject.pod, nodes, drawnNodes, evictedPods: [] }
+
+  // The chart doesn't read a record's snapshots.
+  return describeRecord(record as unknown as RecordedPod, true)
+}
+
+function summarizeRejections({ chart }: Pick<LabDecision, 'chart'>): string {
+  return chart.nodes.map(node => `${node.name}:${findRejectionCause(chart, node)?.id}`).join()
+}
+
+/** A pod is retried whenever something might help, as while a new node isn't Ready. Those in between are left out. */
+function isNotable(attempt: LabAttempt, { attempts }: RecordedChange): boolean {
+  const isLast = attempts.findLast(({ subject }) => subject.uid === attempt.subject.uid) === attempt
+  return attempt.count === 1 || isLast || attempt.victims.some(({ pod }) => !pod.metadata.deletionTimestamp)
+}
+
+function isFailure({ attempt }: LabDecision): boolean {
+  return !attempt.decision.schedulable && attempt.victims.length === 0
+}
+
+function areAlike(a: LabDecision, b: LabDecision): boolean {
+  const [owner, otherOwner] = [a, b].map(({ attempt }) => findController(attempt.subject.pod)?.uid)
+  const areFailures = isFailure(a) && isFailure(b) && summarizeRejections(a) === summarizeRejections(b)
+  return areFailures && owner !== undefined && owner === otherOwner
+}
+
+function listDecisions(change: RecordedChange, latest: Map<string, LabDecision>): LabDecision[] {
+  const decisions: LabDecision[] = []
+
+  for (const attempt of change.attempts.filter(other => isNotable(other, change))) {
+    const previous = latest.get(attempt.subject.uid)
+    const decision = { attempt, chart: describeAttempt(attempt, change), previous, alike: [], hasStep: true }
+    if (previous && isFailure(decision) && summarizeRejections(previous) === summarizeRejections(decision)) continue
+
+    const shown = decisions.findLast(({ hasStep }) => hasStep)
+    if (shown && areAlike(shown, decision)) {
+      shown.alike.push(attempt.subject)
+      decision.hasStep = false
+    }
+
+    latest.set(attempt.subject.uid, decision)
+    decisions.push(decision)
+  }
+  return decisions
+}
+
+/** The command with the most steps gives up its last decision but one, so that each keeps its first and its outcome. */
+function limitSteps(changes: readonly PlannedChange[], warn: Warn): void {
+  const shown = changes.map(({ decisions }) => decisions.filter(({ hasStep }) => hasStep))
+  const surplus = changes.length + shown.flat().length - MAX_LAB_STEPS
+  if (surplus <= 0) return
+
+  for (let count = 0; count < surplus; count++) {
+    const [longest] = shown.toSorted((a, b) => b.length - a.length)
+    longest!.splice(-2, 1)[0]!.hasStep = false
+  }
+
+  const lost = surplus === 1 ? 'one decision has' : `${surplus} decisions have`
+  warn('commands', `a lab has at most ${MAX_LAB_STEPS} steps, so ${lost} no step. ${STEP_LIMIT_NOTICE}`)
+}
+
+export function planSteps(lab: RecordedLab, warn: Warn): LabPlan {
+  const latest = new Map<string, LabDecision>()
+  const [setup, ...changes] = [lab.setup, ...lab.changes].map(change => ({
+    ...change,
+    decisions: listDecisions(change, latest),
+  }))
+
+  limitSteps(changes, warn)
+  return { setup: setup!, changes }
+}

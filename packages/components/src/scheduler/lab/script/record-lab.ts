@@ -1,0 +1,196 @@
+/** Runs a lab on an ordinary simulated cluster, and records what each command changes. */
+import type { Node, Pod } from '#cluster/objects'
+import type { Simulation } from '#cluster/simulation'
+import type { CommandResult, CommandRunner } from '../../../watch/script/watch-commands.ts'
+import type { InputWarn } from '../../input/input-warn.ts'
+import type { LabInput, LabObject } from '../input/lab-input.ts'
+import type { LabCommand } from '../input/read-command.ts'
+import type { Observation, ObservedPod, SchedulerObserver } from './observe-scheduler.ts'
+import { list, pass } from '#cluster/simulation'
+import { SceneInputError } from '#scenes/input'
+import { checkResult } from '../../../watch/script/describe-command.ts'
+import { createCommandRunner } from '../../../watch/script/watch-commands.ts'
+import { isFinishedPod, MAX_RUNNING_PODS } from '../../input/scheduling-fields.ts'
+import {
+  blameRefusal,
+  createDependencies,
+  tolerateNoExecuteTaints,
+  withPriorityClass,
+} from '../../script/build-cluster.ts'
+import { SUPPORTED_COMMANDS } from '../input/read-command.ts'
+import { findEvictionDelay } from './find-eviction-delay.ts'
+import { expandNames } from './name-pods.ts'
+import { observeScheduler } from './observe-scheduler.ts'
+import { startNewKubelets, startNodes } from './start-nodes.ts'
+
+interface LabState {
+  nodes: Node[]
+  /** Those that run or wait. */
+  pods: ObservedPod[]
+  /** Those that have completed, or that their kubelet has rejected. */
+  finished: ObservedPod[]
+}
+
+/** A command, or the creation of `pod` or `pods`, with all its effects. */
+export interface RecordedChange extends Observation {
+  command?: LabCommand
+  /** Whether a disruption budget has refused one of the command's evictions. */
+  isBlocked?: boolean
+  before: LabState
+  after: LabState
+  /** Each pod's node afterwards, by its shown name. Null if it is Pending. */
+  placements: Record<string, string | null>
+}
+
+export interface RecordedLab {
+  /** Places `pods`, before the first step. */
+  setup: RecordedChange
+  /** The first one creates `pod`, and is empty without that prop. Then there is one for each command. */
+  changes: RecordedChange[]
+  warnings: Parameters<InputWarn>[]
+}
+
+interface Recorder {
+  cluster: Simulation
+  observer: SchedulerObserver
+  runCommand: CommandRunner
+  warn: InputWarn
+}
+
+/** Longer than the scheduler's longest backoff. */
+const QUIET_SECONDS = 12
+/** A pod that tolerates a taint for longer stays on its node. */
+const MAX_WAIT_SECONDS = 600
+const RE_UNMODELLED_FIELD = /not modelled: ([^\s:]+)/
+/** The status of an eviction that a disruption budget forbids. */
+const TOO_MANY_REQUESTS = 429
+const APPLY = 'kubectl apply -f -'
+
+function readState({ cluster, observer }: Recorder, nodeOrder: readonly Node[]): LabState {
+  const getRank = ({ metadata }: Node) => {
+    const index = nodeOrder.findIndex(node => node.metadata.name === metadata.name)
+    return index < 0 ? nodeOrder.length : index
+  }
+  const observe = (pod: Pod): ObservedPod => ({
+    uid: pod.metadata.uid!,
+    name: observer.names.get(pod.metadata.name!) ?? pod.metadata.name!,
+    pod,
+    nodeName: pod.spec.nodeName,
+  })
+
+  return {
+    nodes: list<Node>(cluster, 'nodes').sort((a, b) => getRank(a) - getRank(b)),
+    pods: observer.listPods(),
+    finished: list<Pod>(cluster, 'pods').filter(isFinishedPod).map(observe),
+  }
+}
+
+/** Runs until no pod has been created, bound, started or deleted for a while. @throws SceneInputError */
+function settle({ cluster, observer }: Recorder, path: string): void {
+  let lastSummary = ''
+
+  for (let waited = 0, quiet = 0; quiet < QUIET_SECONDS && waited < MAX_WAIT_SECONDS; waited++) {
+    pass(cluster, 1000)
+    if (list(cluster, 'pods').length > MAX_RUNNING_PODS)
+      throw new SceneInputError(`${path}: more than ${MAX_RUNNING_PODS} pods would exist. Use fewer replicas`)
+
+    const pods = observer.listPods()
+    const nodes = list<Node>(cluster, 'nodes')
+    const isLeaving = ({ pod }: ObservedPod) =>
+      pod.metadata.deletionTimestamp || findEvictionDelay(pod, nodes) < MAX_WAIT_SECONDS - waited
+    const summary = pods.map(({ uid, nodeName, pod }) => [uid, nodeName, pod.status?.phase]).join()
+
+    quiet = summary === lastSummary && !pods.some(isLeaving) ? quiet + 1 : 0
+    lastSummary = summary
+  }
+}
+
+async function runKubectl(
+  { runCommand, observer, warn }: Recorder,
+  text: string,
+  path: string,
+): Promise<CommandResult> {
+  const result = await runCommand(expandNames(text, observer.names), path)
+  checkResult(text, result, path)
+
+  for (const { message } of result.warnings) warn(path, message, RE_UNMODELLED_FIELD.exec(message)?.[1])
+  return result
+}
+
+/** Creates the Namespace and the PriorityClass that a short form or a copied pod has no manifest for. */
+function prepareObject({ cluster }: Recorder, { object, isShortForm }: LabObject): object {
+  const pod = object as Pod
+  const hasPriority = object.kind === 'Pod' && pod.spec?.priority !== undefined
+  createDependencies(cluster, { ...pod, spec: hasPriority ? pod.spec : { containers: [] } })
+
+  const spec = hasPriority ? withPriorityClass(pod.spec) : pod.spec
+  const node = list<Node>(cluster, 'nodes').find(({ metadata }) => metadata.name === spec?.nodeName)
+  // A running pod's short form has no tolerations, and starts where the author put it.
+  return { ...pod, spec: isShortForm && node ? { ...spec, tolerations: tolerateNoExecuteTaints(node) } : spec }
+}
+
+async function applyObjects(recorder: Recorder, objects: readonly LabObject[]): Promise<void> {
+  for (const item of objects) {
+    let manifest = {}
+    blameRefusal(item.path, () => (manifest = prepareObject(recorder, item)))
+    await runKubectl(recorder, `${APPLY}\n${JSON.stringify(manifest)}`, item.path)
+  }
+}
+
+async function recordCommand(recorder: Recorder, command: LabCommand, before: LabState): Promise<RecordedChange> {
+  const { text, line, path } = command
+  const { responses } = await runKubectl(recorder, text, path)
+
+  const names = list<Node>(recorder.cluster, 'nodes').map(({ metadata }) => metadata.name)
+  if (before.nodes.some(({ metadata }) => !names.includes(metadata.name)))
+    throw new SceneInputError(`${path}: "${line}" deletes a node, which isn't supported. ${SUPPORTED_COMMANDS}`)
+
+  startNewKubelets(recorder.cluster, path)
+
+  const isBlocked = responses.some(({ summary }) => Number(summary.status) === TOO_MANY_REQUESTS)
+  return { ...finishChange(recorder, before, path), command, isBlocked }
+}
+
+function finishChange(recorder: Recorder, before: LabState, path: string): RecordedChange {
+  settle(recorder, path)
+
+  const after = readState(recorder, before.nodes)
+  const placements = Object.fromEntries(after.pods.map(({ name, nodeName }) => [name, nodeName ?? null]))
+  return { ...recorder.observer.take(), before, after, placements }
+}
+
+function warnAboutLostPods({ existing }: LabInput, { pods, finished }: LabState, warn: InputWarn): void {
+  for (const { object, path } of existing.filter(item => item.object.kind === 'Pod')) {
+    const { name } = object.metadata
+    const hasName = ({ pod }: ObservedPod) => pod.metadata.name === name
+    if (pods.some(hasName)) continue
+
+    const status = finished.find(hasName)?.pod.status
+    const outcome = status ? `ends as ${status.reason ?? status.phase}` : 'is evicted or replaced'
+    warn(path, `the pod ${name} ${outcome} before the first step. Check it against its node`, `Pod ${name}`)
+  }
+}
+
+/** @throws SceneInputError if the API server refuses a manifest, or a command fails */
+export async function recordLab(input: LabInput): Promise<RecordedLab> {
+  const warnings = [...input.warnings]
+  const warn: InputWarn = (...warning) => warnings.push(warning)
+  const cluster = startNodes(input.nodes, warn)
+  const runCommand = await createCommandRunner(cluster, input.files)
+  const recorder = { cluster, observer: observeScheduler(cluster), runCommand, warn }
+
+  const empty = readState(
+    recorder,
+    input.nodes.map(({ object }) => object),
+  )
+  await applyObjects(recorder, input.existing)
+  const setup = finishChange(recorder, empty, 'pods')
+  warnAboutLostPods(input, setup.after, warn)
+
+  await applyObjects(recorder, input.first)
+  const changes = [finishChange(recorder, setup.after, 'pod')]
+
+  for (const command of input.commands) changes.push(await recordCommand(recorder, command, changes.at(-1)!.after))
+
+  return { setup, changes, warnings }
+}

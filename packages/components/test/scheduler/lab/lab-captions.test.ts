@@ -1,0 +1,91 @@
+// @module-tag slow
+import type { SchedulingLabChart } from '#scenes/frames'
+import type { StepDrawing } from '#scenes/shapes'
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { scaleRuns } from '../../../../compiler/test/sweep.ts'
+import { createNodes, createWorkload } from './example-labs.ts'
+import { playLab, readParts } from './play-lab.ts'
+
+const nodeName = fc.constantFrom('node-1', 'node-2', 'node-3')
+const command = fc.oneof(
+  nodeName.map(node => `kubectl cordon ${node}`),
+  nodeName.map(node => `kubectl drain ${node}`),
+  nodeName.map(node => `kubectl taint node ${node} outage:NoExecute --overwrite`),
+  fc.constant('kubectl uncordon node-1 node-2 node-3'),
+  fc.constant('kubectl delete pod -l app=web'),
+  fc.integer({ min: 0, max: 6 }).map(count => `kubectl scale deployment web --replicas=${count}`),
+)
+const node = fc.record({ cpu: fc.integer({ min: 1, max: 5 }), taints: fc.constantFrom([], [], ['spray:NoSchedule']) })
+const lab = fc.record({
+  nodes: fc.array(node, { minLength: 3, maxLength: 3 }).map(nodes => createNodes(...nodes)),
+  pod: fc
+    .tuple(fc.integer({ min: 1, max: 4 }), fc.constantFrom(1, 1.5, 2))
+    .map(([count, cpu]) => createWorkload('Deployment', 'web', count, cpu)),
+  commands: fc.array(command, { minLength: 1, maxLength: 3 }),
+})
+
+/** Finds why each node is ruled out, only from the lids and the amounts that the page shows. */
+function listShownReasons(chart: SchedulingLabChart, drawing: StepDrawing): (string | undefined)[] {
+  const pod = chart.pods.find(({ name }) => name === chart.decision!.pod.name)!
+
+  return chart.nodes.map(({ name }) => {
+    const lids = readParts(drawing, `${name}/lid/`)
+    if (/\bcordoned/.test(lids)) return 'cordoned'
+    if (/NoSchedule|NoExecute/.test(lids)) return 'tainted'
+
+    const [requested = 0, allocatable = Infinity] =
+      readParts(drawing, `${name}/amount`)
+        .match(/[\d.]+/g)
+        ?.map(Number) ?? []
+    return requested + (pod.node === name ? 0 : pod.amount) > allocatable ? 'CPU' : undefined
+  })
+}
+
+function checkDecision(chart: SchedulingLabChart, drawing: StepDrawing, caption: string): void {
+  const reasons = listShownReasons(chart, drawing)
+  const names = chart.nodes.map(({ name }) => name)
+  const fitting = names.filter((_, index) => !reasons[index])
+
+  for (const [, name, reason] of caption.matchAll(
+    /(node-\d) (?:and node-\d )?(?:is|are|lacks?) (cordoned|tainted|CPU)/g,
+  ))
+    expect(reasons[names.indexOf(name!)], caption).toBe(reason)
+  for (const [, reason] of caption.matchAll(/every node (?:is|lacks) (\w+)/g))
+    expect(new Set(reasons), caption).toEqual(new Set([reason]))
+
+  const { chosen } = chart.decision!
+  expect(/Pending:|, but /.test(caption), caption).toBe(fitting.length === 0)
+  if (!chosen) return
+
+  expect(fitting, caption).toContain(chosen)
+  expect(caption).toContain(chosen)
+  if (fitting.length === 1) return
+
+  // The last row of the table has the result.
+  const results = fitting.map(name => readParts(drawing, `${name}/row/`).split(' ').at(-1)!)
+  const own = results[fitting.indexOf(chosen)]!
+  if (/random|a tie/.test(caption)) expect(results.filter(result => result === own).length, caption).toBeGreaterThan(1)
+  else
+    expect(
+      results.filter(result => Number(result) >= Number(own)),
+      caption,
+    ).toHaveLength(1)
+}
+
+it('gives reasons that agree with the lids, amounts and scores on the page', async () => {
+  let decisionCount = 0
+
+  const property = fc.asyncProperty(lab, async input => {
+    const { charts, drawings, captions } = await playLab(input)
+    for (const [index, chart] of charts.entries()) {
+      if (!chart.decision) continue
+
+      checkDecision(chart, drawings[index]!, captions[index]!)
+      decisionCount++
+    }
+  })
+
+  await fc.assert(property, { numRuns: scaleRuns(20) })
+  expect(decisionCount).toBeGreaterThan(20)
+})

@@ -1,0 +1,31 @@
+import type { SchedulingLabChart } from '#scenes/frames'
+import type { StepDrawing } from '#scenes/shapes'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import { prepareAndPlay } from '#scenes/play'
+import { listTextBounds } from '../../../../scenes/test/measure-marks.ts'
+import { drawScene } from '../../../src/draw-scene.ts'
+import { loadRenderers } from '../../../src/load-renderers.ts'
+import scene from '../../../src/scheduler/scheduler-decision.ts'
+
+export async function playLab(input: unknown, language = 'en') {
+  const frames = await prepareAndPlay(scene, input)
+  const translate = createTranslator(language, readMessages(language))
+  const renderers = await loadRenderers(frames)
+  const drawings = drawScene(frames, translate, renderers)
+
+  return {
+    frames,
+    translate,
+    renderers,
+    drawings,
+    charts: frames.map(({ chart }) => chart as SchedulingLabChart),
+    captions: drawings.map(({ caption }) => caption.replace(/\s/g, ' ')),
+  }
+}
+
+/** The text of the parts whose IDs start with a prefix. */
+export function readParts({ parts }: StepDrawing, prefix: string): string {
+  const selected = parts.filter(({ id }) => id.startsWith(prefix))
+  return selected.flatMap(({ marks }) => listTextBounds(marks).map(({ text }) => text.replace(/\s/g, ' '))).join(' ')
+}

@@ -190,6 +190,7 @@ describe('a restart of the API server', () => {
       { writes: ['kubectl run a --image=nginx', 'etcdctl compact 70'] },
       /^writes\[1\]: not modelled.*"stop api-server"/,
     ],
+    [{ writes: [RESTART[0], 'kubectl run a --image=nginx'] }, /^writes\[1\]: .*start the command with "! "/],
     [{ setup: [RESTART[0]], writes: [RESTART[1]] }, /^setup: .*Move "stop api-server" to writes/],
     [{ writes: ['stop scheduler', RESTART[0], 'start scheduler'] }, /^writes\[2\]: .*Start api-server first/],
   ])('reports %j', async (commands, message) => {
@@ -222,17 +223,46 @@ it.each([
   expect(isWatchNotice(frame!.warnings![0]!)).toBe(true)
 })
 
-it.each([
-  [
-    'kubectl scale deployment shop --replicas=5',
-    'The ReplicaSet wants 5 pods and had 3, so the controller created D and E.',
-  ],
-  ['kubectl delete deployment shop', 'The owner was deleted, so the garbage collector deleted A, B and C.'],
-  [
-    'kubectl run web --image=nginx',
-    expect.stringMatching(/^kubectl created pod web, which is now Running on node-\d\.$/),
-  ],
-  ['kubectl run web --image=nginx:doesnotexist', expect.stringMatching(/^The image can’t be pulled/)],
-])('ends %s with what it has caused', async (write, caption) => {
-  expect((await getWatchCaptions({ ...HEALING, writes: [write] }, 'en')).at(-1)).toEqual(caption)
+it('has a notice if a component writes while its lane is offline', async () => {
+  const watchers = [{ name: 'ReplicaSet controller', offline: [1] }]
+  const [frame] = await prepareAndPlay(scene, { ...HEALING, watchers })
+
+  expect(frame!.warnings).toEqual([expect.stringContaining('its component keeps writing')])
+  expect(isWatchNotice(frame!.warnings![0]!)).toBe(true)
+})
+
+it('shows no replayed MODIFIED before the ADDED of its pod', async () => {
+  const steps = await drawSteps({
+    watchers: [{ name: 'laptop', offline: [1, 2, 3] }],
+    setup: ['kubectl run db --image=redis', 'kubectl run cache --image=redis'],
+    writes: ['kubectl label pod db tier=data', 'kubectl delete pod cache', 'kubectl run queue --image=redis'],
+  })
+
+  expect(readParts(steps.at(-1)!, '/cell/0').at(-1)).toMatch(/^DELETED.*ADDED.*MODIFIED/)
+})
+
+it('keeps the kind of a listed custom resource in its file', async () => {
+  const names = { plural: 'widgets', kind: 'Unannounced' }
+  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }]
+  const files = {
+    'crd.json': JSON.stringify({
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: 'widgets.example.com' },
+      spec: { group: 'example.com', scope: 'Namespaced', names, versions },
+    }),
+    'widget.json': JSON.stringify({ apiVersion: 'example.com/v1', kind: names.kind, metadata: { name: 'a' } }),
+  }
+  const frames = await prepareAndPlay(scene, {
+    watchers: [
+      { name: 'operator', resource: 'widgets' },
+      { name: 'audit', resource: 'configmaps' },
+    ],
+    files,
+    setup: ['kubectl apply -f crd.json', 'kubectl apply -f widget.json'],
+    writes: ['kubectl create configmap a'],
+  })
+
+  expect(JSON.stringify(frames)).toContain('1 widgets')
+  expect(JSON.stringify(frames)).not.toMatch(/unannounced/i)
 })

@@ -16,13 +16,16 @@ export const CORRECTION_NOTICE =
 
 export const SILENCE_NOTICE = 'so no watcher receives an event. Check the selectors and namespaces'
 
+export const OFFLINE_NOTICE =
+  'this closes only the watch of the lane, so its component keeps writing. To stop the component, use a stop command'
+
 /** A word that is also in one of the input's Secrets is masked, so it can be any word. */
 export function isWatchNotice(message: string): boolean {
   const words = message.split(' ')
   const isEnding = (notice: string[]) =>
     words.slice(-notice.length).every((word, index) => word === notice[index] || word.includes('***'))
 
-  return [CORRECTION_NOTICE, SILENCE_NOTICE, ...Object.values(STALL_NOTICES)].some(notice =>
+  return [CORRECTION_NOTICE, OFFLINE_NOTICE, SILENCE_NOTICE, ...Object.values(STALL_NOTICES)].some(notice =>
     isEnding(notice.split(' ')),
   )
 }

@@ -29,7 +29,7 @@ function followComponent(cluster: Simulation, watcher: ExampleWatcher): WatchCli
     isNamespaced: true,
     component: { program, client, selector: describeSelector(cluster, watcher) },
     events,
-    receipts: [],
+    responses: [],
     receive,
     disconnect: () => getCurrentRevision(cluster),
     resume: receive,

@@ -75,8 +75,8 @@ export function createRevisionColumn(context: CommandContext, revisions: readonl
   }
 }
 
-function readList({ receipts, received }: ClientWatch, moment: Moment): readonly Unstructured[] {
-  return receipts.slice(0, received[moment]).findLast(({ type }) => type === 'LIST')!.objects
+function readList({ responses, received }: ClientWatch, moment: Moment): readonly Unstructured[] {
+  return responses.slice(0, received[moment]).findLast(({ type }) => type === 'LIST')!.objects
 }
 
 function createListCell(watches: readonly ClientWatch[], moment: Moment): TimelineCell {
@@ -120,7 +120,10 @@ export function createListColumn(context: CommandContext, moment: Moment): Timel
   const changes = groupBy(lists.flat(), ({ kind }) => kind).map(watches => {
     const { kind, resource } = watches[0]!
     const { size } = new Set(watches.flatMap(watch => readList(watch, moment).map(({ metadata }) => metadata.uid)))
-    return { subject: '', change: `${size} ${size === 1 ? kind.toLowerCase() : shortenResource(resource)}` }
+    // A custom kind comes from a file, so it is shown only if the author's plural already spells it.
+    const singular = kind.toLowerCase()
+    const isSingular = size === 1 && resource.startsWith(singular.slice(0, -1))
+    return { subject: '', change: `${size} ${isSingular ? singular : shortenResource(resource)}` }
   })
 
   const cells = listDeliveries(context, []).map((idle, lane) => {

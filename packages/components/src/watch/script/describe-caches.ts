@@ -5,8 +5,8 @@ import type { KnownItem } from '../create-cache.ts'
 import type { ClientWatch, CommandContext } from './list-deliveries.ts'
 import type { ObjectNamer } from './name-subjects.ts'
 import type { RecordedWrite } from './record-writes.ts'
-import type { ObjectCache } from './replay-receipts.ts'
-import type { Receipt } from './watch-client.ts'
+import type { ObjectCache } from './replay-responses.ts'
+import type { WatchResponse } from './watch-client.ts'
 import { formatPodStatus } from '#cluster/apiserver'
 import { createCache, MAX_CACHED_LANES } from '../create-cache.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
@@ -14,7 +14,8 @@ import { isReady } from './classify-revision.ts'
 import { findCountedSet, findReplicaSet, isReplica } from './count-replicas.ts'
 import { findShortName } from './label-objects.ts'
 import { listClients } from './list-deliveries.ts'
-import { replayReceipts } from './replay-receipts.ts'
+import { addNamespace } from './name-subjects.ts'
+import { replayResponses } from './replay-responses.ts'
 
 /** A column, and when it happens. */
 export interface TimedColumn {
@@ -36,11 +37,11 @@ function getAppearance(pod: Unstructured): TimelineCacheItem['appearance'] {
   return isReady(pod) ? 'ready' : 'unready'
 }
 
-function listReceipts(watch: ClientWatch, { column, revision }: TimedColumn): readonly Receipt[] {
-  const { receipts, received, offlineSince, isExpired } = watch
-  const earlier = receipts.slice(0, received.before)
-  const own = receipts.slice(received.before, received.after)
-  if (offlineSince === undefined) return [...earlier, ...own.filter(receipt => receipt.revision <= revision)]
+function listResponses(watch: ClientWatch, { column, revision }: TimedColumn): readonly WatchResponse[] {
+  const { responses, received, offlineSince, isExpired } = watch
+  const earlier = responses.slice(0, received.before)
+  const own = responses.slice(received.before, received.after)
+  if (offlineSince === undefined) return [...earlier, ...own.filter(response => response.revision <= revision)]
 
   const isBack = revision === Infinity && (column.kind === 'list' || (column.kind === 'resume' && !isExpired))
   return isBack ? [...earlier, ...own] : earlier
@@ -48,7 +49,7 @@ function listReceipts(watch: ClientWatch, { column, revision }: TimedColumn): re
 
 function hasMissedChange(watch: ClientWatch, timed: TimedColumn, recording: readonly RecordedWrite[]): boolean {
   const { write } = timed.context
-  const lastSeen = listReceipts(watch, timed).at(-1)!.revision
+  const lastSeen = listResponses(watch, timed).at(-1)!.revision
   const earlier = recording.slice(0, recording.indexOf(write)).flatMap(({ revisions }) => revisions)
 
   return [...earlier, ...write.revisions.filter(({ number }) => number <= timed.revision)]
@@ -57,15 +58,13 @@ function hasMissedChange(watch: ClientWatch, timed: TimedColumn, recording: read
 }
 
 /** Adds what tells it from the other objects of its lane. */
-function qualifyName(name: string, { kind, metadata }: Unstructured, watches: readonly ClientWatch[]): string {
+function qualifyName(name: string, object: Unstructured, watches: readonly ClientWatch[]): string {
+  const { kind } = object
   const { resource, namespace } = watches.find(watch => watch.kind === kind)!
   const hasKind = kind !== 'Pod' && watches.some(watch => watch.kind !== kind)
-  const isLetter = kind === 'Pod' && name !== metadata.name
-  const hasNamespace = namespace === ALL_NAMESPACES && !isLetter && (metadata.namespace ?? 'default') !== 'default'
+  const fullName = namespace === ALL_NAMESPACES ? addNamespace(name, object)! : name
 
-  return (
-    (hasKind ? `${findShortName(resource) ?? kind} ${name}` : name) + (hasNamespace ? ` (${metadata.namespace})` : '')
-  )
+  return hasKind ? `${findShortName(resource) ?? kind} ${fullName}` : fullName
 }
 
 /** Letters follow the order of creation, which a timestamp has only to the second. */
@@ -89,7 +88,7 @@ function describeLane(
     const { missReason, error, listSize } = timed.column.cells[lane]!
     if (timed.column.isOpening ? listSize === undefined : watches[0]!.isStopped) return undefined
 
-    const objects = new Map(watches.flatMap(watch => [...replayReceipts(watch.kind, listReceipts(watch, timed))]))
+    const objects = new Map(watches.flatMap(watch => [...replayResponses(watch.kind, listResponses(watch, timed))]))
     const replicaSet = findReplicaSet(timed.context.write, countedSet, timed.revision)
     const isCounted = (object: Unstructured) => isReplica(object, replicaSet!)
     const items = sortByAge(objects, getName).flatMap((object): KnownItem[] => {
@@ -106,7 +105,7 @@ function describeLane(
     const pods = [...objects.values()].filter(({ kind }) => kind === 'Pod')
     const current = replicaSet ? pods.filter(isCounted).length : 0
     const isOffline = missReason === 'offline' || error !== undefined
-    const revisions = watches.map(watch => listReceipts(watch, timed).at(-1)!.revision)
+    const revisions = watches.map(watch => listResponses(watch, timed).at(-1)!.revision)
     return {
       ...createCache(items, objects.size),
       replicas: replicaSet && { current, desired: replicaSet.spec.replicas, uncounted: pods.length - current },

@@ -32,6 +32,7 @@ const RE_READ_ONLY =
 const RE_UNKNOWN_COMMAND = /unknown command "([^"]+)" for "kubectl"/
 const RE_UNMODELLED = /not modelled/
 const RE_QUOTED_OBJECT = /\{.*\}/g
+const RE_SERVER_DOWN = /connection to the server .*was refused/
 const RE_MISSING_FILE = /the path .* does not exist/
 const RE_ERROR_PREFIX = /^(?:error|Error from server(?: \(\w+\))?): /
 /** It repeats the request and the status, and leaves no room for the cause. */
@@ -124,7 +125,10 @@ export function checkResult(text: string, result: CommandResult, inputPath: stri
   if (RE_UNMODELLED.test(error)) throw createError(`failed: ${message}`)
   if (mustFail) return
 
-  const fix = mustFail === false && refusal ? '. To show the failure, start the command with "! "' : ''
+  const fix =
+    mustFail === false && (refusal || RE_SERVER_DOWN.test(error))
+      ? '. To show the failure, start the command with "! "'
+      : ''
   throw createError(`failed: ${message}${fix}`)
 }
 

@@ -5,7 +5,7 @@ import type { ObjectNamer } from './name-subjects.ts'
 import { nameObjects } from './explain-outcome.ts'
 import { listClients } from './list-deliveries.ts'
 import { createPhrase } from './phrases.ts'
-import { compareCaches, replayReceipts } from './replay-receipts.ts'
+import { compareCaches, replayResponses } from './replay-responses.ts'
 import { formatNames } from './watch-captions.ts'
 
 /** In characters. The caption may have three lists of names. */
@@ -36,7 +36,9 @@ export function explainExpiry(context: CommandContext): Phrase {
 function listChanges(watches: readonly ClientWatch[], getName: ObjectNamer): Phrase[] {
   const readCache = (moment: 'before' | 'after') =>
     new Map(
-      watches.flatMap(({ kind, receipts, received }) => [...replayReceipts(kind, receipts.slice(0, received[moment]))]),
+      watches.flatMap(({ kind, responses, received }) => [
+        ...replayResponses(kind, responses.slice(0, received[moment])),
+      ]),
     )
   const difference = compareCaches(readCache('before'), readCache('after'))
 

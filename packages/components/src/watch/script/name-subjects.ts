@@ -49,6 +49,12 @@ function formatSubject({ object, resource }: Revision, name: string, maxLength =
   return isLong ? `${findShortName(resource) ?? kind} ${fullName}` : subject
 }
 
+/** A pod's letter is unique, but another namespace may have the same name. */
+export function addNamespace(name: string | undefined, { kind, metadata }: Unstructured): string | undefined {
+  const isLetter = kind === 'Pod' && name !== metadata.name
+  return name && !isLetter && (metadata.namespace ?? 'default') !== 'default' ? `${name} (${metadata.namespace})` : name
+}
+
 export function getObjectId({ kind, metadata }: Unstructured): string {
   return `${kind}/${metadata.namespace ?? ''}/${metadata.name}`
 }

@@ -26,9 +26,9 @@ import { createCommandRunner } from './watch-commands.ts'
 /** A watcher during one command. */
 export interface RecordedWatcher extends Pick<
   WatchClient,
-  'kind' | 'isNamespaced' | 'component' | 'receipts' | 'selects'
+  'kind' | 'isNamespaced' | 'component' | 'responses' | 'selects'
 > {
-  /** How many of its `receipts` it has before the command, and after it. */
+  /** How many of its `responses` it has before the command, and after it. */
   received: { before: number; after: number }
   /** The type of every event that it receives in the whole recording, by revision. */
   events: ReadonlyMap<number, string>
@@ -201,7 +201,7 @@ function isStoppedAfter({ setup, writes }: WatchInput, writeCount: number, switc
 
 /** Disconnects a watcher that is offline during a write, or whose component or API server is stopped. */
 function prepareWatcher({ input, clients }: Recorder, watcher: number, index: number): RecordedWatcher {
-  const { kind, isNamespaced, component, events, receipts, selects, disconnect, restart } = clients[watcher]!
+  const { kind, isNamespaced, component, events, responses, selects, disconnect, restart } = clients[watcher]!
   const { name, offline } = input.watchers[watcher]!
   const switchId = component ? undefined : findSwitchId(name, input.watchers)
   const wasServerDown = !component && isStoppedAfter(input, index, API_SERVER)
@@ -216,14 +216,14 @@ function prepareWatcher({ input, clients }: Recorder, watcher: number, index: nu
   const isOffline = isStopped || wasServerDown || isServerDown || offline.includes(index + 1)
   const resumes = isOffline && !isStopped && !isServerDown && !offline.includes(index + 2)
   const offlineSince = isOffline ? disconnect() : undefined
-  const received = { before: receipts.length, after: receipts.length }
-  return { kind, isNamespaced, component, events, receipts, selects, received, offlineSince, resumes, isStopped }
+  const received = { before: responses.length, after: responses.length }
+  return { kind, isNamespaced, component, events, responses, selects, received, offlineSince, resumes, isStopped }
 }
 
 function finishWatcher(watcher: RecordedWatcher): RecordedWatcher {
-  const { receipts, received } = watcher
-  const isExpired = receipts.slice(received.before).some(({ type }) => type === 'LIST')
-  return { ...watcher, isExpired, received: { ...received, after: receipts.length } }
+  const { responses, received } = watcher
+  const isExpired = responses.slice(received.before).some(({ type }) => type === 'LIST')
+  return { ...watcher, isExpired, received: { ...received, after: responses.length } }
 }
 
 function listReplicaSetChanges(cluster: Simulation): NonNullable<RecordedWrite['replicaSets']> {

@@ -3,7 +3,7 @@ import type { Phrase, Text, TimelineColumn, WatchTimelineChart } from '#scenes/f
 import type { Show } from '#scenes/input'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { TimedColumn } from './describe-caches.ts'
-import type { Story } from './explain-outcome.ts'
+import type { CommandEffects } from './explain-outcome.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import type { ObjectNamer } from './name-subjects.ts'
@@ -22,7 +22,7 @@ import { addCaches } from './describe-caches.ts'
 import { explainOutcome } from './explain-outcome.ts'
 import { explainExpiry, explainRelist } from './explain-relist.ts'
 import { addTriggers } from './find-trigger.ts'
-import { createObjectNamer, createSubjectLabeller } from './name-subjects.ts'
+import { addNamespace, createObjectNamer, createSubjectLabeller } from './name-subjects.ts'
 import { createPhrase } from './phrases.ts'
 import {
   explainAction,
@@ -101,12 +101,12 @@ function hasEvent({ cells }: TimelineColumn, type: string): boolean {
   return cells.some(({ events }) => events.some(event => event.type === type))
 }
 
-function hasMiscount({ cells }: TimelineColumn): boolean {
+function hasWrongCount({ cells }: TimelineColumn): boolean {
   return cells.some(({ cache }) => cache?.replicas?.current !== cache?.replicas?.desired)
 }
 
 /** The steps of the last command. What happens during a `sleep` follows from the command before it. */
-function listStorySteps(steps: readonly CommandStep[]): CommandStep[] {
+function listCommandSteps(steps: readonly CommandStep[]): CommandStep[] {
   const origin = steps.findLast(({ context }) => context.write.action?.verb !== 'sleep') ?? steps.at(-1)!
   return steps.slice(steps.findIndex(({ context }) => context === origin.context))
 }
@@ -122,11 +122,11 @@ function listRelistCauses(steps: readonly CommandStep[]): TimelineColumn[] {
   return [expiry!, ...(restart ? [restart] : []), ...missed]
 }
 
-/** The columns that explain the last of these steps, the most important first. `miscounts` have too few or too many pods. */
-function listCauses(steps: readonly CommandStep[], miscounts: readonly TimelineColumn[]): TimelineColumn[] {
+/** The columns that explain the last of these steps, the most important first. `unreconciled` have too few or too many pods. */
+function listCauses(steps: readonly CommandStep[], unreconciled: readonly TimelineColumn[]): TimelineColumn[] {
   if (steps.at(-1)!.columns[0]!.kind === 'list') return listRelistCauses(steps)
 
-  const story = listStorySteps(steps)
+  const story = listCommandSteps(steps)
   const command = story[0]!.columns[0]!
   const latestFirst = story.flatMap(({ columns }) => columns).reverse()
 
@@ -136,9 +136,9 @@ function listCauses(steps: readonly CommandStep[], miscounts: readonly TimelineC
     (_, lane) => [...ranked, ...latestFirst].find(({ cells }) => cells[lane]!.events.length > 0) ?? [],
   )
 
-  const miscount = latestFirst.findLast(column => miscounts.includes(column)) ?? []
+  const firstUnreconciled = latestFirst.findLast(column => unreconciled.includes(column)) ?? []
 
-  return [...new Set([command, miscount, onePerLane, ranked].flat())]
+  return [...new Set([command, firstUnreconciled, onePerLane, ranked].flat())]
 }
 
 /** Its one line has room for the effect of only one stall. */
@@ -175,7 +175,10 @@ function addReplayDetails(
 ): TimelineColumn {
   if (column.kind !== 'resume') return column
 
-  const findName = (revision: number) => getName(revisions.find(({ number }) => number === revision)!.object)
+  const findName = (revision: number) => {
+    const { object } = revisions.find(({ number }) => number === revision)!
+    return addNamespace(getName(object), object)
+  }
   const cells = column.cells.map(cell => ({
     ...cell,
     events: cell.events.map(event => ({ ...event, detail: findName(event.revision) })),
@@ -184,9 +187,12 @@ function addReplayDetails(
 }
 
 /** Replaces a last caption that would only describe the last of several writes. */
-function findOutcome(steps: readonly CommandStep[], story: Pick<Story, 'columns' | 'getName'>): Phrase | undefined {
+function findOutcome(
+  steps: readonly CommandStep[],
+  timeline: Pick<CommandEffects, 'columns' | 'getName'>,
+): Phrase | undefined {
   const { context, columns, phase } = steps.at(-1)!
-  const contexts = new Set(listStorySteps(steps).map(step => step.context))
+  const contexts = new Set(listCommandSteps(steps).map(step => step.context))
   const writes = Array.from(contexts, ({ write }) => write)
 
   const isPlain = !phase && columns[0]!.kind === 'revision' && !writes.some(({ noRevision }) => noRevision)
@@ -194,7 +200,7 @@ function findOutcome(steps: readonly CommandStep[], story: Pick<Story, 'columns'
   const hasConversion = columns.some(({ cells }) => cells.some(({ events }) => events.some(event => event.isConverted)))
   if (context.input.hasCaptions || !isPlain || hasConversion || endsWithOutcome(context.write)) return undefined
 
-  return explainOutcome({ ...story, context, revisions: writes.flatMap(({ revisions }) => revisions) })
+  return explainOutcome({ ...timeline, context, revisions: writes.flatMap(({ revisions }) => revisions) })
 }
 
 export function showTimeline(input: WatchInput, writes: readonly RecordedWrite[], show: Show): void {
@@ -214,7 +220,7 @@ export function showTimeline(input: WatchInput, writes: readonly RecordedWrite[]
     addReplayDetails(column, allRevisions, getName),
   )
   const timeline = { lanes: createLanes(contexts[0]!), columns, banner: createBanner(recording) }
-  const miscounts = timed.filter((_, index) => hasMiscount(columns[index]!)).map(({ column }) => column)
+  const unreconciled = timed.filter((_, index) => hasWrongCount(columns[index]!)).map(({ column }) => column)
   const outcome = findOutcome(steps, { columns, getName })
 
   for (const [index, step] of steps.entries()) {
@@ -226,7 +232,7 @@ export function showTimeline(input: WatchInput, writes: readonly RecordedWrite[]
       command: context.write.command,
       ...timeline,
       current: { first, last: first + step.columns.length - 1 },
-      causes: listCauses(steps.slice(0, index + 1), miscounts).map(findIndex),
+      causes: listCauses(steps.slice(0, index + 1), unreconciled).map(findIndex),
       phase,
     }
 

@@ -2,7 +2,8 @@ import type { Show, Warn } from '#scenes/input'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
-import { CORRECTION_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
+import { CORRECTION_NOTICE, OFFLINE_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
+import { findSendingWatcher, findSwitchId } from './identify-clients.ts'
 import { showPipes } from './show-pipes.ts'
 import { showTimeline } from './show-timeline.ts'
 
@@ -26,6 +27,16 @@ function explainSilence({ watchers }: WatchInput, recording: readonly RecordedWr
   return 'no changed object matches'
 }
 
+/** Returns the index of a watcher whose component writes while that watcher is `offline`, or -1. */
+function findOfflineWriter({ watchers }: WatchInput, recording: readonly RecordedWrite[]): number {
+  return watchers.findIndex(({ name, offline }) => {
+    const revisions = offline.flatMap(position => recording[position - 1]!.revisions)
+    return (
+      findSwitchId(name, watchers) && revisions.some(({ request }) => findSendingWatcher(request, watchers) === name)
+    )
+  })
+}
+
 function reportNotices(input: WatchInput, recording: readonly RecordedWrite[], warn: Warn): void {
   for (const stall of new Set(recording.flatMap(({ stalls }) => stalls ?? []))) {
     const index = recording.findIndex(({ stalls }) => stalls?.includes(stall))
@@ -34,6 +45,9 @@ function reportNotices(input: WatchInput, recording: readonly RecordedWrite[], w
 
   const silence = explainSilence(input, recording)
   if (silence) warn('watchers', `${silence}, ${SILENCE_NOTICE}`)
+
+  const offlineWriter = findOfflineWriter(input, recording)
+  if (offlineWriter >= 0) warn(`watchers[${offlineWriter}].offline`, OFFLINE_NOTICE)
 
   if (input.hasCaptions && recording.some(({ isCorrected }) => isCorrected)) warn('captions', CORRECTION_NOTICE)
 }

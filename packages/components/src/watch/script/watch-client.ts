@@ -12,7 +12,7 @@ import { getCachedResource } from './list-revisions.ts'
 type ServedResource = Pick<ResourceType, 'group' | 'version' | 'resource' | 'kind' | 'namespaced'>
 
 /** A list or an event, as a client receives it. */
-export interface Receipt {
+export interface WatchResponse {
   /** `LIST`, or the event's type. */
   type: string
   revision: number
@@ -28,7 +28,7 @@ export interface WatchClient {
   /** The type of each event that it has received, by revision. */
   events: ReadonlyMap<number, string>
   /** Every list and event that it has received, in order. */
-  receipts: readonly Receipt[]
+  responses: readonly WatchResponse[]
   /** Whether its watch is for this version of an object. Missing for a component, which is never offline. */
   selects?: (object: Unstructured) => boolean
   /** Closes the watch if it is open, and returns the last `resourceVersion` that it has seen. */
@@ -79,7 +79,7 @@ function getCollectionPath({ group, version, resource, namespaced }: ServedResou
 }
 
 /** @throws SceneInputError */
-function listObjects(cluster: Simulation, path: string, inputPath: string): Receipt {
+function listObjects(cluster: Simulation, path: string, inputPath: string): WatchResponse {
   const { status, body } = sendAndWait(cluster, clusterHandlers, 'kubectl', { method: 'GET', path })!
   const { message, metadata, items } = body as Unstructured
   if (status !== 200) throw new SceneInputError(`${inputPath}: the API server refuses the selector: ${message}`)
@@ -109,8 +109,8 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
   const connection = connect(cluster)
   const events = new Map<number, string>()
-  const receipts = [listObjects(cluster, path, inputPath)]
-  const getResourceVersion = () => receipts.at(-1)!.revision
+  const responses = [listObjects(cluster, path, inputPath)]
+  const getResourceVersion = () => responses.at(-1)!.revision
   let closeWatch: () => void
   let isExpired = false
 
@@ -122,7 +122,7 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
     const revision = Number(object.metadata.resourceVersion)
     events.set(revision, type)
-    receipts.push({ type, revision, objects: [object] })
+    responses.push({ type, revision, objects: [object] })
   }
 
   function openWatch(): void {
@@ -143,7 +143,7 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
   function restart(): void {
     closeWatch()
-    receipts.push(listObjects(cluster, path, inputPath))
+    responses.push(listObjects(cluster, path, inputPath))
     openWatch()
   }
 
@@ -156,5 +156,5 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
   const { kind, namespaced: isNamespaced } = resource
   const selects = createSelection(cluster, watcher, kind)
-  return { kind, isNamespaced, events, receipts, selects, disconnect, resume: openWatch, restart, receive }
+  return { kind, isNamespaced, events, responses, selects, disconnect, resume: openWatch, restart, receive }
 }

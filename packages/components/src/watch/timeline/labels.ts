@@ -202,7 +202,11 @@ export function fitCard(
 
 function groupEvents(events: readonly LocalizedEvent[]): LocalizedEvent[][] {
   const runs = groupRuns(events, ({ type, isConverted = false }) => `${type} ${isConverted}`)
-  return runs.length <= MAX_EVENT_LABELS ? runs : groupBy(events, ({ type }) => type)
+  if (runs.length <= MAX_EVENT_LABELS) return runs
+
+  // Otherwise an object would seem to be modified before it is added.
+  const isModification = ([first]: readonly LocalizedEvent[]) => Number(first!.type === 'MODIFIED')
+  return groupBy(events, ({ type }) => type).sort((a, b) => isModification(a) - isModification(b))
 }
 
 function getEventKind(events: readonly LocalizedEvent[]): CellLabelKind {

@@ -1,16 +1,16 @@
 /** A watcher's cache, from nothing but the lists and events that it has received. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { Receipt } from './watch-client.ts'
+import type { WatchResponse } from './watch-client.ts'
 import { getObjectId } from './name-subjects.ts'
 
 /** Objects by their ID. */
 export type ObjectCache = ReadonlyMap<string, Unstructured>
 
 /** `kind` is that of the objects, which the items of a list lack. */
-export function replayReceipts(kind: string, receipts: readonly Receipt[]): ObjectCache {
+export function replayResponses(kind: string, responses: readonly WatchResponse[]): ObjectCache {
   const cache = new Map<string, Unstructured>()
 
-  for (const { type, objects } of receipts) {
+  for (const { type, objects } of responses) {
     if (type === 'LIST') cache.clear()
 
     for (const item of objects) {

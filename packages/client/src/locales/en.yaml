@@ -231,6 +231,7 @@ scene:
       refusal {{count, plural, one {is} other {are}} ruled out by another pod’s anti-affinity}
       other {{count, plural, one {fails} other {fail}} {cause}}}
     none: every node passes
+    missing-claim: the pod’s claim doesn’t exist, or is being deleted
     unbound-claim: the pod’s claim is unbound, because no volume matches it
     tolerates: '{pod} tolerates {form, select, single {{node}’s taint} other {the taints of {count, plural, one {one node} other {# nodes}}}}'
     other-filters: '{count, number} fail other filters'
@@ -605,8 +606,8 @@ scenes:
     decision:
       pending: '{count, plural, one {{subject} stays} other {{pods} stay}} Pending: {reasons}.'
       still-pending: The scheduler retries {pods}, but {reasons}.
-      preempts: '{pod} fits nowhere, so it preempts {pods} on {node}: priority {priority, number} is higher than {lower, number}.'
-      preempted: '{pod} preempted {pods}, so it now fits on {node}, and the scheduler binds it there.'
+      preempts: '{pod} fits nowhere, so it preempts {pods} on {node}: priority {priority} is higher than {lower}.'
+      preempted: '{pod} (priority {priority}) preempted {pods}, so it now fits on {node}, and the scheduler binds it there.'
       retried: '{cause}, so the scheduler retries {pod} and binds it {outcome, select, only {there} equal {to {node}, after a tie} other {to {node}: {reason}}}.'
       daemon: '{subject} goes to {node}: its DaemonSet pinned it there.'
       tolerated: '{subject} tolerates the taint of {node}, so it goes there.'
@@ -614,6 +615,9 @@ scenes:
       only: '{subject} goes to {node}{outcome, select, explained {: {reasons}} other {, the only node}}.'
       scored: '{subject} goes to {node}: {filtered, select, yes {{reasons}, and } other {}}{reason}.'
       tied: '{subject} goes to {node}: {filtered, select, yes {{reasons}, and the scheduler} other {the scheduler}} picks at random among {count, number} equal nodes.'
+    earlier:
+      preempted: '{pod} (priority {priority}) preempted {pods}.'
+      retried: '{cause}, so {pod} went to {node}.'
     retry:
       joined: '{node} has joined'
       uncordoned: '{node} is no longer cordoned'
@@ -635,7 +639,7 @@ scenes:
         spread {maxSkew}
         hostPort {port in use}
         other {no node fits}}
-      preempts: priority {priority, number} > {lower, number} | priority {priority, number} | higher priority
+      preempts: priority {priority} > {lower} | priority {priority} | higher priority
       preempted: preempted {pods} | after preemption
       retried: '{count, plural, =2 {on its second try} other {on a retry}}'
       matches: requires {rule} | matches the labels

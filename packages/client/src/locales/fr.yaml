@@ -230,6 +230,7 @@ scene:
       refusal {anti-affinité d’un autre pod}
       other {échec à {cause}}} ({subject})
     none: tous les nœuds conviennent
+    missing-claim: le PVC du pod n’existe pas, ou est en cours de suppression
     unbound-claim: le PVC du pod n’est pas lié, car aucun volume ne lui correspond
     tolerates: '{pod} tolère {form, select, single {le taint du nœud {node}} other {les taints {count, plural, one {d’un nœud} other {de # nœuds}}}}'
     other-filters: 'autres filtres ({count, number})'
@@ -602,8 +603,8 @@ scenes:
     decision:
       pending: '{count, plural, one {{subject} reste} other {{pods} restent}} Pending : {reasons}.'
       still-pending: 'Le scheduler réessaie {pods}, en vain : {reasons}.'
-      preempts: '{pod} ne tient nulle part et préempte {pods} sur {node} : la priorité {priority, number} l’emporte sur {lower, number}.'
-      preempted: '{pod} a préempté {pods} : il tient maintenant sur {node}, et le scheduler l’y place.'
+      preempts: '{pod} ne tient nulle part et préempte {pods} sur {node} : la priorité {priority} l’emporte sur {lower}.'
+      preempted: '{pod} (priorité {priority}) a préempté {pods} : il tient maintenant sur {node}, et le scheduler l’y place.'
       retried: '{cause} : le scheduler réessaie {pod} et {outcome, select, only {l’y place} equal {le place sur {node}, après une égalité} other {le place sur {node}, car {reason}}}.'
       daemon: '{subject} va sur {node} : son DaemonSet l’y a épinglé.'
       tolerated: '{subject} tolère le taint de {node} : il y est donc placé.'
@@ -611,6 +612,9 @@ scenes:
       only: '{subject} va sur {node}{outcome, select, explained {. Ailleurs : {reasons}} other {, le seul nœud}}.'
       scored: '{subject} va sur {node} : {reason}.{filtered, select, yes { Ailleurs : {reasons}.} other {}}'
       tied: '{subject} va sur {node} : tirage au sort parmi {count, number} nœuds à égalité.{filtered, select, yes { Ailleurs : {reasons}.} other {}}'
+    earlier:
+      preempted: '{pod} (priorité {priority}) a préempté {pods}.'
+      retried: '{cause} : {pod} est sur {node}.'
     retry:
       joined: '{node} a rejoint le cluster'
       uncordoned: '{node} est rouvert'
@@ -632,7 +636,7 @@ scenes:
         spread {maxSkew}
         hostPort {port occupé}
         other {aucun nœud}}
-      preempts: priorité {priority, number} > {lower, number} | priorité {priority, number} | prioritaire
+      preempts: priorité {priority} > {lower} | priorité {priority} | prioritaire
       preempted: a préempté {pods} | après préemption
       retried: '{count, plural, =2 {au deuxième essai} other {après un nouvel essai}}'
       matches: exige {rule} | labels conformes

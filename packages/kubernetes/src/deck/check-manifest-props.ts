@@ -12,6 +12,8 @@ import { getLineAt } from './field-lines.ts'
 const RE_MANIFEST = /\b(?:apiVersion|kind)["']?:|^[\s`[]*\{\s*$/
 const RE_AFTER_ATTRIBUTE = /^(?:\s|\/?>|[:@\w-]+=["'])/
 const RE_PRIVATE_FIELD = /\b(?:annotations|addresses|env)["']?\s*:/
+/** A lab also takes Secrets and ConfigMaps. */
+const RE_PRIVATE_LAB_FIELD = /\b(?:annotations|addresses|env|data|stringData)["']?\s*:/
 
 function formatPathExample(prop: string): string {
   if (prop === 'files') return `:files="['./web.yaml']"`
@@ -51,11 +53,14 @@ export function findUnstrippedManifests(tag: FoundSceneTag, markup: string): Tag
       ? `"${labVariable.name}" isn't a literal prop, so "${name}" is published whole. Make all props literal`
       : `"${name}" isn't a literal prop, so its manifest is published whole. Move the manifest to a literal prop of <SchedulerDecision>`
 
+  const pattern = labVariable ? RE_PRIVATE_LAB_FIELD : RE_PRIVATE_FIELD
+  const fields = labVariable ? 'annotations, addresses, env and data' : 'annotations, addresses and env'
+
   return tag.attributes
-    .filter(attribute => (labVariable || isVariable(attribute)) && RE_PRIVATE_FIELD.test(attribute.text))
+    .filter(attribute => (labVariable || isVariable(attribute)) && pattern.test(attribute.text))
     .map(attribute => ({
       code: 'not-hidden',
       line: getLineAt(markup, attribute.start),
-      message: `<${tag.component}>: ${describeCause(attribute)}, or remove its annotations, addresses and env`,
+      message: `<${tag.component}>: ${describeCause(attribute)}, or remove its ${fields}`,
     }))
 }

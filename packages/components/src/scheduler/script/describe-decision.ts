@@ -28,17 +28,21 @@ import { selectScores } from './select-scores.ts'
 /** What all stages of a decision's chart have in common. */
 export type DecisionChart = Omit<SchedulingChart, 'stage'>
 
+type DecisionRecord = Omit<RecordedPod, 'notified' | 'written'>
+
 /** In characters. */
 export const MAX_NAME_LENGTH = 20
 
 const CROWDED = { nodeCount: 5, nameLength: 16 }
 const MAX_NAMED_VICTIMS = 3
+/** The only name in a filter's reasons, which a site must not publish. */
+const RE_CLAIM_NAME = /(?<=^persistentvolumeclaim) ".*"/
 const DEFAULT_TOLERATION_SECONDS = 300
 /** From top to bottom. Any other plugin comes after these. */
 const PLUGIN_ORDER = [RESOURCES_FIT, BALANCED_ALLOCATION, TAINT_TOLERATION, TOPOLOGY_SPREAD]
 const TAINT_OUTCOMES: NodeTaint['outcome'][] = ['blocks', 'discourages', 'unchecked', 'tolerated']
 
-export function describeRecord(record: RecordedPod, isBrief = false): DecisionChart {
+export function describeRecord(record: DecisionRecord, isBrief = false): DecisionChart {
   const { decision, pod, name, nodes, runningPods, related, drawnNodes, ignored, target } = record
   const described = { ...describeDecision(decision, pod, name, nodes, runningPods, related), ignored }
   const chart = target ? restrictToTarget(described, record) : described
@@ -57,7 +61,7 @@ export function describeRecord(record: RecordedPod, isBrief = false): DecisionCh
 /** No other node is checked, so none has a verdict. */
 function restrictToTarget(
   chart: DecisionChart,
-  { target, daemonSet, failureReason, pod, nodes }: RecordedPod,
+  { target, daemonSet, failureReason, pod, nodes }: DecisionRecord,
 ): DecisionChart {
   // Of the tolerations that every daemon pod gets, only those that a node needs are shown.
   const written = daemonSet?.template.spec.tolerations?.map(formatToleration)
@@ -176,7 +180,7 @@ function describeNode(
     // A node that `matchFields` excludes in PreFilter is rejected without a plugin's name.
     rejection: firstFailure && {
       plugin: firstFailure.plugin || NODE_AFFINITY,
-      reasons: firstFailure.reasons,
+      reasons: firstFailure.reasons.map(reason => reason.replace(RE_CLAIM_NAME, '')),
       isPreFilter: !firstFailure.plugin || decision.preFilter.rejected !== undefined,
     },
     score: feasible

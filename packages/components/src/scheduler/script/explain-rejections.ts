@@ -3,7 +3,7 @@ import type { CandidateNode, Phrase, Text } from '#scenes/frames'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RejectionCause } from './scheduler-filters.ts'
 import { getCaptionName } from './label-pods.ts'
-import { findRejectionCause, getUncutName, stripPrefix, UNBOUND_CLAIM } from './scheduler-filters.ts'
+import { findRejectionCause, getUncutName, MISSING_CLAIM, stripPrefix, UNBOUND_CLAIM } from './scheduler-filters.ts'
 
 interface RejectedGroup {
   cause: RejectionCause
@@ -20,6 +20,7 @@ export function explainRejections(chart: DecisionChart, maxClauses: number): { o
   const groups = groupByCause(chart)
   if (groups.length === 0) return { outcome: '', reasons: '' }
   if (groups[0]!.cause.id === UNBOUND_CLAIM) return { outcome: 'explained', reasons: createPhrase('unbound-claim', {}) }
+  if (groups[0]!.cause.id === MISSING_CLAIM) return { outcome: 'explained', reasons: createPhrase('missing-claim', {}) }
 
   const explained = groups.length > maxClauses ? groups.slice(0, maxClauses - 1) : groups
   const namesLength = explained

@@ -6,6 +6,7 @@ export const NODE_UNSCHEDULABLE = 'NodeUnschedulable'
 export const VOLUME_BINDING = 'VolumeBinding'
 /** The cause if VolumeBinding rejects the pod before any node is checked. */
 export const UNBOUND_CLAIM = 'unboundClaim'
+export const MISSING_CLAIM = 'missingClaim'
 const NODE_PORTS = 'NodePorts'
 
 /** The order in which the default profile runs them. */
@@ -89,6 +90,7 @@ export function findRejectionCause(
   const { plugin } = rejection
   if (plugin === RESOURCES_FIT) return { id: node.resource.name, plugin, resource: node.resource.name }
   if (rejection.reasons.some(reason => reason.includes('unbound immediate'))) return { id: UNBOUND_CLAIM, plugin }
+  if (rejection.reasons[0]?.startsWith('persistentvolumeclaim')) return { id: MISSING_CLAIM, plugin }
 
   const index = podRules.findIndex(({ kind }, at) => PLUGIN_BY_RULE[kind] === plugin && !node.ruleResults![at]!.isMet)
   const rule = podRules[index]

@@ -35,13 +35,13 @@ export function createWorkload(
   return stringify({ apiVersion: 'apps/v1', kind, metadata: { name }, spec: { replicas, selector, template } })
 }
 
-const NEW_NODE = stringify({
+export const NEW_NODE = stringify({
   apiVersion: 'v1',
   kind: 'Node',
   metadata: { name: 'node-3' },
   status: { allocatable: { cpu: 4, memory: '8Gi' } },
 })
-const PRIORITY_CLASS = stringify({
+export const PRIORITY_CLASS = stringify({
   apiVersion: 'scheduling.k8s.io/v1',
   kind: 'PriorityClass',
   metadata: { name: 'high' },

@@ -10,7 +10,7 @@ import { isSchedulerNotice } from '../../../src/scheduler/input/scheduler-notice
 import { readLabInput } from '../../../src/scheduler/lab/input/lab-input.ts'
 import { recordLab } from '../../../src/scheduler/lab/script/record-lab.ts'
 import { simulateInBrowser } from '../../../src/simulate-in-browser.ts'
-import { createNodes, createPod, createWorkload, LABS } from './example-labs.ts'
+import { createNodes, createPod, createWorkload, LABS, NEW_NODE, PRIORITY_CLASS } from './example-labs.ts'
 import { playLab, readParts } from './play-lab.ts'
 
 /** The caption of a lab's last decision, and what that page must show in the part with each ID. */
@@ -51,7 +51,10 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
     'web-6 stays Pending: 3 nodes would exceed maxSkew 1 per zone; node-4 is cordoned.',
     { 'node-3/label': 'zone=b', 'node-3/row': '2 > 1' },
   ],
-  preemption: ['api preempted batch-1, so it now fits on node-1', { 'pods/default/batch-1': 'preempted by api' }],
+  preemption: [
+    'api (priority 1000) preempted batch-1, so it now fits on node-1',
+    { 'pods/default/batch-1': 'preempted by api' },
+  ],
   imperative: ['shop-2 goes to node-4: gpu-1 is tainted', { 'gpu-1/lid': 'gpu' }],
   statefulSet: ['The new db-0 goes to node-2: node-3 is cordoned', { 'pods/default/db-0': 'created again' }],
   budget: ['web-5, which replaces web-1, stays Pending', { 'pods/default/web-3': 'kept by its budget' }],
@@ -117,6 +120,63 @@ it('keeps every command and its outcome within the reserved steps', async () => 
   expect(charts.filter(({ isOutcome }) => isOutcome).map(({ command }) => command)).toEqual([undefined, ...commands])
   expect(charts.at(-2)!.pods.filter(({ state }) => state === 'bound')).toHaveLength(30)
   expect([getMaxSteps('scheduler-decision', {}), frames.length]).toEqual([11, 24])
+})
+
+it('recalls a preemption when the last decision is about a victim’s replacement', async () => {
+  const { captions } = await playLab({
+    nodes: createNodes({ cpu: 2 }, { cpu: 2 }),
+    pods: createWorkload('Deployment', 'filler', 4, '900m'),
+    files: { 'api.yaml': `${PRIORITY_CLASS}---\n${createPod('api', '1500m', { priorityClassName: 'high' })}` },
+    commands: ['kubectl apply -f api.yaml'],
+  })
+
+  expect(captions.at(-1)).toMatch(/^api \(priority 1000\) preempted filler-\d and filler-\d\. .* lacks CPU\.$/)
+})
+
+it('recalls a new node when a further replica still waits', async () => {
+  const { captions } = await playLab({
+    nodes: createNodes({}),
+    pod: createWorkload('Deployment', 'web', 3, 3),
+    files: { 'node.yaml': NEW_NODE },
+    commands: ['kubectl apply -f node.yaml'],
+  })
+
+  expect(captions.at(-1)).toMatch(/^node-3 has joined, so web-2 went to node-3\. The scheduler retries web-3, but/)
+})
+
+it('says that a claim is missing, without its name', async () => {
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'payroll' } }]
+  const { frames, captions } = await playLab({ pod: createPod('db', 1, { volumes }), commands: [] })
+
+  expect(captions.at(-1)).toContain('the pod’s claim doesn’t exist')
+  expect(JSON.stringify(frames)).not.toContain('payroll')
+})
+
+it('warns once if a workload can’t create its pods', async () => {
+  const pod = createWorkload('Deployment', 'web', 2, 1, { priorityClassName: 'high' })
+  const { frames } = await playLab({ pod, commands: ['kubectl cordon node-1'] })
+
+  expect(frames[0]!.warnings).toEqual([expect.stringMatching(/^pod: a ReplicaSet can't create.*no PriorityClass/)])
+})
+
+it('lists the waiting pods before the deleted ones', async () => {
+  const pod = createWorkload('Deployment', 'web', 20, 2)
+  const { drawings, charts } = await playLab({
+    nodes: createNodes({}),
+    pod,
+    commands: ['kubectl scale deployment web --replicas=3'],
+  })
+  const waiting = charts.at(-1)!.pods.find(({ state }) => state === 'pending')!
+
+  expect(readParts(drawings.at(-1)!, `pods/${waiting.id}`)).toContain('Pending')
+})
+
+it('wraps a command before a long taint', async () => {
+  const taint = 'node-role.kubernetes.io/control-plane:NoSchedule'
+  const nodes = createNodes({ name: 'controlplane', taints: [taint] })
+  const { drawings } = await playLab({ nodes, commands: [`kubectl taint nodes controlplane ${taint}-`] })
+
+  expect(readParts(drawings.at(-1)!, 'command')).toContain(`${taint}-`)
 })
 
 it('has no controls', () => {

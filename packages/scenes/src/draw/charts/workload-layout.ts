@@ -45,14 +45,14 @@ export function getCommandColumns(width: number): number {
   return Math.floor((width - 2 * COMMAND.padding) / measureLabel('m', COMMAND.style))
 }
 
-/** Breaks monospaced text into lines, at a space if there is one. */
-export function wrapColumns(text: string, columns: number, maxLines = Infinity): string[] {
+/** Breaks monospaced text into lines, at a space if there is one after `minLength` characters. */
+export function wrapColumns(text: string, columns: number, maxLines = Infinity, minLength = columns / 2): string[] {
   const lines: string[] = []
   for (let rest = text; rest !== '';) {
     if (rest.length <= columns) return [...lines, rest]
     if (lines.length + 1 >= maxLines) return [...lines, `${rest.slice(0, columns - 1)}…`]
     const space = rest.lastIndexOf(' ', columns)
-    const end = space > columns / 2 ? space : columns
+    const end = space > minLength ? space : columns
     lines.push(rest.slice(0, end).trimEnd())
     rest = `  ${rest.slice(end).trimStart()}`
   }

@@ -11,11 +11,17 @@ const STYLE = { size: 19, mono: true, fill: ink }
 const HINT_STYLE = { size: 18, fill: ACCENT, weight: 600 }
 const HINT_GAP = 16
 const BASELINE = 18
+const MIN_LINE_LENGTH = '$ kubectl'.length
 const MAX_LINES = { landscape: 2, portrait: 4 }
 
 export function wrapCommand({ width, isPortrait }: ChartCanvas, command?: string): string[] {
   const columns = Math.floor((width - 2 * CANVAS_MARGIN) / measureLabel('m', STYLE))
-  return command ? wrapColumns(`$ ${command}`, columns, isPortrait ? MAX_LINES.portrait : MAX_LINES.landscape) : []
+  const maxLines = isPortrait ? MAX_LINES.portrait : MAX_LINES.landscape
+  if (!command) return []
+
+  // A long taint or label stays on one line if there is room.
+  const lines = wrapColumns(`$ ${command}`, columns, Infinity, MIN_LINE_LENGTH)
+  return lines.length <= maxLines ? lines : wrapColumns(`$ ${command}`, columns, maxLines)
 }
 
 export function drawCommand({ canvas, chart, t }: LabContext): void {

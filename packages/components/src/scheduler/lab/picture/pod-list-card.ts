@@ -24,10 +24,9 @@ export function measurePodList({ pods }: LabChart): number {
   return pods.reduce((sum, { note }) => sum + getRowHeight(note ? 2 : 1), CARD.title + CARD.padding)
 }
 
-/** Returns how many lines each listed pod gets. The latest changes and the waiting pods are served first. */
+/** Returns how many lines each listed pod gets. The waiting pods and the latest changes are served first. */
 function allotLines({ chart, canvas }: LabContext, height: number): Map<ListedPod, number> {
-  const getRank = ({ changedAt = -1, state }: ListedPod) =>
-    state === 'pending' ? Math.max(changedAt, canvas.frame.index - 0.5) : changedAt
+  const getRank = ({ changedAt = -1, state }: ListedPod) => (state === 'pending' ? canvas.frame.index + 1 : changedAt)
   const isSubject = ({ name }: ListedPod) => Number(name === chart.decision?.pod.name)
   const ranked = chart.pods.toSorted((a, b) => isSubject(b) - isSubject(a) || getRank(b) - getRank(a))
   const involved = ranked.filter(pod => getRank(pod) >= 0)
@@ -63,7 +62,7 @@ function getStyle({ state }: ListedPod, isCurrent: boolean): { box: RectStyle; t
 
 function listTitles({ t, chart }: LabContext, { name, state, node }: ListedPod, hasNote: boolean): string[] {
   const label = chart.nodes.find(other => other.name === node)?.label ?? node
-  if (state === 'bound') return [`${name} → ${label}`]
+  if (state === 'bound') return [`${name} → ${label}`, name]
   return state !== 'terminating' && hasNote ? [name] : [t('with-state', { pod: name, state }), name]
 }
 

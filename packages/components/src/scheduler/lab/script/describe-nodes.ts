@@ -29,14 +29,20 @@ export interface NodeView {
 const HOSTNAME_LABEL = 'kubernetes.io/hostname'
 const MILLICORES = 1000
 
-/** Those that a command changes come first, and then those that a single decision would draw. */
+/** Those that a command changes come first, then the winners of the printed steps, and then those that a single decision would draw. */
 function selectDrawnNodes({ changes }: LabPlan): string[] {
   const all = changes.at(-1)!.after.nodes.map(({ metadata }) => metadata.name!)
   const changed = changes
     .map(({ before, after }) => [...new Set(compareNodes(before.nodes, after.nodes).map(({ node }) => node))])
     .filter(({ length }) => length < MAX_DRAWN_NODES)
   const charts = changes.flatMap(({ decisions }) => decisions.map(({ chart }) => chart))
-  const ranked = [...changed.flat(), ...(charts.length > 0 ? selectNodes(charts.toReversed()) : []), ...all]
+  const winners = changes.flatMap(({ decisions }) => decisions.findLast(({ hasStep }) => hasStep)?.chart.chosen ?? [])
+  const ranked = [
+    ...changed.flat(),
+    ...winners.reverse(),
+    ...(charts.length > 0 ? selectNodes(charts.toReversed()) : []),
+    ...all,
+  ]
 
   const drawn = [...new Set(ranked)].slice(0, MAX_DRAWN_NODES)
   return all.filter(name => drawn.includes(name))

@@ -20,6 +20,8 @@ interface Explanation extends Caption {
 }
 
 const MAX_REASONS = 2
+/** A Pending pod has no winner to explain, which leaves room for one more. */
+const MAX_PENDING_REASONS = 3
 
 /** The change to a node that lifts each filter's rejection. */
 const REMEDIES: Readonly<Record<string, readonly NodeChange['kind'][]>> = {
@@ -49,7 +51,7 @@ function explainPending(decision: LabDecision): Explanation {
     count: causes.length,
   })
 
-  const { reasons } = explainRejections(chart, MAX_REASONS)
+  const { reasons } = explainRejections(chart, MAX_PENDING_REASONS)
   const params = { ...describePods([decision.attempt.subject, ...decision.alike]), reasons }
   return { caption: decision.previous ? 'still-pending' : 'pending', params, note }
 }
@@ -139,7 +141,7 @@ function explainBinding(decision: LabDecision, replaced?: string): Explanation {
     const preempted = describePods(victims)
     return {
       caption: 'preempted',
-      params: { ...params, ...preempted },
+      params: { ...params, ...preempted, priority: attempt.subject.pod.spec.priority ?? 0 },
       note: createPhrase('note.preempted', preempted),
     }
   }
@@ -151,6 +153,19 @@ function explainBinding(decision: LabDecision, replaced?: string): Explanation {
   const isOnly = listFeasibleNodes(chart.nodes).length === 1
   const win = isOnly ? { outcome: 'only', reason: '' } : describeWin(chart)
   return { caption: 'retried', params: { ...params, ...win, cause }, note }
+}
+
+/** Recalls a preemption or a successful retry, if the command's last decision is only its aftermath. */
+export function recallMainDecision(earlier: readonly LabDecision[], last: LabDecision): Phrase | undefined {
+  const isPreemption = ({ caption }: Caption) => caption === 'preempted'
+  if (isPreemption(explainLabDecision(last))) return undefined
+
+  const bindings = earlier
+    .filter(({ attempt }) => attempt.decision.schedulable && attempt.subject.uid !== last.attempt.subject.uid)
+    .map(decision => explainLabDecision(decision))
+  const isPending = !last.attempt.decision.schedulable
+  const main = bindings.findLast(isPreemption) ?? bindings.findLast(({ caption }) => isPending && caption === 'retried')
+  return main && createPhrase(`earlier.${main.caption}`, main.params)
 }
 
 /** `replaced` is the name of the pod that this one replaces. */

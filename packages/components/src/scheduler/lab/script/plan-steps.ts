@@ -1,7 +1,6 @@
 /** Chooses which of the scheduler's cycles get a step. */
 import type { Warn } from '#scenes/input'
 import type { DecisionChart } from '../../script/describe-decision.ts'
-import type { RecordedPod } from '../../script/record-scheduling.ts'
 import type { LabAttempt, ObservedPod } from './observe-scheduler.ts'
 import type { RecordedChange, RecordedLab } from './record-lab.ts'
 import { MAX_LAB_STEPS } from '#scenes/slide'
@@ -34,10 +33,8 @@ export interface LabPlan {
 export function describeAttempt(attempt: LabAttempt, { after }: RecordedChange, drawnNodes?: string[]): DecisionChart {
   const { subject } = attempt
   const nodes = after.nodes.flatMap(({ metadata }) => findNode(attempt.nodes, metadata.name) ?? [])
-  const record = { ...attempt, name: subject.name, pod: subject.pod, nodes, drawnNodes, evictedPods: [] }
 
-  // The chart doesn't read a record's snapshots.
-  return describeRecord(record as unknown as RecordedPod, true)
+  return describeRecord({ ...attempt, name: subject.name, pod: subject.pod, nodes, drawnNodes, evictedPods: [] }, true)
 }
 
 function summarizeRejections({ chart }: Pick<LabDecision, 'chart'>): string {

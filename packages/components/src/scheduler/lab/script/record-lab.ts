@@ -1,5 +1,5 @@
 /** Runs a lab on an ordinary simulated cluster, and records what each command changes. */
-import type { Node, Pod } from '#cluster/objects'
+import type { KubernetesObject, Node, Pod } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { CommandResult, CommandRunner } from '../../../watch/script/watch-commands.ts'
 import type { InputWarn } from '../../input/input-warn.ts'
@@ -50,11 +50,19 @@ export interface RecordedLab {
   warnings: Parameters<InputWarn>[]
 }
 
+interface CoreEvent extends KubernetesObject {
+  reason?: string
+  message?: string
+  involvedObject: { kind?: string; uid?: string }
+}
+
 interface Recorder {
   cluster: Simulation
   observer: SchedulerObserver
   runCommand: CommandRunner
   warn: InputWarn
+  /** The UIDs of those that have had their warning. */
+  refusedWorkloads: Set<string | undefined>
 }
 
 /** Longer than the scheduler's longest backoff. */
@@ -151,8 +159,19 @@ async function recordCommand(recorder: Recorder, command: LabCommand, before: La
   return { ...finishChange(recorder, before, path), command, isBlocked }
 }
 
+/** A workload whose pods the API server refuses has no pod, and so no step that could say why. */
+function warnAboutRefusedPods({ cluster, warn, refusedWorkloads }: Recorder, path: string): void {
+  for (const { reason, message, involvedObject } of list<CoreEvent>(cluster, 'events')) {
+    if (reason !== 'FailedCreate' || refusedWorkloads.has(involvedObject.uid)) continue
+
+    refusedWorkloads.add(involvedObject.uid)
+    warn(path, `a ${involvedObject.kind} can't create its pods: ${message}. Add what it needs to "pods"`)
+  }
+}
+
 function finishChange(recorder: Recorder, before: LabState, path: string): RecordedChange {
   settle(recorder, path)
+  warnAboutRefusedPods(recorder, path)
 
   const after = readState(recorder, before.nodes)
   const placements = Object.fromEntries(after.pods.map(({ name, nodeName }) => [name, nodeName ?? null]))
@@ -177,7 +196,8 @@ export async function recordLab(input: LabInput): Promise<RecordedLab> {
   const warn: InputWarn = (...warning) => warnings.push(warning)
   const cluster = startNodes(input.nodes, warn)
   const runCommand = await createCommandRunner(cluster, input.files)
-  const recorder = { cluster, observer: observeScheduler(cluster), runCommand, warn }
+  const observer = observeScheduler(cluster)
+  const recorder: Recorder = { cluster, observer, runCommand, warn, refusedWorkloads: new Set() }
 
   const empty = readState(
     recorder,

@@ -1,5 +1,5 @@
 /** Turns a recorded lab into frames: one for each change, and one for each decision that follows it. */
-import type { SchedulingChart, SchedulingLabChart } from '#scenes/frames'
+import type { Phrase, SchedulingChart, SchedulingLabChart, Text } from '#scenes/frames'
 import type { Show, Warn } from '#scenes/input'
 import type { NodeView } from './describe-nodes.ts'
 import type { PodChanges } from './list-pod-changes.ts'
@@ -9,7 +9,7 @@ import type { PodList } from './pod-list.ts'
 import type { RecordedLab } from './record-lab.ts'
 import { createNodeView, describeNodes } from './describe-nodes.ts'
 import { explainChange, explainWaiting } from './explain-change.ts'
-import { explainLabDecision, findPinnedNode } from './explain-lab-decision.ts'
+import { explainLabDecision, findPinnedNode, recallMainDecision } from './explain-lab-decision.ts'
 import { findPod, listPodChanges } from './list-pod-changes.ts'
 import { createPhrase, joinSentences } from './phrases.ts'
 import { describeAttempt, planSteps } from './plan-steps.ts'
@@ -19,7 +19,7 @@ interface Step extends Caption {
   chart: SchedulingLabChart
 }
 
-interface Narrator {
+interface StepBuilder {
   view: NodeView
   list: PodList
   ignored: string[]
@@ -27,12 +27,12 @@ interface Narrator {
 }
 
 function addStep(
-  narrator: Narrator,
+  builder: StepBuilder,
   change: PlannedChange,
   caption: Caption,
   details: Pick<SchedulingLabChart, 'isOutcome' | 'decision'>,
 ): void {
-  const { view, list, ignored, steps } = narrator
+  const { view, list, ignored, steps } = builder
   const pods = listPods(list)
   const nodes = describeNodes(change, pods, view)
 
@@ -52,8 +52,8 @@ function addStep(
   })
 }
 
-function addChangeStep(narrator: Narrator, change: PlannedChange, pods: PodChanges): void {
-  const { list, steps } = narrator
+function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
+  const { list, steps } = builder
   const changedAt = steps.length
   const isOutcome = change.decisions.length === 0
 
@@ -67,7 +67,7 @@ function addChangeStep(narrator: Narrator, change: PlannedChange, pods: PodChang
 
   for (const pod of pods.staying) updatePod(list, pod, { note: createPhrase(`note.stays.${pod.reason}`), changedAt })
 
-  addStep(narrator, change, { caption: 'change', params: { text: explainChange(change, pods) } }, { isOutcome })
+  addStep(builder, change, { caption: 'change', params: { text: explainChange(change, pods) } }, { isOutcome })
 }
 
 /** A DaemonSet's pod is checked against one node only, so the others have no verdict. */
@@ -79,8 +79,17 @@ function toChart(decision: LabDecision): SchedulingChart {
   return { ...decision.chart, nodes, stage: 'next' }
 }
 
-function addDecisionSteps(narrator: Narrator, change: PlannedChange, pods: PodChanges): void {
-  const { list, steps, view } = narrator
+/** The PDF prints only a command's last step, so its caption adds what the earlier ones would have said. */
+function explainOutcome(change: PlannedChange, last: LabDecision, sentence: Phrase): Text {
+  const main = recallMainDecision(change.decisions, last)
+  if (!main) return joinSentences([sentence, ...explainWaiting(change, [last.attempt.subject, ...last.alike])])
+
+  // The card says which pod it replaces.
+  return joinSentences([main, { ...sentence, params: { ...sentence.params, subject: sentence.params!.pod! } }])
+}
+
+function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
+  const { list, steps, view } = builder
   const outcome = change.decisions.findLast(({ hasStep }) => hasStep)
 
   const applyDecision = (planned: LabDecision) => {
@@ -104,9 +113,9 @@ function addDecisionSteps(narrator: Narrator, change: PlannedChange, pods: PodCh
     const late = isOutcome ? pods.departures.filter(departure => !findPod(subjects, departure)) : []
     for (const departure of late) showDeparture(list, departure, steps.length)
 
-    const waiting = isOutcome ? explainWaiting(change, subjects) : []
-    const text = joinSentences([createPhrase(`decision.${caption.caption}`, caption.params), ...waiting])
-    addStep(narrator, change, { caption: 'decision', params: { text } }, { isOutcome, decision: chart })
+    const sentence = createPhrase(`decision.${caption.caption}`, caption.params)
+    const text = isOutcome ? explainOutcome(change, planned, sentence) : sentence
+    addStep(builder, change, { caption: 'decision', params: { text } }, { isOutcome, decision: chart })
   }
 }
 
@@ -125,18 +134,18 @@ export function showLab(lab: RecordedLab, show: Show, warn: Warn): void {
   const view = createNodeView(plan)
   const list: PodList = { view, entries: new Map() }
   const ignored = [...new Set(lab.warnings.flatMap(([, , name]) => name ?? []))]
-  const narrator: Narrator = { view, list, ignored, steps: [] }
+  const builder: StepBuilder = { view, list, ignored, steps: [] }
   listExistingPods(list, plan.setup)
 
   for (const change of plan.changes) {
     const pods = listPodChanges(change)
-    addChangeStep(narrator, change, pods)
-    addDecisionSteps(narrator, change, pods)
+    addChangeStep(builder, change, pods)
+    addDecisionSteps(builder, change, pods)
 
-    for (const departure of pods.departures) showDeparture(list, departure, narrator.steps.length - 1)
+    for (const departure of pods.departures) showDeparture(list, departure, builder.steps.length - 1)
     for (const pod of change.after.pods) updatePod(list, pod)
     removeMissingPods(list, change.after.pods)
   }
 
-  for (const { caption, params, chart } of narrator.steps) show(caption, params, { chart })
+  for (const { caption, params, chart } of builder.steps) show(caption, params, { chart })
 }

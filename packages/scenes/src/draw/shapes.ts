@@ -96,6 +96,8 @@ export const paper = 'var(--paper)'
 export const raised = 'var(--raised)'
 /** Failures. */
 export const red = 'var(--failure)'
+/** The colour of visitors who get an answer. */
+export const served = 'var(--text-green)'
 
 /** A terminal is dark in both colour schemes. */
 export const TERMINAL = { fill: '#2b3544', text: '#f4f3ef' }

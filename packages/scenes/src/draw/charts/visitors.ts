@@ -12,12 +12,12 @@ import {
   paper,
   red,
   round,
+  served,
   soft,
 } from '../shapes.ts'
 import { centreLabel, createBox, createLabel, drawComponentBox, measureLabel } from './chart-builder.ts'
 
-/** The colour of visitors who get an answer. */
-export const served = 'var(--text-green)'
+export { served }
 
 export interface DotColour {
   fill: string

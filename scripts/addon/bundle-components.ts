@@ -13,6 +13,8 @@ import { SCENE_TAGS } from '../../packages/components/src/scene-tags.ts'
 import { createYamlDataPlugin } from '../../packages/kubernetes/src/vite/yaml-data-plugin.ts'
 
 const MESSAGE_READER = normalizePath(resolveProjectPath('packages/client/catalogs.ts'))
+const MESSAGE_FORMATTER = normalizePath(resolveProjectPath('packages/client/src/locales/messages.ts'))
+const LAB_FOLDER = normalizePath(resolveProjectPath('packages/components/src/scheduler/lab'))
 const RE_COMPILER = /[\\/]packages[\\/]compiler[\\/]/
 
 function generateMessageReader(): string {
@@ -29,7 +31,11 @@ function createAddonPlugin(): Plugin {
   return {
     name: 'podium:addon',
     enforce: 'pre',
-    resolveId: id => (id === './Scene.vue' ? { id: '../components/Scene.js', external: true } : undefined),
+    resolveId(id, importer) {
+      // A lab gets its own copy. Otherwise `<Scene>`, which only resolves a language, would load the formatter too.
+      if (id === '#client/messages' && importer?.startsWith(LAB_FOLDER)) return `${MESSAGE_FORMATTER}?lab`
+      return id === './Scene.vue' ? { id: '../components/Scene.js', external: true } : undefined
+    },
     load: id => (id === MESSAGE_READER ? generateMessageReader() : undefined),
   }
 }

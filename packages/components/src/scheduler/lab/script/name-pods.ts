@@ -21,9 +21,9 @@ export function assignName(names: PodNames, pod: Pod): void {
   if (!generateName || findController(pod)?.kind === 'StatefulSet') return void names.set(name!, name!)
 
   const prefix = generateName.replace(`-${labels?.['pod-template-hash']}-`, '-')
-  const taken = new Set(names.values())
+  const usedNames = new Set(names.values())
   let ordinal = 1
-  while (taken.has(`${prefix}${ordinal}`)) ordinal++
+  while (usedNames.has(`${prefix}${ordinal}`)) ordinal++
   names.set(name!, `${prefix}${ordinal}`)
 }
 

@@ -13,6 +13,8 @@ const command = fc.oneof(
   nodeName.map(node => `kubectl drain ${node}`),
   nodeName.map(node => `kubectl taint node ${node} outage:NoExecute --overwrite`),
   fc.constant('kubectl uncordon node-1 node-2 node-3'),
+  fc.constant('kubectl taint nodes --all outage:NoExecute --overwrite'),
+  fc.constant('kubectl drain node-1 node-2'),
   fc.constant('kubectl delete pod -l app=web'),
   fc.integer({ min: 0, max: 6 }).map(count => `kubectl scale deployment web --replicas=${count}`),
 )
@@ -24,6 +26,12 @@ const lab = fc.record({
     .map(([count, cpu]) => createWorkload('Deployment', 'web', count, cpu)),
   commands: fc.array(command, { minLength: 1, maxLength: 3 }),
 })
+
+const RETRY_AFTER_SEVERAL_PATCHES = {
+  nodes: createNodes({ cpu: 2 }, { cpu: 2 }, { cpu: 1 }),
+  pod: createWorkload('Deployment', 'web', 1, 1.5),
+  commands: ['kubectl drain node-1', 'kubectl drain node-2', 'kubectl uncordon node-1 node-2 node-3'],
+}
 
 /** Finds why each node is ruled out, only from the lids and the amounts that the page shows. */
 function listShownReasons(chart: SchedulingLabChart, drawing: StepDrawing): (string | undefined)[] {
@@ -86,6 +94,6 @@ it('gives reasons that agree with the lids, amounts and scores on the page', asy
     }
   })
 
-  await fc.assert(property, { numRuns: scaleRuns(20) })
+  await fc.assert(property, { numRuns: scaleRuns(20), examples: [[RETRY_AFTER_SEVERAL_PATCHES]] })
   expect(decisionCount).toBeGreaterThan(20)
 })

@@ -6,7 +6,7 @@ import type { InputWarn } from '../../input/input-warn.ts'
 import type { LabInput, LabObject } from '../input/lab-input.ts'
 import type { LabCommand } from '../input/read-command.ts'
 import type { Observation, ObservedPod, SchedulerObserver } from './observe-scheduler.ts'
-import { list, pass } from '#cluster/simulation'
+import { list, operate, pass } from '#cluster/simulation'
 import { SceneInputError } from '#scenes/input'
 import { checkResult } from '../../../watch/script/describe-command.ts'
 import { createCommandRunner } from '../../../watch/script/watch-commands.ts'
@@ -73,6 +73,10 @@ const RE_UNMODELLED_FIELD = /not modelled: ([^\s:]+)/
 /** The status of an eviction that a disruption budget forbids. */
 const TOO_MANY_REQUESTS = 429
 const APPLY = 'kubectl apply -f -'
+const NODE_PATCH_VERBS = ['cordon', 'uncordon', 'label', 'taint']
+const SCHEDULER = 'kube-scheduler'
+/** Long enough for the node lifecycle controller to update the taints of cordoned nodes. */
+const TAINT_SYNC_MS = 200
 
 function readState({ cluster, observer }: Recorder, nodeOrder: readonly Node[]): LabState {
   const getRank = ({ metadata }: Node) => {
@@ -145,9 +149,22 @@ async function applyObjects(recorder: Recorder, objects: readonly LabObject[]): 
   }
 }
 
+/**
+ * Nodes change one after the other, and a real scheduler may retry a pod in between. A step shows the whole command, so
+ * this scheduler waits for its last change.
+ */
+async function runNodePatches(recorder: Recorder, text: string, path: string): Promise<CommandResult> {
+  operate(recorder.cluster, { op: 'pause', actor: SCHEDULER })
+  const result = await runKubectl(recorder, text, path)
+  pass(recorder.cluster, TAINT_SYNC_MS)
+  operate(recorder.cluster, { op: 'resume', actor: SCHEDULER })
+  return result
+}
+
 async function recordCommand(recorder: Recorder, command: LabCommand, before: LabState): Promise<RecordedChange> {
-  const { text, line, path } = command
-  const { responses } = await runKubectl(recorder, text, path)
+  const { text, line, verb, path } = command
+  const run = NODE_PATCH_VERBS.includes(verb) ? runNodePatches : runKubectl
+  const { responses } = await run(recorder, text, path)
 
   const names = list<Node>(recorder.cluster, 'nodes').map(({ metadata }) => metadata.name)
   if (before.nodes.some(({ metadata }) => !names.includes(metadata.name)))

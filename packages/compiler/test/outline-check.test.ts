@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { reviewLines } from '../outline.ts'
-import { ARTICLE, checkSlide, compileSlides, findLine, listCodes } from './outline-fixtures.ts'
+import { ARTICLE, checkSlide, compileFile, compileSlides, findLine, listCodes } from './outline-fixtures.ts'
 
 describe('facts', { tags: 'slow' }, () => {
   it.each([
@@ -97,7 +97,7 @@ describe('facts', { tags: 'slow' }, () => {
   it.each([
     ['fr', 'Il faut 3,5 secondes pour 12 000 clés et deux essais.', '3,5 s, 12000 clés, 2 essais', '35 s'],
     ['de', 'Wir haben 12.000 Schlüssel und 3,5 Sekunden.', 'Mit 12000 Einträgen in 3,5 s', '12 Schlüssel'],
-    ['ja', 'キャッシュには三つの層と1万件のキーがあります。', '3層、10,000件', '四つの層'],
+    ['ja', 'キャッシュには三つの層と1万件のキーがあります。', '3層、10,000件', '五つの層'],
   ])('reads numbers in %s', (lang, text, right, wrong) => {
     const article = `---\nlang: ${lang}\ntitle: T\n---\n\n## Cache\n\n${text}\n`
     expect(listCodes(right, '"Cache"', article)).toEqual([])
@@ -154,8 +154,8 @@ OTLP and HTTP/2 are open.
 
   it.each([
     ['Five pumps keep it dry', 'number-not-in-source'],
-    ['Two pumps keep it dry', 'number-not-in-source'],
-    ['Four languages', 'number-not-in-source'],
+    ['2 pumps keep it dry', 'number-not-in-source'],
+    ['Six languages', 'number-not-in-source'],
     ['It speaks HTTP/3', 'number-not-in-source'],
     ['It starts P4', 'name-not-in-source'],
     [toDiagram('block-beta\n  a["P1"] b["P2"]\n  a -- "9 ms" --> b'), 'number-not-in-source'],
@@ -386,5 +386,32 @@ describe("the article's title", () => {
     const article = `${head}\n\nIt turned green.\n\n<!-- ${title} is a lie -->`
     expect(listCodes(`**Title:** ${title}, author Jo`, 'none', article)).toEqual([])
     expect(listCodes('The school pond is a lie', 'none', article)).toEqual(['private-text'])
+  })
+})
+
+describe('facts that only resemble the article’s', () => {
+  const article = '---\ndate: 2020-07-19\n---\n\nTraders from Persia met Italian buyers.'
+  const check = (body: string) => checkSlide(body, '"Traders from"', article)
+
+  it.each(['Two rules apply', 'The Persian traders went to Italy', 'On 19 July', 'July 19th', 'In 2020'])(
+    'accepts %j',
+    body => {
+      const { warnings, notices } = check(body)
+      expect([...warnings, ...notices]).toEqual([])
+    },
+  )
+
+  it.each(['Five rules apply', 'It took two days', 'The Peruvian traders'])('reports %j', body => {
+    expect(check(body).warnings).toHaveLength(1)
+  })
+
+  it('gives a notice for a number that only the date has', () => {
+    expect(check('19 rules apply')).toMatchObject({ warnings: [], notices: [{ code: 'number-only-in-date', line: 8 }] })
+  })
+
+  it('names the line of the cover’s title and description', () => {
+    const keys = 'source: builds.md\ntitle: Tea for 77\ndescription: With 88 carts'
+    const { warnings } = compileFile(`---\n${keys}\n---\n\n## Tea\n<!-- from: none -->\n\nTea.`, article)
+    expect(warnings.map(({ line }) => line)).toEqual([3, 4])
   })
 })

@@ -17,7 +17,7 @@ it.each([
   ['1 billion', 'es', 'mil millones', '2.000 millones'],
   ['35 minutes', 'es', 'treinta y cinco minutos', 'cinco minutos'],
   ['half of 85', 'es', 'el 50 % de 85', 'la mitad de 850'],
-  ['two vans', 'es', 'dos furgonetas', 'tres furgonetas'],
+  ['six vans', 'es', 'seis furgonetas', 'siete furgonetas'],
   ['$2.5B', 'de', '2,5 Mrd. $', '2,5 Mio. $'],
   ['2 trillion', 'de', '2 Billionen', '2 Milliarden'],
   ['25 people', 'de', 'fünfundzwanzig Leute', '52 Leute'],

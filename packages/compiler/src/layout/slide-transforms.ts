@@ -1,5 +1,6 @@
 import type { Slide } from '../model/slide.ts'
 import type { TransformContext } from './transform-context.ts'
+import { reportNoteClicks } from './checks/report-note-clicks.ts'
 import { applyLayouts } from './fit/apply-layouts.ts'
 import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
 import { splitToFit } from './fit/split-to-fit.ts'
@@ -54,6 +55,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   replaceBareHeadings,
   arrangeTitleSlides,
   resolveLinks,
+  reportNoteClicks,
 ]
 
 /** Shows the section names above the title instead of in the footer. */

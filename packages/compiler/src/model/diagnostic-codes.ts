@@ -61,9 +61,11 @@ export const DIAGNOSTIC_CODES = {
   'name-not-in-source':
     'Outline: an identifier isn’t in the cited passage, or a proper name or link isn’t in the article',
   'not-hidden': 'Content looks as if it should be private, but is public',
+  'note-clicks': 'The `[click]` markers of a speaker note don’t match its slide’s clicks',
   'number-in-drawing':
     'Outline: a drawing or a diagram has a number that only a figure of the cited passage could confirm',
   'number-not-in-source': 'Outline: a number, version or unit isn’t in the cited passage',
+  'number-only-in-date': 'Outline: a number isn’t in the cited passage, and only matches a part of the article’s date',
   'outline-name': 'A file has citations, but its name doesn’t end with `.outline.md`',
   'over-minutes': '`--minutes` can’t remove enough slides',
   'over-time': 'Outline: the slides take longer than `minutes`',
@@ -71,7 +73,7 @@ export const DIAGNOSTIC_CODES = {
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
   'possible-secret': 'Public content has a string that is shaped like an API key, or the values of a secret file',
   'private-reference': 'An include or a cross-reference names private text, which is left out',
-  'private-text': 'Outline: a slide repeats five consecutive words of the article’s private text',
+  'private-text': 'Outline: a slide or a script repeats five consecutive words of the article’s private text',
   'quote-not-in-source': 'Outline: a quotation isn’t in the cited passage',
   'labels-not-checked': 'Outline: a picture has labels that only a figure of the cited passage could confirm',
   'translation-not-checked':
@@ -95,6 +97,8 @@ export const DIAGNOSTIC_CODES = {
     'A `scene` block or a scene’s input uses something that the simulator doesn’t model. A notice if no slide shows its effect',
   'scene-prompt-missing': 'A command in a `scene` block doesn’t run, because other lines have a `$` prompt',
   'scene-text-cut': 'A scene’s caption, or a command or its output in a `scene` block, doesn’t fit',
+  'script-clicks': 'Outline: the `[click]` markers of a script don’t match its slide’s clicks',
+  'script-not-enabled': 'Outline: a `script:` comment stays private, because the front matter lacks `script: true`',
   'section-moved':
     'A section has moved to another chapter, but keeps its former place, because `hide:` or `slide: after` depends on it',
   'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',

@@ -159,6 +159,8 @@ declare module 'mdast' {
     unescaped?: PhrasingContent[]
     /** Comes from a `note:` or `answer:` comment. Shown to the presenter after the article's text. */
     isSpeakerNote?: boolean
+    /** Set if the note is an outline's script: the number of lines between the comment's start and this block. */
+    scriptLineOffset?: number
     /** Comes from an `answer:` comment, which readers see too. */
     answer?: boolean
     /** Continues the previous answer block. */

@@ -1,20 +1,29 @@
 /** Compares the numbers, names, quotations, code and links of a slide with the article. Meaning isn't checked. */
 import type { Code, Nodes } from 'mdast'
+import type { Article } from '../model/article.ts'
 import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
-import type { Reporter } from '../model/diagnostics.ts'
 import type { FoundNumber } from '../text/prose/numbers.ts'
 import type { SlideLink } from './article-links.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
+import { toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { findNumbers, isSameNumber } from '../text/prose/numbers.ts'
 import { findTranslatedNumbers, isSameTranslatedNumber, mayBeInWords } from '../text/prose/translated-numbers.ts'
-import { foldText, listStems } from '../text/prose/words.ts'
+import { countWords, foldText, listStems } from '../text/prose/words.ts'
 import { indexArticleLinks, listUrlNumbers, normalizeUrl } from './article-links.ts'
 import { describeCitation } from './citations.ts'
 import { countsNamedItems, createSeriesRemover, createStepRemover, findAxisTicks, findStepBadges } from './counting.ts'
-import { createNamePattern, findIdentifiers, findProperNames, flattenSubscripts, listSuffixes } from './find-names.ts'
+import {
+  createNameFormTest,
+  createNamePattern,
+  findIdentifiers,
+  findProperNames,
+  flattenSubscripts,
+  listSuffixes,
+} from './find-names.ts'
+import { isDatePart } from './is-date-part.ts'
 import { quoteSentence } from './quote-sentence.ts'
 import { isDiagram, listDrawingLines, RE_PART_COUNTER } from './slide-lines.ts'
 import { normalizeCode, RE_CUT, splitCode, splitLabel } from './split-code.ts'
@@ -46,9 +55,6 @@ interface FactCheckerOptions {
   language: string
   /** The text of all `adds:` comments. A name in it is declared for every slide. */
   allAdditions: string
-  /** The outline's headings. */
-  titles: string[]
-  report: Reporter
 }
 
 const RE_QUOTATION = /"([^"]+)"|[“„]([^“”„]+)[”“]|«([^«»]+)»|「([^「」]+)」/g
@@ -69,6 +75,10 @@ const RE_INDEX = /(?<=[\p{L}\d_\]])\[-?\d+\]|^\[\d\d?\]$/gu
 const RE_ACRONYM = /^[A-Z][A-Z.]+[es]?$/
 /** A name that this many blocks use is known throughout the article. */
 const MIN_NAME_USES = 3
+/** Up to this number, a word without a unit usually counts what the author has just listed. */
+const MAX_COUNTING_WORD = 4
+/** A speaker also puts terms and short phrases in quotation marks. */
+const MIN_SPOKEN_QUOTATION_WORDS = 5
 
 /** Whether two texts share a word, other than a number or a short one. */
 function areRelated(text: string, other: string): boolean {
@@ -76,9 +86,17 @@ function areRelated(text: string, other: string): boolean {
   return [...listStems(text)].some(stem => /^\p{L}{4}|^\p{sc=Han}/u.test(stem) && stems.has(stem))
 }
 
-function findQuotations({ text, isQuoted }: SlideLine): string[] {
+/** A question in a script is usually one that the audience might ask. */
+function isSpokenQuotation(text: string): boolean {
+  return countWords(text) >= MIN_SPOKEN_QUOTATION_WORDS && !/[?？]/.test(text)
+}
+
+function findQuotations({ text, isQuoted, isSpoken }: SlideLine): string[] {
   const quotations = isQuoted ? [text] : [...text.matchAll(RE_QUOTATION)].map(match => match.slice(1).join(''))
-  return quotations.flatMap(quotation => quotation.split(RE_CUT)).filter(foldText)
+  return quotations
+    .filter(quotation => !isSpoken || isSpokenQuotation(quotation))
+    .flatMap(quotation => quotation.split(RE_CUT))
+    .filter(foldText)
 }
 
 function listWebLinks(node: Nodes): string[] {
@@ -100,6 +118,10 @@ function isPronoun({ isSpelled, value }: FoundNumber): boolean {
   return isSpelled && Number(value) < 2
 }
 
+function isCountingWord({ isSpelled, unit, value }: FoundNumber): boolean {
+  return isSpelled && unit === undefined && Number(value) <= MAX_COUNTING_WORD
+}
+
 function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const cache = new Map<Key, Value>()
   return key => {
@@ -112,11 +134,14 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
 /** Creates the check for the slides of one outline, in their order. It warns about every fact that it doesn't return. */
 export function createFactChecker(
   article: CitedArticle,
-  { language, allAdditions, titles, report }: FactCheckerOptions,
+  { tree, report }: Article,
+  { language, allAdditions }: FactCheckerOptions,
 ): (slide: SlideClaims) => UnconfirmedFacts {
   const { title, meta, blocks } = article
-  const byline = [title, meta.subtitle, meta.description, meta.date, meta.site, ...meta.authors].join('\n')
-  const wholeText = [byline, ...blocks.map(({ fullText }) => fullText)].join('\n')
+  const byline = [title, meta.subtitle, meta.description, meta.site, ...meta.authors].join('\n')
+  const date = meta.date ?? ''
+  const titles = findNodes(tree, 'heading').map(heading => toPlainText(heading).trim())
+  const wholeText = [byline, date, ...blocks.map(({ fullText }) => fullText)].join('\n')
   const isTranslation = !isSameLanguage(language, article.language)
   const readNumbers = isTranslation ? findTranslatedNumbers : findNumbers
   const isSame = isTranslation ? isSameTranslatedNumber : isSameNumber
@@ -133,6 +158,7 @@ export function createFactChecker(
     const pattern = createNamePattern(name)
     return blocks.filter(({ fullText }) => pattern.test(fullText)).length >= MIN_NAME_USES
   })
+  const hasNameForm = createNameFormTest(wholeText)
   const articleLinks = indexArticleLinks(blocks)
   const numberedPrefixes = new Set([...wholeText.matchAll(RE_HYPHENATED_NUMBER)].map(match => match[1]!.toLowerCase()))
   const listedLabels = new Set<string>()
@@ -156,6 +182,7 @@ export function createFactChecker(
     const texts = [
       ...new Set([
         byline,
+        date,
         additions,
         ...drawn,
         ...passage.flatMap(({ fullText, headings }) => [fullText, ...headings]),
@@ -215,7 +242,10 @@ export function createFactChecker(
     const listShownNumbers = () => lines.flatMap(({ text }) => readNumbers(text, language))
     const isAdded = (number: FoundNumber) => readNumbers(additions, language).some(added => isSame(number, added))
     const isExempt = (number: FoundNumber) =>
-      isPronoun(number) || (number.unit === undefined && counts.includes(Number(number.value))) || isAdded(number)
+      isPronoun(number) ||
+      isCountingWord(number) ||
+      (number.unit === undefined && counts.includes(Number(number.value))) ||
+      isAdded(number)
 
     /** A number that the passage doesn't give is part of a name after an identifier, or a word that the article numbers. */
     function isNumberedName(prefix: string, suffix: string): boolean {
@@ -258,7 +288,13 @@ export function createFactChecker(
         }
 
         const isIn = (other: string) => getNumbers(other).some(known => isSame(number, known))
-        if (isExempt(number) || texts.some(isIn) || countsNamedItems(number, prose, passage, article.language)) continue
+        const isConfirmed = texts.some(text => text !== date && isIn(text))
+        if (isExempt(number) || isConfirmed || countsNamedItems(number, prose, passage, article.language)) continue
+        if (isIn(date)) {
+          const message = `"${number.text}" is not in the cited passage, and only matches the article's date. Correct it, or declare it with <!-- adds: … -->`
+          if (!isDatePart(number, prose, language)) report.notify(line.line, message, 'number-only-in-date', line.file)
+          continue
+        }
         if (isTranslation && mayBeInWords(number, listShownNumbers(), joinPassage(), article.language)) {
           unconfirmed.translated.push(`"${number.text}"`)
           continue
@@ -301,7 +337,7 @@ export function createFactChecker(
       // A slide may name who or what the whole article is about.
       for (const name of findProperNames(prose, language)) {
         const stem = foldText(name).replace(/s$/, '')
-        if (!getWords(wholeText).has(stem))
+        if (!getWords(wholeText).has(stem) && !hasNameForm(name))
           requireWording('name-not-in-source', `"${name}"`, line, other => getWords(other).has(stem))
       }
     }

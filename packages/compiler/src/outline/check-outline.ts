@@ -1,12 +1,14 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
+import type { Reporter } from '../model/diagnostics.ts'
 import type { Slide } from '../model/slide.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
-import type { OutlineComment } from './read-outline.ts'
+import type { Outline, OutlineComment } from './read-outline.ts'
 import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
-import { createText, toPlainText } from '../model/nodes.ts'
+import { createText } from '../model/nodes.ts'
+import { createParagraph } from '../model/slide.ts'
 import { findNodes } from '../model/tree.ts'
 import { getFigureUrl, listFigureUrls, listLeaves } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
@@ -22,11 +24,18 @@ import { countSlideWords, listLabelLines, listSlideLines } from './slide-lines.t
 export interface CheckedSlide {
   lines: SlideLine[]
   passage: CitableBlock[]
+  /** It has citations, and all of them were found. */
+  isCited?: boolean
   repeatsPrivateText?: boolean
   /** Not reported yet, because one warning lists a name's uses on all slides. */
-  unknownNames?: UnknownName[]
+  names?: UnknownName[]
   /** What can't be compared with an article in another language. One notice lists it for all slides. */
   translated?: string[]
+}
+
+interface SlideCheckerOptions extends Pick<Outline, 'coverLines'> {
+  language: string
+  allComments: readonly OutlineComment[]
 }
 
 const MAX_WORDS = 45
@@ -34,12 +43,12 @@ const MAX_WORDS = 45
 const MAX_FIGURE_DISTANCE = 2
 
 /** Returns the text of the `adds:` among some comments. */
-function joinAdditions(comments: readonly OutlineComment[]): string {
+export function joinAdditions(comments: readonly OutlineComment[]): string {
   return comments.flatMap(({ name, value }) => (name === 'adds' ? value : [])).join('\n')
 }
 
 /** The numbers that a slide may state by counting: "three lessons" above three items or rows. */
-function countItems(blocks: readonly RootContent[]): number[] {
+export function countItems(blocks: readonly RootContent[]): number[] {
   return blocks.flatMap(block => [
     ...findNodes(block, 'list').map(({ children }) => children.length),
     ...findNodes(block, 'table').map(({ children }) => children.length - 1),
@@ -47,13 +56,35 @@ function countItems(blocks: readonly RootContent[]): number[] {
 }
 
 /** A quiz's wrong choices are meant to differ from the article. */
-function listWrongChoices(blocks: readonly RootContent[]): Nodes[] {
+export function listWrongChoices(blocks: readonly RootContent[]): Nodes[] {
   return blocks
     .filter(block => block.type === 'list')
     .flatMap(({ children, data }) =>
       data?.answerKey?.includes(true) ? children.filter((_, at) => !data.answerKey![at]) : [],
     )
     .flatMap(listLeaves)
+}
+
+export function reportPrivateText({ line, file }: SlideLine, report: Reporter): void {
+  report.warn(
+    line,
+    'this repeats private text of the article. Remove it, or make it public there',
+    'private-text',
+    file,
+  )
+}
+
+/** The cover's are in the front matter. */
+function listTitleLines(slide: Slide, coverLines: Outline['coverLines']): SlideLine[] {
+  const { first } = slide.source
+  const { subtitle } = slide.props
+  const lines = getRole(slide) === 'cover' ? coverLines : {}
+  const subtitles = typeof subtitle === 'string' ? [createParagraph([createText(subtitle)])] : []
+
+  return [
+    ...listSlideLines([createParagraph(slide.title)], lines.title ?? first),
+    ...listSlideLines(subtitles, lines.subtitle ?? first),
+  ]
 }
 
 /**
@@ -63,18 +94,11 @@ function listWrongChoices(blocks: readonly RootContent[]): Nodes[] {
 export function createSlideChecker(
   outline: Article,
   cited: CitedArticle,
-  language: string,
-  allComments: readonly OutlineComment[],
+  { language, allComments, coverLines }: SlideCheckerOptions,
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
-  const { report, bodyLine, tree } = outline
+  const { report, bodyLine } = outline
   const { blocks, imagePaths } = cited
-  const headings = findNodes(tree, 'heading').map(heading => toPlainText(heading).trim())
-  const checkFacts = createFactChecker(cited, {
-    language,
-    allAdditions: joinAdditions(allComments),
-    titles: headings,
-    report,
-  })
+  const checkFacts = createFactChecker(cited, outline, { language, allAdditions: joinAdditions(allComments) })
   const checkFormulas = createFormulaChecker(blocks, report)
   const findPrivateText = createPrivateTextFinder(cited)
   const figures = blocks.flatMap(({ node }, at) =>
@@ -144,16 +168,8 @@ export function createSlideChecker(
   return (slide, comments) => {
     const role = getRole(slide)
     const line = slide.source.first
-    const { subtitle } = slide.props
     const shown = getPlacedBlocks(slide)
-    const titles = [slide.title, ...(typeof subtitle === 'string' ? [[createText(subtitle)]] : [])]
-    const content = [
-      ...listSlideLines(
-        titles.map(children => ({ type: 'paragraph', children })),
-        line,
-      ),
-      ...listSlideLines(shown, bodyLine, slide.notes),
-    ]
+    const content = [...listTitleLines(slide, coverLines), ...listSlideLines(shown, bodyLine, slide.notes)]
     const credits = listCreditLines(slide, outline)
     const lines = [...content, ...credits]
     const citations = comments.filter(({ name }) => name === 'from')
@@ -162,13 +178,7 @@ export function createSlideChecker(
 
     // Every other warning quotes the slide, and so would print the private text.
     const leaks = lines.map(findPrivateText)
-    for (const leak of leaks.filter(leak => leak !== undefined))
-      report.warn(
-        leak.line,
-        'this repeats private text of the article. Remove it, or make it public there',
-        'private-text',
-        leak.file,
-      )
+    for (const leak of leaks.filter(leak => leak !== undefined)) reportPrivateText(leak, report)
     const checked = { lines, repeatsPrivateText: leaks.some(Boolean) }
     const wrongChoices = listWrongChoices(shown)
     const claims = lines
@@ -210,13 +220,13 @@ export function createSlideChecker(
         const message = `not checked: ${labels.join(', ')}. The cited text lacks these labels, so compare them with its figure`
         report.notify(line, message, 'labels-not-checked')
       }
-      return { ...checked, passage, unknownNames: names, translated }
+      return { ...checked, passage, isCited: true, names, translated }
     }
     // These need no citation, so the whole article is their source.
     if (role === 'cover' || role === 'divider' || isClosingSlide(slide)) {
       const counts = role === 'divider' ? [++dividers] : []
       const { names, translated } = checkFacts({ lines: claims, passage: blocks, additions, counts })
-      return { ...checked, passage: [], unknownNames: names, translated }
+      return { ...checked, passage: [], names, translated }
     }
 
     const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'

@@ -13,6 +13,7 @@ import type { Outline, OutlineComment } from './read-outline.ts'
 import { compileWithHooks } from '../compile.ts'
 import { listRelativeLinks, mapLinkTargets } from '../layout/links/link-targets.ts'
 import { getStartLine } from '../model/nodes.ts'
+import { isScript } from '../model/scripts.ts'
 import { findNodes } from '../model/tree.ts'
 import { listFigureUrls } from '../text/prose/words.ts'
 import { allowPhotos } from '../transform/images/photo-lookup.ts'
@@ -22,7 +23,8 @@ import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
 import { checkCoverImage } from './check-cover-image.ts'
 import { createSlideChecker } from './check-outline.ts'
-import { completeTimings, countMinutes } from './count-minutes.ts'
+import { createScriptChecker } from './check-script.ts'
+import { completeTimings, countMinutes, describeTiming } from './count-minutes.ts'
 import { createBlockLookup } from './drawing-blocks.ts'
 import { listOutlinePassages } from './list-outline-passages.ts'
 import { isNone } from './read-outline.ts'
@@ -162,20 +164,30 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
         const getComments = (slide: Slide) => (isClosingSlide(slide) ? [] : findComments(slide.source.first))
         const source = { ...cited, imagePaths, language: resolveArticleLanguage(cited, article, language) }
         articleLanguage = isSameLanguage(source.language, language) ? undefined : source.language
-        const check = createSlideChecker(article, source, language, written.flatMap(getComments))
+        const checks = {
+          language,
+          allComments: written.flatMap(getComments),
+          coverLines: outline.coverLines,
+          findComments,
+        }
+        const check = createSlideChecker(article, source, checks)
         const checkSlide = (slide: Slide) => results.set(getKey(slide), check(slide, getComments(slide)))
         written.map(includeFooterLink).forEach(checkSlide)
 
         checkFinalSlides = final => {
           if (article.meta.image !== cited.meta.image) checkCoverImage(final, article, checkSlide)
+
+          const scripted = final.filter(({ notes }) => notes.some(isScript))
+          const checkScript = scripted.length > 0 ? createScriptChecker(article, source, checks) : () => []
+          const facts = [...results.values(), ...scripted.flatMap(slide => checkScript(slide, getResult(slide)))]
           reportUnknownNames(
-            [...results.values()].flatMap(({ unknownNames = [] }) => unknownNames),
+            facts.flatMap(({ names = [] }) => names),
             article,
           )
           reportNearMisses(final, structure.sections, context)
 
           if (articleLanguage) {
-            const labels = [...results.values()].flatMap(({ translated = [] }) => translated)
+            const labels = facts.flatMap(({ translated = [] }) => translated)
             article.report.notify(1, describeTranslation(language, articleLanguage, labels), 'translation-not-checked')
           }
         }
@@ -193,12 +205,11 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
 
   const checked = deck.slides.map(getResult)
   const limit = options.minutes ?? outline.minutes?.value ?? Infinity
-  const slideTime = pace ?? 'a minute, or half if it repeats a picture'
   const overTime: Diagnostic = {
     code: 'over-time',
     file: options.file,
     line: outline.minutes?.line ?? 1,
-    message: `the slides take ${deck.minutes} minutes, more than ${limit}. A ## slide takes ${slideTime}, unless it has <!-- slide: minutes N -->`,
+    message: `the slides take ${deck.minutes} minutes, more than ${limit}. ${describeTiming(deck.slides, pace)}`,
   }
   const shownImages = checked.flatMap(({ lines }) => lines.flatMap(({ node }) => findNodes(node, 'image')))
   const citedBlocks = new Set(checked.flatMap(({ passage }) => passage))

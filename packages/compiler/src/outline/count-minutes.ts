@@ -2,14 +2,21 @@ import type { Image } from 'mdast'
 import type { Slide } from '../model/slide.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
 import { getTotalMinutes } from '../layout/slides/timing.ts'
+import { toPlainText } from '../model/nodes.ts'
+import { isScript } from '../model/scripts.ts'
 import { findNodes } from '../model/tree.ts'
-import { getFigureUrl, splitWords } from '../text/prose/words.ts'
+import { removeClickMarkers } from '../text/click-markers.ts'
+import { countWords } from '../text/prose/terms.ts'
+import { getFigureUrl, listLeaves, splitWords } from '../text/prose/words.ts'
 import { isClosingSlide } from './build-outline-slides.ts'
 import { isDiagram } from './slide-lines.ts'
 
 /** Mermaid's own words, which unrelated diagrams share. */
 const RE_SYNTAX =
   /^\s*(?:%%|class|style|linkStyle|rect|direction).*|:::\w+|<br\s*\/?>|\b(?:participant|actor|as|space|subgraph|block|end|note|over)\b/gim
+
+/** Two Chinese or Japanese characters count as one word. */
+const WORDS_PER_MINUTE = 130
 
 /** Unrelated drawings may share a frame or two. */
 const MIN_SHARED_PARTS = 3
@@ -60,19 +67,40 @@ function estimateMinutes(slide: Slide, previous?: Slide, pace?: number): number 
   return pace ?? (previous && repeatsPicture(slide, previous) ? 0.5 : 1)
 }
 
+/** Returns undefined for a slide without a script. */
+function timeScript({ notes }: Slide): number | undefined {
+  const texts = notes
+    .filter(isScript)
+    .flatMap(listLeaves)
+    .map(leaf => toPlainText(leaf))
+  const words = countWords(removeClickMarkers(texts.join(' ')))
+  return words > 0 ? Math.round((words / WORDS_PER_MINUTE) * 100) / 100 : undefined
+}
+
 function addEstimates(slides: Slide[], pace?: number): Slide[] {
   return slides.map((slide, index) => {
-    const minutes = slide.config.minutes ?? estimateMinutes(slide, slides[index - 1], pace)
+    const minutes = slide.config.minutes ?? timeScript(slide) ?? estimateMinutes(slide, slides[index - 1], pace)
     return { ...slide, config: { ...slide.config, minutes } }
   })
 }
 
-/** Once the author times a slide or sets a pace, the notes show running times, which must add up to `countMinutes`. */
+/** With a time, a script or a pace, the notes show running times, which must add up to `countMinutes`. */
 export function completeTimings(slides: Slide[], pace?: number): Slide[] {
-  return pace || slides.some(({ config }) => config.minutes !== undefined) ? addEstimates(slides, pace) : slides
+  const isTimed = ({ config, notes }: Slide) => config.minutes !== undefined || notes.some(isScript)
+  return pace || slides.some(isTimed) ? addEstimates(slides, pace) : slides
 }
 
 /** Adds up the author's times, and estimates for the other slides. */
 export function countMinutes(slides: Slide[]): number {
   return getTotalMinutes(addEstimates(slides))
+}
+
+/** Says how the slides are timed, for a talk that is too long. */
+export function describeTiming(slides: Slide[], pace?: number): string {
+  const slideTime = pace ?? 'a minute, or half if it repeats a picture'
+  const override = 'unless it has <!-- slide: minutes N -->'
+
+  return slides.some(({ notes }) => notes.some(isScript))
+    ? `Shorten the scripts, or remove slides. A slide takes a minute for every ${WORDS_PER_MINUTE} words of its script, ${override}. Without a script, a ## slide takes ${slideTime}`
+    : `A ## slide takes ${slideTime}, ${override}`
 }

@@ -60,12 +60,9 @@ export function countsNamedItems(
   if (isStated) return false
   const counts = related.flatMap(countEnumerations)
   const value = Number(number.value)
-  // Almost every passage has an "and", so pairs count last.
+  // Almost every passage has an "and", so pairs don't count.
   if (!number.isSpelled || counts.some(count => count > 2)) return value > 2 && counts.includes(value)
-  // A pair in another sentence counts only if it joins two names.
-  const unrelated = sentences.flatMap(sentence =>
-    countEnumerations(sentence).filter(count => count > 2 || /\p{Lu}\S* (?:and|or|et|ou|y) \p{Lu}/u.test(sentence)),
-  )
+  const unrelated = sentences.flatMap(countEnumerations)
   const ordinals = ORDINALS.findLastIndex(pattern => sentences.some(sentence => pattern.test(sentence))) + 2
   const deepest = Math.max(...passage.map(({ headings }) => headings.length))
   const sections = passage.filter(({ depth, headings }) => depth !== undefined && headings.length === deepest).length

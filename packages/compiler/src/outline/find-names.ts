@@ -1,6 +1,6 @@
 /** Finds the names in a slide's text, and matches them in the article's. */
 import { isUnit } from '../text/prose/numbers.ts'
-import { splitWords } from '../text/prose/words.ts'
+import { foldText, splitWords } from '../text/prose/words.ts'
 
 /** Such as `kubeProxy`, `OTLP`, `sha256` or `max_age`, and not cut short by an ellipsis. */
 const RE_TOKEN = /(?<![\p{sc=Latin}\d])[A-Za-z][A-Za-z\d]*(?:[_.][A-Za-z\d]+)*(?![\p{sc=Latin}\d…])/gu
@@ -14,6 +14,10 @@ const RE_LISTED_NUMBER = /\d+(?:\.\d+)*[a-z]*/gi
 const RE_SUBSCRIPT_MARKUP = /[_{}]/g
 const RE_TRANSPOSE = /\^(?:[⊤⊺T]|\([⊤⊺T]\))/g
 const RE_NUMBER_SUFFIX = /-\d+$/
+const RE_CAPITALIZED = /(?<!\p{L})\p{Lu}\p{Ll}+/gu
+/** The endings of "Persian", "Chinese" or "Italiens", and those of "Persia", "China" or "Italie". */
+const RE_ADJECTIVE_ENDING = /(?<=.{4})(?:[ie]?an|ese|ish|ic|i|[ie]en(?:ne)?|[ao]ise?)s?$/
+const RE_NOUN_ENDING = /(?<=.{4})(?:i[ae]|ey|[aeoy])$/
 
 export function escapePattern(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
@@ -30,6 +34,21 @@ export function findProperNames(text: string, language: string): string[] {
   const long = splitWords(text).filter(word => /^\p{L}{4}/u.test(word))
   const isTitleCase = long.length >= 3 && long.every(word => /^\p{Lu}/u.test(word))
   return language.startsWith('de') || isTitleCase ? [] : (text.match(RE_PROPER_NAME) ?? [])
+}
+
+/** Returns a test for whether a text has a name's adjective, or an adjective's name: "Persia" for "Persian". */
+export function createNameFormTest(text: string): (name: string) => boolean {
+  const listNounRoots = (word: string) => [word, word.replace(RE_NOUN_ENDING, '')]
+  const listAdjectiveRoots = (word: string) =>
+    RE_ADJECTIVE_ENDING.test(word) ? [word, word.replace(RE_ADJECTIVE_ENDING, '')] : []
+
+  const words = [...new Set(text.match(RE_CAPITALIZED))].map(foldText)
+  const nouns = new Set(words.flatMap(listNounRoots))
+  const adjectives = new Set(words.flatMap(listAdjectiveRoots))
+
+  return name =>
+    listAdjectiveRoots(foldText(name)).some(root => nouns.has(root)) ||
+    listNounRoots(foldText(name)).some(root => adjectives.has(root))
 }
 
 /** Ignores case, a plural, and hyphens or spaces between the parts of a name. */

@@ -6,6 +6,8 @@ import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
 import { maskCode } from '../parse/scanner/find-code.ts'
 import { createLineLookup } from '../text/line-lookup.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
+import { findFrontmatter, readKey } from './frontmatter-keys.ts'
+import { convertScriptsToNotes, findScripts, hasScriptFlag } from './scripts.ts'
 
 /** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
 export interface OutlineComment {
@@ -23,7 +25,12 @@ export interface Outline {
   minutes?: { value: number; line: number }
   /** The time of a slide that doesn't set its own. */
   minutesPerSlide?: { value: number; line: number }
-  /** The file without its citations, its drawings and the text around the outline. Line numbers are preserved. */
+  /** The lines of the front matter keys that the cover shows. */
+  coverLines: { title?: number; subtitle?: number }
+  /**
+   * The file without its citations, its drawings and the text around the outline, and with its scripts as notes. Line
+   * numbers are preserved.
+   */
   markdown: string
   markdownWithCitations: string
   comments: OutlineComment[]
@@ -36,21 +43,10 @@ export interface Outline {
 const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
 const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
 const TIME_EXAMPLES = { minutes: 10, minutesPerSlide: 0.75 }
-const RE_DELIMITER = /^(?:---|\+\+\+)\s*$/
 
 /** Whether a text has citations, whatever its file's name. */
 export function hasCitations(text: string): boolean {
   return RE_CITATION.test(text) && RE_CITATION.test(maskCode(text))
-}
-
-/** Returns the 0-based lines of the delimiters around the first `source:` key. */
-function findFrontmatter(lines: string[]): { open: number; close: number } | undefined {
-  const key = lines.findIndex(line => /^source\s*[:=]/.test(line))
-  const open = lines.findLastIndex((line, at) => at < key && RE_DELIMITER.test(line))
-  const close = lines.findIndex((line, at) => at > key && RE_DELIMITER.test(line))
-  // After a heading, it is an example in an article.
-  const isAtTop = open >= 0 && !lines.slice(0, open).some(line => line.startsWith('## '))
-  return isAtTop && close > 0 ? { open, close } : undefined
 }
 
 /** Finds the end of the fence around a chat model's answer, which often has fences of the same length inside. */
@@ -74,13 +70,6 @@ export function removeWrapper(lines: string[], open: number, close: number): { k
     kept: lines.slice(0, end).map((line, at) => (at < open || (wrapsOnlyFrontmatter && at === next) ? '' : line)),
     isEndKnown: end < lines.length,
   }
-}
-
-function readKey(lines: string[], key: string): { value: string; line: number } | undefined {
-  const pattern = new RegExp(String.raw`^${key}\s*[:=]\s*(?:"([^"]*)"|'([^']*)'|(.*?))(?:\s+#.*)?$`)
-  const at = lines.findIndex(line => pattern.test(line.trimEnd()))
-  const [, double, single, plain] = pattern.exec(lines[at]?.trimEnd() ?? '') ?? []
-  return at < 0 ? undefined : { value: double ?? single ?? plain ?? '', line: at + 1 }
 }
 
 /** Citations are taken out before parsing, so that no dialect or formula rule rewrites them. */
@@ -132,8 +121,7 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
   const text = rawText.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
   const lines = text.split('\n')
   const frontmatter = findFrontmatter(lines)
-  const keys = frontmatter ? lines.slice(0, frontmatter.close).fill('', 0, frontmatter.open) : []
-  const source = readKey(keys, 'source')
+  const source = readKey(lines, 'source')
   if (!frontmatter || !source?.value || /^https?:/i.test(source.value)) {
     if (!RE_CITATION.test(text)) return undefined
     const example = `${file.slice(0, -OUTLINE_SUFFIX.length).replace(/^.*[\\/]/, '')}.md`
@@ -148,10 +136,13 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
 
   const remark = isEndKnown ? undefined : findClosingRemark(kept, drawings)
   const markdownWithCitations = kept.slice(0, remark).join('\n')
+  const hasScripts = hasScriptFlag(text)
+  const subtitle = readKey(lines, 'subtitle') ?? readKey(lines, 'description')
   const outline: Outline = {
     source: source.value,
     sourceLine: source.line,
-    ...extractComments(markdownWithCitations),
+    coverLines: { title: readKey(lines, 'title')?.line, subtitle: subtitle?.line },
+    ...extractComments(hasScripts ? convertScriptsToNotes(markdownWithCitations) : markdownWithCitations),
     markdownWithCitations,
     drawings,
     warnings: [],
@@ -168,8 +159,15 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
     outline.notices.push({ code: 'text-around-outline', file, line: remark + 1, message })
   }
 
+  const [ignoredScript] = hasScripts ? [] : findScripts(markdownWithCitations)
+  if (ignoredScript) {
+    const message =
+      'this script: comment is private, so no output has it. To make all of them speaker notes, add "script: true" to the front matter'
+    outline.notices.push({ code: 'script-not-enabled', file, line: ignoredScript.line, message })
+  }
+
   for (const key of ['minutes', 'minutesPerSlide'] as const) {
-    const time = readKey(keys, key)
+    const time = readKey(lines, key)
     if (time && Number(time.value) > 0) {
       outline[key] = { value: Number(time.value), line: time.line }
     } else if (time) {

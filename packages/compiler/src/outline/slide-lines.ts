@@ -20,6 +20,8 @@ export interface SlideLine {
   isBadge?: boolean
   /** It is the title of a code block. */
   isCodeTitle?: boolean
+  /** It is a part of a script. */
+  isSpoken?: boolean
   /** The file that `line` refers to, for a drawing's label. */
   file?: string
 }

@@ -13,7 +13,7 @@ import { parseMarkdown } from '../markdown/parse.ts'
 import { splitAtSkip } from '../privacy/split-at-skip.ts'
 import { resolveReferences } from '../resolve-references.ts'
 import { getSpan } from '../scanner/spans.ts'
-import { markAsAnswer } from '../speaker-notes/note-nodes.ts'
+import { markAsAnswer, markScript } from '../speaker-notes/note-nodes.ts'
 import { parseDirective } from './parse-directive.ts'
 
 export type BodyTree = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'>
@@ -73,7 +73,8 @@ function extractFromBlock(block: RootContent, state: Extraction): RootContent[] 
 
 /** A note's references are resolved within the note only. */
 function resolveNoteBlocks(children: RootContent[], { position }: Html): RootContent[] {
-  return setPosition(resolveReferences({ tree: { type: 'root', children } }).tree.children, position)
+  const { tree } = resolveReferences({ tree: { type: 'root', children: markScript(children) } })
+  return setPosition(tree.children, position)
 }
 
 /** For a note in another tool's syntax, which is parsed already. */

@@ -1,6 +1,7 @@
 import type { Html, Nodes, Root, RootContent } from 'mdast'
 import type { Point } from 'unist'
-import { createText, withData } from '../../model/nodes.ts'
+import { createText, toPlainText, withData } from '../../model/nodes.ts'
+import { SCRIPT_LABEL } from '../../model/scripts.ts'
 import { rewriteTree } from '../../model/tree.ts'
 
 /** Creates the empty comment that holds a note's place in the tree until directives are extracted. */
@@ -32,6 +33,19 @@ export function insertNoteNodes(visibleBlocks: RootContent[], notes: Html[]): Ro
     return [...pending.splice(0, next < 0 ? pending.length : next), block]
   })
   return [...blocks, ...pending]
+}
+
+/** Flags the blocks of a note that starts with the label of a script, and removes the label. */
+export function markScript(blocks: RootContent[]): RootContent[] {
+  const [first, ...rest] = blocks
+  const [label, ...words] = first?.type === 'paragraph' ? first.children : []
+  if (first?.type !== 'paragraph' || label?.type !== 'text' || !label.value.startsWith(SCRIPT_LABEL)) return blocks
+
+  const children = [createText(label.value.slice(SCRIPT_LABEL.length)), ...words]
+  const opening = toPlainText(children).trim() === '' ? [] : [{ ...first, children }]
+  return [...opening, ...rest].map(block =>
+    withData(block, { scriptLineOffset: (block.position?.start.line ?? 1) - 1 }),
+  )
 }
 
 /** Flags blocks as an answer, which the presenter sees and readers can reveal. */

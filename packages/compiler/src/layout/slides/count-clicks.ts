@@ -1,0 +1,41 @@
+import type { Nodes, RootContent } from 'mdast'
+import type { Slide } from '../../model/slide.ts'
+import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
+import { findNodes } from '../../model/tree.ts'
+import { splitAtClicks } from '../../text/click-markers.ts'
+import { sum } from '../layouts/measure.ts'
+
+/** Only the renderer knows a Mermaid diagram's steps, and a drawing that failed to load may have any number. */
+function hasUnknownClicks(block: RootContent): boolean {
+  return (
+    block.data?.missing === true ||
+    findNodes(block, 'image').some(({ data }) => data?.drawing && !data.svgDrawing) ||
+    findNodes(block, 'code').some(({ lang }) => /mermaid/i.test(lang ?? ''))
+  )
+}
+
+function listFigureClicks(node: Nodes): number[] {
+  return [
+    ...findNodes(node, 'image').map(({ data }) => data?.svgDrawing?.clicks ?? 0),
+    ...findNodes(node, 'code').map(({ data }) => Math.max(0, (data?.marks?.highlights.length ?? 0) - 1)),
+  ]
+}
+
+/** Counts the clicks of a slide in its final layout. Returns undefined if only the browser knows them. */
+export function countSlideClicks(slide: Slide): number | undefined {
+  const blocks = getSlideBlocks(slide)
+  if (slide.file !== undefined || isIllustrated(slide) || blocks.some(hasUnknownClicks)) return undefined
+
+  const { itemClicks = 0, revealsAnswer, highlights } = slide.props
+  const figures = blocks.flatMap(listFigureClicks)
+  // A drawing that gets the code's highlights shares their clicks.
+  const figureClicks = highlights ? Math.max(0, ...figures) : sum(figures)
+  const pauses = slide.body.filter(({ data }) => data?.startsClick).length
+
+  return figureClicks + pauses + Number(itemClicks) + (revealsAnswer ? 1 : 0)
+}
+
+/** Counts the clicks that the `[click]` markers of a note advance by. A marker in code is text. */
+export function countMarkedClicks(blocks: RootContent[]): number {
+  return sum(findNodes(blocks, 'text').map(({ value }) => splitAtClicks(value).at(-1)!.click))
+}

@@ -1,0 +1,79 @@
+/** Finds the `<!-- script: … -->` comments in an outline's source, and the flag that makes them speaker notes. */
+import type { Span } from '../parse/scanner/spans.ts'
+import { SCRIPT_LABEL } from '../model/scripts.ts'
+import { scanSource } from '../parse/scanner/scan-source.ts'
+import { maskSpans } from '../parse/scanner/spans.ts'
+import { applyEdits } from '../text/apply-edits.ts'
+import { createLineLookup } from '../text/line-lookup.ts'
+import { readKey } from './frontmatter-keys.ts'
+
+/** `start` and `end` are offsets, and include the delimiters. */
+export interface ScriptComment extends Span {
+  /** 1-based. */
+  line: number
+  lastLine: number
+  /** What follows `script:`, with any private text in it. */
+  content: string
+}
+
+const KEYWORD = 'script:'
+const RE_OPENING = /<!--\s*script:/y
+const RE_DELIMITER = /<!--|-->([ \t]*$)?/gm
+const RE_BLANK_LINE = /\n[ \t]*\n/
+
+/** Whether the front matter has `script: true`. Without it, a `script:` comment is as private as any other. */
+export function hasScriptFlag(text: string): boolean {
+  return readKey(text.split('\n'), 'script')?.value.toLowerCase() === 'true'
+}
+
+/** Maps each comment's start to its end. As in a note, comments nest, and an arrow within a line doesn't end one. */
+function mapCommentEnds(text: string): Map<number, number> {
+  const ends = new Map<number, number>()
+  const open: number[] = []
+  let closedWithinLine: number | undefined
+
+  for (const { 0: delimiter, 1: lineEnd, index } of text.matchAll(RE_DELIMITER)) {
+    if (delimiter === '<!--') {
+      open.push(index)
+      closedWithinLine = undefined
+      continue
+    }
+
+    const continues =
+      closedWithinLine !== undefined && !RE_BLANK_LINE.test(text.slice(ends.get(closedWithinLine), index))
+    const start = open.pop() ?? (continues ? closedWithinLine : undefined)
+    if (start !== undefined) ends.set(start, index + '-->'.length)
+    closedWithinLine = lineEnd === undefined ? start : undefined
+  }
+  return ends
+}
+
+/** Lists the closed `script:` comments outside code, with or without the flag, and including those of hidden slides. */
+export function findScripts(text: string): ScriptComment[] {
+  if (!text.includes(KEYWORD)) return []
+
+  const { code, comments } = scanSource(text)
+  const ends = mapCommentEnds(maskSpans(text, code.blocks))
+  const getLine = createLineLookup(text)
+  // The scanner takes a comment that contains another for an unclosed one.
+  const starts = [...comments.html, ...comments.unclosed].map(({ start }) => start).sort((a, b) => a - b)
+
+  return starts.flatMap(start => {
+    RE_OPENING.lastIndex = start
+    const end = ends.get(start)
+    if (end === undefined || !RE_OPENING.test(text)) return []
+
+    const content = text.slice(RE_OPENING.lastIndex, end - '-->'.length)
+    return { start, end, line: getLine(start) + 1, lastLine: getLine(end - 1) + 1, content }
+  })
+}
+
+/** Rewrites each script as a labelled `note:`, so that every rule for private notes applies to it. Keeps line numbers. */
+export function convertScriptsToNotes(text: string): string {
+  const edits = findScripts(text).map(({ start }) => ({
+    start,
+    end: text.indexOf(KEYWORD, start) + KEYWORD.length,
+    replacement: `<!-- note: ${SCRIPT_LABEL} `,
+  }))
+  return applyEdits(text, edits)
+}

@@ -164,3 +164,40 @@ describe('timing', () => {
     ])
   })
 })
+
+describe('notes', () => {
+  const listParagraphs = (deck: ReturnType<typeof compileFile>) => listNotes(deck)[1]!.split('\n\n')
+
+  it('has the running time, the script and the notes by click, and then the passage', () => {
+    const deck = checkScript(
+      'Start. [click] **One**.\n\nMore. [click] Two.',
+      `<!-- note: Wait. [click:2] Smile. -->\n${STEPS}`,
+    )
+
+    expect(listParagraphs(deck)).toEqual([
+      '0.5 min, until 0:30 of 0:30',
+      'Start.',
+      'Wait.',
+      '[click] **One**.',
+      'More.',
+      '[click] Two.',
+      'Smile.',
+      '<hr class="cited-passage">',
+      expect.stringMatching(/^A clean build took/),
+    ])
+  })
+
+  it('splits a list at its markers, and keeps the clicks that have no part', () => {
+    const deck = compileScripts(`## A title\n${FROM}\n<!-- note:\n1. Start\n2. [click] [click] End\n-->\n${STEPS}`)
+    expect(listParagraphs(deck).slice(0, 4)).toEqual(['1. Start', '[click:2]', '2. End', '***'])
+  })
+
+  it('has a long passage once and whole, without attribute lists', () => {
+    const passage = 'Traders carried tea over the hills, and rested at the inn by the bridge at noon. '.repeat(4).trim()
+    const outline = '---\nsource: a.md\nminutesPerSlide: 1\n---\n\n## Tea\n<!-- from: "Trade" -->\n\nTea.\n'
+    const deck = compileFile(outline, `# T\n\n## Trade\n\n${passage}\n\n- {: data-type="ref" #n1} A book.\n`)
+
+    expect(listParagraphs(deck).slice(-2)).toEqual([passage, '- A book.'])
+    expect(listNotes(deck)[1]!.match(/Traders/g)).toHaveLength(4)
+  })
+})

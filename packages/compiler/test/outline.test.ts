@@ -100,8 +100,8 @@ describe('slides', () => {
   it('shows the presenter a private note and then the passage, and publishes only the passage', () => {
     const deck = compileSlides('## Old entries go\n<!-- from: "The server evicts" -->\n<!-- note: Smile. -->\n\nText.')
     const { note, frontmatter } = parseSlides(deck)[1] ?? {}
-    expect(note).toBe('Smile.\n\nThe server evicts old entries. See the intro.')
-    expect(frontmatter).toMatchObject({ articleNotes: [[3, 3]], cites: ['eviction'] })
+    expect(note).toBe('Smile.\n\n***\n\nThe server evicts old entries. See the intro.')
+    expect(frontmatter).toMatchObject({ articleNotes: [[5, 5]], cites: ['eviction'] })
     expect(deck.warnings).toEqual([])
     expect(deck.text).not.toContain('from:')
   })

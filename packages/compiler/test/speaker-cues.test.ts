@@ -82,3 +82,17 @@ it.each([SENTENCE, SENTENCE.replace('CPU', 'CPU vs. the others'), 'Pause. Then a
     expect(below).toBe(LONG_TEXT)
   },
 )
+
+it('never cuts a note with [click], and merges it with the captions’ cues', () => {
+  const note = `<!-- note: ${SENTENCE} Two remain. [click] Point at \`[click]\`. -->`
+  const { cues, below, published } = compileNotes(`${note}\n\n<!-- slide: captions -->\n\n1. One.\n2. Two.\n   - Wait.`)
+
+  expect(cues).toEqual([`${SENTENCE} Two remain.`, '[click] Point at <code>&#91;click&#93;</code>.', 'Wait.'])
+  expect(below).toBe(LONG_TEXT)
+  expect(published).toEqual([LONG_TEXT])
+})
+
+it('ends a sentence after its footnote mark', () => {
+  const cue = getCue('Their songs have been well known for centuries.<sup>2</sup> Today, while some sing, most drive.')
+  expect(cue).toMatch(/centuries\.(?:²|<sup>2<\/sup>)$/)
+})

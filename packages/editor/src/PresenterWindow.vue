@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import type { PresenterRequest, PresenterState } from './presenter-protocol.ts'
 import { useEventListener, useNow } from '@vueuse/core'
-import { computed, ref } from 'vue'
+import { computed, h, ref } from 'vue'
 import { htmlToVNodes } from '#client/renderer'
+import { splitAtClicks } from '#compiler/notes'
 import { brandingStyle } from './apply-branding.ts'
 import { addSharedAssets, resolveAssetUrl } from './asset-store.ts'
 import { translate } from './i18n.ts'
@@ -21,10 +22,22 @@ const note = computed(() => slide.value?.note ?? '')
 /** The compiler starts each note with its timing: `3 min, until 5:00 of 11:30`. */
 const timingLine = computed(() => /^<p>([^<]*)<\/p>\s*/.exec(note.value))
 const times = computed(() => timingLine.value?.[1]!.match(/\d+:\d+/g) ?? [])
-const SpeakerNotes = () =>
-  htmlToVNodes(note.value.slice(times.value.length ? timingLine.value![0].length : 0), {
-    resolveSource: resolveAssetUrl,
-  })
+const toVNodes = (html: string) => htmlToVNodes(html, { resolveSource: resolveAssetUrl })
+
+/** Dims the parts of the other clicks. The text below a rule belongs to none. */
+function SpeakerNotes() {
+  const html = note.value.slice(times.value.length ? timingLine.value![0].length : 0)
+  const [spoken = ''] = html.split('<hr', 1)
+  // A part starts at the paragraph that has its marker.
+  const text = spoken.replaceAll(/<p>(\[click[^\]]*\])/g, '$1<p>▸')
+  const parts = splitAtClicks(text)
+  const current = parts.findLast(({ click }) => click <= position.value.click)
+
+  return [
+    ...parts.map(part => h('div', { class: { dimmed: part !== current } }, toVNodes(text.slice(part.start, part.end)))),
+    h('div', toVNodes(html.slice(spoken.length))),
+  ]
+}
 
 const clock = computed(() => {
   const seconds = started.value ? Math.max(0, Math.floor((now.value.getTime() - started.value) / 1000)) : 0

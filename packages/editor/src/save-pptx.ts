@@ -6,6 +6,7 @@ import {
   convertNotesToText,
   HIDE_CONTENT_CSS,
   HIDE_TEXT_CSS,
+  listPageNotes,
   readSlide,
   readTheme,
 } from '#formats/read-slides'
@@ -96,8 +97,16 @@ export async function savePptx({ withNotes }: { withNotes: boolean }): Promise<n
     for (const page of pages) results.push(await convertSlide(page, ids, css, theme))
     return results
   })
-  const slides = converted.map(({ id, slide }) =>
-    withNotes ? { ...slide, notes: convertNotesToText(sources[Number.parseInt(id) - 1]?.note ?? '') } : slide,
+  const notes = sources.flatMap(({ note, frontmatter }, index) => {
+    // A slide has a second page only for its answer, which follows the choices.
+    const pages = converted.filter(({ id }) => Number.parseInt(id) === index + 1)
+    return listPageNotes(
+      note,
+      pages.map(() => Number(frontmatter.itemClicks ?? 0)),
+    )
+  })
+  const slides = converted.map(({ slide }, index) =>
+    withNotes ? { ...slide, notes: convertNotesToText(notes[index]!) } : slide,
   )
   const bytes = await createPptx({ title, language, theme, slides })
   download(`${name}.pptx`, new Blob([bytes as BlobPart], { type: PPTX_TYPE }))

@@ -7,12 +7,13 @@ import { resolve } from 'node:path'
 import { SLIDEV_SELECTORS } from '#client/slidev'
 import { isUneditedExport } from '#formats/documents'
 import { loadOriginalImage, loadVideo } from '#formats/images'
-import { ANSWER_SUFFIX, HIDE_CONTENT_CSS, HIDE_TEXT_CSS, splitNotes } from '#formats/read-slides'
+import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS, listPageNotes } from '#formats/read-slides'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { withIsolatedTmpdir } from '../safe-write/temporary-folder.ts'
 import { renderArticlePassages } from '../slidev/import-article-text.ts'
 import { loadSlides } from '../slidev/restore-deck.ts'
+import { readPageClicks } from './page-clicks.ts'
 import { withPrintView } from './pdf/export-pdf.ts'
 import { listPageIds, SCREENSHOT_SCALE, showPage, takeScreenshot } from './screenshot.ts'
 
@@ -28,19 +29,12 @@ export async function assertCanWritePptx(path: string): Promise<void> {
   assertCanOverwrite(path, { name: 'an unedited PowerPoint file', isGenerated: isUneditedExport })
 }
 
-/** The click that a page shows, from its ID: `007-03` with clicks, or `007-05-step-3` for a scene's key step. */
-function getClick(id: string, withClicks: boolean | undefined): number {
-  if (id.endsWith(ANSWER_SUFFIX)) return Infinity
-  const [, click = 1] = (withClicks ? /^\d+-(\d+)/ : /-step-(\d+)$/).exec(id) ?? []
-  return Number(click) - 1
-}
-
-/** Returns each page's notes as plain text. ▸ marks a click that has no page of its own. */
-async function readNotes(ids: string[], { entry, withClicks }: PptxOptions, reader: ReadersHandle): Promise<string[]> {
-  const slides = await loadSlides(entry)
-  const texts = slides.flatMap(({ note = '' }, index) => {
-    const clicks = ids.filter(id => Number.parseInt(id) === index + 1).map(id => getClick(id, withClicks))
-    return clicks.length > 0 ? splitNotes(note, clicks) : []
+/** Returns each page's notes as plain text. */
+async function readNotes(view: PrintView, options: PptxOptions, reader: ReadersHandle): Promise<string[]> {
+  const getClicks = await readPageClicks(view, options)
+  const texts = (await loadSlides(options.entry)).flatMap(slide => {
+    const clicks = getClicks(slide)
+    return clicks.length > 0 ? listPageNotes(slide.note ?? '', clicks) : []
   })
   const notes = texts.map(text => renderArticlePassages(text, [[1, text.split('\n').length]]))
   return reader.evaluate(({ convertNotesToText }, notes) => notes.map(convertNotesToText), notes)
@@ -93,7 +87,7 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
   }
 
   const ids = await listPageIds(page)
-  const notes = options.notes ? await readNotes(ids, options, reader) : []
+  const notes = options.notes ? await readNotes(view, options, reader) : []
   const blanks = new Map<string, Buffer>()
   const slides: PptxSlide[] = []
   for (const id of ids) {

@@ -15,15 +15,15 @@ it('prints the notes of each slide under its title, including custom slides', as
         '<!-- note: Wait for <b>them</b>. -->\n<!-- slide: file mine.slide.md -->\n',
     )
     const { entry } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck') })
-    const notes = await renderNotes(entry)
+    const notes = await renderNotes(entry, () => [0])
     expect(notes.map(({ slide, title }) => `${slide} ${title}`)).toEqual([
       '1 T',
       '2 A & B',
       '3 My turn',
       '4 Questions?',
     ])
-    expect(notes[2]!.html).toContain('<p>Breathe.</p>\n<p>▸ Go <em>on</em>.</p>')
-    expect(notes[1]!.html).toContain('Wait for ')
+    expect(notes[2]!.pages[0]).toContain('<p>Breathe.</p>\n<p>▸ Go <em>on</em>.</p>')
+    expect(notes[1]!.pages[0]).toContain('Wait for ')
   } finally {
     await rm(folder, { recursive: true })
   }

@@ -31,7 +31,7 @@ const PRIVATE_BLOCKS = [BLOCKS.drawing, '![X](X.svg)', BLOCKS.quiz, '- [x] X\n- 
 async function publish(slides: string, article = createArticle('Text.'), settings = '') {
   const folder = await mkdtemp(join(tmpdir(), 'podium-outline-'))
   onTestFinished(() => rm(folder, { recursive: true }))
-  const outline = [`---\nsource: ponds.md\n${settings}---`, PICTURE, slides, QUIZ].join('\n\n')
+  const outline = [`---\nsource: ponds.md\nscript: true\n${settings}---`, PICTURE, slides, QUIZ].join('\n\n')
   for (const [name, text] of Object.entries({ ...FILES, 'ponds.md': article, 'ponds.outline.md': outline }))
     await writeFile(join(folder, name), text)
 

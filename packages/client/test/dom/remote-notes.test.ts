@@ -18,3 +18,8 @@ it('shows all notes of an untimed slide as text', () => {
   const html = '<p>Use <code>&lt;b&gt;</code></p><hr><ul><li>a</li><li>b</li></ul>'
   expect(splitNotesByClick(html, { isTimed: false })).toEqual([['Use <b>', 'a', 'b']])
 })
+
+it('leaves out the passage that an untimed outline cites', () => {
+  const html = `<p>Start</p>${click(1, 'One')}<p>More</p><hr><p>Passage</p>`
+  expect(splitNotesByClick(html, { isTimed: false, hasPassage: true })).toEqual([['Start'], ['One', 'More']])
+})

@@ -3,7 +3,7 @@ import type { Slide } from '../model/slide.ts'
 import type { CitableBlock } from './cited-article.ts'
 import { toExternalUrl } from '../layout/links/resolve-links.ts'
 import { toNoteBlock } from '../layout/sections/normalize-blocks.ts'
-import { toPlainText, withData } from '../model/nodes.ts'
+import { toPlainText } from '../model/nodes.ts'
 import { rewriteTree } from '../model/tree.ts'
 import { isDiagram } from './slide-lines.ts'
 
@@ -17,12 +17,9 @@ function detachFromArticle(node: Nodes): Nodes | Nodes[] | undefined {
   return url ? { ...node, url } : node.children
 }
 
-/** Makes the cited blocks the slide's article text. The presenter sees the outline's private notes first. */
+/** Makes the cited blocks the slide's article text. */
 export function attachPassage(slide: Slide, passage: readonly CitableBlock[], articleLang?: string): Slide {
   if (passage.length === 0) return slide
-  const ownNotes = slide.notes.map(block =>
-    block.data?.isSpeakerNote && !block.data.answer ? withData(block, { isSpeakerNote: false, private: true }) : block,
-  )
   const blocks = passage.map(({ node }) => node)
   const text = rewriteTree(blocks, { exit: detachFromArticle })
     .map(toNoteBlock)
@@ -30,7 +27,7 @@ export function attachPassage(slide: Slide, passage: readonly CitableBlock[], ar
   const cites = [...new Set(passage.map(({ sectionId }) => sectionId))]
   return {
     ...slide,
-    notes: [...ownNotes, ...text],
+    notes: [...slide.notes, ...text],
     props: { ...slide.props, cites, ...(articleLang && { articleLang }) },
   }
 }

@@ -8,7 +8,10 @@ export interface ClickPart {
   end: number
 }
 
-const RE_CLICK_MARKER = /\[click(?::(\d{1,3}))?\]/gi
+/** Follows a script in a slide's notes. Only presenter mode shows the cited passage below it. */
+export const PASSAGE_RULE = '<hr class="cited-passage">'
+
+const RE_CLICK_MARKER = /\[click(?::([1-9]\d{0,2}))?\]/gi
 
 /** Splits a text at its markers. There is always a first part, which is at `firstClick` and may be empty. */
 export function splitAtClicks(text: string, firstClick = 0): ClickPart[] {

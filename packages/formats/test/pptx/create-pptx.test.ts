@@ -8,7 +8,7 @@ import { stripMediaMetadata } from '../../src/images/strip-metadata.ts'
 import { isUneditedExport } from '../../src/pptx/checksum.ts'
 import { createPptx } from '../../src/pptx/create-pptx.ts'
 import { parseListLabel } from '../../src/pptx/list-labels.ts'
-import { splitNotes } from '../../src/pptx/split-notes.ts'
+import { listPageNotes } from '../../src/pptx/split-notes.ts'
 import { findAll, readAttributes, readParagraphs, readPptx } from './read-pptx.ts'
 
 const BOX = { x: 56, y: 112, width: 868, height: 100 }
@@ -109,11 +109,18 @@ it.each([
     ['Start', 'one', '', 'three'],
   ],
   [
-    [0, 2],
+    [1, 3],
     ['Start ▸ one', 'three'],
   ],
 ])('divides the notes among pages that show the clicks %j', (clicks, expected) => {
-  expect(splitNotes('Start [click] one [click:2] three', clicks)).toEqual(expected)
+  expect(listPageNotes('Start [click] one [click:2] three', clicks)).toEqual(expected)
+})
+
+it.each([
+  ['***', ['Ask\n\n***\n\nFull text', 'Answer']],
+  ['<hr class="cited-passage">', ['Ask', 'Answer']],
+])('gives no later page the text below %s', (rule, expected) => {
+  expect(listPageNotes(`Ask\n\n[click] Answer\n\n${rule}\n\nFull text`, [0, 0])).toEqual(expected)
 })
 
 it('writes nested bullets and numbering as real lists', async () => {

@@ -5,7 +5,10 @@ export interface SlideNotes {
   /** One-based. */
   slide: number
   title: string
-  html: string
+  /** HTML for each of its printed pages. */
+  pages: string[]
+  /** HTML that belongs to no page. */
+  background: string
 }
 
 export interface NotesDocument {
@@ -14,7 +17,7 @@ export interface NotesDocument {
   slides: SlideNotes[]
 }
 
-/** A picture is as wide as the text on A4. A slide with several pages, such as a scene, has two in a row. */
+/** A picture is as wide as the text on A4. A slide's several pages are half as wide: beside their notes, or two in a row. */
 const STYLE = `
 @page {
   margin: 16mm 20mm 18mm;
@@ -26,6 +29,7 @@ const STYLE = `
 .notes-text :is(code, pre) { font: 10pt/1.45 'JetBrains Mono Variable', monospace; white-space: pre-wrap }
 .notes-text :is(th, td) { padding: 0.5mm 2mm; text-align: start; overflow-wrap: normal }
 .notes-text hr { width: 20mm; margin: 3mm 0; border: 0; border-top: 0.6pt solid #999 }
+.notes-text hr:last-child { display: none }
 .notes-text .katex .katex-mathml { all: revert }
 .notes-text .katex .katex-html { display: none }
 h1.notes-text { margin: 0 0 5mm; font-size: 20pt; font-weight: 700; line-height: 1.2 }
@@ -38,6 +42,8 @@ h1.notes-text, .notes-slide > * { position: relative }
 .notes-slide:first-of-type { break-inside: auto }
 .notes-pictures { --scale: 0.648; margin-bottom: 3mm; line-height: 0 }
 .notes-pictures:has(> :nth-child(2)) { --scale: 0.32 }
+.notes-slide:has(> .notes-step) { break-inside: auto }
+.notes-step { --scale: 0.32; display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 3mm; margin-bottom: 2mm; break-inside: avoid }
 .notes-picture {
   display: inline-block; margin: 0 0 1mm; margin-inline-end: 1mm; vertical-align: top; contain: size layout paint;
   box-sizing: content-box; border: 0.6pt solid #999; width: calc(980px * var(--scale)); height: calc(552px * var(--scale));
@@ -79,17 +85,26 @@ function arrange({ title, slides, printed }: NotesDocument & { printed: string }
     return createElement('div', 'notes-picture', container)
   }
 
+  /** Each page goes beside its own notes, unless only one has any. */
+  function createBody(pictures: HTMLElement[], { pages, background }: SlideNotes): HTMLElement[] {
+    if (pages.filter(Boolean).length < 2)
+      return [createElement('div', 'notes-pictures', ...pictures), createNotes(pages.join('') + background)]
+
+    const steps = pictures.map((picture, index) =>
+      createElement('div', 'notes-step', picture, createNotes(pages[index]!)),
+    )
+    return [...steps, createNotes(background)]
+  }
+
   const containers = [...document.querySelectorAll<HTMLElement>(printed)]
   const parent = containers[0]!.parentElement!
 
   parent.append(createElement('h1', 'notes-text', title))
-  for (const { slide, title, html } of slides) {
+  for (const notes of slides) {
+    const { slide, title } = notes
     const pictures = containers.filter(({ id }) => Number.parseInt(id) === slide).map(createPicture)
-    if (pictures.length === 0) continue
-
     const heading = createElement('h2', 'notes-text', createElement('span', 'notes-number', `${slide} `), title)
-    const figure = createElement('div', 'notes-pictures', ...pictures)
-    parent.append(createElement('section', 'notes-slide', heading, figure, createNotes(html)))
+    parent.append(createElement('section', 'notes-slide', heading, ...createBody(pictures, notes)))
   }
 
   const paperStyle = { display: 'block', width: 'auto', height: 'auto', overflow: 'visible', background: 'none' }

@@ -1,11 +1,14 @@
+import type { PageClicks } from '../page-clicks.ts'
 import type { NotesDocument, SlideNotes } from './arrange-notes-pages.ts'
 import type { PrintViewOptions } from './export-pdf.ts'
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
+import { splitNotes } from '#formats/read-slides'
 import { writeAtomically } from '../../safe-write/atomic-write.ts'
 import { withIsolatedTmpdir } from '../../safe-write/temporary-folder.ts'
 import { renderArticlePassages } from '../../slidev/import-article-text.ts'
 import { loadSlides } from '../../slidev/restore-deck.ts'
+import { readPageClicks } from '../page-clicks.ts'
 import { addAltTexts } from './add-alt-texts.ts'
 import { arrangeNotesPages } from './arrange-notes-pages.ts'
 import { setPdfCreator } from './creator-metadata.ts'
@@ -14,21 +17,32 @@ import { replaceVariableFonts } from './replace-variable-fonts.ts'
 
 export type NotesPdfOptions = PrintViewOptions & Omit<NotesDocument, 'slides'>
 
-/** Renders a deck's speaker notes as HTML. ▸ marks a click. */
-export async function renderNotes(entry: string): Promise<SlideNotes[]> {
-  const slides = await loadSlides(entry)
+function renderMarkdown(text: string): string {
+  return renderArticlePassages(text, [[1, text.split('\n').length]])
+}
 
-  return slides.map(({ title = '', note = '' }, index) => {
-    const text = note.replace(/\[click(?::[^\]]*)?\]/g, '▸')
-    const html = renderArticlePassages(text, [[1, text.split('\n').length]])
-    return { slide: index + 1, title: title.replaceAll('\u2060', ''), html }
+/** Renders the speaker notes of each printed page as HTML. */
+export async function renderNotes(entry: string, getClicks: PageClicks): Promise<SlideNotes[]> {
+  return (await loadSlides(entry)).flatMap(slide => {
+    const { index, title = '', note = '' } = slide
+    const clicks = getClicks(slide)
+    if (clicks.length === 0) return []
+
+    const { pages, background } = splitNotes(note, clicks)
+    return {
+      slide: index + 1,
+      title: title.replaceAll('\u2060', ''),
+      pages: pages.map(renderMarkdown),
+      background: renderMarkdown(background),
+    }
   })
 }
 
 async function printPages({ title, paper, ...options }: NotesPdfOptions): Promise<Uint8Array> {
-  const slides = await renderNotes(options.entry)
+  return withPrintView({ ...options, dark: false }, async view => {
+    const { page, assertNoFailures } = view
+    const slides = await renderNotes(options.entry, await readPageClicks(view, options))
 
-  return withPrintView({ ...options, dark: false }, async ({ page, assertNoFailures }) => {
     await arrangeNotesPages(page, { title, paper, slides })
     await addAltTexts(page)
     await replaceVariableFonts(page)

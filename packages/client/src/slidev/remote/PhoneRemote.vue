@@ -43,6 +43,7 @@ const lateSeconds = computed(() => Math.floor(elapsedSeconds.value - (dueSeconds
 const cues = computed(() =>
   splitNotesByClick(getInfo(currentSlideRoute.value)?.noteHTML ?? '', {
     isTimed: Boolean(frontmatter.value.minutes),
+    hasPassage: Boolean(frontmatter.value.cites),
     question: frontmatter.value.ask as string | undefined,
   }),
 )

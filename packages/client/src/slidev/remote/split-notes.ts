@@ -4,15 +4,17 @@ const CLICK_MARK = '.slidev-note-click-mark'
 interface NotesOptions {
   /** The notes of a timed slide start with its timing, and have the full text below a rule. Both are left out. */
   isTimed: boolean
+  /** An outline's slide has its cited passage below a rule, which is left out. */
+  hasPassage?: boolean
   /** The audience question. Its answer gets a paragraph of its own. */
   question?: string
 }
 
 /** Returns the plain-text paragraphs of a slide's notes for each click. Index 0 is before the first click. */
-export function splitNotesByClick(html: string, { isTimed, question }: NotesOptions): string[][] {
+export function splitNotesByClick(html: string, { isTimed, hasPassage, question }: NotesOptions): string[][] {
   const { body } = new DOMParser().parseFromString(html, 'text/html')
   const blocks = [...body.children]
-  const rule = isTimed ? blocks.findIndex(block => block.matches('hr')) : -1
+  const rule = isTimed || hasPassage ? blocks.findIndex(block => block.matches('hr')) : -1
   const clicks: string[][] = [[]]
   let click = 0
   for (const block of blocks.slice(isTimed ? 1 : 0, rule < 0 ? undefined : rule)) {

@@ -2,7 +2,7 @@ import type { RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { getStartLine } from '../../model/nodes.ts'
-import { isScript } from '../../model/scripts.ts'
+import { isAuthorNote, isScript } from '../../model/scripts.ts'
 import { countMarkedClicks, countSlideClicks } from '../slides/count-clicks.ts'
 
 function describeMismatch(name: string, blocks: RootContent[], slide: Slide): string | undefined {
@@ -22,7 +22,7 @@ export function reportNoteClicks(slides: Slide[], { article, report }: Transform
     // The script of a heading without a slide comes first.
     if (scriptProblem) report.warn(getStartLine(script.at(-1)!, article), scriptProblem, 'script-clicks')
 
-    const notes = slide.notes.filter(block => block.data?.isSpeakerNote && !block.data.answer && !isScript(block))
+    const notes = slide.notes.filter(isAuthorNote)
     const marked = notes.find(block => countMarkedClicks([block]) > 0)
     const noteProblem = marked && describeMismatch('note', notes, slide)
     if (noteProblem) report.notify(getStartLine(marked, article), noteProblem, 'note-clicks')

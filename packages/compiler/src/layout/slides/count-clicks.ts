@@ -27,12 +27,12 @@ export function countSlideClicks(slide: Slide): number | undefined {
   if (slide.file !== undefined || isIllustrated(slide) || blocks.some(hasUnknownClicks)) return undefined
 
   const { itemClicks = 0, revealsAnswer, highlights } = slide.props
-  const figures = blocks.flatMap(listFigureClicks)
+  const steps = [Number(itemClicks), ...blocks.flatMap(listFigureClicks)]
   // A drawing that gets the code's highlights shares their clicks.
-  const figureClicks = highlights ? Math.max(0, ...figures) : sum(figures)
+  const stepClicks = highlights ? Math.max(...steps) : sum(steps)
   const pauses = slide.body.filter(({ data }) => data?.startsClick).length
 
-  return figureClicks + pauses + Number(itemClicks) + (revealsAnswer ? 1 : 0)
+  return stepClicks + pauses + (revealsAnswer ? 1 : 0)
 }
 
 /** Counts the clicks that the `[click]` markers of a note advance by. A marker in code is text. */

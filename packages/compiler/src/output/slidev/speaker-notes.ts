@@ -2,11 +2,16 @@ import type { RootContent } from 'mdast'
 import type { SlideTiming } from '../../layout/slides/running-times.ts'
 import type { LocalizedText } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
+import type { SpokenPart } from './merge-clicks.ts'
+import { countMarkedClicks } from '../../layout/slides/count-clicks.ts'
 import { moveCuesToNotes } from '../../layout/slides/resolve-captions.ts'
 import { formatTiming } from '../../layout/slides/running-times.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { isAuthorNote, isScript } from '../../model/scripts.ts'
+import { PASSAGE_RULE } from '../../text/click-markers.ts'
 import { escapeText } from './escape.ts'
+import { mergeByClick, splitBlocksAtClicks } from './merge-clicks.ts'
 import { buildSpeakerCues, getNoteCue } from './speaker-cues.ts'
 import { serializeBlocks } from './to-markdown.ts'
 
@@ -16,38 +21,72 @@ export interface SerializedNotes {
   article: [first: number, last: number][]
 }
 
+const RULE = '***'
+
 /**
- * Builds a slide's notes: timing, the article's text, the audience question and its answer, then one line per click. In
- * a timed talk, short cues come first and the full text follows below a rule. If clicks have their own lines, those
- * replace the cues. An answer and a click's line are never shortened.
+ * Builds a slide's notes: timing, the article's text, then what is spoken at each click. In an outline, and in a timed
+ * talk with long text, the spoken parts or short cues come first, and the full text follows below a rule. A script, an
+ * answer, a click's line and a note with `[click]` are never shortened.
  */
 export function serializeNotes(slide: Slide, language: string, timing?: SlideTiming): SerializedNotes {
   // A section without a slide brings its caption lists here whole.
   const articleBlocks = moveCuesToNotes(slide.notes.filter(({ data }) => !data?.isSpeakerNote))
-  const authorBlocks = slide.notes.filter(({ data }) => data?.isSpeakerNote)
   const segments = splitByVisibility(articleBlocks)
   const time = timing?.minutes && formatTiming(timing, language)
   // A cue's further paragraphs are background, such as what a scene simplifies.
-  const paragraphs = slide.cues.map(cue => cue.split('\n\n'))
-  const remarks = paragraphs.flatMap(all => all.slice(1)).map(remark => escapeLine(remark))
-  const clicks = paragraphs.map(
-    ([cue], i) => cue && (i === 0 ? escapeLine(cue) : `[click] ${escapeText(cue, 'notes', false)}`),
-  )
+  const remarks = slide.cues.flatMap(cue => cue.split('\n\n').slice(1)).map(remark => escapeLine(remark))
+  const spoken = mergeByClick(listSpokenParts(slide, language))
+
+  if (slide.notes.some(isScript)) return assembleScript(segments, [time, ...spoken], remarks)
+  if (slide.props.cites) return assembleNotes(segments, [time, ...spoken, spoken.length > 0 && RULE], remarks)
 
   // Skipped content is background reading, so it gets no cues.
-  const spoken = articleBlocks.filter(({ data }) => !data?.skipped)
-  const cues = timing && buildSpeakerCues(spoken, slide.body.map(toPlainText).join('\n'), language)
-  if (!cues)
-    return assembleNotes(segments, [time], [serializeQuestion(slide, authorBlocks, language), ...clicks, ...remarks])
+  const cued = articleBlocks.filter(({ data }) => !data?.skipped)
+  const cues = timing && buildSpeakerCues(cued, slide.body.map(toPlainText).join('\n'), language)
+  if (!cues) return assembleNotes(segments, [time], [...spoken, ...remarks])
 
-  const answerBlocks = authorBlocks.filter(({ data }) => data?.answer)
-  const noteBlocks = authorBlocks.filter(({ data }) => !data?.answer)
-  const question = serializeQuestion(slide, answerBlocks, language)
+  const noteBlocks = slide.notes.filter(isAuthorNote)
+  if (countMarkedClicks(noteBlocks) > 0) return assembleNotes(segments, [time, ...spoken, RULE], remarks)
+
   const note = serializeBlocks(noteBlocks, 'notes')
   const noteCue = escapeLine(getNoteCue(noteBlocks, language))
+  const others = mergeByClick(
+    listSpokenParts({ ...slide, notes: slide.notes.filter(block => !isAuthorNote(block)) }, language),
+  )
 
-  const above = [time, !clicks.some(Boolean) && cues, noteCue, question, ...clicks, '***']
+  // If clicks have their own lines, those replace the cues.
+  const above = [time, !listCueParts(slide).some(({ text }) => text) && cues, noteCue, ...others, RULE]
   return assembleNotes(segments, above, [note !== noteCue && note, ...remarks])
+}
+
+function toSpokenPart([click, blocks]: [number, RootContent[]]): SpokenPart {
+  return { click, text: serializeBlocks(blocks, 'notes'), isBlock: blocks[0]?.type !== 'paragraph' }
+}
+
+function listCueParts({ cues }: Slide): SpokenPart[] {
+  return cues.map((cue, click) => ({ click, text: escapeText(cue.split('\n\n')[0]!, 'notes', click === 0) }))
+}
+
+/** Lists the script, the audience question with its answer, the author's notes and the cues, in that order. */
+function listSpokenParts(slide: Slide, language: string): SpokenPart[] {
+  // A rule would be taken for the end of the spoken parts.
+  const script = splitBlocksAtClicks(slide.notes.filter(block => isScript(block) && block.type !== 'thematicBreak'))
+  const notes = [...splitBlocksAtClicks(slide.notes.filter(isAuthorNote))]
+  const answers = slide.notes.filter(({ data }) => data?.isSpeakerNote && data.answer)
+
+  const [, openingNotes = []] = notes.find(([click]) => click === 0) ?? []
+  const opening = [...openingNotes, ...answers].sort((a, b) => getOffset(a) - getOffset(b))
+
+  return [
+    ...Array.from(script, toSpokenPart),
+    { click: 0, text: serializeQuestion(slide, opening, language) },
+    ...notes.filter(([click]) => click > 0).map(toSpokenPart),
+    ...listCueParts(slide),
+  ]
+}
+
+function getOffset({ position }: RootContent): number {
+  return position?.start.offset ?? 0
 }
 
 /** Returns the audience question and the config's notes, followed by these blocks. */
@@ -81,6 +120,17 @@ function splitByVisibility(blocks: readonly RootContent[]): NoteSegment[] {
     text: serializeBlocks(blocks.slice(start, starts[at + 1]), 'notes'),
     isPublic: isPublic(blocks[start]!),
   }))
+}
+
+/** Private text goes above the cited passage, because exports leave out all that follows its rule. */
+function assembleScript(segments: readonly NoteSegment[], spoken: NotePart[], remarks: string[]): SerializedNotes {
+  const background = [...segments.filter(({ isPublic }) => !isPublic).map(({ text }) => text), ...remarks]
+  const above = [...spoken, background.length > 0 && RULE, ...background, PASSAGE_RULE]
+  return assembleNotes(
+    segments.filter(({ isPublic }) => isPublic),
+    above,
+    [],
+  )
 }
 
 function assembleNotes(segments: readonly NoteSegment[], above: NotePart[], below: NotePart[]): SerializedNotes {

@@ -9,6 +9,8 @@ const RE_ATTRIBUTES = /^[ \t>]*\{(?::| ?[.#][\w-])[^{}]*\}[ \t]*$/
 
 /** A list that starts with a key, in the middle of a line: `**Titan**{: data-type="term"} is`. */
 const RE_SPAN_ATTRIBUTES = /(?<=[*_`\])>])\{:[ \t]*[\w-]+=[^{}\n]*\}(?![ \t]*$)/gm
+/** The same at the start of a list item, where it applies to the item. */
+const RE_ITEM_ATTRIBUTES = /(?<=^[ \t>]{0,40}(?:[-*+]|\d{1,9}[.)])[ \t]{1,4})\{:[ \t]*[\w-]+=[^{}\n]*\}[ \t]+(?=\S)/gm
 /** A line of a list, a quote or an indented block. */
 const RE_NESTED_LINE = /^(?:[ \t>]|[-*+:] |\d+[.)] )/
 
@@ -77,5 +79,6 @@ export const kramdown: Dialect = {
       replace: found =>
         isInHeading(found) || hasHidingAttribute(found.match[0]) ? undefined : convertSpanAttributes(found),
     },
+    { pattern: RE_ITEM_ATTRIBUTES, replace: ({ match }) => (hasHidingAttribute(match[0]) ? undefined : '') },
   ],
 }

@@ -102,7 +102,10 @@ function continuesSentence(before: string, next: string): boolean {
 
 /** Returns the text whose offsets `sliceInline` takes. Code is masked with x's, so that it can't end a sentence. */
 export function flattenInline(children: PhrasingContent[]): string {
-  return children.map(flattenNode).join('')
+  const texts = children.map(flattenNode)
+  // Like a closing quotation mark, a footnote's number belongs to the sentence before it.
+  const isMark = (index: number) => children[index]!.type === 'superscript' && /[.!?]$/.test(texts[index - 1] ?? '')
+  return texts.map((text, index) => (isMark(index) ? '’'.repeat(text.length) : text)).join('')
 }
 
 /** A link often names a work, whose title can have several sentences. */

@@ -1,4 +1,4 @@
-/** Converts rendered speaker notes to plain text, with formulas as TeX. ▸ marks a click. */
+/** Converts rendered speaker notes to plain text, with formulas as TeX. */
 export function convertNotesToText(html: string): string {
   const { body } = new DOMParser().parseFromString(html, 'text/html')
 
@@ -19,10 +19,7 @@ export function convertNotesToText(html: string): string {
   body.querySelectorAll('p, pre, hr').forEach(block => block.after('\n'))
   for (const table of body.querySelectorAll('table')) table.replaceWith(formatTable(table))
 
-  return body.textContent
-    .replaceAll(/\[click(?::[^\]]*)?\]/g, '▸')
-    .replaceAll(/\n{3,}/g, '\n\n')
-    .trim()
+  return body.textContent.replaceAll(/\n{3,}/g, '\n\n').trim()
 }
 
 /** Returns one line per row. */

@@ -1,0 +1,2 @@
+/** The markers in a slide's speaker notes. It doesn't load the Markdown parser. */
+export { PASSAGE_RULE, splitAtClicks } from './src/text/click-markers.ts'

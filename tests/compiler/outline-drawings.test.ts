@@ -325,6 +325,8 @@ describe('examples', () => {
 it.each([
   ['400 330', fence('js', `${'x'.repeat(38)}\n`.repeat(12).trim()), { codeSize: 18 }],
   ['868 190', fence('console', `${'x'.repeat(77)}\n`.repeat(4).trim()), { codeSize: 18, columns: 1 }],
+  ['320 330', fence('js', `${'x'.repeat(40)}\n`.repeat(9).trim()), { codeSize: 20, drawingWidth: 320 }],
+  ['300 200', fence('js', 'copy()'), { drawingWidth: 400 }],
   ['400 330', fence('js', 'copy()'), { codeSize: 22 }],
   ['868 190', fence('js', 'copy()'), { codeSize: 22, columns: 1 }],
   ['868 190', '$$\n\\frac{a}{b}\n$$\n', { columns: 1 }],

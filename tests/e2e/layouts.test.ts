@@ -60,6 +60,11 @@ const SHAPES: [layout: string, create: (write: Write, n: number) => string][] = 
   ['terminal', toFence('console {1}', '$ drill pause orders-db --for 9s')],
   ['code', toFence('py [retry.py]', 'delay = random() * min(10_000, 100 * 2 ** attempt_number) + 1')],
   ['tall-code', (write, n) => toFence('py [retry.py]', 'delay = random()')(write, n + 14)],
+  [
+    'code-callouts',
+    (write, n) =>
+      `\`\`\`py\n${repeat(9, i => `delay = random() * 2 ** attempt${i < 3 ? ` # <${i + 1}>` : ''}`)}\n\`\`\`\n\n${toNamed(3, '1.')(write, n)}`,
+  ],
   ['picture-text', (write, n) => `${write(2 * n)}.\n\n![](red.png)`],
   ['statement', (write, n) => `${write(3 * n)}.`],
 ]

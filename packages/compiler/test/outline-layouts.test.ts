@@ -69,10 +69,19 @@ it('puts two narrow code blocks side by side in large type, and stacks wide ones
   const toPair = (line: string) => `\`\`\`js [Before]\n${`${line}\n`.repeat(5)}\`\`\`\n\n`.repeat(2)
   expect(compileSlide(`${toPair('slice(rye)')}Now we **slice**.`)).toMatchObject({
     layout: 'code-pair',
-    props: { codeSize: 36, closing: 1 },
+    props: { codeSize: 25, closing: 1 },
     warnings: [],
   })
   expect(compileSlide(toPair('slice(rye) '.repeat(5))).layout).toBe('stack')
+})
+
+it.each([
+  [14, 35, '', 18],
+  [12, 39, 'Now we **slice**.', 16],
+])('fits two titled blocks of %i lines and %i columns at one size', (lines, columns, closing, codeSize) => {
+  const toBlock = (code: string) => `\`\`\`js [Before]\n${code}\`\`\`\n\n`
+  const body = toBlock(`${'x'.repeat(columns)}\n`.repeat(lines)) + toBlock('x\n') + closing
+  expect(compileSlide(body)).toMatchObject({ layout: 'code-pair', props: { codeSize }, warnings: [] })
 })
 
 it('ends with a table and the QR code of the link below it', () => {

@@ -62,13 +62,33 @@ const RE_ASCII_ART = /[\u2500-\u257F]|[+|]--|--[+|>]/
 /** A page reads only `--shiki-light`, whose token follows the colour scheme. */
 const RE_DARK_COLOUR = /(<span style="[^"]*);--shiki-dark:[^;"]*/g
 
+/** Inline, so that a page without callouts loads nothing for them. A badge can't be selected, so it isn't copied. */
+const BADGE_STYLE = [
+  'display:inline-block;min-width:1.4em;margin-left:1ch;border-radius:1em',
+  'background:var(--panel-accent);color:var(--panel);font-weight:700;line-height:1.4;text-align:center;text-indent:0',
+  '-webkit-user-select:none;user-select:none',
+].join(';')
+
 /** Does for a page what Slidev's code block does on a slide. The styles show the numbers, so that they aren't copied. */
-function createLineTransformer({ startLine, highlighted }: CodeDecorations): ShikiTransformer {
+function createLineTransformer({ startLine, highlighted, callouts = [] }: CodeDecorations): ShikiTransformer {
   const indexes = new Set(highlighted)
+  const badges = new Map<number, number[]>()
+  for (const { line, number } of callouts) badges.set(line, [...(badges.get(line) ?? []), number])
+
   return {
     line(node, number) {
       if (indexes.has(number - 1)) this.addClassToHast(node, 'highlighted')
       if (startLine !== undefined) node.properties['data-number'] = startLine + number - 1
+
+      for (const badge of badges.get(number - 1) ?? []) {
+        const properties = { class: 'callout', style: BADGE_STYLE }
+        node.children.push({
+          type: 'element',
+          tagName: 'span',
+          properties,
+          children: [{ type: 'text', value: `${badge}` }],
+        })
+      }
     },
   }
 }
@@ -90,8 +110,8 @@ export async function createCodeHighlighter(requested: Iterable<string>): Promis
   const highlighter = await createHighlighter(engine)
   for (const language of languages) await highlighter.loadLanguage(language)
   const highlight = (code: string, language: string, decorations: CodeDecorations = {}) => {
-    const { hasSigns, startLine, highlighted } = decorations
-    const isPlain = !hasSigns && startLine === undefined && !highlighted
+    const { hasSigns, startLine, highlighted, callouts } = decorations
+    const isPlain = !hasSigns && startLine === undefined && !highlighted && !callouts
     if (isPlain && SESSION_LANGUAGES.includes(language) && /^\$ /m.test(code)) return renderSession(code)
 
     return highlighter

@@ -30,6 +30,14 @@ it('shows a diff, its numbers and its highlights on a page', async () => {
   expect(bodyHtml).toContain('<span class="line highlighted" data-number="9">')
 })
 
+it("shows a callout's number on a page, where it can't be copied", async () => {
+  const highlight = await createCodeHighlighter([])
+  const source = '## A\n\n```text\nopen # <1>\n```\n\n1. Takes the lock\n'
+  const { bodyHtml } = buildReadingView(source, { file: 'a.md', highlight }).passages.at(-1)!
+
+  expect(bodyHtml).toMatch(/open<\/span><span class="callout" style="[^"]*user-select:none">1</)
+})
+
 it('leaves a block alone that is only named after a diff', async () => {
   expect(await highlightCode('abc', 'text', '[diff]')).toContain('abc')
 })

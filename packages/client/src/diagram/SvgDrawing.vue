@@ -25,8 +25,7 @@ const { attributes, content } = props.drawing
 const steps = computed(() => listDrawingSteps(props.drawing, props.captions))
 const onlyStep = findOnlyPrintedStep(steps.value, $frontmatter.keyStep)
 const staticClicks = onlyStep === undefined ? listPrintedSteps(steps.value).map(({ frame }) => frame) : [onlyStep]
-// Beside code, the drawing shares the clicks of the highlights instead of following them.
-const step = useSteps(steps.value.length - 1, $frontmatter.layout === 'code-drawing' ? 1 : undefined)
+const step = useSteps(steps.value.length - 1)
 
 const isLive = computed(() => !isPrintMode.value && $renderContext.value === 'slide')
 const shown = computed(() => {

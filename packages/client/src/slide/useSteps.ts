@@ -1,15 +1,25 @@
 import type { ClicksInfo } from '@slidev/types'
 import type { ComputedRef } from 'vue'
-import { computed, onUnmounted, shallowRef, useId } from 'vue'
+import { computed, inject, onUnmounted, provide, shallowRef, useId } from 'vue'
 import { onClicksReady } from '#unfold/clicks'
 import { useSlideContext } from './client.ts'
+
+const FIRST_CLICK = 'podium-first-click'
+
+/** Makes the steps of everything in a layout start at the first click, instead of following each other. */
+export function shareClicks(): void {
+  provide(FIRST_CLICK, 1)
+}
 
 /**
  * Registers clicks on the current slide and returns how many have been made, from 0 to `count`.
  * @param count number of clicks
  * @param at the starting click, as for Slidev's `v-click`
  */
-export function useSteps(count: number, at?: string | number): ComputedRef<number> {
+export function useSteps(
+  count: number,
+  at = inject<string | number | undefined>(FIRST_CLICK, undefined),
+): ComputedRef<number> {
   const { $clicksContext } = useSlideContext()
   const id = useId()
   const info = shallowRef<ClicksInfo | null>(null)

@@ -14,6 +14,7 @@ import { applyDefaults } from '../parse/frontmatter/apply-defaults.ts'
 import { withAuthorFont } from '../text/measure/author-font.ts'
 import { joinCjkLines } from '../transform/join-cjk-lines.ts'
 import { reportCredits } from './checks/report-credits.ts'
+import { reportMissedCallouts } from './checks/report-missed-callouts.ts'
 import { reportOmittedContent } from './checks/report-omitted-content.ts'
 import { reportSmallFormulas } from './checks/report-small-formulas.ts'
 import { findUnmatchedEntries } from './checks/unmatched-config.ts'
@@ -68,6 +69,7 @@ export function layOutDeck(deck: DeckContext, options: CompileOptions, hooks: La
   )
   reportOmittedContent(slides, draft.slides, deck.illustrations, context)
   reportSmallFormulas(slides, context)
+  reportMissedCallouts(slides, context)
   withAuthorFont(faces, () => reportCredits(slides, context))
 
   return {

@@ -78,7 +78,7 @@ export const DIAGNOSTIC_CODES = {
   'labels-not-checked': 'Outline: a picture has labels that only a figure of the cited passage could confirm',
   'translation-not-checked':
     'Outline: its language isn’t the article’s, so names, quotations and some numbers in words can’t be compared',
-  'layout-missed': 'Outline: a slide almost qualifies for a better layout. The message says what to change',
+  'layout-missed': 'A slide almost qualifies for a better layout. The message says what to change',
   'layout-not-suitable': 'The content doesn’t suit the layout that you requested, so another is used',
   'legacy-format': 'A file has the format of an earlier release, so a newer feature doesn’t read it',
   'lesson-list': 'The `lessons` list of a course’s index.md is missing, ignored or invalid',

@@ -1,4 +1,5 @@
 /** Splits code into the parts that are looked up in the article. */
+import { removeCalloutMarkers } from '../text/code/callout-markers.ts'
 import { foldText } from '../text/prose/words.ts'
 import { escapePattern } from './find-names.ts'
 
@@ -43,8 +44,9 @@ export function splitCode(code: string): { text: string; offset: number; pattern
   )
 }
 
-/** Splits off a comment of plain words. In some languages, `//`, `--` and `#` are operators or a prompt. */
-export function splitLabel(row: string, language: string): { code: string; label: string } {
+/** Splits off a comment of plain words, and drops a callout marker. In some languages, `//`, `--` and `#` are operators or a prompt. */
+export function splitLabel(line: string, language: string): { code: string; label: string } {
+  const row = removeCalloutMarkers(line)
   const markers = [
     String.raw`/\*|<!--`,
     ...(language.startsWith('py') ? [] : ['//']),

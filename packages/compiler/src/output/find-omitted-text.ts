@@ -9,6 +9,7 @@ import { isImageBlock, isNavigation, isNotesOnly } from '../model/blocks.ts'
 import { countLineBreaks } from '../model/count-line-breaks.ts'
 import { getEndLine, getStartLine, toPlainText } from '../model/nodes.ts'
 import { getSlideBlocks } from '../model/slide.ts'
+import { removeCalloutMarkers } from '../text/code/callout-markers.ts'
 import { flattenInline, sliceInline, splitSentences } from '../text/prose/split-sentences.ts'
 import { getLeafText, listLeaves, splitWords } from '../text/prose/words.ts'
 
@@ -43,7 +44,7 @@ export function findOmittedText(
       const units = leaves.flatMap(leaf => listOmittedUnits(leaf, shownRuns, article, language))
       const text = units.map(unit => unit.text).join(' ')
       const words = splitWords(text).length
-      const blockWords = leaves.flatMap(leaf => splitWords(getLeafText(leaf))).length
+      const blockWords = leaves.flatMap(leaf => splitWords(getText(leaf))).length
 
       if (block.type !== 'code') {
         allWords += blockWords
@@ -57,6 +58,11 @@ export function findOmittedText(
   }
 
   return { omitted, textShare: allWords > 0 ? Math.max(0, 1 - omittedWords / allWords) : 1 }
+}
+
+/** Callouts show their markers as badges. */
+function getText(leaf: Nodes): string {
+  return getLeafText(leaf.type === 'code' ? { ...leaf, value: removeCalloutMarkers(leaf.value) } : leaf)
 }
 
 function isForSlides(block: RootContent): boolean {
@@ -86,7 +92,7 @@ function listShownTexts(slides: Slide[]): string[] {
 
 /** A slide can add a line to a paragraph, such as a link's URL, so the text above that counts by itself too. */
 function listShownLines(leaf: Nodes): string[] {
-  const lines = getLeafText(leaf).split('\n')
+  const lines = getText(leaf).split('\n')
   if (leaf.type !== 'paragraph') return lines
 
   const lastBreak = leaf.children.findLastIndex(({ type }) => type === 'break')
@@ -121,7 +127,7 @@ function markShownWords(words: string[], shownRuns: Set<string>): boolean[] {
 
 function listOmittedUnits(leaf: Nodes, shownRuns: Set<string>, article: Article, language: string): TextUnit[] {
   // Splitting sentences is slow, and most blocks are shown whole.
-  if (markShownWords(splitLowerCase(getLeafText(leaf)), shownRuns).every(Boolean)) return []
+  if (markShownWords(splitLowerCase(getText(leaf)), shownRuns).every(Boolean)) return []
 
   const units = splitIntoUnits(leaf, article, language)
   const words = units.map(({ text }) => splitLowerCase(text))
@@ -141,8 +147,10 @@ function splitIntoUnits(leaf: Nodes, article: Article, language: string): TextUn
   const getLine = (offset: number) => Math.min(first + offset, getEndLine(leaf, article))
 
   if (leaf.type === 'code')
-    return leaf.value.split('\n').map((text, index) => ({ text: text.trim(), line: getLine(index + 1) }))
-  if (leaf.type !== 'paragraph') return [{ text: getLeafText(leaf), line: first }]
+    return removeCalloutMarkers(leaf.value)
+      .split('\n')
+      .map((text, index) => ({ text: text.trim(), line: getLine(index + 1) }))
+  if (leaf.type !== 'paragraph') return [{ text: getText(leaf), line: first }]
 
   const { children } = leaf
   let previousStart = 0

@@ -2,6 +2,7 @@ import { flushPromises, mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { highlightCode } from '#client/highlight'
 import { renderSlots } from '#client/markdown'
+import { compile } from '#compiler'
 import SlideView from '../../src/SlideView.vue'
 import '../../src/slidev-client.ts'
 
@@ -37,5 +38,18 @@ describe('a slide in the web editor', () => {
     await view.setProps({ click: 1 })
     expect(readHighlighted()).toEqual(['two', 'three'])
     expect(view.emitted('clicks')!.at(-1)).toEqual([1])
+  })
+
+  it('marks the callout of the highlighted line, on the same click that reveals it', async () => {
+    const code = '```text {all|1|2}\none # <1>\ntwo # <2>\n```\n\n1. First\n2. Second'
+    const { layout, props } = compile(`## A\n\n<!-- slide: incremental -->\n\n${code}`, { file: 'a.md' }).slides[1]!
+    const view = await mountSlide(`# A\n\n${code}`, { layout, ...props })
+    const readNotes = (selector: string) => view.findAll(`${selector} .item-text`).map(note => note.text())
+
+    await view.setProps({ click: 1 })
+    expect([readNotes('.marked'), readNotes('.waiting')]).toEqual([['First'], ['Second']])
+    await view.setProps({ click: 2 })
+    expect([readNotes('.marked'), readNotes('.waiting')]).toEqual([['Second'], []])
+    expect(view.emitted('clicks')!.at(-1)).toEqual([2])
   })
 })

@@ -10,7 +10,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame v-if="$frontmatter.framed" layout="picture">
+  <SlideFrame v-if="$frontmatter.framed" layout="picture" has-question-band>
     <slot />
     <template #aside>
       <slot name="picture" />

@@ -9,7 +9,12 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame layout="picture" :style="getPictureStyle($slots.picture?.())" :class="{ gallery: $frontmatter.gallery }">
+  <SlideFrame
+    layout="picture"
+    has-question-band
+    :style="getPictureStyle($slots.picture?.())"
+    :class="{ gallery: $frontmatter.gallery }"
+  >
     <slot />
     <template v-if="$slots.picture" #aside>
       <slot name="picture" />

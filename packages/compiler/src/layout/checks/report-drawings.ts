@@ -8,7 +8,7 @@ import { findNodes } from '../../model/tree.ts'
 import { body, columns, drawingSpace, MIN_DRAWING_SCALE } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
-import { getRole } from '../layouts/registry.ts'
+import { getRole, LAYOUTS } from '../layouts/registry.ts'
 
 /** Estimates the scale at which a drawing fits beside or between the slide's other content. */
 function estimateScale({ data }: Image, slide: Slide): number {
@@ -17,7 +17,7 @@ function estimateScale({ data }: Image, slide: Slide): number {
   if (slide.layout === 'comparison') return columns.half / width
 
   const blocks = getSlideBlocks(slide)
-  const text = blocks.filter(block => (slide.layout === 'code-drawing' ? isText(block) : !isImageBlock(block)))
+  const text = blocks.filter(block => (LAYOUTS[slide.layout].placesImage ? isText(block) : !isImageBlock(block)))
   const space = getAvailableHeight(slide) + drawingSpace.extraHeight - measureBlocks(text, columns.full, body, 'normal')
   return (space / findNodes(blocks, 'image').length - (data?.captionList ? drawingSpace.captionHeight : 0)) / height
 }
@@ -62,7 +62,7 @@ export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], rep
 
   for (const drawing of byLocation.values()) reportProblems(drawing, report)
   for (const slide of slides) {
-    if (slide.layout === 'code-drawing' && slide.props.columns !== 1) reportWideDrawing(slide, report)
+    if (slide.props.drawingWidth) reportWideDrawing(slide, report)
     if (getRole(slide) !== 'cover') reportShrunkDrawings(slide, report)
   }
 }

@@ -64,7 +64,7 @@ function addRightChoices(slide: Slide): Slide {
 
 /** Puts a label above each titled code block that shares its slide. The code layouts have a bar for theirs. */
 function addCodeTitles(slide: Slide): Slide {
-  if (!['stack', 'comparison', 'code-pair', 'code-drawing'].includes(slide.layout)) return slide
+  if (!LAYOUTS[slide.layout].hasCodeLabels) return slide
   const addTitles = (blocks: RootContent[]) =>
     blocks.flatMap((block, at): RootContent[] => {
       const title = findCodeLabel(block, blocks[at - 1])

@@ -73,8 +73,13 @@ function toFallbackLayout(input: Slide): Slide {
   return isEquivalent ? { ...placed, layout: requested } : placed
 }
 
+function hasRoomForImage(slide: Slide, language: string): boolean {
+  const arranged = arrangeSlide(slide, language)
+  return arranged !== undefined && LAYOUTS[arranged.layout].placesImage === true
+}
+
 function fitWhole(slide: Slide, language: string, canStack = slide.isVerbatim): Slide | undefined {
-  if (slide.body.some(isImageBlock) && arrangeSlide(slide, language)?.layout !== 'code-drawing')
+  if (slide.body.some(isImageBlock) && !hasRoomForImage(slide, language))
     return slide.isVerbatim ? tryFitDiagramStack(slide) : undefined
 
   const [only, ...others] = fitContent(slide, { language, report: createReporter('') })

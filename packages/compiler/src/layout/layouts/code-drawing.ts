@@ -11,12 +11,15 @@ import {
   padding,
   title,
 } from '../../text/measure/geometry.ts'
-import { findUnwrappedSize, PAIR, wrapsTitle } from './code.ts'
+import { findUnwrappedSize, PANEL, wrapsTitle } from './code.ts'
 import { findFormulaSize } from './formula.ts'
 import { getFigureHeight, measureDisplay } from './measure.ts'
 
 /** Leaves 38 columns at 18 px beside a drawing. */
 const CODE_PADDING = 16
+const LABEL_HEIGHT = 30
+/** A drawing beside code is at most this high, and its column at least this wide. */
+const BESIDE = { height: 330, minWidth: 320 }
 const MAX_NARROW_WIDTH = drawingSpace.widthBesideCode / MIN_DRAWING_SCALE
 /** Code is as large as a drawing's labels on every slide, unless it must shrink to fit. */
 const CODE_SIZES = codeSizes.filter(size => size <= 22)
@@ -27,15 +30,24 @@ function findCodeSize(code: Code, width: number, height: number): number | undef
   const label = code.data?.title
   if (label && wrapsTitle(label, width)) return undefined
 
-  const room = height - (label ? PAIR.titleHeight : 0) - 2 * padding.code.y
+  const room = height - (label ? LABEL_HEIGHT : 0) - 2 * padding.code.y
   return findUnwrappedSize(code, CODE_SIZES, width - 2 * CODE_PADDING, room)
 }
 
-function arrangeBeside(block: RootContent, height: number): Arrangement | undefined {
+/** A drawing that can't fill its column leaves the rest to the code. */
+function getDrawingWidth(width: number, height: number): number {
+  const filled = Math.max(BESIDE.minWidth, width, (width * BESIDE.height) / (height || 1))
+  return Math.min(drawingSpace.widthBesideCode, Math.ceil(filled))
+}
+
+function arrangeBeside(block: RootContent, drawingWidth: number, height: number): Arrangement | undefined {
   if (block.type !== 'code') return undefined
 
-  const code = findCodeSize(block, columns.full - PAIR.gap - drawingSpace.widthBesideCode, height)
-  return code ? { sizes: { code }, props: { highlights: block.data?.marks?.highlights ?? [] } } : undefined
+  // A line that is exactly as wide as its panel may wrap.
+  const code = findCodeSize(block, columns.full - PANEL.gap - drawingWidth - 1, height)
+  return code
+    ? { sizes: { code }, props: { drawingWidth, highlights: block.data?.marks?.highlights ?? [] } }
+    : undefined
 }
 
 function arrangeAbove(block: RootContent, height: number): Arrangement | undefined {
@@ -74,7 +86,8 @@ export function arrangeCodeDrawing(content: SlideContent, space: SlideSpace): Ar
   const isNarrow = width <= MAX_NARROW_WIDTH
   const canStack = space.isVerbatim && !isNarrow && figures[0] === block
   const above = canStack ? arrangeAbove(block, room - gaps.block - (height * columns.full) / width) : undefined
-  const arrangement = above ?? (isNarrow || space.isRequested ? arrangeBeside(block, room) : undefined)
+  const beside = isNarrow || space.isRequested ? arrangeBeside(block, getDrawingWidth(width, height), room) : undefined
+  const arrangement = above ?? beside
   if (!arrangement) return undefined
 
   const sizes = titleSize ? { ...arrangement.sizes, title: titleSize } : arrangement.sizes

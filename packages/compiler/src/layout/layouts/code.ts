@@ -74,25 +74,42 @@ export function arrangeTallCode(content: SlideContent, space: SlideSpace): Arran
   return title ? { sizes: { title, code: size }, props: codeFile ? { codeFile } : {} } : undefined
 }
 
-export const PAIR = { gap: 24, titleSize: 20, titleHeight: 30 }
+/** A panel of code that shares its slide. Without a closing line, it takes `extraHeight` from the bottom margin. */
+export const PANEL = { gap: 24, titleSize: 20, titleHeight: 34, padding: 12, extraHeight: 18 }
+/** The line heights of such a panel, in em: airy if there is room. */
+const LEADING = { min: 1.3, max: 1.6 }
 
 export function wrapsTitle(title: string, width: number): boolean {
-  return countLines(toTextRuns([createText(title)], PAIR.titleSize, 560), width) > 1
+  return countLines(toTextRuns([createText(title)], PANEL.titleSize, 560), width) > 1
 }
+
+export function getPanelRoom(content: SlideContent, space: SlideSpace): number {
+  return getFigureHeight(content, space) + (content.closing.length > 0 ? 0 : PANEL.extraHeight)
+}
+
+/** Finds a line height in whole px, which leaves no seams between highlighted lines. Undefined if the lines don't fit. */
+export function findRowHeight(lineCount: number, size: number, room: number): number | undefined {
+  const height = Math.floor(Math.min(size * LEADING.max, (room - 2 * PANEL.padding) / lineCount))
+  return height >= size * LEADING.min ? height : undefined
+}
+
+/** Short code stays close to the size of long code on the next slide. */
+const PAIR_SIZES = UNWRAPPED_CODE_SIZES.filter(size => size <= 25)
 
 /** An outline's two narrow code blocks, side by side. An article's are steps, which read from top to bottom. */
 export function arrangeCodePair(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const { figures } = content
   if (!space.isVerbatim || figures.length !== 2 || !figures.every(block => block.type === 'code')) return undefined
 
-  const width = (columns.full - PAIR.gap) / 2
+  const width = (columns.full - PANEL.gap) / 2
   const titles = figures.flatMap(code => code.data?.title ?? [])
   if (titles.some(title => wrapsTitle(title, width))) return undefined
 
-  const height = getFigureHeight(content, space) - 2 * padding.code.y - (titles.length > 0 ? PAIR.titleHeight : 0)
-  const sizes = figures.map(
-    code => findUnwrappedSize(code, UNWRAPPED_CODE_SIZES, width - 2 * padding.code.x, height) ?? 0,
+  const room = getPanelRoom(content, space) - (titles.length > 0 ? PANEL.titleHeight : 0)
+  const lineCount = Math.max(...figures.map(({ value }) => value.split('\n').length))
+  const size = PAIR_SIZES.filter(size => findRowHeight(lineCount, size, room)).find(size =>
+    figures.every(code => findUnwrappedSize(code, [size], width - 2 * padding.code.x, Infinity)),
   )
-  const size = Math.min(...sizes)
-  return size ? { sizes: { code: size } } : undefined
+
+  return size ? { sizes: { code: size }, props: { rowHeight: findRowHeight(lineCount, size, room)! } } : undefined
 }

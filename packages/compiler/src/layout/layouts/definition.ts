@@ -96,6 +96,14 @@ export interface LayoutDefinition {
   hasCaption?: boolean
   /** Whether the title is in a side column if `arrange` gives it a size. Footnotes are then below the body only. */
   hasSideTitle?: boolean
+  /** Whether a code block's title is a label above it. The layouts for a single block have a bar for it instead. */
+  hasCodeLabels?: boolean
+  /** Whether its figures step on the same clicks, instead of one after the other. Its component calls `shareClicks`. */
+  sharesClicks?: boolean
+  /** Whether `arrange` makes room for an image among the body's blocks, beside which only text takes height. */
+  placesImage?: boolean
+  /** Whether a request for it keeps a section's image on one slide with its code or list. */
+  joinsImage?: boolean
   /** Font size and width in px, if the title isn't the standard one. */
   title?: { size: number; width: number; maxLines: number }
   /** The slot that receives the figure. Without one, the figure follows the text. */

@@ -10,6 +10,7 @@ import { pickQuote, pickSentences, pickStatement } from '../selection/pick-block
 import { NOTE_TYPE } from '../title-slides/measure.ts'
 import { arrangeBars } from './bars.ts'
 import { arrangeCards } from './cards.ts'
+import { arrangeCodeCallouts } from './code-callouts.ts'
 import { arrangeCodeDrawing } from './code-drawing.ts'
 import { arrangeCodePair, arrangeTallCode, arrangeTerminal } from './code.ts'
 import { parseContent } from './content.ts'
@@ -126,11 +127,22 @@ export const LAYOUTS: LayoutTable = {
     hasSideTitle: true,
     hasCaption: true,
   }),
-  'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true }),
+  'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true, hasCodeLabels: true }),
+  'code-callouts': defineLayout({
+    arrange: arrangeCodeCallouts,
+    hasList: true,
+    hasCaption: true,
+    hasCodeLabels: true,
+    sharesClicks: true,
+  }),
   'code-drawing': defineLayout({
     needs: 'a code block of about 12 lines of 38 characters, then a `.drawing.svg`, and no list or pause',
     arrange: arrangeCodeDrawing,
     hasCaption: true,
+    hasCodeLabels: true,
+    sharesClicks: true,
+    placesImage: true,
+    joinsImage: true,
   }),
   'code': defineLayout({
     needs: 'a code block',
@@ -172,6 +184,7 @@ export const LAYOUTS: LayoutTable = {
     arrange: arrangeHalfPhoto,
     hasSideTitle: true,
     hasList: true,
+    joinsImage: true,
     slot: 'picture',
   }),
   'picture-text': defineLayout({
@@ -203,8 +216,8 @@ export const LAYOUTS: LayoutTable = {
     getTextBox: () => ({ width: 790, height: 320, type: CAPTION }),
     canMerge: true,
   }),
-  'comparison': defineLayout({ fit: 'comparison', hasCaption: true }),
-  'stack': defineLayout({ fit: 'stack', canMerge: true }),
+  'comparison': defineLayout({ fit: 'comparison', hasCaption: true, hasCodeLabels: true }),
+  'stack': defineLayout({ fit: 'stack', canMerge: true, hasCodeLabels: true }),
   'plain-list': defineLayout({ aliasOf: 'bullets' }),
   'names': defineLayout({ aliasOf: 'cards' }),
   'name': defineLayout({ aliasOf: 'statement' }),
@@ -230,6 +243,11 @@ export const LAYOUT_NAMES = Object.keys(LAYOUTS) as LayoutName[]
 /** Returns the layout that a name stands for. */
 export function resolveLayout(name: LayoutName): LayoutName {
   return LAYOUT_NAMES.find(other => other === LAYOUTS[name].aliasOf) ?? name
+}
+
+/** Returns the definition of the layout that a config requests, if it requests one. */
+export function getRequestedLayout({ layout }: { layout?: LayoutName }): LayoutDefinition | undefined {
+  return layout && LAYOUTS[resolveLayout(layout)]
 }
 
 /** Returns the role of a slide, or of the layout that a config requests. */

@@ -8,6 +8,7 @@ import { countIllustratedBlocks, groupBlocks } from '../selection/group-blocks.t
 import { isBrief } from '../selection/select-text.ts'
 import { skipDuplicateCode } from '../selection/skip-language-variants.ts'
 import { assignContinuationTitles } from '../titles/continuation-titles.ts'
+import { buildCalloutSlide } from './build-callout-slide.ts'
 import { buildGroupSlides } from './build-group-slides.ts'
 import { createSlideFrom, getLineSpan, isIntroduction } from './create-slide.ts'
 import { continuePassages, joinResults } from './fit-passages.ts'
@@ -69,7 +70,8 @@ function buildUnmergedSlides(blocks: RootContent[], input: SectionInput, showsAl
 
   function buildGroups(run: RootContent[]): Slide[] {
     const groups = groupBlocks(skipDuplicateCode(run), input, showsAll)
-    return groups.flatMap(group => buildGroupSlides(group, input))
+    const callouts = groups.map((_, at) => buildCalloutSlide(groups.slice(at, at + 3), input))
+    return groups.flatMap((group, at) => callouts[at] ?? (callouts[at - 1] ? [] : buildGroupSlides(group, input)))
   }
 
   if (illustration) {

@@ -34,15 +34,18 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
     return blocks !== undefined && (blocks.length === 0 || opensPart(section, blocks, parts))
   }
 
+  const planned = planDividers(sections, context, isDivider)
+  const titledSections = splitAtTitles(planned, title, context)
+  const nextLines = new Map(titledSections.map(({ firstLine }, at) => [firstLine, titledSections[at + 1]?.firstLine]))
+
   function buildOrReuse(section: Section): Slide[] {
-    const slides = reuseSectionSlides(section, context, parts, own =>
+    const slides = reuseSectionSlides(section, nextLines.get(section.firstLine) ?? Infinity, context, parts, own =>
       buildSectionSlides(section, parts, applyExerciseDensity(section, own)),
     )
     return includeDivTitle(slides, section, context)
   }
 
-  const planned = planDividers(sections, context, isDivider)
-  const slides = buildSlidesWithNotes(splitAtTitles(planned, title, context), language, buildOrReuse)
+  const slides = buildSlidesWithNotes(titledSections, language, buildOrReuse)
   const titled = applyActivityTitles(slides, sections, language)
   const merged = mergeSections(titled, structure.sections, { language, report: article.report })
   return markChapters(merged, planned)
@@ -51,10 +54,11 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
 /**
  * Builds a section's slides, unless the previous compilation did. `build` gets only the part of the context that
  * concerns the section, so that changes elsewhere don't invalidate the result.
- * `shared` is anything else that `build` reads, as plain data.
+ * `shared` is anything else that `build` reads, as plain data. `nextLine` is where the next section starts.
  */
 function reuseSectionSlides(
   section: Section,
+  nextLine: number,
   { article, language, deckConfig, illustrations }: SlideContext,
   shared: unknown,
   build: (context: SlideContext) => Slide[],
@@ -65,7 +69,7 @@ function reuseSectionSlides(
       first: Math.min(first, getStartLine(block, article)),
       last: Math.max(last, getEndLine(block, article)),
     }),
-    { first: section.firstLine, last: section.lastLine },
+    { first: section.firstLine, last: Math.max(section.lastLine, nextLine - 1) },
   )
   const requested = getIllustrationKey(section.config)
   const isOwn = ([key]: [string, unknown]) =>

@@ -7,7 +7,7 @@ import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { sum } from '../layouts/measure.ts'
-import { getRole, LAYOUTS } from '../layouts/registry.ts'
+import { getRequestedLayout, getRole, LAYOUTS } from '../layouts/registry.ts'
 import { resolveSlideConfig } from './single-slide-directives.ts'
 
 /** `slide` covers the title and the pause. A scene or a question gives the audience something to work out. */
@@ -39,7 +39,7 @@ function countClicks(slide: Slide, isIncremental: boolean): number {
   const list = isIncremental ? slide.body.find(block => block.type === 'list') : undefined
   const steps = Math.max(0, slide.cues.length - 1)
   const clicks = getSlideBlocks(slide).map(countBlockClicks)
-  const blockClicks = slide.config.layout === 'code-drawing' ? Math.max(0, ...clicks) : sum(clicks)
+  const blockClicks = getRequestedLayout(slide.config)?.sharesClicks ? Math.max(0, ...clicks) : sum(clicks)
 
   return steps + (list?.children.length ?? 0) + blockClicks
 }

@@ -10,6 +10,7 @@ import { getSlideSpace, shrinksImage } from '../fit/arrange-slide.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
+import { findCallouts } from '../layouts/code-callouts.ts'
 import { parseContent, restoreListItem, toCaptionedFigure } from '../layouts/content.ts'
 import { isPanorama } from '../layouts/images.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
@@ -160,7 +161,7 @@ export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
 
 export function isMergeable(slide: Slide): boolean {
   const { layout, config, props, body } = slide
-  if (body.some(({ data }) => data?.missing)) return false
+  if (body.some(({ data }) => data?.missing) || findCallouts(parseContent(body))) return false
 
   return LAYOUTS[layout].canMerge === true && !config.layout && !isIllustrated(slide) && Object.keys(props).length === 0
 }

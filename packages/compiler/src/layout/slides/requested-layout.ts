@@ -3,7 +3,7 @@ import type { Slide, Slot } from '../../model/slide.ts'
 import type { SectionInput } from './create-slide.ts'
 import { isImageBlock, isNotesOnly, isText, stripNameMarkup } from '../../model/blocks.ts'
 import { sortByOrder } from '../../model/slide.ts'
-import { LAYOUTS, placeBlocks, resolveLayout } from '../layouts/registry.ts'
+import { getRequestedLayout, placeBlocks } from '../layouts/registry.ts'
 import { selectLead } from '../selection/excerpts.ts'
 import { createSlideFrom } from './create-slide.ts'
 
@@ -12,9 +12,10 @@ export function createRequestedSlide(blocks: RootContent[], input: SectionInput)
   const { config, illustration, context } = input
   if (illustration) return undefined
   if (config.picture === 'beside') return createImageTextSlide(blocks, input)
-  if (config.layout === 'code-drawing' || config.layout === 'photo-half') return createSideBySideSlide(blocks, input)
 
-  const pick = config.layout && LAYOUTS[resolveLayout(config.layout)].pick
+  const { joinsImage, pick } = getRequestedLayout(config) ?? {}
+  if (joinsImage) return createSideBySideSlide(blocks, input)
+
   const picked = pick?.({ blocks, language: context.language, selectText: () => selectLead(blocks, context) })
   return picked && placeBlocks(createSlideFrom(blocks, input, { notes: picked.notes }), picked.shown)
 }

@@ -1,9 +1,10 @@
 import type { ElementContent, Properties } from 'hast'
-import type { Code, Image, List, Nodes, Paragraph, RootContent, Table } from 'mdast'
+import type { Code, Image, List, Nodes, Paragraph, Parents, RootContent, Table } from 'mdast'
 import type { State } from 'mdast-util-to-hast'
 import type { DownloadLink } from '../../model/compile-options.ts'
 import type { InlineMath, Math, RubyNode, ScriptNode } from '../../model/mdast.ts'
 import type { SpanningCell } from '../../model/merged-cells.ts'
+import type { CalloutMarker } from '../../text/code/callout-markers.ts'
 import { toHtml } from 'hast-util-to-html'
 import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
@@ -14,6 +15,7 @@ import { hasOwnMarkers } from '../../model/list-markers.ts'
 import { isAudioFile, isMediaFile } from '../../model/media.ts'
 import { hasMergedCells, joinMergedCells } from '../../model/merged-cells.ts'
 import { rewriteTree } from '../../model/tree.ts'
+import { isCalloutList, listCalloutMarkers, removeCalloutMarkers } from '../../text/code/callout-markers.ts'
 import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { toInlineTex } from '../../text/math/render-formula.ts'
@@ -26,6 +28,8 @@ export interface CodeDecorations {
   startLine?: number
   /** Indexes of lines. */
   highlighted?: number[]
+  /** The markers that were removed from the code, for the list below it. */
+  callouts?: CalloutMarker[]
 }
 
 export interface HtmlRenderOptions {
@@ -103,14 +107,22 @@ function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementConten
   return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, className }, [])
 }
 
-function renderCode(node: Code, { highlight }: HtmlRenderOptions): ElementContent[] {
+/** Returns the markers of code that is followed by their list. */
+function findCalloutMarkers(code: Code, parent: Parents | undefined): CalloutMarker[] | undefined {
+  const markers = listCalloutMarkers(code)
+  const siblings: Nodes[] = markers.length > 0 ? (parent?.children ?? []) : []
+  return isCalloutList(siblings[siblings.indexOf(code) + 1], code) ? markers : undefined
+}
+
+function renderCode(node: Code, parent: Parents | undefined, { highlight }: HtmlRenderOptions): ElementContent[] {
   const { title, startLine, marks } = node.data ?? {}
-  const value = getSignedText(node)
+  const callouts = highlight && findCalloutMarkers(node, parent)
+  const value = getSignedText(callouts ? { ...node, value: removeCalloutMarkers(node.value) } : node)
   if (value.trim() === '') return []
 
   // A page has no clicks, so only a highlight that never changes is shown.
   const highlighted = marks?.highlights.length === 1 ? marks.highlights[0] : undefined
-  const decorations = { hasSigns: hasDiffMarks(node), startLine, highlighted }
+  const decorations = { hasSigns: hasDiffMarks(node), startLine, highlighted, callouts }
   const block = highlight
     ? createRawNode(highlight(value, resolveBlockLanguage(node), decorations))
     : createElement('pre', {}, [createElement('code', {}, [{ type: 'text', value }])])
@@ -129,7 +141,8 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
     paragraph: (state: State, node: Paragraph) =>
       node.data?.marker ? createRawNode(node.data.marker) : defaultHandlers.paragraph(state, node),
     image: (_: State, node: Image) => renderImage(node, options),
-    code: (_: State, node: Code) => (node.data?.drawn ? undefined : renderCode(node, options)),
+    code: (_: State, node: Code, parent?: Parents) =>
+      node.data?.drawn ? undefined : renderCode(node, parent, options),
     list(state: State, node: List) {
       const list = defaultHandlers.list(state, node.data?.isCaptions ? removeCues(node) : node)
       if (node.data?.isCaptions) list.properties.className = ['captions']

@@ -137,6 +137,8 @@ function getTextRole(element: Element): TextShape['role'] | undefined {
 }
 
 function readElement(element: Element, context: SlideContext): SlideContent['shapes'] {
+  // The line that joins a note to its code stays in the backdrop, like the badge that it leads to.
+  if (element.matches('.callout-line')) return []
   if (element.matches(CONTAINERS) && !hasOwnText(element)) return readChildren(element, context)
   const isTable = element instanceof HTMLTableElement && isRegularTable(element)
   const isCode = element.matches('pre') && listNonTextElements([...element.childNodes]).length === 0

@@ -1,7 +1,9 @@
+export { countSlideClicks } from './src/layout/slides/count-clicks.ts'
 export { hasOutlineName, OUTLINE_SUFFIX } from './src/model/outline-name.ts'
 export { findNodes } from './src/model/tree.ts'
 export type { Allowlist } from './src/outline/answer/allowlist.ts'
 export { createAllowlist } from './src/outline/answer/allowlist.ts'
+export { listEmptyDrawingLines } from './src/outline/answer/empty-drawings.ts'
 export { findScaffolding } from './src/outline/answer/find-scaffolding.ts'
 export { listOutlineRequests } from './src/outline/answer/list-outline-requests.ts'
 export type { Answer } from './src/outline/answer/read-answer.ts'
@@ -24,13 +26,28 @@ export type { Outline } from './src/outline/read-outline.ts'
 export { hasCitations, listAdditions, readOutline } from './src/outline/read-outline.ts'
 export { BARS_HINT } from './src/outline/report-near-misses.ts'
 export { reviewLines } from './src/outline/review.ts'
-export type { Draft, FormattedDraft, SlideNumbers } from './src/outline/revision/draft.ts'
+export type { Rejection } from './src/outline/revision/check-edits.ts'
+export type { Draft, DraftSection, FormattedDraft, SlideNumbers } from './src/outline/revision/draft.ts'
 export { findSectionIndex, isKept, isPlaceholder } from './src/outline/revision/draft.ts'
-export { formatDraft, formatNumberedDraft, formatPublicDraft } from './src/outline/revision/format-draft.ts'
+export {
+  formatDraft,
+  formatDrawing,
+  formatNumberedDraft,
+  formatPublicDraft,
+} from './src/outline/revision/format-draft.ts'
 export { listChangedKeys } from './src/outline/revision/frontmatter-fields.ts'
 export { getStatus } from './src/outline/revision/get-status.ts'
-export type { Rejection } from './src/outline/revision/merge-answer.ts'
-export { mergeAnswer } from './src/outline/revision/merge-answer.ts'
+export { listLostBlocks, listLostDirectives } from './src/outline/revision/list-losses.ts'
+export { INCOMPLETE_ANSWER, mergeAnswer } from './src/outline/revision/merge-answer.ts'
 export { numberSlides } from './src/outline/revision/number-slides.ts'
 export { readDraft } from './src/outline/revision/read-draft.ts'
+export { hasNewScript } from './src/outline/revision/section-scripts.ts'
+export {
+  describeOmission,
+  findVersion,
+  isUnchangedIn,
+  restoreSections,
+  selectShownDrawings,
+} from './src/outline/revision/section-versions.ts'
 export { createMergeVerifier } from './src/outline/revision/verify-merge.ts'
+export { findScripts } from './src/outline/scripts.ts'

@@ -3,6 +3,7 @@ import { OUTLINE_SUFFIX } from '#compiler/outline'
 import { parseLanguage, parseMinutes } from '../deck/parse-options.ts'
 import { resolveArticle } from '../deck/project-config.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
+import { MAX_ATTACHMENTS } from '../outline/attachments/limits.ts'
 import { createOutline } from '../outline/create-outline.ts'
 import { readOutlineFile } from '../outline/load-original.ts'
 import { reviseOutline } from '../outline/revise-outline.ts'
@@ -12,13 +13,14 @@ const DEFAULT_TIMEOUT = '600'
 const MAX_TIMEOUT = 86_400
 
 interface ModelArguments {
-  with?: string
-  ask?: string
-  attach?: string
-  prompt?: boolean
+  'with'?: string
+  'ask'?: string
+  'attach'?: string
+  'max-images'?: string
+  'prompt'?: boolean
 }
 
-function checkArguments({ with: command, ask, attach, prompt }: ModelArguments): void {
+function checkArguments({ 'with': command, ask, attach, prompt, 'max-images': maxImages }: ModelArguments): void {
   if (command?.trim() === '') throw new UserError('--with needs a command, such as --with "llm -m MODEL"')
   if (command && prompt) throw new UserError("--with and --prompt can't be combined. Choose one")
   if (ask?.trim() === '') throw new UserError('--ask needs a request, such as --ask "For beginners"')
@@ -26,6 +28,7 @@ function checkArguments({ with: command, ask, attach, prompt }: ModelArguments):
   if (attach?.includes('{}') === false)
     throw new UserError('--attach needs {} in place of an image\'s path, as in --attach "-a {}"')
   if (attach && !command) throw new UserError('--attach needs a command. Add --with "llm -m MODEL"')
+  if (maxImages && !attach) throw new UserError('--max-images needs images. Add --attach "-a {}"')
 }
 
 export default defineSubcommand({
@@ -58,6 +61,11 @@ export default defineSubcommand({
       allowsDash: true,
       description: 'Show figures and slides to the model: its argument for one image, with {} for the path',
     },
+    'max-images': {
+      type: 'string',
+      valueHint: 'number',
+      description: `Most images that --attach adds to one call, from 1 to ${MAX_ATTACHMENTS} (default: ${MAX_ATTACHMENTS})`,
+    },
     'timeout': {
       type: 'string',
       valueHint: 'seconds',
@@ -80,6 +88,7 @@ export default defineSubcommand({
   },
   async run(args) {
     const timeout = parseIntegerOption('timeout', args.timeout ?? DEFAULT_TIMEOUT, 1, MAX_TIMEOUT)
+    const maxImages = parseIntegerOption('max-images', args['max-images'] ?? `${MAX_ATTACHMENTS}`, 1, MAX_ATTACHMENTS)
     checkArguments(args)
 
     const options = {
@@ -87,7 +96,7 @@ export default defineSubcommand({
       minutes: parseMinutes(args.minutes),
       language: parseLanguage(args.lang),
       request: args.ask,
-      command: args.with ? { command: args.with, attach: args.attach, timeout } : undefined,
+      command: args.with ? { command: args.with, attach: args.attach, maxImages, timeout } : undefined,
       printsPrompt: args.prompt,
       allowsLeaks: args['allow-leaks'],
       downloadsImages: args['download-images'],

@@ -24,6 +24,16 @@ export interface CheckedVersion extends FormattedDraft {
   compiled?: CompiledDraft
 }
 
+/** A slide that an answer made worse. */
+export interface Regression {
+  /** Of its section. */
+  index: number
+  /** It follows "its new version". */
+  reason: string
+  /** It is broken or abridged. */
+  isBroken: boolean
+}
+
 export interface CheckedDraft extends Pick<Answer, 'remark' | 'lacksEndMarker'> {
   draft: Draft
   /** The public version. A prompt may use nothing of the other, apart from the slides' numbers. */
@@ -31,6 +41,8 @@ export interface CheckedDraft extends Pick<Answer, 'remark' | 'lacksEndMarker'> 
   saved: CheckedVersion
   numbers: SlideNumbers
   removals: Removal[]
+  /** In an answer that may be saved, these slides have their earlier version again. */
+  regressions: Regression[]
   /** Its answer was a whole outline instead of edits. */
   isWhole?: boolean
   isRepair?: boolean
@@ -40,10 +52,16 @@ const REPAIRABLE_NOTICES: readonly (DiagnosticCode | undefined)[] = [
   'image-enlarged',
   'layout-missed',
   'number-in-drawing',
+  'number-only-in-date',
+  'script-clicks',
 ]
-const UNSAFE_MERGE =
-  'a slide changes how the rest of the outline is read. Close each code block, comment and tag, ' +
-  'and write links inline, without definitions or footnotes'
+const UNSAFE_MERGE: Rejection = {
+  reasons: [
+    'a slide changes how the rest of the outline is read. Close each code block, comment and tag, ' +
+      'and write links inline, without definitions or footnotes',
+  ],
+  summary: 'its markup would change other slides or your private text',
+}
 
 export function countSlides({ draft }: CheckedDraft): number {
   return draft.sections.filter(({ publicText }) => publicText.startsWith('## ')).length
@@ -53,6 +71,11 @@ function needsRepair({ severity, code, message }: Problem): boolean {
   return severity !== 'notice' || (REPAIRABLE_NOTICES.includes(code) && message !== BARS_HINT)
 }
 
+function joinAuthorText({ article, draft }: OutlineTarget): string {
+  const slides = draft.sections.map(({ publicText }) => publicText)
+  return [...article.cited.blocks.map(({ fullText }) => fullText), ...slides].join('\n')
+}
+
 async function checkVersion(
   formatted: FormattedDraft,
   target: OutlineTarget,
@@ -60,7 +83,10 @@ async function checkVersion(
 ): Promise<CheckedVersion> {
   try {
     const compiled = await compileDraft(formatted.text, target, isRestricted ? target.allowlist : undefined)
-    const findings = [...findScaffolding(formatted.text), ...checkRedrawnCredits(compiled.deck, target.article.cited)]
+    const findings = [
+      ...findScaffolding(formatted.text, joinAuthorText(target)),
+      ...checkRedrawnCredits(compiled.deck, target.article.cited),
+    ]
     const problems = [
       ...compiled.problems.filter(needsRepair),
       ...findings.map((found): Problem => ({ severity: 'warning', ...found })),
@@ -77,7 +103,14 @@ export async function checkDraft(draft: Draft, target: OutlineTarget): Promise<C
   const shown = await checkVersion(formatPublicDraft(draft), target, true)
   const saved = draft.author && shown.compiled ? await checkVersion(formatDraft(draft), target, false) : shown
 
-  return { draft, shown, saved, numbers: numberSlides(draft, saved, saved.compiled?.deck), removals: [] }
+  return {
+    draft,
+    shown,
+    saved,
+    numbers: numberSlides(draft, saved, saved.compiled?.deck),
+    removals: [],
+    regressions: [],
+  }
 }
 
 /** Restricts an answer first, because the messages of its check go back to the model. */
@@ -93,11 +126,16 @@ export async function checkAnswer(
     findRefusal: createRefusalFinder(target),
   })
   if ('reasons' in merged) return merged
-  if (original && !original.verifyMerge(merged.draft)) return { reasons: [UNSAFE_MERGE] }
+  if (original && !original.verifyMerge(merged.draft)) return UNSAFE_MERGE
 
   const checked = await checkDraft(merged.draft, target)
   const { shown, saved } = checked
-  if (original && !saved.compiled) return { reasons: [shown.compiled ? UNSAFE_MERGE : shown.problems[0]!.message] }
+  if (original && !saved.compiled) {
+    if (shown.compiled) return UNSAFE_MERGE
 
-  return { ...checked, ...merged, remark: answer.remark, lacksEndMarker: answer.lacksEndMarker }
+    const { message } = shown.problems[0]!
+    return { reasons: [message], summary: `it has an error (${message})` }
+  }
+
+  return { ...checked, ...merged, remark: answer.remark, lacksEndMarker: previous ? undefined : answer.lacksEndMarker }
 }

@@ -1,22 +1,21 @@
-/** The last round, in which the model sees its slides. */
+/** The round in which the model sees its slides. */
+import type { DraftSection, Rejection } from '#compiler/outline'
 import type { RenderedSlides } from './attachments/create-attachments.ts'
 import type { CheckedDraft } from './check-answer.ts'
-import { getStatus, isPlaceholder, listChangedKeys, numberSlides } from '#compiler/outline'
+import { findVersion, getStatus, isPlaceholder, isUnchangedIn, listChangedKeys, numberSlides } from '#compiler/outline'
 import { listNewProblems } from './list-repairs.ts'
 
 export interface Scope {
-  /** The numbers of the slides that may change. */
-  slides: number[]
   /** For the prompt. */
   limit?: string
-  check: (checked: CheckedDraft) => string | undefined
+  check: (checked: CheckedDraft) => Rejection | undefined
 }
 
 /** The pictures are of the public version, with the numbers that the audience sees. A placeholder has none. */
-export function selectRenderedSlides({ draft, shown, numbers }: CheckedDraft): RenderedSlides {
+export function selectRenderedSlides({ draft, shown, numbers }: CheckedDraft, selected?: number[]): RenderedSlides {
   const compiled = shown.compiled!
   const entries = numberSlides(draft, shown, compiled.deck).bySection.flatMap((pages, index) => {
-    if (isPlaceholder(draft.sections[index]!)) return []
+    if (isPlaceholder(draft.sections[index]!) || selected?.includes(index) === false) return []
     return pages.flatMap((page, position): [number, number][] => {
       const number = numbers.bySection[index]![position]
       return number && page <= compiled.deck.slides.length ? [[page - 1, number]] : []
@@ -25,31 +24,60 @@ export function selectRenderedSlides({ draft, shown, numbers }: CheckedDraft): R
   return { compiled, numbers: new Map(entries) }
 }
 
-/** After a revision, only what it changed may change again. A slide that the model can't see never does. */
-export function createScope(before: CheckedDraft, followsRevision: boolean): Scope {
-  const { sections, fields, author } = before.draft
-  const listLocked = ({ draft }: CheckedDraft) =>
-    draft.sections.filter(section => (followsRevision ? getStatus(section, draft) === 'kept' : isPlaceholder(section)))
-  const locked = listLocked(before)
-  const slides = sections.flatMap((section, index) =>
-    locked.includes(section) ? [] : before.numbers.bySection[index]!,
+/** Lists the indexes of the sections to look at. After a revision, those are the ones that it changed. */
+export function listReviewedSections({ draft, numbers }: CheckedDraft, followsRevision: boolean): number[] {
+  return draft.sections.flatMap((section, index) => {
+    const isLocked = followsRevision ? getStatus(section, draft) === 'kept' : isPlaceholder(section)
+    return isLocked || numbers.bySection[index]!.length === 0 ? [] : index
+  })
+}
+
+/**
+ * Only the `open` sections may change, and the scripts of the `faulty` ones. So may the labels, unless they are the
+ * author's after a revision.
+ */
+export function createScope(
+  before: CheckedDraft,
+  { open, faulty }: Record<'open' | 'faulty', number[]>,
+  followsRevision: boolean,
+): Scope {
+  const { draft, numbers } = before
+  const locked = draft.sections.filter((section, index) =>
+    numbers.bySection[index]!.length > 0
+      ? !open.includes(index)
+      : followsRevision && getStatus(section, draft) === 'kept',
   )
-  const limit = `Change only these slides: ${slides.join(', ')}. Keep the others in their order, with their drawings`
+  const slides = numbers.bySection.filter((_, index) => open.includes(index)).flat()
+  const limit = `Change only these slides: ${slides.join(', ')}. Keep the others in their order, with their drawings, and with their scripts unless those have a problem`
 
-  function check(after: CheckedDraft): string | undefined {
-    if (after.isWhole) return 'it names no slide. Keep, drop or replace each one'
-
-    const kept = listLocked(after).filter(section => locked.some(({ origin }) => origin === section.origin))
-    if (locked.some(({ origin }, index) => origin !== kept[index]?.origin)) return `it changes too much. ${limit}`
-    if (!followsRevision) return undefined
-
-    const allowedKeys = listChangedKeys(author!.fields, fields)
-    const key = listChangedKeys(fields, after.draft.fields).find(key => !allowedKeys.includes(key))
-    if (key) return `it changes ${key} in the front matter`
-    return after.numbers.total > before.numbers.total ? `it adds a slide. ${limit}` : undefined
+  function keepsLockedSections(after: CheckedDraft): boolean {
+    const positions = locked.map(section => after.draft.sections.indexOf(findVersion(section, after.draft)!))
+    const isInOrder = positions.every((position, index) => position > (positions[index - 1] ?? -1))
+    const keepsScript = (section: DraftSection) =>
+      faulty.includes(draft.sections.indexOf(section)) || findVersion(section, after.draft)!.script === section.script
+    return isInOrder && locked.every(section => isUnchangedIn(section, draft, after.draft) && keepsScript(section))
   }
 
-  return { slides, check, limit: locked.length > 0 ? `${limit}${followsRevision ? ', and add none' : ''}.` : undefined }
+  function findExcess(after: CheckedDraft): string | undefined {
+    if (after.isWhole) return 'it names no slide. Keep, drop or replace each one'
+    if (!keepsLockedSections(after)) return `it changes too much. ${limit}`
+    if (!followsRevision) return undefined
+
+    const allowedKeys = listChangedKeys(draft.author!.fields, draft.fields)
+    const key = listChangedKeys(draft.fields, after.draft.fields).find(key => !allowedKeys.includes(key))
+    if (key) return `it changes ${key} in the front matter`
+    return after.numbers.total > numbers.total ? `it adds a slide. ${limit}` : undefined
+  }
+
+  return {
+    limit: locked.length > 0 ? `${limit}${followsRevision ? ', and add none' : ''}.` : undefined,
+    check(after) {
+      const reason = findExcess(after)
+      return reason
+        ? { reasons: [reason], summary: 'it changes more than the slides that it was to correct' }
+        : undefined
+    },
+  }
 }
 
 /** Problems are counted by kind, so that fixing a layout doesn't excuse a wrong number. */

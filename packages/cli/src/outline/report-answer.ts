@@ -5,15 +5,21 @@ import type { SavedOutline } from './outline-file.ts'
 import type { ModelCommand } from './run-model-command.ts'
 import {
   END_MARKER,
+  findVersion,
   getStatus,
+  hasNewScript,
+  isUnchangedIn,
   listAdditions,
   listChangedKeys,
+  listLostBlocks,
+  listLostDirectives,
   listRedrawnSlides,
   listRemarks,
   listSlides,
 } from '#compiler/outline'
 import { quoteArgument } from '../format-shell-command.ts'
 import { formatCount, logSummary, logWarning } from '../log/log.ts'
+import { MAX_ATTACHMENTS } from './attachments/limits.ts'
 import { countSlides } from './check-answer.ts'
 
 interface ReportContext extends SavedOutline {
@@ -61,6 +67,34 @@ function reportRepairs(answer: CheckedDraft, { answers, output }: ReportContext)
   const dropped = countSlides(first) - countSlides(answer)
   if (dropped > 0) logWarning(`a repair dropped ${formatCount(dropped, 'slide')}`)
   if (first.lacksEndMarker) logWarning(`the answer lacks the line ${END_MARKER}, so check that the talk is complete`)
+}
+
+/** Names the slides whose change was undone in some round, and never made again. */
+function listUndoneChanges(answer: CheckedDraft, answers: CheckedDraft[]): string[] {
+  const messages = new Map<number, string>()
+  for (const { draft, regressions } of answers) {
+    for (const { index, reason } of regressions) {
+      const section = draft.sections[index]!
+      const version = findVersion(section, answer.draft)
+      if (!version || version.script !== section.script || !isUnchangedIn(section, draft, answer.draft)) continue
+
+      const position = answer.draft.sections.indexOf(version)
+      const [number] = answer.numbers.bySection[position]!
+      const name = number ? `slide ${number}` : quoteExcerpt(section.publicText)
+      messages.set(position, `${name} stays as it was, because the model's new version ${reason}`)
+    }
+  }
+  return [...messages].sort(([a], [b]) => a - b).map(([, message]) => message)
+}
+
+function listLosses({ draft, numbers }: CheckedDraft): string[] {
+  return draft.sections.flatMap((section, index) => {
+    const { origin, publicText } = section
+    if (!origin || getStatus(section, draft) !== 'changed') return []
+
+    const losses = [listLostBlocks, listLostDirectives].flatMap(list => list(publicText, origin.publicText))
+    return losses.map(loss => `${String(numbers.bySection[index]![0] ?? '').padStart(2)}  ${loss}`)
+  })
 }
 
 function listUnchecked(answer: CheckedDraft, { original, output }: ReportContext): string[] {
@@ -117,10 +151,17 @@ function listTitles({ draft, numbers, saved }: CheckedDraft): string[] {
     : [...rows, `${String(titles.length).padStart(2)}  ${draft.author ? 'kept     ' : ''}${titles.at(-1)}`]
 }
 
+function describeScripts({ draft }: CheckedDraft): string {
+  const count = draft.sections.filter(hasNewScript).length
+  return count > 0 ? `, ${formatCount(count, 'script')}${draft.author ? ' changed' : ''}` : ''
+}
+
 function logNextSteps({ output, command }: ReportContext): void {
   const path = quoteArgument(output)
   const attach = command.attach ? ` --attach ${quoteArgument(command.attach)}` : ''
-  const revise = `npx podium outline ${path} --with ${quoteArgument(command.command)}${attach} --ask "Simplify slide 2"`
+  const { maxImages = MAX_ATTACHMENTS } = command
+  const limit = maxImages < MAX_ATTACHMENTS ? ` --max-images ${maxImages}` : ''
+  const revise = `npx podium outline ${path} --with ${quoteArgument(command.command)}${attach}${limit} --ask "Simplify slide 2"`
 
   logSummary(`\nMeaning is not checked. To compare the slides with the article, run: npx podium check ${path} --review`)
   logSummary(`To ask for a change, run: ${revise}`)
@@ -140,9 +181,12 @@ export function reportAnswer(answer: CheckedDraft, context: ReportContext): void
     logWarning(message)
   }
   for (const { file = output, line = 1, message } of answer.saved.problems) logWarning(`${file}:${line}: ${message}`)
+  listUndoneChanges(answer, answers).forEach(logWarning)
   reportRepairs(answer, context)
 
-  logSummary(`${action} ${output}: ${formatCount(deck.slides.length, 'slide')}, ${formatCount(deck.minutes, 'minute')}`)
+  logSummary(
+    `${action} ${output}: ${formatCount(deck.slides.length, 'slide')}, ${formatCount(deck.minutes, 'minute')}${describeScripts(answer)}`,
+  )
   if (backup) logSummary(`The previous version is in ${backup}`)
   logList('In other rounds', [...removedElsewhere])
   logList("Not checked against the article's facts", listUnchecked(answer, context))
@@ -150,6 +194,7 @@ export function reportAnswer(answer: CheckedDraft, context: ReportContext): void
   logList("The model's remarks", listNewRemarks(answer, output))
   logList('Sections that no slide cites', deck.uncitedSections)
   logList('Changed front matter', listChangedFields(answer))
+  logList('No longer on the changed slides', listLosses(answer))
   logList('Slides', listTitles(answer))
   logNextSteps(context)
 }

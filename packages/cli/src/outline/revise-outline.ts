@@ -1,3 +1,4 @@
+import type { Draft } from '#compiler/outline'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { OutlineFile } from './load-original.ts'
 import type { OutlineOptions } from './outline-target.ts'
@@ -24,6 +25,23 @@ import { assertLeaksAllowed, createPrompt, prepareArticle } from './prepare-arti
 import { createRewritePrompt } from './round-prompts.ts'
 import { writeWithModel } from './write-with-model.ts'
 
+/** A talk may be about a shell script too. */
+const RE_SCRIPT_REQUEST = /(?<!\b(?:shell|bash|python|build|install|deploy) )\b(?:s[ck]ript[se]?|gui[oó]n)\b/i
+
+const SCRIPT_CONFLICTS = {
+  comment: `Podium can't add scripts, because this private script: comment would become a speaker note. Rename it, or add "script: true" to the front matter`,
+  key: `Podium can't add scripts, because this key isn't "script: true". Change or remove it`,
+}
+
+/** @throws {ArticleError} if the request asks for scripts that the outline can't have */
+function reportScriptConflict({ author }: Draft, file: string, request = ''): void {
+  if (!author?.scriptConflict) return
+
+  const { line, kind } = author.scriptConflict
+  if (RE_SCRIPT_REQUEST.test(request)) throw new ArticleError(file, line, SCRIPT_CONFLICTS[kind], 'script-not-enabled')
+  logWarning(`${file}:${line}: ${SCRIPT_CONFLICTS[kind]}`)
+}
+
 function resolveOutput(file: string, options: OutlineOptions): string {
   const output = options.output ?? (options.printsPrompt ? findNextOutlinePath(file) : file)
   assertOutlinePath(output)
@@ -49,6 +67,7 @@ export async function reviseOutline(input: OutlineFile, source: ArticleSource, o
   const { leaks, minutes, ...loaded } = await loadOriginal(input, article)
   listMessages(leaks, 'warning').forEach(logWarning)
   if (leaks.length > 0) assertLeaksAllowed(options)
+  if (command) reportScriptConflict(loaded.draft, file, request)
 
   const fixedFields = new Map(options.minutes ? [['minutes', String(options.minutes)]] : [])
   const target = { ...loaded, article, output, fixedFields }

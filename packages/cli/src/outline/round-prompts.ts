@@ -1,7 +1,15 @@
 /** What follows the first prompt. A command has no memory, so each round gets all that it needs. */
 import type { Attachment } from './attachments/create-attachments.ts'
 import type { CheckedDraft } from './check-answer.ts'
-import { END_MARKER, formatNumberedDraft, listSlides } from '#compiler/outline'
+import {
+  countSlideClicks,
+  END_MARKER,
+  findVersion,
+  formatDrawing,
+  formatNumberedDraft,
+  listSlides,
+  selectShownDrawings,
+} from '#compiler/outline'
 
 export const TRUNCATION_PROMPT = `
 Your last answer was incomplete. Name or print all slides, print their drawings, and end with the line \`${END_MARKER}\`.
@@ -18,12 +26,20 @@ where they are next used. If you add one, raise \`minutes:\` as needed.`
 const EDIT_FORMAT = `This time, don't print the whole outline. Print front matter with only the keys that change, such as the cover's. Then list the talk in its new
 order, and repeat the \`#\` headings that label its parts. Name every numbered slide exactly once, by its number above:
 
-- \`<!-- keep 4 -->\` for an unchanged slide, with nothing else
+- \`<!-- keep 4 -->\` for an unchanged slide, with nothing else but its new script, if it gets one
 - \`<!-- drop 4 -->\` for one that you delete
 - \`<!-- replace 4 -->\` above one that you rewrite, followed by all of it
 
 A new slide has no such comment. Print a drawing only if it is new or changed. To change only a drawing, keep all slides
-that show it. End with the line \`${END_MARKER}\`.`
+that show it. End with the line \`${END_MARKER}\`.
+Never shorten a slide or a drawing with a remark like "unchanged".`
+
+const FACT_RULES = `Correct a fact, cite its paragraph or remove it. Use \`adds:\` only for an example or a value that you derived or read from
+a figure, and never \`from: none\` to silence a warning: Podium reports both to the author.`
+
+const SCRIPT_RULES = `To change only what the speaker says, put the whole new \`<!-- script: … -->\` below that slide's \`keep\`. The cover's goes below
+\`<!-- keep 1 -->\`. A slide that you keep or replace without a script keeps the one that it has, so rewrite that if the slide's
+point or clicks change. A script has an opening part, and one \`[click]\` for each click of its slide.`
 
 const LOOK_RULES = `The slides are attached, with their clicks shown. Look at each from the back row, and fix:
 
@@ -70,12 +86,58 @@ function formatCaptions({ shown }: CheckedDraft): string | undefined {
   return scenes.length > 0 ? [lead, ...scenes].join('\n\n') : undefined
 }
 
+/** Lists the clicks of the slides as they are saved, because the model can't count those of a slide that it doesn't see. */
+function formatClicks({ saved }: CheckedDraft): string | undefined {
+  const counts = saved.compiled?.deck.slides.flatMap((slide, index) => {
+    const clicks = countSlideClicks(slide)
+    return clicks === undefined ? [] : `slide ${index + 1}: ${clicks}`
+  })
+  return counts && `The slides have these numbers of clicks now: ${counts.join(', ')}.`
+}
+
+function formatClosingSlide({ numbers: { bySection, total } }: CheckedDraft): string | false {
+  const isAdded = !bySection.some(numbers => numbers.includes(total))
+  return isAdded && `Podium adds the closing slide. To give it a script, put that below \`<!-- keep ${total} -->\`.`
+}
+
+/** `mayAddScripts` is set in the round in which the author may ask for them. */
+function formatScriptRules(current: CheckedDraft, mayAddScripts = false): string {
+  const { author, sections } = current.draft
+  const hasScripts = sections.some(({ script }) => script)
+  if (author?.scriptConflict || !(hasScripts || mayAddScripts)) return 'This talk has no scripts. Write none.'
+
+  const lead = !hasScripts && 'This talk has no scripts. Write them only if the author asks for that.'
+  return [lead, SCRIPT_RULES, formatClosingSlide(current), formatClicks(current)].filter(Boolean).join('\n')
+}
+
+/** The draft lacks what Podium removed, and what the model left out of a slide. */
+function formatLostContent({ draft, numbers, removals, regressions }: CheckedDraft, earlier?: CheckedDraft): string[] {
+  const removed = removals.flatMap(({ source }) =>
+    source ? `Podium removed this:\n\n<removed>\n${source}\n</removed>` : [],
+  )
+  const versions = regressions.flatMap(({ index, isBroken }) => {
+    const version = earlier && isBroken && findVersion(draft.sections[index]!, earlier.draft)
+    if (!version) return []
+
+    const drawings = Array.from(selectShownDrawings(version, earlier.draft), entry => formatDrawing(...entry))
+    const text = [version.publicText, ...drawings].join('\n\n')
+    return `Before your change, slide ${numbers.bySection[index]![0]} was:\n\n<earlier>\n${text}\n</earlier>`
+  })
+  return [...removed, ...versions]
+}
+
 export function createWishPrompt(request?: string): string {
   return request ? formatSection("The author's wishes", [formatRequest(request)]) : ''
 }
 
 export function createRevisionPrompt(current: CheckedDraft, request: string): string {
-  return formatSection('Revise', [formatOutline(current), formatRequest(request), REVISION_RULES, EDIT_FORMAT])
+  return formatSection('Revise', [
+    formatOutline(current),
+    formatRequest(request),
+    REVISION_RULES,
+    formatScriptRules(current, true),
+    EDIT_FORMAT,
+  ])
 }
 
 /** For a chat, whose answer Podium doesn't merge. */
@@ -85,26 +147,34 @@ file, ${file}: change no existing file. It will lack the author's private parts,
   return formatSection('Revise', [formatOutline(current), formatRequest(request), REVISION_RULES, format])
 }
 
-export function createRepairPrompt(current: CheckedDraft, repairs: string[], request?: string): string {
+export function createRepairPrompt(
+  current: CheckedDraft,
+  repairs: string[],
+  request?: string,
+  earlier?: CheckedDraft,
+): string {
   return formatSection('Repair', [
     formatOutline(current),
     formatEarlierRequest(request),
     'Podium found these problems:',
     formatList(repairs),
     formatCaptions(current),
-    `Fix them, and change nothing else. Correct a fact, cite its paragraph or remove it. Use \`adds:\` only for an example or a
-value that you derived or read from a figure, and never \`from: none\` to silence a warning: Podium reports both to the author.`,
+    ...formatLostContent(current, earlier),
+    `Fix them, and change nothing else. ${FACT_RULES}`,
+    formatScriptRules(current),
     EDIT_FORMAT,
   ])
 }
 
 /** `limit` says what may change. */
-export function createLookPrompt(current: CheckedDraft, request?: string, limit?: string): string {
+export function createLookPrompt(current: CheckedDraft, facts: string[], request?: string, limit?: string): string {
   return formatSection('Review', [
     formatOutline(current),
     formatEarlierRequest(request),
     LOOK_RULES,
+    facts.length > 0 && `Also fix these problems, which Podium found:\n\n${formatList(facts)}\n\n${FACT_RULES}`,
     limit,
+    formatScriptRules(current),
     EDIT_FORMAT,
   ])
 }

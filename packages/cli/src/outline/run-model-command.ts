@@ -23,6 +23,8 @@ export interface ModelCommand {
   timeout: number
   /** Appended to the command for each image, with `{}` as its path. Without it, no image is sent. */
   attach?: string
+  /** For each call. */
+  maxImages?: number
 }
 
 export interface CommandResult {

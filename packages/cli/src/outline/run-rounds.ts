@@ -3,13 +3,14 @@ import type { Attachment } from './attachments/create-attachments.ts'
 import type { CheckedDraft } from './check-answer.ts'
 import type { OutlineTarget } from './outline-target.ts'
 import type { CommandResult } from './run-model-command.ts'
-import { END_MARKER, findPlainMessage, readAnswer } from '#compiler/outline'
+import { END_MARKER, findPlainMessage, INCOMPLETE_ANSWER, readAnswer } from '#compiler/outline'
 import { formatCount, logProgress } from '../log/log.ts'
 import { withProgress } from '../log/progress.ts'
 import { checkAnswer, countSlides } from './check-answer.ts'
 import { checkRepairScope, listNewProblems, listRepairs } from './list-repairs.ts'
 import { createRejectionPrompt, createRepairPrompt, TRUNCATION_PROMPT } from './round-prompts.ts'
 import { quoteOutput } from './run-model-command.ts'
+import { findRegressions, undoRegressions } from './undo-regressions.ts'
 
 export interface Conversation {
   /** The rules and the article, with which each round starts. */
@@ -31,10 +32,15 @@ export interface Task {
   /** One for each round that it may take. */
   labels: string[]
   activity: string
+  /** Its first answer already has problems to repair. */
+  isRepair?: boolean
+  /** It makes the change that the author has asked for. */
+  isRequested?: boolean
   /** Returns why an answer changes too much. */
-  checkScope?: (checked: CheckedDraft) => string | undefined
+  checkScope?: (checked: CheckedDraft) => Rejection | undefined
   /** Whether an answer needs no repair, despite its problems. */
   isGoodEnough?: (checked: CheckedDraft) => boolean
+  /** Gets each usable answer, in which no slide is worse than before. */
   onAnswer: (checked: CheckedDraft) => void
 }
 
@@ -43,13 +49,16 @@ export interface RoundsResult {
   output: string
   /** Why the last round gave no usable answer. */
   failure?: string
+  /** How often the command was called. */
+  calls: number
 }
 
 const MIN_SHARE_OF_SLIDES = 2 / 3
 const TRUNCATED = `the answer is truncated: it lacks slides, or the line ${END_MARKER}. If it stops halfway, raise the model's output limit or lower --minutes`
 
-export function countProblems(checked: CheckedDraft, original?: CheckedDraft): number {
-  return listNewProblems(checked, original).length + checked.removals.length
+function countProblems(checked: CheckedDraft, original?: CheckedDraft): number {
+  const count = listNewProblems(checked, original).length + checked.removals.length
+  return Math.max(count, checked.regressions.length)
 }
 
 /** A model may print only the slides that it has repaired, which would have the fewest problems. */
@@ -70,20 +79,21 @@ async function checkInScope(
   { target, original }: Conversation,
 ): Promise<CheckedDraft | Rejection | undefined> {
   const checked = await checkAnswer(answer, previous, target)
-  if ('reasons' in checked) return checked
+  if ('reasons' in checked) return checked === INCOMPLETE_ANSWER ? undefined : checked
   if (previous && isExcerpt(checked, previous)) return undefined
 
-  const reason =
-    checkScope?.(checked) ?? (previous && previous !== base && checkRepairScope(checked, previous, original))
-  return reason ? { reasons: [reason] } : checked
+  const isRepair = previous && previous !== base
+  return checkScope?.(checked) ?? (isRepair ? checkRepairScope(checked, previous, original) : undefined) ?? checked
 }
 
 /** Sends a task to the model, and asks for repairs until the answer has no problems. */
 export async function runRounds(task: Task, conversation: Conversation): Promise<RoundsResult> {
-  const { request, original } = conversation
-  const result: RoundsResult = { output: '' }
+  const { request, target, original } = conversation
+  const result: RoundsResult = { output: '', calls: 0 }
   let { prompt, attachments, base, activity } = task
   let feedback = ''
+  /** The last draft in which no slide got worse. */
+  let sound = base
 
   for (let round = 1; round <= task.labels.length; round++) {
     const start = performance.now()
@@ -93,6 +103,7 @@ export async function runRounds(task: Task, conversation: Conversation): Promise
 
     const input = conversation.prompt + prompt + feedback
     const { output, failure } = await withProgress(`${label}: ${activity}`, () => conversation.ask(input, attachments))
+    result.calls = round
     if (output.trim() !== '') result.output = output
     if (failure) return { ...result, failure }
 
@@ -101,10 +112,10 @@ export async function runRounds(task: Task, conversation: Conversation): Promise
     const message = findPlainMessage(text)
     if (message) return { ...result, failure: `the command answered without slides${quoteOutput(message)}` }
 
-    // Only a first draft can do without the marker, and only after a reminder.
+    // A first draft can do without the marker only after a reminder. Edits show whether they are complete.
     const answer = readAnswer(text)
     const omitsMarker = answer?.lacksEndMarker && feedback === TRUNCATION_PROMPT
-    const isComplete = answer && (!answer.lacksEndMarker || (omitsMarker && !base))
+    const isComplete = answer && (!answer.lacksEndMarker || omitsMarker || base)
     const checked = isComplete ? await checkInScope(answer, base, task, conversation) : undefined
 
     if (!checked) {
@@ -115,20 +126,26 @@ export async function runRounds(task: Task, conversation: Conversation): Promise
       continue
     }
     if ('reasons' in checked) {
-      log(`the answer can't be used: ${checked.reasons[0]}`)
-      result.failure = `the answer can't be used: ${checked.reasons[0]}`
+      log(`the answer can't be used, because ${checked.summary}`)
+      result.failure = `the model's answer can't be used, because ${checked.summary}. Try again, or use another model`
       feedback = createRejectionPrompt(checked.reasons)
       continue
     }
 
+    checked.regressions = sound ? findRegressions(checked, sound, Boolean(task.isRequested)) : []
     log(formatCount(countProblems(checked, original), 'problem'))
-    result.failure = undefined
-    task.onAnswer({ ...checked, isRepair: base !== task.base })
+
+    const earlier = sound
+    const usable = earlier ? await undoRegressions(checked, earlier, target) : checked
+    result.failure = usable ? undefined : "the model's answer makes slides worse. Try again, or use another model"
+    if (usable) task.onAnswer({ ...usable, isRepair: task.isRepair || base !== task.base })
+    if (usable?.saved.compiled) sound = usable
+
     const repairs = listRepairs(checked, original)
     if (repairs.length === 0 || task.isGoodEnough?.(checked)) break
 
     base = checked
-    prompt = createRepairPrompt(checked, repairs, request)
+    prompt = createRepairPrompt(checked, repairs, request, earlier)
     attachments = []
     activity = 'repairing'
     feedback = ''

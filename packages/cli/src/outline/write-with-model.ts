@@ -20,7 +20,7 @@ function selectAnswer({ best, output, failure }: OutlineResult, target: OutlineT
       `${target.original ? `${target.original.file} is unchanged: ` : ''}${saved ? failure!.replace(/[.!]$/, '') : failure}${saved}`,
     )
   }
-  if (failure) logWarning(`the last round failed, so an earlier answer is kept: ${failure}`)
+  if (failure) logWarning(`a round failed, so an earlier answer is kept: ${failure}`)
   if (best.saved.compiled) return best
 
   best.removals.map(describeRemoval).forEach(logWarning)
@@ -59,6 +59,7 @@ export async function writeWithModel(conversation: Omit<Conversation, 'ask'>, co
     ...conversation,
     ask: (prompt, attachments) => runModelCommand(command, prompt, attachments),
     attach: command.attach ? (await import('./attachments/create-attachments.ts')).createAttachments : undefined,
+    maxImages: command.maxImages,
     onBest: best => (unsaved = best),
   })
   const answer = selectAnswer(result, target)

@@ -1,11 +1,13 @@
-import type { OutlineRequest } from '../../src/outline/request-outline.ts'
+import type { OutlineRequest, OutlineResult } from '../../src/outline/request-outline.ts'
 import { join } from 'node:path'
+import { vi } from 'vitest'
 import { END_MARKER } from '#compiler/outline'
 import { ARTICLE } from '../../../compiler/test/outline-fixtures.ts'
 import { loadCitedArticle } from '../../src/deck/cited-article.ts'
 import { checkDraft } from '../../src/outline/check-answer.ts'
 import { createTarget } from '../../src/outline/create-outline.ts'
 import { loadOriginal, readOutlineFile } from '../../src/outline/load-original.ts'
+import { reportAnswer } from '../../src/outline/report-answer.ts'
 import { requestOutline } from '../../src/outline/request-outline.ts'
 import { createProject } from '../run-podium.ts'
 
@@ -28,6 +30,8 @@ export const WRONG_SLIDE = SLIDE.replace('6 min', '5 min')
 export function createAnswer(slides = SLIDE, fields = 'theme: night'): string {
   return `---\n${fields}\n---\n\n${slides}\n\n${END_MARKER}\n`
 }
+
+export const createSlide = (title: string, body = 'Some text') => `## ${title}\n<!-- from: none -->\n\n${body}`
 
 export const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\``
 
@@ -69,6 +73,32 @@ export async function openProject(files: Record<string, string> = {}) {
     })
     return { ...result, prompts, sent, text: result.best?.saved.text, deck: result.best?.saved.compiled?.deck }
   }
+}
+
+export const HEADER = '---\nsource: builds.md\n---\n\n'
+
+/** Opens a project whose outline has these slides. */
+export async function openOutline(slides: string[], files = {}, header = HEADER, lineEnding = '\n') {
+  const outline = `${header}${slides.join('\n\n')}\n`.replaceAll('\n', lineEnding)
+  return Object.assign(await openProject({ 'builds.outline.md': outline, ...files }), { outline })
+}
+
+/** Returns the warnings and the summary that the user would read. */
+export function printReport({ best, answers }: OutlineResult): string {
+  const lines: unknown[] = []
+  const spies = (['log', 'warn', 'error'] as const).map(name =>
+    vi.spyOn(console, name).mockImplementation(line => lines.push(line)),
+  )
+  vi.stubEnv('PODIUM_QUIET', '')
+
+  reportAnswer(best!, {
+    action: 'Revised',
+    answers,
+    output: 'builds.outline.md',
+    command: { command: 'model', timeout: 1 },
+  })
+  for (const spy of spies) spy.mockRestore()
+  return lines.join('\n')
 }
 
 export async function requestWith(...outputs: string[]) {

@@ -90,6 +90,11 @@ describe('createAttachments', () => {
     expect(colours).toContain(BLUE)
     expect(colours).not.toContain(RED)
 
+    const few = await createAttachments(sources.cited!, { compiled, numbers }, 2)
+    expect(few.attachments.map(({ name }) => name)).toEqual(['figure-1.jpg', 'slides-1.png'])
+    expect(few.attachments[0]!.description).toMatch(/A is 1\.svg, .*F is 6\.svg$/)
+    expect(few.omitted[0]).toBe('7.svg (more than 2 images)')
+
     expect(onRequest).not.toHaveBeenCalled()
     expect(readProject(folder)).toEqual(files)
     expect(readdirSync(parent)).toEqual([])

@@ -2,10 +2,18 @@
 import type { OutlineRequest } from '../../src/outline/request-outline.ts'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { getStatus } from '#compiler/outline'
-import { createAnswer, createEdits, fence, openProject, SLIDE, WRONG_SLIDE } from './answers.ts'
+import {
+  createAnswer,
+  createEdits,
+  createSlide,
+  fence,
+  HEADER,
+  openOutline,
+  openProject,
+  SLIDE,
+  WRONG_SLIDE,
+} from './answers.ts'
 
-const HEADER = '---\nsource: builds.md\n---\n\n'
-const createSlide = (title: string, body = 'Some text') => `## ${title}\n<!-- from: none -->\n\n${body}`
 const createSvg = (label: string, more = '') =>
   `<svg viewBox="0 0 868 330"><text class="focus" x="400" y="99">${label}</text>${more}</svg>`
 const createDrawing = (label: string, more = '') => fence('svg [a.drawing.svg]', createSvg(label, more))
@@ -13,10 +21,6 @@ const A = createSlide('Ants')
 const B = createSlide('Bees')
 const C = createSlide('Cats')
 const DRAWN = createSlide('Drawn', '![Alt](a.drawing.svg)')
-
-function openOutline(slides: string[], files = {}, header = HEADER) {
-  return openProject({ 'builds.outline.md': `${header}${slides.join('\n\n')}\n`, ...files })
-}
 
 beforeEach(() => {
   vi.stubEnv('PODIUM_QUIET', '1')
@@ -35,7 +39,7 @@ describe('a revision', () => {
   })
 
   it.each([
-    [['keep 2'], 'slide 3 is missing'],
+    [['keep 2', SLIDE], 'slide 3 is missing'],
     [['keep 2-3', 'keep 9'], 'there is no slide 9'],
     [['keep 2-3', 'drop 3'], 'slide 3 is named 2 times'],
     [['keep 2', 'More text', 'keep 3'], 'keep 2 has text below it'],
@@ -91,13 +95,13 @@ describe('a revision', () => {
     expect(text).toMatch(/other\.svg.*Ants/s)
   })
 
-  it('needs the end marker', async () => {
-    const { best, prompts } = await (await openOutline([A]))(['<!-- keep 2 -->'])
+  it('needs the end marker, unless it names every slide', async () => {
+    const { best, prompts } = await (await openOutline([A, B]))(['<!-- keep 2 -->'])
     expect({ best, rounds: prompts.length }).toEqual({ best: undefined, rounds: 2 })
   })
 
   it("repairs its own slides by their new numbers, and not the author's", async () => {
-    const revise = await openOutline([A, WRONG_SLIDE.replace('5 min', '4 min')])
+    const revise = await openOutline([A, WRONG_SLIDE.replace('5 min', '4 min').replace('got', 'are')])
     const { prompts, text } = await revise([
       createEdits('drop 2', 'keep 3', WRONG_SLIDE),
       createEdits('keep 2', 'replace 3', SLIDE),
@@ -211,11 +215,48 @@ describe('the picture round', () => {
   }
 
   it('follows the repairs', async () => {
-    const answers = [createAnswer(WRONG_SLIDE), createAnswer(), createEdits('replace 2', A)]
+    const answers = [createAnswer('## Empty'), createAnswer(), createEdits('replace 2', A)]
     const { sent, prompts, text } = await (await openProject())(answers, { attach })
     expect(sent).toEqual([['figure'], [], ['figure', '1', '2']])
     expect(prompts.map(prompt => prompt.includes('Attached'))).toEqual([true, false, true])
     expect(text).toContain(A)
+  })
+
+  it('takes fact problems along', async () => {
+    const answers = [createAnswer(WRONG_SLIDE), createEdits('replace 2', SLIDE)]
+    const { sent, prompts, text } = await (await openProject())(answers, { attach })
+    expect(sent).toEqual([['figure'], ['figure', '1', '2']])
+    expect(prompts[1]).toMatch(/# Review.*- Slide 2, "From 18 to 5 minutes"/s)
+    expect(text).toContain(SLIDE)
+  })
+
+  it.each([
+    ['fails', ["I can't see images"]],
+    ['leaves one', [createEdits('keep 2')]],
+    ['is discarded', [createAnswer(A), createAnswer(A)]],
+  ])('is followed by a repair without images if it %s', async (_, replies) => {
+    const answers = [createAnswer(WRONG_SLIDE), ...replies, createEdits('replace 2', SLIDE)]
+    const { sent, prompts, text } = await (await openProject())(answers, { attach })
+    expect(sent.slice(answers.length - 1)).toEqual([[]])
+    expect(prompts.at(-1)).toMatch(/# Repair.*- Slide 2, "From 18 to 5 minutes"/s)
+    expect(text).toContain(SLIDE)
+  })
+
+  it('changes only slides that it shows or has problems for', async () => {
+    const answers = [
+      createAnswer([A, B, WRONG_SLIDE].join('\n\n')),
+      createEdits('replace 3', C),
+      createEdits('replace 2', C, 'replace 4', SLIDE),
+    ]
+    const attachSome = async () => ({ attachments: [], omitted: [], omittedSlides: [3, 4] })
+    const { prompts, text } = await (await openProject())(answers, { attach: attachSome })
+    expect(prompts[1]).toContain('Change only these slides: 1, 2, 4.')
+    expect(text).toContain([C, B, SLIDE].join('\n\n'))
+  })
+
+  it('keeps the corrections of the slides that got no worse', async () => {
+    const answers = [createAnswer(`${A}\n\n${SLIDE}`), createEdits('replace 2', B, 'replace 3', WRONG_SLIDE)]
+    expect((await (await openProject())(answers, { attach })).text).toContain(`${B}\n\n${SLIDE}`)
   })
 
   it.each([createEdits('replace 2', WRONG_SLIDE), createAnswer(A), "I can't see images"])(

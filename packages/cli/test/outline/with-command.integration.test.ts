@@ -4,7 +4,7 @@ import { connect } from 'node:net'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
 import { createProject, PODIUM_CLI, readProject, runPodium } from '../run-podium.ts'
-import { createAnswer, createEdits, fence, FILES, SLIDE, WRONG_SLIDE } from './answers.ts'
+import { createAnswer, createEdits, fence, FILES, HEADER, SLIDE, WRONG_SLIDE } from './answers.ts'
 
 const ARGS = [PODIUM_CLI, 'outline', 'builds.md', '--with']
 
@@ -175,6 +175,15 @@ describe('revising an outline', () => {
     const { stderr, files } = revise([shorter], { 'builds.outline.md': `${outline}\n<!-- slide: hdie -->\n` })
     expect(stderr).toContain('nothing was sent')
     expect(files).not.toHaveProperty('prompt-0')
+  })
+
+  it('sends nothing if a private comment keeps it from adding the scripts that you ask for', () => {
+    const folder = createProject({ ...FILES, 'builds.outline.md': `${HEADER}${SLIDE}\n<!-- script: ZQ -->\n` })
+    const { status, stderr } = runPodium('outline builds.outline.md --with missing --ask Scripts', folder)
+    expect({ status, stderr }).toEqual({
+      status: 1,
+      stderr: expect.stringMatching(/^builds\.outline\.md:9: error: Podium can't add scripts.*\n$/),
+    })
   })
 
   it('prints a prompt for a new file', () => {

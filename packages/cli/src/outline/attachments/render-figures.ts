@@ -3,6 +3,7 @@ import type { FoundImage } from '#compiler'
 import type { CitedArticle } from '#compiler/outline'
 import type { LoadedArticle } from '../../deck/cited-article.ts'
 import type { ImageFiles } from '../../deck/image-lookup.ts'
+import type { FigureImage } from './types.ts'
 import { Buffer } from 'node:buffer'
 import { normalize } from 'node:path'
 import { listPrintedSteps, replacePhotoUrls } from '#client/pictures'
@@ -17,13 +18,13 @@ import { replaceImagesWithStills } from '../../export/pdf/image-stills.ts'
 import { renderDrawingSteps } from '../../reading-view/article-pictures.ts'
 import { createStyleTag } from '../../reading-view/write-pictures.ts'
 import { encodePageImages } from './encode-page-images.ts'
-import { MAX_ATTACHMENTS, MAX_SIZE, OVER_LIMIT } from './limits.ts'
+import { MAX_ATTACHMENTS, MAX_SIZE } from './limits.ts'
 
 export interface RenderedFigure {
   /** As the prompt names it. */
   path: string
-  image?: { data: Uint8Array; extension: 'png' | 'jpg' }
-  /** Why it has no image. */
+  image?: FigureImage
+  /** Why it has no image, unless there are too many. */
   problem?: string
 }
 
@@ -88,7 +89,7 @@ export async function renderFigures(article: LoadedArticle): Promise<RenderedFig
     const figures: RenderedFigure[] = []
     for (const path of paths) {
       const isFull = figures.filter(({ image }) => image).length === MAX_ATTACHMENTS
-      figures.push(isFull ? { path, problem: OVER_LIMIT } : await renderFigure(page, article, path))
+      figures.push(isFull ? { path } : await renderFigure(page, article, path))
     }
     return figures
   })

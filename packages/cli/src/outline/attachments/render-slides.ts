@@ -9,7 +9,7 @@ import { writeDecks } from '../../deck/write-decks.ts'
 import { capturePages } from '../../export/export-png.ts'
 import { PAGES_PER_SHEET, renderSheet } from '../../export/export-sheets.ts'
 import { withTemporaryFolder } from '../../safe-write/temporary-folder.ts'
-import { MAX_ATTACHMENTS, MAX_SIZE, OVER_LIMIT } from './limits.ts'
+import { describeLimit, MAX_SIZE } from './limits.ts'
 
 interface SlideTile extends SheetTile {
   number: number
@@ -65,9 +65,15 @@ function describeTiles(tiles: SlideTile[]): string {
   return `${numbers.size === 1 ? 'slide' : 'slides'} ${new Intl.ListFormat('en-GB').format(numbers)}`
 }
 
-function renderSheets(tiles: SlideTile[], freeCount: number): Promise<AttachmentList> {
-  const neededCount = Math.min(Math.ceil(tiles.length / TWO_COLUMN_PAGES), MAX_ATTACHMENTS)
-  const sheetCount = Math.min(Math.max(freeCount, neededCount), tiles.length)
+/** Small slides are better than none, and the figures keep one image if the slides can do without it. */
+function countSheets(tileCount: number, figureCount: number, maxImages: number): number {
+  const fewest = Math.ceil(tileCount / PAGES_PER_SHEET)
+  const legible = Math.min(Math.ceil(tileCount / TWO_COLUMN_PAGES), figureCount > 0 ? maxImages - 1 : maxImages)
+  return Math.min(Math.max(fewest, legible, maxImages - figureCount), maxImages, tileCount)
+}
+
+function renderSheets(tiles: SlideTile[], figureCount: number, maxImages: number): Promise<AttachmentList> {
+  const sheetCount = countSheets(tiles.length, figureCount, maxImages)
 
   return withPage({ offline: true }, async page => {
     const remaining = [...tiles]
@@ -79,13 +85,14 @@ function renderSheets(tiles: SlideTile[], freeCount: number): Promise<Attachment
       attachments.push({ name: `slides-${index + 1}.png`, data, description: describeTiles(sheet) })
     }
 
-    return { attachments, omitted: remaining.length > 0 ? [`${describeTiles(remaining)} (${OVER_LIMIT})`] : [] }
+    const omitted = remaining.length > 0 ? [`${describeTiles(remaining)} (${describeLimit(maxImages)})`] : []
+    return { attachments, omitted, omittedSlides: remaining.map(({ number }) => number) }
   })
 }
 
-/** Renders slides on at most `freeCount` sheets, or on more if they would be hard to read. */
-export function renderSlides(slides: RenderedSlides, freeCount: number): Promise<AttachmentList> {
+/** Renders slides on the images that the figures leave free, or on more if they would be hard to read. */
+export function renderSlides(slides: RenderedSlides, figureCount: number, maxImages: number): Promise<AttachmentList> {
   return withWrittenDeck(slides.compiled, entry =>
-    shareBrowser(async () => renderSheets(await captureTiles(entry, slides), freeCount)),
+    shareBrowser(async () => renderSheets(await captureTiles(entry, slides), figureCount, maxImages)),
   )
 }

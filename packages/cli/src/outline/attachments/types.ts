@@ -8,10 +8,17 @@ export interface Attachment {
   description: string
 }
 
+export interface FigureImage {
+  data: Uint8Array
+  extension: 'png' | 'jpg'
+}
+
 export interface AttachmentList {
   attachments: Attachment[]
   /** For the user: `img/b.png (more than 20 images)`. */
   omitted: string[]
+  /** The numbers of the slides that had no room, or not for all of their pages. */
+  omittedSlides?: number[]
 }
 
 export interface RenderedSlides {

@@ -4,6 +4,15 @@ import { isInHtmlComment } from '../../model/html-comments.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from '../drawing-blocks.ts'
 import { removeWrapper } from '../read-outline.ts'
 import { RE_EDIT_MARKER } from '../revision/parse-edits.ts'
+import {
+  findContentStart,
+  findFrontmatter,
+  isSlideStart,
+  RE_CITATION,
+  RE_END_MARKER,
+  RE_FIELD,
+} from './answer-lines.ts'
+import { removeReasoning } from './remove-reasoning.ts'
 
 /** A model's outline, before anything in it is trusted. */
 export interface Answer {
@@ -16,6 +25,8 @@ export interface Answer {
   remark?: string
   /** Nothing else suggests that it is truncated. */
   lacksEndMarker?: true
+  /** It stops after a drawing, without the marker, so more drawings may be missing. */
+  mayLackDrawings?: true
 }
 
 /** An answer's lines, and the indexes of its front matter's delimiters. */
@@ -28,48 +39,27 @@ interface LocatedOutline {
 export const END_MARKER = '<!-- end of outline -->'
 
 const MAX_MESSAGE_LENGTH = 2000
-/** With other dashes, brackets, emphasis or escapes too. */
-const RE_END_MARKER = /^(?:&lt;|[\s`*\\<![–—-])*end[ _-](?:of[ _-])?(?:the )?outline(?:&gt;|[\s`*\\>\].–—-])*$/i
 const RE_MARKER_AFTER_TEXT = /(?<=[^\n\\])<!-- end of outline -->\s*$/
 const RE_BETWEEN_MARKERS = /(<!-- (?:keep|drop|replace) \d+ -->)[ ,]*(?=<!--)/g
-const RE_CITATION = /^<!--\s*from\s*:/i
-const RE_LEADING_COMMENT = /^<!--\s*(?:model|note|adds):/
+const RE_LEADING_COMMENT = /^<!--\s*(?:model|note|adds|script):/
 const RE_MARKDOWN_FENCE = /^`{3,}(?:markdown|md)?\s*$/
-const RE_HEADING = /^ {0,3}##?\s/
-const RE_DELIMITER = /^\s*---\s*$/
-const RE_FIELD = /^([\w-]+)\s*:(.*)/s
 const RE_CONTROL_CHARACTER = /[^\P{Cc}\n\t]|\uFEFF/gu
-const RE_REASONING_START = /^\s*(?:<(?:think|thinking|reasoning)>|Thinking\.\.\.$)/i
-const RE_REASONING_END = /(?<!`)<\/(?:think|thinking|reasoning)>|^\.\.\.done thinking\./im
+const RE_OPENING_TAG = /^\s*<(\w+)>\s*$/
+/** A server may print a model's control tokens, such as `<|end_of_solution|>`. */
+const RE_FINAL_TOKEN = /(?<=-->\s{0,9})<\|\w+\|>\s*$/
 
-function isSlideStart(line: string): boolean {
-  return RE_HEADING.test(line) || RE_EDIT_MARKER.test(line)
-}
+/** Removes tags around the answer, such as the prompt's own `<outline>`. */
+function removeWrapperTags(lines: string[]): string[] {
+  const kept = [...lines]
+  for (const [index, line] of lines.slice(0, Math.max(0, lines.findIndex(isSlideStart))).entries()) {
+    const [, name] = RE_OPENING_TAG.exec(line) ?? []
+    const closing = name ? kept.findLastIndex(other => other.trim() === `</${name}>`) : -1
+    if (closing < index) continue
 
-function findContentStart(lines: string[]): number {
-  return lines.findIndex(line => RE_DELIMITER.test(line) || isSlideStart(line))
-}
-
-/** Finds the first pair of delimiters around a key. Above it, a greeting may have a rule or a heading of its own. */
-function findFrontmatter(lines: string[]): { open: number; close: number } | undefined {
-  for (const [open, line] of lines.entries()) {
-    if (RE_CITATION.test(line) || RE_END_MARKER.test(line)) break
-    if (!RE_DELIMITER.test(line) || !RE_FIELD.test(lines[open + 1] || (lines[open + 2] ?? ''))) continue
-
-    const close = lines.findIndex((other, index) => index > open && RE_DELIMITER.test(other))
-    return close < 0 || lines.slice(open, close).some(other => other.startsWith('## ')) ? undefined : { open, close }
+    kept[index] = ''
+    kept[closing] = ''
   }
-  return undefined
-}
-
-/** Reasoning can have a whole draft, and a slide can be about these tags. Some servers print only the closing one. */
-function removeReasoning(text: string): string[] {
-  const lines = text.split('\n')
-  const end = RE_REASONING_END.exec(text)
-  const rest = end ? text.slice(end.index + end[0].length).split('\n') : []
-
-  const isOpened = lines.slice(0, findContentStart(lines)).some(line => RE_REASONING_START.test(line))
-  return isOpened || findFrontmatter(rest) || RE_EDIT_MARKER.test(rest.find(Boolean) ?? '') ? rest : lines
+  return kept
 }
 
 /** A model may correct itself after the marker, by starting again. */
@@ -112,7 +102,10 @@ function findEnd(lines: string[]): number | undefined {
 export function findPlainMessage(output: string): string | undefined {
   const lines = removeReasoning(output.replaceAll('\r', '').replace(RE_BETWEEN_MARKERS, '$1\n'))
   const message = lines.join('\n').trim()
-  return message && message.length < MAX_MESSAGE_LENGTH && findContentStart(lines) < 0 ? message : undefined
+  const hasChanges = lines.some(line => RE_END_MARKER.test(line)) && /<svg|<!--\s*script:/.test(message)
+  return message && !hasChanges && message.length < MAX_MESSAGE_LENGTH && findContentStart(lines) < 0
+    ? message
+    : undefined
 }
 
 /** Gives an answer without front matter an empty one, above its first heading. */
@@ -147,8 +140,10 @@ export function readAnswer(output: string): Answer | undefined {
     .replace(/\r+\n?/g, '\n')
     .replace(RE_CONTROL_CHARACTER, '')
     .replace(RE_BETWEEN_MARKERS, '$1\n')
+    .replace(RE_FINAL_TOKEN, '')
     .replace(RE_MARKER_AFTER_TEXT, '\n$&')
-  const { lines, open, close } = joinFencedParts(locateOutline(selectLastVersion(removeReasoning(text))))
+  const lastVersion = selectLastVersion(removeWrapperTags(removeReasoning(text)))
+  const { lines, open, close } = joinFencedParts(locateOutline(lastVersion))
   const end = findEnd(lines)
   if (end === undefined) return undefined
 
@@ -163,12 +158,15 @@ export function readAnswer(output: string): Answer | undefined {
   const body = kept.slice(close + 1, remarkLine)
   const last = body.findLastIndex(line => line.trim() !== '')
   const hasStrayFence = RE_FENCE.test(body[last] ?? '') && body.filter(line => RE_FENCE.test(line)).length % 2 === 1
+  const lacksEndMarker = end === lines.length || undefined
+  const lastEdit = lines.findLastIndex(line => RE_EDIT_MARKER.test(line))
 
   return {
     fields: parseFields(lines.slice(open + 1, close)),
     slides: (hasStrayFence ? body.slice(0, last) : body).join('\n').trim(),
     drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
     remark: remark.join('\n').trim() || undefined,
-    lacksEndMarker: end === lines.length || undefined,
+    lacksEndMarker,
+    mayLackDrawings: (lacksEndMarker && [...drawings.values()].some(({ line }) => line > lastEdit)) || undefined,
   }
 }

@@ -6,8 +6,8 @@ import type { FormattedDraft } from '../revision/draft.ts'
 import type { Answer } from './read-answer.ts'
 import { visitFences } from '../../parse/scanner/visit-fences.ts'
 import { selectDrawings } from '../drawing-names.ts'
-import { formatPublicDraft } from '../revision/format-draft.ts'
-import { checkField, normalizeKey } from '../revision/frontmatter-fields.ts'
+import { formatDrawing, formatPublicDraft } from '../revision/format-draft.ts'
+import { checkField, normalizeKey, SCRIPT_FLAG } from '../revision/frontmatter-fields.ts'
 
 export interface Refusal {
   reason: string
@@ -18,12 +18,14 @@ export interface Refusal {
 export interface Removal {
   text: string
   reason: string
+  /** All of a drawing or a slide that is now nowhere in the draft. A repair needs it, and may change any slide for it. */
+  source?: string
 }
 
 /** Returns the first request of an outline that isn't allowed. */
 export type RefusalFinder = (outline: string) => Promise<Refusal | undefined>
 
-interface RestrictContext {
+export interface RestrictContext {
   findRefusal: RefusalFinder
   /** Collects what is removed. */
   removals: Removal[]
@@ -32,7 +34,7 @@ interface RestrictContext {
 }
 
 /** Podium writes these. */
-const REPLACED_KEYS = new Set(['source', 'draft', 'published'])
+const REPLACED_KEYS = new Set(['source', 'draft', 'published', 'script'])
 /** Each removal reads the answer several times. */
 const MAX_REMOVALS = 100
 /** An outline without a slide isn't read at all. */
@@ -52,7 +54,7 @@ export function formatExcerpt({
   drawings = new Map(),
 }: Partial<Answer>): FormattedDraft {
   const sections = [FIRST_SLIDE, slides.trim()].map(publicText => ({ publicText }))
-  return formatPublicDraft({ source: 'article.md', fields, sections, drawings })
+  return formatPublicDraft({ source: 'article.md', fields: new Map([...fields, SCRIPT_FLAG]), sections, drawings })
 }
 
 /** Splits Markdown into lines, but keeps each code block, comment and script whole. Blank lines in a row become one. */
@@ -115,7 +117,7 @@ export async function restrictDrawings(
   const kept: Answer['drawings'] = new Map()
   for (const [name, source] of drawings) {
     const refusal = await findRefusal(formatExcerpt({ drawings: new Map([[name, source]]) }).text)
-    if (refusal) removals.push({ text: name, reason: refusal.reason })
+    if (refusal) removals.push({ text: name, reason: refusal.reason, source: formatDrawing(name, source) })
     else kept.set(name, source.trim())
   }
   return kept

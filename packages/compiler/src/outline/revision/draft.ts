@@ -2,6 +2,22 @@
  * An outline that a model works on has two versions: the one to save, and the public one. Everything that the model gets
  * comes from the public version, including its pictures and messages.
  */
+import type { Span } from '../../parse/scanner/spans.ts'
+
+/** The `script:` comments of a section that are speaker notes. */
+export interface AuthorScript {
+  /** In the section's text. */
+  spans: Span[]
+  content: string
+  /** Undefined if the model can't see it. */
+  publicText?: string
+}
+
+/** A `script:` comment or key that means something else, in an outline without `script: true`. */
+export interface ScriptConflict {
+  line: number
+  kind: 'comment' | 'key'
+}
 
 /** A heading of the file on disk and what follows it, or the cover's text above the first heading. */
 export interface AuthorSection {
@@ -13,6 +29,8 @@ export interface AuthorSection {
   textIfReplaced: string
   /** The same, in a form that doesn't affect the previous slide. */
   textIfDropped: string
+  /** It is in none of the above, apart from `text`. */
+  script?: AuthorScript
   /** Its public text only stands for it. */
   isPlaceholder?: boolean
 }
@@ -36,14 +54,22 @@ export interface AuthorOutline {
   footer: string
   /** Those that the model sees, by file name. */
   drawings: ReadonlyMap<string, AuthorDrawing>
+  hasScriptFlag: boolean
+  scriptConflict?: ScriptConflict
   /** Whether something that the model doesn't see uses a drawing's name. */
   isReserved: (name: string) => boolean
 }
 
 export interface DraftSection {
   publicText: string
+  /** Without the comment's delimiters. It can change while the section is kept. */
+  script?: string
   /** The author's section that it is, or that it replaces. */
   origin?: AuthorSection
+  /** Shared by the versions of a section that has no origin. */
+  id?: symbol
+  /** Podium has removed something from what the model wrote. */
+  hasRemoval?: boolean
   /** The model's comments below the cover's text. */
   appended?: string[]
   /** Only its private parts are left. */

@@ -3,6 +3,7 @@ import type { AuthorSection } from './draft.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { formatComment, joinBlocks } from './draft.ts'
 import { formatPublicDraft } from './format-draft.ts'
+import { SCRIPT_FLAG } from './frontmatter-fields.ts'
 import { readContents } from './read-contents.ts'
 
 export interface SectionLine {
@@ -18,7 +19,7 @@ type PrivatePart = (Omit<SectionLine, 'publicText'> & { followsText?: boolean })
 const RE_TOKEN = /<!--(?:(?!<!--).)*?-->|%%.*?%%|<[^<>]*>|[\p{L}\p{N}]+|\S/gu
 const RE_FOOTNOTE_REFERENCE = /\[\^[^[\]\s]+\]/g
 const RE_FIRST_NOTE = /^<!--\s*note:((?:(?!-->).)*\n(?:(?!-->)[\s\S])*)-->/
-const RE_NOTE_LABEL = /(?<=<!--\s{0,9})(?:note|answer):/g
+const RE_NOTE_LABEL = /(?<=<!--\s{0,9})(?:note|answer|script):/g
 
 function countEqual(a: string[], b: string[]): number {
   const index = a.findIndex((token, position) => token !== b[position])
@@ -58,12 +59,17 @@ function joinLines(part: PrivatePart): string {
 /** Whether a text, below a slide, publishes nothing and leaves the next slide alone. */
 function isSelfContained(text: string, allowsNotes: boolean): boolean {
   const sections = ['## A', text, '## B'].map(publicText => ({ publicText }))
-  const outline = formatPublicDraft({ source: 'article.md', fields: new Map(), drawings: new Map(), sections })
+  const outline = formatPublicDraft({
+    source: 'article.md',
+    fields: new Map([SCRIPT_FLAG]),
+    drawings: new Map(),
+    sections,
+  })
   try {
     const contents = readContents(outline, () => 'Included text')
     if (contents.unclosedComments > 0) return false
 
-    const hasNotes = contents.sections.some(({ notes }) => notes.length > 0)
+    const hasNotes = contents.sections.some(({ notes, script }) => notes.length + script.length > 0)
     return contents.sections.map(({ published }) => published).join('') === '#A#B' && (allowsNotes || !hasNotes)
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error

@@ -1,7 +1,8 @@
 import type { AuthorOutline, Draft, DraftSection, FormattedDraft, SlideNumbers } from './draft.ts'
 import { formatOutlineFrontmatter } from '../create-starter.ts'
 import { formatComment, isKept, joinBlocks, splitLines } from './draft.ts'
-import { toYamlValue, updateFrontmatter } from './frontmatter-fields.ts'
+import { SCRIPT_FLAG, toYamlValue, updateFrontmatter } from './frontmatter-fields.ts'
+import { formatSavedScript, insertComment, insertScript, replaceScript } from './section-scripts.ts'
 
 /** A part of the file. `position` is its place in the author's file, if it is unchanged. */
 interface Part {
@@ -11,7 +12,7 @@ interface Part {
 
 const RE_LINE_ENDING = /\r\n?|\n/g
 
-function formatDrawing(name: string, source: string): string {
+export function formatDrawing(name: string, source: string): string {
   return `\`\`\`svg [${name}]\n${source}\n\`\`\``
 }
 
@@ -43,10 +44,19 @@ function joinParts(parts: Part[], lineEnding: string): FormattedDraft {
   return { text: lines.join(''), starts: starts.slice(1) }
 }
 
-export function formatPublicDraft({ source, fields, sections, drawings }: Draft): FormattedDraft {
+function addScriptFlag({ fields, sections }: Draft): Draft['fields'] {
+  return sections.some(({ script }) => script) ? new Map([...fields, SCRIPT_FLAG]) : fields
+}
+
+/** `labels` has a line to put above each section. */
+export function formatPublicDraft(draft: Draft, labels: string[] = []): FormattedDraft {
+  const { source, sections, drawings } = draft
+  const fields = addScriptFlag(draft)
   const values = Object.fromEntries([...fields].map(([key, value]) => [key, toYamlValue(key, value)]))
   const frontmatter = formatOutlineFrontmatter({ source, minutes: undefined, lang: undefined }, values)
-  const slides = sections.map(({ publicText, appended = [] }) => joinBlocks([publicText, ...appended]))
+  const slides = sections.map(({ publicText, script, appended = [] }, index) =>
+    joinBlocks([(labels[index] ?? '') + insertScript(publicText, script), ...appended]),
+  )
   const texts = [frontmatter, ...slides, formatDrawings(drawings)]
 
   return joinParts(
@@ -57,12 +67,12 @@ export function formatPublicDraft({ source, fields, sections, drawings }: Draft)
 
 /** Formats the public version with a comment above each slide, which has its number. */
 export function formatNumberedDraft(draft: Draft, { bySection }: SlideNumbers): string {
-  const sections = draft.sections.map(({ publicText, appended }, index) => {
+  const labels = draft.sections.map(({ publicText, script }, index) => {
     const [first, ...others] = bySection[index]!
     const range = others.length > 0 ? ` (with ${others.join(', ')})` : ''
-    return { appended, publicText: publicText && first ? `<!-- slide ${first}${range} -->\n${publicText}` : publicText }
+    return (publicText || script) && first ? `<!-- slide ${first}${range} -->\n` : ''
   })
-  return formatPublicDraft({ ...draft, sections }).text
+  return formatPublicDraft(draft, labels).text
 }
 
 /** Replaces the code blocks of changed drawings, and optionally removes those that nothing uses any more. */
@@ -88,14 +98,15 @@ function updateBlocks(text: string, { author, drawings }: Draft, lineEnding: str
 function formatSection(section: DraftSection, draft: Draft, lineEnding: string): Part {
   const { origin, publicText, isDropped, appended = [] } = section
   if (origin && isKept(section)) {
-    const text = updateBlocks(origin.text, draft, lineEnding, false)
+    const text = updateBlocks(replaceScript(section, lineEnding), draft, lineEnding, false)
     if (appended.length > 0) return createPart(joinBlocks([text.trimEnd(), ...appended]), lineEnding)
     return { text, position: draft.author!.sections.indexOf(origin) }
   }
 
   const remains = (isDropped ? origin?.textIfDropped : origin?.textIfReplaced) ?? ''
   const updated = updateBlocks(remains.replace(RE_LINE_ENDING, lineEnding), draft, lineEnding, true)
-  return createPart(joinBlocks([publicText, ...appended, updated.trim()]), lineEnding)
+  const slide = insertComment(publicText, formatSavedScript(section))
+  return createPart(joinBlocks([slide, ...appended, updated.trim()]), lineEnding)
 }
 
 /** A drawing that was a file goes into the outline once it changes. */
@@ -108,9 +119,10 @@ function listAddedDrawings({ drawings }: Draft, author: AuthorOutline): [string,
 
 /** Formats the version to save, which has the author's private parts. */
 export function formatDraft(draft: Draft): FormattedDraft {
-  const { author, fields, sections } = draft
+  const { author, sections } = draft
   if (!author) return formatPublicDraft(draft)
 
+  const fields = author.hasScriptFlag ? draft.fields : addScriptFlag(draft)
   const lineEnding = author.header.match(RE_LINE_ENDING)![0]
   // Without the blocks, a chat's remarks between them would be part of the last slide.
   const hasOnlyBlocks = author.footer.replace(/^```.+?^```/gms, '').trim() === ''

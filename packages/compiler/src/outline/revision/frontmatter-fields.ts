@@ -29,7 +29,11 @@ export function checkField(key: string, value: string): string | undefined {
   return TEXT_KEYS.includes(key) ? undefined : "an answer can't set this key"
 }
 
-export function toYamlValue(key: string, value: string): string | number {
+/** Only Podium and the author set it. */
+export const SCRIPT_FLAG: [string, string] = ['script', 'true']
+
+export function toYamlValue(key: string, value: string): string | number | boolean {
+  if (key === 'script') return value === 'true'
   return NUMBER_KEYS.includes(key) ? Number(value) : value
 }
 
@@ -53,7 +57,7 @@ export function listChangedKeys(before: Fields, after: Fields): string[] {
   return [...new Set([...before.keys(), ...after.keys()])].filter(key => before.get(key) !== after.get(key))
 }
 
-function formatEntry(key: string, value: string | number, isToml: boolean): string {
+function formatEntry(key: string, value: string | number | boolean, isToml: boolean): string {
   return isToml ? `${key} = ${JSON.stringify(value)}` : stringify({ [key]: value }, { lineWidth: 0 }).trim()
 }
 

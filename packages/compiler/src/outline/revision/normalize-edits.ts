@@ -19,9 +19,40 @@ function moveBelowLabels(edits: Edit[], slides: Slides): Edit[] {
     const next = edits[position + 1]
     const isOnLabel = edit.action === 'replace' && isDivider(edit.text) && slides.get(edit.number!)?.startsWith('## ')
     if (isOnLabel && next?.action === 'add')
-      moved.splice(position, 2, { ...next, text: edit.text }, { ...edit, text: next.text })
+      moved.splice(
+        position,
+        2,
+        { ...edit, action: 'add', number: undefined },
+        { ...next, action: 'replace', number: edit.number },
+      )
   }
   return moved
+}
+
+/** A `replace` with a script, and at most the slide's title, changes only the script. */
+function resolveScriptChanges(edits: Edit[], slides: Slides): Edit[] {
+  return edits.map((edit): Edit => {
+    const { action, number = 0, text, script } = edit
+    const hasOnlyScript = script !== undefined && (text === '' || isCopy(text, slides.get(number)))
+    return action === 'replace' && hasOnlyScript ? { ...edit, action: 'keep', text: '' } : edit
+  })
+}
+
+/** A slide that is changed and also in a range of kept slides takes its place in the range, with the new ones below it. */
+function resolveRanges(edits: Edit[]): Edit[] {
+  const inRange = new Set(edits.filter(({ isInRange }) => isInRange).map(({ number }) => number))
+  const changes = new Map<number | undefined, Edit[]>()
+  const rest: Edit[] = []
+
+  let target = rest
+  for (const edit of edits) {
+    const { action, number, script, isInRange } = edit
+    const isChange = action === 'replace' || (action === 'keep' && !isInRange && script !== undefined)
+    if (action !== 'add') target = isChange && inRange.has(number) && !changes.has(number) ? [] : rest
+    if (isChange && target !== rest) changes.set(number, target)
+    target.push(edit)
+  }
+  return rest.flatMap(edit => (edit.isInRange && changes.get(edit.number)) || edit)
 }
 
 /** A slide may have its new number. Its title then tells which it is, and whose notes it gets. */
@@ -33,22 +64,29 @@ function restoreOldNumbers(edits: Edit[], slides: Slides): Edit[] {
     const isNamed = (other: number) => edits.some(({ action, number }) => number === other && action !== 'replace')
     const matches = [...slides.keys()].filter(other => getHeading(slides.get(other)!) === getHeading(text))
     if (matches.length === 1 && !isNamed(matches[0]!)) return { ...edit, number: matches[0] }
-    return number === Math.max(...slides.keys()) + 1 ? { action: 'add', text } : edit
+    return number === Math.max(...slides.keys()) + 1 ? { action: 'add', text, script: edit.script } : edit
   })
 }
 
 /** An unchanged slide, such as a divider, may be printed instead of its marker or beside it. */
 function resolveCopies(edits: Edit[], slides: Slides): Edit[] {
-  return edits.flatMap((edit, position): Edit[] => {
-    if (edit.action !== 'add' || position === 0) return [edit]
+  const resolved: (Edit | undefined)[] = [...edits]
+  const isFree = (number: number) => !edits.some(other => other.number === number)
 
-    const isItsMarker = (other?: Edit) => isCopy(edit.text, slides.get(other?.number ?? 0))
-    if (isItsMarker(edits[position - 1]) || isItsMarker(edits[position + 1])) return []
+  for (const [position, { action, text, script }] of edits.entries()) {
+    if (action !== 'add' || position === 0) continue
 
-    const isFree = (number: number) => !edits.some(other => other.number === number)
-    const number = [...slides.keys()].find(other => isFree(other) && isCopy(edit.text, slides.get(other)))
-    return [number ? { action: 'keep', number, text: '' } : edit]
-  })
+    const marker = [position - 1, position + 1].find(other => isCopy(text, slides.get(edits[other]?.number ?? 0)))
+    if (marker !== undefined) {
+      resolved[marker] = { ...resolved[marker]!, script: edits[marker]!.script ?? script }
+      resolved[position] = undefined
+      continue
+    }
+
+    const number = [...slides.keys()].find(other => isFree(other) && isCopy(text, slides.get(other)))
+    if (number) resolved[position] = { action: 'keep', number, text: '', script }
+  }
+  return resolved.filter(edit => edit !== undefined)
 }
 
 /** A sentence after the last marker is for the author. */
@@ -58,7 +96,14 @@ function readClosingRemark(edits: Edit[]): Edit[] {
   return isRemark ? edits.with(-1, { ...last, text: formatComment('model', last.text) }) : edits
 }
 
-const NORMALIZERS = [moveBelowLabels, restoreOldNumbers, resolveCopies, readClosingRemark]
+const NORMALIZERS = [
+  moveBelowLabels,
+  resolveScriptChanges,
+  resolveRanges,
+  restoreOldNumbers,
+  resolveCopies,
+  readClosingRemark,
+]
 
 export function normalizeEdits(edits: Edit[], sections: DraftSection[], { bySection }: SlideNumbers): Edit[] {
   const slides: Slides = new Map(

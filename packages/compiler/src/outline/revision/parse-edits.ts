@@ -9,6 +9,12 @@ export interface Edit {
   number?: number
   /** The slide, or what the model wrote below a `keep` or a `drop`. */
   text: string
+  /** Empty to remove the slide's script, and undefined to keep it. */
+  script?: string
+  /** Its `keep` names other slides too. */
+  isInRange?: boolean
+  /** Podium has removed something from its text. */
+  hasRemoval?: boolean
 }
 
 /** It also matches the prompt's own `<!-- slide 4 -->`, which a model may copy. */
@@ -30,7 +36,8 @@ function parseMarker(line: string): Edit[] {
   const [, word = '', list = ''] = RE_EDIT_MARKER.exec(line) ?? []
   const create = (action: Edit['action']) => (number: number) => ({ action, number, text: '' })
   const numbers = parseNumbers(list)
-  if (!/replace|slide/i.test(word)) return numbers.map(create(/keep/i.test(word) ? 'keep' : 'drop'))
+  if (/keep/i.test(word)) return numbers.map(number => ({ ...create('keep')(number), isInRange: numbers.length > 1 }))
+  if (!/replace|slide/i.test(word)) return numbers.map(create('drop'))
 
   // One slide can replace several.
   return [...numbers.slice(1).map(create('drop')), ...numbers.slice(0, 1).map(create('replace'))]

@@ -6,6 +6,7 @@ import type { FormattedDraft } from './draft.ts'
 import { splitCues } from '../../layout/slides/captions.ts'
 import { getStartLine } from '../../model/nodes.ts'
 import { OUTLINE_SUFFIX } from '../../model/outline-name.ts'
+import { isScript } from '../../model/scripts.ts'
 import { isParent } from '../../model/tree.ts'
 import { reportInlineLimits } from '../../parse/markdown/inline-limits.ts'
 import { readArticle } from '../../parse/read-article.ts'
@@ -21,6 +22,8 @@ export interface SectionContent {
   published: string
   /** The words of its speaker notes. */
   notes: string[]
+  /** The words of its script. */
+  script: string[]
 }
 
 export interface OutlineContents {
@@ -35,7 +38,7 @@ export interface OutlineContents {
 
 const FILE = `draft${OUTLINE_SUFFIX}`
 
-function printContent(node: Nodes): string {
+export function printContent(node: Nodes): string {
   if (node.type === 'html' || node.type === 'footnoteReference') return ''
 
   const values = [
@@ -71,14 +74,14 @@ export function readContents(formatted: FormattedDraft, findText?: TextLookup): 
     ),
   )
 
-  const sections = formatted.starts.map((): SectionContent => ({ published: '', notes: [] }))
+  const sections = formatted.starts.map((): SectionContent => ({ published: '', notes: [], script: [] }))
   const footnotes: string[] = []
   const getSection = (line: number) => sections[Math.max(0, findSectionIndex(formatted, line))]!
   function addBlock(block: RootContent, line: number, isPublic: boolean): void {
     const text = printContent(block)
     if (block.data?.footnote) footnotes.push(`${isPublic} ${text.replace(/[\s\p{N}]/gu, '')}`)
     else if (isPublic) getSection(line).published += text.replace(/\s/g, '')
-    else getSection(line).notes.push(...(text.match(/\p{L}+|\p{N}+/gu) ?? []))
+    else getSection(line)[isScript(block) ? 'script' : 'notes'].push(...(text.match(/\p{L}+|\p{N}+/gu) ?? []))
   }
 
   const publicBlocks = new Set(listPublicBlocks(article))

@@ -8,9 +8,12 @@ import { listOutlineRequests } from '../answer/list-outline-requests.ts'
 import { formatExcerpt, RE_PLAIN_HEADING } from '../answer/restrict-answer.ts'
 import { findBlockName, findDrawingName, mentionsDrawing } from '../drawing-names.ts'
 import { readOutline } from '../read-outline.ts'
+import { hasScriptFlag } from '../scripts.ts'
 import { splitLines } from './draft.ts'
 import { readPublicFields } from './frontmatter-fields.ts'
+import { findScriptConflict } from './read-author-scripts.ts'
 import { readContents } from './read-contents.ts'
+import { formatScript } from './section-scripts.ts'
 import { splitOutline } from './split-outline.ts'
 
 export interface ReadDraftOptions {
@@ -46,9 +49,11 @@ function listImageUrls({ text }: FormattedDraft, file: string): string[] {
 /** Guards against private text that is left, and finds a slide that depends on something which the model doesn't get. */
 function isEquivalent(excerpt: FormattedDraft, original: SectionContent, footnotes: string[]): boolean {
   const contents = readContents(excerpt)
-  const { published, notes } = contents.sections[1]!
+  const { published, notes, script } = contents.sections[1]!
   return (
-    published === original.published && notes.length === 0 && contents.footnotes.every(text => footnotes.includes(text))
+    published === original.published &&
+    notes.length + script.length === 0 &&
+    contents.footnotes.every(text => footnotes.includes(text))
   )
 }
 
@@ -96,8 +101,18 @@ export async function readDraft(text: string, options: ReadDraftOptions): Promis
     if (await admit('', new Map([field]))) fields.set(...field)
   }
 
+  /** The model sees a script only with its slide's title, and only if an answer could contain it. */
+  async function admitScript(section: AuthorSection, isCover: boolean): Promise<AuthorSection> {
+    const { script, publicText } = section
+    if (!script?.publicText) return section
+
+    const isShown = (isCover || publicText !== '') && (await admit(formatScript(script.publicText)))
+    return isShown ? section : { ...section, script: { ...script, publicText: undefined } }
+  }
+
   const sections: AuthorSection[] = []
-  for (const [index, section] of parts.sections.entries()) {
+  for (const [index, written] of parts.sections.entries()) {
+    const section = await admitScript(written, index === 0)
     const slides = section.publicText
     const isShown =
       slides === '' ||
@@ -120,8 +135,16 @@ export async function readDraft(text: string, options: ReadDraftOptions): Promis
   return {
     source: outline.source,
     fields,
-    sections: sections.map(origin => ({ origin, publicText: origin.publicText })),
+    sections: sections.map(origin => ({ origin, publicText: origin.publicText, script: origin.script?.publicText })),
     drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
-    author: { ...parts, fields, sections, drawings, isReserved: name => mentionsDrawing(unseenText, name) },
+    author: {
+      ...parts,
+      fields,
+      sections,
+      drawings,
+      hasScriptFlag: hasScriptFlag(outline.markdown),
+      scriptConflict: findScriptConflict(outline),
+      isReserved: name => mentionsDrawing(unseenText, name),
+    },
   }
 }

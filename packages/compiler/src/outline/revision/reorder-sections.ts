@@ -3,6 +3,7 @@ import type { Edit } from './parse-edits.ts'
 import { listRemarks } from '../answer/remarks.ts'
 import { isDivider } from './number-slides.ts'
 import { getHeading } from './parse-edits.ts'
+import { withScript } from './section-scripts.ts'
 
 /** A section of the new order, and its index in the old one. */
 interface Placement {
@@ -21,24 +22,27 @@ function updateCover(cover: DraftSection, [preamble, ...edits]: Edit[]): DraftSe
   const comments = [...(preamble!.text.match(RE_COVER_COMMENT) ?? []), ...remarks]
 
   const appended = [...(cover.appended ?? []), ...comments].filter(comment => !text.includes(comment))
-  return { ...cover, publicText: text, appended: [...new Set(appended)] }
+  const script = edits.find(({ number }) => number === 1)?.script ?? preamble!.script
+  return withScript({ ...cover, publicText: text, appended: [...new Set(appended)] }, script)
 }
 
 /** A `#` heading that only labels slides has no number, so its text identifies it. */
 function placeEdits(edits: Edit[], sections: DraftSection[], { bySection }: SlideNumbers): Placement[] {
   const labels = new Set(sections.filter(({ publicText }, index) => publicText && bySection[index]!.length === 0))
 
-  return edits.flatMap(({ action, number, text }): Placement[] => {
+  return edits.flatMap(({ action, number, text, script, hasRemoval }): Placement[] => {
     const label = [...labels].find(({ publicText }) => action === 'add' && getHeading(publicText) === getHeading(text))
     if (label) labels.delete(label)
-    else if (action === 'add') return [{ section: { publicText: text } }]
+    else if (action === 'add') return [{ section: withScript({ id: Symbol('section'), publicText: text }, script) }]
 
     const index = label ? sections.indexOf(label) : bySection.findIndex(([first]) => first === number)
     if (index <= 0 || action === 'drop') return []
 
     const section = sections[index]!
     const isUnchanged = action === 'keep' || (label && text === getHeading(text))
-    return [{ index, section: isUnchanged ? section : { origin: section.origin, publicText: text } }]
+    return [
+      { index, section: withScript(isUnchanged ? section : { ...section, publicText: text, hasRemoval }, script) },
+    ]
   })
 }
 

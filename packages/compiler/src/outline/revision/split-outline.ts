@@ -4,9 +4,12 @@ import type { AuthorOutline, AuthorSection } from './draft.ts'
 import type { PublicSource } from './read-public-source.ts'
 import { LINE_JOINER } from '../../model/sentinel-characters.ts'
 import { normalizeMarkerSpaces, normalizeSource } from '../../parse/normalize-source.ts'
+import { applyEdits } from '../../text/apply-edits.ts'
 import { splitIntoParts } from '../answer/restrict-answer.ts'
+import { convertScriptsToNotes, hasScriptFlag } from '../scripts.ts'
 import { joinBlocks, splitLines } from './draft.ts'
 import { extractPrivateParts } from './extract-private-parts.ts'
+import { joinScripts, listSpokenScripts } from './read-author-scripts.ts'
 import { readPublicSource } from './read-public-source.ts'
 
 /** What is left of a hidden table row, and of a line break in hidden text. */
@@ -30,12 +33,19 @@ export function splitOutline(
   deck: Deck,
   file: string,
 ): Pick<AuthorOutline, 'header' | 'sections' | 'footer'> & { starts: number[] } {
-  const source = readPublicSource(outline.markdownWithCitations, file, deck)
+  const markdown = outline.markdownWithCitations
+  const source = readPublicSource(hasScriptFlag(markdown) ? convertScriptsToNotes(markdown) : markdown, file, deck)
   const starts = [...source.starts, outline.markdown.trimEnd().split('\n').length + 1]
+
+  const scripts = listSpokenScripts(text, outline, deck, starts[0]!)
+  const withoutScripts = applyEdits(
+    text,
+    scripts.map(({ start, end }) => ({ start, end, replacement: text.slice(start, end).replace(/[^\r\n]/g, '') })),
+  )
 
   const written = splitLines(text)
   const shared = [...source.definitions, ...outline.drawings.values()]
-  const lines = normalizeMarkerSpaces(normalizeSource(text))
+  const lines = normalizeMarkerSpaces(normalizeSource(withoutScripts))
     .split('\n')
     .map((line, index) => {
       const isShared = shared.some(({ first, last }) => first <= index + 1 && index < last)
@@ -48,10 +58,12 @@ export function splitOutline(
     const own = lines.slice(start - 1, end - 1)
     const publicLines = own.map(({ publicText }) => publicText).join('\n')
     const publicText = splitIntoParts(publicLines.replace(RE_FILLER, '')).join('\n').trim()
+    const ownScripts = scripts.filter(({ line }) => line >= start && line < end)
 
     return {
       text: written.slice(start - 1, end - 1).join(''),
       publicText: appendDefinitions(publicText, source.definitions),
+      script: joinScripts(ownScripts, written.slice(0, start - 1).join('').length),
       ...extractPrivateParts(own),
     }
   })

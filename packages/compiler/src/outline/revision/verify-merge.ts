@@ -4,6 +4,7 @@ import { ArticleError } from '../../model/diagnostics.ts'
 import { isKept } from './draft.ts'
 import { formatDraft, formatPublicDraft } from './format-draft.ts'
 import { readContents } from './read-contents.ts'
+import { hasNewScript } from './section-scripts.ts'
 
 function isSubset(items: string[], ...lists: (string[] | undefined)[]): boolean {
   const allowed = new Set(lists.flat())
@@ -30,13 +31,16 @@ export function createMergeVerifier(original: Draft, findText: TextLookup): (dra
       return hasNewRequest ? undefined : findText(url, callbacks)
     })
 
-    const areSectionsIntact = after.sections.every(({ published, notes }, index) => {
+    const areSectionsIntact = after.sections.every(({ published, notes, script }, index) => {
       const section = draft.sections[index]
       const old = section?.origin && before.sections[author.sections.indexOf(section.origin)]
+      const expected = shown.sections[index]!
+      const keepsScript = old && !section.isDropped && !hasNewScript(section)
+      if (script.join() !== (keepsScript ? old : expected).script.join()) return false
+
       if (old && isKept(section) && (!section.appended?.length || section.origin!.isPlaceholder))
         return published === old.published && notes.join() === old.notes.join()
 
-      const expected = shown.sections[index]!
       return published === expected.published && isSubset(notes, expected.notes, old?.notes)
     })
 

@@ -1,0 +1,57 @@
+/** A slide never gets worse. */
+import type { CheckedDraft, Regression } from './check-answer.ts'
+import type { OutlineTarget } from './outline-target.ts'
+import {
+  describeOmission,
+  findVersion,
+  getStatus,
+  hasNewScript,
+  isUnchangedIn,
+  restoreSections,
+} from '#compiler/outline'
+import { checkDraft } from './check-answer.ts'
+import { weighSections } from './weigh-problems.ts'
+
+/**
+ * Lists the slides that are worse than in an earlier draft. A change that the author has asked for (`isRequested`)
+ * is worth a warning, so it counts only if it is broken or abridged.
+ */
+export function findRegressions(checked: CheckedDraft, earlier: CheckedDraft, isRequested: boolean): Regression[] {
+  if (!checked.saved.compiled || !earlier.saved.compiled) return []
+
+  const { draft } = checked
+  const weights = weighSections(checked)
+  const earlierWeights = weighSections(earlier)
+
+  return draft.sections.flatMap((section, index): Regression | [] => {
+    const version = findVersion(section, earlier.draft)
+    if (!version || section.isDropped) return []
+    if (isUnchangedIn(section, draft, earlier.draft) && section.script === version.script) return []
+
+    const { weight, defect } = weights[index]!
+    const before = earlierWeights[earlier.draft.sections.indexOf(version)]!
+    const isWorse = weight > before.weight
+    const reason = describeOmission(section, draft, earlier.draft) ?? (isWorse && !before.defect ? defect : undefined)
+    if (reason) return { index, reason, isBroken: true }
+
+    const isFirstChange = isRequested && getStatus(version, earlier.draft) === 'kept' && !hasNewScript(version)
+    return isWorse && !isFirstChange ? { index, reason: 'has worse problems', isBroken: false } : []
+  })
+}
+
+/** Gives the slides that got worse their earlier version. Returns undefined if that isn't safe to save. */
+export async function undoRegressions(
+  checked: CheckedDraft,
+  earlier: CheckedDraft,
+  target: OutlineTarget,
+): Promise<CheckedDraft | undefined> {
+  const { draft, regressions } = checked
+  if (regressions.length === 0) return checked
+
+  const worse = regressions.map(({ index }) => draft.sections[index]!)
+  const restored = restoreSections(draft, worse, earlier.draft)
+  if (target.original && !target.original.verifyMerge(restored)) return undefined
+
+  const { shown, saved, numbers } = await checkDraft(restored, target)
+  return saved.compiled && { ...checked, draft: restored, shown, saved, numbers }
+}

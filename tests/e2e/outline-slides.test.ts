@@ -12,12 +12,20 @@ import { checkSlideGeometry } from './geometry.ts'
 const GRID = '```mermaid\nblock-beta\n  columns 2\n  a["Seed"] b["Soil"] c["Sun"] d["Rain"] e["Leaf"] f["Root"]\n```'
 const BED =
   '<svg viewBox="0 0 868 330"><rect class="box" width="868" height="330"/><text x="434" y="165">Bed</text></svg>'
+const BARS = `<svg viewBox="0 0 868 330">${['gold', 'contrast', 'idle']
+  .map(
+    (hue, index) =>
+      `<g transform="translate(${index * 200})"><rect class="solid ${hue}" width="180" height="330"/><text x="90" y="165">Bar</text></g>`,
+  )
+  .join('')}</svg>`
 const SLIDES = {
   'A grid and its command': `${GRID}\n\n\`\`\`console\n$ water \\\n  roses\nfinished\n\`\`\``,
   'Is it dry?': '- [ ] Yes\n- [x] No\n\nIt rained.',
   'A choice': '| Plant | Verdict |\n| - | - |\n| Fern | Slow |\n| **Mint** | **Fast** |',
   'A dark image': '<!-- slide: night -->\n\n![A label](label.svg)\n\nIt is white.',
   'A bed': `![A bed](bed.drawing.svg)\n\nIs it <b class="bad">dry</b>?\n\n\`\`\`svg [bed.drawing.svg]\n${BED}\n\`\`\``,
+  'Bars': `<!-- slide: credit A sketch -->\n\n![Bars](bars.drawing.svg)\n\nIt is <b class="contrast">wet</b>.\n\n\`\`\`svg [bars.drawing.svg]\n${BARS}\n\`\`\``,
+  'What grows?': '- [ ] Moss\n- [x] Clover\n\n```sh\nsow\n```\n\nIt is sunny.',
   'The rule': 'Roots need **air**, and <b class="blue">water</b> too.',
   'Remember': '- **Sow** early\n- **Water** often',
 }
@@ -30,6 +38,17 @@ function readStyle(locator: Locator, property: string, pseudo?: string): Promise
       property,
       pseudo,
     })
+}
+
+/** Returns the positions of a layout's drawing and page number on their slide. */
+function readPositions(layout: Locator): Promise<number[]> {
+  return layout.evaluate(element => {
+    const slide = element.getBoundingClientRect()
+    return [...element.parentElement!.querySelectorAll('.svg-drawing, .footer-page')].flatMap(part => {
+      const { top, right } = part.getBoundingClientRect()
+      return [Math.round(top - slide.top), Math.round(slide.right - right)]
+    })
+  })
 }
 
 async function writeOutline(folder: string, bodies: Record<string, string> = SLIDES): Promise<string> {
@@ -48,7 +67,22 @@ it('fits and styles the slides of an outline', async () => {
   const { entry, warnings } = await compileArticle(await writeOutline(folder), { outDir: join(folder, 'deck') })
   expect(warnings).toEqual([])
 
-  await withPrintView({ entry, out: 'garden' }, async ({ page }) => {
+  await withPrintView({ entry, out: 'garden' }, async ({ page, pages }) => {
+    const listTexts = (title: string) => pages.filter(printed => printed.title === title).map(({ text }) => text)
+    expect(listTexts('Is it dry?')).toEqual([
+      expect.not.stringMatching(/✓|rained/),
+      expect.stringMatching(/No ✓ It rained/),
+    ])
+    expect(listTexts('What grows?')).toEqual([
+      expect.stringMatching(/sow Moss Clover \d+$/),
+      expect.stringMatching(/Clover ✓ It is sunny/),
+    ])
+
+    // A question's band and a credit move neither the drawing nor the page number.
+    const withQuestion = await readPositions(page.locator('.has-question'))
+    expect(await readPositions(page.locator('.picture:has(.dr-gold)'))).toEqual(withQuestion)
+    expect(await readStyle(page.locator('.dr-solid.dr-contrast'), 'fill')).toBe('rgb(255, 145, 71)')
+
     const readCodeColour = (text: string) => readStyle(page.locator('.stack pre').getByText(text), 'color')
     expect(await readCodeColour('roses')).not.toBe(await readCodeColour('finished'))
 

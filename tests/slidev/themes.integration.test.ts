@@ -77,6 +77,14 @@ describe('theme colours', () => {
     fc.assert(fc.property(anyColour, checkHues), { numRuns: scaleRuns(25) })
   })
 
+  it.each(THEME_NAMES)('%s has amber as its second accent, unless the brand is near it', name => {
+    const getFill = (brand: string) => resolveTheme(name, [brand]).light['contrast-fill']!
+    const css = readFileSync(resolveProjectPath('packages/client/src/styles/drawing.css'), 'utf8')
+
+    expect(css).toContain(`style(--contrast-fill: ${getFill('#0b6e80')})`)
+    for (const brand of ['#ffc24b', '#ffff00', '#8f5c00']) expect(getFill(brand)).not.toBe(getFill('#0b6e80'))
+  })
+
   it.each(['#ffd23f', '#ffff00', '#f5a623', '#ff6600'])('gives %s a neutral cover instead of a brown one', brand => {
     const { light, dark } = resolveTheme('night', [brand])
 

@@ -24,7 +24,7 @@ describe('the cover', () => {
   it('emphasizes the bold part of the title, which is plain text elsewhere', () => {
     const { title, slides } = compileDeck('title: "Retries without **the storm**"', 'Text.')
     expect(title).toBe('Retries without the storm')
-    expect(slides[0]!.title).toMatchObject([{ type: 'text' }, { type: 'strong' }])
+    expect(slides[0]!.title).toMatchObject([{ type: 'text' }, { type: 'break' }, { type: 'strong' }])
     for (const code of ['Using *args and **kwargs', 'Why 2**3**2 is 512'])
       expect(compileDeck(`title: "${code}"`, 'Text.').title).toBe(code)
   })

@@ -13,6 +13,7 @@ import {
   mergeAnswer,
   numberSlides,
 } from '#compiler/outline'
+import { normalizeDrawings } from '#diagrams/drawings'
 import { toProblems } from '../log/format-error.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
 import { compileDraft } from './compile-draft.ts'
@@ -120,11 +121,16 @@ export async function checkAnswer(
   target: OutlineTarget,
 ): Promise<CheckedDraft | Rejection> {
   const { original, fixedFields } = target
-  const merged = await mergeAnswer(previous?.draft ?? target.draft, answer, {
-    numbers: previous?.numbers,
-    fixedFields,
-    findRefusal: createRefusalFinder(target),
-  })
+  const drawings = normalizeDrawings(answer.drawings, target.draft.drawings)
+  const merged = await mergeAnswer(
+    previous?.draft ?? target.draft,
+    { ...answer, drawings },
+    {
+      numbers: previous?.numbers,
+      fixedFields,
+      findRefusal: createRefusalFinder(target),
+    },
+  )
   if ('reasons' in merged) return merged
   if (original && !original.verifyMerge(merged.draft)) return UNSAFE_MERGE
 

@@ -1,6 +1,7 @@
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { ArticleStructure } from '../layout/sections/build-structure.ts'
 import type { DeckContext, SlideContext } from '../layout/slides/create-slide.ts'
+import type { SlideConfig } from '../model/deck-config.ts'
 import type { Section } from '../model/section.ts'
 import type { Slide } from '../model/slide.ts'
 import { layOutBlocks } from '../layout/fit/fit-slide.ts'
@@ -11,12 +12,13 @@ import { normalizeBlocks, toNoteBlock } from '../layout/sections/normalize-block
 import { buildSlidesWithNotes } from '../layout/slides/attach-speaker-notes.ts'
 import { isLabelOnly } from '../layout/slides/build-section-slides.ts'
 import { createSlide, findIllustration, resolveSectionConfig } from '../layout/slides/create-slide.ts'
+import { isFigureQuiz, orderQuizBlocks } from '../layout/slides/figure-quiz.ts'
 import { createIllustratedSlide } from '../layout/slides/illustrated-slide.ts'
 import { resolveCaptions } from '../layout/slides/resolve-captions.ts'
 import { addCoverAndClosing } from '../layout/title-slides/cover-and-closing.ts'
 import { buildFinalClaim } from '../layout/title-slides/final-claim.ts'
 import { applyActivityTitles, markActivityHeadings } from '../layout/titles/activity-headings.ts'
-import { isNotesOnly } from '../model/blocks.ts'
+import { isNotesOnly, isText } from '../model/blocks.ts'
 import { createText, getStartLine, toPlainText, withData } from '../model/nodes.ts'
 import { isParagraph } from '../model/slide.ts'
 import { rewriteTree } from '../model/tree.ts'
@@ -60,6 +62,23 @@ function listShownBlocks(blocks: RootContent[], altTexts: AltTexts): RootContent
     })
 }
 
+/** Returns a slide's blocks, and whether they are a quiz on its own or beside a figure. */
+function readBlocks(
+  { title }: Section,
+  written: RootContent[],
+  config: SlideConfig,
+  altTexts: AltTexts,
+): { blocks: RootContent[]; quiz?: 'alone' | 'beside' } {
+  const asks = getRole(config) === 'question'
+  const parsed = parseQuiz(title, written, asks)
+  const blocks = listShownBlocks(parsed ?? written, altTexts)
+  if (!parsed) return { blocks }
+  if (isFigureQuiz(blocks)) return { blocks: orderQuizBlocks(blocks), quiz: 'beside' }
+
+  const isAlone = (asks || !config.layout) && parsed.filter(block => !isText(block)).length === 1
+  return isAlone ? { blocks, quiz: 'alone' } : { blocks: listShownBlocks(written, altTexts) }
+}
+
 function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts): Slide {
   const { language, article } = context
   const config = resolveSectionConfig(section, context)
@@ -71,8 +90,12 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
   const notes = [...captioned, ...section.blocks].filter(isNotesOnly).map(toNoteBlock)
 
   const asks = getRole(config) === 'question'
-  const quiz = !illustration && (asks || !config.layout) ? parseQuiz(section.title, written, asks) : undefined
-  const blocks = listShownBlocks(quiz ?? written, altTexts)
+  // Only the question layout shows choices with an illustration.
+  const { blocks, quiz } =
+    illustration && !asks
+      ? { blocks: listShownBlocks(written, altTexts) }
+      : readBlocks(section, written, config, altTexts)
+
   if (illustration) {
     const slide = createIllustratedSlide(section, config, blocks, illustration, context, section)
     return { ...slide, notes: [...slide.notes, ...notes] }
@@ -91,6 +114,7 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
     const message = "this slide's content doesn't fit. Shorten it, or move a part below a new ## heading"
     article.report.warn(section.firstLine, message, 'slide-overflow')
   }
+  if (quiz === 'beside') return { ...slide, props: { ...slide.props, revealsAnswer: true } }
   if (quiz) {
     // The answer has a click of its own.
     const body = blocks.map(block => withData(block, { startsClick: false }))

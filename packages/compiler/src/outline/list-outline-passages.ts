@@ -66,7 +66,7 @@ function restoreCheckbox(item: ListItem): ListItem {
   return { ...item, checked: checkbox.startsWith('☑'), children: [{ ...head, children }, ...rest] }
 }
 
-/** Beside a picture or code, a slide has a quiz's choices as a plain list, with its ticks. */
+/** Beside a scene or in a requested layout, a slide has a quiz's choices as a plain list, with its ticks. */
 function restoreChoices(blocks: RootContent[], { title }: Slide): RootContent[] {
   return blocks.map(block => {
     if (block.type !== 'list' || block.data?.answerKey || block.data?.isCaptions) return block

@@ -4,7 +4,8 @@ import { closestMatch } from 'leven'
 import { getLine, isElement, isText, quote, readAttribute, readProperty } from './parse-svg.ts'
 import { CLASSES, splitClasses } from './read-style.ts'
 
-const RE_GEOMETRY = /^(?:[cdr]?[xy][12]?|[rd]|width|height|points|transform|viewBox|text-anchor|baseline-shift)$/
+const RE_GEOMETRY =
+  /^(?:[cdr]?[xy][12]?|[rd]|width|height|points|transform|viewBox|text-anchor|baseline-shift|font-style)$/
 const RE_SECOND_SUBPATH = /z\s*m/i
 const RE_TURNS_OR_SCALES = /matrix|rotate|scale|skew/
 const RE_DEFAULT_ORIGIN = /^(?:0(?:px|%)? 0(?:px|%)?|left top|top left|view-box)$/

@@ -1,5 +1,8 @@
 import { CLASSES, HUES, splitClasses } from './read-style.ts'
 
+/** `italic` is common in ordinary images too. */
+const TELLING_CLASSES = CLASSES.filter(name => name !== 'italic')
+
 const RE_COMMENT = /<!--[\s\S]*?(?:-->|$)/g
 const RE_TEXT = />[^<>]+(?=<\/?(?:text|tspan))/g
 const RE_CLASS = /\sclass\s*=\s*["']([^"']*)/g
@@ -18,7 +21,7 @@ export function isDrawing(source: string): boolean {
   const classes = new Set([...markup.matchAll(RE_CLASS)].flatMap(match => splitClasses(match[1])))
   const images: string[] = markup.match(RE_IMAGE) ?? []
   const hasCrop = images.some(tag => tag.includes('#xywh='))
-  const usesFormat = RE_ICON_OR_CLICK.test(markup) || CLASSES.some(name => classes.has(name))
+  const usesFormat = RE_ICON_OR_CLICK.test(markup) || TELLING_CLASSES.some(name => classes.has(name))
   const hasOwnColours =
     RE_OWN_COLOURS.test(markup.replace(RE_TEXT, '>')) || images.some(tag => !RE_LINKED_FILE.test(tag))
 

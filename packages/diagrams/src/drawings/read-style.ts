@@ -6,11 +6,11 @@ import { readTextPaint } from './visibility.ts'
 
 export const HUES = 'blue teal purple orange pink gold yellow red green focus contrast good bad muted'.split(' ')
 /** Of several kinds on one element, the first in this list applies. */
-const KINDS = ['arrow', 'line', 'code', 'group', 'tint', 'solid', 'box']
+export const KINDS = ['arrow', 'line', 'code', 'group', 'tint', 'solid', 'box']
 const SIZES = ['large', 'small']
 const ANCHORS = ['start', 'end']
 const SCRIPTS = ['sub', 'super']
-const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold']
+const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold', 'italic']
 export const CLASSES = [...HUES, 'idle', ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS]
 
 const MAX_CLICKS = 30
@@ -54,6 +54,7 @@ export function readStyle(element: Element, parent: PartStyle): PartStyle {
   const findValue = (attribute: string, values: string[]): string | undefined =>
     values.find(value => value === readProperty(element, attribute))
   const script = findValue('baseline-shift', SCRIPTS) ?? readNumericShift(element)
+  if (findValue('font-style', ['italic'])) classes.push('italic')
 
   // A state, such as `bad`, overrides a colour.
   const hue = findClass(HUES.toReversed())?.replace('yellow', 'gold') ?? parent.hue

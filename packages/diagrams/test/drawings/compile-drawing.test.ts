@@ -191,6 +191,22 @@ describe('reading', () => {
     expect(draw(body).svg).toContain(`class="${classes}"`)
   })
 
+  it.each(['class="italic"', 'font-style="italic"'])('sets text with %s in italics', attribute => {
+    const { svg, problems } = draw(`<text x="200" y="150" ${attribute}>tea</text>`)
+
+    expect(svg).toContain('font-style="italic"')
+    expect(problems).toEqual([])
+  })
+
+  it.each([
+    ["the trader's cart", 'the trader’s cart'],
+    [`<tspan class="focus">Ann</tspan>'s and the traders' carts`, 'Ann’s and the traders’ carts'],
+    [`it's <tspan class="mono">don't</tspan>`, "it’s don't"],
+    ["f'(x) of 'cats' at 5'10", "f'(x) of 'cats' at 5'10"],
+  ])('curls only the apostrophes in the prose of %s', (written, shown) => {
+    expect(draw(`<text x="400" y="150">${written}</text>`).svg.replace(/<[^<>]*>/g, '')).toBe(shown)
+  })
+
   it('recolours only the stretch of an arrow that is on a solid shape, from its click on', () => {
     const { svg } = draw(
       '<rect class="solid" data-click="1" x="100" width="100" height="99"/><path class="arrow" d="M0 50H400"/>',

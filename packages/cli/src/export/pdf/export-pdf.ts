@@ -17,6 +17,7 @@ import { writeAtomically } from '../../safe-write/atomic-write.ts'
 import { withIsolatedTmpdir } from '../../safe-write/temporary-folder.ts'
 import { formatSlideErrors } from '../../slidev/slide-errors.ts'
 import { addAltTexts } from './add-alt-texts.ts'
+import { addQuestionPages } from './add-question-pages.ts'
 import { findRenderedErrors } from './find-rendered-errors.ts'
 import { replaceImagesWithStills } from './image-stills.ts'
 import { loadPdfjs } from './load-pdfjs.ts'
@@ -175,6 +176,7 @@ function openPrintView<T>(
       await replaceVideosWithStills(page)
       await replaceImagesWithStills(page)
     }
+    if (!options.withClicks && !options.noSteps) await addQuestionPages(page)
     await prepareForPrint(page, { aliases: source.aliases, slides })
 
     const pages = await readPrintedSlides(page)

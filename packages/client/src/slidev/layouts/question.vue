@@ -6,10 +6,10 @@ import { correctAnswers, getChoiceLetter, readerAnswers } from '../../slide-view
 import { useIsSlideActive, useNav, useSlideContext } from '../../slide/client.ts'
 import SlideFrame from '../../slide/SlideFrame.vue'
 import { splitTitle } from '../../slide/split-title.ts'
+import { useAnswerClick } from '../../slide/useAnswerClick.ts'
 import { useItemClicks } from '../../slide/useItemClicks.ts'
 import { usePortrait } from '../../slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../slide/useSinglePagePrint.ts'
-import { useSteps } from '../../slide/useSteps.ts'
 import { getChildren, getText } from '../../slide/vnodes.ts'
 
 /**
@@ -30,8 +30,7 @@ const isSinglePagePrint = useSinglePagePrint()
 
 const { isWaiting } = useItemClicks()
 /** A quiz in an outline shows its answer, and the text below its choices, on a click. */
-const answerStep = useSteps($frontmatter.revealsAnswer ? 1 : 0)
-const isRevealed = computed(() => $frontmatter.revealsAnswer && (answerStep.value > 0 || isSinglePagePrint.value))
+const answerState = useAnswerClick()
 
 /** The compiler puts a choice's own letter in an element. On a hand-written slide, it is text. */
 function removeLetter(item: VNode): VNodeArrayChildren {
@@ -55,7 +54,7 @@ const Question: FunctionalComponent = () => {
   const choose = (chosen: number) => readerAnswers.set($page.value, { choices, chosen })
   const rightChoices: number[] = $frontmatter.rightChoices ?? []
   const isRight = (index: number) =>
-    isRevealed.value
+    answerState.value === 'shown'
       ? rightChoices.includes(index)
       : isSinglePagePrint.value && correctAnswers.get($page.value) === choices[index]
   const explanation = $frontmatter.revealsAnswer ? rest.slice(rest.indexOf(lists[0]!) + 1) : []
@@ -65,9 +64,10 @@ const Question: FunctionalComponent = () => {
   return h(
     SlideFrame,
     {
-      layout: 'question',
-      revealsItems: false,
-      class: { 'illustrated': slots.picture, 'has-prompt': $frontmatter.prompt },
+      'layout': 'question',
+      'revealsItems': false,
+      'data-answer': answerState.value,
+      'class': { 'illustrated': slots.picture, 'has-prompt': $frontmatter.prompt },
       ...(slots.picture ? {} : items.length > 0 ? { main: 'tint' } : { surface: 'field' }),
     },
     {
@@ -103,12 +103,7 @@ const Question: FunctionalComponent = () => {
             ),
           ),
         ]),
-        explanation.length > 0 &&
-          h(
-            'div',
-            { class: ['quiz-answer', { 'pending-block': !isRevealed.value }] },
-            explanation.map(preventHyphenBreaks),
-          ),
+        explanation.length > 0 && h('div', { class: 'quiz-answer' }, explanation.map(preventHyphenBreaks)),
       ],
     },
   )

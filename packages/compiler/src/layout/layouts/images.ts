@@ -6,7 +6,8 @@ import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { isImageBlock, isText } from '../../model/blocks.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { isMediaFile } from '../../model/media.ts'
-import { createText } from '../../model/nodes.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { getSlideBlocks } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
@@ -178,14 +179,28 @@ export function arrangePhoto(content: SlideContent, space: SlideSpace): Arrangem
   return measureCaption(text) <= getCaptionHeight(2) ? { sizes: {}, props: { closing: 0 } } : undefined
 }
 
-/** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */
-export function getDiagramProps({ title, slots, layout }: Slide, closing: RootContent[]): { [key: string]: Json } {
-  const [block] = slots[0]?.nodes ?? []
-  if (layout !== 'picture' || !block || !isImageBlock(block) || !block.children[0].data?.drawing) return {}
-  const titleSize = [38, 34].find(px => measureDisplay(title, px, columns.full, { maxLines: 1 }) < Infinity) ?? 32
+const RE_QUESTION_END = /[?？؟]$/
+/** A question's band in layout-parts.css leaves room for the page number. */
+const QUESTION_WIDTH = columns.full - 120
+
+function fitClosingLine(closing: RootContent[], width: number): { closingSize?: number } {
   const line = closing.flatMap(block => (block.type === 'paragraph' ? block.children : []))
-  const closingSize = [25, 22].find(px => measureText(line, px, columns.full, 1) < 2 * px) ?? 20
-  return { ...(titleSize < 38 && { titleSize }), ...(closingSize < 25 && { closingSize }) }
+  const closingSize = [25, 22].find(px => measureText(line, px, width, 1) < 2 * px) ?? 20
+  return closingSize < 25 ? { closingSize } : {}
+}
+
+/** Shrinks a diagram's title and closing line to one line each, because a second line would shrink the diagram. */
+export function getDiagramProps(slide: Slide, closing: RootContent[]): { [key: string]: Json } {
+  const { title, slots, layout } = slide
+  const hasDrawing = findNodes(getSlideBlocks(slide), 'image').some(({ data }) => data?.svgDrawing)
+  const isOnBand = hasDrawing && RE_QUESTION_END.test(toPlainText(closing))
+  const question = isOnBand ? fitClosingLine(closing, QUESTION_WIDTH) : {}
+
+  const [block] = slots[0]?.nodes ?? []
+  if (layout !== 'picture' || !block || !isImageBlock(block) || !block.children[0].data?.drawing) return question
+
+  const titleSize = [38, 34].find(px => measureDisplay(title, px, columns.full, { maxLines: 1 }) < Infinity) ?? 32
+  return { ...(titleSize < 38 && { titleSize }), ...fitClosingLine(closing, columns.full), ...question }
 }
 
 /** The frame around a placeholder's text, on each side. */

@@ -4,6 +4,7 @@ import { getRole, isEnding } from '../layouts/registry.ts'
 import { arrangeCover } from './cover.ts'
 import { arrangeDivider } from './dividers.ts'
 import { arrangeClosing } from './ending.ts'
+import { stackEndLink } from './final-claim.ts'
 import { listSections } from './list-sections.ts'
 
 /**
@@ -19,6 +20,7 @@ export function arrangeTitleSlides(
   const [talk, appendix] = end < 0 ? [slides, []] : [slides.slice(0, end + 1), slides.slice(end + 1)]
   return [talk, appendix].flatMap(part =>
     part.map(slide => {
+      if (slide.props.finalClaim) return stackEndLink(slide)
       if (slide.slots.length > 0) return slide
       if (getRole(slide) === 'cover') return arrangeCover(slide, article, listSections(talk, sections, []), findImage)
       if (getRole(slide) === 'divider') return arrangeDivider(slide, listSections(part, sections, slide.section))

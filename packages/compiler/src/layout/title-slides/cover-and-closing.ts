@@ -7,6 +7,7 @@ import { getBlockKind } from '../../model/blocks.ts'
 import { findLabel } from '../../model/generated-labels.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { formatTitle } from '../../parse/frontmatter/inline-markup.ts'
+import { curlApostrophes } from '../../text/curl-apostrophes.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 import { toNoteBlock } from '../sections/normalize-blocks.ts'
@@ -34,7 +35,7 @@ export function addCoverAndClosing(body: Slide[], structure: ArticleStructure, c
 function createCoverSlide(structure: ArticleStructure, context: DeckContext): Slide {
   const { meta, bodyLine } = context.article
   const props: { [key: string]: Json } = {}
-  if (meta.subtitle) props.subtitle = meta.subtitle
+  if (meta.subtitle) props.subtitle = curlApostrophes(meta.subtitle)
   if (meta.authors.length > 0) props.authors = splitNames(meta.authors)
   if (meta.affiliations) props.affiliations = meta.affiliations
   if (meta.date) props.date = meta.date

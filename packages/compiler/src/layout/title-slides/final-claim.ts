@@ -1,19 +1,33 @@
 /** An outline's ending in a content layout. Its link replaces the footer, so the figure keeps its size. */
 import type { Link, RootContent } from 'mdast'
+import type { Json } from '../../model/deck-config.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import { findLinks, isNotesOnly } from '../../model/blocks.ts'
-import { toPlainText } from '../../model/nodes.ts'
-import { createParagraph } from '../../model/slide.ts'
+import { createText, toPlainText } from '../../model/nodes.ts'
+import { createParagraph, isIllustrated } from '../../model/slide.ts'
+import { curlApostrophes } from '../../text/curl-apostrophes.ts'
 import { columns } from '../../text/measure/geometry.ts'
+import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { foldText } from '../../text/prose/words.ts'
 import { toRouteAlias } from '../links/route-aliases.ts'
 import { formatAddress, isWebLink } from '../links/show-link-addresses.ts'
 import { hasImageOrCode } from '../sections/find-final-claim.ts'
 import { countTextLines } from './measure.ts'
 
-/** What the band in final-claim.css holds, from the largest font size in px. */
+/** The `endLink` of a slide's front matter. */
+interface EndLink extends Record<string, Json> {
+  text: string
+  address: string
+  url: string
+  size: number
+}
+
+/** The text above the address, and the credit beside that text, as in final-claim.css. */
+const STACKED = { textSize: 24, addressSizes: [18, 16], creditSize: 14, gap: 32 }
+
+/** What the strip in final-claim.css holds, from the largest font size in px. */
 const LINK_SIZES = [
   { size: 20, lines: 1 },
   { size: 18, lines: 1 },
@@ -41,7 +55,7 @@ function extractLink(blocks: RootContent[]): { blocks: RootContent[]; link?: Lin
 }
 
 /** Returns undefined if the link's text and address don't fit. */
-function fitLink(link: Link): Slide['props'] | undefined {
+function fitLink(link: Link): EndLink | undefined {
   const address = formatAddress(link.url).replace(/^www\.|\/$/g, '')
   const label = toPlainText(link)
   const text = label === link.url || label.replace(/^(?:https?:\/\/)?(?:www\.)?|\/$/g, '') === address ? '' : label
@@ -49,7 +63,27 @@ function fitLink(link: Link): Slide['props'] | undefined {
   const fit = LINK_SIZES.find(
     ({ size, lines }) => countTextLines(`${text} · ${address}`, size, columns.full, 600) <= lines,
   )
-  return fit && { text, address, url: new URL(link.url).href, size: fit.size }
+  return fit && { text: curlApostrophes(text), address, url: new URL(link.url).href, size: fit.size }
+}
+
+function measureWidth(text: string, size: number, weight?: number): number {
+  return measureContentWidths(toTextRuns([createText(text)], size, weight)).max
+}
+
+/** Puts the text of a final claim's link above its address, unless something else needs the room of a second line. */
+export function stackEndLink(slide: Slide): Slide {
+  const { config, props } = slide
+  const link = props.endLink as EndLink | undefined
+  if (!link || isIllustrated(slide) || slide.footnotes || slide.layout === 'photo-half') return slide
+
+  const creditWidth = config.credit ? measureWidth(config.credit, STACKED.creditSize) + STACKED.gap : 0
+  const firstLineWidth = link.text
+    ? measureWidth(link.text, STACKED.textSize, 600)
+    : measureWidth(link.address, link.size)
+  const size = STACKED.addressSizes.find(px => measureWidth(link.address, px) <= columns.full)
+  if (!size || firstLineWidth + creditWidth > columns.full) return slide
+
+  return { ...slide, props: { ...props, endLink: { ...link, size: link.text ? size : link.size, isStacked: true } } }
 }
 
 /** Builds a section's slide with `buildSlide`, and makes it the ending. */

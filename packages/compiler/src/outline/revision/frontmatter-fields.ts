@@ -40,7 +40,7 @@ export function toYamlValue(key: string, value: string): string | number | boole
 export function readPublicFields(markdown: string, file: string): Map<string, string> {
   const { data = {}, meta } = splitFrontMatter(markdown, file)
   // The compiler has removed the private text from these.
-  const published = { title: meta.title, subtitle: meta.subtitle, description: meta.description }
+  const published = { title: meta.markedTitle ?? meta.title, subtitle: meta.subtitle, description: meta.description }
   const values: Record<string, unknown> = { ...data, ...published }
 
   const fields = new Map<string, string>()

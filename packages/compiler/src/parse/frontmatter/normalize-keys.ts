@@ -4,7 +4,10 @@ type Data = Record<string, unknown>
 
 const isScalar = (value: unknown) => typeof value !== 'object' || value instanceof Date
 const isName = (item: unknown) => typeof item === 'string' || (isObject(item) && typeof item.name === 'string')
-const isNameList = (value: unknown) => [value].flat().every(isName)
+
+export function isNameList(value: unknown): boolean {
+  return [value].flat().every(isName)
+}
 
 function defineKeys(names: string, accepts: (value: unknown) => boolean) {
   return names.split(/\s+/).map(key => [key.toLowerCase(), { key, accepts }] as const)

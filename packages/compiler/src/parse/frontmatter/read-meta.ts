@@ -8,7 +8,7 @@ import { parseDate } from './dates.ts'
 import { listHideNames, readExtends } from './extends.ts'
 import { createTypeError, createWarning, findKeyLine, readIfText, readNames, readText } from './fields.ts'
 import { parseFooter, removeMarkup } from './inline-markup.ts'
-import { normalizeKeys } from './normalize-keys.ts'
+import { isNameList, normalizeKeys } from './normalize-keys.ts'
 import { readBranding } from './read-branding.ts'
 import { readDeckSettings } from './slidev-headmatter.ts'
 
@@ -193,7 +193,10 @@ function toIsoDate(value: unknown): string | undefined {
 }
 
 function readAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
-  return { authors: parseAuthorNames(readNames(fields, 'authors', fields.data.author)) }
+  const { author, by } = fields.data
+  // Other tools give `by` other kinds of values.
+  const fallback = author ?? (isNameList(by) ? by : undefined)
+  return { authors: parseAuthorNames(readNames(fields, 'authors', fallback)) }
 }
 
 function readAffiliations(fields: FrontmatterFields): Partial<ArticleMeta> {

@@ -2,7 +2,7 @@ import type { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent }
 import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import { slug } from 'github-slugger'
-import { isLabel, isText } from '../../model/blocks.ts'
+import { isLabel } from '../../model/blocks.ts'
 import { repeatHeading } from '../../model/headings.ts'
 import { createText, getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { createParagraph } from '../../model/slide.ts'
@@ -113,7 +113,7 @@ function findQuestionsAt(blocks: RootContent[], at: number): { questions: QuizQu
 }
 
 /**
- * Parses a slide whose title asks: text, the choices, and text that explains the answer.
+ * Parses a slide whose title asks: text and figures, the choices, and what explains the answer.
  * @returns the slide's blocks, or undefined if they aren't a quiz with a known answer
  */
 export function parseQuiz(
@@ -121,10 +121,12 @@ export function parseQuiz(
   blocks: RootContent[],
   isRequested: boolean,
 ): RootContent[] | undefined {
-  const at = blocks.findIndex(block => !isText(block))
+  const ticked = blocks.findIndex(block => block.type === 'list' && block.children.some(({ checked }) => checked))
+  const at = ticked < 0 ? blocks.findIndex(block => block.type === 'list') : ticked
   const after = blocks.slice(at + 1)
   const list = blocks[at]
-  if (list?.type !== 'list' || !after.every(isText)) return undefined
+  if (list?.type !== 'list') return undefined
+
   const prompt = createParagraph(isRequested ? [createText('?')] : title)
   const answers = after.filter(isAnswerBlock)
   const { options, answer = [] } = parseQuestion([prompt, list, ...answers]) ?? {}

@@ -203,13 +203,9 @@ it('prompts with the rules and the public text', () => {
   expect(prompt).not.toMatch(/Salaries|bonus/)
 })
 
-it('scales the number of slides, and offers a quiz only for an article that has one', () => {
-  expect(createOutlinePrompt(readCited(), 'a.md')).toMatch(/minutesPerSlide: 0\.7\n.*Write 12 to 14 /s)
-  expect(createOutlinePrompt(readCited(), 'a.md', 20)).toContain('Write 24 to 28 ')
-
-  const offersQuiz = (text: string) => createOutlinePrompt(readCited(`# A\n\n${text}`), 'a.md').includes('[x] right')
-  expect(offersQuiz('## Quiz\n\nWhich is wet?\n\n- [x] Rain\n- [ ] Sand')).toBe(true)
-  expect(offersQuiz('## Tasks\n\n- [x] Dig\n- [ ] Plant')).toBe(false)
+it('scales the number of slides and the script, and leaves a tenth of the time free', () => {
+  expect(createOutlinePrompt(readCited(), 'a.md')).toMatch(/script: true\n.*Write 12 to 14 .*at most 1170 words/s)
+  expect(createOutlinePrompt(readCited(), 'a.md', 20)).toMatch(/Write 24 to 28 .*at most 2340 words/s)
 })
 
 it("lets a model redraw no chart that it can't see", () => {

@@ -16,7 +16,7 @@ const RE_SYNTAX =
   /^\s*(?:%%|class|style|linkStyle|rect|direction).*|:::\w+|<br\s*\/?>|\b(?:participant|actor|as|space|subgraph|block|end|note|over)\b/gim
 
 /** Two Chinese or Japanese characters count as one word. */
-const WORDS_PER_MINUTE = 130
+export const WORDS_PER_MINUTE = 130
 
 /** Unrelated drawings may share a frame or two. */
 const MIN_SHARED_PARTS = 3

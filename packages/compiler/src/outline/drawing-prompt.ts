@@ -6,11 +6,11 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 
 | For | Classes |
 | --- | --- |
-| Colour | \`focus\` the theme's accent, and \`contrast\` orange (blue if the accent is red, orange or yellow), on any element or \`g\`. Without one, it is neutral |
+| Colour | \`focus\` the theme's accent, and \`contrast\` amber (blue if the accent is red, orange or yellow), on any element or \`g\`. Without one, it is neutral |
 | State | \`good\` works (green), \`bad\` fails (red), \`muted\` is empty or gone (dashed), \`idle\` waits (grey) |
 | Shapes | \`box\` a thing, \`solid\` a thing that stands out or a bar, \`tint\` an area with no outline, \`group\` a container, \`code\` a dark panel. Corners are rounded for you |
 | Lines | \`line\`, and \`arrow\`, which gets a head at its end. Add \`thick\`, \`dashed\` or \`both\` |
-| Text | 22 px by default, \`small\` 18 px for notes, \`large\` 44 px for a key figure. Add \`mono\` or \`bold\` |
+| Text | 22 px by default, \`small\` 18 px for notes, \`large\` 44 px for a key figure. Add \`mono\`, \`bold\` or \`italic\` |
 
 - Text is centred on its \`x\` and \`y\`, unless it has the class \`start\` or \`end\`. It doesn't wrap: write one \`text\` for
   each line, 26–30 apart. Allow 12 for each character, \`small\` 9.5, \`large\` 26, \`mono\` 13.2 and \`small mono\` 10.8, plus
@@ -33,10 +33,10 @@ them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`pat
 
 Composition:
 
-1. **Give each recurring kind of thing its own colour,** up to five, and keep it on every slide, with one icon, shape and
-   label: \`focus\` for the subject, then \`contrast\`, \`purple\`, \`teal\` and \`pink\`. An arrow takes the colour of the thing that
-   acts. Leave containers, axes and step numbers neutral, and keep \`good\` and \`bad\` for outcomes, with a word or an icon. A
-   thing that the article calls by a colour takes that class, also \`blue\`, \`orange\`, \`red\`, \`green\` or \`yellow\`.
+1. **Use neutrals and two accents.** \`focus\` is the mechanism, and \`contrast\` the one thing to follow through it. Each keeps
+   its meaning on every slide, and code highlights are \`contrast\`. Tell other things apart by place, icon and label, and make
+   background data \`solid idle\`. Keep \`good\` and \`bad\` for a decisive outcome, with a word. Only a thing that the article calls
+   by a colour takes \`blue\`, \`orange\`, \`red\`, \`green\` or \`yellow\`. Add \`purple\` only if the talk compares three kinds of thing.
 2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one. A drawing can have two parts,
    such as a mechanism and a photo, or a chart and one \`large\` figure. It can have a row of up to three short notes below,
    such as numbered steps that match numbers on its arrows.
@@ -57,6 +57,8 @@ Composition:
 <!-- from: "to copy your public key to" -->
 <!-- adds: ssh-copy-id ada@build -->
 <!-- slide: credit Example values -->
+<!-- script: Your laptop has two keys. Think of the **public** one as a padlock, and the **private** one as what opens it.
+[click] Watch what travels: **only the padlock**. So the server has nothing worth stealing. -->
 
 ![The public key is copied to the server, and the private key stays](keys.drawing.svg)
 

@@ -4,6 +4,7 @@ import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
 import { splitAtClicks } from '../../text/click-markers.ts'
 import { sum } from '../layouts/measure.ts'
+import { LAYOUTS } from '../layouts/registry.ts'
 
 /** Only the renderer knows a Mermaid diagram's steps, and a drawing that failed to load may have any number. */
 function hasUnknownClicks(block: RootContent): boolean {
@@ -26,10 +27,9 @@ export function countSlideClicks(slide: Slide): number | undefined {
   const blocks = getSlideBlocks(slide)
   if (slide.file !== undefined || isIllustrated(slide) || blocks.some(hasUnknownClicks)) return undefined
 
-  const { itemClicks = 0, revealsAnswer, highlights } = slide.props
+  const { itemClicks = 0, revealsAnswer } = slide.props
   const steps = [Number(itemClicks), ...blocks.flatMap(listFigureClicks)]
-  // A drawing that gets the code's highlights shares their clicks.
-  const stepClicks = highlights ? Math.max(...steps) : sum(steps)
+  const stepClicks = LAYOUTS[slide.layout].sharesClicks ? Math.max(...steps) : sum(steps)
   const pauses = slide.body.filter(({ data }) => data?.startsClick).length
 
   return stepClicks + pauses + (revealsAnswer ? 1 : 0)

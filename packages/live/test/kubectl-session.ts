@@ -193,9 +193,9 @@ export function settleCluster(cluster: Simulation): void {
 
 /**
  * A clock that advances, at full speed, only while a request is pending or a client has polled for longer than
- * `maxWaitMs`.
+ * `maxWaitMs`. A client that has stalled on a busy machine looks the same, unless `mayPoll` rules it out.
  */
-function createOnDemandClock(maxWaitMs: number): ClusterClock {
+export function createOnDemandClock(maxWaitMs = 1_500, mayPoll = (): boolean => true): ClusterClock {
   return (cluster, connection) => {
     let timer: NodeJS.Timeout | undefined
     let stopped = false
@@ -203,7 +203,7 @@ function createOnDemandClock(maxWaitMs: number): ClusterClock {
     let [began, before] = [performance.now(), cluster.now]
     const push = setInterval(() => {
       if (cluster.now - before > COMMAND_GAP_MS / 2) began = performance.now()
-      if (performance.now() - began > maxWaitMs) runTo(cluster, clusterHandlers, cluster.now + 1_000)
+      if (mayPoll() && performance.now() - began > maxWaitMs) runTo(cluster, clusterHandlers, cluster.now + 1_000)
       before = cluster.now
     }, 250)
     const tick = () => {
@@ -230,7 +230,7 @@ function createOnDemandClock(maxWaitMs: number): ClusterClock {
   }
 }
 
-export const onDemandClock: ClusterClock = createOnDemandClock(1_500)
+export const onDemandClock: ClusterClock = createOnDemandClock()
 
 /** For slow machines: time rarely passes between two responses. */
 export const slowOnDemandClock: ClusterClock = createOnDemandClock(5_000)
@@ -241,7 +241,8 @@ export function createOnDemandApi(
   cluster: Simulation,
   connection: ClusterConnection,
 ): { api: KubectlApi; stop: () => void } {
-  const { wake, stop } = onDemandClock(cluster, connection)
+  // The built-in kubectl advances the clock itself when it sleeps.
+  const { wake, stop } = createOnDemandClock(Infinity)(cluster, connection)
   const api = createConnectionApi(connection, {
     now: () => getApiServer(cluster).epoch + cluster.now,
     sleep: async ms => runTo(cluster, clusterHandlers, cluster.now + ms),

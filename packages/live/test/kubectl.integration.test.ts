@@ -17,7 +17,7 @@ import {
   settleCluster,
 } from './kubectl-session.ts'
 import { normalizeKubectlVersion } from './kubectl-versions.ts'
-import { createKubectlRunner, hasKubectl, runSessionWithKubectl } from './real-kubectl.ts'
+import { createKubectlRunner, hasKubectl, RE_READ, runSessionWithKubectl } from './real-kubectl.ts'
 
 const recorded: CommandResult[] = JSON.parse(
   readFileSync(new URL('../../../tests/fixtures/kubectl/session.json', import.meta.url), 'utf8'),
@@ -164,10 +164,9 @@ describe('help in the built-in kubectl', () => {
 
 describe.skipIf(!hasKubectl)('a real kubectl and the built-in one on the same cluster (needs kubectl 1.34)', () => {
   it('print identical output at the same moment', async () => {
-    const reads = /^(?:get|logs|explain|rollout history|api-resources) /
     const pairs: [page: CommandResult, real: CommandResult][] = []
     const compareRead = async (printed: CommandResult, cluster: Simulation) => {
-      if (!reads.test(printed.line)) return
+      if (!RE_READ.test(printed.line)) return
       const { api, stop } = createOnDemandApi(cluster, connect(cluster))
       pairs.push([await runBuiltinKubectl(api, printed), printed])
       stop()

@@ -10,7 +10,7 @@ import process from 'node:process'
 import { splitWords } from '#cluster/kubectl'
 import { writeKubeconfig } from '../src/server/kubeconfig.ts'
 import { serveCluster } from '../src/server/serve.ts'
-import { createTestCluster, onDemandClock, session, settleCluster } from './kubectl-session.ts'
+import { createOnDemandClock, createTestCluster, session, settleCluster } from './kubectl-session.ts'
 
 /** Set KUBECTL to use a binary that isn't on the PATH. */
 export const KUBECTL_PATH = process.env.KUBECTL ?? 'kubectl'
@@ -60,17 +60,22 @@ export function createKubectlRunner(served: ServedCluster): {
   return { run, home, close: () => rmSync(home, { recursive: true }) }
 }
 
+/** The commands that only read, and so never wait for time to pass. */
+export const RE_READ: RegExp = /^(?:get|logs|explain|rollout history|api-resources) /
+
 /** Runs the whole session. `afterCommand` is called after each command, before time advances. */
 export async function runSessionWithKubectl(
   afterCommand: (printed: CommandResult, cluster: Simulation) => Promise<void> = async () => {},
 ): Promise<CommandResult[]> {
   const cluster = createTestCluster()
-  const served = await serveCluster(cluster, { clock: onDemandClock })
+  let mayPoll = false
+  const served = await serveCluster(cluster, { clock: createOnDemandClock(undefined, () => mayPoll) })
   const kubectl = createKubectlRunner(served)
   const outputs: CommandResult[] = []
   try {
     for (const command of session) {
       settleCluster(cluster)
+      mayPoll = !RE_READ.test(command.line)
       outputs.push(await kubectl.run(command))
       await afterCommand(outputs.at(-1)!, cluster)
     }

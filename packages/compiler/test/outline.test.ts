@@ -204,8 +204,8 @@ it('prompts with the rules and the public text', () => {
 })
 
 it('scales the number of slides and the script, and leaves a tenth of the time free', () => {
-  expect(createOutlinePrompt(readCited(), 'a.md')).toMatch(/script: true\n.*Write 12 to 14 .*at most 1170 words/s)
-  expect(createOutlinePrompt(readCited(), 'a.md', 20)).toMatch(/Write 24 to 28 .*at most 2340 words/s)
+  expect(createOutlinePrompt(readCited(), 'a.md')).toMatch(/script: true\n.*Write 12 to 14 .*about 1170 words/s)
+  expect(createOutlinePrompt(readCited(), 'a.md', 20)).toMatch(/Write 24 to 28 .*about 2340 words/s)
 })
 
 it("lets a model redraw no chart that it can't see", () => {

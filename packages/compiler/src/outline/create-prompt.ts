@@ -62,7 +62,8 @@ const SHAPES = `- Cards: 2–4 items like \`- **Name** – text\`, about 10 word
 
 const CODE_SHAPES = `Show a function or a file whole: choose a shape that holds it, and never cut it to fit or draw it. Limits are lines ×
 characters. \`{2,3}\` after the language highlights the lines that the title is about, and \`{1|2|3}\` moves the highlight on
-clicks 1 and 2, together with \`data-click\`.
+clicks 1 and 2, together with \`data-click\`. Prefer a shape that explains the code to code alone, and break long
+lines as a formatter would to fit it.
 
 - Alone: 13 × 72, or 10 × 70 with a closing line
 - With callouts: 14 × 42. End 2–4 lines with a comment like \`// <1>\` or \`# <1>\`. Then list \`1. **Name** – why it matters\`,
@@ -167,7 +168,8 @@ function describeScript(minutes: number): string {
 for each click of the slide: each \`data-click\` number or further highlight, or a quiz's answer. A Mermaid diagram or a
 list gets no \`[click]\`. The cover's script goes above the first heading.
 
-- Write at most ${words} words in all, which leaves a tenth of the time free: about 70 a slide, and 40 for the cover or a statement.
+- Write about ${words} words in all, which leaves a tenth of the time free: 75–90 a slide, and 40 for the cover or a statement.
+  With fewer, the speaker finishes early.
 - Use short spoken sentences, and only the article's facts, with their hedges. Put two or three **cue words** of each part in bold.
 - Don't read the slide out. Say where to look and why it matters, then lead to the next slide.
 - Explain each new term in plain words when you first say it.

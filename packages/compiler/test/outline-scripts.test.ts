@@ -51,6 +51,13 @@ describe('reading', () => {
     expect(deck.notices).toContainEqual(expect.objectContaining({ code: 'script-not-enabled', line: 8 }))
   })
 
+  it.each(['script :', 'Script:'])('keeps a comment that starts with %j private, and says so', keyword => {
+    const deck = compileScripts(`## A title\n${FROM}\n<!-- ${keyword} ZQ -->\n\nSlow.`)
+
+    expect(deck.text).not.toContain('ZQ')
+    expect(deck.notices).toContainEqual(expect.objectContaining({ code: 'script-not-enabled', line: 8 }))
+  })
+
   it('gives each kind of slide its script', () => {
     const deck = compileScripts(
       [
@@ -190,6 +197,17 @@ describe('notes', () => {
   it('splits a list at its markers, and keeps the clicks that have no part', () => {
     const deck = compileScripts(`## A title\n${FROM}\n<!-- note:\n1. Start\n2. [click] [click] End\n-->\n${STEPS}`)
     expect(listParagraphs(deck).slice(0, 4)).toEqual(['1. Start', '[click:2]', '2. End', '***'])
+  })
+
+  it('has no rule above the last part of a note, where the phone remote would stop', () => {
+    const deck = compileScripts(`## A title\n${FROM}\n<!-- note: Start.\n\n***\n\n[click:2] End. -->\n${STEPS}`)
+    expect(listParagraphs(deck).slice(0, 3)).toEqual(['Start.', '[click:2] End.', '***'])
+  })
+
+  it('writes no marker for a link whose text is "click"', () => {
+    expect(listParagraphs(checkScript('Now [click](https://example.org/lock).'))[1]).toBe(
+      'Now [&#99;lick](https://example.org/lock).',
+    )
   })
 
   it('has a long passage once and whole, without attribute lists', () => {

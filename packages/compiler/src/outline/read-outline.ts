@@ -42,6 +42,8 @@ export interface Outline {
 
 const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
 const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
+/** Such as `Script:`, or `script :` with French spacing. */
+const RE_MISSPELLED_SCRIPT = /<!--\s*(?!script:)(?:[Ss]cript|SCRIPT)\s*:/
 const TIME_EXAMPLES = { minutes: 10, minutesPerSlide: 0.75 }
 
 /** Whether a text has citations, whatever its file's name. */
@@ -70,6 +72,21 @@ export function removeWrapper(lines: string[], open: number, close: number): { k
     kept: lines.slice(0, end).map((line, at) => (at < open || (wrapsOnlyFrontmatter && at === next) ? '' : line)),
     isEndKnown: end < lines.length,
   }
+}
+
+/** Finds the first comment that looks like a script, but isn't a speaker note. */
+function findIgnoredScript(text: string, hasScripts: boolean): { line: number; message: string } | undefined {
+  if (!hasScripts) {
+    const [script] = findScripts(text)
+    const message =
+      'this script: comment is private, so no output has it. To make all of them speaker notes, add "script: true" to the front matter'
+    return script && { line: script.line, message }
+  }
+
+  const offset = maskCode(text).search(RE_MISSPELLED_SCRIPT)
+  const message =
+    'this comment is private, so no output has it. To make it a speaker note, start it with exactly "script:"'
+  return offset < 0 ? undefined : { line: createLineLookup(text)(offset) + 1, message }
 }
 
 /** Citations are taken out before parsing, so that no dialect or formula rule rewrites them. */
@@ -159,12 +176,8 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
     outline.notices.push({ code: 'text-around-outline', file, line: remark + 1, message })
   }
 
-  const [ignoredScript] = hasScripts ? [] : findScripts(markdownWithCitations)
-  if (ignoredScript) {
-    const message =
-      'this script: comment is private, so no output has it. To make all of them speaker notes, add "script: true" to the front matter'
-    outline.notices.push({ code: 'script-not-enabled', file, line: ignoredScript.line, message })
-  }
+  const ignoredScript = findIgnoredScript(markdownWithCitations, hasScripts)
+  if (ignoredScript) outline.notices.push({ code: 'script-not-enabled', file, ...ignoredScript })
 
   for (const key of ['minutes', 'minutesPerSlide'] as const) {
     const time = readKey(lines, key)

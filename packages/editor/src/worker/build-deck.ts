@@ -20,6 +20,14 @@ import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'
 import { createScenePlaceholders } from './scene-placeholders.ts'
 
+const RE_ESCAPED_MARKER = /(?:\\\[|&#91;)(?=click)/gi
+
+/** Rendering unescapes a literal `[click]`, so an empty element keeps it apart from the markers. */
+async function renderNote(note: string): Promise<string> {
+  const { default: html = '' } = await renderSlots(note.replace(RE_ESCAPED_MARKER, '$&<wbr>'), highlightCode)
+  return html
+}
+
 /**
  * Compiles an article or an outline for the editor, with the input files and the diagrams rendered so far.
  * @throws {ArticleError} if the article can't be compiled
@@ -60,11 +68,10 @@ export async function buildEditorDeck(
   const slides: EditorSlide[] = []
   for (const { frontmatter, content, note } of parseSync(deck.text, 'slides.md').slides) {
     const { first, last } = deck.slides[slides.length]!.source
-    const { default: noteHtml = '' } = await renderSlots(note ?? '', highlightCode)
     slides.push({
       frontmatter,
       parts: await renderSlots(content, highlightCode),
-      note: noteHtml,
+      note: await renderNote(note ?? ''),
       lines: [first, last],
       place: places[slides.length],
       range: ranges[slides.length],

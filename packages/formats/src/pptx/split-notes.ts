@@ -10,7 +10,7 @@ export interface PageNotes {
   background: string
 }
 
-const RE_RULE = /^(?:\*\*\*|<hr>)$/m
+const RE_RULE = /^(?:\*\*\*|<hr \/>)$/m
 
 /**
  * Divides a slide's notes among its printed pages, and leaves out the passage that follows a script. A page gets the

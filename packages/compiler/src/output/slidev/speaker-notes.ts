@@ -70,9 +70,10 @@ function listCueParts({ cues }: Slide): SpokenPart[] {
 /** Lists the script, the audience question with its answer, the author's notes and the cues, in that order. */
 function listSpokenParts(slide: Slide, language: string): SpokenPart[] {
   // A rule would be taken for the end of the spoken parts.
-  const script = splitBlocksAtClicks(slide.notes.filter(block => isScript(block) && block.type !== 'thematicBreak'))
-  const notes = [...splitBlocksAtClicks(slide.notes.filter(isAuthorNote))]
-  const answers = slide.notes.filter(({ data }) => data?.isSpeakerNote && data.answer)
+  const blocks = slide.notes.filter(({ type }) => type !== 'thematicBreak')
+  const script = splitBlocksAtClicks(blocks.filter(isScript))
+  const notes = [...splitBlocksAtClicks(blocks.filter(isAuthorNote))]
+  const answers = blocks.filter(({ data }) => data?.isSpeakerNote && data.answer)
 
   const [, openingNotes = []] = notes.find(([click]) => click === 0) ?? []
   const opening = [...openingNotes, ...answers].sort((a, b) => getOffset(a) - getOffset(b))

@@ -199,10 +199,11 @@ const RE_PLAIN_URL = /^https?:\/\/[\w.\-/%?=#+;,]+$/
 
 function serializeLink(node: Link, _: Parents | undefined, state: State, info: Info): string {
   if (RE_PLAIN_URL.test(node.url) && toPlainText(node) === node.url) return `<${node.url}>`
-  // A trailing `[click` would form a Slidev click marker with the link's closing bracket.
+  // The text `click`, or a trailing `[click`, would form a Slidev click marker with the link's brackets.
   const inner = state
     .containerPhrasing(node, { ...info, before: '[', after: ']' })
     .replace(/\\?\[(?=click(?::[^[\]]*)?$)/i, '&#91;')
+    .replace(/^c(?=lick(?::\d+)?$)/i, letter => `&#${letter.charCodeAt(0)};`)
   const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char =>
     encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
   )

@@ -43,6 +43,13 @@ function compileTalk(text: string, files: Record<string, string> = {}, article =
   return compileOutline(readOutline(text, 'post.outline.md')!, cited, createOptions('post.outline.md'))
 }
 
+it('says what size fits beside a quiz', () => {
+  const quiz = `${createSlide().replace('Copy it', 'Copy what?')}- [ ] A host\n- [x] A key\n`
+  const { warnings } = compileTalk(FRONTMATTER + quiz, { 'a.drawing.svg': draw(['key']) })
+
+  expect(warnings.map(({ message }) => message)).toEqual([expect.stringContaining('viewBox="0 0 400 330"')])
+})
+
 describe("a drawing's labels", () => {
   const check = (svg: string, more = '') => compileTalk(FRONTMATTER + createSlide() + more, { 'a.drawing.svg': svg })
 

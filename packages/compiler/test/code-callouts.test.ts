@@ -78,6 +78,12 @@ describe.each([
     expect(listMisses(deck)).toEqual([expect.stringContaining(reason)])
   })
 
+  it.each(['// [!code ++] // <1>', '// <1> // [!code ++]', '// <1> [!code ++]'])('reads both marks of %s', marks => {
+    const deck = compileBody(`${fence(`open() ${marks}\nclose()`)}1. Takes the lock`)
+    expect(deck.slides[1]!.layout).toBe('code-callouts')
+    expect(deck.text).toContain('\n+ open()\n')
+  })
+
   it('leaves code and a list apart after a pause', () => {
     const deck = compileBody(`${CODE}<!-- slide: pause -->\n\n${LIST}`)
     expect(deck.text).toContain('// <1>')
@@ -125,6 +131,12 @@ describe('an outline', () => {
     expect(checkSlide(`${CONFIG}1. Where it listens\n2. What it drops`).warnings).toEqual([])
     expect(listCodes(`${CONFIG}1. Where it listens\n2. Drops after 93 days`)).toEqual(['number-not-in-source'])
     expect(listCodes(`${fence('port: 9090 # <1>', 'yaml')}1. Where it listens`)).toEqual(['code-not-in-source'])
+  })
+
+  it('is told about another figure on the slide', () => {
+    expect(listMisses(compileOutline(CODE + LIST + fence('exit()')))).toEqual([
+      expect.stringContaining('another list or figure'),
+    ])
   })
 
   it('is told about markers without a list', () => {

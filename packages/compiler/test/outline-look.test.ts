@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { compileOutline, readOutline } from '../outline.ts'
 import { compile } from '../src/compile.ts'
 import { readPublicFields } from '../src/outline/revision/frontmatter-fields.ts'
-import { compileFile, compileSlides } from './outline-fixtures.ts'
+import { compileFile, compileSlides, readCited } from './outline-fixtures.ts'
 
 const CHOICES = '- [ ] Luck\n- [x] A cache'
 const CODE = '```yaml\nport: 8080\n```'
@@ -63,6 +64,14 @@ describe('a quiz beside a figure', () => {
     expect(slides[1]!.body.map(({ type }) => type)).toEqual(['code', 'list', 'code'])
   })
 
+  it('has a notice if a scene takes its place', () => {
+    const outline = readOutline(`---\nsource: builds.md\n---\n\n${toSlide('What helped?', CHOICES)}`, 'a.outline.md')!
+    const illustrations = new Map([['what-helped', { markup: '<Scene />' }]])
+    const { notices } = compileOutline(outline, readCited(), { file: 'a.outline.md', illustrations })
+
+    expect(notices.filter(({ code }) => code === 'content-omitted')).toHaveLength(1)
+  })
+
   it('stays a checklist below a title that asks nothing', () => {
     expect(compileSlides(toSlide('Tasks', `${CODE}\n\n${CHOICES}`)).text).toContain('☑ A cache')
   })
@@ -77,6 +86,14 @@ describe("a final claim's link", () => {
   it('has its text above its address', () => {
     expect(readLink('Example values')).toMatchObject({ isStacked: true, size: 18 })
   })
+
+  it.each([`${CODE}\n\n${CODE}`, '```yaml\nport: 8080 # <1>\n```\n\n1. The port'])(
+    'leaves that line to a panel: %j',
+    body => {
+      const { slides } = compileSlides(toSlide('Cache it', `<!-- slide: end -->\n\n${body}\n\n${LINK}`))
+      expect(slides[1]!.props.endLink).not.toHaveProperty('isStacked')
+    },
+  )
 
   it('leaves that line to a long credit', () => {
     expect(readLink('Example values, '.repeat(5))).not.toHaveProperty('isStacked')

@@ -97,6 +97,10 @@ function buildSlide(section: Section, context: SlideContext, altTexts: AltTexts)
       : readBlocks(section, written, config, altTexts)
 
   if (illustration) {
+    if (!asks && parseQuiz(section.title, written, false)) {
+      const message = "the scene leaves this quiz's choices off the slide. Give the quiz a ## heading of its own"
+      article.report.notify(section.firstLine, message, 'content-omitted')
+    }
     const slide = createIllustratedSlide(section, config, blocks, illustration, context, section)
     return { ...slide, notes: [...slide.notes, ...notes] }
   }

@@ -26,7 +26,10 @@ function reportShrunkDrawings(slide: Slide, report: Reporter): void {
   for (const image of findNodes(getSlideBlocks(slide), 'image')) {
     if (!image.data?.svgDrawing?.labels.length || estimateScale(image, slide) >= MIN_DRAWING_SCALE) continue
 
-    const message = "the slide's other content makes this drawing's text too small. Keep only a title and one line"
+    const fix = slide.props.revealsAnswer
+      ? `Beside a quiz, redraw it in viewBox="0 0 ${drawingSpace.widthBesideCode} 330"`
+      : 'Keep only a title and one line'
+    const message = `the slide's other content makes this drawing's text too small. ${fix}`
     report.warn(slide.source.first, message, 'drawing')
   }
 }

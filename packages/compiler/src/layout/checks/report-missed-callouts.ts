@@ -41,7 +41,7 @@ function explainNumbers(code: Code, list: List): string | undefined {
   return `item ${unmarked} has no marker. End its line of code with the comment <${unmarked}>, or remove the item`
 }
 
-function explainSize(code: Code, list: List): string {
+function explainSize(code: Code, list: List, slide: Slide): string {
   const limits = CALLOUT_LIMITS
   const lines = removeCalloutMarkers(code.value).split('\n')
   const columns = lines.reduce((most, line) => Math.max(most, countCodeColumns(line)), 0) + countGutterColumns(code)
@@ -52,13 +52,15 @@ function explainSize(code: Code, list: List): string {
     return `the code has ${lines.length} lines of up to ${columns} characters. Keep at most ${limits.lines} lines of ${limits.columns}`
   if (list.children.length > limits.notes)
     return `there are ${list.children.length} notes. Keep at most ${limits.notes}, or split the code`
+  if (slide.isVerbatim && parseContent(getSlideBlocks(slide)).figures.length > 2)
+    return 'the slide has another list or figure. Move that below a new ## heading'
   return "the notes don't fit. Shorten them to about 35 words in all, and move the slide's other content elsewhere"
 }
 
 function explainMiss(code: Code, next: RootContent | undefined, slide: Slide): string | undefined {
   // A directive or a pause is the author's choice.
   if (slide.config.layout || next?.data?.follows) return undefined
-  if (isNumberedList(next)) return explainNumbers(code, next) ?? explainSize(code, next)
+  if (isNumberedList(next)) return explainNumbers(code, next) ?? explainSize(code, next, slide)
 
   // An article may explain its markers in prose.
   return slide.isVerbatim ? 'no numbered list follows it. Add one right below it, or remove the markers' : undefined

@@ -98,6 +98,8 @@ export interface LayoutDefinition {
   hasSideTitle?: boolean
   /** Whether a code block's title is a label above it. The layouts for a single block have a bar for it instead. */
   hasCodeLabels?: boolean
+  /** Whether its body reaches into the bottom margin, where a final claim's link then has only one line. */
+  usesBottomMargin?: boolean
   /** Whether its figures step on the same clicks, instead of one after the other. Its component calls `shareClicks`. */
   sharesClicks?: boolean
   /** Whether `arrange` makes room for an image among the body's blocks, beside which only text takes height. */

@@ -127,13 +127,19 @@ export const LAYOUTS: LayoutTable = {
     hasSideTitle: true,
     hasCaption: true,
   }),
-  'code-pair': defineLayout({ arrange: arrangeCodePair, hasCaption: true, hasCodeLabels: true }),
+  'code-pair': defineLayout({
+    arrange: arrangeCodePair,
+    hasCaption: true,
+    hasCodeLabels: true,
+    usesBottomMargin: true,
+  }),
   'code-callouts': defineLayout({
     arrange: arrangeCodeCallouts,
     hasList: true,
     hasCaption: true,
     hasCodeLabels: true,
     sharesClicks: true,
+    usesBottomMargin: true,
   }),
   'code-drawing': defineLayout({
     needs: 'a code block of about 12 lines of 38 characters, then a `.drawing.svg`, and no list or pause',

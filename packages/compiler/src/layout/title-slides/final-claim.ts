@@ -11,6 +11,7 @@ import { curlApostrophes } from '../../text/curl-apostrophes.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { foldText } from '../../text/prose/words.ts'
+import { LAYOUTS } from '../layouts/registry.ts'
 import { toRouteAlias } from '../links/route-aliases.ts'
 import { formatAddress, isWebLink } from '../links/show-link-addresses.ts'
 import { hasImageOrCode } from '../sections/find-final-claim.ts'
@@ -74,7 +75,8 @@ function measureWidth(text: string, size: number, weight?: number): number {
 export function stackEndLink(slide: Slide): Slide {
   const { config, props } = slide
   const link = props.endLink as EndLink | undefined
-  if (!link || isIllustrated(slide) || slide.footnotes || slide.layout === 'photo-half') return slide
+  const needsRoom = isIllustrated(slide) || slide.layout === 'photo-half' || LAYOUTS[slide.layout].usesBottomMargin
+  if (!link || slide.footnotes || needsRoom) return slide
 
   const creditWidth = config.credit ? measureWidth(config.credit, STACKED.creditSize) + STACKED.gap : 0
   const firstLineWidth = link.text

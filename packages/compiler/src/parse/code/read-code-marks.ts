@@ -2,6 +2,7 @@
 import type { Code } from 'mdast'
 import type { NodeOption } from '../../model/mdast.ts'
 import { withData } from '../../model/nodes.ts'
+import { removeCalloutMarkers } from '../../text/code/callout-markers.ts'
 
 const RE_ANY_MARK = /\[!code |highlight-|\*!\*/
 const OPENER = String.raw`\/\/|#|;;?|%%?|--|\/\*|<!--`
@@ -41,14 +42,17 @@ function splitLastMark(line: string): { text: string; mark: string } | undefined
   return mark !== undefined && RE_OPENER.test(before) ? { text: `${before} ${closer}`.trimEnd(), mark } : undefined
 }
 
+/** A callout's marker may follow the marks, and stays. */
 function splitMarks(line: string): { text: string; marks: string[] } {
   const marks: string[] = []
-  let text = line
+  let text = removeCalloutMarkers(line)
+  const calloutMarker = line.slice(text.length)
+
   for (let last = splitLastMark(text); last && marks.length < MARK_KINDS.size; last = splitLastMark(text)) {
     marks.unshift(last.mark.trim())
     text = last.text
   }
-  return { text, marks }
+  return { text: text + calloutMarker, marks }
 }
 
 /** Returns what a line that only marks others says: `next-line`, `start` or `end`. */

@@ -316,7 +316,8 @@ describe('examples', () => {
 
   it("passes the prompt's", () => {
     const prompt = createOutlinePrompt(readCitedArticle(ARTICLE, { file: 'post.md' }), 'post.md')
-    const deck = compileTalk(`${FRONTMATTER}${findBlock(prompt, '## Only the')}\n\n${findBlock(prompt, `${FENCE}svg`)}`)
+    const frontmatter = FRONTMATTER.replace('---\n', '---\nscript: true\n')
+    const deck = compileTalk(`${frontmatter}${findBlock(prompt, '## Only the')}\n\n${findBlock(prompt, `${FENCE}svg`)}`)
     expect(deck).toMatchObject({ warnings: [], notices: [{ code: 'author-addition' }] })
     expect(deck.citations[1]?.lines[1]).toContain('Private key')
     expect(prompt).not.toContain('block-beta')

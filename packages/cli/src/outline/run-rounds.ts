@@ -132,7 +132,7 @@ export async function runRounds(task: Task, conversation: Conversation): Promise
       continue
     }
 
-    checked.regressions = sound ? findRegressions(checked, sound, Boolean(task.isRequested)) : []
+    checked.regressions = sound ? findRegressions(checked, sound, target, Boolean(task.isRequested)) : []
     log(formatCount(countProblems(checked, original), 'problem'))
 
     const earlier = sound

@@ -12,16 +12,26 @@ import {
 import { checkDraft } from './check-answer.ts'
 import { weighSections } from './weigh-problems.ts'
 
+function listArticleLines({ article }: OutlineTarget): Set<string> {
+  return new Set(article.cited.blocks.flatMap(({ fullText }) => fullText.split('\n').map(line => line.trim())))
+}
+
 /**
  * Lists the slides that are worse than in an earlier draft. A change that the author has asked for (`isRequested`)
  * is worth a warning, so it counts only if it is broken or abridged.
  */
-export function findRegressions(checked: CheckedDraft, earlier: CheckedDraft, isRequested: boolean): Regression[] {
+export function findRegressions(
+  checked: CheckedDraft,
+  earlier: CheckedDraft,
+  target: OutlineTarget,
+  isRequested: boolean,
+): Regression[] {
   if (!checked.saved.compiled || !earlier.saved.compiled) return []
 
   const { draft } = checked
   const weights = weighSections(checked)
   const earlierWeights = weighSections(earlier)
+  const articleLines = listArticleLines(target)
 
   return draft.sections.flatMap((section, index): Regression | [] => {
     const version = findVersion(section, earlier.draft)
@@ -31,7 +41,8 @@ export function findRegressions(checked: CheckedDraft, earlier: CheckedDraft, is
     const { weight, defect } = weights[index]!
     const before = earlierWeights[earlier.draft.sections.indexOf(version)]!
     const isWorse = weight > before.weight
-    const reason = describeOmission(section, draft, earlier.draft) ?? (isWorse && !before.defect ? defect : undefined)
+    const omission = describeOmission(section, draft, earlier.draft, articleLines)
+    const reason = omission ?? (isWorse && !before.defect ? defect : undefined)
     if (reason) return { index, reason, isBroken: true }
 
     const isFirstChange = isRequested && getStatus(version, earlier.draft) === 'kept' && !hasNewScript(version)

@@ -55,6 +55,8 @@ describe('a first answer', () => {
     'Read\n\n<!-- @include: other.md -->\n\naloud',
     'A <!-- slide: file other.md --> and <!-- note: other.md --> too',
     'From a --> b',
+    'From a --> b <!-- pause --> and on',
+    'From a --> b\n<!-- pause -->\nand on',
   ])('is restricted in the script %j', async script => {
     const { answers, prompts } = await requestWith(createAnswer(addScript(SLIDE, script)), createEdits('keep 2'))
     const { deck } = answers[0]!.saved.compiled!
@@ -62,6 +64,13 @@ describe('a first answer', () => {
     expect(deck.text + prompts.join()).not.toContain('CANARY')
     expect(deck.text).not.toMatch(/other\\?\.(?:example|svg|md)/)
     expect(deck.citations[1]!.lines).toEqual(['Builds got faster', 'From 18 to 6 minutes'])
+  })
+
+  it('keeps an arrow on the line below a script on its slide', async () => {
+    const { deck } = await requestWith(
+      createAnswer(addScript(createSlide('Flow', 'Ant --> bee'), 'Look.').replace('\n\n', '\n')),
+    )
+    expect(listScripts(deck)[1]).toBe('Look.')
   })
 
   it('is checked for private text, without telling the model', async () => {
@@ -114,6 +123,14 @@ describe('a revision', () => {
       ['Small.', 'Buzz.'],
     ],
     [
+      ['keep 2', createScript('...'), 'keep 3', createScript('New. [rest of the script]')],
+      ['Small.', 'Buzz.'],
+    ],
+    [
+      ['replace 2', addScript(createSlide('Ants', ''), 'New.')],
+      ['New.', 'Buzz.'],
+    ],
+    [
       ['replace 2', SLIDE],
       ['Small.', 'Buzz.'],
     ],
@@ -161,6 +178,11 @@ describe('a revision', () => {
     expect(result.prompts.join() + result.deck!.text).not.toContain('ZQ')
     expect(result.text).not.toContain('script: true')
     expect(printReport(result)).toContain('Unused script for slide 2: New.')
+  })
+
+  it('tells the model that a script is not closed', async () => {
+    const { prompts } = await (await openOutline([A, B]))([createEdits('keep 2', '<!-- script: New.', 'keep 3')])
+    expect(prompts[1]).toContain("a comment below keep 2 isn't closed")
   })
 
   it('lets a repair of a script change only the script', async () => {

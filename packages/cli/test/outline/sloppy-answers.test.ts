@@ -32,6 +32,8 @@ const DEFECTS: [number, string][] = [
   [2, createSlide('New', 'Intro\n\n<!-- same table as before -->')],
   [2, createSlide('New', '| Name | Kind |\n| - | - |\n| ... | ... |')],
   [2, '## Table\n(unchanged)'],
+  [2, createSlide('New', 'Same table as before.')],
+  [2, createSlide('New', '- Fourmi\n- … (et la suite)')],
   [2, createSlide('New', '')],
   [3, createSlide('New', fence('js', 'open()\n// ... rest of the code'))],
   [4, DRAWN.replace('a.drawing', 'missing.drawing')],
@@ -86,10 +88,24 @@ describe('a slide never gets worse', () => {
     createSlide('New', '…and the rest stays the same'),
     createSlide('New', '(keep it simple)'),
     createSlide('New', '- Price unchanged'),
+    createSlide('New', 'Latency is unchanged'),
+    createSlide('New', 'Prix inchangé'),
     createSlide('New', fence('js', '// keep it open\n…')),
   ])('accepts the shorter slide %j', async slide => {
     const { text, prompts } = await (await openOutline(OUTLINE))([createEdits('replace 3', slide)])
     expect({ rounds: prompts.length, text }).toEqual({ rounds: 1, text: expect.stringContaining(slide) })
+  })
+
+  it("accepts the article's own note about unchanged lines", async () => {
+    const plan = fence('hcl', '# (unchanged attributes hidden)')
+    const revise = await openOutline(OUTLINE, { 'builds.md': `# Plans\n\nRead the plan.\n\n${plan}\n` })
+    expect((await revise([createEdits('replace 3', createSlide('New', plan))])).text).toContain(plan)
+  })
+
+  it('keeps a slide that is dropped for an abridged copy', async () => {
+    const revise = await openOutline(OUTLINE)
+    const { text } = await revise([createEdits('drop 2', DEFECTS[0]![1]), createEdits('keep 2-5')])
+    expect(text).toBe(revise.outline)
   })
 
   it("prefers a first draft's crowded drawing to its invalid repair", async () => {

@@ -18,7 +18,8 @@ export interface ScriptComment extends Span {
 
 const KEYWORD = 'script:'
 const RE_OPENING = /<!--\s*script:/y
-const RE_DELIMITER = /<!--|-->([ \t]*$)?/gm
+/** It captures an arrow that has text after it on its line. */
+const RE_DELIMITER = /<!--|(-->)(?=[ \t]*(?!<!--)\S)|-->/g
 const RE_BLANK_LINE = /\n[ \t]*\n/
 
 /** Whether the front matter has `script: true`. Without it, a `script:` comment is as private as any other. */
@@ -30,20 +31,25 @@ export function hasScriptFlag(text: string): boolean {
 function mapCommentEnds(text: string): Map<number, number> {
   const ends = new Map<number, number>()
   const open: number[] = []
-  let closedWithinLine: number | undefined
+  /** The comment whose arrow is followed by text in this paragraph, so that a spare arrow may be its real end. */
+  let interrupted: number | undefined
+  let previous = 0
 
-  for (const { 0: delimiter, 1: lineEnd, index } of text.matchAll(RE_DELIMITER)) {
+  for (const { 0: delimiter, 1: arrowInLine, index } of text.matchAll(RE_DELIMITER)) {
+    if (RE_BLANK_LINE.test(text.slice(previous, index))) interrupted = undefined
+    previous = index
     if (delimiter === '<!--') {
+      RE_OPENING.lastIndex = index
+      if (RE_OPENING.test(text)) interrupted = undefined
       open.push(index)
-      closedWithinLine = undefined
       continue
     }
 
-    const continues =
-      closedWithinLine !== undefined && !RE_BLANK_LINE.test(text.slice(ends.get(closedWithinLine), index))
-    const start = open.pop() ?? (continues ? closedWithinLine : undefined)
-    if (start !== undefined) ends.set(start, index + '-->'.length)
-    closedWithinLine = lineEnd === undefined ? start : undefined
+    const start = open.pop() ?? interrupted
+    if (start === undefined) continue
+
+    ends.set(start, index + '-->'.length)
+    if (interrupted === undefined || start <= interrupted) interrupted = arrowInLine ? start : undefined
   }
   return ends
 }

@@ -8,6 +8,7 @@ import { listRemarks } from './remarks.ts'
 
 const RE_LABEL = /<!--\s*script\s*:/gi
 const RE_HEADING_MARK = /^(?= {0,3}#)/gm
+const RE_ONLY_ELLIPSIS = /^[[(]?(?:\.{3}|…)[\])]?$/
 
 function normalizeLabels(slides: string): string {
   const masked = maskCode(slides)
@@ -31,7 +32,9 @@ export function escapeScripts(slides: string): string {
 /** Splits a slide from its script. That is empty if the slide is to have none, and undefined if it stays. */
 export function extractScript(slide: string): { text: string; script?: string } {
   const scripts = listOuterScripts(slide)
-  const written = scripts.map(({ content }) => content.trim()).filter(content => !isOnlyOmissionNote(content))
+  const written = scripts
+    .map(({ content }) => content.trim())
+    .filter(content => !isOnlyOmissionNote(content) && !RE_ONLY_ELLIPSIS.test(content))
 
   return {
     text: scripts.reduceRight(removeScript, slide).trim(),

@@ -1,6 +1,6 @@
 import type { DraftSection, SlideNumbers } from './draft.ts'
 import type { Edit } from './parse-edits.ts'
-import { removeHtmlComments } from '../../model/html-comments.ts'
+import { isInHtmlComment, removeHtmlComments } from '../../model/html-comments.ts'
 import { isPlaceholder } from './draft.ts'
 
 /** Why an answer can't be used. */
@@ -32,6 +32,7 @@ function checkEdit(
   if (number === 1) return action === 'drop' ? "the cover can't be dropped" : undefined
   if (action === 'replace')
     return RE_SLIDE_START.test(text) ? undefined : `replace ${number} needs the whole slide below it, with its heading`
+  if (isInHtmlComment(text)) return `a comment below ${action} ${number} isn't closed. End it with -->`
   return removeHtmlComments(text).replace(RE_RULE, '').trim()
     ? `${action} ${number} has text below it. To change the slide, replace it`
     : undefined

@@ -1,6 +1,8 @@
 /** Reads edits as a model means them, where it has strayed from the format. */
 import type { DraftSection, SlideNumbers } from './draft.ts'
 import type { Edit } from './parse-edits.ts'
+import { removeHtmlComments } from '../../model/html-comments.ts'
+import { isOmissionNote } from '../answer/find-abridgement.ts'
 import { formatComment } from './draft.ts'
 import { isDivider } from './number-slides.ts'
 import { getHeading } from './parse-edits.ts'
@@ -29,11 +31,28 @@ function moveBelowLabels(edits: Edit[], slides: Slides): Edit[] {
   return moved
 }
 
-/** A `replace` with a script, and at most the slide's title, changes only the script. */
+/** A new slide that refers to the content of the one dropped above it is a version of that slide. */
+function resolveAbridgedDrops(edits: Edit[]): Edit[] {
+  const isAbridged = (edit?: Edit) => edit?.action === 'add' && edit.text.split('\n').some(isOmissionNote)
+
+  return edits.flatMap((edit, position): Edit | [] => {
+    const above = edits[position - 1]
+    if (edit.action === 'drop' && isAbridged(edits[position + 1])) return []
+    return above?.action === 'drop' && isAbridged(edit) ? { ...edit, action: 'replace', number: above.number } : edit
+  })
+}
+
+/** Whether a text has only a slide's title, and some of its comments. */
+function isHeadOf(text: string, slide = ''): boolean {
+  return removeHtmlComments(text).trim() === getHeading(slide) && text.split('\n').every(line => slide.includes(line))
+}
+
+/** A `replace` with a script, and nothing new, changes only the script. */
 function resolveScriptChanges(edits: Edit[], slides: Slides): Edit[] {
   return edits.map((edit): Edit => {
     const { action, number = 0, text, script } = edit
-    const hasOnlyScript = script !== undefined && (text === '' || isCopy(text, slides.get(number)))
+    const slide = slides.get(number)
+    const hasOnlyScript = script !== undefined && (text === '' || isCopy(text, slide) || isHeadOf(text, slide))
     return action === 'replace' && hasOnlyScript ? { ...edit, action: 'keep', text: '' } : edit
   })
 }
@@ -98,6 +117,7 @@ function readClosingRemark(edits: Edit[]): Edit[] {
 
 const NORMALIZERS = [
   moveBelowLabels,
+  resolveAbridgedDrops,
   resolveScriptChanges,
   resolveRanges,
   restoreOldNumbers,

@@ -32,14 +32,19 @@ export function removeUnusedDrawings(draft: Draft): Draft {
 }
 
 /** Says how a section lacks content of its earlier version that the model didn't mean to remove. */
-export function describeOmission(section: DraftSection, draft: Draft, earlierDraft: Draft): string | undefined {
+export function describeOmission(
+  section: DraftSection,
+  draft: Draft,
+  earlierDraft: Draft,
+  articleLines: Set<string>,
+): string | undefined {
   const earlier = findVersion(section, earlierDraft)!
   const drawings = selectShownDrawings(earlier, earlierDraft)
   const notes = [...selectShownDrawings(section, draft)].map(([name, source]) =>
     findAbridgedShapes(source, drawings.get(name) ?? [...drawings.values()][0] ?? ''),
   )
   const note =
-    findAbridgedLine(section.publicText, earlier.publicText) ??
+    findAbridgedLine(section.publicText, earlier.publicText, articleLines) ??
     findAbridgedSpeech(section.script, earlier.script) ??
     notes.find(Boolean)
   if (note) return `has "${note}" in place of its content`

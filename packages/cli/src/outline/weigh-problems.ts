@@ -2,7 +2,7 @@
 import type { DiagnosticCode } from '#compiler'
 import type { Problem } from '../log/format-problems.ts'
 import type { CheckedDraft } from './check-answer.ts'
-import { findSectionIndex, getStatus, listEmptyDrawingLines } from '#compiler/outline'
+import { findSectionIndex, getStatus, listEmptyDrawingLines, MISSING_CREDIT } from '#compiler/outline'
 import { listNewProblems, listProblemSections } from './list-repairs.ts'
 
 type Codes = readonly (DiagnosticCode | undefined)[]
@@ -45,8 +45,8 @@ const FACT_CODES: Codes = [
 /** What `findScaffolding` finds has no code. */
 const WRONG_CODES: Codes = [...FACT_CODES, 'private-text', 'slide-overflow', undefined]
 
-export function isFactProblem({ code }: Problem): boolean {
-  return FACT_CODES.includes(code)
+export function isFactProblem({ code, message }: Problem): boolean {
+  return FACT_CODES.includes(code) || message === MISSING_CREDIT
 }
 
 function weighProblem({ severity, code }: Problem): number {

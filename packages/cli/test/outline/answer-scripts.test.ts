@@ -158,6 +158,7 @@ describe('a revision', () => {
     `${addScript(B, 'ZQ')}\n<!-- slide: this, hide -->`,
     `<!-- slide: hide start -->\n${createScript('ZQ')}\n<!-- slide: hide end -->`,
     `%%\n${createScript('ZQ')}\n%%`,
+    `<!-- old: ${createScript('ZQ')} -->`,
     createScript('Say <!-- ZQ --> this'),
     createScript('Say <span hidden>ZQ</span> this'),
   ])('neither reveals nor loses %j', async fragment => {
@@ -168,6 +169,16 @@ describe('a revision', () => {
       expect(prompts.join() + deck!.text).not.toContain('ZQ')
       expect(text).toContain('ZQ')
     }
+  })
+
+  it('shows the model no script in skipped text', async () => {
+    const slide = `${A}\n\n<!-- slide: skip -->\n\nLater.\n\n${createScript('ZQ')}`
+    const revise = await openOutline([slide, addScript(B, 'Buzz.')], {}, HEADER)
+    const { prompts, text } = await revise([createEdits('keep 2', createScript('New.'), 'keep 3')])
+
+    expect(prompts.join()).not.toContain('ZQ')
+    expect(prompts[0]).toContain('Buzz.')
+    expect(text).toContain('ZQ')
   })
 
   it("doesn't set the flag over a private comment, and keeps the model's script as a remark", async () => {

@@ -54,7 +54,7 @@ function mapCommentEnds(text: string): Map<number, number> {
   return ends
 }
 
-/** Lists the closed `script:` comments outside code, with or without the flag, and including those of hidden slides. */
+/** Lists the closed `script:` comments outside code and other comments, with or without the flag, even on hidden slides. */
 export function findScripts(text: string): ScriptComment[] {
   if (!text.includes(KEYWORD)) return []
 
@@ -64,10 +64,14 @@ export function findScripts(text: string): ScriptComment[] {
   // The scanner takes a comment that contains another for an unclosed one.
   const starts = [...comments.html, ...comments.unclosed].map(({ start }) => start).sort((a, b) => a - b)
 
+  let outerEnd = 0
   return starts.flatMap(start => {
-    RE_OPENING.lastIndex = start
     const end = ends.get(start)
-    if (end === undefined || !RE_OPENING.test(text)) return []
+    if (end === undefined || start < outerEnd) return []
+
+    outerEnd = end
+    RE_OPENING.lastIndex = start
+    if (!RE_OPENING.test(text)) return []
 
     const content = text.slice(RE_OPENING.lastIndex, end - '-->'.length)
     return { start, end, line: getLine(start) + 1, lastLine: getLine(end - 1) + 1, content }

@@ -2,7 +2,8 @@
 import { maskCode } from '../../parse/scanner/find-code.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { formatComment } from '../revision/draft.ts'
-import { formatScript, listOuterScripts, removeComments, removeScript } from '../revision/section-scripts.ts'
+import { formatScript, removeComments, removeScript } from '../revision/section-scripts.ts'
+import { findScripts } from '../scripts.ts'
 import { isOnlyOmissionNote } from './find-abridgement.ts'
 import { listRemarks } from './remarks.ts'
 
@@ -20,7 +21,7 @@ function normalizeLabels(slides: string): string {
 /** Makes each script a plain comment on its own lines. Of the comments in it, only remarks stay, and they follow it. */
 export function escapeScripts(slides: string): string {
   const text = normalizeLabels(slides)
-  const edits = listOuterScripts(text).map(({ start, end, content }) => {
+  const edits = findScripts(text).map(({ start, end, content }) => {
     const script = formatScript(removeComments(content).replace(RE_HEADING_MARK, '\\'))
     const remarks = listRemarks(content).map(remark => formatComment('model', remark.text))
     const lineBreak = start === 0 || text[start - 1] === '\n' ? '' : '\n'
@@ -31,7 +32,7 @@ export function escapeScripts(slides: string): string {
 
 /** Splits a slide from its script. That is empty if the slide is to have none, and undefined if it stays. */
 export function extractScript(slide: string): { text: string; script?: string } {
-  const scripts = listOuterScripts(slide)
+  const scripts = findScripts(slide)
   const written = scripts
     .map(({ content }) => content.trim())
     .filter(content => !isOnlyOmissionNote(content) && !RE_ONLY_ELLIPSIS.test(content))

@@ -5,6 +5,9 @@ import type { CitedArticle } from '../cited-article.ts'
 import { findNodes } from '../../model/tree.ts'
 import { listDrawingParts } from '../count-minutes.ts'
 
+export const MISSING_CREDIT =
+  'a redrawn chart needs <!-- slide: credit Redrawn, approximate -->. If no value is read from a figure, credit its real source'
+
 const RE_REDRAWN = /redr[ae]w|redessin|redibuj|redesenh|ridisegn|(?:nach|neu )gezeichnet|перерис|重绘|描き直/i
 /** It isn't closed, and has no right angles or arcs. */
 const RE_FREE_PATH = /^M[-\d .LCSQT]+$/
@@ -24,11 +27,9 @@ export function listRedrawnSlides({ slides }: Deck, { blocks }: CitedArticle): S
 }
 
 export function checkRedrawnCredits(deck: Deck, article: CitedArticle): { line: number; message: string }[] {
-  const message =
-    'a redrawn chart needs <!-- slide: credit Redrawn, approximate -->. If no value is read from a figure, credit its real source'
   const isMissing = (credit = '') => credit === '' || (/redrawn/i.test(credit) && !/approximate/i.test(credit))
 
   return listRedrawnSlides(deck, article)
     .filter(({ config }) => isMissing(config.credit))
-    .map(({ source }) => ({ line: source.first, message }))
+    .map(({ source }) => ({ line: source.first, message: MISSING_CREDIT }))
 }

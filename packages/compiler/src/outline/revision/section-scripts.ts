@@ -1,11 +1,9 @@
 /** Puts a script into a section's text, and takes it out. */
 import type { Span } from '../../parse/scanner/spans.ts'
-import type { ScriptComment } from '../scripts.ts'
 import type { DraftSection } from './draft.ts'
 import { findInlineComments } from '../../parse/scanner/scan-source.ts'
 import { mergeSpans } from '../../parse/scanner/spans.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
-import { findScripts } from '../scripts.ts'
 import { formatComment } from './draft.ts'
 
 const RE_HEADING = /^(?: {0,3}#.*|(?!<!--).+(?:\r\n?|\n)(?:=+|-+)[ \t]*(?!.))?/
@@ -16,15 +14,6 @@ const RE_LINE_ENDING = /\r\n?|\n/g
 
 export function formatScript(script: string): string {
   return formatComment('script', script)
-}
-
-export function listOuterScripts(text: string): ScriptComment[] {
-  let end = 0
-  return findScripts(text).filter(script => {
-    const isOuter = script.start >= end
-    end = Math.max(end, script.end)
-    return isOuter
-  })
 }
 
 export function removeComments(content: string): string {

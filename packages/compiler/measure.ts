@@ -1,4 +1,5 @@
-/** Text measurement and slide geometry. */
+/** Prepares and measures text, and has the slide's geometry. */
+export { curlApostrophes } from './src/text/curl-apostrophes.ts'
 export { findFontFamily } from './src/text/measure/font-family.ts'
 export type { WidthTable } from './src/text/measure/font-metrics.ts'
 export { getFontVariant, opticalSizes } from './src/text/measure/font-metrics.ts'

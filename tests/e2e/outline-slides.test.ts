@@ -26,6 +26,7 @@ const SLIDES = {
   'A bed': `![A bed](bed.drawing.svg)\n\nIs it <b class="bad">dry</b>?\n\n\`\`\`svg [bed.drawing.svg]\n${BED}\n\`\`\``,
   'Bars': `<!-- slide: credit A sketch -->\n\n![Bars](bars.drawing.svg)\n\nIt is <b class="contrast">wet</b>.\n\n\`\`\`svg [bars.drawing.svg]\n${BARS}\n\`\`\``,
   'What grows?': '- [ ] Moss\n- [x] Clover\n\n```sh\nsow\n```\n\nIt is sunny.',
+  'A command': '```sh\nweed\n```\n\nIt is <b class="contrast">quick</b>.',
   'The rule': 'Roots need **air**, and <b class="blue">water</b> too.',
   'Remember': '- **Sow** early\n- **Water** often',
 }

@@ -1,15 +1,23 @@
 import type { SlidevData } from '@slidev/types'
 import type { PrintView, PrintViewOptions } from './pdf/export-pdf.ts'
+import { SLIDEV_SELECTORS } from '#client/slidev'
 import { listPageIds } from './screenshot.ts'
 
 /** Returns the click that each of a slide's printed pages shows. A slide that isn't printed has none. */
 export type PageClicks = (slide: SlidevData['slides'][number]) => number[]
 
+/** Runs in the page, which may be a built site. slide-top.vue sets the attribute. */
+function listPrintedSteps(printed: string): [slide: number, clicks: number[]][] {
+  return Array.from(document.querySelectorAll<HTMLElement>(`${printed} [data-print-clicks]`), element => [
+    Number.parseInt(element.closest(printed)!.id),
+    element.dataset.printClicks!.split(',').map(Number),
+  ])
+}
+
 /** Reads the pages of the print view. Their IDs start with the slide's number and its click from 1, as in `007-03`. */
 export async function readPageClicks(view: PrintView, { withClicks }: PrintViewOptions): Promise<PageClicks> {
   const ids = await listPageIds(view.page)
-  const reader = await view.loadReaders()
-  const steps = new Map(await reader.evaluate(({ listPrintClicks }) => listPrintClicks()))
+  const steps = new Map(await view.page.evaluate(listPrintedSteps, SLIDEV_SELECTORS.printed))
 
   return ({ index, frontmatter }) =>
     ids

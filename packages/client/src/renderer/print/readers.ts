@@ -1,5 +1,4 @@
 /** What exports run inside the print view. It is loaded on demand, also into Slidev's. */
 export { addAnswerPages, convertNotesToText, readSlide, readTheme } from '#formats/read-slides'
-export { listPrintClicks } from '../../slide/print-clicks.ts'
 export { createStandaloneHtml } from '../standalone/create-standalone-html.ts'
 export { collectStyles, fetchDataUrl, inlineMedia } from '../standalone/inline-assets.ts'

@@ -164,7 +164,7 @@ describe('revising an outline', () => {
 
   it('rescues the best answer on Ctrl-C', () => {
     const model = `${STAND_IN}\nif (round > 0) process.kill(process.ppid, 'SIGINT'), setInterval(Date)`
-    const answers = [createEdits('keep 2-3', WRONG_SLIDE), '']
+    const answers = [createEdits('replace 2', WRONG_SLIDE, 'keep 3'), '']
     const { status, stderr, files } = revise(answers, { 'model.cjs': model }, ['--with', 'exec node model.cjs'])
     expect({ status, outline: files['builds.outline.md'] }).toEqual({ status: 130, outline })
     expect(stderr).toContain('.builds.result-1.txt')

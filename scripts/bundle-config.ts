@@ -110,9 +110,9 @@ export function createBundleConfig(outDir: string): InlineConfig {
           entryFileNames: '[name].js',
           chunkFileNames: '[name]-[hash].js',
           comments: false,
-          // Shortens only local variables. Function names and line breaks keep stack traces readable.
+          // Shortens only variables. Function names and line breaks keep stack traces readable.
           minify: {
-            mangle: { toplevel: false, keepNames: true },
+            mangle: { toplevel: true, keepNames: true },
             compress: false,
             codegen: { removeWhitespace: false },
           },

@@ -133,13 +133,13 @@ describe('an outline', () => {
     expect(listCodes(`${fence('port: 9090 # <1>', 'yaml')}1. Where it listens`)).toEqual(['code-not-in-source'])
   })
 
-  it('is told about another figure on the slide', () => {
+  it('gets a notice about another figure on the slide', () => {
     expect(listMisses(compileOutline(CODE + LIST + fence('exit()')))).toEqual([
       expect.stringContaining('another list or figure'),
     ])
   })
 
-  it('is told about markers without a list', () => {
+  it('gets a notice about markers without a list', () => {
     expect(listMisses(compileOutline(CODE))).toEqual([expect.stringContaining('no numbered list follows')])
   })
 })

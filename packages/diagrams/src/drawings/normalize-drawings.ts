@@ -199,7 +199,7 @@ function convertPaint(element: Element, inherited: Paint, inheritedClasses: stri
   for (const child of Array.from(element.childNodes).filter(isElement)) convertPaint(child, paint, chosen, depth + 1)
 }
 
-/** Whoever centres some labels by `text-anchor` expects the others to start at their `x`, and all to sit on their `y`. */
+/** A drawing that uses `text-anchor` assumes the SVG defaults: other labels start at `x`, and `y` is the baseline. */
 function alignLabels(root: Element): void {
   const elements = listElements(root)
   const hasProperty = (name: string) => elements.some(element => readProperty(element, name))

@@ -71,7 +71,7 @@ function measureWidth(text: string, size: number, weight?: number): number {
   return measureContentWidths(toTextRuns([createText(text)], size, weight)).max
 }
 
-/** Puts the text of a final claim's link above its address, unless something else needs the room of a second line. */
+/** Puts the text of a final claim's link above its address, unless something else needs that space. */
 export function stackEndLink(slide: Slide): Slide {
   const { config, props } = slide
   const link = props.endLink as EndLink | undefined

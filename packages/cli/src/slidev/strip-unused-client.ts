@@ -17,6 +17,9 @@ interface ModuleReplacement {
   text?: string
 }
 
+/** The layouts with a style sheet that no other layout uses. */
+const SELF_STYLED_LAYOUTS = ['bars', 'cards', 'code-callouts', 'code-drawing', 'formula', 'timeline']
+
 /** Generates a wrapper that loads a component after the first slide has rendered. */
 function generateLazyComponent(path: string): string {
   const specifier = JSON.stringify(toViteFsUrl(require.resolve(`@slidev/client/${path}`)))
@@ -34,6 +37,8 @@ function listReplacements({ data, userRoot }: Pick<ResolvedSlidevOptions, 'data'
     mayUseDirective(name)
       ? []
       : [{ module: new RegExp(`/modules/v-${name}$`), text: `export const ${create} = () => ({ install() {} })` }]
+  const frontmatter = JSON.stringify(data.slides.map(slide => slide.frontmatter))
+  const unusedLayouts = hasUserCode ? [] : SELF_STYLED_LAYOUTS.filter(name => !frontmatter.includes(name))
   const hasDrawings = [true, 'build'].includes(data.config.drawings.enabled as string | boolean)
   const hasTwoslash = data.config.twoslash !== false
   return [
@@ -41,6 +46,7 @@ function listReplacements({ data, userRoot }: Pick<ResolvedSlidevOptions, 'data'
     { module: /\/vue\.esm-bundler\.js$/, path: require.resolve('vue/dist/vue.runtime.esm-bundler.js') },
     // The YAML library: the client needs one parser function, which `utils` exports without it.
     { module: /^@slidev\/parser\/core$/, path: '@slidev/parser/utils' },
+    ...unusedLayouts.map(name => ({ module: new RegExp(`/styles/layouts/${name}\\.css$`), text: '' })),
     ...stubUnusedDirective('mark', 'createVMarkDirective'),
     ...stubUnusedDirective('motion', 'createVMotionDirectives'),
     ...stubUnusedDirective('drag', 'createVDragDirective'),

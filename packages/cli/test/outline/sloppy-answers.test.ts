@@ -61,7 +61,8 @@ describe('a slide never gets worse', () => {
 
   it('holds for any sequence of answers', async () => {
     const revise = await openOutline(OUTLINE)
-    const defects = fc.uniqueArray(fc.constantFrom(...DEFECTS), { selector: ([number]) => number })
+    // An answer without edits is rejected, so there would be nothing to compare.
+    const defects = fc.uniqueArray(fc.constantFrom(...DEFECTS), { minLength: 1, selector: ([number]) => number })
     const answer = defects.map(list => createEdits(...list.flatMap(([number, slide]) => [`replace ${number}`, slide])))
 
     const property = fc.asyncProperty(fc.array(answer, { minLength: 3, maxLength: 3 }), async outputs => {

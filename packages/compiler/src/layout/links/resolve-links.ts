@@ -51,7 +51,7 @@ export function resolveLinks(slides: Slide[], context: TransformContext): Slide[
   const resolveAll = (blocks: RootContent[]) => rewriteTree(blocks, { exit: resolveLink })
   const resolved = slides.map(slide => ({
     ...slide,
-    title: rewriteTree(slide.title, { exit: unwrapLink }),
+    title: rewriteTree(slide.title, { exit: resolveTitleLink }),
     body: resolveAll(slide.body),
     notes: resolveAll(slide.notes),
     footnotes: slide.footnotes && resolveAll(slide.footnotes),
@@ -88,8 +88,12 @@ function reportBrokenLinks(links: BrokenLink[], where: string, { report }: Artic
   }
 }
 
-function unwrapLink(node: Nodes): Nodes[] | undefined {
-  return node.type === 'link' ? node.children : undefined
+/** A title keeps only a link to the web. Any other is usually the heading's own anchor. */
+function resolveTitleLink(node: Nodes): Nodes | Nodes[] | undefined {
+  if (node.type !== 'link') return undefined
+
+  const url = toExternalUrl(node.url)
+  return url ? { ...node, url } : node.children
 }
 
 function resolveUrl(url: string, resolveAnchor: (anchor: string) => string | undefined): string | undefined {

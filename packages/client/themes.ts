@@ -9,4 +9,5 @@ export {
   paintLogo,
   usesNewsreader,
 } from './src/shared/branding-css.ts'
+export type { Tokens } from './src/shared/themes.ts'
 export { resolveTheme } from './src/shared/themes.ts'

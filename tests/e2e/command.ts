@@ -15,7 +15,7 @@ export function getNpmEnvironment(): NodeJS.ProcessEnv {
 }
 
 /** Runs a command in the project root like an npm script, and waits for it to exit. */
-async function spawnCommand(program: string, args: string[]): Promise<CommandResult> {
+export async function spawnCommand(program: string, args: string[]): Promise<CommandResult> {
   const child = spawn(program, args, { cwd: projectRoot, env: getNpmEnvironment(), stdio: ['ignore', 'pipe', 'pipe'] })
   const result: CommandResult = { code: null, stdout: '', stderr: '' }
   child.stdout.on('data', chunk => (result.stdout += chunk))

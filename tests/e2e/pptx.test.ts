@@ -5,10 +5,18 @@ import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { parsePng, readPixelRows } from '../../packages/formats/src/images/png-pixels.ts'
 import { stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
+import { createTemplateParts, zipTemplate } from '../../packages/formats/test/pptx/create-template.ts'
 import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
-import { findAll, readParagraphs, readPptx } from '../../packages/formats/test/pptx/read-pptx.ts'
-import { runCommand } from './command.ts'
+import {
+  findAll,
+  readAttributes,
+  readParagraphs,
+  readPptx,
+  readPptxText,
+} from '../../packages/formats/test/pptx/read-pptx.ts'
+import { runCommand, spawnCommand } from './command.ts'
 
 it('exports an article as editable PowerPoint slides, with only its speaker notes under --notes', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
@@ -94,4 +102,96 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   expect(texts[3]).toMatch(/Two[^✓]{0,3}✓/)
   const lettered = questions.flatMap(({ root }) => findAll(root, 'a:buAutoNum'))
   expect(lettered).toHaveLength(8)
+})
+
+const PICTURES_ARTICLE = `---
+title: Pictures
+lang: en
+---
+
+## Photo
+
+![An annotated photo](photo.drawing.svg)
+
+## Original
+
+![The whole photo](photo.jpg)
+
+## Steps
+
+![Steps](steps.drawing.svg)
+
+## Cards
+
+<!-- slide: incremental -->
+
+- **Frogs** – they jump
+- **Newts** – they swim
+
+## Pause
+
+Frogs are loud.
+
+<!-- slide: pause -->
+
+Newts are quiet.
+
+## Flow
+
+\`\`\`mermaid
+sankey-beta
+Pond,Sea,10
+\`\`\`
+`
+
+const DRAWINGS = {
+  photo: `<image href="photo.jpg#xywh=percent:0,0,50,50" width="300" height="300"/>
+    <rect class="solid gold" width="300" height="150"/>
+    <text class="start mono" x="400" y="60">key: ZQcovered</text>
+    <rect class="solid" x="462" y="40" width="200" height="40"/>`,
+  steps: `<rect class="box" x="2" y="95" width="260" height="140"/><text x="132" y="165">Runner</text>
+    <g data-click="1-1"><rect class="solid focus" x="606" y="95" width="260" height="140"/><text x="736" y="165">Cache</text></g>
+    <text data-click="2" x="736" y="165">Store</text>
+    <path data-click="3" class="arrow" d="M270 165H598"/>`,
+}
+
+it('converts pictures to animated shapes in a dark template, and exposes nothing that they hide', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  await writeFile(join(folder, 'a.md'), PICTURES_ARTICLE)
+  await writeFile(join(folder, 'school.potx'), zipTemplate(createTemplateParts({ isDark: true })))
+  await copyFile(resolveProjectPath('scripts/layout-gallery.jpg'), join(folder, 'photo.jpg'))
+  for (const [name, shapes] of Object.entries(DRAWINGS))
+    await writeFile(join(folder, `${name}.drawing.svg`), `<svg viewBox="0 0 868 330">${shapes}</svg>`)
+
+  const args = ['export', join(folder, 'a.md'), '--format=pptx', '--template', join(folder, 'school.potx')]
+  const { stderr } = await spawnCommand(process.execPath, [PODIUM_CLI, ...args])
+  const bytes = await readFile(join(folder, 'a.pptx'))
+  const [, photo, , first, second, cards, pause, flow] = readPptx(bytes).slides
+
+  expect(stderr).toContain('"Couverture" for the cover')
+  expect(readPptxText(bytes).match(/ZQ(?:cov|author|slide|macro|link)/g)).toBeNull()
+  expect(readParagraphs(photo!.root)).toContain('key:')
+  expect(readAttributes(photo!.root, 'p:cNvPr', 'descr')).toContain('An annotated photo')
+
+  // The photo is cropped to a square, whose upper half has the colour of the shape on it.
+  const png = parsePng(photo!.images[0]!.bytes)!
+  const rows = Array.from(readPixelRows(png), row => new Set(new Uint32Array(row.slice(200, -200).buffer)).size)
+  expect(png.width).toBe(png.height)
+  expect(new Set(rows.slice(2, png.height / 2 - 2))).toEqual(new Set([1]))
+  expect(Math.min(...rows.slice(png.height / 2 + 2))).toBeGreaterThan(1)
+
+  expect(first!.clicks).toEqual([['Cache']])
+  expect(second!.clicks).toEqual([['Store'], [expect.stringContaining('Arrow')]])
+  expect(readAttributes(second!.root, 'p:cTn', 'nodeType').filter(type => type === 'clickEffect')).toHaveLength(1)
+  expect(cards!.clicks.map(shapes => shapes.at(-1))).toEqual(['Frogs they jump', 'Newts they swim'])
+  expect(pause!.clicks).toEqual([['Newts are quiet.']])
+
+  // The label has the template's text colour, on a slide without a background of its own.
+  const label = findAll(first!.root, 'a:r').find(run => run.textContent === 'Runner')!
+  expect(readAttributes(label, 'a:schemeClr', 'val')).toEqual(['tx1'])
+  expect(findAll(first!.root, 'p:bg')).toEqual([])
+
+  expect(flow!.images).toHaveLength(1)
+  expect(stderr).toMatch(/a\.md:\d+: notice: a picture on slide 7 has a gradient/)
 })

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { createFile, createSlide } from '../../formats/test/pptx/create-slides.ts'
 import exportCommand from '../src/commands/export.ts'
 import { getImageNames } from '../src/export/export-png.ts'
 import { EXPORTERS } from '../src/export/exporters.ts'
@@ -21,6 +22,9 @@ it.each([
   ['--no-steps -o talk.html', "--no-steps doesn't work with the html format"],
   ['--format png --notes', "--notes doesn't work with the png format"],
   ['--handout -o talk.pptx', "--handout doesn't work with the pptx format"],
+  ['--template school.potx', '--template works only with PowerPoint'],
+  ['--format pptx --dark --template school.potx', "--dark doesn't work with --template"],
+  ['--format pptx --template missing.potx', 'missing.potx: no such file'],
 ])('rejects %s', async (flags, message) => {
   await expect(exportCommand.execute([createArticle(), ...flags.split(' ')])).rejects.toThrow(message)
 })
@@ -71,6 +75,23 @@ it.each([
   writeFileSync(path, 'mine')
   await expect(exportCommand.execute([article, '--format', format])).rejects.toThrow(message)
   expect(readFileSync(path, 'utf8')).toBe('mine')
+})
+
+it('never overwrites the template, even if it is an unedited export', async () => {
+  const article = createArticle()
+  const path = article.replace(/md$/, 'pptx')
+  const bytes = createFile(createSlide())
+  writeFileSync(path, bytes)
+
+  const exporting = exportCommand.execute([article, '--format', 'pptx', '--template', path])
+  await expect(exporting).rejects.toThrow('refusing to overwrite an input file')
+  expect(readFileSync(path).equals(bytes)).toBe(true)
+})
+
+it('names a template that it cannot read', async () => {
+  const article = createArticle()
+  const exporting = exportCommand.execute([article, '--format', 'pptx', '--template', article])
+  await expect(exporting).rejects.toThrow(`${article}: the template is damaged, or not a PowerPoint file`)
 })
 
 it('names images after their slide and step', () => {

@@ -94,9 +94,10 @@ async function downloadPptx(withNotes: boolean) {
   pptxWarning.value = undefined
   try {
     const { savePptx } = await import('./save-pptx.ts')
-    const incomplete = await savePptx({ withNotes })
-    if (incomplete.length > 0)
-      pptxWarning.value = translate('pptx-incomplete', { count: incomplete.length, slides: incomplete.join(', ') })
+    const { incomplete, withImages } = await savePptx({ withNotes })
+    const describe = (key: string, slides: number[]) =>
+      slides.length > 0 ? [translate(key, { count: slides.length, slides: slides.join(', ') })] : []
+    pptxWarning.value = [...describe('pptx-incomplete', incomplete), ...describe('pptx-images', withImages)].join(' ')
   } catch (error) {
     pptxWarning.value = translate('pptx-failed', { reason: (error as Error).message })
   } finally {

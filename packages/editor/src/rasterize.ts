@@ -1,8 +1,7 @@
 /** Rasterizes slides in the page, by drawing a copy of their HTML as an SVG image. */
 import type { Box, MediaFile } from '#formats/read-slides'
-import { removeInvalidXml } from '#formats/read-slides'
+import { removeInvalidXml, SLIDE_BOX } from '#formats/read-slides'
 
-export const SLIDE_BOX: Box = { x: 0, y: 0, width: 980, height: 552 }
 const SCALE = 2
 
 /**
@@ -36,10 +35,4 @@ function drawArea(slide: HTMLImageElement, { x, y, width, height }: Box): Offscr
 export async function cropSlide(slide: HTMLImageElement, box: Box, format: 'png' | 'jpeg'): Promise<MediaFile> {
   const blob = await drawArea(slide, box).canvas.convertToBlob({ type: `image/${format}`, quality: 0.92 })
   return { format, bytes: new Uint8Array(await blob.arrayBuffer()) }
-}
-
-export function isPlainColor(slide: HTMLImageElement): boolean {
-  const context = drawArea(slide, SLIDE_BOX)
-  const pixels = new Uint32Array(context.getImageData(0, 0, context.canvas.width, context.canvas.height).data.buffer)
-  return pixels.every(pixel => pixel === pixels[0])
 }

@@ -9,30 +9,34 @@ import {
   listPageNotes,
   readSlide,
   readTheme,
+  SLIDE_BOX,
 } from '#formats/read-slides'
 import { article, recompile } from './article-state.ts'
 import { translate } from './i18n.ts'
-import { cropSlide, drawSlide, isPlainColor, SLIDE_BOX } from './rasterize.ts'
+import { cropSlide, drawSlide } from './rasterize.ts'
 import { download, withPrintedSlides } from './save.ts'
 import { deck } from './slidev-client.ts'
 
 const PPTX_TYPE = 'application/vnd.openxmlformats-officedocument.presentationml.presentation'
+const PLACEHOLDER_PADDING = { left: 12, top: 8, right: 12, bottom: 8 }
 
 interface ConvertedSlide {
   /** Of the page. It starts with the slide's number. */
   id: string
   slide: PptxSlide
   isComplete: boolean
+  /** One of our pictures is an image instead of shapes. */
+  hasImage: boolean
 }
 
 function createPlaceholder({ box, alt }: ImageRegion, theme: PptxTheme): Shape {
   const lines = [translate('pptx-placeholder'), alt].filter(Boolean)
   const paragraphs = lines.map(text => ({ runs: [{ text, size: 18, color: theme.mutedText }] }))
-  return { type: 'text', role: 'other', box, paragraphs, fill: theme.surface, padding: { x: 12, y: 8 } }
+  return { type: 'text', role: 'other', box, paragraphs, fill: theme.surface, padding: PLACEHOLDER_PADDING }
 }
 
 async function convertSlide(page: Element, ids: string[], css: string, theme: PptxTheme): Promise<ConvertedSlide> {
-  const content = readSlide(page, ids)
+  const { needsBackdrop, obstacles, ...content } = readSlide(page, ids, true)
   let isComplete = page.querySelector('.missing-scene') === null
   let withText: Promise<HTMLImageElement> | undefined
   let withoutText: typeof withText
@@ -44,11 +48,13 @@ async function convertSlide(page: Element, ids: string[], css: string, theme: Pp
       )
       if (original) return original
       if (!region.hasVideo) {
-        const drawing = region.isInline
-          ? (withText ??= drawSlide(page, css))
-          : (withoutText ??= drawSlide(page, css + HIDE_TEXT_CSS))
+        const drawing =
+          region.role === 'inline'
+            ? (withText ??= drawSlide(page, css))
+            : (withoutText ??= drawSlide(page, css + HIDE_TEXT_CSS))
         const image = await cropSlide(await drawing, region.box, region.isPhoto ? 'jpeg' : 'png')
-        return { type: 'image', box: region.box, alt: region.alt, image }
+        const { box, alt, role, click } = region
+        return { type: 'image', box, alt, image, role, click }
       }
     } catch {
       // The browser refused to draw it. The placeholder and the warning report that.
@@ -59,12 +65,14 @@ async function convertSlide(page: Element, ids: string[], css: string, theme: Pp
   const shapes = await Promise.all(
     content.shapes.map(async shape => (shape.type === 'region' ? rasterize(shape) : shape)),
   )
+  const converted = { id: page.id, slide: { ...content, shapes }, isComplete, hasImage: obstacles.length > 0 }
+  if (!needsBackdrop) return converted
+
   try {
-    const rest = await drawSlide(page, css + HIDE_CONTENT_CSS)
-    const backdrop = isPlainColor(rest) ? undefined : (await cropSlide(rest, SLIDE_BOX, 'png')).bytes
-    return { id: page.id, slide: { ...content, shapes, backdrop }, isComplete }
+    const { bytes } = await cropSlide(await drawSlide(page, css + HIDE_CONTENT_CSS), SLIDE_BOX, 'png')
+    return { ...converted, slide: { ...converted.slide, backdrop: bytes } }
   } catch {
-    return { id: page.id, slide: { ...content, shapes }, isComplete: false }
+    return { ...converted, isComplete: false }
   }
 }
 
@@ -79,8 +87,12 @@ function linkPages(container: Element, ids: string[]): void {
   }
 }
 
-/** Downloads the slides as a PowerPoint file. Returns the numbers of incomplete slides. */
-export async function savePptx({ withNotes }: { withNotes: boolean }): Promise<number[]> {
+/** Downloads the slides as a PowerPoint file. Returns the numbers of the slides that need a remark. */
+export async function savePptx({
+  withNotes,
+}: {
+  withNotes: boolean
+}): Promise<Record<'incomplete' | 'withImages', number[]>> {
   // Waits for diagrams that are still being drawn.
   await recompile()
   const { title, language, slides: sources } = deck.value!
@@ -108,7 +120,10 @@ export async function savePptx({ withNotes }: { withNotes: boolean }): Promise<n
   const slides = converted.map(({ slide }, index) =>
     withNotes ? { ...slide, notes: convertNotesToText(notes[index]!) } : slide,
   )
-  const bytes = await createPptx({ title, language, theme, slides })
+  const bytes = createPptx({ title, language, theme, slides })
   download(`${name}.pptx`, new Blob([bytes as BlobPart], { type: PPTX_TYPE }))
-  return converted.flatMap(({ isComplete }, index) => (isComplete ? [] : [index + 1]))
+  return {
+    incomplete: converted.flatMap(({ isComplete }, index) => (isComplete ? [] : [index + 1])),
+    withImages: converted.flatMap(({ hasImage }, index) => (hasImage ? [index + 1] : [])),
+  }
 }

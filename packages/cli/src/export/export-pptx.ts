@@ -1,5 +1,7 @@
 import type { Page } from 'playwright-core'
+import type { BrandingConfig } from '#client/themes'
 import type { ImageRegion, PptxSlide, Shape } from '#formats/read-slides'
+import type { LoadedTemplate } from './load-template.ts'
 import type { PrintView, PrintViewOptions, ReadersHandle } from './pdf/export-pdf.ts'
 import { Buffer } from 'node:buffer'
 import { writeFile } from 'node:fs/promises'
@@ -7,7 +9,10 @@ import { resolve } from 'node:path'
 import { SLIDEV_SELECTORS } from '#client/slidev'
 import { isUneditedExport } from '#formats/documents'
 import { loadOriginalImage, loadVideo } from '#formats/images'
+import { createPptx } from '#formats/pptx'
 import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS, listPageNotes } from '#formats/read-slides'
+import { formatProblem, parseProblem } from '../log/format-problems.ts'
+import { logProgress } from '../log/log.ts'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { withIsolatedTmpdir } from '../safe-write/temporary-folder.ts'
@@ -16,17 +21,20 @@ import { loadSlides } from '../slidev/restore-deck.ts'
 import { readPageClicks } from './page-clicks.ts'
 import { withPrintView } from './pdf/export-pdf.ts'
 import { listPageIds, SCREENSHOT_SCALE, showPage, takeScreenshot } from './screenshot.ts'
+import { applyLook, createTemplateLook, removeBranding, TRANSPARENT_CSS } from './template-look.ts'
 
 export interface PptxOptions extends PrintViewOptions {
   title: string
   language: string
   /** Includes the speaker notes. */
   notes: boolean
+  template?: LoadedTemplate
 }
 
 /** Refuses to overwrite anything but an export that nobody has edited since. */
-export async function assertCanWritePptx(path: string): Promise<void> {
-  assertCanOverwrite(path, { name: 'an unedited PowerPoint file', isGenerated: isUneditedExport })
+export async function assertCanWritePptx(path: string, template?: LoadedTemplate): Promise<void> {
+  const inputs = template ? [template.path] : []
+  assertCanOverwrite(path, { name: 'an unedited PowerPoint file', isGenerated: isUneditedExport }, { inputs })
 }
 
 /** Returns each page's notes as plain text. */
@@ -40,46 +48,78 @@ async function readNotes(view: PrintView, options: PptxOptions, reader: ReadersH
   return reader.evaluate(({ convertNotesToText }, notes) => notes.map(convertNotesToText), notes)
 }
 
-/**
- * Captures what remains of a slide without its text and images, unless that is a plain colour.
- * @param page the print view
- * @param background the slide's background colour
- * @param blanks caches a screenshot of an empty slide for each background colour
- */
-async function captureBackdrop(
-  page: Page,
-  background: string,
-  blanks: Map<string, Buffer>,
-): Promise<Buffer | undefined> {
-  let blank = blanks.get(background)
-  if (!blank) {
-    const cover = `${SLIDEV_SELECTORS.printed}::after`
-    const style = `${cover} { content: ''; position: absolute; inset: 0; z-index: 9999; background: #${background} }`
-    blank = await page.screenshot({ style })
-    blanks.set(background, blank)
-  }
-  const backdrop = await takeScreenshot(page, { style: HIDE_CONTENT_CSS })
-  return backdrop.equals(blank) ? undefined : backdrop
+interface Capturer {
+  page: Page
+  reader: ReadersHandle
+  /** A template's background shows through the images. */
+  isTransparent: boolean
 }
 
-async function captureRegion(page: Page, reader: ReadersHandle, region: ImageRegion): Promise<Shape> {
+/** Takes a screenshot of a page, while the CSS in `hidden` hides what is exported separately. */
+async function capture({ page, isTransparent }: Capturer, id: string, hidden: string, region?: ImageRegion) {
+  const format = region?.isPhoto ? 'jpeg' : 'png'
+  const style = hidden + (isTransparent ? TRANSPARENT_CSS : '')
+
+  await showPage(page, id)
+  const bytes = await takeScreenshot(page, { clip: region?.box, type: format, style, omitBackground: isTransparent })
+  return { format, bytes } as const
+}
+
+async function captureRegion(capturer: Capturer, id: string, region: ImageRegion): Promise<Shape> {
   const load = async (url: string) => {
-    const dataUrl = await reader.evaluate(({ fetchDataUrl }, url) => fetchDataUrl(url), url)
+    const dataUrl = await capturer.reader.evaluate(({ fetchDataUrl }, url) => fetchDataUrl(url), url)
     return Buffer.from(dataUrl.slice(dataUrl.indexOf(',') + 1), 'base64')
   }
-  const [original, video] = [await loadOriginalImage(region, load), await loadVideo(region, load)]
+  const original = await loadOriginalImage(region, load)
+  const video = await loadVideo(region, load)
   if (original) return { ...original, video }
-  const { box, alt, isPhoto, isInline } = region
-  const format = isPhoto ? 'jpeg' : 'png'
-  const bytes = await takeScreenshot(page, { clip: box, type: format, style: isInline ? undefined : HIDE_TEXT_CSS })
-  return { type: 'image', box, alt, image: { format, bytes }, video }
+
+  const { box, alt, role, click } = region
+  const image = await capture(capturer, id, role === 'inline' ? '' : HIDE_TEXT_CSS, region)
+  return { type: 'image', box, alt, image, video, role, click }
+}
+
+/** @returns the slide, and what keeps each of its pictures from becoming shapes */
+async function convertPage(capturer: Capturer, id: string, ids: string[], isAnimated: boolean) {
+  const { needsBackdrop, obstacles, ...content } = await capturer.reader.evaluate(
+    ({ readSlide }, { id, ids, isAnimated }) => readSlide(document.querySelector(`[id="${id}"]`)!, ids, isAnimated),
+    { id, ids, isAnimated },
+  )
+
+  const shapes: PptxSlide['shapes'] = []
+  for (const shape of content.shapes)
+    shapes.push(shape.type === 'region' ? await captureRegion(capturer, id, shape) : shape)
+  const backdrop = needsBackdrop ? (await capture(capturer, id, HIDE_CONTENT_CSS)).bytes : undefined
+  return { slide: { ...content, shapes, backdrop }, obstacles }
+}
+
+/** Returns a function that gives the print view the template's colours for one of its pages. */
+async function prepareTemplate({ page, reader }: Capturer, { looks }: LoadedTemplate, entry: string) {
+  const [cover] = await loadSlides(entry)
+  const brand = (cover?.frontmatter.look as BrandingConfig | undefined)?.colours?.[0]
+  await removeBranding(page)
+
+  return async (id: string) => {
+    const kind = await reader.evaluate(
+      ({ getSlideKind }, id) => getSlideKind(document.querySelector(`[id="${id}"]`)!),
+      id,
+    )
+    await applyLook(page, createTemplateLook(looks[kind], brand))
+  }
+}
+
+function formatImageNotice(id: string, obstacle: string, { sources }: PrintView): string {
+  const number = Number.parseInt(id)
+  const location = sources[number - 1]?.replace(/-\d+$/, '')
+  const message = `a picture on slide ${number} has ${obstacle}, so it is an image instead of editable shapes`
+  return formatProblem(parseProblem('notice', location ? `${location}: ${message}` : message))
 }
 
 async function writePresentation(path: string, view: PrintView, options: PptxOptions): Promise<number> {
   const { page, facts, assertNoFailures } = view
-  const { title, language } = options
+  const { title, language, template, withClicks, noSteps } = options
   const reader = await view.loadReaders()
-  if (!options.noSteps) {
+  if (!noSteps) {
     await reader.evaluate(
       ({ addAnswerPages }, selector) => addAnswerPages([...document.querySelectorAll(selector)]),
       SLIDEV_SELECTORS.printed,
@@ -88,26 +128,23 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
 
   const ids = await listPageIds(page)
   const notes = options.notes ? await readNotes(view, options, reader) : []
-  const blanks = new Map<string, Buffer>()
+  const capturer = { page, reader, isTransparent: template !== undefined }
+  const applyTemplate = template && (await prepareTemplate(capturer, template, options.entry))
+
   const slides: PptxSlide[] = []
+  const notices = new Set<string>()
   for (const id of ids) {
-    await showPage(page, id)
-    const content = await reader.evaluate(
-      ({ readSlide }, { id, ids }) => readSlide(document.querySelector(`[id="${id}"]`)!, ids),
-      { id, ids },
-    )
-    const shapes: Shape[] = []
-    for (const shape of content.shapes)
-      shapes.push(shape.type === 'region' ? await captureRegion(page, reader, shape) : shape)
-    const backdrop = await captureBackdrop(page, content.background, blanks)
-    slides.push({ ...content, shapes, backdrop, notes: notes[slides.length] })
+    await applyTemplate?.(id)
+    const { slide, obstacles } = await convertPage(capturer, id, ids, !withClicks && !noSteps)
+    obstacles.forEach(obstacle => notices.add(formatImageNotice(id, obstacle, view)))
+    slides.push({ ...slide, notes: notes[slides.length] })
     options.onProgress?.(slides.length, ids.length)
   }
+
   const theme = await reader.evaluate(({ readTheme }) => readTheme())
   assertNoFailures()
-  // Loaded on demand, so that the other formats don't load PptxGenJS.
-  const { createPptx } = await import('#formats/pptx')
-  await writeFile(path, await createPptx({ ...facts, title, language, theme, slides }))
+  notices.forEach(logProgress)
+  await writeFile(path, createPptx({ ...facts, title, language, theme, slides }, template))
   return slides.length
 }
 
@@ -124,7 +161,7 @@ export async function exportPptx(options: PptxOptions): Promise<number> {
       )
     })
     // Someone may have saved the file in PowerPoint during the export.
-    await assertCanWritePptx(options.out)
+    await assertCanWritePptx(options.out, options.template)
   })
   return count
 }

@@ -1,4 +1,5 @@
 import type { CompiledDeck } from '../deck/types.ts'
+import type { LoadedTemplate } from './load-template.ts'
 import { basename } from 'node:path'
 import { preloadPage } from '../browser/shared-browser.ts'
 import { formatCount } from '../log/log.ts'
@@ -13,6 +14,8 @@ export interface ExportOptions {
   /** Adds the speaker notes to a format that has a place for them. */
   notes: boolean
   range?: string
+  /** For PowerPoint. */
+  template?: LoadedTemplate
   /** Called when the output lacks content. Defaults to printing the warning. */
   onWarning?: (warning: string) => void
   onProgress?: (done: number, total: number) => void
@@ -33,7 +36,7 @@ export interface Exporter {
   talkFolder: string
   getTalkFileName: (deck: CompiledDeck, options: ExportOptions) => string
   /** Throws a UserError if writing to the path would destroy a user's file. */
-  assertCanWrite: (path: string) => Promise<void>
+  assertCanWrite: (path: string, options?: ExportOptions) => Promise<void>
   /** Keeps a copy of an earlier export that the user has edited. Called just before `write`. */
   backUpEdits?: (path: string) => Promise<void>
   /** Starts work that doesn't depend on the deck, to run while the deck compiles. */
@@ -104,7 +107,8 @@ export const EXPORTERS = {
     articleSuffix: '.pptx',
     talkFolder: 'dist/pptx',
     getTalkFileName: (deck, options) => `${getSlidesName(deck, options)}.pptx`,
-    assertCanWrite: async path => (await import('./export-pptx.ts')).assertCanWritePptx(path),
+    assertCanWrite: async (path, options) =>
+      (await import('./export-pptx.ts')).assertCanWritePptx(path, options?.template),
     async write({ entry, language, title }, out, options) {
       const { exportPptx } = await import('./export-pptx.ts')
       const slides = await exportPptx({ ...options, entry, out, language, title })

@@ -2,11 +2,10 @@ import type { Buffer } from 'node:buffer'
 import type { Page } from 'playwright-core'
 import type { Box } from '#formats/read-slides'
 import { SLIDEV_SELECTORS } from '#client/slidev'
+import { SLIDE_BOX } from '#formats/read-slides'
 
 /** A slide is 1960 × 1104 pixels. */
 export const SCREENSHOT_SCALE = 2
-
-const SLIDE_BOX: Box = { x: 0, y: 0, width: 980, height: 552 }
 
 /** Returns the element IDs of the print view's pages, in order. */
 export function listPageIds(page: Page): Promise<string[]> {
@@ -34,6 +33,7 @@ interface ScreenshotOptions {
   type?: 'png' | 'jpeg'
   /** CSS that applies during the screenshot. */
   style?: string
+  omitBackground?: boolean
 }
 
 /** An animated image never gives two equal captures. */
@@ -45,10 +45,10 @@ const MAX_CAPTURES = 4
  */
 export async function takeScreenshot(
   page: Page,
-  { clip = SLIDE_BOX, type = 'png', style }: ScreenshotOptions = {},
+  { clip = SLIDE_BOX, type = 'png', style, omitBackground }: ScreenshotOptions = {},
 ): Promise<Buffer> {
   const capture = () =>
-    page.screenshot({ clip, type, quality: type === 'jpeg' ? 92 : undefined, style, caret: 'initial' })
+    page.screenshot({ clip, type, quality: type === 'jpeg' ? 92 : undefined, style, omitBackground, caret: 'initial' })
   let image = await capture()
   for (let count = 1; count < MAX_CAPTURES; count++) {
     const previous = image

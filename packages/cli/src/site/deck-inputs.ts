@@ -19,7 +19,7 @@ const RE_CODE = /<(script|style)\b[\s\S]*?<\/\1|\bimport\s*\([^)]*/gi
 const RE_MODULE_IMPORT = /(?<!["'])\b(?:from|import)\s*\(?["'](?!\.\/|vue["'])/
 
 /** What no deck in a clone loads: outputs, logs, and the hidden files of other tools. */
-const RE_IGNORED_NAME = /^(?:node_modules|dist)$|^\.(?!env)|\.(?:log|out|pdf|pptx)$/
+const RE_IGNORED_NAME = /^(?:node_modules|dist)$|^\.(?!env)|\.(?:log|out|pdf|pptx|potx)$/
 
 /** The talk's decks are compiled in place in a clone. Every other deck has a folder of its own. */
 function isInClone(entry: string): boolean {

@@ -77,6 +77,7 @@ const CLIENT_PATCHES: Patch[] = [
     'builtin/CodeBlockWrapper.vue',
     "const hide = rangeStr === 'hide'",
     `const hide = rangeStr === 'hide'
+    el.value.toggleAttribute('data-has-steps', props.ranges.length > 1)
     if (isPrintMode.value && !isPrintWithClicks.value && props.finally === 'last')
       rangeStr = mergeLineSteps(props.ranges, el.value, props.startLine)`,
   ],

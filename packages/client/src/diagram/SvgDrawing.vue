@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ParsedDrawing } from '../drawing-registry.ts'
-import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
+import { computed, mergeProps, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
 import { listPrintedSteps } from '../picture-steps.ts'
 import { useNav, useSlideContext } from '../slide/client.ts'
 import { findOnlyPrintedStep } from '../slide/find-only-printed-step.ts'
@@ -9,7 +9,7 @@ import { printClicksBySlide } from '../slide/print-clicks.ts'
 import SlideFooter from '../slide/SlideFooter.vue'
 import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
 import { useSlidevElements } from '../slide/useSlidevElements.ts'
-import { useSteps } from '../slide/useSteps.ts'
+import { useClicks } from '../slide/useSteps.ts'
 import { listDrawingSteps, renderDrawingState } from './drawing-states.ts'
 
 /** A compiled `.drawing.svg`, revealed click by click. */
@@ -25,7 +25,7 @@ const { attributes, content } = props.drawing
 const steps = computed(() => listDrawingSteps(props.drawing, props.captions))
 const onlyStep = findOnlyPrintedStep(steps.value, $frontmatter.keyStep)
 const staticClicks = onlyStep === undefined ? listPrintedSteps(steps.value).map(({ frame }) => frame) : [onlyStep]
-const step = useSteps(steps.value.length - 1)
+const { step, firstClick } = useClicks(steps.value.length - 1)
 
 const isLive = computed(() => !isPrintMode.value && $renderContext.value === 'slide')
 const shown = computed(() => {
@@ -33,6 +33,10 @@ const shown = computed(() => {
   return steps.value.at($renderContext.value === 'overview' ? -1 : step.value)!
 })
 const markup = computed(() => renderDrawingState(content, shown.value.frame))
+/** The PowerPoint export animates the parts from `data-first-click` on. */
+const svgAttributes = computed(() =>
+  mergeProps(attributes, { 'class': { 'is-live': isLive.value }, 'data-first-click': firstClick.value }),
+)
 
 const extraPages = shallowRef<Element[]>([])
 
@@ -76,7 +80,7 @@ onBeforeUnmount(() => {
 
 <template>
   <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- rebuilt from an allowlist -->
-  <svg ref="root" v-bind="attributes" :class="{ 'is-live': isLive }" role="group" :aria-label="alt" v-html="markup" />
+  <svg ref="root" v-bind="svgAttributes" role="group" :aria-label="alt" v-html="markup" />
   <p v-if="captions" class="diagram-caption step-caption" aria-live="polite">{{ shown.caption }}</p>
   <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector(slide)">
     <SlideFooter :clicks="staticClicks[index + 1]" />

@@ -1300,6 +1300,7 @@ editor:
   pptx-progress: Creating the PowerPoint file…
   pptx-placeholder: The web editor can’t export this content.
   pptx-incomplete: 'The PowerPoint file lacks a video, scene or image on {count, plural, one {slide} other {slides}} {slides}. To include it, run podium export --format pptx.'
+  pptx-images: 'On {count, plural, one {slide} other {slides}} {slides}, a picture is an image instead of editable shapes.'
   pptx-failed: 'The PowerPoint export failed: {reason}'
   present: Present
   legend-highlight: Yellow

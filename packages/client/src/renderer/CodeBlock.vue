@@ -36,6 +36,7 @@ watchPostEffect(() => {
     ref="root"
     class="slidev-code-wrapper"
     :class="{ 'slidev-code-line-numbers': startLine !== undefined }"
+    :data-has-steps="ranges.length > 1 || undefined"
     :style="{ 'position': 'relative', '--start': startLine ?? 1 }"
   >
     <slot />

@@ -48,11 +48,10 @@ export function formatBars(node: VNode, bars?: { shares: number[]; valueWidth: n
   const isMarked = (cells: VNode[]) =>
     cells.some((cell, column) => isBoldCell(cell) && !rows.every(other => isBoldCell(other[column]!)))
   const createRow = (cells: VNode[], role: string, props: object) =>
-    h(
-      'div',
-      { role: 'row', ...props },
-      cells.map(cell => h('p', { role }, getChildren(cell))),
-    )
+    h('div', { role: 'row', ...props }, [
+      role === 'cell' && h('i', { class: 'bar-fill' }),
+      ...cells.map(cell => h('p', { role }, getChildren(cell))),
+    ])
   const style = { '--count': rows.length, '--value-width': `${bars.valueWidth}px` }
   return h('div', { role: 'table', class: 'bar-chart', style }, [
     createRow(header, 'columnheader', { class: 'bar-header' }),

@@ -12,14 +12,15 @@ export function shareClicks(): void {
 }
 
 /**
- * Registers clicks on the current slide and returns how many have been made, from 0 to `count`.
+ * Registers clicks on the current slide.
  * @param count number of clicks
  * @param at the starting click, as for Slidev's `v-click`
+ * @returns how many have been made, from 0 to `count`, and the first one's number on the slide
  */
-export function useSteps(
+export function useClicks(
   count: number,
   at = inject<string | number | undefined>(FIRST_CLICK, undefined),
-): ComputedRef<number> {
+): { step: ComputedRef<number>; firstClick: ComputedRef<number> } {
   const { $clicksContext } = useSlideContext()
   const id = useId()
   const info = shallowRef<ClicksInfo | null>(null)
@@ -30,5 +31,14 @@ export function useSteps(
     })
     onUnmounted(() => $clicksContext.unregister(id))
   }
-  return computed(() => (info.value ? Math.min(count, Math.max(0, info.value.currentOffset.value + 1)) : 0))
+
+  return {
+    step: computed(() => (info.value ? Math.min(count, Math.max(0, info.value.currentOffset.value + 1)) : 0)),
+    firstClick: computed(() => info.value?.start ?? 1),
+  }
+}
+
+/** Like {@link useClicks}, for a component that needs only its step. */
+export function useSteps(count: number, at?: string | number): ComputedRef<number> {
+  return useClicks(count, at).step
 }

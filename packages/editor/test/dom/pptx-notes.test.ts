@@ -17,3 +17,18 @@ it('writes PowerPoint notes with a line per table row, and without a diagram’s
 
   expect(convertNotesToText(html)).toBe('Who | Bikes a day\nVans | 240\n\nA van')
 })
+
+it('keeps the nesting of lists, and the URL of a link that has another text', () => {
+  const html = `<ol>
+<li>Soak the <a href="https://example.org/seed">seed</a>
+<ul>
+<li>See <a href="https://example.org">example.org</a></li>
+</ul>
+</li>
+</ol>`
+
+  expect(convertNotesToText(html).split(/\n+/)).toEqual([
+    '1. Soak the seed (https://example.org/seed)',
+    '    • See example.org',
+  ])
+})

@@ -1,11 +1,9 @@
 /** Styles for rasterizing a slide. `readSlide` sets `data-pptx` on the elements that become shapes. */
 
 const HIDDEN = '{ opacity: 0 !important; transition: none !important; animation: none !important }'
-/** A section's tab is part of the backdrop, without its text. */
-const EMPTY_TAB = '.slide-kicker[data-pptx] { opacity: 1 !important; color: transparent !important }'
 
 /** Leaves the images and the backdrop. */
-export const HIDE_TEXT_CSS = `[data-pptx="text"] ${HIDDEN} ${EMPTY_TAB}`
+export const HIDE_TEXT_CSS = `[data-pptx="text"] ${HIDDEN}`
 
 /** Leaves the backdrop. Children are included because an element with `display: contents` ignores opacity. */
-export const HIDE_CONTENT_CSS = `[data-pptx], [data-pptx] > * ${HIDDEN} ${EMPTY_TAB}`
+export const HIDE_CONTENT_CSS = `[data-pptx], [data-pptx] > * ${HIDDEN}`

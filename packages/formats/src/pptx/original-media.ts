@@ -1,4 +1,4 @@
-import type { ImageRegion } from './dom/read-slide.ts'
+import type { ImageRegion } from './dom/read-region.ts'
 import type { ImageShape, MediaFile } from './types.ts'
 import { hasExifOrientation } from '../images/orient-image.ts'
 import { isGif } from '../images/strip-gif.ts'
@@ -18,11 +18,14 @@ function toImageFile(bytes: Uint8Array): MediaFile | undefined {
 type Loader = (url: string) => Promise<Uint8Array>
 
 /** Returns the image that a region shows, or undefined if the region has to be rasterized. */
-export async function loadOriginalImage({ original, alt }: ImageRegion, load: Loader): Promise<ImageShape | undefined> {
+export async function loadOriginalImage(
+  { original, alt, click }: ImageRegion,
+  load: Loader,
+): Promise<ImageShape | undefined> {
   if (!original) return undefined
   const { url, ...placement } = original
   const image = await load(url).then(toImageFile, () => undefined)
-  return image && { type: 'image', alt, image, ...placement }
+  return image && { type: 'image', alt, image, click, ...placement }
 }
 
 export async function loadVideo({ videoUrl }: ImageRegion, load: Loader): Promise<MediaFile | undefined> {

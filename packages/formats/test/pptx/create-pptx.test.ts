@@ -1,4 +1,4 @@
-import type { PptxSlide, Shape, TextParagraph, TextRun, TextShape } from '../../src/pptx/types.ts'
+import type { Shape, TextShape } from '../../src/pptx/types.ts'
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
@@ -9,44 +9,23 @@ import { isUneditedExport } from '../../src/pptx/checksum.ts'
 import { createPptx } from '../../src/pptx/create-pptx.ts'
 import { parseListLabel } from '../../src/pptx/list-labels.ts'
 import { listPageNotes } from '../../src/pptx/split-notes.ts'
+import {
+  BOX,
+  createFile,
+  createParagraph,
+  createRun,
+  createSlide,
+  createText,
+  PNG,
+  roundTrip,
+  THEME,
+} from './create-slides.ts'
 import { findAll, readAttributes, readParagraphs, readPptx } from './read-pptx.ts'
 
-const BOX = { x: 56, y: 112, width: 868, height: 100 }
-const THEME = {
-  font: 'Georgia',
-  background: 'FBFAF7',
-  text: '1A1C20',
-  mutedText: '53565D',
-  surface: 'F2F0EA',
-  accents: ['A4123F'],
-}
-const PNG = Buffer.from(
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
-  'base64',
-)
-
-const createRun = (text: string, options?: Partial<TextRun>): TextRun => ({
-  text,
-  size: 22,
-  color: THEME.text,
-  ...options,
-})
-const createParagraph = (text: string, options?: Partial<TextParagraph>) => ({ runs: [createRun(text)], ...options })
-const createText = (role: TextShape['role'], ...paragraphs: TextParagraph[]): Shape => ({
-  type: 'text',
-  role,
-  box: BOX,
-  paragraphs,
-})
-const createSlide = (...shapes: Shape[]): PptxSlide => ({ layout: 'bullets', background: THEME.background, shapes })
-const createFile = (...slides: PptxSlide[]) =>
-  createPptx({ title: 'Ponds & lakes', language: 'fr', theme: THEME, slides })
-const roundTrip = async (...slides: PptxSlide[]) => readPptx(await createFile(...slides))
-
-it('puts the title and the body into placeholders of a shared layout', async () => {
+it('puts the title and the body into placeholders of a shared layout', () => {
   const create = (title: string) =>
     createSlide(createText('title', createParagraph(title)), createText('body', createParagraph('Text')))
-  const { slides, parts } = await roundTrip(create('Frogs'), create('Newts'))
+  const { slides, parts } = roundTrip(create('Frogs'), create('Newts'))
   expect(slides.map(({ title, body }) => [title, body])).toEqual([
     ['Frogs', ['Text']],
     ['Newts', ['Text']],
@@ -58,14 +37,14 @@ it('puts the title and the body into placeholders of a shared layout', async () 
   expect(Object.keys(parts).filter(path => /slideLayout\d+\.xml$/.test(path))).toHaveLength(6)
 })
 
-it('has the standard layouts, whose placeholders are as wide as the slide allows', async () => {
+it('has the standard layouts, whose placeholders are as wide as the slide allows', () => {
   const narrow = (role: TextShape['role']) => ({
     ...createText(role, createParagraph('A')),
     box: { ...BOX, width: 40 },
   })
-  const { slides } = await roundTrip(
-    { ...createSlide(narrow('title'), narrow('body')), layout: 'cover' },
-    { ...createSlide(narrow('title')), layout: 'section' },
+  const { slides } = roundTrip(
+    { ...createSlide(narrow('title'), narrow('body')), kind: 'cover' },
+    { ...createSlide(narrow('title')), kind: 'section' },
     createSlide(narrow('title'), narrow('body')),
     createSlide(narrow('title'), narrow('body'), narrow('body')),
     createSlide(narrow('title')),
@@ -80,10 +59,10 @@ it('has the standard layouts, whose placeholders are as wide as the slide allows
   }
 })
 
-it('embeds a video without its metadata', async () => {
+it('embeds a video without its metadata', () => {
   const bytes = readFileSync(new URL('../../../../tests/fixtures/media-metadata/clip.webm', import.meta.url))
   const image = { format: 'png', bytes: PNG } as const
-  const { slides, parts } = await roundTrip(
+  const { slides, parts } = roundTrip(
     createSlide({ type: 'image', box: BOX, alt: 'A clip', image, video: { format: 'webm', bytes } }),
   )
   const embedded = Buffer.from(parts[slides[0]!.targets.find(path => path.endsWith('.webm'))!]!)
@@ -93,9 +72,9 @@ it('embeds a video without its metadata', async () => {
   expect(strFromU8(parts['[Content_Types].xml']!)).toContain('Extension="webm" ContentType="video/webm"')
 })
 
-it("uses the author's font for every script", async () => {
+it("uses the author's font for every script", () => {
   const theme = { ...THEME, font: 'Meiryo', isOwnFont: true }
-  const file = readPptx(await createPptx({ title: '', language: 'ja', theme, slides: [createSlide()] }))
+  const file = readPptx(createPptx({ title: '', language: 'ja', theme, slides: [createSlide()] }))
   for (const tag of ['a:latin', 'a:ea', 'a:cs'])
     expect(readAttributes(file.theme, tag, 'typeface')).toEqual(['Meiryo', 'Meiryo'])
   // A font for one script would take precedence.
@@ -123,35 +102,35 @@ it.each([
   expect(listPageNotes(`Ask\n\n[click] Answer\n\n${rule}\n\nFull text`, [0, 0])).toEqual(expected)
 })
 
-it('writes nested bullets and numbering as real lists', async () => {
+it('writes nested bullets and numbering as real lists', () => {
   const body = createText(
     'body',
     createParagraph('Dig', { marker: { type: 'number', scheme: 'arabicPeriod', start: 3 } }),
     createParagraph('Deep', { level: 1, marker: { type: 'bullet', character: '•' } }),
   )
-  const { root } = (await roundTrip(createSlide(body))).slides[0]!
+  const { root } = roundTrip(createSlide(body)).slides[0]!
   expect(readParagraphs(root)).toEqual(['Dig', 'Deep'])
   expect(readAttributes(root, 'a:pPr', 'lvl')).toEqual(['0', '1'])
   expect(readAttributes(root, 'a:buAutoNum', 'startAt')).toEqual(['3'])
   expect(readAttributes(root, 'a:buChar', 'char')).toEqual(['•'])
 })
 
-it('writes a table with a header row', async () => {
+it('writes a table with a header row', () => {
   const texts = [
     ['Species', 'Count'],
     ['Frog', ''],
   ]
   const rows = texts.map(row => ({ height: 50, cells: row.map(text => ({ paragraphs: [createParagraph(text)] })) }))
-  const { slides } = await roundTrip(
+  const { slides } = roundTrip(
     createSlide({ type: 'table', box: BOX, hasHeader: true, columnWidths: [400, 468], rows }),
   )
   expect(findAll(slides[0]!.root, 'a:tr').map(readParagraphs)).toEqual(texts)
   expect(readAttributes(slides[0]!.root, 'a:tblPr', 'firstRow')).toEqual(['1'])
 })
 
-it('writes the columns of a right-to-left table as they appear', async () => {
+it('writes the columns of a right-to-left table as they appear', () => {
   const cells = ['first', 'second'].map(text => ({ paragraphs: [createParagraph(text, { isRtl: true })] }))
-  const { slides } = await roundTrip(
+  const { slides } = roundTrip(
     createSlide({ type: 'table', box: BOX, hasHeader: true, columnWidths: [98, 490], rows: [{ height: 50, cells }] }),
   )
   expect(readParagraphs(slides[0]!.root)).toEqual(['second', 'first'])
@@ -168,71 +147,76 @@ it.each([
   expect(parseListLabel(label, siblings)).toEqual(expected && { type: 'number', ...expected })
 })
 
-it('lists the notes master before the slides, with a theme of its own', async () => {
-  const { parts } = await roundTrip(createSlide())
+it('lists the notes master before the slides, with a theme of its own', () => {
+  const { parts } = roundTrip(createSlide())
   const read = (path: string) => strFromU8(parts[path]!)
   expect(read('ppt/presentation.xml')).toMatch(/<\/p:sldMasterIdLst><p:notesMasterIdLst>.*<\/p:sldIdLst><p:sldSz /)
-  expect(read('ppt/notesMasters/_rels/notesMaster1.xml.rels')).toContain('theme2.xml')
-  expect(read('[Content_Types].xml')).toContain('/ppt/theme/theme2.xml')
+  expect(read('ppt/notesMasters/_rels/notesMaster1.xml.rels')).toContain('notesTheme1.xml')
+  expect(read('[Content_Types].xml')).toContain('/ppt/theme/notesTheme1.xml')
 })
 
-it('encodes the characters of a link that are invalid in a URI', async () => {
+it('encodes the characters of a link that are invalid in a URI', () => {
   const body = createText('body', { runs: [createRun('web', { link: 'https://example.org/?a={1|2}&b=5%&c=%20' })] })
-  const { slides } = await roundTrip(createSlide(body))
+  const { slides } = roundTrip(createSlide(body))
   expect(slides[0]!.links).toEqual(['https://example.org/?a=%7B1%7C2%7D&b=5%25&c=%20'])
 })
 
-it('links to web pages and to slides', async () => {
+it('links to web pages and to slides', () => {
   const url = 'https://example.org/?a=1&b=$&'
   const body = createText('body', { runs: [createRun('web', { link: url }), createRun('next', { link: 2 })] })
-  const { slides } = await roundTrip(
-    createSlide(body, { type: 'link', box: BOX, label: 'Top', link: 1 }),
-    createSlide(),
-  )
+  const { slides } = roundTrip(createSlide(body, { type: 'link', box: BOX, label: 'Top', link: 1 }), createSlide())
   expect(slides[0]!.links).toEqual([url, 'ppt/slides/slide2.xml', 'ppt/slides/slide1.xml'])
 })
 
-it('stores an image once, with alt text and without metadata', async () => {
+it('stores an image once, with alt text and without metadata', () => {
   const comment = Buffer.from('\0\0\0\x0AtEXtAuthor\0Ada\0\0\0\0', 'latin1')
   const bytes = Buffer.concat([PNG.subarray(0, 33), comment, PNG.subarray(33)])
   const image: Shape = { type: 'image', box: BOX, alt: 'A "round" pond', image: { format: 'png', bytes } }
-  const { slides, parts } = await roundTrip(createSlide(image), createSlide(image))
+  const { slides, parts } = roundTrip(createSlide(image), createSlide(image))
   expect(slides[1]!.images).toEqual([{ alt: 'A "round" pond', bytes: new Uint8Array(PNG) }])
   expect(Object.keys(parts).filter(path => path.startsWith('ppt/media/'))).toHaveLength(1)
 })
 
-it('puts the branding into the theme and the master', async () => {
-  const withLogo = { ...createSlide(createText('title', createParagraph('Frogs'))), backdrop: PNG }
-  const { slides, theme, parts } = await roundTrip(withLogo, { ...createSlide(), background: '111417' })
+it('puts the branding into the theme and the master', () => {
+  const logo: Shape = { type: 'image', role: 'logo', box: BOX, alt: '', image: { format: 'png', bytes: PNG } }
+  const withLogo = createSlide(createText('title', createParagraph('Frogs')), logo)
+  const { slides, theme, parts } = roundTrip(withLogo, { ...createSlide(), background: '111417' })
   expect(readAttributes(findAll(theme, 'a:accent1')[0]!, 'a:srgbClr', 'val')).toEqual(['A4123F'])
   expect(readAttributes(theme, 'a:latin', 'typeface')).toEqual(['Georgia', 'Georgia'])
   expect(strFromU8(parts['ppt/slideMasters/slideMaster1.xml']!)).toContain('<a:blip ')
+  expect(slides[0]!.images).toEqual([])
   expect(slides.map(({ root }) => findAll(root, 'p:bg').length)).toEqual([0, 1])
 })
 
-it('writes the notes of the slides that have some', async () => {
-  const { slides } = await roundTrip({ ...createSlide(), notes: 'Ask <who>\nThen wait\u0007' }, createSlide())
+it('writes the notes of the slides that have some', () => {
+  const { slides } = roundTrip({ ...createSlide(), notes: 'Ask <who>\nThen wait\u0007' }, createSlide())
   expect(slides.map(({ notes }) => notes)).toEqual(['Ask <who>\nThen wait', ''])
 })
 
-it('keeps any text as it is', async () => {
+it('animates paragraphs and shapes in the order of their clicks', () => {
+  const list = createText('body', createParagraph('Always'), createParagraph('Second', { click: 2 }))
+  const { slides } = roundTrip(createSlide(list, createText('other', createParagraph('First', { click: 1 }))))
+  expect(slides[0]!.clicks).toEqual([['First'], ['Second']])
+})
+
+it('keeps any text as it is', () => {
   const text = fc.string({
     unit: fc.oneof(
       fc.constantFrom('<', '&', '"', '$&', "$'", ']]>', '</p:spTree>'),
       fc.string({ unit: 'grapheme', maxLength: 2 }),
     ),
   })
-  await fc.assert(
-    fc.asyncProperty(fc.array(text, { minLength: 1 }), async texts => {
-      const { slides } = await roundTrip(createSlide(createText('body', ...texts.map(one => createParagraph(one)))))
+  fc.assert(
+    fc.property(fc.array(text, { minLength: 1 }), texts => {
+      const { slides } = roundTrip(createSlide(createText('body', ...texts.map(one => createParagraph(one)))))
       expect(slides[0]!.body).toEqual(texts)
     }),
     { numRuns: 10 },
   )
 })
 
-it('recognizes its own file only until it is edited', async () => {
-  const bytes = await createFile(createSlide(createText('title', createParagraph('Frogs'))))
+it('recognizes its own file only until it is edited', () => {
+  const bytes = createFile(createSlide(createText('title', createParagraph('Frogs'))))
   const parts = unzipSync(bytes)
   const path = 'ppt/slides/slide1.xml'
   const edited = zipSync({ ...parts, [path]: strToU8(strFromU8(parts[path]!).replace('Frogs', 'Toads')) })

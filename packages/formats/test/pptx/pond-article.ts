@@ -43,7 +43,21 @@ if (pond) {
 b) Owls
 c) Bats
 
-## Winter
+## Food
+
+\`\`\`mermaid
+flowchart LR
+  Fly --> Frog
+\`\`\`
+
+## Seasons
+
+<!-- slide: incremental -->
+
+- Spring
+- Summer
+
+## [Winter](https://example.org/winter)
 
 The pond rests.
 
@@ -64,10 +78,12 @@ export function expectPondSlides(bytes: Uint8Array): void {
     'Growth',
     'Code',
     'Night',
+    'Food',
+    'Seasons',
     'Winter',
     'Questions?',
   ])
-  const [, list, table, formula, code, night] = slides
+  const [, list, table, formula, code, night, diagram, seasons, winter] = slides
   expect(list!.body).toEqual(['Clean water', 'with shade', 'See the survey and the counts', 'Energy E = mc2'])
   expect(readAttributes(list!.root, 'a:buAutoNum', 'startAt')).toEqual(['3', '3', '3'])
   expect(readAttributes(list!.root, 'a:rPr', 'baseline').filter(Boolean)).toEqual(['30000'])
@@ -89,5 +105,9 @@ export function expectPondSlides(bytes: Uint8Array): void {
   expect(night!.body).toEqual(['Owls', 'Bats'])
   expect(readAttributes(night!.root, 'a:buAutoNum', 'type')).toEqual(['alphaLcParenR', 'alphaLcParenR'])
   expect(readAttributes(findAll(theme, 'a:accent1')[0]!, 'a:srgbClr', 'val')).toEqual(['A4123F'])
+  expect(winter!.links).toEqual(['https://example.org/winter'])
+  expect(diagram!.images).toEqual([])
+  expect(readParagraphs(diagram!.root)).toEqual(expect.arrayContaining(['Fly', 'Frog']))
+  expect(seasons!.clicks).toEqual([['Spring'], ['Summer']])
   expect(readPptxText(bytes)).not.toContain('ZQhidden')
 }

@@ -66,7 +66,7 @@ export interface PrintViewOptions extends PrintSourceOptions {
 export type ReadersHandle = JSHandle<Readers>
 
 /** A deck's print view, fully rendered and reduced to the selected slides. */
-export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer'> {
+export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer' | 'sources'> {
   page: Page
   pages: PrintedSlide[]
   loadReaders: () => Promise<ReadersHandle>
@@ -186,10 +186,10 @@ function openPrintView<T>(
     const assertNoFailures = () => {
       if (failures.length > 0) throw new UserError(`${basename(out)}: ${[...new Set(failures)].join('; ')}`)
     }
-    const { facts, renderer, readersUrl } = source
+    const { facts, renderer, sources, readersUrl } = source
     const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(readersUrl)})`)
     await resolveLessonLinks(page, address)
-    return work({ page, pages, facts, renderer, loadReaders, assertNoFailures })
+    return work({ page, pages, facts, renderer, sources, loadReaders, assertNoFailures })
   })
 }
 

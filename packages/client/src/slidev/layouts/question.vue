@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { FunctionalComponent, VNode, VNodeArrayChildren } from 'vue'
-import { computed, h, isVNode, Teleport } from 'vue'
+import { computed, h, isVNode, mergeProps, Teleport } from 'vue'
 import { preventHyphenBreaks } from '../../locales/prevent-hyphen-breaks.ts'
 import { correctAnswers, getChoiceLetter, readerAnswers } from '../../slide-viewer/answer-store.ts'
 import { useIsSlideActive, useNav, useSlideContext } from '../../slide/client.ts'
@@ -28,7 +28,7 @@ const isBelow = usePortrait(computed(() => isActive.value && !isPrintMode.value 
 /** In print, the correct choice is ticked if the slide's scene provides it. */
 const isSinglePagePrint = useSinglePagePrint()
 
-const { isWaiting } = useItemClicks()
+const { getItemProps } = useItemClicks()
 /** A quiz in an outline shows its answer, and the text below its choices, on a click. */
 const answerState = useAnswerClick()
 
@@ -81,11 +81,11 @@ const Question: FunctionalComponent = () => {
             items.map((item, index) =>
               h(
                 'li',
-                {
+                mergeProps(getItemProps(index), {
                   'key': index,
-                  'class': { right: isRight(index), waiting: isWaiting(index) },
+                  'class': { right: isRight(index) },
                   'data-right': isAnswer(index),
-                },
+                }),
                 h(
                   'button',
                   {

@@ -1,15 +1,17 @@
-/** The parts of a .docx file, and the relationships between them. */
+/** The parts of an Office file, and the relationships between them. */
 import { getChildren, parseXml } from './xml.ts'
 
 /** Part path → content. */
 export type WordPackage = Map<string, Uint8Array>
+
+export type PartReader = Pick<WordPackage, 'get'>
 
 export interface Relationships {
   /** `type` is the last segment of the type URI. `target` is a part path, or the URL of an external resource. */
   entries: { id: string; type: string; target: string }[]
 }
 
-export function readXmlPart(parts: WordPackage, path: string | undefined): Element | undefined {
+export function readXmlPart(parts: PartReader, path: string | undefined): Element | undefined {
   const bytes = parts.get(path ?? '')
   return bytes && parseXml(bytes)
 }
@@ -24,7 +26,7 @@ function resolvePartPath(folder: string, target: string): string {
 }
 
 /** `source` is a part path, or '' for the package itself. */
-export function readRelationships(parts: WordPackage, source: string): Relationships {
+export function readRelationships(parts: PartReader, source: string): Relationships {
   const folder = source.slice(0, source.lastIndexOf('/') + 1)
   const root = readXmlPart(parts, `${folder}_rels/${source.slice(folder.length)}.rels`)
   const entries = getChildren(root).map(element => {

@@ -1,3 +1,10 @@
+const INDENT = '    '
+
+function countLists(element: Element | null): number {
+  const list = element?.closest('ul, ol')
+  return list ? 1 + countLists(list.parentElement) : 0
+}
+
 /** Converts rendered speaker notes to plain text, with formulas as TeX. */
 export function convertNotesToText(html: string): string {
   const { body } = new DOMParser().parseFromString(html, 'text/html')
@@ -10,10 +17,18 @@ export function convertNotesToText(html: string): string {
     media.replaceWith(media.getAttribute('alt') ?? media.ariaLabel ?? '')
   body.querySelectorAll('.katex').forEach(math => math.replaceWith(math.querySelector('annotation')?.textContent ?? ''))
 
+  for (const link of body.querySelectorAll('a[href^="http"], a[href^="mailto:"]')) {
+    const address = link.getAttribute('href')!.replace(/^mailto:/, '')
+    if (![address, `${address}/`].some(url => url.endsWith(`//${link.textContent}`) || url === link.textContent))
+      link.after(` (${address})`)
+  }
+
   for (const list of body.querySelectorAll('ul, ol')) {
     for (const [index, item] of [...list.children].entries()) {
       const marker = list instanceof HTMLOListElement ? `${list.start + index}. ` : '• '
-      ;(item.querySelector(':scope > p:first-child') ?? item).prepend(marker)
+      ;(item.querySelector(':scope > p:first-child') ?? item).prepend(
+        INDENT.repeat(countLists(list.parentElement)) + marker,
+      )
     }
   }
   body.querySelectorAll('p, pre, hr').forEach(block => block.after('\n'))

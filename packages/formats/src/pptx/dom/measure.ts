@@ -1,21 +1,33 @@
-import type { Box } from '../types.ts'
+import type { Box, Paint } from '../types.ts'
 
-const colorCache = new Map<string, string>()
+const colorCache = new Map<string, Required<Paint>>()
+
+/** Paints CSS colours on top of each other, and reads the result. */
+function blendColors(...colors: string[]): Required<Paint> {
+  const key = colors.join()
+  const cached = colorCache.get(key)
+  if (cached) return cached
+
+  const context = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })!
+  for (const color of colors) {
+    context.fillStyle = color
+    context.fillRect(0, 0, 1, 1)
+  }
+  const { data } = context.getImageData(0, 0, 1, 1)
+  const color = Array.from(data.slice(0, 3), value => value.toString(16).padStart(2, '0').toUpperCase()).join('')
+  colorCache.set(key, { color, opacity: data[3]! / 255 })
+  return colorCache.get(key)!
+}
 
 /** Converts any CSS colour to `RRGGBB`. A translucent colour is blended with `backdrop`. */
 export function toHexColor(color: string, backdrop = 'FFFFFF'): string {
-  const key = `${color} ${backdrop}`
-  const cached = colorCache.get(key)
-  if (cached) return cached
-  const context = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })!
-  for (const fill of [`#${backdrop}`, color]) {
-    context.fillStyle = fill
-    context.fillRect(0, 0, 1, 1)
-  }
-  const channels = context.getImageData(0, 0, 1, 1).data.slice(0, 3)
-  const hex = Array.from(channels, value => value.toString(16).padStart(2, '0').toUpperCase()).join('')
-  colorCache.set(key, hex)
-  return hex
+  return blendColors(`#${backdrop}`, color).color
+}
+
+/** Returns undefined if the colour is transparent. */
+export function toPaint(color: string, opacity: number): Paint | undefined {
+  const paint = blendColors(color)
+  return paint.opacity * opacity < 0.01 ? undefined : { color: paint.color, opacity: paint.opacity * opacity }
 }
 
 /** Returns the colour behind an element's content. */
@@ -41,10 +53,11 @@ export function parsePixels(length: string): number {
   return Number.parseFloat(length) || 0
 }
 
-/** Returns the factor by which transforms scale an element, as on a slide with `zoom`. */
+/** Returns the factor by which an element is scaled: by a slide's `zoom`, or by CSS `zoom` to fit a scene. */
 export function getScale(element: Element): number {
   const block = element.closest<HTMLElement>('.slidev-layout')
-  return block?.offsetWidth ? block.getBoundingClientRect().width / block.offsetWidth : 1
+  const scale = block?.offsetWidth ? block.getBoundingClientRect().width / block.offsetWidth : 1
+  return scale * (element.currentCSSZoom || 1)
 }
 
 export function mergeRects(rects: DOMRect[]): DOMRect {

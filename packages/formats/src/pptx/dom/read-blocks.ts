@@ -1,5 +1,6 @@
 /** Reads rendered paragraphs, lists, code and tables. */
 import type { TableCell, TableShape, TextParagraph, TextRun, TextShape } from '../types.ts'
+import type { ClickReader } from './read-clicks.ts'
 import type { LinkResolver } from './read-runs.ts'
 import { fixLineBreaks } from './fix-line-breaks.ts'
 import { getBackground, getFill, getScale, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
@@ -9,6 +10,7 @@ import { createRun, FORMULA_MARK, listNonTextElements, readRuns } from './read-r
 export interface SlideContext {
   slide: Element
   resolveLink: LinkResolver
+  readClick: ClickReader
   /** Marks a part of a text or table that has to become an image. `rect` is in the viewport. */
   addInlineImage: (rect: DOMRect, nodes: Node[]) => void
 }
@@ -30,7 +32,7 @@ const LIST_INDENT = 1.4
 /** PowerPoint's font differs from the slide's, so a line that only just fits needs some extra width. */
 const WIDTH_ALLOWANCE = 0.04
 
-function readParagraph(element: Element, nodes: Node[], { resolveLink }: SlideContext): TextParagraph {
+function readParagraph(element: Element, nodes: Node[], { resolveLink, readClick }: SlideContext): TextParagraph {
   const { textAlign, direction, lineHeight, fontSize } = getComputedStyle(element)
   const isRtl = direction === 'rtl'
   const isEnd = textAlign === 'end' || textAlign === (isRtl ? 'left' : 'right')
@@ -39,6 +41,7 @@ function readParagraph(element: Element, nodes: Node[], { resolveLink }: SlideCo
     align: textAlign === 'center' ? 'center' : isEnd ? 'end' : 'start',
     isRtl,
     lineHeight: parsePixels(lineHeight) / parsePixels(fontSize) || undefined,
+    click: readClick(element),
   }
 }
 
@@ -51,10 +54,24 @@ function measureElement(element: Element): DOMRect {
   return new DOMRect(x, y - 1, width, height + 2)
 }
 
+/** Leaves out an element's padding, except for a list item's, which holds its marker. */
+function getTextColumn(element: Element): { x: number; width: number } {
+  const { x, width } = element.getBoundingClientRect()
+  if (element.matches('li')) return { x, width }
+
+  const { paddingLeft, paddingRight } = getComputedStyle(element)
+  const left = parsePixels(paddingLeft) * getScale(element)
+  return { x: x + left, width: width - left - parsePixels(paddingRight) * getScale(element) }
+}
+
 /** Text can't flow around an image, so what follows a formula on its line moves to a text box of its own. */
 function splitAtFormulas(paragraph: TextParagraph, rect: DOMRect, formulas: DOMRect[]): MeasuredParagraph {
   const lineHeight = rect.height / (paragraph.runs.filter(({ text }) => text === '\n').length + 1)
-  const createPart = (): TextParagraph => ({ ...paragraph, runs: [], lineHeight: lineHeight / paragraph.runs[0]!.size })
+  const createPart = (): TextParagraph => ({
+    ...paragraph,
+    runs: [],
+    lineHeight: lineHeight / paragraph.runs[0]!.size!,
+  })
   const main = createPart()
   const tails: MeasuredParagraph[] = []
   let [current, top] = [main, rect.top]
@@ -84,7 +101,7 @@ function measureParagraph(element: Element, nodes: Node[], context: SlideContext
   const size = paragraph.runs[0]?.size ?? 0
   if (size === 0 && images.length === 0) return []
   const lineHeight = size * (paragraph.lineHeight ?? 1.2)
-  const { x, width } = element.getBoundingClientRect()
+  const { x, width } = getTextColumn(element)
   const lines = nodes
     .flatMap(listTextRects)
     .map(({ top, height }) => new DOMRect(x, top + (height - lineHeight) / 2, width, lineHeight))
@@ -203,11 +220,13 @@ export function readTextBlocks(blocks: Element[], role: TextShape['role'], conte
   const columns = splitIntoColumns(measured).map(splitAtImages)
   const tails = measured.flatMap(({ tails = [] }) => tails.map(tail => [tail]))
   return [...columns.flat(), ...tails].map(column => {
+    const rect = mergeRects(column.map(({ rect }) => rect))
+    const getInset = ({ left, right }: DOMRect, isRtl?: boolean) => (isRtl ? rect.right - right : left - rect.left)
     const paragraphs = column.map(({ paragraph, rect }, index) => ({
       ...paragraph,
+      indent: paragraph.indent ?? (paragraph.align === 'start' ? getInset(rect, paragraph.isRtl) : 0),
       spaceBefore: Math.max(0, rect.top - (column[index - 1]?.rect.bottom ?? rect.top)),
     }))
-    const rect = mergeRects(column.map(({ rect }) => rect))
     const { align, isRtl } = column[0]!.paragraph
     const available = role === 'title' ? blocks[0]?.closest('.slide-title')?.getBoundingClientRect() : undefined
     const spare = available ? (isRtl ? rect.left - available.left : available.right - rect.right) : 0
@@ -230,12 +249,12 @@ function expandTabs(text: string, before: TextRun[], tabSize: number): string {
 /** Reads a code block as one paragraph per line, with its syntax colours. */
 export function readCode(pre: Element, context: SlideContext): TextShape {
   const style = getComputedStyle(pre)
-  const { runs, lineHeight } = readParagraph(pre, [...pre.childNodes], context)
+  const { runs, lineHeight, click } = readParagraph(pre, [...pre.childNodes], context)
   const blank = createRun('', pre, context.resolveLink)
-  const paragraphs: TextParagraph[] = [{ runs: [blank], lineHeight }]
+  const paragraphs: TextParagraph[] = [{ runs: [blank], lineHeight, click }]
   for (const run of runs) {
     for (const [index, text] of run.text.split('\n').entries()) {
-      if (index > 0) paragraphs.push({ runs: [blank], lineHeight })
+      if (index > 0) paragraphs.push({ runs: [blank], lineHeight, click })
       const line = paragraphs.at(-1)?.runs ?? []
       if (text) line.push({ ...run, text: expandTabs(text, line, Number(style.tabSize) || 1) })
     }
@@ -253,7 +272,7 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
     box: toBox(pre.getBoundingClientRect(), context.slide),
     paragraphs,
     fill: getFill(pre),
-    padding: { x: parsePixels(style.paddingLeft), y: parsePixels(style.paddingTop) },
+    padding: { left: parsePixels(style.paddingLeft), top: parsePixels(style.paddingTop), right: 0, bottom: 0 },
   }
 }
 
@@ -289,6 +308,7 @@ export function readTable(table: HTMLTableElement, context: SlideContext): Table
   return {
     type: 'table',
     box: toBox(table.getBoundingClientRect(), context.slide),
+    click: context.readClick(table),
     hasHeader: rows[0]?.parentElement === table.tHead,
     columnWidths: Array.from(table.rows[0]?.cells ?? [], cell => cell.getBoundingClientRect().width),
     rows: rows.map(row => ({

@@ -1,153 +1,91 @@
 /**
- * Reads a rendered slide's structure: title, text, code and tables. Everything else becomes an image region for the
+ * Reads a rendered slide: its title, text, code, tables and pictures. Everything else becomes an image region for the
  * caller to rasterize. Runs in the browser.
  */
-import type { Box, LinkShape, PptxSlide, PptxTheme, Shape, TextShape } from '../types.ts'
+import type { Picture, PptxSlide, PptxTheme, Shape, SlideKind, TextShape } from '../types.ts'
 import type { SlideContext } from './read-blocks.ts'
-import type { OriginalImage } from './read-original.ts'
+import type { Figure, SlidePictures } from './read-pictures.ts'
+import type { ImageRegion } from './read-region.ts'
 import type { LinkResolver } from './read-runs.ts'
-import { getBackground, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
+import { getBackground, getFill, isVisible, parsePixels, toBox, toHexColor } from './measure.ts'
 import { isRegularTable, readCode, readTable, readTextBlocks } from './read-blocks.ts'
-import { readOriginalImage } from './read-original.ts'
+import { readPageClicks, STATIC_PAGE } from './read-clicks.ts'
+import { isOurPicture, readPictures, removeClicks } from './read-pictures.ts'
+import { markExported, readInlineRegion, readLinkAreas, readRegion } from './read-region.ts'
 import { listNonTextElements } from './read-runs.ts'
 
-export interface ImageRegion {
-  type: 'region'
-  box: Box
-  alt: string
-  isPhoto: boolean
-  hasVideo: boolean
-  /** Part of a text or table, which must stay visible while the region is rasterized. */
-  isInline?: boolean
-  original?: OriginalImage
-  /** The video that the region stands for. */
-  videoUrl?: string
-}
-
-export interface SlideContent extends Omit<PptxSlide, 'shapes'> {
-  shapes: (Shape | ImageRegion)[]
-}
+export type SlideContent = PptxSlide<Shape | Picture | ImageRegion> & Pick<SlidePictures, 'needsBackdrop' | 'obstacles'>
 
 const CONTAINERS =
   '.slidev-layout, .slide-head, .slide-title, .slide-body, .slide-text, .slide-aside, .side, .cover-text, ' +
   '.slide-byline, .cover-image, .cover-agenda, .section-row, .end-link, .claim-link, ' +
   '.section-text, .end-text, .table-box, .slidev-code-wrapper, blockquote, div:not([class], [style]), ' +
-  // A credit that lies on a photo is an image, so that it keeps its backdrop.
+  // A credit that lies on a photo is a picture, so that it keeps its backdrop.
   ':not(.photo-half) > .slide-foot, .slide-footnotes, :not(.photo-half, .illustrated) > .slide-credit, ' +
-  '.slide-caption, .slide-closing, .items, .items > li, .item-number, .bar-chart, .bar-chart > div, .quiz-answer, p:has(> img:only-child)'
+  '.slide-caption, .slide-closing, .items, .items > li, .bar-chart, .bar-chart > div, .quiz-answer, p:has(> img:only-child)'
 const TEXT_BLOCKS = ':is(h1, h2, h3, h4, h5, h6, p, ul, ol):not([aria-hidden="true"], .items)'
-const SECONDARY_TEXT =
-  '.slide-footnotes > p, .slide-credit > p, ' +
-  '.slide-kicker, .claim-link > p, .cover-imprint, .byline-text, .section-row > p, .diagram-caption, .code-file, .code-title, .bar-chart p, .item-number > p'
+const CAPTIONS = '.step-caption, .view-caption, figcaption'
+/** The first that matches. Any other text is a body. */
+const TEXT_ROLES: [TextShape['role'], string][] = [
+  ['title', 'h1'],
+  ['agenda', '.section-row > p, .cover-agenda p'],
+  [
+    'other',
+    '.slide-footnotes > p, .slide-credit > p, .slide-kicker, .claim-link > p, .cover-imprint, .diagram-caption, ' +
+      '.byline-text, .code-file, .code-title, .bar-chart p',
+  ],
+]
+/** The cards and lines of the layout. */
+const DECORATION = '.callout-line, .bar-fill'
 /** Installed everywhere, and no wider than Inter, in which the slides are laid out. */
 const DEFAULT_FONT = 'Arial'
 /** Replaces the journal theme's Newsreader. */
 const SERIF_FONT = 'Georgia'
-/** Keeps strokes and shadows that extend beyond an element. */
-const REGION_MARGIN = 4
-
-/** Sets `data-pptx`, which lets a style sheet hide what is exported separately. */
-function markExported(element: Element, kind: 'text' | 'image'): void {
-  element.setAttribute('data-pptx', kind)
-}
 
 function hasOwnText(element: Element): boolean {
   return [...element.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
 }
 
-function collectText(node: Node): string {
-  if (!(node instanceof Element)) return node instanceof Text ? node.data : ''
-  if (node.matches('.katex')) return node.querySelector('annotation')?.textContent ?? ''
-  if (node instanceof HTMLImageElement) return node.alt
-  if (node.matches('style, script') || (!node.matches('.sr-only') && !isVisible(node))) return ''
-  const labels = [
-    node.getAttribute('aria-label'),
-    ...Array.from(node.querySelectorAll(':scope > :is(title, desc)'), child => child.textContent),
-  ]
-  const label = node.matches('svg, video, [role="img"]') ? [...new Set(labels)].filter(Boolean).join('. ') : ''
-  return label || Array.from(node.childNodes, collectText).join(' ')
-}
-
-function getAltText(...nodes: Node[]): string {
-  return nodes.map(collectText).join(' ').replaceAll(/\s+/g, ' ').trim()
-}
-
-/** Some illustrations draw beyond their SVG, up to the edge of the slide. */
-function hasVisibleOverflow(element: Element): boolean {
-  return element instanceof SVGSVGElement && getComputedStyle(element).overflow === 'visible'
-}
-
-/** Returns the area that an element paints, without the empty bands around a letterboxed image. */
-function getPaintedRect(element: Element): DOMRect {
-  const rect = element.getBoundingClientRect()
-  if (element instanceof HTMLImageElement) {
-    const { objectFit, objectPosition } = getComputedStyle(element)
-    const ratio = element.naturalWidth / element.naturalHeight
-    if (objectFit !== 'contain' || objectPosition !== '50% 50%' || !ratio) return rect
-    const [width, height] = [Math.min(rect.width, rect.height * ratio), Math.min(rect.height, rect.width / ratio)]
-    return new DOMRect(rect.x + (rect.width - width) / 2, rect.y + (rect.height - height) / 2, width, height)
-  }
-  const rects = [element, ...element.querySelectorAll('*:not(svg *, .katex *)')]
-    .flatMap(child => (hasVisibleOverflow(child) ? [child, ...child.children] : [child]))
-    // A photo's box includes what is cropped away.
-    .filter(child => !child.matches('.svg-drawing image'))
-    .filter(isVisible)
-    .map(child => child.getBoundingClientRect())
-    .filter(({ width, height }) => width > 0 && height > 0)
-  if (rects.length === 0) return new DOMRect()
-  const { x, y, width, height } = mergeRects(rects)
-  return new DOMRect(x - REGION_MARGIN, y - REGION_MARGIN, width + 2 * REGION_MARGIN, height + 2 * REGION_MARGIN)
-}
-
-function readLinkAreas(nodes: Node[], { slide, resolveLink }: SlideContext): LinkShape[] {
-  const elements = nodes.flatMap(node => (node instanceof Element ? [node, ...node.querySelectorAll('a')] : []))
-  return elements.flatMap((anchor): LinkShape[] => {
-    const link = anchor.matches('a') && isVisible(anchor) ? resolveLink(anchor) : undefined
-    return link
-      ? [{ type: 'link', box: toBox(anchor.getBoundingClientRect(), slide), label: getAltText(anchor), link }]
-      : []
-  })
-}
-
-function readInlineRegion(rect: DOMRect, nodes: Node[], context: SlideContext): (ImageRegion | LinkShape)[] {
-  const [box, alt] = [toBox(rect, context.slide), getAltText(...nodes)]
-  if (box.width === 0 || box.height === 0) return []
-  const region = { type: 'region', box, alt, isPhoto: false, hasVideo: false, isInline: true } as const
-  return [region, ...readLinkAreas(nodes, context)]
-}
-
-function readRegion(element: Element, context: SlideContext): (ImageRegion | LinkShape)[] {
-  const box = toBox(getPaintedRect(element), context.slide)
-  if (box.width === 0 || box.height === 0) return []
-  const original = readOriginalImage(element, context.slide)
-  markExported(element, 'image')
-  const links = readLinkAreas([element], context)
-  const isPhoto = element instanceof HTMLImageElement && /^data:image\/jpeg|\.jpe?g(?:\?|$)/i.test(element.src)
-  const hasVideo = element.matches('video, :has(video)')
-  const videoUrl = (element.querySelector('[data-video]') ?? element).getAttribute('data-video') ?? undefined
-  return [{ type: 'region', box, alt: getAltText(element), isPhoto, hasVideo, original, videoUrl }, ...links]
-}
-
 function getTextRole(element: Element): TextShape['role'] | undefined {
   if (!element.matches(TEXT_BLOCKS) || element.matches('[data-video], :has([data-video])')) return undefined
+  // A section's tab is a shape with a label.
+  if (element.matches('.slide-kicker') && getFill(element)) return undefined
+
   // A list is read item by item.
   const images = element.matches('ul, ol') ? [] : listNonTextElements([...element.childNodes])
   if (!images.every(image => image.matches('.katex:not(.katex-display *)'))) return undefined
-  return element.matches('h1') ? 'title' : element.matches(SECONDARY_TEXT) ? 'other' : 'body'
+  return TEXT_ROLES.find(([, selector]) => element.matches(selector))?.[0] ?? 'body'
 }
 
-function readElement(element: Element, context: SlideContext): SlideContent['shapes'] {
-  // The line that joins a note to its code stays in the backdrop, like the badge that it leads to.
-  if (element.matches('.callout-line')) return []
+function readText(elements: Element[], role: TextShape['role'], context: SlideContext): TextShape[] {
+  elements.forEach(element => markExported(element, 'text'))
+  return readTextBlocks(elements, role, context)
+}
+
+function readFigure(element: Element, context: SlideContext): (Shape | Figure)[] {
+  const links = readLinkAreas([element], context)
+  // A caption is a paragraph that wraps, unlike a picture's labels.
+  const captions = [...(isOurPicture(element) ? element.querySelectorAll(CAPTIONS) : [])]
+    .filter(caption => isVisible(caption) && listNonTextElements([...caption.childNodes]).length === 0)
+    .flatMap(caption => (caption.closest('[data-pptx]') ? [] : readText([caption], 'other', context)))
+
+  const region = readRegion(element, context)
+  return region ? [{ type: 'figure', element, region }, ...captions, ...links] : captions
+}
+
+function readElement(element: Element, context: SlideContext): (Shape | Figure)[] {
+  if (element.matches(DECORATION)) return []
   if (element.matches(CONTAINERS) && !hasOwnText(element)) return readChildren(element, context)
+
   const isTable = element instanceof HTMLTableElement && isRegularTable(element)
   const isCode = element.matches('pre') && listNonTextElements([...element.childNodes]).length === 0
-  if (!isTable && !isCode) return readRegion(element, context)
+  if (!isTable && !isCode) return readFigure(element, context)
+
   markExported(element, 'text')
   return [isTable ? readTable(element, context) : readCode(element, context)]
 }
 
-function readChildren(parent: Element, context: SlideContext): SlideContent['shapes'] {
+function readChildren(parent: Element, context: SlideContext): (Shape | Figure)[] {
   const groups: { role?: TextShape['role']; elements: [Element, ...Element[]] }[] = []
   for (const element of [...parent.children].filter(isVisible)) {
     const role = getTextRole(element)
@@ -155,24 +93,28 @@ function readChildren(parent: Element, context: SlideContext): SlideContent['sha
     if (role === 'body' && previous?.role === role) previous.elements.push(element)
     else groups.push({ role, elements: [element] })
   }
-  return groups.flatMap(({ role, elements }) => {
-    if (!role) return readElement(elements[0], context)
-    elements.forEach(element => markExported(element, 'text'))
-    return readTextBlocks(elements, role, context)
-  })
+  return groups.flatMap(({ role, elements }) =>
+    role ? readText(elements, role, context) : readElement(elements[0], context),
+  )
 }
 
-/** Reads the footer's texts and page number. Its logo stays in the backdrop. */
-function readFooter(context: SlideContext): Pick<SlideContent, 'shapes' | 'slideNumber'> {
-  const page = context.slide.querySelector('.slide-footer .footer-page')
-  if (!page || !isVisible(page)) return { shapes: [] }
-  const texts = [...context.slide.querySelectorAll('.footer-text, .footer-credit, .footer-section')].filter(isVisible)
-  for (const element of [...texts, page]) markExported(element, 'text')
+function readFooter(context: SlideContext): { shapes: (Shape | Figure)[]; slideNumber?: PptxSlide['slideNumber'] } {
+  const findAll = (selector: string) =>
+    [...context.slide.querySelectorAll(`.slide-footer ${selector}`)].filter(isVisible)
+  const [page] = findAll('.footer-page')
+  if (!page) return { shapes: [] }
+
+  markExported(page, 'text')
   const { fontSize, color } = getComputedStyle(page)
   const { x, y, width, height } = page.getBoundingClientRect()
   const box = toBox(new DOMRect(x + width - 60, y + 4, 60, height - 4), context.slide)
+
   return {
-    shapes: texts.flatMap(text => readTextBlocks([text], 'other', context)),
+    shapes: [
+      ...findAll(':is(.slide-logo, .day-bar)').flatMap(element => readFigure(element, context)),
+      ...findAll(':is(.footer-text, .footer-section)').flatMap(text => readText([text], 'footer', context)),
+      ...findAll('.footer-credit').flatMap(text => readText([text], 'other', context)),
+    ],
     slideNumber: { box, size: parsePixels(fontSize), color: toHexColor(color) },
   }
 }
@@ -185,16 +127,24 @@ function createLinkResolver(pageIds: string[]): LinkResolver {
   }
 }
 
+export function getSlideKind(slide: Element): SlideKind {
+  if (slide.querySelector('.slidev-layout.cover')) return 'cover'
+  return slide.querySelector('.slidev-layout:is(.section, .end)') ? 'section' : 'content'
+}
+
 /**
  * @param slide a page of the print view
  * @param pageIds the element IDs of all exported pages, in order
+ * @param isAnimated whether what is new since the previous page enters on clicks
  */
-export function readSlide(slide: Element, pageIds: string[]): SlideContent {
+export function readSlide(slide: Element, pageIds: string[], isAnimated: boolean): SlideContent {
   // An image in a text must not cover its letters, and one in a table must not be covered by its cell.
   const behind: SlideContent['shapes'] = []
   const inFront: SlideContent['shapes'] = []
+  const { readClick, openingClick } = isAnimated ? readPageClicks(slide) : STATIC_PAGE
   const context: SlideContext = {
     slide,
+    readClick,
     resolveLink: createLinkResolver(pageIds),
     addInlineImage: (rect, nodes) => {
       const isInCell = nodes[0]?.parentElement?.closest('table')
@@ -202,22 +152,21 @@ export function readSlide(slide: Element, pageIds: string[]): SlideContent {
         (isInCell || shape.type === 'link' ? inFront : behind).push(shape)
     },
   }
+
   const root = slide.querySelector('.slidev-layout')
-  if (!root) return { layout: 'blank', background: getBackground(slide), shapes: readRegion(slide, context) }
-  const content = readElement(root, context)
-  const footer = readFooter(context)
-  // Images go behind the text, because an illustration may fill the slide.
-  const shapes = [
-    ...content.filter(({ type }) => type === 'region'),
-    ...behind,
-    ...content.filter(({ type }) => type !== 'region'),
-  ]
-  return {
-    layout: [...root.classList].find(name => !['slidev-layout', 'podium', 'framed'].includes(name)) ?? 'default',
-    background: getBackground(root),
-    shapes: [...shapes, ...inFront, ...footer.shapes],
-    slideNumber: footer.slideNumber,
-  }
+  const background = getBackground(root ?? slide)
+  const footer = root ? readFooter(context) : { shapes: [] }
+  const content = [...(root ? readElement(root, context) : readFigure(slide, context)), ...footer.shapes]
+  const figures = content.filter(shape => shape.type === 'figure')
+  const { shapes: pictures, coveringClick, ...rest } = readPictures(figures, background, context)
+
+  // Pictures go behind the text, because an illustration may fill the slide.
+  const shapes = [...pictures, ...behind, ...content.filter(shape => shape.type !== 'figure'), ...inFront]
+  removeClicks(shapes, coveringClick)
+
+  const figureBoxes = figures.filter(({ element }) => isOurPicture(element)).map(({ region }) => region.box)
+  const { slideNumber } = footer
+  return { ...rest, kind: getSlideKind(slide), background, shapes, figureBoxes, slideNumber, openingClick }
 }
 
 /** Reads the deck's branding from the design tokens. */

@@ -1,0 +1,106 @@
+/** Replaces the images of our own pictures, and the backdrop, with what they paint. */
+import type { Picture, Shape } from '../types.ts'
+import type { PaintedPart } from './picture/types.ts'
+import type { SlideContext } from './read-blocks.ts'
+import type { ImageRegion } from './read-region.ts'
+import { inflateBox, intersectBoxes } from '../boxes.ts'
+import { findHiddenParts } from './picture/find-hidden-parts.ts'
+import { readPaintedParts } from './picture/read-painted-parts.ts'
+import { toPictureParts } from './picture/to-picture-parts.ts'
+import { UnsupportedPaintError } from './picture/types.ts'
+import { markExported, REGION_MARGIN } from './read-region.ts'
+
+/** An author's own HTML and SVG may hide something in ways that we don't know. */
+const OUR_PICTURES =
+  '.svg-drawing, .diagram, .foreign-diagram, figure.scene, .scene-box, .step-picture, .terminal-session, .marked-file, ' +
+  '.practice-task, .street, .strand, .cluster-map, .cheat-sheet, .verdict'
+/** These lie on top of other content. */
+const LABELS = '.slide-map, .qr-code, .item-number, .slide-kicker, .slide-credit, .day-bar'
+/** PowerPoint gets slow with more. */
+const MAX_SHAPES = 2_000
+
+/** An element that is neither text, code nor a table. */
+export interface Figure {
+  type: 'figure'
+  element: Element
+  region: ImageRegion
+}
+
+export interface SlidePictures {
+  /** From back to front. */
+  shapes: (Picture | ImageRegion)[]
+  /** The layout's decoration has to be rasterized. */
+  needsBackdrop: boolean
+  /** What keeps each of our pictures from becoming shapes, such as "a gradient". */
+  obstacles: string[]
+  /** Clicks up to this one can't be animated. */
+  coveringClick: number
+}
+
+export function isOurPicture(element: Element): boolean {
+  return element.matches(OUR_PICTURES)
+}
+
+/** Returns the parts, or what keeps them from becoming shapes. */
+function tryReadParts(element: Element, { slide, readClick }: SlideContext): PaintedPart[] | string {
+  try {
+    const parts = readPaintedParts(element, slide, readClick)
+    const count = parts.filter(({ type }) => type !== 'glyph').length
+    return count > MAX_SHAPES ? `more than ${MAX_SHAPES} shapes` : parts
+  } catch (error) {
+    if (error instanceof UnsupportedPaintError) return error.message
+    throw error
+  }
+}
+
+function readFigure({ element, region }: Figure, figures: Figure[], context: SlideContext) {
+  if (element.matches(LABELS)) return tryReadParts(element, context)
+  if (!isOurPicture(element)) return undefined
+
+  const core = inflateBox(region.box, -2 * REGION_MARGIN - 2)
+  const others = figures.filter(other => !other.element.matches(`${OUR_PICTURES}, ${LABELS}`) && !other.region.role)
+  const isOverlapped = others.some(other => intersectBoxes(core, other.region.box))
+  return isOverlapped ? 'another element on it' : tryReadParts(element, context)
+}
+
+/** Reads what remains of a slide without its marked content. Text there comes from an author's own layer. */
+function readDecoration(context: SlideContext): PaintedPart[] | undefined {
+  const parts = tryReadParts(context.slide, context)
+  const isAuthorText = (part: PaintedPart) => part.type === 'glyph' && !part.owner.closest('.podium')
+  return typeof parts === 'string' || parts.some(isAuthorText) ? undefined : parts
+}
+
+/** Call it after the slide's text is marked as exported. */
+export function readPictures(figures: Figure[], background: string, context: SlideContext): SlidePictures {
+  const results = figures.map(figure => ({ ...figure, parts: readFigure(figure, figures, context) }))
+  const images = results.filter(({ parts }) => !Array.isArray(parts))
+  const pictures = results.flatMap(({ region, parts }) => (Array.isArray(parts) ? { alt: region.alt, parts } : []))
+  for (const { element, parts } of results) markExported(element, Array.isArray(parts) ? 'text' : 'image')
+
+  const decoration = readDecoration(context)
+  const painted = [decoration ?? [], ...pictures.map(({ parts }) => parts)].flat()
+  const { hidden, coveringClick } = findHiddenParts(painted, background)
+  const toPicture = (parts: PaintedPart[], alt?: string): Picture => {
+    return { type: 'picture', alt, parts: toPictureParts(parts.filter(part => !hidden.has(part))) }
+  }
+
+  return {
+    shapes: [
+      toPicture(decoration ?? []),
+      ...images.map(({ region }) => region),
+      ...pictures.map(({ parts, alt }) => toPicture(parts, alt)),
+    ],
+    needsBackdrop: !decoration,
+    obstacles: images.flatMap(({ parts }) => (typeof parts === 'string' ? parts : [])),
+    coveringClick,
+  }
+}
+
+/** Shows from the start whatever enters up to a click. */
+export function removeClicks(shapes: (Shape | Picture | ImageRegion)[], lastClick: number): void {
+  const targets = shapes.flatMap<{ click?: number }>(shape => {
+    if (shape.type === 'picture') return shape.parts
+    return shape.type === 'text' ? shape.paragraphs : shape
+  })
+  for (const target of targets) if (target.click && target.click <= lastClick) target.click = undefined
+}

@@ -1,0 +1,136 @@
+/** Copies a template's masters, and the listed kinds of parts that they use. Nothing else of the file is read. */
+import type { PartReader } from '../../converters/word/read-docx-parts.ts'
+import type { MediaFormat, PartType, PptxPackage, Relationship } from '../pptx-package.ts'
+import { XMLSerializer } from '@xmldom/xmldom'
+import { readRelationships, readXmlPart } from '../../converters/word/read-docx-parts.ts'
+import { findChild, getChildren, getName, removeElement } from '../../converters/word/xml.ts'
+import { addMedia, createPackage, DRAWING_NAMESPACE, FIRST_MASTER_ID, MEDIA_TYPES } from '../pptx-package.ts'
+
+/** Each kind of XML part: its root element, its new path, and the kinds of parts that it may bring along. */
+const PART_KINDS = {
+  slideMaster: { root: 'sldMaster', folder: 'slideMasters', uses: ['slideLayout', 'theme', 'image'] },
+  slideLayout: { root: 'sldLayout', folder: 'slideLayouts', uses: ['slideMaster', 'themeOverride', 'image'] },
+  theme: { root: 'a:theme', folder: 'theme', uses: ['image'] },
+  themeOverride: { root: 'a:themeOverride', folder: 'theme', uses: ['image'] },
+}
+/** A link may also run a macro or a program. */
+const REMOVED_ELEMENTS = ['a:hlinkClick', 'a:hlinkHover', 'a:hlinkMouseOver', 'custDataLst', 'controls']
+/** What goes with a part that isn't copied: the nearest of these around the reference. */
+const DEPENDENT_ELEMENTS =
+  /^(?:a:(?:ext|blipFill|buBlip|\w+File)|ext|sldLayoutId|transition|timing|pic|graphicFrame|contentPart)$/
+const IMAGE_EXTENSIONS: Record<string, string> = { jpg: 'jpeg', jfif: 'jpeg', tif: 'tiff' }
+/** PowerPoint used to describe an inserted image by its path. */
+const RE_FILE_PATH = /[\\/:].*\.\w{3,4}$/
+
+type PartKind = keyof typeof PART_KINDS
+
+export interface CopiedPart {
+  path: string
+  root: Element
+  /** The copies of the XML parts that it refers to. */
+  related: Map<string, CopiedPart & { kind: PartKind }>
+}
+
+interface CopyContext {
+  source: PartReader
+  target: PptxPackage
+  /** By their paths in the source. */
+  copies: Map<string, CopiedPart & { kind: PartKind }>
+  createId: () => number
+}
+
+function copyImage(path: string, { source, target }: CopyContext): string | undefined {
+  const extension = path.split('.').at(-1)!.toLowerCase()
+  const format = (IMAGE_EXTENSIONS[extension] ?? extension) as MediaFormat
+  const bytes = String(MEDIA_TYPES[format]).startsWith('image/') ? source.get(path) : undefined
+  return bytes && addMedia(target, { format, bytes })
+}
+
+function removeReference(element: Element, root: Element): void {
+  let dependent = element
+  while (dependent.parentNode !== root && !DEPENDENT_ELEMENTS.test(getName(dependent)))
+    dependent = dependent.parentNode as Element
+
+  const name = getName(dependent)
+  // A list of fills needs all of its entries.
+  if (name === 'a:blipFill') {
+    const noFill = root.ownerDocument.createElementNS(DRAWING_NAMESPACE, `${dependent.prefix}:noFill`)
+    dependent.parentNode!.insertBefore(noFill, dependent)
+  }
+  removeElement(DEPENDENT_ELEMENTS.test(name) ? dependent : element)
+}
+
+function listElements(parent: Element): Element[] {
+  return Array.from(parent.getElementsByTagName('*'))
+}
+
+/** Removes links, XML comments, file paths, and whatever refers to a part that isn't copied. */
+function cleanPart(root: Element, relationships: Relationship[]): void {
+  const ids = new Set(relationships.map(({ id }) => id))
+  const broken: Element[] = []
+
+  for (const element of [root, ...listElements(root)]) {
+    for (const node of Array.from(element.childNodes))
+      if (node.nodeType === node.COMMENT_NODE) element.removeChild(node)
+    if (RE_FILE_PATH.test(element.getAttribute('descr') ?? '')) element.removeAttribute('descr')
+    element.removeAttribute('macro')
+
+    const references = Array.from(element.attributes).filter(attribute => getName(attribute).startsWith('r:'))
+    const missing = references.filter(({ value }) => value && !ids.has(value))
+    // An image may be both embedded and linked.
+    if (missing.length < references.length) missing.forEach(attribute => element.removeAttributeNode(attribute))
+    else if (missing.length > 0) broken.push(element)
+  }
+
+  const isAttached = (node: Node | null): boolean => node === root || (node !== null && isAttached(node.parentNode))
+  listElements(root)
+    .filter(element => REMOVED_ELEMENTS.includes(getName(element)))
+    .forEach(removeElement)
+  const timing = findChild(root, 'timing')
+  // An animation of a missing shape makes PowerPoint repair the file.
+  if (timing && broken.some(isAttached)) removeElement(timing)
+  for (const element of broken) if (isAttached(element)) removeReference(element, root)
+}
+
+function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): CopiedPart | undefined {
+  const { source, target, copies, createId } = context
+  const known = copies.get(sourcePath)
+  if (known) return known.kind === kind ? known : undefined
+
+  const { root: rootName, folder, uses } = PART_KINDS[kind]
+  const root = readXmlPart(source, sourcePath)
+  if (!root || getName(root) !== rootName) return undefined
+
+  // The file's own names could collide with those of our parts.
+  const path = `ppt/${folder}/${kind}${copies.size + 1}.xml`
+  const copy = { path, root, kind, related: new Map() }
+  copies.set(sourcePath, copy)
+
+  const relationships: Relationship[] = []
+  for (const { id, type, target: usedPath } of readRelationships(source, sourcePath).entries) {
+    if (!uses.includes(type)) continue
+
+    const part = type === 'image' ? undefined : copyPart(usedPath, type as PartKind, context)
+    const copiedPath = type === 'image' ? copyImage(usedPath, context) : part?.path
+    if (part) copy.related.set(id, part)
+    if (copiedPath) relationships.push({ id, type: type as PartType, target: copiedPath })
+  }
+
+  cleanPart(root, relationships)
+  for (const entry of getChildren(findChild(root, 'sldLayoutIdLst'))) entry.setAttribute('id', String(createId()))
+  target.xml.set(path, { type: kind as PartType, xml: new XMLSerializer().serializeToString(root), relationships })
+  return copy
+}
+
+export function copyMasters(
+  source: PartReader,
+  paths: string[],
+): { parts: PptxPackage; masters: (CopiedPart & { id: number })[] } {
+  let nextId = FIRST_MASTER_ID
+  const context = { source, target: createPackage(), copies: new Map(), createId: () => nextId++ }
+  paths.forEach(path => copyPart(path, 'slideMaster', context))
+
+  // A layout may lead to a master that the presentation doesn't list.
+  const masters = [...context.copies.values()].filter(({ kind }) => kind === 'slideMaster')
+  return { parts: context.target, masters: masters.map(master => ({ ...master, id: context.createId() })) }
+}

@@ -27,14 +27,20 @@ export default defineScene<null>({
     const cluster = running()
     joinNode(cluster)
     pass(cluster, 5_000)
-    const old = new Set(listObjects(cluster, 'pods').map(({ metadata }) => metadata.name))
+    const initialPodNames = new Set(listObjects(cluster, 'pods').map(({ metadata }) => metadata.name))
     switchNode(cluster, 'node-2', 'stop').forEach(operation => operate(cluster, operation))
     pass(cluster, 1)
 
-    const later = checkpoint(cluster)
-    const isReady = ({ metadata, status }: Pod) =>
-      !old.has(metadata.name) && status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
-    runUntil(later, clusterHandlers, () => listObjects<Pod>(later, 'pods').some(isReady), 3_600_000)
+    const forkedCluster = checkpoint(cluster)
+    const isReadyReplacement = ({ metadata, status }: Pod) =>
+      !initialPodNames.has(metadata.name) &&
+      status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+    runUntil(
+      forkedCluster,
+      clusterHandlers,
+      () => listObjects<Pod>(forkedCluster, 'pods').some(isReadyReplacement),
+      3_600_000,
+    )
     show(
       'asked',
       { node: 'node-2', pod: getPodLetter('fvqk5') },
@@ -44,7 +50,7 @@ export default defineScene<null>({
           cards: ['Node/node-2', 'Pod/bhr6v', 'Pod/fvqk5', 'Pod/8xgrh'],
           nodes: ['node-1', 'node-2', 'node-4', 'node-5'],
         }),
-        answer: { key: 'after', params: { minutes: Math.round((later.now - cluster.now) / 60_000) } },
+        answer: { key: 'after', params: { minutes: Math.round((forkedCluster.now - cluster.now) / 60_000) } },
       },
     )
   },

@@ -34,21 +34,21 @@ interface ExecResult {
 }
 
 /** Runs a command and sends its output. Returns no status if the command keeps running. */
-async function runOnce(
+async function execCommand(
   sendRequest: SendRequest,
   socket: WebSocket,
   path: string,
   body: Unstructured,
-  isTerminal: boolean,
+  isTty: boolean,
 ): Promise<{ status?: Unstructured; state?: Unstructured }> {
   const response = await sendRequest({ method: 'POST', path, headers: { [execHeader]: '1' }, body })
   if (response.status >= 300) return { status: response.body as Unstructured }
-  const { says, code, error, state } = response.body as ExecResult & Unstructured
-  for (const { text, isError } of says) {
+  const { says: output, code, error, state } = response.body as ExecResult & Unstructured
+  for (const { text, isError } of output) {
     sendToChannel(
       socket,
-      isError && !isTerminal ? CHANNEL.errors : CHANNEL.output,
-      isTerminal ? text.replaceAll('\n', '\r\n') : text,
+      isError && !isTty ? CHANNEL.errors : CHANNEL.output,
+      isTty ? text.replaceAll('\n', '\r\n') : text,
     )
   }
   if (error) {
@@ -84,22 +84,23 @@ export function startShellSession(
   path: string,
   onExit: (code: number) => Promise<void> = async () => {},
 ): (text: string) => Promise<void> {
-  let [line, state]: [string, Unstructured | undefined] = ['', undefined]
+  let line = ''
+  let state: Unstructured | undefined
   const printPrompt = () => sendToChannel(socket, CHANNEL.output, `${state?.cwd ?? '/'} # `)
-  const toExecPath = (text: string) =>
+  const toExecPath = (commandLine: string) =>
     path
       .replaceAll(/&?command=[^&]*/g, '')
-      .concat(['sh', '-c', text].map(word => `&command=${encodeURIComponent(word)}`).join(''))
+      .concat(['sh', '-c', commandLine].map(arg => `&command=${encodeURIComponent(arg)}`).join(''))
   printPrompt()
   return async text => {
-    for (const key of text) {
-      if (key === '\x04' && !line) {
+    for (const char of text) {
+      if (char === '\x04' && !line) {
         await onExit(0)
         return closeWithStatus(socket, SUCCESS_STATUS)
       }
-      if (key === '\x03' || key === '\r' || key === '\n') {
-        sendToChannel(socket, CHANNEL.output, key === '\x03' ? '^C\r\n' : '\r\n')
-        const commandLine = key === '\x03' ? '' : line.trim()
+      if (char === '\x03' || char === '\r' || char === '\n') {
+        sendToChannel(socket, CHANNEL.output, char === '\x03' ? '^C\r\n' : '\r\n')
+        const commandLine = char === '\x03' ? '' : line.trim()
         line = ''
         if (/^exit(?:\s|$)/.test(commandLine)) {
           await onExit(Number(commandLine.slice(5)) || 0)
@@ -107,14 +108,15 @@ export function startShellSession(
         }
         if (commandLine)
           state =
-            (await runOnce(sendRequest, socket, toExecPath(commandLine), state ? { state } : {}, true)).state ?? state
+            (await execCommand(sendRequest, socket, toExecPath(commandLine), state ? { state } : {}, true)).state ??
+            state
         printPrompt()
-      } else if (key === '\x7F') {
+      } else if (char === '\x7F') {
         sendToChannel(socket, CHANNEL.output, line && '\b \b')
         line = line.slice(0, -1)
-      } else if (key >= ' ') {
-        line += key
-        sendToChannel(socket, CHANNEL.output, key)
+      } else if (char >= ' ') {
+        line += char
+        sendToChannel(socket, CHANNEL.output, char)
       }
     }
   }
@@ -131,20 +133,20 @@ export function serveExec(sendRequest: SendRequest, request: IncomingMessage, co
       isEnabled('tty') && isEnabled('stdin') && args.length === 1 && /(?:^|\/)(?:ba|a|da)?sh$/.test(args[0]!)
         ? startShellSession(sendRequest, socket, path)
         : undefined
-    const input: Buffer[] = []
+    const stdinChunks: Buffer[] = []
     let queue = Promise.resolve()
-    const enqueue = (job: () => Promise<void>) => {
+    const enqueue = (task: () => Promise<void>) => {
       queue = queue
-        .then(job)
+        .then(task)
         .catch((error: Error) => closeWithStatus(socket, createFailureStatus(error.message, 'InternalError')))
     }
     const runCommand = () =>
       enqueue(async () => {
-        const { status } = await runOnce(
+        const { status } = await execCommand(
           sendRequest,
           socket,
           path,
-          { input: decodeBytes(Buffer.concat(input)) },
+          { input: decodeBytes(Buffer.concat(stdinChunks)) },
           isEnabled('tty'),
         )
         if (status) closeWithStatus(socket, status)
@@ -153,11 +155,11 @@ export function serveExec(sendRequest: SendRequest, request: IncomingMessage, co
     socket.on('message', (data: RawData) => {
       const bytes = Buffer.isBuffer(data)
         ? data
-        : Buffer.concat([data].flat().map(each => Buffer.from(each as ArrayBuffer)))
-      const text = bytes.subarray(1)
+        : Buffer.concat([data].flat().map(chunk => Buffer.from(chunk as ArrayBuffer)))
+      const payload = bytes.subarray(1)
       if (bytes[0] === CHANNEL.close && !writeToShell) runCommand()
-      else if (bytes[0] === CHANNEL.input && writeToShell) enqueue(() => writeToShell(text.toString()))
-      else if (bytes[0] === CHANNEL.input) input.push(text)
+      else if (bytes[0] === CHANNEL.input && writeToShell) enqueue(() => writeToShell(payload.toString()))
+      else if (bytes[0] === CHANNEL.input) stdinChunks.push(payload)
     })
     if (!isEnabled('stdin')) runCommand()
     else if (!writeToShell && isEnabled('tty')) runCommand()

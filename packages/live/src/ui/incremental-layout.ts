@@ -26,7 +26,7 @@ const RE_LOW_PRIORITY = /^(?:Service|EndpointSlice|Node)\//
 /** Reuses the scene's layout, so that elements stay in place. Scenes without plain nodes get a new layout. */
 export function getInitialLayout(
   sceneFrames: readonly SceneFrame[],
-  now: LocalizedFrame,
+  currentFrame: LocalizedFrame,
   translate: Translate,
 ): SceneLayout {
   const localized = sceneFrames.map((frame): LocalizedFrame => localize(frame, translate))
@@ -36,41 +36,49 @@ export function getInitialLayout(
       ({ inside, cloud, nodes = [] }) => inside || cloud || nodes.some(({ kernel, capacity }) => kernel || capacity),
     )
   // Controllers come and go in a running cluster, so they have no fixed area.
-  const { controllerGroup: _, ...layout } = layOutScene(isReusable ? localized : [{ ...now, messages: [] }], translate)
+  const { controllerGroup: _, ...layout } = layOutScene(
+    isReusable ? localized : [{ ...currentFrame, messages: [] }],
+    translate,
+  )
   return layout
 }
 
-const overlaps = (a: Box, b: Box, room = CARD_GAP) => a.x < b.x + b.w + room && b.x < a.x + a.w + room
+const overlaps = (a: Box, b: Box, gap = CARD_GAP) => a.x < b.x + b.w + gap && b.x < a.x + a.w + gap
 
-/** Returns the free x position in a row that is closest to `ideal`, or undefined if there is none. */
+/** Returns the free x position in a row that is closest to `idealX`, or undefined if there is none. */
 function findFreeSlot(
-  taken: readonly Box[],
-  { x: from, w: length }: Pick<Box, 'x' | 'w'>,
+  occupied: readonly Box[],
+  { x: rowX, w: rowWidth }: Pick<Box, 'x' | 'w'>,
   w: number,
-  ideal: number,
-  room = CARD_GAP,
+  idealX: number,
+  gap = CARD_GAP,
 ): number | undefined {
-  const edges = [from, ...taken.map(box => box.x + box.w + room), ideal, ...taken.map(box => box.x - room - w)]
-  return edges
-    .filter(x => x >= from && x + w <= from + length && !taken.some(box => overlaps({ ...box, x, w }, box, room)))
-    .sort((a, b) => Math.abs(a - ideal) - Math.abs(b - ideal))[0]
+  const candidates = [
+    rowX,
+    ...occupied.map(box => box.x + box.w + gap),
+    idealX,
+    ...occupied.map(box => box.x - gap - w),
+  ]
+  return candidates
+    .filter(x => x >= rowX && x + w <= rowX + rowWidth && !occupied.some(box => overlaps({ ...box, x, w }, box, gap)))
+    .sort((a, b) => Math.abs(a - idealX) - Math.abs(b - idealX))[0]
 }
 
 /** Adds new nodes on the left. If they don't fit, all nodes are laid out again. */
 function placeNodes(layout: SceneLayout, frame: LocalizedFrame): SceneLayout['nodes'] {
   const { nodes = [] } = frame
-  const places = new Map([...layout.nodes].filter(([id]) => nodes.some(node => node.id === id)))
-  const { top, floor, width, pitch = width + 18 } = layout.stage.node
-  const newcomers = nodes.filter(node => !places.has(node.id))
-  for (const { id } of newcomers) {
-    const left = Math.min(VIEW_SIZE.width - 6, ...[...places.values()].map(({ x }) => x)) - pitch
+  const boxes = new Map([...layout.nodes].filter(([id]) => nodes.some(node => node.id === id)))
+  const { top, floor: bottom, width, pitch = width + 18 } = layout.stage.node
+  const newNodes = nodes.filter(node => !boxes.has(node.id))
+  for (const { id } of newNodes) {
+    const left = Math.min(VIEW_SIZE.width - 6, ...[...boxes.values()].map(({ x }) => x)) - pitch
     if (left < 236) {
       return layOutNodes(
         [
           {
             ...frame,
             nodes: [
-              ...newcomers.toReversed(),
+              ...newNodes.toReversed(),
               ...nodes
                 .filter(node => layout.nodes.has(node.id))
                 .sort((a, b) => layout.nodes.get(a.id)!.x - layout.nodes.get(b.id)!.x),
@@ -80,9 +88,9 @@ function placeNodes(layout: SceneLayout, frame: LocalizedFrame): SceneLayout['no
         { ...layout.stage.node, pitch },
       )
     }
-    places.set(id, { x: left, y: top, w: width, h: floor - top })
+    boxes.set(id, { x: left, y: top, w: width, h: bottom - top })
   }
-  return places
+  return boxes
 }
 
 /** Gives a newly active component a free slot, or the slot of an idle controller. */
@@ -101,13 +109,14 @@ function placeBadges(
     const w = getBadgeWidth(lines)
     const { top: y, height: h } = layout.stage.badge
     const getPlacedBoxes = () => [...badges.values()].map(({ place }) => place)
-    const after = [...badges]
-      .filter(([other]) => order.indexOf(other) < order.indexOf(id))
+    const precedingEdges = [...badges]
+      .filter(([otherId]) => order.indexOf(otherId) < order.indexOf(id))
       .map(([, { place }]) => place.x + place.w)
-    const findSlot = () => findFreeSlot(getPlacedBoxes(), { x: 0, w: VIEW_SIZE.width }, w, Math.max(0, ...after), 0)
+    const findSlot = () =>
+      findFreeSlot(getPlacedBoxes(), { x: 0, w: VIEW_SIZE.width }, w, Math.max(0, ...precedingEdges), 0)
     let x = findSlot()
     const idleControllers = [...badges.keys()].filter(
-      other => writers[other] === 'kube-controller-manager' && !activeIds.has(other),
+      otherId => writers[otherId] === 'kube-controller-manager' && !activeIds.has(otherId),
     )
     while (x === undefined && activeIds.has(id) && idleControllers.length) {
       badges.delete(idleControllers.shift()!)
@@ -128,32 +137,32 @@ function placeCards(
 ): { cards: SceneLayout['cards']; hasRoom: boolean } {
   const { isFlat } = layout.stage
   const placed = new Map<string, Box>()
-  const start = Math.min(...[...layout.cards.values()].map(({ x }) => x), 110)
+  const startX = Math.min(...[...layout.cards.values()].map(({ x }) => x), 110)
   const { y, h } = [...layout.cards.values()][0] ?? { y: layout.apiServer.y + 6, h: layout.apiServer.h - 12 }
-  const room = { x: start, w: VIEW_SIZE.width - 6 - start }
+  const bounds = { x: startX, w: VIEW_SIZE.width - 6 - startX }
   const getPriority = (id: string) => Number(!RE_LOW_PRIORITY.test(id) || (keepsServices && id.startsWith('Service/')))
   // Important cards are placed first, and among equals those that already have a position.
   const hasPosition = ({ id }: { id: string }) => Number(layout.cards.has(id))
   const getPreferredWidth = (card: (typeof cards)[number]) =>
     Math.max(isFlat || card.label ? 0 : MIN_CARD_WIDTH, getCardWidth(card, isFlat))
   const getIdealX = (card: (typeof cards)[number]) => {
-    if (card.label) return room.x + room.w
+    if (card.label) return bounds.x + bounds.w
     const podId = card.id.startsWith('Pod/') && card.id.slice('Pod/'.length)
     const findNode = () => nodes.find(({ pods = [] }) => podId && pods.some(({ id }) => id === podId))
     const box = layout.cards.get(card.id) ?? layout.nodes.get(findNode()?.id ?? '')
-    return box ? box.x + box.w / 2 : start
+    return box ? box.x + box.w / 2 : startX
   }
   for (const card of cards.toSorted(
     (a, b) => getPriority(b.id) - getPriority(a.id) || hasPosition(b) - hasPosition(a),
   )) {
-    const home = layout.cards.get(card.id)
+    const previousBox = layout.cards.get(card.id)
     if (
-      home &&
-      home.x + home.w <= room.x + room.w &&
-      home.w >= getCardWidth(card, isFlat) &&
-      ![...placed.values()].some(other => overlaps(home, other, 0))
+      previousBox &&
+      previousBox.x + previousBox.w <= bounds.x + bounds.w &&
+      previousBox.w >= getCardWidth(card, isFlat) &&
+      ![...placed.values()].some(other => overlaps(previousBox, other, 0))
     ) {
-      placed.set(card.id, home)
+      placed.set(card.id, previousBox)
       continue
     }
     const w = getPreferredWidth(card)
@@ -166,39 +175,42 @@ function placeCards(
           getPriority(other.id) >= getPriority(card.id),
       )
       .map(other => layout.cards.get(other.id)!)
-    const taken = [...placed.values(), ...reserved]
-    const x = findFreeSlot(taken, room, w, getIdealX(card) - w / 2)
+    const occupied = [...placed.values(), ...reserved]
+    const x = findFreeSlot(occupied, bounds, w, getIdealX(card) - w / 2)
     if (x !== undefined) {
       placed.set(card.id, { x, y, w, h })
     }
     // A new low-priority card never causes others to move.
-    else if (home || getPriority(card.id)) {
-      const buildRow = (subset: typeof cards, width: typeof getPreferredWidth) =>
+    else if (previousBox || getPriority(card.id)) {
+      const buildRow = (subset: typeof cards, getWidth: typeof getPreferredWidth) =>
         subset
           .map(candidate => ({
             id: candidate.id,
-            w: width(candidate),
+            w: getWidth(candidate),
             ideal: getIdealX(candidate),
             rank: KIND_ORDER.indexOf(candidate.kind),
           }))
           .sort((a, b) => Number(a.rank < 0) - Number(b.rank < 0) || a.rank - b.rank || a.ideal - b.ideal)
-      const hasRoomFor = (row: readonly { w: number }[]) =>
-        row.reduce((sum, { w }) => sum + w + CARD_GAP, -CARD_GAP) <= room.w
+      const fitsInBounds = (row: readonly { w: number }[]) =>
+        row.reduce((sum, { w }) => sum + w + CARD_GAP, -CARD_GAP) <= bounds.w
       const fitRow = (subset: typeof cards) => {
-        const narrow = buildRow(subset, candidate => getCardWidth(candidate, isFlat))
-        return [buildRow(subset, getPreferredWidth), narrow].find(hasRoomFor) ?? narrow
+        const compactRow = buildRow(subset, candidate => getCardWidth(candidate, isFlat))
+        return [buildRow(subset, getPreferredWidth), compactRow].find(fitsInBounds) ?? compactRow
       }
       // Add low-priority cards while the packed row has room, recently changed ones first.
       let row = fitRow(cards.filter(({ id }) => getPriority(id)))
       for (const candidate of cards
         .filter(({ id }) => !getPriority(id))
         .sort((a, b) => Number(b.by !== undefined) - Number(a.by !== undefined))) {
-        const more = fitRow(cards.filter(({ id }) => id === candidate.id || row.some(other => other.id === id)))
-        row = hasRoomFor(more) ? more : row
+        const extendedRow = fitRow(cards.filter(({ id }) => id === candidate.id || row.some(other => other.id === id)))
+        row = fitsInBounds(extendedRow) ? extendedRow : row
       }
       if (!row.some(({ id }) => id === card.id)) continue
-      const lefts = alignRow(row, CARD_GAP, room.x, room.x + room.w)
-      return { cards: new Map(row.map(({ id, w }, at) => [id, { x: lefts[at]!, y, w, h }])), hasRoom: hasRoomFor(row) }
+      const positions = alignRow(row, CARD_GAP, bounds.x, bounds.x + bounds.w)
+      return {
+        cards: new Map(row.map(({ id, w }, index) => [id, { x: positions[index]!, y, w, h }])),
+        hasRoom: fitsInBounds(row),
+      }
     }
   }
   return { cards: placed, hasRoom: true }

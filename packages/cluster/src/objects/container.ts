@@ -34,9 +34,9 @@ export interface EnvFromSource {
 }
 
 export interface Probe {
-  httpGet?: { path?: string; port: number | string }
-  tcpSocket?: { port: number | string }
-  grpc?: { port: number }
+  httpGet?: { scheme?: string; host?: string; path?: string; port: number | string }
+  tcpSocket?: { host?: string; port: number | string }
+  grpc?: { port: number; service?: string }
   exec?: { command: string[] }
   initialDelaySeconds?: number
   periodSeconds?: number
@@ -57,6 +57,7 @@ export interface Lifecycle {
 export interface SecurityContext {
   runAsUser?: number
   runAsNonRoot?: boolean
+  seccompProfile?: { type: string }
   [field: string]: unknown
 }
 
@@ -64,6 +65,7 @@ export interface ContainerStateDetails {
   reason?: string
   message?: string
   exitCode?: number
+  signal?: number
   startedAt?: string
   finishedAt?: string
   containerID?: string

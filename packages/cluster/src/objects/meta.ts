@@ -35,6 +35,16 @@ export interface KubernetesObject {
   metadata: ObjectMeta
 }
 
+/** An object as the API server returns it. It has its identity, and its `spec` and `status` even if they are empty. */
+export type Stored<T extends KubernetesObject = KubernetesObject> = T &
+  Required<Pick<T, keyof T & ('spec' | 'status')>> & {
+    metadata: Required<Pick<ObjectMeta, 'name' | 'uid' | 'creationTimestamp'>>
+  }
+
+export interface List<T extends KubernetesObject> {
+  items: Stored<T>[]
+}
+
 export interface LabelSelectorRequirement {
   key: string
   operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist' | (string & {})

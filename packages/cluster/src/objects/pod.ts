@@ -12,7 +12,7 @@ interface ResourceRequirements {
   limits?: ResourceList
 }
 
-interface ContainerPort {
+export interface ContainerPort {
   name?: string
   containerPort?: number
   hostPort?: number
@@ -57,6 +57,7 @@ export interface PodSpec {
   priority?: number
   priorityClassName?: string
   preemptionPolicy?: 'PreemptLowerPriority' | 'Never'
+  runtimeClassName?: string
   schedulerName?: string
   schedulingGates?: { name: string }[]
   hostNetwork?: boolean

@@ -4,9 +4,14 @@ import type { Condition, KubernetesObject, Labels, ObjectReference } from './met
 export interface ServicePort {
   name?: string
   protocol?: string
+  appProtocol?: string
   port: number
   targetPort?: number | string
   nodePort?: number
+}
+
+export interface LoadBalancerStatus {
+  ingress?: { ip?: string; ipMode?: string; hostname?: string }[]
 }
 
 export interface Service extends KubernetesObject {
@@ -16,10 +21,14 @@ export interface Service extends KubernetesObject {
     type?: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName'
     clusterIP?: string
     clusterIPs?: string[]
+    ipFamilies?: string[]
+    externalIPs?: string[]
+    externalName?: string
+    loadBalancerSourceRanges?: string[]
     publishNotReadyAddresses?: boolean
     [field: string]: unknown
   }
-  status?: { loadBalancer?: { ingress?: { ip?: string; hostname?: string }[] }; conditions?: Condition[] }
+  status?: { loadBalancer?: LoadBalancerStatus; conditions?: Condition[] }
 }
 
 /** One pod behind a Service. */

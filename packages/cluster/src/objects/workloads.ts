@@ -59,7 +59,7 @@ export interface StatefulSet extends KubernetesObject {
     volumeClaimTemplates?: (KubernetesObject & { spec?: unknown })[]
     revisionHistoryLimit?: number
   }
-  status?: { replicas?: number; currentRevision?: string }
+  status?: { replicas?: number; readyReplicas?: number; currentRevision?: string }
 }
 
 export interface ReplicationController extends KubernetesObject {
@@ -103,6 +103,7 @@ export interface Job extends KubernetesObject {
 export interface CronJob extends KubernetesObject {
   spec: {
     schedule: string
+    timeZone?: string
     suspend?: boolean
     concurrencyPolicy?: 'Allow' | 'Forbid' | 'Replace'
     startingDeadlineSeconds?: number
@@ -121,7 +122,15 @@ export interface DaemonSet extends KubernetesObject {
     minReadySeconds?: number
     revisionHistoryLimit?: number
   }
-  status?: Record<string, unknown>
+  status?: {
+    observedGeneration?: number
+    desiredNumberScheduled?: number
+    currentNumberScheduled?: number
+    updatedNumberScheduled?: number
+    numberReady?: number
+    numberAvailable?: number
+    conditions?: Condition[]
+  }
 }
 
 /** A past template of a DaemonSet or StatefulSet. */

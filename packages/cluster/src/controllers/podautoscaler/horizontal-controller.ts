@@ -4,7 +4,7 @@
  *
  * Models pkg/controller/podautoscaler/horizontal.go, in a cluster without metrics
  */
-import type { Condition, KubernetesObject } from '../../objects.ts'
+import type { HorizontalPodAutoscaler, KubernetesObject, MetricSpec } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getResourcePath } from '../../informer/send-api-request.ts'
@@ -20,19 +20,6 @@ import {
   sendAll,
 } from '../controller-interface.ts'
 
-interface Metric {
-  type: string
-  resource?: { name: string; target: { type: string } }
-}
-interface Autoscaler extends KubernetesObject {
-  spec: {
-    minReplicas?: number
-    maxReplicas: number
-    scaleTargetRef: { kind: string; name: string }
-    metrics?: Metric[]
-  }
-  status?: { conditions?: Condition[]; currentReplicas?: number; desiredReplicas?: number; lastScaleTime?: string }
-}
 interface Scale extends KubernetesObject {
   spec: { replicas?: number }
 }
@@ -48,7 +35,7 @@ const resources: Readonly<Record<string, string>> = {
 }
 
 /** Returns the reason and message for an unavailable metric. */
-function describeMetricError({ type, resource }: Metric): { reason: string; value: string; problem: string } {
+function describeMetricError({ type, resource }: MetricSpec): { reason: string; value: string; problem: string } {
   if (type !== 'Resource' || !resource)
     return { reason: `FailedGet${type}Metric`, value: type.toLowerCase(), problem: 'not modelled: this metric' }
   const metricName = `${resource.name} ${resource.target.type === 'Utilization' ? 'utilization' : 'resource metric value'}`
@@ -64,7 +51,7 @@ function describeMetricError({ type, resource }: Metric): { reason: string; valu
 
 /** Returns the replica count and reason if the current count is out of bounds. Otherwise the metrics would decide. */
 function clampReplicas(
-  { minReplicas = 1, maxReplicas }: Autoscaler['spec'],
+  { minReplicas = 1, maxReplicas }: HorizontalPodAutoscaler['spec'],
   current: number,
 ): { size: number; reason: string } | undefined {
   if (current > maxReplicas) return { size: maxReplicas, reason: 'Current number of replicas above Spec.MaxReplicas' }
@@ -73,7 +60,7 @@ function clampReplicas(
     : undefined
 }
 
-function* reconcile(autoscaler: Autoscaler): Sync {
+function* reconcile(autoscaler: HorizontalPodAutoscaler): Sync {
   const {
     spec,
     metadata: { namespace },
@@ -88,7 +75,9 @@ function* reconcile(autoscaler: Autoscaler): Sync {
   function* writeStatus(changes: object = {}): Sync {
     const status = { ...before, ...changes, conditions }
     if (!isDeepEqual(status, autoscaler.status))
-      yield* send(buildUpdateRequest('horizontalpodautoscalers', { ...autoscaler, status } as Autoscaler, 'status'))
+      yield* send(
+        buildUpdateRequest('horizontalpodautoscalers', { ...autoscaler, status } as HorizontalPodAutoscaler, 'status'),
+      )
   }
   const path = getResourcePath(resources[kind] ?? `${kind.toLowerCase()}s`, namespace, name, 'scale')
   const [{ object: scale, error } = {}] = yield* sendAll<Scale>([{ method: 'GET', path }])
@@ -157,7 +146,7 @@ export const horizontalController: Controller = {
   getKeys: ({ key, before, object }) => (object && !before ? [key] : []),
   delay: period,
   *sync(key) {
-    const autoscaler = yield* getCached<Autoscaler>('horizontalpodautoscalers', key)
+    const autoscaler = yield* getCached<HorizontalPodAutoscaler>('horizontalpodautoscalers', key)
     if (!autoscaler) return
     yield* requeueAfter(key, period)
     yield* reconcile(autoscaler)

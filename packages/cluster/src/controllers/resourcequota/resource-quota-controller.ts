@@ -2,7 +2,7 @@
  * Recalculates a namespace's quota usage. The API server adds new objects itself during admission.
  * Models pkg/controller/resourcequota/resource_quota_controller.go
  */
-import type { KubernetesObject, Pod } from '../../objects.ts'
+import type { KubernetesObject, Pod, QuotaAmounts, ResourceQuota } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { countedResources, getQuotaUsage } from '../../apiserver/admission/quota-usage.ts'
 import { getObjectKey, listFromStore } from '../../informer/store.ts'
@@ -10,12 +10,6 @@ import { isDeepEqual } from '../../json.ts'
 import { addQuantities, formatQuantity, parseQuantity } from '../../quantity.ts'
 import { buildUpdateRequest, getCached, listCached, send } from '../controller-interface.ts'
 import { isPodFinished } from '../pod-utils.ts'
-
-type QuotaAmounts = Record<string, string>
-interface ResourceQuota extends KubernetesObject {
-  spec: { hard?: QuotaAmounts }
-  status?: { hard?: QuotaAmounts; used?: QuotaAmounts }
-}
 
 function* sync(key: string): Sync {
   const quota = yield* getCached<ResourceQuota>('resourcequotas', key)

@@ -3,31 +3,11 @@
  *
  * Models pkg/controller/volume/persistentvolume/pv_controller.go
  */
-import type { KubernetesObject } from '../../objects.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
 import { getObjectKey, listFromStore } from '../../informer/store.ts'
 import { compareQuantities, parseQuantity } from '../../quantity.ts'
 import { buildUpdateRequest, emitEvent, getCached, listCached, send } from '../controller-interface.ts'
-
-interface PersistentVolume extends KubernetesObject {
-  spec: {
-    capacity: { storage: string }
-    accessModes?: string[]
-    storageClassName?: string
-    claimRef?: { namespace?: string; name?: string; uid?: string }
-  }
-  status?: { phase?: string }
-}
-
-interface PersistentVolumeClaim extends KubernetesObject {
-  spec: {
-    accessModes?: string[]
-    storageClassName?: string
-    volumeName?: string
-    resources?: { requests?: { storage?: string } }
-  }
-  status?: { phase?: string }
-}
 
 const parseSize = (amount: string | undefined) => parseQuantity(amount ?? '0')
 

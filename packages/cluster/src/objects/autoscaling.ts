@@ -1,0 +1,32 @@
+// Models staging/src/k8s.io/api/autoscaling/v2/types.go
+import type { Condition, KubernetesObject } from './meta.ts'
+
+export interface MetricValue {
+  averageUtilization?: number
+  averageValue?: string
+}
+
+export interface MetricSpec {
+  type: string
+  resource?: { name: string; target: MetricValue & { type: string } }
+}
+
+export interface MetricStatus {
+  resource?: { name: string; current: MetricValue }
+}
+
+export interface HorizontalPodAutoscaler extends KubernetesObject {
+  spec: {
+    minReplicas?: number
+    maxReplicas: number
+    scaleTargetRef: { kind: string; name: string }
+    metrics?: MetricSpec[]
+  }
+  status?: {
+    conditions?: Condition[]
+    currentMetrics?: MetricStatus[] | null
+    currentReplicas?: number
+    desiredReplicas?: number
+    lastScaleTime?: string
+  }
+}

@@ -1,4 +1,5 @@
 /** Chooses a command's steps, so that the last one shows the outcome and has room for its cause. */
+import type { ContainerStatus } from '#cluster/objects'
 import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
@@ -29,7 +30,7 @@ export function omitPeriodicWrites(write: RecordedWrite): RecordedWrite {
 }
 
 function isBackingOff({ object }: Revision): boolean {
-  const containers: { state?: { waiting?: { reason?: string } } }[] = object.status?.containerStatuses ?? []
+  const containers: ContainerStatus[] = object.status?.containerStatuses ?? []
   return containers.some(({ state }) => RE_BACK_OFF.test(state?.waiting?.reason ?? ''))
 }
 

@@ -1,6 +1,8 @@
 /** Tells what a revision does, so that revisions that do the same can share a step. */
 import type { Unstructured } from '#cluster/apiserver'
+import type { Condition, Node, Pod } from '#cluster/objects'
 import type { Revision } from './list-revisions.ts'
+import { isKind } from './is-kind.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 
 const RESULTS = ['Succeeded', 'Complete', 'Failed']
@@ -20,12 +22,12 @@ export function countAddedTaints({ object, previous = object }: Revision): numbe
   return object.kind === 'Node' ? (object.spec?.taints?.length ?? 0) - (previous.spec?.taints?.length ?? 0) : 0
 }
 
-function hasCondition(status: Unstructured | undefined, type: string): boolean {
-  const conditions: Unstructured[] = status?.conditions ?? []
+function hasCondition(status: { conditions?: Condition[] } | undefined, type: string): boolean {
+  const conditions = status?.conditions ?? []
   return conditions.some(condition => condition.type === type && condition.status === 'True')
 }
 
-export const isReady = (pod?: Unstructured): boolean => hasCondition(pod?.status, 'Ready')
+export const isReady = (pod?: Partial<Pod | Node>): boolean => hasCondition(pod?.status, 'Ready')
 
 /** Whether a pod or a node starts or stops being Ready. A pod that ends does too, but that says less than its end. */
 export function changesReadiness(revision: Revision): boolean {
@@ -50,7 +52,7 @@ export function gainsReadyPods({ object, previous }: Revision): boolean {
 
 /** Whether a ReplicaSet gets its first size, or another. */
 export function isResize({ type, object, previous }: Revision): boolean {
-  return object.kind === 'ReplicaSet' && type !== 'DELETED' && object.spec.replicas !== previous?.spec.replicas
+  return isKind(object, 'ReplicaSet') && type !== 'DELETED' && object.spec.replicas !== previous?.spec.replicas
 }
 
 /** A kubelet reports its node's status every five minutes, even if it is the same. */
@@ -66,13 +68,13 @@ export function isPeriodic(revision: Revision): boolean {
 }
 
 export function gainsNoExecuteTaint({ object, previous }: Revision): boolean {
-  const hasTaint = (node?: Unstructured) => JSON.stringify(node?.spec?.taints ?? []).includes('NoExecute')
+  const hasTaint = (node?: Partial<Node>) => JSON.stringify(node?.spec?.taints ?? []).includes('NoExecute')
   return hasTaint(object) && !hasTaint(previous)
 }
 
 /** The scheduler's message, if no node fits the pod. */
-export function findFitError(pod?: Unstructured): string | undefined {
-  return pod?.status?.conditions?.find(({ reason }: Unstructured) => reason === 'Unschedulable')?.message
+export function findFitError(pod?: Partial<Pod>): string | undefined {
+  return pod?.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message
 }
 
 export function isUnschedulable({ request, object }: Revision): boolean {
@@ -84,15 +86,15 @@ export function becomesUnschedulable(revision: Revision): boolean {
 }
 
 /** Why the kubelet hasn't admitted a pod: `OutOfcpu`. */
-export function findRejection({ kind, status }: Unstructured): string | undefined {
+export function findRejection({ kind, status }: Partial<Pod>): string | undefined {
   return kind === 'Pod' && status?.message?.startsWith('Pod was rejected') ? status.reason : undefined
 }
 
 /** Why a ReplicaSet or a Deployment can't create a pod: `exceeded quota`. */
 export function findReplicaFailure(owner?: Unstructured): string | undefined {
-  if (!['ReplicaSet', 'Deployment'].includes(owner?.kind)) return undefined
+  if (!isKind(owner, 'ReplicaSet') && !isKind(owner, 'Deployment')) return undefined
 
-  const conditions: Unstructured[] = owner?.status?.conditions ?? []
+  const conditions = owner.status?.conditions ?? []
   const failure = conditions.find(({ type, reason }) => type === 'ReplicaFailure' && reason === 'FailedCreate')
   return RE_ADMISSION_ERROR.exec(failure?.message ?? '')?.[0] ?? failure?.reason
 }

@@ -1,5 +1,5 @@
 /** Counts the pods in a lane's cache as the ReplicaSet controller does. */
-import type { Unstructured } from '#cluster/apiserver'
+import type { Pod, ReplicaSet, Stored } from '#cluster/objects'
 import type { Watcher, WatchInput } from '../input/watch-input.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import { compileLabelSelector, matchesSelector } from '#cluster/objects'
@@ -8,8 +8,8 @@ import { findResult } from './classify-revision.ts'
 import { identifyComponent } from './identify-clients.ts'
 
 /** A narrower watch would give another count than the one on which the controller acts. */
-function seesAllReplicas({ labelSelector, fieldSelector }: Watcher, { spec }: Unstructured): boolean {
-  const labels = Object.entries(spec.selector.matchLabels ?? {}).map(label => label.join('='))
+function seesAllReplicas({ labelSelector, fieldSelector }: Watcher, { spec }: Stored<ReplicaSet>): boolean {
+  const labels = Object.entries(spec.selector!.matchLabels ?? {}).map(label => label.join('='))
   return !fieldSelector && (!labelSelector || labelSelector.split(',').every(term => labels.includes(term.trim())))
 }
 
@@ -25,9 +25,9 @@ export function findCountedSet(
   const versions = recording
     .flatMap(({ replicaSets = [] }) => replicaSets.map(({ object }) => object))
     .filter(
-      ({ metadata, spec }) => spec.replicas > 0 && [ALL_NAMESPACES, metadata.namespace].includes(watcher.namespace),
+      ({ metadata, spec }) => spec.replicas! > 0 && [ALL_NAMESPACES, metadata.namespace].includes(watcher.namespace),
     )
-  const [uid, ...others] = new Set<string>(versions.map(({ metadata }) => metadata.uid))
+  const [uid, ...others] = new Set(versions.map(({ metadata }) => metadata.uid))
 
   return uid && others.length === 0 && seesAllReplicas(watcher, versions[0]!) ? uid : undefined
 }
@@ -37,15 +37,15 @@ export function findReplicaSet(
   { replicaSets = [] }: RecordedWrite,
   uid: string | undefined,
   revision: number,
-): Unstructured | undefined {
+): Stored<ReplicaSet> | undefined {
   const latest = replicaSets.findLast(({ number, object }) => number <= revision && object.metadata.uid === uid)
   return latest?.type === 'DELETED' || latest?.object.metadata.deletionTimestamp ? undefined : latest?.object
 }
 
 /** An active pod that matches counts unless it has another controller, since the ReplicaSet adopts an orphan. */
-export function isReplica(pod: Unstructured, replicaSet: Unstructured): boolean {
+export function isReplica(pod: Stored<Pod>, replicaSet: Stored<ReplicaSet>): boolean {
   const { namespace, labels = {}, deletionTimestamp, ownerReferences = [] } = pod.metadata
-  const controller = ownerReferences.find((owner: Unstructured) => owner.controller)
+  const controller = ownerReferences.find(owner => owner.controller)
   if (deletionTimestamp || findResult(pod) || namespace !== replicaSet.metadata.namespace) return false
 
   return (

@@ -1,5 +1,6 @@
 /** Adds to each column what its lanes know afterwards. */
 import type { Unstructured } from '#cluster/apiserver'
+import type { Pod, Stored } from '#cluster/objects'
 import type { TimelineCache, TimelineCacheItem, TimelineColumn } from '#scenes/frames'
 import type { KnownItem } from '../create-cache.ts'
 import type { ClientWatch, CommandContext } from './list-deliveries.ts'
@@ -12,6 +13,7 @@ import { createCache, MAX_CACHED_LANES } from '../create-cache.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
 import { isReady } from './classify-revision.ts'
 import { findCountedSet, findReplicaSet, isReplica } from './count-replicas.ts'
+import { isKind } from './is-kind.ts'
 import { findShortName } from './label-objects.ts'
 import { listClients } from './list-deliveries.ts'
 import { addNamespace } from './name-subjects.ts'
@@ -27,7 +29,7 @@ export interface TimedColumn {
 
 const RE_FAILURE = /Err|BackOff$|OOMKilled|Invalid/
 
-function getAppearance(pod: Unstructured): TimelineCacheItem['appearance'] {
+function getAppearance(pod: Stored<Pod>): TimelineCacheItem['appearance'] {
   const { phase } = pod.status
   if (pod.metadata.deletionTimestamp) return 'terminating'
   if (phase === 'Succeeded') return 'completed'
@@ -90,25 +92,25 @@ function describeLane(
 
     const objects = new Map(watches.flatMap(watch => [...replayResponses(watch.kind, listResponses(watch, timed))]))
     const replicaSet = findReplicaSet(timed.context.write, countedSet, timed.revision)
-    const isCounted = (object: Unstructured) => isReplica(object, replicaSet!)
+    const isCounted = (pod: Stored<Pod>) => isReplica(pod, replicaSet!)
     const items = sortByAge(objects, getName).flatMap((object): KnownItem[] => {
       const name = getName(object)
       const item = {
         name: name ? qualifyName(name, object, watches) : '',
         revision: Number(object.metadata.resourceVersion),
       }
-      if (object.kind !== 'Pod') return name ? [item] : []
+      if (!isKind(object, 'Pod')) return name ? [item] : []
 
       return [{ ...item, appearance: getAppearance(object), isUncounted: replicaSet && !isCounted(object) }]
     })
 
-    const pods = [...objects.values()].filter(({ kind }) => kind === 'Pod')
+    const pods = [...objects.values()].filter(object => isKind(object, 'Pod'))
     const current = replicaSet ? pods.filter(isCounted).length : 0
     const isOffline = missReason === 'offline' || error !== undefined
     const revisions = watches.map(watch => listResponses(watch, timed).at(-1)!.revision)
     return {
       ...createCache(items, objects.size),
-      replicas: replicaSet && { current, desired: replicaSet.spec.replicas, uncounted: pods.length - current },
+      replicas: replicaSet && { current, desired: replicaSet.spec.replicas!, uncounted: pods.length - current },
       revision: isOffline || (isEverOffline && listSize !== undefined) ? Math.min(...revisions) : undefined,
       isStale: isOffline && watches.some(watch => hasMissedChange(watch, timed, recording)),
     }

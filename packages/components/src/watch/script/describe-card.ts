@@ -1,5 +1,6 @@
 /** Says in a few words what a revision has changed: `label app removed`, `replicas: 2 → 1`. */
 import type { Unstructured } from '#cluster/apiserver'
+import type { Node, Pod } from '#cluster/objects'
 import type { Phrase, Text } from '#scenes/frames'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { ChangedField } from './list-changed-fields.ts'
@@ -18,6 +19,7 @@ import {
 import { formatField, shortenPath, summarizeStep } from './describe-revisions.ts'
 import { abridgeFitReason, listFitReasons } from './fit-reasons.ts'
 import { groupBy } from './group-by.ts'
+import { isKind, isPodRevision } from './is-kind.ts'
 import { createPhrase, estimateLength } from './phrases.ts'
 import { isConverted } from './rank-revisions.ts'
 
@@ -47,21 +49,21 @@ function listSelectedPaths({ watchers }: WatchInput, revision: Revision): string
     ])
 }
 
-function countReadyEndpoints({ kind, endpoints, subsets }: Unstructured): number | undefined {
-  if (kind === 'Endpoints') return (subsets ?? []).flatMap(({ addresses }: Unstructured) => addresses ?? []).length
-  if (kind !== 'EndpointSlice') return undefined
+function countReadyEndpoints(object: Unstructured): number | undefined {
+  if (isKind(object, 'Endpoints')) return (object.subsets ?? []).flatMap(({ addresses }) => addresses ?? []).length
+  if (!isKind(object, 'EndpointSlice')) return undefined
 
-  return (endpoints ?? []).filter(({ conditions }: Unstructured) => conditions?.ready !== false).length
+  return (object.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).length
 }
 
-function countRestarts({ status }: Unstructured): number {
-  const containers: Unstructured[] = status?.containerStatuses ?? []
+function countRestarts({ status }: Partial<Pod>): number {
+  const containers = status?.containerStatuses ?? []
   return containers.reduce((sum, { restartCount }) => sum + restartCount, 0)
 }
 
 function describeCreation({ object, request }: Revision, selectedPaths: readonly string[]): Text {
   if (object.kind === 'Event' && request.client !== 'kubectl') return object.reason
-  if (object.kind === 'ReplicaSet') return `replicas: ${object.spec.replicas}`
+  if (isKind(object, 'ReplicaSet')) return `replicas: ${object.spec.replicas}`
 
   const endpoints = countReadyEndpoints(object)
   if (endpoints !== undefined) return `Ready: ${endpoints}`
@@ -70,7 +72,7 @@ function describeCreation({ object, request }: Revision, selectedPaths: readonly
     selectedPaths.includes(LABEL_PREFIX + name),
   )
   const selected = label?.join('=').replace(RE_DOMAIN, '')
-  if (object.kind !== 'Pod') return selected ? createCard('created-with', { label: selected }) : createCard('created')
+  if (!isKind(object, 'Pod')) return selected ? createCard('created-with', { label: selected }) : createCard('created')
 
   const status = formatPodStatus(object)
   return selected ? createPhrase('list', { first: status, last: selected }) : status
@@ -86,13 +88,13 @@ function describeLabel({ path, value, isRemoved }: ChangedField, previous: Unstr
 }
 
 /** Kubernetes' own taints come in pairs that differ only by their effect. */
-function listTaints({ spec }: Unstructured): string[] {
-  return (spec?.taints ?? []).map(({ key, effect }: Unstructured) =>
+function listTaints({ spec }: Partial<Node>): string[] {
+  return (spec?.taints ?? []).map(({ key, effect }) =>
     key.startsWith('node.kubernetes.io/') ? effect : key.replace(RE_DOMAIN, ''),
   )
 }
 
-function describeTaints(previous: Unstructured, object: Unstructured): Text {
+function describeTaints(previous: Partial<Node>, object: Partial<Node>): Text {
   const taints = listTaints(object)
   const before = listTaints(previous)
   if (taints.length < before.length) return createCard('removed', { item: 'taint' })
@@ -150,9 +152,10 @@ function describeProgress(revision: Revision, [field]: readonly ChangedField[]):
 
 /** kubectl's STATUS, if the kubelet's report changes it. */
 function findNewPodStatus(revision: Revision): string | undefined {
-  const { object, previous = object } = revision
-  if (object.kind !== 'Pod' || !isStatusUpdate(revision) || object.metadata.deletionTimestamp) return undefined
+  if (!isPodRevision(revision) || !isStatusUpdate(revision) || revision.object.metadata.deletionTimestamp)
+    return undefined
 
+  const { object, previous = object } = revision
   const status = formatPodStatus(object)
   return status === formatPodStatus(previous) ? undefined : status
 }

@@ -2,12 +2,13 @@
 import type { Unstructured } from '#cluster/apiserver'
 import type { Phrase, Text, TimelineColumn } from '#scenes/frames'
 import type { CommandContext } from './list-deliveries.ts'
-import type { Revision } from './list-revisions.ts'
+import type { PodRevision, Revision } from './list-revisions.ts'
 import type { ObjectNamer } from './name-subjects.ts'
 import { formatPodStatus } from '#cluster/apiserver'
 import { findResult, isReady, startsTerminating } from './classify-revision.ts'
 import { describeWriter, summarizeStep } from './describe-revisions.ts'
 import { findCause } from './find-cause.ts'
+import { isPodRevision } from './is-kind.ts'
 import { listClients } from './list-deliveries.ts'
 import { addNamespace } from './name-subjects.ts'
 import { createPhrase } from './phrases.ts'
@@ -63,13 +64,13 @@ function findColumn({ columns }: CommandEffects, { number }: Revision): number {
   return columns.findIndex(({ revisions }) => revisions.includes(number))
 }
 
-function findLatest({ revisions }: CommandEffects, { object }: Revision): Revision {
-  return revisions.findLast(revision => revision.object.metadata.uid === object.metadata.uid)!
+function findLatest({ revisions }: CommandEffects, { object }: PodRevision): PodRevision {
+  return revisions.filter(isPodRevision).findLast(revision => revision.object.metadata.uid === object.metadata.uid)!
 }
 
 /** For each pod, the revision with which it starts to go, or to be left alone by its owner. */
-function listDepartures(pods: readonly Revision[]): Revision[] {
-  const departs = (pod: Revision) =>
+function listDepartures(pods: readonly PodRevision[]): PodRevision[] {
+  const departs = (pod: PodRevision) =>
     pod.type === 'DELETED' || startsTerminating(pod) || (!getOwner(pod) && pod.previous?.metadata.ownerReferences)
   const departures = pods.filter(departs)
 
@@ -81,7 +82,7 @@ function listDepartures(pods: readonly Revision[]): Revision[] {
 /** The counts before and at the controller's first write, if they explain how many pods it adds or removes. */
 function explainCount(
   effects: CommandEffects,
-  writes: readonly Revision[],
+  writes: readonly PodRevision[],
   difference: number,
   action: Phrase,
 ): Phrase | undefined {
@@ -109,12 +110,12 @@ function explainWriter({ request }: Revision, action: Phrase, cause?: string): P
 
 function explainReplacement(
   effects: CommandEffects,
-  created: readonly Revision[],
-  departed: readonly Revision[],
+  created: readonly PodRevision[],
+  departed: readonly PodRevision[],
 ): Phrase {
   const pods = namePods(effects, created, MAX_NAMES_LENGTH / 2)
   const replaced = namePods(effects, departed, MAX_NAMES_LENGTH / 2)
-  const getVersion = ({ object: { metadata } }: Revision) =>
+  const getVersion = ({ object: { metadata } }: PodRevision) =>
     metadata.labels?.['pod-template-hash'] ?? metadata.labels?.['controller-revision-hash']
   const first = created[0]!
   const isSameWriter = first.request.by === departed[0]!.request.by
@@ -129,27 +130,27 @@ function explainReplacement(
 }
 
 /** Says how the pods have ended up, if the timeline shows the same state for all. They are created, or else bound. */
-function explainStart(effects: CommandEffects, writes: readonly Revision[]): Phrase {
+function explainStart(effects: CommandEffects, writes: readonly PodRevision[]): Phrase {
   const first = writes[0]!
   const params = { pods: namePods(effects, writes), type: first.type, count: writes.length }
   const counted = explainCount(effects, writes, writes.length, createOutcome('started', { ...params, status: 'none' }))
   if (counted) return counted
 
-  const shown = effects.revisions.filter(revision => findColumn(effects, revision) >= 0)
-  const findStatus = (pod: Revision) => {
+  const shown = effects.revisions.filter(isPodRevision).filter(revision => findColumn(effects, revision) >= 0)
+  const findStatus = (pod: PodRevision) => {
     const status = formatPodStatus(findLatest(effects, pod).object)
     return shown.some(({ key, object }) => key === pod.key && formatPodStatus(object) === status) ? status : 'none'
   }
   const statuses = new Set(writes.map(findStatus))
   const status = statuses.size === 1 ? findStatus(first) : 'none'
   const binding = shown.find(revision => revision.key === first.key && isBinding(revision))
-  const node = writes.length === 1 && binding ? binding.object.spec.nodeName : 'none'
+  const node = writes.length === 1 && binding ? binding.object.spec.nodeName! : 'none'
 
   return explainWriter(first, createOutcome('started', { ...params, status, node }))
 }
 
-function explainDeletion(effects: CommandEffects, departed: readonly Revision[]): Phrase | undefined {
-  const isGone = (pod: Revision) => findLatest(effects, pod).type === 'DELETED'
+function explainDeletion(effects: CommandEffects, departed: readonly PodRevision[]): Phrase | undefined {
+  const isGone = (pod: PodRevision) => findLatest(effects, pod).type === 'DELETED'
   if (!departed.every(pod => startsTerminating(pod) && isGone(pod))) return undefined
 
   const first = departed[0]!
@@ -169,8 +170,8 @@ function hasOneWriter(revisions: readonly Revision[]): boolean {
 /** Says who created pods and who deleted others, in their order, without claiming that one replaces the other. */
 function explainBoth(
   effects: CommandEffects,
-  created: readonly Revision[],
-  departed: readonly Revision[],
+  created: readonly PodRevision[],
+  departed: readonly PodRevision[],
 ): Phrase | undefined {
   const pods = namePods(effects, created, MAX_NAMES_LENGTH / 2)
   const creation = createOutcome('started', { pods, type: 'ADDED', count: created.length, status: 'none' })
@@ -183,15 +184,15 @@ function explainBoth(
 }
 
 function explainPods(effects: CommandEffects): Phrase | undefined {
-  const pods = effects.revisions.filter(({ object }) => object.kind === 'Pod')
+  const pods = effects.revisions.filter(isPodRevision)
   const created = pods.filter(({ type }) => type === 'ADDED')
-  const isNew = ({ object }: Revision) => created.some(pod => pod.object.metadata.uid === object.metadata.uid)
+  const isNew = ({ object }: PodRevision) => created.some(pod => pod.object.metadata.uid === object.metadata.uid)
   const departed = listDepartures(pods).filter(pod => !isNew(pod))
   if (created.length === 0 && departed.length > 0)
     return hasOneWriter(departed) ? explainDeletion(effects, departed) : undefined
 
   // The last step says why a pod doesn't run.
-  const hasStarted = ({ type, object }: Revision) =>
+  const hasStarted = ({ type, object }: PodRevision) =>
     type !== 'DELETED' && (isReady(object) || findResult(object) === 'Succeeded')
   const started = created.length > 0 ? created : pods.filter(isBinding)
   if (!hasOneWriter(started) || !started.every(pod => hasStarted(findLatest(effects, pod)))) return undefined

@@ -1,5 +1,5 @@
 /** Tells why one of the cluster's components has made a write. */
-import type { Unstructured } from '#cluster/apiserver'
+import type { EndpointSlice, PodStatus } from '#cluster/objects'
 import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
@@ -49,8 +49,8 @@ function findRolloutCause({ write, label }: CommandContext, revision: Revision):
 }
 
 /** Unlike an endpoint's `ready`, `serving` always follows its pod's readiness. */
-function countServing({ endpoints }: Unstructured): number {
-  return (endpoints ?? []).filter(({ conditions }: Unstructured) => conditions?.serving).length
+function countServing({ endpoints }: Partial<EndpointSlice>): number {
+  return (endpoints ?? []).filter(({ conditions }) => conditions?.serving).length
 }
 
 /** Returns a key below `scene.watch.causes`. */
@@ -73,9 +73,10 @@ export function findCause(
   }
 
   if (writer === 'kubelet' && outcome === 'unready') {
-    const isRunning = object.status.containerStatuses?.every(({ state }: Unstructured) => state?.running)
+    const { containerStatuses }: PodStatus = object.status
+    const isRunning = containerStatuses?.every(({ state }) => state?.running)
     // Until a container has started, it is the startup probe that fails.
-    const isReadiness = object.status.containerStatuses?.some(({ started, ready }: Unstructured) => started && !ready)
+    const isReadiness = containerStatuses?.some(({ started, ready }) => started && !ready)
     if (isRunning) return isReadiness ? 'readiness' : 'probe'
   }
 

@@ -1,4 +1,4 @@
-import type { Unstructured } from '#cluster/apiserver'
+import type { CoreEvent, PersistentVolume } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { Revision } from './list-revisions.ts'
 import { list } from '#cluster/simulation'
@@ -11,8 +11,8 @@ function isFirstPodStatus(revision: Revision): boolean {
 
 /** Whether 0.11.0 may have shown another result. It ignored a pod's `os` and a volume's node. */
 export function isCorrected(cluster: Simulation, revisions: readonly Revision[]): boolean {
-  const events: Unstructured[] = list(cluster, 'events')
-  const volumes: Unstructured[] = list(cluster, 'persistentvolumes')
+  const events = list<CoreEvent>(cluster, 'events')
+  const volumes = list<PersistentVolume>(cluster, 'persistentvolumes')
 
   return (
     revisions.some(isFirstPodStatus) ||

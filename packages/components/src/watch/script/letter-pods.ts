@@ -1,5 +1,4 @@
 /** Pods with generated names are A, B and C, in the order of their creation. */
-import type { Unstructured } from '#cluster/apiserver'
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '#live/actions'
 import { getApiServer } from '#cluster/apiserver'
@@ -17,7 +16,7 @@ const RE_VALUE_FLAG = /^(?:-l|--selector|--as|--as-group|--field-manager)$/
 export function assignLetters(cluster: Simulation, afterRevision: number, names: Map<string, string>): void {
   const { events, objects } = getApiServer(cluster).server.caches.pods!
   const changed = events.filter(({ revision }) => revision > afterRevision).map(({ object }) => object)
-  const pods: Unstructured[] = [...changed, ...objects.values()].filter(findSuffix)
+  const pods = [...changed, ...objects.values()].filter(findSuffix)
 
   const known = new Set(names.values())
   for (const name of new Set<string>(pods.map(({ metadata }) => metadata.name)))

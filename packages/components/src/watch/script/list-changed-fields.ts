@@ -1,5 +1,6 @@
 /** Compares two versions of an object, as in `spec.nodeName: node-2`. */
 import type { Unstructured } from '#cluster/apiserver'
+import type { Condition } from '#cluster/objects'
 import { isDeepEqual, isObject } from '#cluster/json'
 
 export interface ChangedField {
@@ -60,7 +61,7 @@ function describeList(path: string, items: Unstructured[]): ChangedField {
 }
 
 /** Conditions are identified by their type, and only their status counts. */
-function compareConditions(before: Unstructured[], after: Unstructured[]): ChangedField[] {
+function compareConditions(before: Condition[], after: Condition[]): ChangedField[] {
   return after
     .filter(({ type, status }) => before.find(condition => condition.type === type)?.status !== status)
     .map(({ type, status }) => describeField(`status.conditions[${type}]`, status))

@@ -1,5 +1,6 @@
 /** Reads etcd's revisions from the watch caches, and the request that caused each from the trace. */
 import type { Unstructured } from '#cluster/apiserver'
+import type { Pod, Stored } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import { getApiServer } from '#cluster/apiserver'
 import { SceneInputError } from '#scenes/input'
@@ -16,7 +17,8 @@ export interface WriteRequest {
   resource: string
 }
 
-export interface Revision {
+/** `T` is the type of its object, where the kind is known. */
+export interface Revision<T = Unstructured> {
   number: number
   /** The watch cache's event: `ADDED`, `MODIFIED` or `DELETED`. */
   type: string
@@ -24,10 +26,12 @@ export interface Revision {
   key: string
   /** The plural name of the object's resource. */
   resource: string
-  object: Unstructured
-  previous?: Unstructured
+  object: T
+  previous?: T
   request: WriteRequest
 }
+
+export type PodRevision = Revision<Stored<Pod>>
 
 /** No request deletes an Event whose lease has expired. */
 const LEASE_EXPIRY: WriteRequest = { client: 'etcd', verb: 'delete', resource: 'events' }

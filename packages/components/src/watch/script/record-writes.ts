@@ -1,4 +1,5 @@
 /** Runs kubectl commands on the example cluster, and records what etcd stores and what each watcher receives. */
+import type { ReplicaSet, Stored } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '#live/actions'
 import type { WatchInput } from '../input/watch-input.ts'
@@ -18,6 +19,7 @@ import { checkResult, describeNoRevision, findUser, formatCommand, isReadOnly } 
 import { findStalls } from './find-stalls.ts'
 import { findSwitchId } from './identify-clients.ts'
 import { isCorrected } from './is-corrected.ts'
+import { isKind } from './is-kind.ts'
 import { assignLetters, expandLetters } from './letter-pods.ts'
 import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
 import { startWatchClient } from './watch-client.ts'
@@ -60,7 +62,7 @@ export interface RecordedWrite {
   /** Those of the watched resources, and all that kubectl wrote, in order. */
   revisions: Revision[]
   /** The ReplicaSets before the command, then their changes, whether or not they are watched. */
-  replicaSets?: Pick<Revision, 'number' | 'type' | 'object'>[]
+  replicaSets?: Pick<Revision<Stored<ReplicaSet>>, 'number' | 'type' | 'object'>[]
   /** In the input's order. */
   watchers: RecordedWatcher[]
   /** The first write also has those of the setup. */
@@ -228,14 +230,20 @@ function finishWatcher(watcher: RecordedWatcher): RecordedWatcher {
 
 function listReplicaSetChanges(cluster: Simulation): NonNullable<RecordedWrite['replicaSets']> {
   const events = getApiServer(cluster).server.caches.replicasets?.events ?? []
-  return events.map(({ revision, type, object }) => ({ number: revision, type, object }))
+  return events.flatMap(({ revision, type, object }) =>
+    isKind(object, 'ReplicaSet') ? [{ number: revision, type, object }] : [],
+  )
 }
 
 async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
   const { cluster, input, clients, podNames } = recorder
   const watchers = clients.map((_, watcher) => prepareWatcher(recorder, watcher, index))
   const startRevision = getCurrentRevision(cluster)
-  const existing = list(cluster, 'replicasets').map(object => ({ number: 0, type: 'ADDED', object }))
+  const existing = list<Stored<ReplicaSet>>(cluster, 'replicasets').map(object => ({
+    number: 0,
+    type: 'ADDED',
+    object,
+  }))
 
   const action = input.continues ? undefined : parseAction(input.writes[index])
   const write = await (action

@@ -2,7 +2,7 @@ import type { Unstructured } from '../../src/apiserver/status-errors.ts'
 import type { DirectServer } from './direct-server.ts'
 import { describe, expect, it } from 'vitest'
 import { formatHumanDuration } from '../../src/apiserver/tables/duration.ts'
-import { getPodCells } from '../../src/apiserver/tables/pods.ts'
+import { printers } from '../../src/apiserver/tables/printers.ts'
 import { createDirectServer, handleDirectRequest, takeEvents } from './direct-server.ts'
 
 const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
@@ -57,7 +57,7 @@ it.each<[string, string, Unstructured]>([
   ['1/1', 'Terminating', createPod({ phase: 'Running' }, [running], [], { deletionTimestamp: '2026-11-22T16:00:30Z' })],
   ['0/0', 'Evicted', createPod({ phase: 'Failed', reason: 'Evicted' })],
 ])('a pod is shown as %s %s', (ready, statusText, pod) => {
-  expect(getPodCells(pod, now).slice(1, 3)).toEqual([ready, statusText])
+  expect(printers.pods!.cells(pod, now).slice(1, 3)).toEqual([ready, statusText])
 })
 
 it('shows the time of the last restart', () => {
@@ -66,7 +66,7 @@ it('shows the time of the last restart', () => {
     restartCount: 3,
     lastState: { terminated: { exitCode: 1, finishedAt: '2026-11-22T15:55:00Z' } },
   })
-  expect(getPodCells(pod, now)[3]).toBe('3 (5m ago)')
+  expect(printers.pods!.cells(pod, now)[3]).toBe('3 (5m ago)')
 })
 
 it.each([

@@ -3,6 +3,7 @@
  * Models staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go and pkg/printers/tablegenerator.go
  */
 import type { Unstructured } from '../status-errors.ts'
+import type { Condition, ObjectMeta } from '../../objects.ts'
 import type { TablePrinter } from './printers.ts'
 import { printers } from './printers.ts'
 
@@ -11,17 +12,17 @@ export type ResponseFormat =
   | { as: 'Table'; version: string; include: 'Metadata' | 'Object' | 'None' }
   | { as: 'PartialObjectMetadata'; version: string }
 
-const finished: Record<string, Unstructured> = {
+const finished: Record<string, Condition> = {
   Succeeded: { type: 'Completed', status: 'True', reason: 'Succeeded', message: 'The pod has completed successfully.' },
   Failed: { type: 'Completed', status: 'True', reason: 'Failed', message: 'The pod failed.' },
 }
 
-const fallback = {
+const fallback: TablePrinter = {
   columns: ['Name', 'Created At'],
-  cells: ({ metadata }: Unstructured) => [metadata.name, metadata.creationTimestamp ?? '<unknown>'],
+  cells: ({ metadata }) => [metadata.name, metadata.creationTimestamp ?? '<unknown>'],
 }
 
-function toColumnDefinition(column: string): Unstructured {
+function toColumnDefinition(column: string) {
   const name = column.replace('+', '')
   return {
     name,
@@ -40,7 +41,7 @@ function toPartialMetadata({ metadata }: Unstructured, version: string): Unstruc
 function buildTable(
   resource: string,
   objects: readonly Unstructured[],
-  metadata: Unstructured,
+  metadata: ObjectMeta,
   now: number,
   { version, include }: ResponseFormat & { as: 'Table' },
   headers = true,

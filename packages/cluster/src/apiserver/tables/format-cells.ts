@@ -1,4 +1,4 @@
-import type { Unstructured } from '../status-errors.ts'
+import type { LabelSelector, LabelSelectorRequirement, PodSpec } from '../../objects.ts'
 
 export const none = '<none>'
 
@@ -12,23 +12,25 @@ export function formatLabels(labels: Record<string, string> = {}): string {
   )
 }
 
-function formatExpression({ key, operator, values = [] }: Unstructured): string {
+function formatExpression({ key, operator, values = [] }: LabelSelectorRequirement): string {
   const set = `(${[...values].sort().join(',')})`
-  return (
-    { In: `${key} in ${set}`, NotIn: `${key} notin ${set}`, Exists: key, DoesNotExist: `!${key}` }[
-      operator as string
-    ] ?? ''
-  )
+  const texts: Record<string, string> = {
+    In: `${key} in ${set}`,
+    NotIn: `${key} notin ${set}`,
+    Exists: key,
+    DoesNotExist: `!${key}`,
+  }
+  return texts[operator] ?? ''
 }
 
 /** A LabelSelector as text, by key. */
-export function formatLabelSelector(selector: Unstructured | undefined | null): string {
+export function formatLabelSelector(selector: LabelSelector | undefined | null): string {
   const { matchLabels, matchExpressions } = selector ?? {}
   if (!matchExpressions?.length) return formatLabels(matchLabels)
   const terms = [
-    ...Object.entries(matchLabels ?? {}).map(([key, value]) => [key, `${key}=${value}`]),
-    ...matchExpressions.map((each: Unstructured) => [each.key, formatExpression(each)]),
-  ] as [string, string][]
+    ...Object.entries(matchLabels ?? {}).map(([key, value]): [string, string] => [key, `${key}=${value}`]),
+    ...matchExpressions.map((expression): [string, string] => [expression.key, formatExpression(expression)]),
+  ]
   return terms
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([, text]) => text)
@@ -36,9 +38,6 @@ export function formatLabelSelector(selector: Unstructured | undefined | null): 
 }
 
 /** Names and images of a template's containers, as the wide columns have them. */
-export function formatContainers({ containers = [] }: Unstructured): [names: string, images: string] {
-  return [
-    containers.map((each: Unstructured) => each.name).join(','),
-    containers.map((each: Unstructured) => each.image).join(','),
-  ]
+export function formatContainers({ containers = [] }: PodSpec): [names: string, images: string] {
+  return [containers.map(container => container.name).join(','), containers.map(container => container.image).join(',')]
 }

@@ -1,13 +1,13 @@
 /** Models printPod in pkg/printers/internalversion/printers.go */
-import type { Unstructured } from '../status-errors.ts'
+import type { ContainerStateDetails, ContainerStatus, Pod, Stored } from '../../objects.ts'
 import { formatAge } from './duration.ts'
 
-function hasCondition(pod: Unstructured, type: string) {
-  return (pod.status.conditions ?? []).some((each: Unstructured) => each.type === type && each.status === 'True')
+function hasCondition(pod: Stored<Pod>, type: string) {
+  return (pod.status.conditions ?? []).some(condition => condition.type === type && condition.status === 'True')
 }
 
 /** Falls back to the signal or exit code if there is no reason. */
-function getTerminationReason({ reason, signal, exitCode = 0 }: Unstructured) {
+function getTerminationReason({ reason, signal, exitCode = 0 }: ContainerStateDetails) {
   return reason || (signal ? `Signal:${signal}` : `ExitCode:${exitCode}`)
 }
 
@@ -18,14 +18,18 @@ interface ContainerCounts {
   ended: string
 }
 
-function countRestarts(count: ContainerCounts, { restartCount = 0, lastState }: Unstructured): void {
+function countRestarts(count: ContainerCounts, { restartCount = 0, lastState }: ContainerStatus): void {
   count.restarts += restartCount
   const at = lastState?.terminated?.finishedAt ?? ''
   if (at > count.ended) count.ended = at
 }
 
 /** Returns an init container's status text, or undefined if it is done. */
-function getInitStatus({ state = {}, started }: Unstructured, sidecar: boolean, progress: string): string | undefined {
+function getInitStatus(
+  { state = {}, started }: ContainerStatus,
+  sidecar: boolean,
+  progress: string,
+): string | undefined {
   const { terminated, waiting } = state
   if ((terminated && !terminated.exitCode) || (sidecar && started)) return undefined
   if (terminated) return `Init:${getTerminationReason(terminated)}`
@@ -33,8 +37,8 @@ function getInitStatus({ state = {}, started }: Unstructured, sidecar: boolean, 
 }
 
 /** Returns the status text of the first waiting or terminated container, and updates the counts. */
-function getContainersStatus(pod: Unstructured, statusText: string, count: ContainerCounts): string {
-  const statuses: Unstructured[] = pod.status.containerStatuses ?? []
+function getContainersStatus(pod: Stored<Pod>, statusText: string, count: ContainerCounts): string {
+  const statuses = pod.status.containerStatuses ?? []
   let running = false
   for (const status of statuses.toReversed()) {
     const { waiting, terminated, running: runs } = status.state ?? {}
@@ -50,23 +54,23 @@ function getContainersStatus(pod: Unstructured, statusText: string, count: Conta
   }
   if (statusText !== 'Completed') return statusText
   if (running && hasCondition(pod, 'Ready')) return 'Running'
-  const failed = statuses.find(({ state }) => state?.terminated?.exitCode)
-  return failed ? getTerminationReason(failed.state.terminated) : running ? 'NotReady' : statusText
+  const failed = statuses.map(({ state }) => state?.terminated).find(terminated => terminated?.exitCode)
+  return failed ? getTerminationReason(failed) : running ? 'NotReady' : statusText
 }
 
-function getPodStatusText(pod: Unstructured, sidecars: Set<string>, count: ContainerCounts): string {
+function getPodStatusText(pod: Stored<Pod>, sidecars: Set<string>, count: ContainerCounts): string {
   const { status, spec, metadata } = pod
   const gated = (status.conditions ?? []).some(
-    (each: Unstructured) => each.type === 'PodScheduled' && each.reason === 'SchedulingGated',
+    ({ type, reason }) => type === 'PodScheduled' && reason === 'SchedulingGated',
   )
   let statusText: string = gated ? 'SchedulingGated' : status.reason || status.phase || ''
   const sidecarCounts: ContainerCounts = { ready: 0, restarts: 0, ended: '' }
   let stopped = false
-  for (const [index, container] of ((status.initContainerStatuses ?? []) as Unstructured[]).entries()) {
+  for (const [index, container] of (status.initContainerStatuses ?? []).entries()) {
     const sidecar = sidecars.has(container.name)
     countRestarts(count, container)
     if (sidecar) countRestarts(sidecarCounts, container)
-    const initStatus = getInitStatus(container, sidecar, `${index}/${spec.initContainers.length}`)
+    const initStatus = getInitStatus(container, sidecar, `${index}/${spec.initContainers!.length}`)
     if (initStatus !== undefined) {
       statusText = initStatus
       stopped = true
@@ -81,27 +85,27 @@ function getPodStatusText(pod: Unstructured, sidecars: Set<string>, count: Conta
   if (!metadata.deletionTimestamp) return statusText
   return status.reason === 'NodeLost'
     ? 'Unknown'
-    : ['Succeeded', 'Failed'].includes(status.phase)
+    : status.phase === 'Succeeded' || status.phase === 'Failed'
       ? statusText
       : 'Terminating'
 }
 
-function listSidecars({ spec }: Unstructured): Set<string> {
-  const containers: Unstructured[] = spec.initContainers ?? []
+function listSidecars({ spec }: Pod): Set<string> {
+  const containers = spec.initContainers ?? []
   return new Set(containers.filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name))
 }
 
 /** The STATUS column of `kubectl get pods`. */
-export function formatPodStatus(pod: Unstructured): string {
+export function formatPodStatus(pod: Stored<Pod>): string {
   return getPodStatusText(pod, listSidecars(pod), { ready: 0, restarts: 0, ended: '' })
 }
 
-export function getPodCells(pod: Unstructured, now: number): unknown[] {
+export function getPodCells(pod: Stored<Pod>, now: number): unknown[] {
   const { spec, status, metadata } = pod
   const sidecars = listSidecars(pod)
   const count: ContainerCounts = { ready: 0, restarts: 0, ended: '' }
   const statusText = getPodStatusText(pod, sidecars, count)
-  const gates: Unstructured[] = spec.readinessGates ?? []
+  const gates = spec.readinessGates ?? []
   return [
     metadata.name,
     `${count.ready}/${(spec.containers ?? []).length + sidecars.size}`,

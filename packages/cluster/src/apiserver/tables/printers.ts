@@ -3,6 +3,41 @@
  * Models pkg/printers/internalversion/printers.go
  */
 import type { Unstructured } from '../status-errors.ts'
+import type {
+  ConfigMap,
+  ControllerRevision,
+  CoreEvent,
+  CronJob,
+  DaemonSet,
+  Deployment,
+  Endpoints,
+  EndpointSlice,
+  HorizontalPodAutoscaler,
+  Ingress,
+  IngressClass,
+  Job,
+  KubernetesObject,
+  Lease,
+  MetricSpec,
+  MetricStatus,
+  MetricValue,
+  Namespace,
+  NetworkPolicy,
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  PodDisruptionBudget,
+  PriorityClass,
+  ReplicaSet,
+  ResourceQuota,
+  RoleBinding,
+  Secret,
+  Service,
+  StatefulSet,
+  StorageClass,
+  Stored,
+  Subject,
+} from '../../objects.ts'
 import { formatAge, formatHumanDuration } from './duration.ts'
 import { formatContainers, formatLabelSelector, none } from './format-cells.ts'
 import { getPodCells } from './pods.ts'
@@ -11,16 +46,20 @@ import { formatEndpoints, getEndpointSliceCells, getServiceCells } from './servi
 /** `cells` returns one value per column. `now` is Unix time in ms. */
 export interface TablePrinter {
   columns: string[]
-  cells: (object: Unstructured, now: number) => unknown[]
+  // eslint-disable-next-line ts/method-signature-style -- a method lets each printer take the type of its own kind
+  cells(object: Unstructured, now: number): unknown[]
 }
 
 /** Creates a printer that fills in the Name and Age cells itself. */
-function definePrinter(columns: string, getCells: (object: Unstructured, now: number) => unknown[]): TablePrinter {
+function definePrinter<T extends KubernetesObject>(
+  columns: string,
+  getCells: (object: Stored<T>, now: number) => unknown[],
+): TablePrinter {
   const names = columns.split('|')
   const age = names.indexOf('Age')
   return {
     columns: names,
-    cells(object, now) {
+    cells(object: Stored<T>, now) {
       const cells = [object.metadata.name, ...getCells(object, now)]
       if (age >= 0) cells.splice(age, 0, formatAge(object.metadata.creationTimestamp, now))
       return cells
@@ -28,24 +67,23 @@ function definePrinter(columns: string, getCells: (object: Unstructured, now: nu
   }
 }
 
-const getWideCells = (spec: Unstructured) => [
-  ...formatContainers(spec.template.spec),
+const getWideCells = (spec: Stored<ReplicaSet>['spec']) => [
+  ...formatContainers(spec.template!.spec),
   formatLabelSelector(spec.selector),
 ]
 const formatBoolean = (value: unknown) => (value ? 'True' : 'False')
 
-function getNodeCells({ metadata, spec, status }: Unstructured): unknown[] {
-  const ready = (status.conditions ?? []).find((each: Unstructured) => each.type === 'Ready')
-  const labels: Record<string, string> = metadata.labels ?? {}
+function getNodeCells({ metadata, spec, status }: Stored<Node>): unknown[] {
+  const ready = (status.conditions ?? []).find(({ type }) => type === 'Ready')
+  const labels = metadata.labels ?? {}
   const prefix = 'node-role.kubernetes.io/'
   const roles = Object.entries(labels)
     .flatMap(([key, value]) =>
       key.startsWith(prefix) ? key.slice(prefix.length) || [] : key === 'kubernetes.io/role' ? value || [] : [],
     )
     .sort()
-  const findAddress = (type: string) =>
-    (status.addresses ?? []).find((each: Unstructured) => each.type === type)?.address || none
-  const { kubeletVersion, osImage, kernelVersion, architecture, containerRuntimeVersion } = status.nodeInfo
+  const findAddress = (type: string) => (status.addresses ?? []).find(address => address.type === type)?.address || none
+  const { kubeletVersion, osImage, kernelVersion, architecture, containerRuntimeVersion } = status.nodeInfo!
   const unknown = '<unknown>'
   return [
     `${ready ? (ready.status === 'True' ? 'Ready' : 'NotReady') : 'Unknown'}` +
@@ -60,21 +98,22 @@ function getNodeCells({ metadata, spec, status }: Unstructured): unknown[] {
   ]
 }
 
-function getJobStatusText(status: Unstructured): string {
+function getJobStatusText({ metadata, status }: Stored<Job>): string {
   const hasCondition = (type: string) =>
-    (status.conditions ?? []).some((each: Unstructured) => each.type === type && each.status === 'True')
+    (status.conditions ?? []).some(condition => condition.type === type && condition.status === 'True')
   const outcome = ['Complete', 'Failed'].find(hasCondition)
   if (outcome) return outcome
-  if (status.deletionTimestamp) return 'Terminating'
+  if (metadata.deletionTimestamp) return 'Terminating'
   return ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'].find(hasCondition) ?? 'Running'
 }
 
-function getJobCells({ spec, status }: Unstructured, now: number): unknown[] {
-  const statusText = getJobStatusText(status)
+function getJobCells(job: Stored<Job>, now: number): unknown[] {
+  const { spec, status } = job
+  const statusText = getJobStatusText(job)
   const { succeeded = 0, startTime, completionTime } = status
   const completions =
     spec.completions === undefined
-      ? `${succeeded}/1${spec.parallelism > 1 ? ` of ${spec.parallelism}` : ''}`
+      ? `${succeeded}/1${(spec.parallelism ?? 0) > 1 ? ` of ${spec.parallelism}` : ''}`
       : `${succeeded}/${spec.completions}`
   const duration = startTime
     ? formatHumanDuration((completionTime ? Date.parse(completionTime) : now) - Date.parse(startTime))
@@ -97,7 +136,7 @@ function getEventCells(
     eventTime,
     series,
     count,
-  }: Unstructured,
+  }: CoreEvent,
   now: number,
 ): unknown[] {
   const first = formatAge(firstTimestamp ?? eventTime, now)
@@ -122,13 +161,13 @@ function getEventCells(
   ]
 }
 
-function formatSubjects(subjects: Unstructured[] = [], kind: string) {
+function formatSubjects(subjects: Subject[] = [], kind: string) {
   return subjects
     .filter(each => each.kind === kind)
     .map(each => (each.namespace ? `${each.namespace}/${each.name}` : each.name))
     .join(', ')
 }
-const binding = definePrinter('Name|Role|Age|+Users|+Groups|+ServiceAccounts', ({ roleRef, subjects }) => [
+const binding = definePrinter<RoleBinding>('Name|Role|Age|+Users|+Groups|+ServiceAccounts', ({ roleRef, subjects }) => [
   `${roleRef.kind}/${roleRef.name}`,
   ...['User', 'Group', 'ServiceAccount'].map(kind => formatSubjects(subjects, kind)),
 ])
@@ -145,21 +184,22 @@ function formatAccessModes(list: string[] = []) {
     .map(mode => modes[mode])
     .join(',')
 }
-const getPhase = ({ metadata, status }: Unstructured) => (metadata.deletionTimestamp ? 'Terminating' : status.phase)
+const getPhase = ({ metadata, status }: Stored<PersistentVolume> | Stored<PersistentVolumeClaim>) =>
+  metadata.deletionTimestamp ? 'Terminating' : status.phase
 const unset = '<unset>'
 
-function formatMetricValue({ averageUtilization, averageValue }: Unstructured = {}): string | undefined {
+function formatMetricValue({ averageUtilization, averageValue }: MetricValue = {}): string | undefined {
   return averageUtilization === undefined ? averageValue : `${averageUtilization}%`
 }
 
-function formatMetric({ type, resource }: Unstructured, currentMetrics: Unstructured[]): string {
+function formatMetric({ type, resource }: MetricSpec, currentMetrics: MetricStatus[]): string {
   if (type !== 'Resource') return '<unknown>'
-  const current = currentMetrics.find(each => each.resource?.name === resource.name)?.resource.current
-  return `${resource.name}: ${formatMetricValue(current) ?? '<unknown>'}/${formatMetricValue(resource.target)}`
+  const current = currentMetrics.find(each => each.resource?.name === resource!.name)?.resource?.current
+  return `${resource!.name}: ${formatMetricValue(current) ?? '<unknown>'}/${formatMetricValue(resource!.target)}`
 }
 
-function getAutoscalerCells({ spec, status }: Unstructured): unknown[] {
-  const texts = (spec.metrics ?? []).map((each: Unstructured) => formatMetric(each, status.currentMetrics ?? []))
+function getAutoscalerCells({ spec, status }: Stored<HorizontalPodAutoscaler>): unknown[] {
+  const texts = (spec.metrics ?? []).map(metric => formatMetric(metric, status.currentMetrics ?? []))
   const targets = `${texts.slice(0, 2).join(', ')}${texts.length > 2 ? ` + ${texts.length - 2} more...` : ''}`
   return [
     `${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`,
@@ -170,7 +210,7 @@ function getAutoscalerCells({ spec, status }: Unstructured): unknown[] {
   ]
 }
 
-const countDataKeys = ({ data = {}, binaryData = {} }: Unstructured) =>
+const countDataKeys = ({ data = {}, binaryData = {} }: ConfigMap) =>
   Object.keys(data).length + Object.keys(binaryData).length
 
 /** Kinds without a printer show their name and creation time. */
@@ -179,17 +219,17 @@ export const printers: Record<string, TablePrinter> = {
     columns: 'Name|Ready|Status|Restarts|Age|+IP|+Node|+Nominated Node|+Readiness Gates'.split('|'),
     cells: getPodCells,
   },
-  nodes: definePrinter(
+  nodes: definePrinter<Node>(
     'Name|Status|Roles|Age|Version|+Internal-IP|+External-IP|+OS-Image|+Kernel-Version|+Container-Runtime',
     getNodeCells,
   ),
-  services: definePrinter('Name|Type|Cluster-IP|External-IP|Port(s)|Age|+Selector', getServiceCells),
-  endpoints: definePrinter('Name|Endpoints|Age', object => [formatEndpoints(object)]),
-  endpointslices: definePrinter('Name|AddressType|Ports|Endpoints|Age', object => [
+  services: definePrinter<Service>('Name|Type|Cluster-IP|External-IP|Port(s)|Age|+Selector', getServiceCells),
+  endpoints: definePrinter<Endpoints>('Name|Endpoints|Age', object => [formatEndpoints(object)]),
+  endpointslices: definePrinter<EndpointSlice>('Name|AddressType|Ports|Endpoints|Age', object => [
     object.addressType,
     ...getEndpointSliceCells(object),
   ]),
-  deployments: definePrinter(
+  deployments: definePrinter<Deployment>(
     'Name|Ready|Up-to-date|Available|Age|+Containers|+Images|+Selector',
     ({ spec, status }) => [
       `${status.readyReplicas ?? 0}/${spec.replicas}`,
@@ -198,17 +238,15 @@ export const printers: Record<string, TablePrinter> = {
       ...getWideCells(spec),
     ],
   ),
-  replicasets: definePrinter('Name|Desired|Current|Ready|Age|+Containers|+Images|+Selector', ({ spec, status }) => [
-    spec.replicas,
-    status.replicas,
-    status.readyReplicas ?? 0,
-    ...getWideCells(spec),
-  ]),
-  statefulsets: definePrinter('Name|Ready|Age|+Containers|+Images', ({ spec, status }) => [
+  replicasets: definePrinter<ReplicaSet>(
+    'Name|Desired|Current|Ready|Age|+Containers|+Images|+Selector',
+    ({ spec, status }) => [spec.replicas, status.replicas, status.readyReplicas ?? 0, ...getWideCells(spec)],
+  ),
+  statefulsets: definePrinter<StatefulSet>('Name|Ready|Age|+Containers|+Images', ({ spec, status }) => [
     `${status.readyReplicas ?? 0}/${spec.replicas}`,
     ...formatContainers(spec.template.spec),
   ]),
-  daemonsets: definePrinter(
+  daemonsets: definePrinter<DaemonSet>(
     'Name|Desired|Current|Ready|Up-to-date|Available|Node Selector|Age|+Containers|+Images|+Selector',
     ({ spec, status }) => [
       status.desiredNumberScheduled,
@@ -220,12 +258,8 @@ export const printers: Record<string, TablePrinter> = {
       ...getWideCells(spec),
     ],
   ),
-  jobs: definePrinter(
-    'Name|Status|Completions|Duration|Age|+Containers|+Images|+Selector',
-    ({ metadata, spec, status }, now) =>
-      getJobCells({ spec, status: { ...status, deletionTimestamp: metadata.deletionTimestamp } }, now),
-  ),
-  cronjobs: definePrinter(
+  jobs: definePrinter<Job>('Name|Status|Completions|Duration|Age|+Containers|+Images|+Selector', getJobCells),
+  cronjobs: definePrinter<CronJob>(
     'Name|Schedule|Timezone|Suspend|Active|Last Schedule|Age|+Containers|+Images|+Selector',
     ({ spec, status }, now) => [
       spec.schedule,
@@ -236,20 +270,20 @@ export const printers: Record<string, TablePrinter> = {
       ...getWideCells(spec.jobTemplate.spec),
     ],
   ),
-  namespaces: definePrinter('Name|Status|Age', ({ status }) => [status.phase]),
+  namespaces: definePrinter<Namespace>('Name|Status|Age', ({ status }) => [status.phase]),
   serviceaccounts: definePrinter('Name|Age', () => []),
-  leases: definePrinter('Name|Holder|Age', ({ spec }) => [spec.holderIdentity ?? '']),
-  configmaps: definePrinter('Name|Data|Age', object => [countDataKeys(object)]),
-  secrets: definePrinter('Name|Type|Data|Age', object => [object.type, countDataKeys(object)]),
+  leases: definePrinter<Lease>('Name|Holder|Age', ({ spec }) => [spec.holderIdentity ?? '']),
+  configmaps: definePrinter<ConfigMap>('Name|Data|Age', object => [countDataKeys(object)]),
+  secrets: definePrinter<Secret>('Name|Type|Data|Age', object => [object.type, countDataKeys(object)]),
   events: {
     columns: 'Last Seen|Type|Reason|Object|+Subobject|+Source|Message|+First Seen|+Count|+Name'.split('|'),
     cells: getEventCells,
   },
-  priorityclasses: definePrinter(
+  priorityclasses: definePrinter<PriorityClass>(
     'Name|Value|Global-Default|Age|PreemptionPolicy',
     ({ value, globalDefault = false, preemptionPolicy }) => [value, globalDefault, preemptionPolicy],
   ),
-  poddisruptionbudgets: definePrinter(
+  poddisruptionbudgets: definePrinter<PodDisruptionBudget>(
     'Name|Min Available|Max Unavailable|Allowed Disruptions|Age',
     ({ spec, status }) => [
       String(spec.minAvailable ?? 'N/A'),
@@ -257,20 +291,23 @@ export const printers: Record<string, TablePrinter> = {
       status.disruptionsAllowed,
     ],
   ),
-  horizontalpodautoscalers: definePrinter('Name|Reference|Targets|MinPods|MaxPods|Replicas|Age', getAutoscalerCells),
+  horizontalpodautoscalers: definePrinter<HorizontalPodAutoscaler>(
+    'Name|Reference|Targets|MinPods|MaxPods|Replicas|Age',
+    getAutoscalerCells,
+  ),
   rolebindings: binding,
   clusterrolebindings: binding,
-  controllerrevisions: definePrinter('Name|Controller|Revision|Age', ({ metadata, revision }) => {
-    const owner = metadata.ownerReferences?.find((each: Unstructured) => each.controller)
+  controllerrevisions: definePrinter<ControllerRevision>('Name|Controller|Revision|Age', ({ metadata, revision }) => {
+    const owner = metadata.ownerReferences?.find(({ controller }) => controller)
     return [owner ? `${owner.kind.toLowerCase()}.${owner.apiVersion.split('/')[0]}/${owner.name}` : none, revision]
   }),
-  resourcequotas: definePrinter('Name|Request|Limit|Age', ({ status }) => {
+  resourcequotas: definePrinter<ResourceQuota>('Name|Request|Limit|Age', ({ status }) => {
     const lists: [string[], string[]] = [[], []]
     for (const name of Object.keys(status.hard ?? {}).sort())
-      lists[Number(name.startsWith('limits.'))]!.push(`${name}: ${status.used?.[name] ?? '0'}/${status.hard[name]}`)
+      lists[Number(name.startsWith('limits.'))]!.push(`${name}: ${status.used?.[name] ?? '0'}/${status.hard![name]}`)
     return lists.map(list => list.join(', '))
   }),
-  persistentvolumes: definePrinter(
+  persistentvolumes: definePrinter<PersistentVolume>(
     'Name|Capacity|Access Modes|Reclaim Policy|Status|' +
       'Claim|StorageClass|VolumeAttributesClass|Reason|Age|+VolumeMode',
     object => [
@@ -285,7 +322,7 @@ export const printers: Record<string, TablePrinter> = {
       object.spec.volumeMode,
     ],
   ),
-  persistentvolumeclaims: definePrinter(
+  persistentvolumeclaims: definePrinter<PersistentVolumeClaim>(
     'Name|Status|Volume|Capacity|Access Modes|StorageClass|VolumeAttributesClass|Age|+VolumeMode',
     object => [
       getPhase(object),
@@ -297,21 +334,23 @@ export const printers: Record<string, TablePrinter> = {
       object.spec.volumeMode,
     ],
   ),
-  ingressclasses: definePrinter('Name|Controller|Parameters|Age', ({ spec }) => [
+  ingressclasses: definePrinter<IngressClass>('Name|Controller|Parameters|Age', ({ spec }) => [
     spec.controller ?? '',
     spec.parameters ? `${spec.parameters.kind}/${spec.parameters.name}` : none,
   ]),
-  networkpolicies: definePrinter('Name|Pod-Selector|Age', ({ spec }) => [formatLabelSelector(spec.podSelector)]),
-  ingresses: definePrinter('Name|Class|Hosts|Address|Ports|Age', ({ spec, status }) => {
-    const hosts = (spec.rules ?? []).map((rule: Unstructured) => rule.host).filter(Boolean)
+  networkpolicies: definePrinter<NetworkPolicy>('Name|Pod-Selector|Age', ({ spec }) => [
+    formatLabelSelector(spec.podSelector),
+  ]),
+  ingresses: definePrinter<Ingress>('Name|Class|Hosts|Address|Ports|Age', ({ spec, status }) => {
+    const hosts = (spec.rules ?? []).map(rule => rule.host).filter(Boolean)
     return [
       spec.ingressClassName ?? none,
       hosts.join(',') || '*',
-      (status.loadBalancer?.ingress ?? []).map((each: Unstructured) => each.ip || each.hostname).join(','),
+      (status.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname).join(','),
       spec.tls?.length ? '80, 443' : '80',
     ]
   }),
-  storageclasses: definePrinter(
+  storageclasses: definePrinter<StorageClass>(
     'Name|Provisioner|ReclaimPolicy|VolumeBindingMode|AllowVolumeExpansion|Age',
     ({ provisioner, reclaimPolicy, volumeBindingMode, allowVolumeExpansion = false }) => [
       provisioner,

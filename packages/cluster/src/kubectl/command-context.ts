@@ -47,13 +47,13 @@ export interface ApiCallOptions {
   what?: string
 }
 
-/** Sends an API request and prints its warnings. @throws {ApiStatusError} */
-export async function callApi(
+/** Sends an API request and prints its warnings. `T` is the type of the response. @throws {ApiStatusError} */
+export async function callApi<T = Unstructured>(
   context: CommandContext,
   method: HttpMethod,
   path: string,
   { body, type, accept, what }: ApiCallOptions = {},
-): Promise<Unstructured> {
+): Promise<T> {
   const headers = { ...(type && { 'content-type': type }), ...(accept && { accept }) }
   const request: ApiRequest = { method, path, headers, ...(body !== undefined && { body }) }
   const response = await context.api.ask(request)
@@ -63,7 +63,7 @@ export async function callApi(
     context.warned.add(text)
   }
   if (response.status >= 300) throw new ApiStatusError(response, what)
-  return response.body as Unstructured
+  return response.body as T
 }
 
 /** Yields the current objects of a collection as ADDED events, then its watch events. @throws when the watch ends */

@@ -3,7 +3,7 @@
  *
  * Models staging/src/k8s.io/kubectl/pkg/cmd/describe/describe.go
  */
-import type { Unstructured } from '../apiserver/status-errors.ts'
+import type { KubernetesObject, Pod, Stored } from '../objects.ts'
 import type { CommandContext } from './command-context.ts'
 import type { DescribeWriter } from './describe/writer.ts'
 import type { DiscoveredResource } from './resolve-resources.ts'
@@ -20,11 +20,13 @@ import { buildApiPath, resolveTargets } from './resolve-resources.ts'
 
 export const describeFlags = 'selector/l= all-namespaces/A show-events'
 
-const describers: Record<
-  string,
-  (object: Unstructured, context: CommandContext) => DescribeWriter | Promise<DescribeWriter>
-> = {
-  Pod: (pod, { api }) => describePod(pod, api.now()),
+interface Describer {
+  // eslint-disable-next-line ts/method-signature-style -- a method lets each describer take the type of its own kind
+  describe(object: KubernetesObject, context: CommandContext): DescribeWriter | Promise<DescribeWriter>
+}
+
+const describers: Record<string, Describer['describe']> = {
+  Pod: (pod: Stored<Pod>, { api }) => describePod(pod, api.now()),
   Node: describeNode,
   Deployment: describeDeployment,
   ReplicaSet: describeReplicaSet,
@@ -44,10 +46,10 @@ async function findObjectsToDescribe(
   context: CommandContext,
   resource: DiscoveredResource,
   name?: string,
-): Promise<Unstructured[]> {
+): Promise<Stored[]> {
   const { flags, namespace } = context
   const selector = flags.getString('selector')
-  const listAll = async (): Promise<Unstructured[]> => {
+  const listAll = async (): Promise<Stored[]> => {
     const { items } = await callApi(
       context,
       'GET',
@@ -58,7 +60,7 @@ async function findObjectsToDescribe(
   }
   if (name === undefined) return listAll()
   try {
-    return [await callApi(context, 'GET', buildApiPath(resource, namespace, name))]
+    return [await callApi<Stored>(context, 'GET', buildApiPath(resource, namespace, name))]
   } catch (error) {
     const prefixMatches = isNotFound(error)
       ? (await listAll()).filter(({ metadata }) => metadata.name.startsWith(name))
@@ -83,7 +85,7 @@ export async function runDescribe(context: CommandContext): Promise<void> {
       `kubectl describe ${unknown.resource.resource}. Use kubectl get ${unknown.resource.resource} -o yaml`,
     )
   }
-  const found: { resource: DiscoveredResource; object: Unstructured }[] = []
+  const found: { resource: DiscoveredResource; object: Stored }[] = []
   for (const { resource, name } of targets) {
     found.push(
       ...(await findObjectsToDescribe(context, resource, name)).map(object => ({
@@ -100,15 +102,15 @@ export async function runDescribe(context: CommandContext): Promise<void> {
     )
   }
   const texts: string[] = []
-  for (const { object } of found) {
-    const page = await describers[object.kind]!(object, context)
+  for (const { resource, object } of found) {
+    const page = await describers[resource.kind]!(object, context)
     // In events, the kubelet uses a node's name as its UID, while controllers use the real UID.
-    if (!kindsWithoutEvents.has(object.kind) && flags.getBoolean('show-events', found.length === 1)) {
+    if (!kindsWithoutEvents.has(resource.kind) && flags.getBoolean('show-events', found.length === 1)) {
       writeEvents(
         page,
         [
           ...(await fetchEvents(context, object)),
-          ...(object.kind === 'Node' ? await fetchEvents(context, object, object.metadata.name) : []),
+          ...(resource.kind === 'Node' ? await fetchEvents(context, object, object.metadata.name) : []),
         ],
         api.now(),
       )

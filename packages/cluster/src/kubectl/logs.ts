@@ -4,6 +4,7 @@
  * Models staging/src/k8s.io/kubectl/pkg/cmd/{logs,events}
  */
 import type { Unstructured } from '../apiserver/status-errors.ts'
+import type { CoreEvent, List } from '../objects.ts'
 import type { CommandContext } from './command-context.ts'
 import { followLog } from '../follow-log.ts'
 import { callApi, formatQuery } from './command-context.ts'
@@ -148,13 +149,13 @@ export async function runEvents(context: CommandContext): Promise<void> {
   if (types.some(type => type !== 'normal' && type !== 'warning'))
     throw new UsageError('valid --types are Normal or Warning')
   const fieldSelector = target && `involvedObject.kind=${target.resource.kind},involvedObject.name=${target.name}`
-  const { items } = await callApi(
+  const { items } = await callApi<List<CoreEvent>>(
     context,
     'GET',
     `/api/v1/${allNamespaces ? '' : `namespaces/${namespace}/`}events${formatQuery({ fieldSelector, limit: 500 })}`,
   )
-  const matching = (items as Unstructured[])
-    .filter(({ type }) => !types.length || types.includes(type.toLowerCase()))
+  const matching = items
+    .filter(({ type }) => !types.length || types.includes(type!.toLowerCase()))
     .sort((a, b) => getLastSeenTime(a) - getLastSeenTime(b))
   if (!matching.length) return warn(allNamespaces ? 'No events found.' : `No events found in ${namespace} namespace.`)
   const rows = matching.map(event =>

@@ -3,7 +3,7 @@
  *
  * Models staging/src/k8s.io/kubectl/pkg/util/deployment/deployment.go
  */
-import type { Unstructured } from '../apiserver/status-errors.ts'
+import type { Deployment, List, PodTemplateSpec, ReplicaSet, Stored } from '../objects.ts'
 import type { CommandContext } from './command-context.ts'
 import { callApi, formatQuery } from './command-context.ts'
 import { formatSelector } from './describe/writer.ts'
@@ -13,34 +13,38 @@ export const revisionKey = 'deployment.kubernetes.io/revision'
 
 export async function fetchReplicaSets(
   context: CommandContext,
-  { metadata, spec }: Unstructured,
-): Promise<Unstructured[]> {
+  { metadata, spec }: Deployment,
+): Promise<Stored<ReplicaSet>[]> {
   const selected = formatQuery({ labelSelector: formatSelector(spec.selector), limit: 500 })
-  const { items } = await callApi(
+  const { items } = await callApi<List<ReplicaSet>>(
     context,
     'GET',
     `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets${selected}`,
   )
-  return items.filter((set: Unstructured) =>
-    set.metadata.ownerReferences?.some(({ controller, uid }: Unstructured) => controller && uid === metadata.uid),
+  return items.filter(set =>
+    set.metadata.ownerReferences?.some(({ controller, uid }) => controller && uid === metadata.uid),
   )
 }
 
-export const getRevision = ({ metadata }: Unstructured): number => Number(metadata.annotations?.[revisionKey] ?? 0)
+export const getRevision = ({ metadata }: ReplicaSet): number => Number(metadata.annotations?.[revisionKey] ?? 0)
 
 /** Returns the pod template without its pod-template-hash label. */
-export function getTemplateWithoutHash({ spec: { template } }: Unstructured): Unstructured {
+export function getTemplateWithoutHash({ spec }: Deployment | ReplicaSet): PodTemplateSpec {
+  const template = spec!.template!
   const { 'pod-template-hash': _, ...labels } = template.metadata?.labels ?? {}
   return { ...template, metadata: { ...template.metadata, labels } }
 }
 
-function serializeTemplate(object: Unstructured) {
+function serializeTemplate(object: Deployment | ReplicaSet) {
   const { metadata, spec } = getTemplateWithoutHash(object)
-  return toGoJson({ labels: metadata.labels, annotations: metadata.annotations ?? {}, spec })
+  return toGoJson({ labels: metadata?.labels, annotations: metadata?.annotations ?? {}, spec })
 }
 
 /** Finds the ReplicaSet whose template matches the Deployment's. If several do, returns the oldest. */
-export function findNewReplicaSet(deployment: Unstructured, sets: readonly Unstructured[]): Unstructured | undefined {
+export function findNewReplicaSet(
+  deployment: Deployment,
+  sets: readonly Stored<ReplicaSet>[],
+): Stored<ReplicaSet> | undefined {
   const desired = serializeTemplate(deployment)
   return [...sets]
     .sort((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp))

@@ -134,9 +134,9 @@ async function resolveResourceList(context: CommandContext, words: string): Prom
   return found
 }
 
-export interface TargetObject {
+export interface TargetObject<T = Unstructured> {
   resource: DiscoveredResource
-  object: Unstructured
+  object: T
 }
 
 const MISSING_RESOURCES = `You must provide one or more resources by argument or filename.
@@ -199,21 +199,21 @@ interface FetchOptions {
 }
 
 /** Fetches the objects selected by the arguments, `-l` or `--all`. @throws {ApiStatusError | UsageError} */
-export async function fetchTargetObjects(
+export async function fetchTargetObjects<T = Unstructured>(
   context: CommandContext,
   args = context.args,
   { continueOnError, selectsAll }: FetchOptions = {},
-): Promise<TargetObject[]> {
+): Promise<TargetObject<T>[]> {
   const { flags, namespace } = context
   const labelSelector = flags.getString('selector')
   const fieldSelector = flags.getString('field-selector')
-  const found: TargetObject[] = []
+  const found: TargetObject<T>[] = []
   const targets = await resolveTargets(context, args)
   rejectNamesAcrossNamespaces(context, targets)
   for (const { resource, name } of targets) {
     if (name !== undefined) {
       try {
-        found.push({ resource, object: await callApi(context, 'GET', buildApiPath(resource, namespace, name)) })
+        found.push({ resource, object: await callApi<T>(context, 'GET', buildApiPath(resource, namespace, name)) })
       } catch (error) {
         if (!continueOnError || !isNotFound(error)) throw error
         context.errors.push(error)

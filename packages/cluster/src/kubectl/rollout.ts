@@ -4,6 +4,7 @@
  * Models staging/src/k8s.io/kubectl/pkg/{cmd/rollout,polymorphichelpers}
  */
 import type { Unstructured } from '../apiserver/status-errors.ts'
+import type { Deployment, Stored } from '../objects.ts'
 import type { CommandContext } from './command-context.ts'
 import type { TargetObject } from './resolve-resources.ts'
 import { LAST_APPLIED_ANNOTATION } from './apply.ts'
@@ -26,12 +27,12 @@ const STRATEGIC_MERGE_PATCH = 'application/strategic-merge-patch+json'
 const rolloutKinds = ['Deployment', 'DaemonSet', 'StatefulSet']
 
 /** Without a name, selects all objects of the type. @throws {UsageError} for kinds that have no rollouts */
-async function fetchWorkloads(
+async function fetchWorkloads<T = Unstructured>(
   context: CommandContext,
   kinds: readonly string[] = rolloutKinds,
-): Promise<TargetObject[]> {
+): Promise<TargetObject<T>[]> {
   if (!context.args.length) throw new UsageError('required resource not specified')
-  const found = await fetchTargetObjects(context, context.args, { continueOnError: true, selectsAll: true })
+  const found = await fetchTargetObjects<T>(context, context.args, { continueOnError: true, selectsAll: true })
   if (!found.length && !context.errors.length) context.warn(`No resources found in ${context.namespace} namespace.`)
   const other = found.find(({ resource }) => !kinds.includes(resource.kind))
   if (other) {
@@ -101,15 +102,15 @@ async function runStatus(context: CommandContext): Promise<void> {
 
 async function runHistory(context: CommandContext): Promise<void> {
   const revision = context.flags.getNumber('revision')
-  for (const { resource, object } of await fetchWorkloads(context, ['Deployment'])) {
+  for (const { resource, object } of await fetchWorkloads<Stored<Deployment>>(context, ['Deployment'])) {
     const sets = (await fetchReplicaSets(context, object)).sort((a, b) => getRevision(a) - getRevision(b))
     const title = `${getQualifiedKind(resource)}/${object.metadata.name}`
     if (revision) {
       const set = sets.find(each => getRevision(each) === revision) ?? fail(`unable to find the specified revision`)
       const page = new DescribeWriter()
-      const { metadata, spec } = set.spec.template
+      const { metadata, spec } = set.spec.template!
       const cause = set.metadata.annotations?.[CHANGE_CAUSE_ANNOTATION]
-      const annotations = { ...metadata.annotations, ...(cause && { [CHANGE_CAUSE_ANNOTATION]: cause }) }
+      const annotations = { ...metadata?.annotations, ...(cause && { [CHANGE_CAUSE_ANNOTATION]: cause }) }
       writePodTemplate(page, { metadata: { ...metadata, annotations }, spec })
       context.print(`${title} with revision #${revision}\n${page.toUnalignedString()}`)
       continue
@@ -136,7 +137,7 @@ const annotationsToSkip = [
 
 async function runUndo(context: CommandContext): Promise<void> {
   const toRevision = context.flags.getNumber('to-revision') ?? 0
-  for (const { resource, object } of await fetchWorkloads(context, ['Deployment'])) {
+  for (const { resource, object } of await fetchWorkloads<Stored<Deployment>>(context, ['Deployment'])) {
     const { metadata, spec } = object
     if (metadata.annotations?.[LAST_APPLIED_ANNOTATION]) {
       context.warn(
@@ -166,7 +167,7 @@ async function runUndo(context: CommandContext): Promise<void> {
       context.print(`${title} skipped rollback (current template already matches revision ${toRevision})`)
       continue
     }
-    const pick = (from: Unstructured = {}, own: boolean) =>
+    const pick = (from: Record<string, string> = {}, own: boolean) =>
       Object.fromEntries(Object.entries(from).filter(([key]) => annotationsToSkip.includes(key) === own))
     const annotations = { ...pick(metadata.annotations, true), ...pick(set.metadata.annotations, false) }
     await callApi(context, 'PATCH', buildApiPath(resource, metadata.namespace, metadata.name), {
@@ -206,7 +207,7 @@ function createPauseCommand(paused: boolean) {
     for (const {
       resource,
       object: { metadata, spec },
-    } of await fetchWorkloads(context, ['Deployment'])) {
+    } of await fetchWorkloads<Stored<Deployment>>(context, ['Deployment'])) {
       if ((spec.paused ?? false) === paused) {
         throw new UsageError(
           `${getQualifiedResource(resource)} ${JSON.stringify(metadata.name)} is ${paused ? 'already' : 'not'} paused`,

@@ -1,9 +1,21 @@
 /** Containers, volumes and the template of a pod, as `describe` prints them. */
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type {
+  Container,
+  ContainerPort,
+  ContainerState,
+  ContainerStatus,
+  Pod,
+  PodTemplateSpec,
+  Probe,
+  ResourceList,
+  TopologySpreadConstraint,
+  Volume,
+  VolumeProjection,
+} from '../../objects.ts'
 import type { DescribeWriter } from './writer.ts'
 import { formatPairs, formatRfc1123Time, formatTolerations, getSortedKeys, NONE, writeAnnotations } from './writer.ts'
 
-function formatProbe(probe: Unstructured): string {
+function formatProbe(probe: Probe): string {
   const {
     initialDelaySeconds = 0,
     timeoutSeconds = 0,
@@ -20,17 +32,26 @@ function formatProbe(probe: Unstructured): string {
     `period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`
   if (exec) return `exec [${exec.command.join(' ')}] ${times}`
   if (httpGet)
-    return `http-get ${httpGet.scheme.toLowerCase()}://${httpGet.host ?? ''}:${httpGet.port}${httpGet.path ?? ''} ${times}`
+    return `http-get ${httpGet.scheme!.toLowerCase()}://${httpGet.host ?? ''}:${httpGet.port}${httpGet.path ?? ''} ${times}`
   if (tcpSocket) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port} ${times}`
   return grpc ? `grpc <pod>:${grpc.port} ${grpc.service ?? ''} ${times}` : `unknown ${times}`
 }
 
-function writePorts(writer: DescribeWriter, title: string, list: Unstructured[] = [], field: string): void {
+function writePorts(
+  writer: DescribeWriter,
+  title: string,
+  list: ContainerPort[] = [],
+  field: 'containerPort' | 'hostPort',
+): void {
   const text = list.map(port => `${port[field] ?? 0}/${port.protocol}${port.name ? ` (${port.name})` : ''}`).join(', ')
   writer.writeLine(`${title}${text.includes(',') ? 's' : ''}:\t${text || NONE}`, 2)
 }
 
-function writeState(writer: DescribeWriter, title: string, { running, waiting, terminated }: Unstructured = {}): void {
+function writeState(
+  writer: DescribeWriter,
+  title: string,
+  { running, waiting, terminated }: ContainerState = {},
+): void {
   const [word, details] = running
     ? ['Running', running]
     : terminated
@@ -51,13 +72,13 @@ function writeState(writer: DescribeWriter, title: string, { running, waiting, t
   }
 }
 
-function writeResources(writer: DescribeWriter, title: string, list: Unstructured | undefined): void {
+function writeResources(writer: DescribeWriter, title: string, list: ResourceList | undefined): void {
   if (getSortedKeys(list).length) writer.writeLine(`${title}:`, 2)
   getSortedKeys(list).forEach(name => writer.writeLine(`${name}:\t${list![name]}`, 3))
 }
 
 /** Resolves the pod field that a variable references. */
-function getFieldValue(pod: Unstructured | undefined, path: string): string {
+function getFieldValue(pod: Pod | undefined, path: string): string {
   const [, key] = /^metadata\.(?:labels|annotations)\['(.*)'\]$/.exec(path) ?? []
   const value = path
     .replace(/\['.*'\]$/, '')
@@ -66,10 +87,10 @@ function getFieldValue(pod: Unstructured | undefined, path: string): string {
   return String((key === undefined ? value : value?.[key]) ?? '')
 }
 
-function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Unstructured, pod?: Unstructured): void {
+function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Container, pod?: Pod): void {
   if (envFrom.length) writer.writeLine('Environment Variables from:', 2)
   for (const { configMapRef, secretRef, prefix } of envFrom) {
-    const from = configMapRef ?? secretRef
+    const from = (configMapRef ?? secretRef)!
     writer.writeLine(
       `${from.name}\t${configMapRef ? 'ConfigMap' : 'Secret'}` +
         `${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ${from.optional ?? false}`,
@@ -80,9 +101,7 @@ function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Un
   for (const { name, value = '', valueFrom } of env) {
     const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom ?? {}
     if (!valueFrom) {
-      value
-        .split('\n')
-        .forEach((line: string, index: number) => writer.writeLine(`${index ? '' : `${name}:`}\t${line}`, 3))
+      value.split('\n').forEach((line, index) => writer.writeLine(`${index ? '' : `${name}:`}\t${line}`, 3))
     } else if (fieldRef) {
       writer.writeLine(
         `${name}:\t${getFieldValue(pod, fieldRef.fieldPath)} (${fieldRef.apiVersion}:${fieldRef.fieldPath})`,
@@ -98,15 +117,15 @@ function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Un
       )
     } else {
       writer.writeLine(
-        `${name}:\t<set to the key '${configMapKeyRef.key}' of config map '${configMapKeyRef.name}'>\tOptional: ` +
-          `${configMapKeyRef.optional ?? false}`,
+        `${name}:\t<set to the key '${configMapKeyRef!.key}' of config map '${configMapKeyRef!.name}'>\tOptional: ` +
+          `${configMapKeyRef!.optional ?? false}`,
         3,
       )
     }
   }
 }
 
-function writeMounts(writer: DescribeWriter, { volumeMounts = [] }: Unstructured): void {
+function writeMounts(writer: DescribeWriter, { volumeMounts = [] }: Container): void {
   writer.writeLine(`Mounts:${volumeMounts.length ? '' : `\t${NONE}`}`, 2)
   const byPath = [...volumeMounts].sort((a, b) => (a.mountPath < b.mountPath ? -1 : 1))
   for (const { mountPath, name, readOnly, subPath } of byPath) {
@@ -122,8 +141,8 @@ function writeMounts(writer: DescribeWriter, { volumeMounts = [] }: Unstructured
 export function writeContainers(
   writer: DescribeWriter,
   title: string,
-  list: Unstructured[],
-  { statuses = [], indent = '', pod }: { statuses?: Unstructured[]; indent?: string; pod?: Unstructured } = {},
+  list: Container[],
+  { statuses = [], indent = '', pod }: { statuses?: ContainerStatus[]; indent?: string; pod?: Pod } = {},
 ): void {
   writer.writeLine(`${indent}${title}:${list.length ? '' : ` ${NONE}`}`)
   for (const container of list) {
@@ -139,7 +158,7 @@ export function writeContainers(
       ['Args', container.args],
     ] as const) {
       if (words?.length) writer.writeLine(`${name}:`, 2)
-      words?.flatMap((word: string) => word.split('\n')).forEach((word: string) => writer.writeLine(word, 3))
+      words?.flatMap(word => word.split('\n')).forEach(word => writer.writeLine(word, 3))
     }
     if (status) {
       writeState(writer, 'State', status.state)
@@ -162,61 +181,74 @@ export function writeContainers(
   }
 }
 
-/** The description and details of each volume type. */
-const volumeKinds: Record<
-  string,
-  (source: Unstructured) => [type: string, ...details: [name: string, value: unknown][]]
-> = {
-  hostPath: ({ path, type }) => [
-    'HostPath (bare host directory volume)',
-    ['Path', path],
-    ['HostPathType', type ?? NONE],
-  ],
-  emptyDir: ({ medium, sizeLimit }) => [
-    "EmptyDir (a temporary directory that shares a pod's lifetime)",
-    ['Medium', medium ?? ''],
-    ['SizeLimit', sizeLimit ?? '<unset>'],
-  ],
-  secret: ({ secretName, optional }) => [
-    'Secret (a volume populated by a Secret)',
-    ['SecretName', secretName],
-    ['Optional', optional ?? false],
-  ],
-  configMap: ({ name, optional }) => [
-    'ConfigMap (a volume populated by a ConfigMap)',
-    ['Name', name],
-    ['Optional', optional ?? false],
-  ],
-  persistentVolumeClaim: ({ claimName, readOnly }) => [
-    'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
-    ['ClaimName', claimName],
-    ['ReadOnly', readOnly ?? false],
-  ],
-  projected: ({ sources = [] }) => [
-    'Projected (a volume that contains injected data from multiple sources)',
-    ...sources.flatMap(({ secret, downwardAPI, configMap, serviceAccountToken }: Unstructured) => {
-      if (secret)
-        return [
-          ['SecretName', secret.name],
-          ['Optional', secret.optional ?? false],
-        ]
-      if (downwardAPI) return [['DownwardAPI', true]]
-      return configMap
-        ? [
-            ['ConfigMapName', configMap.name],
-            ['Optional', configMap.optional ?? false],
-          ]
-        : [['TokenExpirationSeconds', serviceAccountToken?.expirationSeconds]]
-    }),
-  ],
+type VolumeDetail = [name: string, value: unknown]
+
+function listProjectionDetails({
+  secret,
+  downwardAPI,
+  configMap,
+  serviceAccountToken,
+}: VolumeProjection): VolumeDetail[] {
+  if (secret)
+    return [
+      ['SecretName', secret.name],
+      ['Optional', secret.optional ?? false],
+    ]
+  if (downwardAPI) return [['DownwardAPI', true]]
+  return configMap
+    ? [
+        ['ConfigMapName', configMap.name],
+        ['Optional', configMap.optional ?? false],
+      ]
+    : [['TokenExpirationSeconds', serviceAccountToken?.expirationSeconds]]
 }
 
-export function writeVolumes(writer: DescribeWriter, list: Unstructured[] = [], indent = ''): void {
+/** Returns the description and details of a volume's type, or undefined for other types. */
+function describeVolume(volume: Volume): [type: string, ...details: VolumeDetail[]] | undefined {
+  const { hostPath, emptyDir, secret, configMap, persistentVolumeClaim: claim, projected } = volume
+  if (hostPath)
+    return ['HostPath (bare host directory volume)', ['Path', hostPath.path], ['HostPathType', hostPath.type ?? NONE]]
+  if (emptyDir) {
+    return [
+      "EmptyDir (a temporary directory that shares a pod's lifetime)",
+      ['Medium', emptyDir.medium ?? ''],
+      ['SizeLimit', emptyDir.sizeLimit ?? '<unset>'],
+    ]
+  }
+  if (secret) {
+    return [
+      'Secret (a volume populated by a Secret)',
+      ['SecretName', secret.secretName],
+      ['Optional', secret.optional ?? false],
+    ]
+  }
+  if (configMap) {
+    return [
+      'ConfigMap (a volume populated by a ConfigMap)',
+      ['Name', configMap.name],
+      ['Optional', configMap.optional ?? false],
+    ]
+  }
+  if (claim) {
+    return [
+      'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
+      ['ClaimName', claim.claimName],
+      ['ReadOnly', claim.readOnly ?? false],
+    ]
+  }
+  return (
+    projected && [
+      'Projected (a volume that contains injected data from multiple sources)',
+      ...(projected.sources ?? []).flatMap(listProjectionDetails),
+    ]
+  )
+}
+
+export function writeVolumes(writer: DescribeWriter, list: Volume[] = [], indent = ''): void {
   writer.writeLine(`${indent}Volumes:${list.length ? '' : `\t${NONE}`}`)
-  for (const { name, ...source } of list) {
-    writer.writeLine(`${indent && ' '}${name}:`, 1)
-    const [kind = ''] = Object.keys(source)
-    const described = volumeKinds[kind]?.(source[kind])
+  for (const volume of list) {
+    writer.writeLine(`${indent && ' '}${volume.name}:`, 1)
+    const described = describeVolume(volume)
     if (!described) {
       writer.writeLine('<unknown>', 1)
       continue
@@ -227,7 +259,7 @@ export function writeVolumes(writer: DescribeWriter, list: Unstructured[] = [], 
   }
 }
 
-export function writeTopologySpread(writer: DescribeWriter, list: Unstructured[] = [], indent = ''): void {
+export function writeTopologySpread(writer: DescribeWriter, list: TopologySpreadConstraint[] = [], indent = ''): void {
   const texts = [...list]
     .sort((a, b) => (a.topologyKey < b.topologyKey ? -1 : 1))
     .map(
@@ -238,7 +270,7 @@ export function writeTopologySpread(writer: DescribeWriter, list: Unstructured[]
   if (texts.length) writer.writeList('Topology Spread Constraints', texts, indent)
 }
 
-export function writePodTemplate(writer: DescribeWriter, { metadata = {}, spec }: Unstructured): void {
+export function writePodTemplate(writer: DescribeWriter, { metadata = {}, spec }: PodTemplateSpec): void {
   writer.writeLine('Pod Template:').writeList('  Labels', formatPairs(metadata.labels))
   if (getSortedKeys(metadata.annotations).length) writeAnnotations(writer, metadata.annotations, '  Annotations')
   if (spec.serviceAccountName) writer.writeLine(`Service Account:\t${spec.serviceAccountName}`, 1)

@@ -1,5 +1,5 @@
 /** The Events section of `describe`. */
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { CoreEvent, Stored } from '../../objects.ts'
 import type { CommandContext } from '../command-context.ts'
 import type { DescribeWriter } from './writer.ts'
 import { formatAge } from '../../apiserver/tables/duration.ts'
@@ -8,7 +8,7 @@ import { NONE } from './writer.ts'
 
 /** Formats an event's age and count: `5s (x3 over 2m)`. */
 export function formatEventAge(
-  { eventTime, firstTimestamp, lastTimestamp, series, count }: Unstructured,
+  { eventTime, firstTimestamp, lastTimestamp, series, count = 0 }: CoreEvent,
   now: number,
 ): string {
   const first = formatAge(eventTime ?? firstTimestamp, now)
@@ -16,15 +16,15 @@ export function formatEventAge(
   return count > 1 ? `${formatAge(lastTimestamp, now)} (x${count} over ${first})` : first
 }
 
-export function getLastSeenTime({ series, lastTimestamp, eventTime }: Unstructured): number {
-  return Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime) || 0
+export function getLastSeenTime({ series, lastTimestamp, eventTime }: CoreEvent): number {
+  return Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? '') || 0
 }
 
 export async function fetchEvents(
   context: CommandContext,
-  { kind, metadata }: Unstructured,
+  { kind, metadata }: Stored,
   uid = metadata.uid,
-): Promise<Unstructured[]> {
+): Promise<CoreEvent[]> {
   const { name, namespace } = metadata
   const involved = { name, namespace, kind, uid }
   const fieldSelector = Object.entries(involved)
@@ -40,7 +40,7 @@ export async function fetchEvents(
   return items
 }
 
-export function writeEvents(writer: DescribeWriter, list: readonly Unstructured[], now: number): void {
+export function writeEvents(writer: DescribeWriter, list: readonly CoreEvent[], now: number): void {
   if (!list.length) {
     writer.writeLine(`Events:\t${NONE}`)
     return

@@ -1,4 +1,4 @@
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { Lease, Node, ObjectMeta, Pod, ResourceList, Stored, Taint } from '../../objects.ts'
 import type { Quantity } from '../../quantity.ts'
 import type { CommandContext } from '../command-context.ts'
 import { formatAge } from '../../apiserver/tables/duration.ts'
@@ -16,9 +16,9 @@ import { DescribeWriter, formatPairs, formatRfc1123Time, getSortedKeys, NONE, wr
 
 type Amounts = Record<string, Quantity>
 
-function addResources(to: Amounts, list: Unstructured | undefined, combine = addQuantities): void {
+function addResources(to: Amounts, list: ResourceList | undefined, combine = addQuantities): void {
   for (const name of getSortedKeys(list)) {
-    const amount = parseQuantity(list![name])
+    const amount = parseQuantity(list![name]!)
     to[name] = to[name] ? combine(to[name], amount) : amount
   }
 }
@@ -29,9 +29,9 @@ const getMaxQuantity = (a: Quantity, b: Quantity) => (compareQuantities(a, b) < 
  * Returns a pod's effective requests or limits: the sum of its containers or the peak during initialization, whichever
  * is larger. Sidecars count in both.
  */
-function getPodResources({ spec }: Unstructured, which: 'requests' | 'limits'): Amounts {
+function getPodResources({ spec }: Pod, which: 'requests' | 'limits'): Amounts {
   const total: Amounts = {}
-  spec.containers.forEach(({ resources }: Unstructured) => addResources(total, resources?.[which]))
+  spec.containers.forEach(({ resources }) => addResources(total, resources?.[which]))
   const sidecars: Amounts = {}
   const initPeak: Amounts = {}
   for (const { restartPolicy, resources } of spec.initContainers ?? []) {
@@ -48,7 +48,7 @@ function getPodResources({ spec }: Unstructured, which: 'requests' | 'limits'): 
   for (const name in initPeak)
     total[name] = total[name] ? getMaxQuantity(total[name], initPeak[name]!) : initPeak[name]!
   for (const name of total ? getSortedKeys(spec.overhead) : []) {
-    if (which === 'requests' || total[name]) addResources(total, { [name]: spec.overhead[name] })
+    if (which === 'requests' || total[name]) addResources(total, { [name]: spec.overhead![name]! })
   }
   return total
 }
@@ -57,18 +57,13 @@ const zero = parseQuantity('0')
 const formatAmount = (amount: Quantity = zero) => formatQuantity(amount)
 
 /** Formats an amount with its share of the node's allocatable resources: `250m (6%)`. */
-function formatShare(name: string, amount: Quantity = zero, allocatable: Unstructured): string {
+function formatShare(name: string, amount: Quantity = zero, allocatable: ResourceList): string {
   const value = name === 'cpu' ? toMilliValue : toWholeValue
   const all = value(parseQuantity(allocatable[name] ?? '0'))
   return `${formatAmount(amount)} (${all ? Math.trunc((value(amount) / all) * 100) : 0}%)`
 }
 
-function writePodsAndTotals(
-  writer: DescribeWriter,
-  pods: readonly Unstructured[],
-  { status }: Unstructured,
-  now: number,
-): void {
+function writePodsAndTotals(writer: DescribeWriter, pods: readonly Pod[], { status }: Stored<Node>, now: number): void {
   const allocatable = status.allocatable ?? status.capacity ?? {}
   writer
     .writeLine(`Non-terminated Pods:\t(${pods.length} in total)`)
@@ -116,11 +111,11 @@ function writePodsAndTotals(
 
 async function writeLease(
   writer: DescribeWriter,
-  { metadata: { name } }: Unstructured,
+  { metadata: { name } }: Node,
   context: CommandContext,
 ): Promise<void> {
   try {
-    const { spec } = await callApi(
+    const { spec } = await callApi<Stored<Lease>>(
       context,
       'GET',
       `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
@@ -137,7 +132,7 @@ async function writeLease(
   }
 }
 
-function formatRoles({ labels = {} }: Unstructured): string {
+function formatRoles({ labels = {} }: ObjectMeta): string {
   const prefix = 'node-role.kubernetes.io/'
   const roles = getSortedKeys(labels).flatMap(key =>
     key.startsWith(prefix) ? [key.slice(prefix.length)] : key === 'kubernetes.io/role' ? [labels[key]] : [],
@@ -145,19 +140,17 @@ function formatRoles({ labels = {} }: Unstructured): string {
   return [...new Set(roles.filter(Boolean))].sort().join(',') || NONE
 }
 
-const formatTaint = ({ key, value, effect }: Unstructured): string => `${key}${value ? `=${value}` : ''}:${effect}`
+const formatTaint = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
 
 /** Models describeNode */
-export async function describeNode(node: Unstructured, context: CommandContext): Promise<DescribeWriter> {
+export async function describeNode(node: Stored<Node>, context: CommandContext): Promise<DescribeWriter> {
   const { metadata, spec, status } = node
   const writer = new DescribeWriter()
     .writeLine(`Name:\t${metadata.name}`)
     .writeLine(`Roles:\t${formatRoles(metadata)}`)
     .writeList('Labels', formatPairs(metadata.labels))
   writeAnnotations(writer, metadata.annotations)
-  const taints: Unstructured[] = [...(spec.taints ?? [])].sort((a, b) =>
-    `${a.effect},${a.key}` < `${b.effect},${b.key}` ? -1 : 1,
-  )
+  const taints = [...(spec.taints ?? [])].sort((a, b) => (`${a.effect},${a.key}` < `${b.effect},${b.key}` ? -1 : 1))
   writer
     .writeLine(`CreationTimestamp:\t${formatRfc1123Time(metadata.creationTimestamp)}`)
     .writeList('Taints', taints.map(formatTaint))
@@ -169,7 +162,7 @@ export async function describeNode(node: Unstructured, context: CommandContext):
       .writeLine('Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage', 1)
       .writeLine('----\t------\t-----------------\t------------------\t------\t-------', 1)
   }
-  status.conditions?.forEach(({ type, status, lastHeartbeatTime, lastTransitionTime, reason, message }: Unstructured) =>
+  status.conditions?.forEach(({ type, status, lastHeartbeatTime, lastTransitionTime, reason, message }) =>
     writer.writeLine(
       `${type} \t${status} \t${formatRfc1123Time(lastHeartbeatTime)} ` +
         `\t${formatRfc1123Time(lastTransitionTime)} \t${reason} \t${message}`,
@@ -177,13 +170,13 @@ export async function describeNode(node: Unstructured, context: CommandContext):
     ),
   )
   writer.writeLine('Addresses:')
-  status.addresses?.forEach(({ type, address }: Unstructured) => writer.writeLine(`${type}:\t${address}`, 1))
+  status.addresses?.forEach(({ type, address }) => writer.writeLine(`${type}:\t${address}`, 1))
   for (const [title, list] of [
     ['Capacity', status.capacity],
     ['Allocatable', status.allocatable],
   ] as const) {
     if (getSortedKeys(list).length) writer.writeLine(`${title}:`)
-    getSortedKeys(list).forEach(name => writer.writeLine(`${name}:\t${list[name]}`, 1))
+    getSortedKeys(list).forEach(name => writer.writeLine(`${name}:\t${list![name]}`, 1))
   }
   const info = status.nodeInfo ?? {}
   writer.writeLine('System Info:')

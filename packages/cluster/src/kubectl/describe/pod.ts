@@ -1,16 +1,16 @@
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { KubernetesObject, Pod, Stored } from '../../objects.ts'
 import { formatAge } from '../../apiserver/tables/duration.ts'
 import { writeContainers, writeTopologySpread, writeVolumes } from './containers.ts'
 import { DescribeWriter, formatPairs, formatRfc1123Time, formatTolerations, NONE, writeAnnotations } from './writer.ts'
 
 /** `ReplicaSet/web-5cc9cc9585` */
-export function formatController({ metadata }: Unstructured): string | undefined {
-  const owner = metadata.ownerReferences?.find(({ controller }: Unstructured) => controller)
+export function formatController({ metadata }: KubernetesObject): string | undefined {
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller)
   return owner && `${owner.kind}/${owner.name}`
 }
 
 /** Models describePod */
-export function describePod(pod: Unstructured, now: number): DescribeWriter {
+export function describePod(pod: Stored<Pod>, now: number): DescribeWriter {
   const { metadata, spec, status } = pod
   const writer = new DescribeWriter()
   const writeIfSet = (name: string, value: unknown) => value && writer.writeLine(`${name}:\t${value}`)
@@ -23,7 +23,7 @@ export function describePod(pod: Unstructured, now: number): DescribeWriter {
   writeIfSet('Start Time', status.startTime && formatRfc1123Time(status.startTime))
   writer.writeList('Labels', formatPairs(metadata.labels))
   writeAnnotations(writer, metadata.annotations)
-  if (metadata.deletionTimestamp && !['Failed', 'Succeeded'].includes(status.phase)) {
+  if (metadata.deletionTimestamp && status.phase !== 'Failed' && status.phase !== 'Succeeded') {
     writer
       .writeLine(`Status:\tTerminating (lasts ${formatAge(metadata.deletionTimestamp, now)})`)
       .writeLine(`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds}s`)
@@ -36,7 +36,7 @@ export function describePod(pod: Unstructured, now: number): DescribeWriter {
   writer.writeLine(`IP:\t${status.podIP ?? ''}`)
   if (status.podIPs?.length) writer.writeLine('IPs:')
   else writer.writeLine(`IPs:\t${NONE}`)
-  status.podIPs?.forEach(({ ip }: Unstructured) => writer.writeLine(`IP:\t${ip}`, 1))
+  status.podIPs?.forEach(({ ip }) => writer.writeLine(`IP:\t${ip}`, 1))
   writeIfSet('Controlled By', formatController(pod))
   writeIfSet('NominatedNodeName', status.nominatedNodeName)
   if (spec.initContainers?.length)
@@ -45,12 +45,12 @@ export function describePod(pod: Unstructured, now: number): DescribeWriter {
   if (spec.readinessGates?.length) writer.writeLine('Readiness Gates:').writeLine('Type\tStatus', 1)
   for (const { conditionType } of spec.readinessGates ?? []) {
     writer.writeLine(
-      `${conditionType} \t${status.conditions?.find(({ type }: Unstructured) => type === conditionType)?.status ?? NONE} `,
+      `${conditionType} \t${status.conditions?.find(({ type }) => type === conditionType)?.status ?? NONE} `,
       1,
     )
   }
   if (status.conditions?.length) writer.writeLine('Conditions:').writeLine('Type\tStatus', 1)
-  status.conditions?.forEach(({ type, status }: Unstructured) => writer.writeLine(`${type} \t${status} `, 1))
+  status.conditions?.forEach(({ type, status }) => writer.writeLine(`${type} \t${status} `, 1))
   writeVolumes(writer, spec.volumes)
   writer
     .writeLine(`QoS Class:\t${status.qosClass}`)

@@ -1,4 +1,4 @@
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { KubernetesObject, PolicyRule, Role, RoleBinding } from '../../objects.ts'
 import { DescribeWriter, formatPairs, writeAnnotations } from './writer.ts'
 
 /** The part of a rule that applies to one resource or URL. */
@@ -16,16 +16,12 @@ function expandRule({
   resources = [],
   resourceNames = [''],
   nonResourceURLs = [],
-}: Unstructured): PolicyRow[] {
+}: PolicyRule): PolicyRow[] {
   return [
-    ...apiGroups.flatMap((group: string) =>
-      resources.flatMap((resource: string) =>
-        resourceNames.map((name: string) => ({ verbs, group, resource, name, path: '' })),
-      ),
+    ...apiGroups.flatMap(group =>
+      resources.flatMap(resource => resourceNames.map(name => ({ verbs, group, resource, name, path: '' }))),
     ),
-    ...nonResourceURLs.flatMap((path: string) =>
-      verbs.map((verb: string) => ({ verbs: [verb], group: '', resource: '', name: '', path })),
-    ),
+    ...nonResourceURLs.flatMap(path => verbs.map(verb => ({ verbs: [verb], group: '', resource: '', name: '', path }))),
   ]
 }
 
@@ -33,7 +29,7 @@ function expandRule({
  * Merges the verbs of rules for the same resource. Models
  * staging/src/k8s.io/component-helpers/auth/rbac/validation/policy_comparator.go and kubectl's pkg/util/rbac/rbac.go
  */
-function compactRules(rules: readonly Unstructured[]): PolicyRow[] {
+function compactRules(rules: readonly PolicyRule[]): PolicyRow[] {
   const rows: PolicyRow[] = []
   for (const row of rules.flatMap(expandRule)) {
     const same = row.path
@@ -53,7 +49,7 @@ function formatResource({ group, resource }: PolicyRow): string {
   return [`${name}${group && `.${group}`}`, ...part].join('/')
 }
 
-function writeHeader({ metadata }: Unstructured): DescribeWriter {
+function writeHeader({ metadata }: KubernetesObject): DescribeWriter {
   const writer = new DescribeWriter()
     .writeLine(`Name:\t${metadata.name}`)
     .writeList('Labels', formatPairs(metadata.labels))
@@ -62,7 +58,7 @@ function writeHeader({ metadata }: Unstructured): DescribeWriter {
 }
 
 /** Models describeRole and describeClusterRole */
-export function describeRole(role: Unstructured): DescribeWriter {
+export function describeRole(role: Role): DescribeWriter {
   const writer = writeHeader(role)
     .writeLine('PolicyRule:')
     .writeLine('Resources\tNon-Resource URLs\tResource Names\tVerbs', 1)
@@ -73,14 +69,13 @@ export function describeRole(role: Unstructured): DescribeWriter {
 }
 
 /** Models describeRoleBinding and describeClusterRoleBinding */
-export function describeBinding(binding: Unstructured): DescribeWriter {
+export function describeBinding(binding: RoleBinding): DescribeWriter {
   const { roleRef, subjects = [] } = binding
   const writer = writeHeader(binding)
     .writeLine('Role:')
     .writeLine(`Kind:\t${roleRef.kind}`, 1)
     .writeLine(`Name:\t${roleRef.name}`, 1)
   writer.writeLine('Subjects:').writeLine('Kind\tName\tNamespace', 1).writeLine('----\t----\t---------', 1)
-  for (const { kind, name, namespace = '' } of subjects as Unstructured[])
-    writer.writeLine(`${kind}\t${name}\t${namespace}`, 1)
+  for (const { kind, name, namespace = '' } of subjects) writer.writeLine(`${kind}\t${name}\t${namespace}`, 1)
   return writer
 }

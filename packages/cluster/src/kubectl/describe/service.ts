@@ -1,4 +1,4 @@
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { EndpointSlice, Service, Stored } from '../../objects.ts'
 import type { CommandContext } from '../command-context.ts'
 import { callApi, formatQuery } from '../command-context.ts'
 import { DescribeWriter, formatPairs, NONE, writeAnnotations } from './writer.ts'
@@ -7,16 +7,16 @@ import { DescribeWriter, formatPairs, NONE, writeAnnotations } from './writer.ts
 const MAX_ENDPOINTS = 3
 
 /** Ready endpoints that serve a port. Models formatEndpointSlices */
-function formatEndpoints(slices: readonly Unstructured[], portName: string): string {
+function formatEndpoints(slices: readonly EndpointSlice[], portName: string): string {
   if (!slices.length) return NONE
   const all = slices.flatMap(({ ports, endpoints }) => {
     // If no pod matches, the slice's ports and endpoints are both `null`.
-    const ready = (endpoints ?? []).filter(({ conditions }: Unstructured) => conditions?.ready !== false)
-    const addresses: string[] = ready.map(({ addresses }: Unstructured) => addresses[0])
+    const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false)
+    const addresses = ready.map(({ addresses }) => addresses[0])
     return ports?.length
       ? ports
-          .filter(({ name = '' }: Unstructured) => name === portName)
-          .flatMap(({ port }: Unstructured) => addresses.map(address => `${address}:${port}`))
+          .filter(({ name = '' }) => name === portName)
+          .flatMap(({ port }) => addresses.map(address => `${address}:${port}`))
       : addresses
   })
   return `${all.slice(0, MAX_ENDPOINTS).join(',')}${all.length > MAX_ENDPOINTS ? ` + ${all.length - MAX_ENDPOINTS} more...` : ''}`
@@ -24,7 +24,7 @@ function formatEndpoints(slices: readonly Unstructured[], portName: string): str
 
 /** Models describeService */
 export async function describeService(
-  { metadata, spec, status }: Unstructured,
+  { metadata, spec, status }: Stored<Service>,
   context: CommandContext,
 ): Promise<DescribeWriter> {
   const ofService = formatQuery({ labelSelector: `kubernetes.io/service-name=${metadata.name}` })
@@ -51,7 +51,7 @@ export async function describeService(
   writeIfSet(
     'LoadBalancer Ingress',
     status.loadBalancer?.ingress
-      ?.map(({ ip, ipMode, hostname }: Unstructured) => (ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname))
+      ?.map(({ ip, ipMode, hostname }) => (ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname))
       .join(', '),
   )
   for (const { name = '', port, protocol, targetPort, appProtocol, nodePort } of spec.ports ?? []) {

@@ -1,4 +1,4 @@
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { Condition, Deployment, List, Pod, ReplicaSet, Stored } from '../../objects.ts'
 import type { CommandContext } from '../command-context.ts'
 import { callApi, formatQuery } from '../command-context.ts'
 import { fetchReplicaSets, findNewReplicaSet } from '../replica-sets.ts'
@@ -6,17 +6,20 @@ import { writePodTemplate } from './containers.ts'
 import { formatController } from './pod.ts'
 import { DescribeWriter, formatPairs, formatRfc1123Time, formatSelector, NONE, writeAnnotations } from './writer.ts'
 
-function writeConditions(writer: DescribeWriter, list: Unstructured[] = []): void {
+function writeConditions(writer: DescribeWriter, list: Condition[] = []): void {
   if (list.length)
     writer.writeLine('Conditions:').writeLine('Type\tStatus\tReason', 1).writeLine('----\t------\t------', 1)
   list.forEach(({ type, status, reason = '' }) => writer.writeLine(`${type} \t${status}\t${reason}`, 1))
 }
 
 /** Models describeDeployment */
-export async function describeDeployment(deployment: Unstructured, context: CommandContext): Promise<DescribeWriter> {
+export async function describeDeployment(
+  deployment: Stored<Deployment>,
+  context: CommandContext,
+): Promise<DescribeWriter> {
   const { metadata, spec, status } = deployment
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, unavailableReplicas = 0 } = status
-  const { rollingUpdate, type } = spec.strategy
+  const { rollingUpdate, type } = spec.strategy!
   const writer = new DescribeWriter()
     .writeLine(`Name:\t${metadata.name}`)
     .writeLine(`Namespace:\t${metadata.namespace}`)
@@ -41,7 +44,7 @@ export async function describeDeployment(deployment: Unstructured, context: Comm
   writeConditions(writer, status.conditions)
   const sets = await fetchReplicaSets(context, deployment)
   const newest = findNewReplicaSet(deployment, sets)
-  const formatReplicaSets = (list: Unstructured[]) =>
+  const formatReplicaSets = (list: Stored<ReplicaSet>[]) =>
     list
       .map(
         ({ metadata: { name }, spec, status }) => `${name} (${status.replicas ?? 0}/${spec.replicas} replicas created)`,
@@ -56,7 +59,7 @@ export async function describeDeployment(deployment: Unstructured, context: Comm
 }
 
 /** Models describeReplicaSet */
-export async function describeReplicaSet(set: Unstructured, context: CommandContext): Promise<DescribeWriter> {
+export async function describeReplicaSet(set: Stored<ReplicaSet>, context: CommandContext): Promise<DescribeWriter> {
   const { metadata, spec, status } = set
   const writer = new DescribeWriter()
     .writeLine(`Name:\t${metadata.name}`)
@@ -66,22 +69,22 @@ export async function describeReplicaSet(set: Unstructured, context: CommandCont
   writeAnnotations(writer, metadata.annotations)
   const owner = formatController(set)
   if (owner) writer.writeLine(`Controlled By:\t${owner}`)
-  const { items } = await callApi(
+  const { items } = await callApi<List<Pod>>(
     context,
     'GET',
     `/api/v1/namespaces/${metadata.namespace}/pods${formatQuery({ labelSelector: formatSelector(spec.selector), limit: 500 })}`,
   )
-  const ownedPods = items.filter((pod: Unstructured) =>
-    pod.metadata.ownerReferences?.some(({ controller, uid }: Unstructured) => controller && uid === metadata.uid),
+  const ownedPods = items.filter(pod =>
+    pod.metadata.ownerReferences?.some(({ controller, uid }) => controller && uid === metadata.uid),
   )
-  const count = (phase: string) => ownedPods.filter(({ status }: Unstructured) => status.phase === phase).length
+  const count = (phase: string) => ownedPods.filter(({ status }) => status.phase === phase).length
   writer
     .writeLine(`Replicas:\t${status.replicas ?? 0} current / ${spec.replicas} desired`)
     .writeLine(
       `Pods Status:\t${count('Running')} Running / ${count('Pending')} ` +
         `Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`,
     )
-  writePodTemplate(writer, spec.template)
+  writePodTemplate(writer, spec.template!)
   writeConditions(writer, status.conditions)
   return writer
 }

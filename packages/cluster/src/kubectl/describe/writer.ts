@@ -2,7 +2,7 @@
  * The tab-aligned output of `describe`, and formatters shared by several kinds.
  * Models the helpers of staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import type { Unstructured } from '../../apiserver/status-errors.ts'
+import type { Labels, LabelSelector, Toleration } from '../../objects.ts'
 import { alignColumns, describeLayout } from '../tabwriter.ts'
 
 export const NONE = '<none>'
@@ -12,7 +12,7 @@ export function formatRfc1123Time(time: string | undefined | null): string {
   return time ? new Date(time).toUTCString().replace('GMT', '+0000') : 'Mon, 01 Jan 0001 00:00:00 +0000'
 }
 
-export const getSortedKeys = (map: Unstructured | undefined): string[] => Object.keys(map ?? {}).sort()
+export const getSortedKeys = (map: object | undefined): string[] => Object.keys(map ?? {}).sort()
 
 export class DescribeWriter {
   #lines: string[] = []
@@ -53,8 +53,7 @@ export class DescribeWriter {
 }
 
 /** Formats labels or a selector as `a=b`, sorted by key. */
-export const formatPairs = (map: Unstructured | undefined): string[] =>
-  getSortedKeys(map).map(key => `${key}=${map![key]}`)
+export const formatPairs = (map: Labels | undefined): string[] => getSortedKeys(map).map(key => `${key}=${map![key]}`)
 
 const hiddenAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 const MAX_ANNOTATION_LENGTH = 140
@@ -63,22 +62,24 @@ const shorten = (text: string) =>
   text.length > MAX_ANNOTATION_LENGTH - 2 ? `${text.slice(0, MAX_ANNOTATION_LENGTH - 2)}...` : text
 
 /** Writes annotations. A long value starts on its own line. */
-export function writeAnnotations(writer: DescribeWriter, map: Unstructured | undefined, title = 'Annotations'): void {
+export function writeAnnotations(
+  writer: DescribeWriter,
+  map: Record<string, string> | undefined,
+  title = 'Annotations',
+): void {
   writer.writeList(
     title,
     getSortedKeys(map)
       .filter(key => key !== hiddenAnnotation)
       .flatMap(key => {
-        const value = map![key].replace(/\n$/, '')
+        const value = map![key]!.replace(/\n$/, '')
         const isLong = value.length + key.length + 2 > MAX_ANNOTATION_LENGTH || value.includes('\n')
-        return isLong
-          ? [`${key}:`, ...value.split('\n').map((each: string) => `  ${shorten(each)}`)]
-          : [`${key}: ${value}`]
+        return isLong ? [`${key}:`, ...value.split('\n').map(line => `  ${shorten(line)}`)] : [`${key}: ${value}`]
       }),
   )
 }
 
-export function formatTolerations(list: Unstructured[] = []): string[] {
+export function formatTolerations(list: Toleration[] = []): string[] {
   return [...list]
     .sort((a, b) => ((a.key ?? '') < (b.key ?? '') ? -1 : 1))
     .map(({ key = '', value, effect, operator, tolerationSeconds }) =>
@@ -93,15 +94,15 @@ export function formatTolerations(list: Unstructured[] = []): string[] {
 }
 
 /** Formats a label selector, including its expressions: `app=web,tier in (a,b)`. */
-export function formatSelector({ matchLabels, matchExpressions = [] }: Unstructured = {}): string {
-  const expressions = matchExpressions.map(
-    ({ key, operator, values = [] }: Unstructured) =>
-      ({
-        In: `${key} in (${[...values].sort().join(',')})`,
-        NotIn: `${key} notin (${[...values].sort().join(',')})`,
-        Exists: key,
-        DoesNotExist: `!${key}`,
-      })[operator as string],
-  )
+export function formatSelector({ matchLabels, matchExpressions = [] }: LabelSelector = {}): string {
+  const expressions = matchExpressions.map(({ key, operator, values = [] }) => {
+    const texts: Record<string, string> = {
+      In: `${key} in (${[...values].sort().join(',')})`,
+      NotIn: `${key} notin (${[...values].sort().join(',')})`,
+      Exists: key,
+      DoesNotExist: `!${key}`,
+    }
+    return texts[operator]
+  })
   return [...formatPairs(matchLabels), ...expressions].sort().join(',') || NONE
 }

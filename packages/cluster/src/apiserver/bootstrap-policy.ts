@@ -3,7 +3,7 @@
  * here, so the per-controller roles are omitted.
  * Models plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go
  */
-import type { Unstructured } from './status-errors.ts'
+import type { PolicyRule, Role, RoleBinding } from '../objects.ts'
 
 const read = ['get', 'list', 'watch']
 const write = ['create', 'delete', 'deletecollection', 'patch', 'update']
@@ -19,7 +19,7 @@ const verbGroups: Record<string, readonly string[]> = {
  * Parses one rule per line: verbs, API groups (`core` for '') and resources, optionally with a name
  * (`leases=kube-scheduler`); or verbs and paths.
  */
-function parseRules(text: string): Unstructured[] {
+function parseRules(text: string): PolicyRule[] {
   return text
     .trim()
     .split('\n')
@@ -32,7 +32,7 @@ function parseRules(text: string): Unstructured[] {
       return {
         verbs,
         apiGroups: groups.split(',').map(group => (group === 'core' ? '' : group)),
-        resources: resources.map(each => each.split('=')[0]).sort(),
+        resources: resources.map(each => each.split('=')[0]!).sort(),
         ...(resourceNames.length && { resourceNames }),
       }
     })
@@ -42,7 +42,7 @@ const eventRules = 'record core,events.k8s.io events'
 const authDelegationRules = `create authentication.k8s.io tokenreviews
   create authorization.k8s.io subjectaccessreviews`
 
-const rules: Record<string, Unstructured[]> = Object.fromEntries(
+const rules: Record<string, PolicyRule[]> = Object.fromEntries(
   Object.entries({
     'cluster-admin': `* * *
   * /*`,
@@ -182,7 +182,7 @@ const group = 'rbac.authorization.k8s.io'
 const labels = { 'kubernetes.io/bootstrapping': 'rbac-defaults' }
 const annotations = { 'rbac.authorization.kubernetes.io/autoupdate': 'true' }
 
-function createClusterRole(name: string): Unstructured {
+function createClusterRole(name: string): Role {
   const into = Object.keys(aggregated).find(each => aggregated[each]!.includes(name))
   const selector = { matchLabels: { [getAggregationLabel(name)]: 'true' } }
   return {
@@ -194,13 +194,13 @@ function createClusterRole(name: string): Unstructured {
   }
 }
 
-function parseBinding(line: string): Unstructured {
+function parseBinding(line: string): RoleBinding {
   const [names = '', ...subjects] = line.split(' ')
   const [name = '', role = name] = names.split('=')
   const parseSubject = (text: string) => {
     const [kind = '', ...rest] = text.split(':')
     return kind === 'ServiceAccount'
-      ? { kind, name: rest[0], namespace: 'kube-system' }
+      ? { kind, name: rest[0]!, namespace: 'kube-system' }
       : { kind, apiGroup: group, name: rest.join(':') }
   }
   return {
@@ -212,7 +212,7 @@ function parseBinding(line: string): Unstructured {
   }
 }
 
-export const bootstrapRoles: ReadonlyMap<string, Unstructured> = new Map(
+export const bootstrapRoles: ReadonlyMap<string, Role> = new Map(
   Object.keys(rules).map(name => [name, createClusterRole(name)]),
 )
-export const bootstrapBindings: readonly Unstructured[] = bindings.trim().split('\n').map(parseBinding)
+export const bootstrapBindings: readonly RoleBinding[] = bindings.trim().split('\n').map(parseBinding)

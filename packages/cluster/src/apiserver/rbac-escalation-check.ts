@@ -118,7 +118,9 @@ export function* confirmNoEscalation(target: ResourceContext, object: Unstructur
     ? yield* canGrant(user, 'bind', `${String(roleRef.kind).toLowerCase()}s`, roleRef.name, target)
     : yield* canGrant(user, 'escalate', type.resource, object.metadata.name ?? '', target)
   if (isExempt) return
-  const granted: Unstructured[] = roleRef ? ((yield* getRoleRules(object, info.namespace)) ?? []) : (object.rules ?? [])
+  const granted: Unstructured[] = roleRef
+    ? ((yield* getRoleRules(roleRef, info.namespace)) ?? [])
+    : (object.rules ?? [])
   const { rules } = yield* getUserRules(user, info.namespace)
   const missing = granted.flatMap(breakDownRule).filter(part => !rules.some(({ rule }) => isCoveredByRule(rule, part)))
   if (missing.length) {

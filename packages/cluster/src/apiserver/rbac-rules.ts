@@ -1,11 +1,11 @@
+import type { PolicyRule, Role, RoleBinding } from '../objects.ts'
 /**
  * Resolves RBAC rules from default and user-defined roles and bindings.
  * Models plugin/pkg/auth/authorizer/rbac/rbac.go and pkg/registry/rbac/validation/rule.go
  */
 import type { UserInfo } from './request-context.ts'
-import type { CachedObject, Flow } from './request-effects.ts'
+import type { Flow } from './request-effects.ts'
 import type { AuthorizerAttributes } from './request-info.ts'
-import type { Unstructured } from './status-errors.ts'
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts'
 import { getCached, listCached } from './request-effects.ts'
 
@@ -16,7 +16,7 @@ function createPathMatcher(path: string) {
 }
 
 export function isAllowedByRule(
-  rule: Unstructured,
+  rule: PolicyRule,
   { isResource, verb, group, resource, subresource, name, path }: AuthorizerAttributes,
 ): boolean {
   if (!isResource)
@@ -32,8 +32,8 @@ export function isAllowedByRule(
 }
 
 /** Returns the binding's subject that matches the user, formatted like the authorizer does. */
-function findMatchingSubject({ subjects = [], metadata }: Unstructured, user: UserInfo): string | undefined {
-  for (const { kind, name, namespace = metadata.namespace } of subjects as Unstructured[]) {
+function findMatchingSubject({ subjects = [], metadata }: RoleBinding, user: UserInfo): string | undefined {
+  for (const { kind, name, namespace = metadata.namespace } of subjects) {
     if (kind === 'User' ? name === user.name : kind === 'Group' && user.groups.includes(name))
       return `${kind} "${name}"`
     if (kind === 'ServiceAccount' && user.name === `system:serviceaccount:${namespace}:${name}`)
@@ -43,16 +43,15 @@ function findMatchingSubject({ subjects = [], metadata }: Unstructured, user: Us
 }
 
 /** Returns the rules of a binding's role, or undefined if the role doesn't exist. */
-export function* getRoleRules(
-  { roleRef: { kind, name } }: Unstructured,
-  namespace: string,
-): Flow<Unstructured[] | undefined> {
-  const role: Unstructured | undefined =
-    kind === 'Role' ? yield* getCached('roles', namespace, name) : yield* getCached('clusterroles', '', name)
+export function* getRoleRules({ kind, name }: RoleBinding['roleRef'], namespace: string): Flow<Role['rules']> {
+  const role =
+    kind === 'Role'
+      ? yield* getCached<Role>('roles', namespace, name)
+      : yield* getCached<Role>('clusterroles', '', name)
   return role ? (role.rules ?? []) : kind === 'ClusterRole' ? bootstrapRoles.get(name)?.rules : undefined
 }
 
-function formatAllowReason({ kind, metadata: { name, namespace }, roleRef }: Unstructured, subject: string): string {
+function formatAllowReason({ kind, metadata: { name, namespace }, roleRef }: RoleBinding, subject: string): string {
   return (
     `RBAC: allowed by ${kind} "${name}${namespace ? `/${namespace}` : ''}" ` +
     `of ${roleRef.kind} "${roleRef.name}" to ${subject}`
@@ -70,7 +69,7 @@ export function getBootstrapAllowReason(user: UserInfo, attributes: AuthorizerAt
   if (managers.has(user.name))
     return `RBAC: allowed by ClusterRoleBinding "${user.name}" of ClusterRole "${user.name}" to User "${user.name}"`
   const isAllowedByRole = (role: string) =>
-    bootstrapRoles.get(role)!.rules.some((rule: Unstructured) => isAllowedByRule(rule, attributes))
+    bootstrapRoles.get(role)!.rules!.some(rule => isAllowedByRule(rule, attributes))
   // Nodes are authorized by the Node authorizer, which gives no reason.
   if (user.name.startsWith('system:node:') && isAllowedByRole('system:node')) return ''
   for (const binding of bootstrapBindings) {
@@ -82,21 +81,21 @@ export function getBootstrapAllowReason(user: UserInfo, attributes: AuthorizerAt
 
 /** A user's rule, and the binding that grants it. */
 export interface BoundRule {
-  rule: Unstructured
+  rule: PolicyRule
   reason: string
 }
 
 /** Returns the user's rules in a namespace ('' for cluster scope), and errors for bound roles that don't exist. */
 export function* getUserRules(user: UserInfo, namespace: string): Flow<{ rules: BoundRule[]; missing: string[] }> {
-  const clusterBindings: CachedObject[] = yield* listCached('clusterrolebindings')
-  const namespaceBindings: CachedObject[] = namespace ? yield* listCached('rolebindings', namespace) : []
+  const clusterBindings = yield* listCached<RoleBinding>('clusterrolebindings')
+  const namespaceBindings = namespace ? yield* listCached<RoleBinding>('rolebindings', namespace) : []
   const rules: BoundRule[] = []
   const missing: string[] = []
   for (const { object } of [...clusterBindings, ...namespaceBindings]) {
     const subject = findMatchingSubject(object, user)
     if (!subject) continue
     const { roleRef } = object
-    const found = yield* getRoleRules(object, namespace)
+    const found = yield* getRoleRules(roleRef, namespace)
     if (!found) missing.push(`${roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${roleRef.name}" not found`)
     for (const rule of found ?? []) rules.push({ rule, reason: formatAllowReason(object, subject) })
   }

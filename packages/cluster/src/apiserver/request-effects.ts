@@ -110,9 +110,9 @@ export interface WatchRequest {
 export type Flow<T> = Generator<FlowEffect, T, any>
 
 /** One object in a cache. */
-export interface CachedObject {
+export interface CachedObject<T = Unstructured> {
   key: string
-  object: Unstructured
+  object: T
 }
 
 export function* enterStage(stage: RequestStage): Flow<void> {
@@ -138,12 +138,12 @@ export function* ensureCache(resource: string): Flow<void> {
 }
 
 /** Lists a resource's cached objects by key, optionally within a namespace. */
-export function* listCached(resource: string, namespace?: string): Flow<CachedObject[]> {
+export function* listCached<T = Unstructured>(resource: string, namespace?: string): Flow<CachedObject<T>[]> {
   return yield { ask: 'cached', resource, ...(namespace && { namespace }) }
 }
 
-export function* getCached(resource: string, namespace: string, name: string): Flow<Unstructured | undefined> {
-  const found: CachedObject[] = yield { ask: 'cached', resource, ...(namespace && { namespace }), name }
+export function* getCached<T = Unstructured>(resource: string, namespace: string, name: string): Flow<T | undefined> {
+  const found: CachedObject<T>[] = yield { ask: 'cached', resource, ...(namespace && { namespace }), name }
   return found[0]?.object
 }
 

@@ -3,7 +3,7 @@
  *
  * Models staging/src/k8s.io/kubectl/pkg/drain/{cordon,drain,filters}.go
  */
-import type { Unstructured } from '../apiserver/status-errors.ts'
+import type { List, Pod, Stored } from '../objects.ts'
 import type { CommandContext } from './command-context.ts'
 import type { DiscoveredResource, TargetObject } from './resolve-resources.ts'
 import { callApi, formatQuery } from './command-context.ts'
@@ -54,17 +54,17 @@ const blockerMessages = {
   unmanaged: 'Pods that declare no controller (use --force to override)',
 }
 
-const getPodKey = ({ metadata }: Unstructured) => `${metadata.namespace}/${metadata.name}`
+const getPodKey = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`
 
 /** @throws {UsageError} if a pod blocks the drain */
-function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: readonly Unstructured[]): Unstructured[] {
+function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: readonly Stored<Pod>[]): Stored<Pod>[] {
   const blocked: Record<keyof typeof blockerMessages, string[]> = { daemonSet: [], local: [], unmanaged: [] }
   const warnings: Record<string, string[]> = {}
-  const evictable: Unstructured[] = []
+  const evictable: Stored<Pod>[] = []
   for (const pod of pods) {
     const { metadata, spec, status } = pod
-    const isFinished = ['Succeeded', 'Failed'].includes(status.phase)
-    const owner = metadata.ownerReferences?.find(({ controller }: Unstructured) => controller)
+    const isFinished = status.phase === 'Succeeded' || status.phase === 'Failed'
+    const owner = metadata.ownerReferences?.find(({ controller }) => controller)
     if (metadata.annotations?.['kubernetes.io/config.mirror']) continue
     if (owner?.kind === 'DaemonSet') {
       if (flags.getBoolean('ignore-daemonsets'))
@@ -72,11 +72,7 @@ function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: rea
       else blocked.daemonSet.push(getPodKey(pod))
       continue
     }
-    if (
-      !isFinished &&
-      spec.volumes?.some(({ emptyDir }: Unstructured) => emptyDir) &&
-      !flags.getBoolean('delete-emptydir-data')
-    )
+    if (!isFinished && spec.volumes?.some(({ emptyDir }) => emptyDir) && !flags.getBoolean('delete-emptydir-data'))
       blocked.local.push(getPodKey(pod))
     else if (!isFinished && !owner && !flags.getBoolean('force')) blocked.unmanaged.push(getPodKey(pod))
     else if (!isFinished && !owner) (warnings['deleting Pods that declare no controller'] ??= []).push(getPodKey(pod))
@@ -98,7 +94,7 @@ function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: rea
 }
 
 /** Evicts a pod, retrying while its disruption budget forbids it, and waits until it is deleted. */
-async function evictPod(context: CommandContext, resource: DiscoveredResource, pod: Unstructured): Promise<void> {
+async function evictPod(context: CommandContext, resource: DiscoveredResource, pod: Stored<Pod>): Promise<void> {
   const { name, namespace, uid } = pod.metadata
   const grace = context.flags.getNumber('grace-period')
   while (!context.signal.aborted) {
@@ -123,7 +119,7 @@ async function evictPod(context: CommandContext, resource: DiscoveredResource, p
       await context.api.sleep(5_000)
     }
   }
-  await waitForDeletion(context, { resource, name, namespace }, uid)
+  await waitForDeletion(context, { resource, name, namespace: namespace! }, uid)
   context.print(`pod/${name} evicted`)
 }
 
@@ -140,7 +136,7 @@ export async function runDrain(context: CommandContext): Promise<void> {
       labelSelector: context.flags.getString('pod-selector'),
       limit: 500,
     })
-    const { items } = await callApi(context, 'GET', `${buildApiPath(pods)}${onNode}`)
+    const { items } = await callApi<List<Pod>>(context, 'GET', `${buildApiPath(pods)}${onNode}`)
     await Promise.all(getPodsToEvict(context, metadata.name, items).map(pod => evictPod(context, pods, pod)))
     context.print(`${getQualifiedKind(resource)}/${metadata.name} drained`)
   }

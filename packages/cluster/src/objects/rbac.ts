@@ -22,6 +22,6 @@ export interface Subject {
 
 /** A RoleBinding or a ClusterRoleBinding. */
 export interface RoleBinding extends KubernetesObject {
-  roleRef: { kind: string; name: string }
+  roleRef: { apiGroup?: string; kind: string; name: string }
   subjects?: Subject[]
 }

@@ -155,7 +155,7 @@ export async function runEvents(context: CommandContext): Promise<void> {
     `/api/v1/${allNamespaces ? '' : `namespaces/${namespace}/`}events${formatQuery({ fieldSelector, limit: 500 })}`,
   )
   const matching = items
-    .filter(({ type }) => !types.length || types.includes(type!.toLowerCase()))
+    .filter(({ type = '' }) => !types.length || types.includes(type.toLowerCase()))
     .sort((a, b) => getLastSeenTime(a) - getLastSeenTime(b))
   if (!matching.length) return warn(allNamespaces ? 'No events found.' : `No events found in ${namespace} namespace.`)
   const rows = matching.map(event =>

@@ -1,8 +1,3 @@
-/**
- * Table columns and cells by resource. A `+` marks columns that only `-o wide` shows.
- * Models pkg/printers/internalversion/printers.go
- */
-import type { Unstructured } from '../status-errors.ts'
 import type {
   ConfigMap,
   ControllerRevision,
@@ -38,6 +33,11 @@ import type {
   Stored,
   Subject,
 } from '../../objects.ts'
+/**
+ * Table columns and cells by resource. A `+` marks columns that only `-o wide` shows.
+ * Models pkg/printers/internalversion/printers.go
+ */
+import type { Unstructured } from '../status-errors.ts'
 import { formatAge, formatHumanDuration } from './duration.ts'
 import { formatContainers, formatLabelSelector, none } from './format-cells.ts'
 import { getPodCells } from './pods.ts'
@@ -193,9 +193,9 @@ function formatMetricValue({ averageUtilization, averageValue }: MetricValue = {
 }
 
 function formatMetric({ type, resource }: MetricSpec, currentMetrics: MetricStatus[]): string {
-  if (type !== 'Resource') return '<unknown>'
-  const current = currentMetrics.find(each => each.resource?.name === resource!.name)?.resource?.current
-  return `${resource!.name}: ${formatMetricValue(current) ?? '<unknown>'}/${formatMetricValue(resource!.target)}`
+  if (type !== 'Resource' || !resource) return '<unknown>'
+  const current = currentMetrics.find(each => each.resource?.name === resource.name)?.resource?.current
+  return `${resource.name}: ${formatMetricValue(current) ?? '<unknown>'}/${formatMetricValue(resource.target)}`
 }
 
 function getAutoscalerCells({ spec, status }: Stored<HorizontalPodAutoscaler>): unknown[] {

@@ -90,7 +90,8 @@ function getFieldValue(pod: Pod | undefined, path: string): string {
 function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Container, pod?: Pod): void {
   if (envFrom.length) writer.writeLine('Environment Variables from:', 2)
   for (const { configMapRef, secretRef, prefix } of envFrom) {
-    const from = (configMapRef ?? secretRef)!
+    const from = configMapRef ?? secretRef
+    if (!from) continue
     writer.writeLine(
       `${from.name}\t${configMapRef ? 'ConfigMap' : 'Secret'}` +
         `${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ${from.optional ?? false}`,
@@ -115,10 +116,10 @@ function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Co
           `${secretKeyRef.optional ?? false}`,
         3,
       )
-    } else {
+    } else if (configMapKeyRef) {
       writer.writeLine(
-        `${name}:\t<set to the key '${configMapKeyRef!.key}' of config map '${configMapKeyRef!.name}'>\tOptional: ` +
-          `${configMapKeyRef!.optional ?? false}`,
+        `${name}:\t<set to the key '${configMapKeyRef.key}' of config map '${configMapKeyRef.name}'>\tOptional: ` +
+          `${configMapKeyRef.optional ?? false}`,
         3,
       )
     }

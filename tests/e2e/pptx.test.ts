@@ -111,7 +111,7 @@ lang: en
 
 ## Photo
 
-![An annotated photo](photo.drawing.svg)
+![](photo.drawing.svg)
 
 ## Original
 
@@ -147,6 +147,7 @@ Pond,Sea,10
 const DRAWINGS = {
   photo: `<image href="photo.jpg#xywh=percent:0,0,50,50" width="300" height="300"/>
     <rect class="solid gold" width="300" height="150"/>
+    <circle data-click="1" class="line thick" cx="150" cy="230" r="40"/>
     <text class="start mono" x="400" y="60">key: ZQcovered</text>
     <rect class="solid" x="462" y="40" width="200" height="40"/>`,
   steps: `<rect class="box" x="2" y="95" width="260" height="140"/><text x="132" y="165">Runner</text>
@@ -172,7 +173,8 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   expect(stderr).toContain('"Couverture" for the cover')
   expect(readPptxText(bytes).match(/ZQ(?:cov|author|slide|macro|link)/g)).toBeNull()
   expect(readParagraphs(photo!.root)).toContain('key:')
-  expect(readAttributes(photo!.root, 'p:cNvPr', 'descr')).toContain('An annotated photo')
+  expect(readAttributes(photo!.root, 'p:cNvPr', 'descr')).toContain('key:')
+  expect(photo!.clicks).toHaveLength(1)
 
   // The photo is cropped to a square, whose upper half has the colour of the shape on it.
   const png = parsePng(photo!.images[0]!.bytes)!
@@ -181,6 +183,7 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   expect(new Set(rows.slice(2, png.height / 2 - 2))).toEqual(new Set([1]))
   expect(Math.min(...rows.slice(png.height / 2 + 2))).toBeGreaterThan(1)
 
+  expect(readAttributes(first!.root, 'p:cNvPr', 'descr')).toContain('Steps')
   expect(first!.clicks).toEqual([['Cache']])
   expect(second!.clicks).toEqual([['Store'], [expect.stringContaining('Arrow')]])
   expect(readAttributes(second!.root, 'p:cTn', 'nodeType').filter(type => type === 'clickEffect')).toHaveLength(1)

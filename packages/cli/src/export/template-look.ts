@@ -17,7 +17,7 @@ const REMOVE_BRANDING_CSS = `
 .slide-kicker, .slide-map, .slide-logo, .slidev-layout.cover::before { visibility: hidden !important }
 .slidev-layout { --field-mark: var(--accent) }
 .slidev-layout.ending { --field-display: var(--accent) }
-.slidev-layout.podium .slide-head { background: none !important }`
+.slidev-layout.podium :is(.slide-head, .claim-link) { background: none !important }`
 
 export const TRANSPARENT_CSS = `
 :is(html, body, #app, :has(.slidev-layout), .slidev-layout, .on-paper) { background-color: transparent !important }`

@@ -161,6 +161,11 @@ it('encodes the characters of a link that are invalid in a URI', () => {
   expect(slides[0]!.links).toEqual(['https://example.org/?a=%7B1%7C2%7D&b=5%25&c=%20'])
 })
 
+it('writes a valid email link, and a line break without a link', () => {
+  const body = createText('body', { runs: [createRun('Write\nto us', { link: 'mailto:ada%40example.org' })] })
+  expect(roundTrip(createSlide(body)).slides[0]!.links).toEqual(['mailto:ada@example.org', 'mailto:ada@example.org'])
+})
+
 it('links to web pages and to slides', () => {
   const url = 'https://example.org/?a=1&b=$&'
   const body = createText('body', { runs: [createRun('web', { link: url }), createRun('next', { link: 2 })] })

@@ -3,7 +3,7 @@ import { strFromU8 } from 'fflate'
 import { expect, it } from 'vitest'
 import { createPptx } from '../../src/pptx/create-pptx.ts'
 import { readTemplate, TemplateError } from '../../src/pptx/template/read-template.ts'
-import { BOX, createFile, createParagraph, createSlide, createText, THEME } from './create-slides.ts'
+import { BOX, createFile, createParagraph, createRun, createSlide, createText, PNG, THEME } from './create-slides.ts'
 import { BODY_BOX, createTemplateParts, zipTemplate } from './create-template.ts'
 import { findAll, readAttributes, readParagraphs, readPptx, readPptxText } from './read-pptx.ts'
 
@@ -84,6 +84,32 @@ it('copies all layouts and the logo, but nothing private', () => {
 
   const ids = (master + strFromU8(parts['ppt/presentation.xml']!)).match(/ id="2\d{9}"/g)
   expect(new Set(ids).size).toBe(4)
+})
+
+it('states the size and colour if the master has no styles to inherit, as LibreOffice saves it', () => {
+  const sample =
+    '<p:txBody><a:p><a:endParaRPr sz="3300"><a:solidFill><a:srgbClr val="ffffff"/></a:solidFill></a:endParaRPr></a:p></p:txBody>'
+  const parts = createTemplateParts()
+  const path = 'ppt/slideMasters/master.xml'
+  const master = String(parts[path])
+    .replace(/<p:txStyles>.*<\/p:txStyles>/, '')
+    .replace('</p:sp>', `${sample}$&`)
+  const { root } = readPptx(write([createSlide(createTitle('Ponds'))], zipTemplate({ ...parts, [path]: master })))
+    .slides[0]!
+
+  expect(readAttributes(root, 'a:rPr', 'sz')).toEqual(['3300'])
+  expect(readAttributes(root, 'a:srgbClr', 'val')).toEqual(['FFFFFF'])
+})
+
+it('keeps the colour of a whole item, and moves a formula with its title', () => {
+  const answer = { runs: [createRun('Two', { color: '11683F' })] }
+  const list = { ...createText('body', createParagraph('One or three'), answer), box: { ...BOX, y: 300 } }
+  const formula: Shape = { type: 'image', role: 'inline', box: BOX, alt: 'x', image: { format: 'png', bytes: PNG } }
+  const { root, title } = readPptx(write([createSlide(formula, createTitle('Mean'), list)])).slides[0]!
+
+  expect(title).toBe('Mean')
+  expect(Math.max(...readAttributes(root, 'a:off', 'y').map(Number))).toBeLessThan(BODY_BOX[1])
+  expect(readAttributes(findAll(root, 'p:sp').at(-1)!, 'a:srgbClr', 'val')).toEqual(['11683F'])
 })
 
 it('takes one of our own exports as a template', () => {

@@ -31,6 +31,9 @@ interface MeasuredParagraph {
 const LIST_INDENT = 1.4
 /** PowerPoint's font differs from the slide's, so a line that only just fits needs some extra width. */
 const WIDTH_ALLOWANCE = 0.04
+/** A short label has a box of just its own width, in which a wider font would break a word. */
+const LABEL_ALLOWANCE = 0.3
+const MAX_LABEL_WIDTH = 160
 
 function readParagraph(element: Element, nodes: Node[], { resolveLink, readClick }: SlideContext): TextParagraph {
   const { textAlign, direction, lineHeight, fontSize } = getComputedStyle(element)
@@ -230,7 +233,8 @@ export function readTextBlocks(blocks: Element[], role: TextShape['role'], conte
     const { align, isRtl } = column[0]!.paragraph
     const available = role === 'title' ? blocks[0]?.closest('.slide-title')?.getBoundingClientRect() : undefined
     const spare = available ? (isRtl ? rect.left - available.left : available.right - rect.right) : 0
-    const extra = Math.max(spare, Math.min(rect.width * WIDTH_ALLOWANCE, 16))
+    const isLabel = column.length === 1 && !column[0]!.isWrapped && rect.width < MAX_LABEL_WIDTH
+    const extra = Math.max(spare, isLabel ? rect.width * LABEL_ALLOWANCE : Math.min(rect.width * WIDTH_ALLOWANCE, 16))
     const shift = align === 'center' ? extra / 2 : (align === 'end') === isRtl ? 0 : extra
     const box = toBox(new DOMRect(rect.x - shift, rect.y, rect.width + extra, rect.height), context.slide)
     const isContinuation = !columns.some(([first]) => first === column)

@@ -1,5 +1,5 @@
 /** Replaces the images of our own pictures, and the backdrop, with what they paint. */
-import type { Picture, Shape } from '../types.ts'
+import type { Picture, PicturePart, Shape } from '../types.ts'
 import type { PaintedPart } from './picture/types.ts'
 import type { SlideContext } from './read-blocks.ts'
 import type { ImageRegion } from './read-region.ts'
@@ -70,6 +70,16 @@ function readDecoration(context: SlideContext): PaintedPart[] | undefined {
   return typeof parts === 'string' || parts.some(isAuthorText) ? undefined : parts
 }
 
+function listLabels(parts: PicturePart[]): string[] {
+  return parts.flatMap(part => (part.type === 'line' ? part.runs.map(({ text }) => text).join('') : []))
+}
+
+/** A picture without a description has a list of its labels as its alternative text, which may include a hidden one. */
+function removeHiddenLabels(alt: string, visible: PicturePart[], hidden: PicturePart[]): string {
+  const isListed = (label: string) => alt.replaceAll(/\s/g, '').includes(label.replaceAll(/\s/g, ''))
+  return listLabels(hidden).some(isListed) ? listLabels(visible).join(', ') : alt
+}
+
 /** Call it after the slide's text is marked as exported. */
 export function readPictures(figures: Figure[], background: string, context: SlideContext): SlidePictures {
   const results = figures.map(figure => ({ ...figure, parts: readFigure(figure, figures, context) }))
@@ -81,7 +91,9 @@ export function readPictures(figures: Figure[], background: string, context: Sli
   const painted = [decoration ?? [], ...pictures.map(({ parts }) => parts)].flat()
   const { hidden, coveringClick } = findHiddenParts(painted, background)
   const toPicture = (parts: PaintedPart[], alt?: string): Picture => {
-    return { type: 'picture', alt, parts: toPictureParts(parts.filter(part => !hidden.has(part))) }
+    const visible = toPictureParts(parts.filter(part => !hidden.has(part)))
+    const hiddenText = toPictureParts(parts.filter(part => part.type === 'glyph' && hidden.has(part)))
+    return { type: 'picture', alt: alt && removeHiddenLabels(alt, visible, hiddenText), parts: visible }
   }
 
   return {

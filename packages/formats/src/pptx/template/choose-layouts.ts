@@ -2,7 +2,7 @@
 import type { Box } from '../types.ts'
 import type { UserLayout } from './read-layouts.ts'
 import type { LayoutPlaceholder, LayoutType } from './types.ts'
-import { containsBox, inflateBox } from '../boxes.ts'
+import { containsBox, inflateBox, intersectBoxes } from '../boxes.ts'
 
 export type ChosenLayouts = Record<LayoutType, UserLayout> & {
   /** Where content goes, whichever layout a slide has. */
@@ -11,6 +11,7 @@ export type ChosenLayouts = Record<LayoutType, UserLayout> & {
 
 /** A smaller placeholder, as a share of the slide, is for a subtitle or a source. */
 const MIN_BODY_AREA = 0.12
+const AMPLE_BODY_AREA = 0.5
 const RE_SECTION = /section|divider|chapter|abschnitt|kapitel|chapitre|sección|sezione/i
 
 function getArea({ width, height }: Box): number {
@@ -33,11 +34,18 @@ function looksAlike(a: UserLayout, b: UserLayout): boolean {
   return hasSameTitle && hasSameBackground && a.decorations === b.decorations && b.extras === 0
 }
 
+function isBesideTitle({ box }: LayoutPlaceholder, title: LayoutPlaceholder): boolean {
+  const overlap = intersectBoxes(box, title.box)
+  return !overlap || getArea(overlap) < getArea(title.box) / 3
+}
+
 /** Returns the room below the title, for a template that has no placeholder for content. */
 function createContentArea({ title, masterBody }: UserLayout, slide: Box): LayoutPlaceholder {
   const y = title!.box.y + title!.box.height + 12
   const box = { x: slide.width * 0.06, y, width: slide.width * 0.88, height: slide.height * 0.9 - y }
-  return masterBody ?? { type: 'obj', index: 1, box, size: slide.width / 40 }
+  return masterBody && isBesideTitle(masterBody, title!)
+    ? masterBody
+    : { type: 'obj', index: 1, box, size: slide.width / 40 }
 }
 
 /** Returns undefined unless a layout has a title, and room for content. */
@@ -52,13 +60,19 @@ export function chooseLayouts(all: UserLayout[], slide: Box): ChosenLayouts | un
         layout.type !== 'secHead' &&
         (!isCover(layout) || layout.type === 'obj' || getShare(layout.bodies[0] ?? layout.title!) > 0.35),
     )
-    .map(layout => ({ ...layout, bodies: layout.bodies.filter(body => getShare(body) > MIN_BODY_AREA) }))
+    .map(layout => ({
+      ...layout,
+      bodies: layout.bodies.filter(body => getShare(body) > MIN_BODY_AREA && isBesideTitle(body, layout.title!)),
+    }))
 
-  const obj = findBest(ordinary, ({ type, bodies, extras }) => {
-    const [body] = bodies
-    const isPlain = bodies.length === 1 && extras === 0 && getShare(body!) > 0.3
-    if (isPlain) return 2 + Number(type === 'obj') + Number(body!.type === 'obj')
-    return bodies.length === 0 && extras === 0 ? 0.3 : body ? getShare(body) : 0
+  const obj = findBest(ordinary, layout => {
+    const { type, bodies, extras } = layout
+    const body = bodies[0] ?? createContentArea(layout, slide)
+    const isPlain = bodies.length === 1 && extras === 0 && getShare(body) > 0.3
+    if (!isPlain) return bodies.length > 0 || extras === 0 ? getShare(body) : 0
+
+    // Several masters may have such a layout. One with artwork for a cover leaves less room.
+    return 2 + Number(type === 'obj') + Number(body.type === 'obj') + Math.min(getShare(body), AMPLE_BODY_AREA)
   })
   if (!obj) return undefined
 

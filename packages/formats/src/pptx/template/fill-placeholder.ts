@@ -9,6 +9,7 @@ const LETTER_WIDTH = 0.54
 const LIST_INDENT = 1.4
 const PARAGRAPH_GAP = 0.4
 const MIN_SIZE = 8
+export const SEPARATOR = ' · '
 const RE_WIDE_CHARACTER = /[\u1100-\u11FF\u2E80-\uD7AF\uFF00-\uFF60]/g
 /** A word with its spaces, or a character of a script that has none. */
 const RE_WORD = /[\u2E80-\uD7AF]|[^\s\u2E80-\uD7AF]+\s*/g
@@ -57,9 +58,23 @@ export function findFittingSize(paragraphs: TextParagraph[], placeholder: Layout
   return size
 }
 
-/** Returns the style of most of a paragraph's text. What differs from it is emphasis. */
-function findBaseRun({ runs }: TextParagraph) {
-  return runs.toSorted((a, b) => b.text.length - a.text.length)[0]
+/** Returns the colour of most of the plain text. What differs from it is emphasis. */
+function findBaseColor(paragraphs: TextParagraph[]): string | undefined {
+  const lengths = new Map<string | undefined, number>()
+  for (const { color, text, isBold, isCode, link } of paragraphs.flatMap(({ runs }) => runs))
+    lengths.set(color, (lengths.get(color) ?? 0) + text.length * (isBold || isCode || link ? 0.001 : 1))
+
+  return [...lengths].toSorted((a, b) => b[1] - a[1])[0]?.[0]
+}
+
+/** Joins texts to one paragraph, unless they are empty. */
+export function joinTexts(texts: TextShape[], getSeparator: (previous: TextShape) => string): TextParagraph[] {
+  const filled = texts.filter(({ paragraphs }) => paragraphs.some(getText))
+  const runs = filled.flatMap((text, index) => [
+    ...(index > 0 ? [{ text: getSeparator(filled[index - 1]!) }] : []),
+    ...text.paragraphs.flatMap(({ runs }) => runs),
+  ])
+  return runs.length > 0 ? [{ ...filled[0]!.paragraphs[0], runs }] : []
 }
 
 /** The font size defaults to the largest that fits. */
@@ -68,21 +83,22 @@ export function fillPlaceholder(
   placeholder: LayoutPlaceholder,
   size = findFittingSize(paragraphs, placeholder),
 ): TextShape {
-  const isTitle = /title/i.test(placeholder.type) && placeholder.type !== 'subTitle'
+  const { box, type, needsOwnStyle } = placeholder
+  const isTitle = type === 'title' || type === 'ctrTitle'
+  const baseColor = findBaseColor(paragraphs)
+  const ownColor = needsOwnStyle ? placeholder.color : undefined
 
   function restyle(paragraph: TextParagraph): TextParagraph {
     const { runs, marker, level = 0, isRtl, click } = paragraph
     const isBullet = marker?.type === 'bullet' && marker.character === '•'
-    const inheritsMarker = placeholder.hasBullets ? isBullet : !marker && level === 0
-    const plainColor = runs.find(({ isBold, isCode, link }) => !isBold && !isCode && !link)?.color
-    const baseColor = plainColor ?? findBaseRun(paragraph)?.color
+    const inheritsMarker = !needsOwnStyle && (placeholder.hasBullets ? isBullet : !marker && level === 0)
 
     return {
       runs: runs.map(run => ({
         ...run,
-        size: size < placeholder.size ? size * getLevelScale(paragraph) : undefined,
-        // On a cover, the background may be anything.
-        color: run.color === baseColor || isTitle ? undefined : run.color,
+        size: size < placeholder.size || needsOwnStyle ? size * getLevelScale(paragraph) : undefined,
+        // A title may be on a band of any colour.
+        color: run.color === baseColor || isTitle ? ownColor : run.color,
         isBold: (run.isBold && !isTitle) || undefined,
         isDisplay: false,
         letterSpacing: undefined,
@@ -96,6 +112,6 @@ export function fillPlaceholder(
     }
   }
 
-  const { box } = placeholder
-  return { type: 'text', role: 'other', box, paragraphs: paragraphs.map(restyle), placeholder, inherits: 'frame' }
+  const inherits = needsOwnStyle ? 'style' : 'frame'
+  return { type: 'text', role: 'other', box, paragraphs: paragraphs.map(restyle), placeholder, inherits }
 }

@@ -3,7 +3,7 @@ import type { Box, Placeholder } from '../types.ts'
 import type { CopiedPart } from './copy-masters.ts'
 import type { SchemeColors } from './read-colors.ts'
 import type { Layout, LayoutPlaceholder } from './types.ts'
-import { findChild, findChildren, getAttribute, getChildren } from '../../converters/word/xml.ts'
+import { findChild, findChildren, findDescendants, getAttribute, getChildren } from '../../converters/word/xml.ts'
 import { EMU_PER_PIXEL, EMU_PER_POINT } from '../xml/text-xml.ts'
 import { readFillColor, readSchemeColors } from './read-colors.ts'
 
@@ -81,16 +81,20 @@ function readTextArea(shapes: Element[]): Box | undefined {
 function readPlaceholder(shape: Element, { master, fontScheme, schemeColors }: LayoutContext): LayoutPlaceholder[] {
   const type = getType(shape)
   const masterType = MASTER_TYPES[type] ?? type
-  const shapes = [shape, ...listPlaceholderShapes(master).filter(other => getType(other) === masterType)]
+  const inherited = listPlaceholderShapes(master).filter(other => getType(other) === masterType)
+  // LibreOffice saves no styles to inherit. It formats the master's sample text, and its layouts may not match that.
+  const needsOwnStyle = !findChild(master, 'txStyles')
+  const shapes = needsOwnStyle ? [...inherited, shape] : [shape, ...inherited]
   const box = readTextArea(shapes)
   if (!box) return []
 
   const masterStyle = findChild(master, 'txStyles', `${FOOTER_TYPES.includes(type) ? 'other' : masterType}Style`)
   const lists = [...shapes.map(each => findChild(each, 'txBody', 'a:lstStyle')), masterStyle]
   const levels = lists.map(list => findChild(list, 'a:lvl1pPr'))
-  const findFirst = (...path: string[]) => levels.map(level => findChild(level, ...path)).find(Boolean)
+  const samples = needsOwnStyle ? shapes.flatMap(each => findDescendants(each, ['a:rPr', 'a:endParaRPr'])) : []
+  const styles = [...levels.map(level => findChild(level, 'a:defRPr')), ...samples]
 
-  const typeface = inherit(levels, ['a:defRPr', 'a:latin'], 'typeface') ?? '+mn-lt'
+  const typeface = inherit(styles, ['a:latin'], 'typeface') ?? '+mn-lt'
   const themeFont = findChild(fontScheme, typeface.startsWith('+mj') ? 'a:majorFont' : 'a:minorFont')
   const font = typeface.startsWith('+') ? (inherit([themeFont], ['a:latin'], 'typeface') ?? '') : typeface
   const fontWidth = LETTER_WIDTHS.find(([pattern]) => pattern.test(font))?.[1] ?? 1
@@ -101,11 +105,12 @@ function readPlaceholder(shape: Element, { master, fontScheme, schemeColors }: L
       type: type as Placeholder['type'],
       index: Number(findPlaceholderElement(shape)!.getAttribute('idx')) || 0,
       box,
-      size: (((Number(inherit(levels, ['a:defRPr'], 'sz')) || 1800) / 100) * EMU_PER_POINT) / EMU_PER_PIXEL,
-      color: readFillColor(findFirst('a:defRPr', 'a:solidFill'), schemeColors),
+      size: (((Number(inherit(styles, [], 'sz')) || 1800) / 100) * EMU_PER_POINT) / EMU_PER_PIXEL,
+      color: readFillColor(styles.map(style => findChild(style, 'a:solidFill')).find(Boolean), schemeColors),
       font: typeface.startsWith('+mn') ? undefined : typeface,
-      letterWidth: fontWidth * (inherit(levels, ['a:defRPr'], 'cap') === 'all' ? CAPITALS_WIDTH : 1),
+      letterWidth: fontWidth * (inherit(styles, [], 'cap') === 'all' ? CAPITALS_WIDTH : 1),
       hasBullets: marker && marker.localName !== 'buNone',
+      needsOwnStyle,
     },
   ]
 }

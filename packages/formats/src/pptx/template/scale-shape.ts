@@ -1,7 +1,9 @@
 import type { Box, Shape, TextParagraph } from '../types.ts'
+import type { LayoutPlaceholder } from './types.ts'
+import { uniteBoxes } from '../boxes.ts'
 
 /** Scales from the slide's corner, and then moves. */
-export interface Transform {
+interface Transform {
   scale: number
   dx: number
   dy: number
@@ -9,7 +11,7 @@ export interface Transform {
   letterWidth: number
 }
 
-export function scaleBox({ x, y, width, height }: Box, { scale, dx, dy }: Transform): Box {
+function scaleBox({ x, y, width, height }: Box, { scale, dx, dy }: Transform): Box {
   return { x: x * scale + dx, y: y * scale + dy, width: width * scale, height: height * scale }
 }
 
@@ -31,7 +33,7 @@ function scaleParagraphs(paragraphs: TextParagraph[], { scale, letterWidth }: Tr
   })
 }
 
-export function scaleShape(shape: Shape, transform: Transform): Shape {
+function scaleShape(shape: Shape, transform: Transform): Shape {
   const { scale } = transform
   const box = scaleBox(shape.box, transform)
   const scaleText = <T extends { paragraphs: TextParagraph[]; padding?: object }>(text: T): T => ({
@@ -62,4 +64,24 @@ export function scaleShape(shape: Shape, transform: Transform): Shape {
     default:
       return { ...shape, box }
   }
+}
+
+interface FitOptions {
+  maxScale: number
+  /** Otherwise the shapes start at the area's top left corner. */
+  isCentered: boolean
+  /** What has to fit. Defaults to all of the shapes. */
+  bounds?: Box
+}
+
+/** Scales shapes uniformly into a placeholder's area. */
+export function fitIntoArea(shapes: Shape[], placeholder: LayoutPlaceholder, options: FitOptions): Shape[] {
+  const { box: area, letterWidth = 1 } = placeholder
+  const { maxScale, isCentered, bounds = uniteBoxes(shapes.map(({ box }) => box)) } = options
+  const scale = Math.min(area.width / bounds.width, area.height / bounds.height, maxScale)
+  const place = (start: number, room: number) => (isCentered ? room / 2 : 0) - start * scale
+
+  const dx = area.x + place(bounds.x, area.width - bounds.width * scale)
+  const dy = area.y + place(bounds.y, area.height - bounds.height * scale)
+  return shapes.map(shape => scaleShape(shape, { scale, dx, dy, letterWidth }))
 }

@@ -12,6 +12,8 @@ export interface LayoutPlaceholder extends Placeholder {
   /** The width of its letters, relative to those of our slides. */
   letterWidth?: number
   hasBullets?: boolean
+  /** Text inherits no position, size or colour from it, so it has to state them. */
+  needsOwnStyle?: boolean
 }
 
 /** PowerPoint's standard types of layouts. */

@@ -56,7 +56,9 @@ export function renderFill(paint: Paint | string | undefined, context: PartConte
 
 /** A relationship's target must be a valid URI, but browsers leave these characters in a URL as they are. */
 function encodeTarget(url: string): string {
-  return url.replaceAll(/[ "<>\\^`{|}]|%(?![\da-f]{2})/gi, character => encodeURIComponent(character))
+  // The compiler encodes an address's @, which makes it invalid.
+  const decoded = url.startsWith('mailto:') ? url.replaceAll('%40', '@') : url
+  return decoded.replaceAll(/[ "<>\\^`{|}]|%(?![\da-f]{2})/gi, character => encodeURIComponent(character))
 }
 
 export function renderLink(link: LinkTarget, { addRelationship }: PartContext, children = ''): string {
@@ -98,10 +100,12 @@ function renderRun(run: TextRun, context: PartContext): string {
   const properties = renderRunProperties(run, context)
   if (run.isSlideNumber) return `<a:fld ${SLIDE_NUMBER_FIELD}>${properties}<a:t>${run.text}</a:t></a:fld>`
 
+  // LibreOffice drops a line break that has a link.
+  const lineBreak = `<a:br>${renderRunProperties({ ...run, link: undefined }, context)}</a:br>`
   return run.text
     .split('\n')
     .map(line => line && `<a:r>${properties}<a:t>${escapeXml(line)}</a:t></a:r>`)
-    .join(`<a:br>${properties}</a:br>`)
+    .join(lineBreak)
 }
 
 function renderMarker({ marker, markerColor }: TextParagraph, context: PartContext): string {

@@ -4,6 +4,9 @@ import type { MeasuredPath, Photo } from './types.ts'
 /** Device pixels per pixel of the slide, as in a screenshot. */
 const SCALE = 2
 
+/** Of 255. What shows through a higher alpha is too faint to read. */
+export const MIN_COVERING_ALPHA = 230
+
 export type Pen = CanvasRenderingContext2D
 
 /** Returns a canvas that is drawn on in the slide's coordinates, and its area in whole device pixels. */

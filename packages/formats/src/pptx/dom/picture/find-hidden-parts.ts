@@ -1,16 +1,17 @@
 /** An image hides what is covered or invisible. Shapes would expose it, so it is left out. */
 import type { Box } from '../../types.ts'
 import type { Pen } from './canvas.ts'
-import type { Glyph, PaintedPart, Photo } from './types.ts'
+import type { Glyph, PaintedPart } from './types.ts'
 import { getCenter, inflateBox, intersectBoxes, SLIDE_BOX } from '../../boxes.ts'
-import { createCanvas, drawPart, readPixels } from './canvas.ts'
+import { createCanvas, drawPart, MIN_COVERING_ALPHA, readPixels } from './canvas.ts'
+import { flattenPhoto } from './flatten-photo.ts'
 
-/** Of 255. What shows through a higher alpha is too faint to read. */
-const MIN_COVERING_ALPHA = 230
 /** The share of a character that has to be covered. A box rarely covers the whole height of its line. */
 const MIN_COVERED_SHARE = 0.75
 /** The least difference in a colour channel, of 255, that sets text off from its background. */
 const MIN_DIFFERENCE = 12
+/** In px. */
+const MAX_ARROWHEAD_SIZE = 28
 
 /** Returns the middle of a character. It is wide enough for a line that crosses an "i" not to cover it. */
 function getCore({ box, style, rotation }: Glyph): Box {
@@ -49,25 +50,6 @@ function isCovered(part: PaintedPart, above: Pen): boolean {
   return measureCover({ ...area, height: 0 }) === 1 && measureCover(area) === 1
 }
 
-/**
- * Paints what covers a photo into its pixels.
- * @returns whether anything does
- */
-function flattenPhoto({ canvas, box }: Photo, above: Pen): boolean {
-  const pen = canvas.getContext('2d')!
-  const photo = pen.getImageData(0, 0, canvas.width, canvas.height)
-  const { data: cover } = readPixels(above, box)
-
-  let isChanged = false
-  for (let alpha = 3; alpha < cover.length; alpha += 4) {
-    if (cover[alpha]! < MIN_COVERING_ALPHA || photo.data[alpha] === 0) continue
-    photo.data.set([cover[alpha - 3]!, cover[alpha - 2]!, cover[alpha - 1]!, 255], alpha - 3)
-    isChanged = true
-  }
-  pen.putImageData(photo, 0, 0)
-  return isChanged
-}
-
 function listInvisibleGlyphs(parts: PaintedPart[], background: string): Glyph[] {
   const { pen } = createCanvas(SLIDE_BOX)
   pen.fillStyle = `#${background}`
@@ -81,8 +63,19 @@ function listInvisibleGlyphs(parts: PaintedPart[], background: string): Glyph[] 
   return invisible
 }
 
+function isArea(part: PaintedPart): boolean {
+  const isLarge = Math.max(part.box.width, part.box.height) > MAX_ARROWHEAD_SIZE
+  return part.type === 'photo' || (part.type === 'path' && part.fill !== undefined && isLarge)
+}
+
+function createCover(): Pen {
+  return Object.assign(createCanvas(SLIDE_BOX).pen, { globalCompositeOperation: 'destination-over' })
+}
+
 function findCoveringClick(part: PaintedPart, later: PaintedPart[]): number {
-  const covers = later.filter(({ type, box }) => type !== 'glyph' && intersectBoxes(box, part.box))
+  const touching = later.filter(other => other.type !== 'glyph' && intersectBoxes(other.box, part.box))
+  // A photo keeps no trace of a line.
+  const covers = touching.filter(other => part.type !== 'photo' || isArea(other))
   return Math.max(0, ...covers.map(({ click = 0 }) => (click === part.click ? 0 : click)))
 }
 
@@ -99,16 +92,19 @@ export interface HiddenParts {
  */
 export function findHiddenParts(parts: PaintedPart[], background: string): HiddenParts {
   const hidden = new Set<PaintedPart>(listInvisibleGlyphs(parts, background))
-  const { pen } = createCanvas(SLIDE_BOX)
-  pen.globalCompositeOperation = 'destination-over'
+  const covers = { all: createCover(), areas: createCover() }
+  const hasPhoto = parts.some(({ type }) => type === 'photo')
 
   let coveringClick = 0
   for (const [index, part] of [...parts.entries()].toReversed()) {
-    const isHidden = isCovered(part, pen)
+    const isHidden = isCovered(part, covers.all)
     if (isHidden) hidden.add(part)
-    if (isHidden || (part.type === 'photo' && flattenPhoto(part, pen)))
+    if (isHidden || (part.type === 'photo' && flattenPhoto(part, covers)))
       coveringClick = Math.max(coveringClick, findCoveringClick(part, parts.slice(index + 1)))
-    if (part.type !== 'glyph') drawPart(pen, part)
+    if (part.type === 'glyph') continue
+
+    drawPart(covers.all, part)
+    if (hasPhoto && isArea(part)) drawPart(covers.areas, part)
   }
   return { hidden, coveringClick }
 }

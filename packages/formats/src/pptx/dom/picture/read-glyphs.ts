@@ -4,6 +4,7 @@ import type { Glyph, PaintContext } from './types.ts'
 import { getCenter, rotatePoint, uniteBoxes } from '../../boxes.ts'
 import { getScale, parsePixels, toPaint } from '../measure.ts'
 import { getMatrixScale, getSlideMatrix, readPaint } from './read-svg-shape.ts'
+import { UnsupportedPaintError } from './types.ts'
 
 const MIN_BOLD_WEIGHT = 600
 /** In px. Smaller text can't be read in an image either. */
@@ -14,9 +15,8 @@ const GLYPH_HEIGHT = 1.2
 const MAX_GAP = 0.45
 /** In font sizes. Smaller text on the same baseline is off the middle by less. */
 const MIN_SCRIPT_SHIFT = 0.18
+const MAX_DISTORTION = 0.08
 const RE_MONOSPACE = /mono|courier|consolas/i
-
-const segmenter = new Intl.Segmenter()
 
 export function readTextStyle(style: CSSStyleDeclaration, scale: number, { color, opacity }: Paint): TextRun {
   return {
@@ -71,6 +71,9 @@ export function readGlyphs(node: Text, context: PaintContext): Glyph[] {
   const style = paint && readTextStyle(css, matrix ? getMatrixScale(matrix) : getScale(parent), paint)
   if (!style || style.size! < MIN_FONT_SIZE) return []
 
+  if (matrix && Math.hypot(matrix.a - matrix.d, matrix.b + matrix.c) > getMatrixScale(matrix) * MAX_DISTORTION)
+    throw new UnsupportedPaintError('mirrored, skewed or stretched text')
+
   // A halo keeps the lines behind a label away from its letters.
   if (css.paintOrder.startsWith('stroke')) style.highlight = readPaint(css, 'stroke', 1)?.color
 
@@ -79,7 +82,7 @@ export function readGlyphs(node: Text, context: PaintContext): Glyph[] {
   const rotation = matrix ? Math.round((Math.atan2(matrix.b, matrix.a) * 180) / Math.PI) : 0
   const range = new Range()
 
-  return [...segmenter.segment(node.data)].flatMap(({ segment, index }): Glyph[] => {
+  return [...new Intl.Segmenter().segment(node.data)].flatMap(({ segment, index }): Glyph[] => {
     range.setStart(node, index)
     range.setEnd(node, index + segment.length)
     const rect = [...range.getClientRects()].findLast(({ width, height }) => width > 0 && height > 0)

@@ -11,13 +11,13 @@ import { UnsupportedPaintError } from './types.ts'
 
 /** What is never painted where it stands, and what is exported separately. */
 const SKIPPED = 'defs, marker, symbol, clipPath, mask, pattern, title, desc, style, .sr-only, [data-pptx]'
-const UNSUPPORTED_ELEMENTS = Object.entries({
+const UNSUPPORTED_ELEMENTS = {
   'a formula': '.katex, math',
   'an image': 'img, canvas, video, iframe, object, embed, image:not(.svg-drawing *)',
   'a form control': 'input, select, textarea, progress, meter',
   'a reused shape': 'use',
   'text on a path': 'textPath',
-})
+}
 /** Each property's only supported value. */
 const UNSUPPORTED_STYLES = [
   ['a gradient or a background image', 'background-image', 'none'],
@@ -45,7 +45,7 @@ function assertSupportedStyle(style: CSSStyleDeclaration): void {
 }
 
 function assertSupported(element: Element, style: CSSStyleDeclaration): void {
-  const name = UNSUPPORTED_ELEMENTS.find(([, selector]) => element.matches(selector))?.[0]
+  const name = Object.entries(UNSUPPORTED_ELEMENTS).find(([, selector]) => element.matches(selector))?.[0]
   if (name) throw new UnsupportedPaintError(name)
 
   assertSupportedStyle(style)
@@ -95,8 +95,9 @@ function readOwnParts(element: Element, style: CSSStyleDeclaration, context: Wal
   // Its colour is the slide's background.
   if (element.matches('.slidev-layout, :has(.slidev-layout)')) return []
 
-  // Inside a picture, a background may cover a line, as that of an edge's label does.
-  const hasBackground = element.closest('svg') !== null || getFill(element) !== undefined
+  // A background in its parent's colour may still cover a sibling, as that of an edge's label does.
+  const hasBackground =
+    element.closest('svg') !== null || style.position === 'absolute' || getFill(element) !== undefined
   return readCssBox(style, measure(element, context), getScale(element), context, hasBackground)
 }
 

@@ -75,13 +75,17 @@ export default createRequire(import.meta.url)(${quoteSourcePath(id)})`,
 
 const RE_ZOD_LOCALES = /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/
 const RE_FONT_METRICS = /[\\/]standard-fonts[\\/]es[\\/](?!all-encodings)[\w-]+\.compressed\.json$/
+const RE_PNG_DECODER = /[\\/]@pdf-lib[\\/]upng[\\/].*\.js$/
 
-/** Tree shaking keeps this data. Podium uses only Zod's English messages, and draws no text with pdf-lib. */
+/** Tree shaking keeps these. Podium uses only Zod's English messages, and draws no text or PNG with pdf-lib. */
 const unusedDataPlugin: Plugin = {
   name: 'podium:unused-data',
   load: {
-    filter: { id: [RE_ZOD_LOCALES, RE_FONT_METRICS] },
-    handler: id => (RE_ZOD_LOCALES.test(id) ? "export { default as en } from './en.js'" : '""'),
+    filter: { id: [RE_ZOD_LOCALES, RE_FONT_METRICS, RE_PNG_DECODER] },
+    handler(id) {
+      if (RE_ZOD_LOCALES.test(id)) return "export { default as en } from './en.js'"
+      return RE_FONT_METRICS.test(id) ? '""' : 'export default {}'
+    },
   },
 }
 
@@ -110,10 +114,10 @@ export function createBundleConfig(outDir: string): InlineConfig {
           entryFileNames: '[name].js',
           chunkFileNames: '[name]-[hash].js',
           comments: false,
-          // Shortens only variables. Function names and line breaks keep stack traces readable.
+          // Function names, statements and line breaks stay, so that stack traces are readable.
           minify: {
             mangle: { toplevel: true, keepNames: true },
-            compress: false,
+            compress: { sequences: false, joinVars: false, keepNames: { function: true, class: true } },
             codegen: { removeWhitespace: false },
           },
         },

@@ -51,16 +51,8 @@ function rethrowWithLocation(error: unknown): never {
 }
 
 async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<DeckEntry[]> {
-  const { z } = await import('zod')
-  const deck = z.strictObject({
-    article: z.string().min(1),
-    language: z.string().regex(/^[a-z]{2,3}(?:-[a-z\d]+)*$/i, 'use a language code such as en or pt-BR'),
-    output: z.string().endsWith('.md'),
-    bareHeadings: z.enum(['section', 'kicker']).optional(),
-    headmatter: z.record(z.string(), z.json()).optional(),
-    slides: z.record(z.string(), z.looseObject({})).optional(),
-  })
-  const { data, error } = z.object({ decks: z.array(deck).min(1) }).safeParse(config)
+  const { CONFIG_SCHEMA } = await import('./config-schema.ts')
+  const { data, error } = CONFIG_SCHEMA.safeParse(config)
   if (error) {
     const { path, message } = error.issues[0]!
     throw new UserError(

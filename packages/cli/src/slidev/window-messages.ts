@@ -2,7 +2,7 @@
 import type { WebSocketClient, WebSocketServer } from 'vite'
 import type { ZodType } from 'zod'
 import type { JoinRequest, ScreenState, StepUpdate, VideoState } from '#client/slidev'
-import { z } from 'zod'
+import * as z from 'zod'
 import { logWarning } from '../log/log.ts'
 
 const positionShape = { slide: z.string().max(1000), steps: z.int().min(0) }

@@ -1,7 +1,7 @@
 /** The server drops a message that doesn't match, so `z.toZod` makes the type checker compare each schema with its type. */
 import type { ClusterAction } from '#live/actions'
 import type { OpenControls, Session, SessionMessage, ShellState } from '#live/protocol'
-import { z } from 'zod'
+import * as z from 'zod'
 
 const name = z.string().max(1000)
 const count = z.int().min(0)

@@ -1,7 +1,7 @@
 import type { Buffer } from 'node:buffer'
 import type { IncomingMessage } from 'node:http'
 import type { ZodType } from 'zod'
-import { z } from 'zod'
+import * as z from 'zod'
 import { isValidMessage } from '../window-messages.ts'
 
 /** How vite-plugin-vue-server-ref serializes undefined. */

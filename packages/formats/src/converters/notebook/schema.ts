@@ -1,5 +1,5 @@
 /** The parts of nbformat 4 that the import reads. */
-import { z } from 'zod'
+import * as z from 'zod'
 
 /** Jupyter stores text as a string or as an array of lines. */
 export const multilineSchema = z.union([z.string(), z.array(z.string()).transform(lines => lines.join(''))])

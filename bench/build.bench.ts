@@ -1,17 +1,19 @@
 /**
- * Compares `podium build`, which also makes a reading view and three PDFs, with `slidev build` of the same compiled
- * deck. Set ARTICLE to measure your own Markdown file.
+ * Compares `podium build`, which also makes a reading view and three PDFs, with the previous release and with
+ * `slidev build` of the same compiled deck. Set ARTICLE to measure your own Markdown file.
  */
 import { statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { listFilesRecursively } from '#base/cache'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { slidevBin } from '../packages/cli/src/slidev/slidev-process.ts'
-import { ARTICLES, compareCommands, podiumBin, runRows } from './compare-commands.ts'
+import { ARTICLES, compareCommands, compareWithRelease, runRows } from './compare-commands.ts'
+import { installPodium } from './install-packages.ts'
 import { report, reportRatio } from './report.ts'
 
-const MAX_WARM_RATIO = 2.15
 const MAX_MEGABYTES: Record<string, number> = { prose: 1.85, example: 2.25 }
+
+const { podiumBin, releaseBin } = await installPodium()
 
 function getMegabytes(folder: string): number {
   return listFilesRecursively([folder]).reduce((sum, file) => sum + statSync(file).size, 0) / 1e6
@@ -22,9 +24,10 @@ async function measureArticle(article: string, row: string, folder: string): Pro
   const podium = { args: [podiumBin, 'build', article, '--output'], out: join(folder, 'podium'), cwd: folder }
   const slidev = { args: [slidevBin, 'build', entry, '--out'], out: join(folder, 'slidev'), cwd: dirname(entry) }
   const { cold, warm } = await compareCommands(podium, slidev, { cold: 1, warm: 3 })
-  const name = `Build ${basename(article)} (${slides} slides), relative to slidev build`
-  reportRatio(`${name}, warm`, warm, MAX_WARM_RATIO)
-  reportRatio(`${name}, cold`, cold)
+  const name = `Build ${basename(article)} (${slides} slides)`
+  reportRatio(`${name}, relative to slidev build, warm`, warm)
+  reportRatio(`${name}, relative to slidev build, cold`, cold)
+  await compareWithRelease(name, podium, releaseBin)
   report(`The site of ${basename(article)}`, {
     value: getMegabytes(podium.out),
     unit: ' MB',

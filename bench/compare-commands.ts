@@ -3,14 +3,13 @@ import type { Pair } from './compare-times.ts'
 import { spawnSync } from 'node:child_process'
 import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join, parse, resolve } from 'node:path'
 import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
-import { startRow } from './report.ts'
-
-export const podiumBin = resolveProjectPath('bin/podium.js')
+import { MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
+import { reportRatio, startRow } from './report.ts'
 
 /** The articles, by the name of their row. */
 export const ARTICLES = {
@@ -65,6 +64,16 @@ export async function compareCommands(
     return measurePair(podium, peer)
   })
   return { cold, warm: await measureMedianPair(rounds.warm, () => measurePair(podium, peer)) }
+}
+
+/** Runs the same command with the previous release's package, and fails if that is clearly faster. */
+export async function compareWithRelease(name: string, podium: Command, releaseBin: string): Promise<void> {
+  const { dir, base } = parse(podium.out)
+  const release = { ...podium, args: podium.args.with(0, releaseBin), out: join(dir, `release-${base}`) }
+  const times = await compareCommands(podium, release, { cold: 3, warm: 3 })
+
+  for (const state of ['warm', 'cold'] as const)
+    reportRatio(`${name}, relative to ${PREVIOUS_RELEASE.version}, ${state}`, times[state], MAX_RELEASE_RATIO)
 }
 
 /** Runs the rows that the command line names, or all of them, each in a temporary folder. */

@@ -1,6 +1,7 @@
 /**
  * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`, and
- * `articles` is an essay and the talk's article. Set ARTICLE to the path of a Markdown file to measure it instead. Only
+ * `articles` is an essay and the talk's article, which are also compared with the previous release.
+ * Set ARTICLE to the path of a Markdown file to measure it instead. Only
  * that file is copied, so its images are left out on both sides.
  */
 import type { Pair } from './compare-times.ts'
@@ -14,6 +15,7 @@ import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
 import { openDeck, startDevServer } from './dev-server.ts'
+import { installPodium, MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
 import { getMedian, report, reportRatio, startRow } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
@@ -23,7 +25,6 @@ const STARTUP_ROUNDS = 3
 const SAVE_ROUNDS = 9
 const ADDED = 'This sentence is edited by its author.'
 const PORTS = { Podium: '3931', Slidev: '3932' }
-const podiumBin = resolveProjectPath('bin/podium.js')
 
 interface Input {
   article: string
@@ -64,12 +65,20 @@ async function prepareFiles(input: Input, folder: string): Promise<Record<keyof 
   return { Podium: article, Slidev: deck }
 }
 
-function describeServer(name: keyof typeof PORTS, file: string, env: NodeJS.ProcessEnv): DevServerOptions {
-  const command =
-    name === 'Podium'
-      ? { program: process.execPath, args: [podiumBin, 'present', file, '--no-open', '--port', PORTS[name]] }
-      : { program: 'slidev', args: [file, '--port', PORTS[name]] }
-  return { ...command, env, file, route: 'first-of-all', sentence: ADDED }
+function describePodium(bin: string, file: string): DevServerOptions {
+  const args = [bin, 'present', file, '--no-open', '--port', PORTS.Podium]
+  return { program: process.execPath, args, env: {}, file, route: 'first-of-all', sentence: ADDED }
+}
+
+function describeSlidev(file: string): DevServerOptions {
+  return {
+    program: 'slidev',
+    args: [file, '--port', PORTS.Slidev],
+    env: {},
+    file,
+    route: 'first-of-all',
+    sentence: ADDED,
+  }
 }
 
 async function measureStartup(command: ServerCommand): Promise<Startup> {
@@ -85,35 +94,48 @@ async function compareSaves(podium: DevServer, slidev: DevServer): Promise<Pair>
   return measureMedianPair(SAVE_ROUNDS, measure)
 }
 
-async function compareServers(input: Input, folder: string): Promise<void> {
-  const files = await prepareFiles(input, folder)
-  const name = `${basename(input.article)}, relative to slidev`
-  let options: DevServerOptions[] = []
+/** Returns the servers with the caches that they have filled. */
+async function compareStartups(
+  name: string,
+  servers: DevServerOptions[],
+  folder: string,
+  limit?: number,
+): Promise<DevServerOptions[]> {
+  let cached = servers
   const measureBoth = async (): Promise<Pair> => [
-    (await measureStartup(options[0]!)).firstSlide,
-    (await measureStartup(options[1]!)).firstSlide,
+    (await measureStartup(cached[0]!)).firstSlide,
+    (await measureStartup(cached[1]!)).firstSlide,
   ]
+
   const cold = await measureMedianPair(STARTUP_ROUNDS, async () => {
-    options = [
-      describeServer('Podium', files.Podium, await createEmptyCaches(folder)),
-      describeServer('Slidev', files.Slidev, await createEmptyCaches(folder)),
-    ]
+    cached = await Promise.all(servers.map(async server => ({ ...server, env: await createEmptyCaches(folder) })))
     return measureBoth()
   })
-  reportRatio(`First slide of ${name}, cold`, cold, MAX_STARTUP_RATIO)
+  reportRatio(`First slide of ${name}, cold`, cold, limit)
+  reportRatio(`First slide of ${name}, warm`, await measureMedianPair(STARTUP_ROUNDS, measureBoth), limit)
+  return cached
+}
+
+async function compareServers(input: Input, folder: string, podiumBin: string, releaseBin: string): Promise<void> {
+  const files = await prepareFiles(input, folder)
+  const name = basename(input.article)
+  const podium = describePodium(podiumBin, files.Podium)
+  const release = describePodium(releaseBin, files.Podium)
+  await compareStartups(
+    `${name}, relative to ${PREVIOUS_RELEASE.version}`,
+    [podium, release],
+    folder,
+    MAX_RELEASE_RATIO,
+  )
+  const cached = await compareStartups(`${name}, relative to slidev`, [podium, describeSlidev(files.Slidev)], folder)
+
   const servers: DevServer[] = []
   try {
-    const warm = await measureMedianPair(STARTUP_ROUNDS, async round => {
-      if (round < STARTUP_ROUNDS - 1) return measureBoth()
-      // The last round's servers stay for the saves.
-      for (const each of options) {
-        servers.push(await startDevServer(each))
-        await servers.at(-1)!.openSlide()
-      }
-      return [servers[0]!.startup.firstSlide, servers[1]!.startup.firstSlide]
-    })
-    reportRatio(`First slide of ${name}, warm`, warm, MAX_STARTUP_RATIO)
-    reportRatio(`Saving ${name}`, await compareSaves(servers[0]!, servers[1]!), input.maxSaveRatio)
+    for (const options of cached) {
+      servers.push(await startDevServer(options))
+      await servers.at(-1)!.openSlide()
+    }
+    reportRatio(`Saving ${name}, relative to slidev`, await compareSaves(servers[0]!, servers[1]!), input.maxSaveRatio)
   } finally {
     for (const server of servers) await server.end()
   }
@@ -123,7 +145,11 @@ async function compareServers(input: Input, folder: string): Promise<void> {
 async function compareStart(): Promise<void> {
   // With another cache, Podium would compile the talk to a temporary folder first.
   const env = { PODIUM_CACHE: undefined }
-  const podium = { program: process.execPath, args: [podiumBin, 'present', '--no-open', '--port', PORTS.Podium], env }
+  const podium = {
+    program: process.execPath,
+    args: [resolveProjectPath('bin/podium.js'), 'present', '--no-open', '--port', PORTS.Podium],
+    env,
+  }
   const slidev = { program: 'slidev', args: ['--port', PORTS.Slidev], env }
   // The first run fills the caches.
   await measureStartup(podium)
@@ -156,5 +182,7 @@ if (rows.includes('start') && !process.env.ARTICLE) {
 }
 if (rows.includes('articles')) {
   startRow('articles')
-  for (const input of INPUTS) await withTemporaryFolder(tmpdir(), folder => compareServers(input, folder))
+  const { podiumBin, releaseBin } = await installPodium()
+  for (const input of INPUTS)
+    await withTemporaryFolder(tmpdir(), folder => compareServers(input, folder, podiumBin, releaseBin))
 }

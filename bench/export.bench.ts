@@ -1,52 +1,28 @@
 /**
- * Compares `podium export` of articles with Marp CLI on the same slides, and of the talk with `slidev export`. Podium
- * is packed and installed first, because that is what users run. Set ARTICLE to measure your own Markdown file.
+ * Compares `podium export` of articles with the previous release and with Marp CLI on the same slides, and of the talk
+ * with `slidev export`. Set ARTICLE to measure your own Markdown file.
  */
-import { execSync } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
-import { projectRoot, resolveProjectPath } from '#base/paths'
+import { projectRoot } from '#base/paths'
 import { ensureChromium } from '../packages/cli/src/browser/chromium.ts'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { readPdfText } from '../packages/cli/src/export/pdf/read-pdf.ts'
-import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { slidevBin } from '../packages/cli/src/slidev/slidev-process.ts'
-import { ARTICLES, compareCommands, measurePair, runRows } from './compare-commands.ts'
+import { ARTICLES, compareCommands, compareWithRelease, measurePair, runRows } from './compare-commands.ts'
+import { installPackage, installPodium } from './install-packages.ts'
 import { reportRatio } from './report.ts'
 
 const MARP_VERSION = '4.5.1'
-const MAX_MARP_RATIOS: Record<string, { warm: number; cold: number }> = {
-  prose: { warm: 1.3, cold: 1.6 },
-  math: { warm: 1.45, cold: 1.86 },
-  diagrams: { warm: 1.5, cold: 3.4 },
-  drawings: { warm: 1.3, cold: 1.6 },
-  example: { warm: 1.3, cold: 1.95 },
-}
 const MAX_SLIDEV_RATIO = 0.6
 
 const chromium = await ensureChromium()
 const env = { PODIUM_CHROMIUM: chromium }
 
-function runNpm(...args: string[]): string {
-  return execSync(['npm', ...args.map(arg => JSON.stringify(arg))].join(' '), { cwd: projectRoot, encoding: 'utf8' })
-}
-
-/** Installs a package in a folder that later runs reuse, and returns its node_modules. */
-function install(name: string, specifier: string): string {
-  const prefix = resolveProjectPath(`node_modules/.cache/bench-${name}`)
-  runNpm('install', '--prefix', prefix, '--no-save', specifier)
-  return join(prefix, 'node_modules')
-}
-
 // Marp takes 140 MB, so it isn't a dev dependency.
-const marpBin = join(install('marp', `@marp-team/marp-cli@${MARP_VERSION}`), '@marp-team/marp-cli/marp-cli.js')
-
-const podiumBin = await withTemporaryFolder(tmpdir(), async folder => {
-  const [{ filename }] = JSON.parse(runNpm('pack', '--json', '--pack-destination', folder))
-  return join(install('podium', join(folder, filename)), 'podium-slides/bin/podium.js')
-})
+const marpBin = join(installPackage('marp', `@marp-team/marp-cli@${MARP_VERSION}`), '@marp-team/marp-cli/marp-cli.js')
+const { podiumBin, releaseBin } = await installPodium()
 
 /** Writes the compiled deck's slides as a Marp deck next to it, without Slidev's front matter and slot markers. */
 async function writeMarpDeck(entry: string): Promise<string> {
@@ -65,7 +41,7 @@ async function countPages(ours: string, theirs: string): Promise<number> {
   return pages
 }
 
-async function measureArticle(article: string, row: string, folder: string): Promise<void> {
+async function measureArticle(article: string, _row: string, folder: string): Promise<void> {
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })
   const marpArgs = ['--pdf', '--html', '--allow-local-files', '--no-stdin', '--browser-path', chromium, '-o']
   const podium = { env, cwd: folder, args: [podiumBin, 'export', article, '-o'], out: join(folder, 'podium.pdf') }
@@ -76,9 +52,10 @@ async function measureArticle(article: string, row: string, folder: string): Pro
     out: join(folder, 'marp.pdf'),
   }
   const { cold, warm } = await compareCommands(podium, marp, { cold: 3, warm: 5 })
-  const name = `Export ${basename(article)} (${await countPages(podium.out, marp.out)} pages), relative to Marp`
-  reportRatio(`${name}, warm`, warm, MAX_MARP_RATIOS[row]?.warm)
-  reportRatio(`${name}, cold`, cold, MAX_MARP_RATIOS[row]?.cold)
+  const name = `Export ${basename(article)} (${await countPages(podium.out, marp.out)} pages)`
+  reportRatio(`${name}, relative to Marp, warm`, warm)
+  reportRatio(`${name}, relative to Marp, cold`, cold)
+  await compareWithRelease(name, podium, releaseBin)
 }
 
 /** An export this long runs only once. */

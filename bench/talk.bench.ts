@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
 import { measureRun, runNamedRows } from './compare-commands.ts'
+import { checkOutCommit } from './install-packages.ts'
 import { reportRatio } from './report.ts'
 
 /** Version 0.12.0, which simulated every scene twice. */
@@ -23,12 +24,6 @@ function copyClone(clone: string): void {
   linkDependencies(clone)
 }
 
-function checkOutBaseline(clone: string): void {
-  execFileSync('git', ['clone', '--quiet', '--no-checkout', projectRoot, clone])
-  execFileSync('git', ['checkout', '--quiet', BASELINE_COMMIT], { cwd: clone })
-  linkDependencies(clone)
-}
-
 function measureFirstExport(clone: string, createClone: (folder: string) => void): Promise<number> {
   createClone(clone)
   // Node 20 caches the stripped sources among the dependencies, which the clones share.
@@ -38,7 +33,7 @@ function measureFirstExport(clone: string, createClone: (folder: string) => void
 
 async function compareFirstExports(folder: string): Promise<void> {
   const current = await measureFirstExport(join(folder, 'clone'), copyClone)
-  const baseline = await measureFirstExport(join(folder, 'baseline'), checkOutBaseline)
+  const baseline = await measureFirstExport(join(folder, 'baseline'), clone => checkOutCommit(BASELINE_COMMIT, clone))
   reportRatio('First export with empty caches, relative to 0.12.0', [current, baseline], MAX_FIRST_EXPORT_RATIO)
 }
 

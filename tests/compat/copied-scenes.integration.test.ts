@@ -24,8 +24,7 @@ function listCopies([release, steps]: [string, Record<string, string>], index: n
   const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))
   const variants = [{ prefix: `my-${release}-`, scripts: Object.keys(steps) }]
   // The helpers of these releases aren't stored. imports.json lists what they import.
-  if (!['1d1ddcb0', 'f55c2396'].includes(release))
-    variants.push({ prefix: `own-helpers-${release}-`, scripts: allScripts })
+  if (!['0.9.0', '0.11.0'].includes(release)) variants.push({ prefix: `own-helpers-${release}-`, scripts: allScripts })
 
   return variants.map((variant, row) => ({
     ...variant,

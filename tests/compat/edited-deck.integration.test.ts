@@ -24,15 +24,15 @@ const released = readText(FIXTURES, '9d3ebe8a/slides.md')
 const edited =
   released.replace('# Four words you’ll need', '# Vocabulary') + readText(FIXTURES, '9d3ebe8a/added-slides.md')
 
-/** Ten slides of 1caa5bfa, with the checksum that it gives them. Its diagrams are Mermaid blocks. */
-const releasedWithFences = readText(FIXTURES, '1caa5bfa/slides.md')
+/** Ten slides of 0.10.0, with the checksum that it gives them. Its diagrams are Mermaid blocks. */
+const releasedWithFences = readText(FIXTURES, '0.10.0/slides.md')
 const editedFence = releasedWithFences.replace(
   'visitors(Users):::internet --> rules',
   'visitors(Shoppers):::internet --> rules\n  %% PRIVATE comment',
 )
 
 /** 0.11.0 has the checksums of its parts in the headmatter. */
-const releasedWithParts = readText(FIXTURES, 'f55c2396/slides.md')
+const releasedWithParts = readText(FIXTURES, '0.11.0/slides.md')
 const editedParts = releasedWithParts.replace('# Four words you’ll need', '# Vocabulary')
 
 const WRAPPER = "<script setup>import Words from './FourWords.vue'</script><template><Words /></template>"
@@ -40,7 +40,7 @@ const WRAPPER_SLIDE = '\n---\nlayout: picture\nrouteAlias: mine\n---\n\n# Mine\n
 const MARKET_SLIDE =
   '\n---\nlayout: picture\nrouteAlias: market\n---\n\n# Market\n\n::picture::\n\n<MyMarket view="market" />\n'
 
-/** What a user kept of f55c2396: its config, and a copy of an illustration. */
+/** What a user kept of 0.11.0: its config, and a copy of an illustration. */
 const KEPT_FILES = {
   'deck.config.ts': 'deck.config.ts',
   'components/illustrations/ThenAndNow.vue': 'components/illustrations/MyMarket.vue',
@@ -49,7 +49,7 @@ const KEPT_FILES = {
 
 function addKeptFiles(clone: string): void {
   for (const [from, to] of Object.entries(KEPT_FILES))
-    writeFileSync(join(clone, to), readText(FIXTURES, 'f55c2396', from).replace('french-market.ts', 'my-market.ts'))
+    writeFileSync(join(clone, to), readText(FIXTURES, '0.11.0', from).replace('french-market.ts', 'my-market.ts'))
 }
 
 /** A slide's pages have labels such as `25` or `25.1`. */
@@ -138,9 +138,9 @@ async function exportEditedDeck(clone: string, deck: string) {
   return { pdf, slides }
 }
 
-it('exports a deck of 1caa5bfa with an edited Mermaid block', { timeout: 600_000 }, async () => {
+it('exports a deck of 0.10.0 with an edited Mermaid block', { timeout: 600_000 }, async () => {
   const clone = createClone()
-  // Starting Slidev is slow, so this export also covers what users added to clones of 8beba6ae and f55c2396.
+  // Starting Slidev is slow, so this export also covers what users added to clones of 8beba6ae and 0.11.0.
   addKeptFiles(clone)
   removeScenes(clone)
   writeFileSync(join(clone, 'components/Mine.vue'), WRAPPER)

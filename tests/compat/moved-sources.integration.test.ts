@@ -1,4 +1,4 @@
-/** What users added to a clone of 1d1ddcb0, where it is after a merge. */
+/** What users added to a clone of 0.9.0, where it is after a merge. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'

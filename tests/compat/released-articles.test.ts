@@ -8,7 +8,7 @@ import { createProject, readProject } from '../../packages/cli/test/run-podium.t
 import { readDeck } from './read-deck.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
-/** By outline: each slide's URL and layout in 1caa5bfa, or in its own release if that is later. */
+/** By outline: each slide's URL and layout in 0.10.0, or in its own release if that is later. */
 const LAYOUTS = {
   '8beba6ae/course/2-builds.outline.md': {
     'cover': 'cover',
@@ -18,15 +18,15 @@ const LAYOUTS = {
     'try-it-on-1-project-first': 'statement',
     'what-to-copy': 'takeaways',
   },
-  '1d1ddcb0/project/lessons/01-soil/index.outline.md': {
+  '0.9.0/project/lessons/01-soil/index.outline.md': {
     'cover': 'cover',
     'water': 'section',
     'sand-drains-faster': 'statement',
     'worms-need-compost': 'statement',
     'end': 'end',
   },
-  '1caa5bfa/project/ending.outline.md': { 'cover': 'cover', 'a-claim': 'statement', 'end': 'end' },
-  '1caa5bfa/project/pond.outline.md': {
+  '0.10.0/project/ending.outline.md': { 'cover': 'cover', 'a-claim': 'statement', 'end': 'end' },
+  '0.10.0/project/pond.outline.md': {
     'cover': 'cover',
     'water': 'section',
     'code-and-a-drawing': 'stack',
@@ -39,7 +39,7 @@ const LAYOUTS = {
     'a-last-claim': 'picture',
     'end': 'end',
   },
-  'f55c2396/project/pump.outline.md': {
+  '0.11.0/project/pump.outline.md': {
     'cover': 'cover',
     'a-pump-feeds-the-filter': 'code-drawing',
     'frogs-winter-in-the-mud': 'photo-half',
@@ -65,8 +65,8 @@ it.each(Object.entries(LAYOUTS))('keeps the URLs and layouts of %s', async (outl
   expect(slides.map(({ frontmatter }) => [frontmatter.routeAlias, frontmatter.layout])).toEqual(Object.entries(layouts))
 })
 
-it('keeps the clicks of an outline of 1caa5bfa', async () => {
-  const { open, text, outDir } = await compileWithoutWarning('1caa5bfa/project/pond.outline.md')
+it('keeps the clicks of an outline of 0.10.0', async () => {
+  const { open, text, outDir } = await compileWithoutWarning('0.10.0/project/pond.outline.md')
   expect(text.match(/^\w*clicks:.*/gim)).toEqual(['itemClicks: 2'])
 
   // Neither has `at`, which would move its clicks.
@@ -77,8 +77,8 @@ it('keeps the clicks of an outline of 1caa5bfa', async () => {
   expect(drawing.match(/data-(?:from|to)="\d+"/g)).toEqual(['data-from="1"', 'data-from="2"'])
 })
 
-it('keeps the theme, drawing, note and final claim of an outline that --with saved in f55c2396', async () => {
-  const { slides, open, outDir } = await compileWithoutWarning('f55c2396/project/pump.outline.md')
+it('keeps the theme, drawing, note and final claim of an outline that --with saved in 0.11.0', async () => {
+  const { slides, open, outDir } = await compileWithoutWarning('0.11.0/project/pump.outline.md')
   expect(slides[0]!.frontmatter.look).toMatchObject({ theme: 'night', colours: ['#0b6e99'] })
   expect(open('frogs-winter-in-the-mud')?.note).toContain('Ask who has a pond.')
   expect(open('stop-the-pump-before-the-frost')).toBe(slides.at(-1))
@@ -109,8 +109,8 @@ it('neither includes nor overwrites an outline’s backup of 0.12.0', () => {
   expect(findIncludedFile(output, name)).toBeUndefined()
 })
 
-it('reads the scene files, code files and code marks of 1caa5bfa, and publishes no more of them', async () => {
-  const { open, outDir } = await compileWithoutWarning('1caa5bfa/project/files.md')
+it('reads the scene files, code files and code marks of 0.10.0, and publishes no more of them', async () => {
+  const { open, outDir } = await compileWithoutWarning('0.10.0/project/files.md')
 
   expect(open('scheduler')?.content).toMatch(/"roomy".*"web"/)
   expect(open('files')?.content).toContain('<EtcdWatch')

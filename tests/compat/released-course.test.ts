@@ -38,7 +38,7 @@ const WEB_SERVICES: ReleasedCourse = {
 
 /** Each lesson has its own folder. */
 const GARDENING: ReleasedCourse = {
-  folder: '1d1ddcb0/project/lessons',
+  folder: '0.9.0/project/lessons',
   title: 'Gardening',
   lessons: {
     'soil/': { 'sand-drains-faster': 'Measured at Rothamsted', 'worms-need-compost': 'says Rothamsted' },
@@ -68,7 +68,7 @@ it.each([WEB_SERVICES, GARDENING])('publishes $folder at the same URLs, without 
   }
 })
 
-it('shows the affiliations and the cover drawing of 1d1ddcb0', async () => {
+it('shows the affiliations and the cover drawing of 0.9.0', async () => {
   const outDir = createProject()
   await compileCourse([join(FIXTURES, GARDENING.folder)], { outDir })
   const files = readProject(outDir)

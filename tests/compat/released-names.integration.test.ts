@@ -13,7 +13,7 @@ import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
 
-const RELEASES = ['1d1ddcb0', '1caa5bfa', 'f55c2396']
+const RELEASES = ['0.9.0', '0.10.0', '0.11.0']
 
 /** The options of each command. A later release lists only its new ones. */
 const releasedOptions = [...RELEASES, '0.12.0'].flatMap(release =>
@@ -46,7 +46,7 @@ it.each(releasedOptions)('podium %s still takes %s', async (name, options) => {
 })
 
 it('prints the released fields and codes with check --json', () => {
-  const { status, stdout } = runPodium('check lessons --json --strict', join(FIXTURES, '1d1ddcb0/project'))
+  const { status, stdout } = runPodium('check lessons --json --strict', join(FIXTURES, '0.9.0/project'))
   const { ok, problems, notices, decks } = JSON.parse(stdout)
   const outline = join('lessons', '01-soil', 'index.outline.md')
   const message = expect.any(String)
@@ -76,7 +76,7 @@ it('prints the released fields and codes with check --json', () => {
 })
 
 it('prints the released fields with check --json --omitted', () => {
-  const { stdout } = runPodium('check ending.outline.md --json --omitted', join(FIXTURES, '1caa5bfa/project'))
+  const { stdout } = runPodium('check ending.outline.md --json --omitted', join(FIXTURES, '0.10.0/project'))
   expect(JSON.parse(stdout).decks[0].omitted).toMatchObject([
     {
       file: 'pond.md',

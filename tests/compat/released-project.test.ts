@@ -1,4 +1,4 @@
-/** A course of 1b90522f with `lessons`, `downloads`, hidden ranges, a drawing and downloaded images. */
+/** A course of 0.8.0 with `lessons`, `downloads`, hidden ranges, a drawing and downloaded images. */
 import type { CompiledCourse } from '../../packages/cli/src/course/compile-course.ts'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ import { prepareDeckReading } from '../../packages/cli/src/reading-view/prepare-
 import { readProject } from '../../packages/cli/test/run-podium.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
-const COURSE = join(FIXTURES, '1b90522f/course')
+const COURSE = join(FIXTURES, '0.8.0/course')
 const outDir = mkdtempSync(join(tmpdir(), 'released-project-'))
 
 let compiled: CompiledCourse

@@ -24,15 +24,15 @@ import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { FIXTURES, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */
-const releasedProps = ['8beba6ae', '9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa', 'f55c2396', '0.12.0'].flatMap(
-  release => Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
+const releasedProps = ['8beba6ae', '9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0'].flatMap(release =>
+  Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
 )
 
-const sceneTagsByRelease = ['9d3ebe8a', '1b90522f', '1d1ddcb0', '1caa5bfa', 'f55c2396', '0.12.0'].map(
+const sceneTagsByRelease = ['9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0'].map(
   (release): { tag: string; steps: string }[] => parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
 )
 
-const illustrations = ['1caa5bfa', 'f55c2396'].flatMap(
+const illustrations = ['0.10.0', '0.11.0'].flatMap(
   (release): { component: string; props?: Record<string, string>; clicks: number }[] =>
     parseYaml(readText(FIXTURES, release, 'illustration-clicks.yaml')),
 )
@@ -41,7 +41,7 @@ const illustrations = ['1caa5bfa', 'f55c2396'].flatMap(
 const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
 
 /** The messages that each release added or changed, by key. A user may have reworded or translated them. */
-const releasedMessages = ['1d1ddcb0', '1caa5bfa', 'f55c2396', '0.12.0'].map((release): Record<string, string> => {
+const releasedMessages = ['0.9.0', '0.10.0', '0.11.0', '0.12.0'].map((release): Record<string, string> => {
   const read = (folder: string) => flattenMessages(parseYaml(readText(FIXTURES, release, folder, 'locales/en.yaml')))
   return { ...read('src'), ...read('talk') }
 })

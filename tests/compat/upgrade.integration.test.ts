@@ -12,7 +12,7 @@ const INSPECT_SCRIPT = 'tests/compat/inspect-slides.ts'
 
 /**
  * By release: the names that its config, its scene guide and its shipped scenes import. From 8beba6ae on, only the new
- * ones. From f55c2396 on, also what its illustrations import from the packages and the shared shapes.
+ * ones. From 0.11.0 on, also what its illustrations import from the packages and the shared shapes.
  */
 const releasedImports: Record<string, Record<string, string[]>> = JSON.parse(readText(FIXTURES, 'imports.json'))
 

@@ -51,11 +51,11 @@ describe.runIf(isFullRun)('installed by pnpm from a tarball (needs npm run test:
 })
 
 /** Its package.json and workflow are as `podium init` wrote them. Its lockfile is cut down to five packages. */
-it('updates a project of 1d1ddcb0 as the guide says, and runs its workflow', async () => {
+it('updates a project of 0.9.0 as the guide says, and runs its workflow', async () => {
   const directory = join(folder, 'garden')
   const options = { cwd: directory, ...execOptions }
   const vendored = `./vendor/${basename(await getTarball())}`
-  await cp(join(FIXTURES, '1d1ddcb0/project'), directory, { recursive: true })
+  await cp(join(FIXTURES, '0.9.0/project'), directory, { recursive: true })
   await cp(await getTarball(), join(directory, vendored))
 
   await run('npm', ['install', '--save-dev', vendored], options)

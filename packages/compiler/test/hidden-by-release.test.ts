@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import * as compiler from '../index.ts'
 import * as outlines from '../outline.ts'
-import recorded from './hidden-by-1d1ddcb0.json' with { type: 'json' }
+import recorded from './hidden-by-0.9.0.json' with { type: 'json' }
 import { listOutputMarkers } from './list-output-markers.ts'
 import { createMarkedArticle } from './marked-articles.ts'
 import { sampleCases } from './sweep.ts'

@@ -1,7 +1,7 @@
 import type { ImageLookup } from '../src/model/image-lookup.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import downloadingHidden from './hidden-by-1b90522f.json' with { type: 'json' }
+import downloadingHidden from './hidden-by-0.8.0.json' with { type: 'json' }
 import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
 import variedHidden from './hidden-by-9d3ebe8a.json' with { type: 'json' }
 import {
@@ -36,7 +36,7 @@ describe('slide: this, hide only', () => {
 
   it.each([
     ['9d3ebe8a', variedHidden, (seed: number) => ({ source: createVariedHidingArticle(seed), findImage: undefined })],
-    ['1b90522f', downloadingHidden, createDownloadingArticle],
+    ['0.8.0', downloadingHidden, createDownloadingArticle],
   ])('hides everything that release %s hid, and rarely more', { tags: 'slow' }, (_, hiddenBySeed, createArticle) => {
     const cases = sampleCases([...hiddenBySeed.entries()])
     const leaks: string[] = []

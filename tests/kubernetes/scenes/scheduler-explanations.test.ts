@@ -352,7 +352,7 @@ it('draws the winner, the runner-up and a node for each reason out of 50, and co
 
 describe('earlier releases', () => {
   it.each(['en', 'fr'])('have a catalogue in %s that lacks no caption', language => {
-    const keys = ['packages/client/src/locales', 'tests/fixtures/released/1b90522f/talk/locales'].flatMap(folder =>
+    const keys = ['packages/client/src/locales', 'tests/fixtures/released/0.8.0/talk/locales'].flatMap(folder =>
       Object.keys(flattenMessages(parse(readFileSync(`${folder}/${language}.yaml`, 'utf8')))),
     )
     const needed = scene.printedSteps!.map(step => `scenes.scheduler-decision.captions.${step}`)

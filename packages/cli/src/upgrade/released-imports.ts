@@ -74,7 +74,7 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   'src/live/': 'src/kubernetes/live/',
   'src/scenes/': 'src/kubernetes/scenes/',
 
-  // 1b90522f
+  // 0.8.0
   'packages/compiler/src/deck-config.ts': 'packages/compiler/src/model/deck-config.ts',
   'talk/scenes/scheduling-cluster.ts': 'src/kubernetes/compat/scheduling-cluster.ts',
   'talk/scenes/': [
@@ -83,14 +83,14 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
     'talk/scenes/scheduler/input/',
     'talk/scenes/watch/',
     'talk/scenes/compat/',
-    // 1d1ddcb0
+    // 0.9.0
     `${KUBERNETES}scheduler/`,
     `${KUBERNETES}watch/`,
     // For a scene that a merge has moved, as below.
     'src/scenes/',
   ],
 
-  // 1d1ddcb0
+  // 0.9.0
   'src/': ['packages/base/src/', 'packages/cli/src/', 'packages/formats/src/', CLIENT],
   'src/cli/': 'packages/cli/src/',
   'src/components/': CLIENT,
@@ -114,7 +114,7 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   'talk/scenes/scheduler/': [`${KUBERNETES}scheduler/script/`, `${KUBERNETES}scheduler/`],
   'talk/scenes/watch/': [`${KUBERNETES}watch/script/`, `${KUBERNETES}watch/input/`],
 
-  // 1caa5bfa
+  // 0.10.0
   'packages/cli/src/build/': [
     '',
     'browser/',
@@ -129,7 +129,7 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   'packages/cli/src/build/is-main-module.ts': 'scripts/is-main-module.ts',
   'packages/cli/src/build/slide-export/': 'packages/cli/src/export/',
 
-  // f55c2396
+  // 0.11.0
   [`${KUBERNETES}compat/`]: `${SCENES}compat/`,
   [`${KUBERNETES}compat/talk/nodes.ts`]: `${COMPONENTS}scheduler/input/legacy-nodes.ts`,
   [`${KUBERNETES}exercises/`]: `${LIVE}exercises/`,

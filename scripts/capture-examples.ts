@@ -9,10 +9,12 @@ import { withDecks } from '../packages/cli/src/deck/with-decks.ts'
 import { capturePages } from '../packages/cli/src/export/export-png.ts'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { escapeHtml } from '../packages/cli/src/site/meta-tags.ts'
+import { loadPrintInfo } from '../packages/cli/src/slidev/print-server.ts'
 
 const OUTLINE = resolveProjectPath('scripts/outline-example/builds.outline.md')
 const DRAWING_SLIDE = 3
 const MODEL_OUTLINE = resolveProjectPath('bench/articles/math.outline.md')
+const TALK_SLIDES = ['who-gets-up', 'control-loop', 'api-request', 'worker-node']
 const RE_WATCH_TAG = /^<EtcdWatch\b[\s\S]+?^\/>/m
 
 async function captureSlides(article: string): Promise<Buffer[]> {
@@ -62,6 +64,26 @@ export async function captureModelTalk(browser: Browser): Promise<Buffer> {
     img:first-child { grid-area: span 2 / span 2 }
   </style>`
   return captureHtml(browser, style + toImageTags(await captureSlides(MODEL_OUTLINE)), 1.65)
+}
+
+/** Captures a few slides of the Kubernetes talk, at their key steps. */
+export async function captureTalkSlides(browser: Browser): Promise<Buffer> {
+  const slides: Buffer[] = []
+  await withDecks({ lang: 'en' }, async ([deck]) => {
+    const { entry } = deck!
+    const { aliases } = await loadPrintInfo(entry)
+    const range = TALK_SLIDES.map(alias => aliases[alias]).join()
+    await capturePages(
+      { entry, out: 'talk.png', scale: 1, range, noSteps: true },
+      async (_, image) => void slides.push(image),
+    )
+  })
+
+  const style = `<style>
+    body { margin: 0; padding: 6px; display: grid; grid-template-columns: repeat(4, 1fr); gap: 6px; background: #e6e8eb }
+    img { width: 100%; border-radius: 6px }
+  </style>`
+  return captureHtml(browser, style + toImageTags(slides), 1.5)
 }
 
 export async function captureWatchExample(): Promise<Buffer> {

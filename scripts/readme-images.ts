@@ -12,7 +12,7 @@ import { launchChromium } from '../packages/cli/src/browser/chromium.ts'
 import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/log/run-command.ts'
 import { escapeHtml } from '../packages/cli/src/site/meta-tags.ts'
 import { SLIDEV_SELECTORS } from '../packages/client/src/shared/slidev-internals.ts'
-import { captureModelTalk, captureOutline, captureWatchExample } from './capture-examples.ts'
+import { captureModelTalk, captureOutline, captureTalkSlides, captureWatchExample } from './capture-examples.ts'
 import { captureLayouts, captureThemes } from './capture-galleries.ts'
 import { recordScene } from './record-scene.ts'
 import { renderNightAnimation } from './render-night-animation.ts'
@@ -81,6 +81,7 @@ async function saveImage(name: string, content: Buffer | string): Promise<void> 
 
 async function captureTalk(browser: Browser): Promise<void> {
   await saveImage('night.svg', await renderNightAnimation())
+  await saveImage('talk.png', await captureTalkSlides(browser))
   await withPresentation([], async waitForUrl => {
     const url = await waitForUrl(RE_SLIDES_URL)
     const presenter = await openPage(browser, DESKTOP, 1)

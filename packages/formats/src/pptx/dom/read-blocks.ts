@@ -270,13 +270,19 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
       runs.unshift({ ...blank, text: `${String(start + index).padStart(digits)}  ` }),
     )
   }
+
+  const box = toBox(pre.getBoundingClientRect(), context.slide)
+  // Beside a drawing, the code is centred on a taller panel.
+  const spare =
+    style.alignContent === 'center' ? box.height - (pre.firstElementChild ?? pre).getBoundingClientRect().height : 0
+  const top = Math.max(parsePixels(style.paddingTop), spare / 2)
   return {
     type: 'text',
     role: 'other',
-    box: toBox(pre.getBoundingClientRect(), context.slide),
+    box,
     paragraphs,
     fill: getFill(pre),
-    padding: { left: parsePixels(style.paddingLeft), top: parsePixels(style.paddingTop), right: 0, bottom: 0 },
+    padding: { left: parsePixels(style.paddingLeft), top, right: 0, bottom: 0 },
   }
 }
 

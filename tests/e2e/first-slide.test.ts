@@ -1,7 +1,7 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import type { ServedSite } from './fixtures.ts'
 import { Buffer } from 'node:buffer'
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
@@ -52,6 +52,14 @@ const ASSETS = /\/assets\//
 const maskHeader = (page: Page) => ({ mask: [page.locator('#site-header')] })
 
 const findTitle = (page: Page) => page.locator('#prerendered h1:visible')
+
+it('has the styles of only the layouts that the deck uses', () => {
+  const assets = join(site, 'en', 'assets')
+  const sheets = readdirSync(assets).filter(name => name.endsWith('.css'))
+  const css = sheets.map(name => readFileSync(join(assets, name), 'utf8')).join('')
+
+  expect(['picture', 'timeline'].filter(layout => css.includes(`.podium.${layout}`))).toEqual(['picture'])
+})
 
 it('explains that navigation needs a web server when opened from disk, and links to the PDF', async () => {
   const page = await browser.newPage()

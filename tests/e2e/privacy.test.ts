@@ -83,6 +83,7 @@ const FILES = {
   'shown.drawing.svg':
     '<svg viewBox="0 0 868 330"><desc>ZQhiddendesc</desc><text id="ZQhiddenid" class="blue" x="99" y="99">Pond</text></svg>',
   'secret.drawing.svg': '<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">ZQhiddendrawing</text></svg>',
+  'school.potx': 'ZQhiddentemplate',
   'secret.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>ZQhiddenimage</text></svg>',
 }
 

@@ -22,9 +22,11 @@ interface SceneCopies {
 function listCopies([release, steps]: [string, Record<string, string>], index: number): SceneCopies[] {
   const talk = getReleasedTalk(release)
   const allScripts = fs.readdirSync(join(talk, 'talk/scenes')).map(file => basename(file, '.ts'))
-  const variants = [{ prefix: `my-${release}-`, scripts: Object.keys(steps) }]
+  // A scene's name can't have dots.
+  const name = release.replaceAll('.', '-')
+  const variants = [{ prefix: `my-${name}-`, scripts: Object.keys(steps) }]
   // The helpers of these releases aren't stored. imports.json lists what they import.
-  if (!['0.9.0', '0.11.0'].includes(release)) variants.push({ prefix: `own-helpers-${release}-`, scripts: allScripts })
+  if (!['0.9.0', '0.11.0'].includes(release)) variants.push({ prefix: `own-helpers-${name}-`, scripts: allScripts })
 
   return variants.map((variant, row) => ({
     ...variant,

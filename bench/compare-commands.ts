@@ -3,7 +3,7 @@ import type { Pair } from './compare-times.ts'
 import { spawnSync } from 'node:child_process'
 import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join, parse, resolve } from 'node:path'
+import { dirname, extname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
@@ -68,8 +68,9 @@ export async function compareCommands(
 
 /** Runs the same command with the previous release's package, and fails if that is clearly faster. */
 export async function compareWithRelease(name: string, podium: Command, releaseBin: string): Promise<void> {
-  const { dir, base } = parse(podium.out)
-  const release = { ...podium, args: podium.args.with(0, releaseBin), out: join(dir, `release-${base}`) }
+  // Its temporary folder is named after the output, and Chromium fails if the path of its socket there is too long.
+  const out = join(dirname(podium.out), `old${extname(podium.out)}`)
+  const release = { ...podium, args: podium.args.with(0, releaseBin), out }
   const times = await compareCommands(podium, release, { cold: 3, warm: 3 })
 
   for (const state of ['warm', 'cold'] as const)

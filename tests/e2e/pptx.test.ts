@@ -119,7 +119,7 @@ lang: en
 
 ## Steps
 
-![Steps](steps.drawing.svg)
+![Steps to a cache](steps.drawing.svg)
 
 ## Cards
 
@@ -150,7 +150,7 @@ const DRAWINGS = {
     <circle data-click="1" class="line thick" cx="150" cy="230" r="40"/>
     <text class="start mono" x="400" y="60">key: ZQcovered</text>
     <rect class="solid" x="462" y="40" width="200" height="40"/>`,
-  steps: `<rect class="box" x="2" y="95" width="260" height="140"/><text x="132" y="165">Runner</text>
+  steps: `<text x="60" y="120">cache</text><rect class="box" x="2" y="95" width="260" height="140"/><text x="132" y="165">Runner</text>
     <g data-click="1-1"><rect class="solid focus" x="606" y="95" width="260" height="140"/><text x="736" y="165">Cache</text></g>
     <text data-click="2" x="736" y="165">Store</text>
     <path data-click="3" class="arrow" d="M270 165H598"/>`,
@@ -183,7 +183,7 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   expect(new Set(rows.slice(2, png.height / 2 - 2))).toEqual(new Set([1]))
   expect(Math.min(...rows.slice(png.height / 2 + 2))).toBeGreaterThan(1)
 
-  expect(readAttributes(first!.root, 'p:cNvPr', 'descr')).toContain('Steps')
+  expect(readAttributes(first!.root, 'p:cNvPr', 'descr')).toContain('Steps to a cache')
   expect(first!.clicks).toEqual([['Cache']])
   expect(second!.clicks).toEqual([['Store'], [expect.stringContaining('Arrow')]])
   expect(readAttributes(second!.root, 'p:cTn', 'nodeType').filter(type => type === 'clickEffect')).toHaveLength(1)

@@ -74,33 +74,35 @@ function listLabels(parts: PicturePart[]): string[] {
   return parts.flatMap(part => (part.type === 'line' ? part.runs.map(({ text }) => text).join('') : []))
 }
 
-/** A picture without a description has a list of its labels as its alternative text, which may include a hidden one. */
-function removeHiddenLabels(alt: string, visible: PicturePart[], hidden: PicturePart[]): string {
-  const isListed = (label: string) => alt.replaceAll(/\s/g, '').includes(label.replaceAll(/\s/g, ''))
-  return listLabels(hidden).some(isListed) ? listLabels(visible).join(', ') : alt
+/** Whether an alternative text only lists a picture's labels, as it does if the author wrote none. */
+function isLabelList(alt: string, element: Element): boolean {
+  const labels = Array.from(element.querySelectorAll('text, foreignObject'), ({ textContent }) => textContent).join('')
+  return (alt.match(/[\p{L}\p{N}]+/gu) ?? []).every(word => labels.includes(word))
 }
 
 /** Call it after the slide's text is marked as exported. */
 export function readPictures(figures: Figure[], background: string, context: SlideContext): SlidePictures {
   const results = figures.map(figure => ({ ...figure, parts: readFigure(figure, figures, context) }))
   const images = results.filter(({ parts }) => !Array.isArray(parts))
-  const pictures = results.flatMap(({ region, parts }) => (Array.isArray(parts) ? { alt: region.alt, parts } : []))
+  const pictures = results.flatMap(({ parts, ...figure }) => (Array.isArray(parts) ? { figure, parts } : []))
   for (const { element, parts } of results) markExported(element, Array.isArray(parts) ? 'text' : 'image')
 
   const decoration = readDecoration(context)
   const painted = [decoration ?? [], ...pictures.map(({ parts }) => parts)].flat()
   const { hidden, coveringClick } = findHiddenParts(painted, background)
-  const toPicture = (parts: PaintedPart[], alt?: string): Picture => {
+  const toPicture = (parts: PaintedPart[], figure?: Figure): Picture => {
     const visible = toPictureParts(parts.filter(part => !hidden.has(part)))
-    const hiddenText = toPictureParts(parts.filter(part => part.type === 'glyph' && hidden.has(part)))
-    return { type: 'picture', alt: alt && removeHiddenLabels(alt, visible, hiddenText), parts: visible }
+    const hasHiddenText = parts.some(part => part.type === 'glyph' && hidden.has(part))
+    const listsHiddenText = hasHiddenText && figure && isLabelList(figure.region.alt, figure.element)
+    const alt = listsHiddenText ? listLabels(visible).join(', ') : figure?.region.alt
+    return { type: 'picture', alt, parts: visible }
   }
 
   return {
     shapes: [
       toPicture(decoration ?? []),
       ...images.map(({ region }) => region),
-      ...pictures.map(({ parts, alt }) => toPicture(parts, alt)),
+      ...pictures.map(({ parts, figure }) => toPicture(parts, figure)),
     ],
     needsBackdrop: !decoration,
     obstacles: images.flatMap(({ parts }) => (typeof parts === 'string' ? parts : [])),

@@ -39,7 +39,7 @@ function isBesideTitle({ box }: LayoutPlaceholder, title: LayoutPlaceholder): bo
   return !overlap || getArea(overlap) < getArea(title.box) / 3
 }
 
-/** Returns the room below the title, for a template that has no placeholder for content. */
+/** Returns the area below the title, for a template that has no placeholder for content. */
 function createContentArea({ title, masterBody }: UserLayout, slide: Box): LayoutPlaceholder {
   const y = title!.box.y + title!.box.height + 12
   const box = { x: slide.width * 0.06, y, width: slide.width * 0.88, height: slide.height * 0.9 - y }

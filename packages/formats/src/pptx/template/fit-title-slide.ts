@@ -25,7 +25,7 @@ function narrow(placeholder: LayoutPlaceholder, page: Box): LayoutPlaceholder {
   return { ...placeholder, box: { ...box, x, width: Math.min(box.width, page.width * TEXT_SHARE - x) } }
 }
 
-/** Returns the room below the title, for a layout that has no placeholder there. */
+/** Returns the area below the title, for a layout that has no placeholder there. */
 function createSubtitleArea(title: LayoutPlaceholder, page: Box): LayoutPlaceholder {
   const y = title.box.y + title.box.height + 8
   const box = { ...title.box, y, height: Math.max(page.height * 0.9 - y, 1) }

@@ -53,6 +53,13 @@ it('loads a scene’s controls before its slide is shown', async () => {
   await page.getByRole('button', { name: 'Change it' }).waitFor()
 })
 
+it('loads the styles of all layouts without a request for each', async () => {
+  const styles = await page.locator('style').allTextContents()
+
+  expect(styles.join('').includes('.slidev-layout.podium.timeline')).toBe(true)
+  expect(requested.filter(url => url.includes('/src/styles/layouts/'))).toEqual([])
+})
+
 it('keeps a step that is taken after a reload has begun', async () => {
   await pressDuringReload(/\/five(?:\?|$)/, ['Space'], () => expect.poll(readClicks).toBe(1))
 

@@ -1,7 +1,8 @@
 /** In dev, the browser requests each module separately. These plugins reduce the number and size of requests. */
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
-import { join, relative } from 'node:path'
+import { readdirSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
 import { normalizePath } from 'vite'
 
 /**
@@ -39,6 +40,25 @@ export function createOptimizeDepsPlugin({ data, userRoot, clientRoot }: Resolve
         const { include = [], exclude = [] } = optimizeDeps
         optimizeDeps.include = [...include.filter(isUsed), ...MULTI_FILE_DEPS.map(name => `${client} > ${name}`)]
         optimizeDeps.exclude = exclude.filter(name => !MULTI_FILE_DEPS.some(path => path.split(' > ').includes(name)))
+      },
+    },
+  }
+}
+
+/** Serves the layouts' style sheets at the end of `all.css`. A build imports each, to leave out the unused ones. */
+export function createJoinLayoutStylesPlugin(): Plugin {
+  return {
+    name: 'podium:join-layout-styles',
+    apply: 'serve',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /\/packages\/client\/src\/(?:styles\/all\.css|slidev\/styles\/index\.ts)(?:\?|$)/ },
+      handler(code, id) {
+        if (!id.includes('/styles/all.css')) return { code: code.replace("import './layouts.ts'", ''), map: null }
+
+        const names = readdirSync(join(dirname(id), 'layouts')).filter(name => name.endsWith('.css'))
+        const imports = names.sort().map(name => `@import './layouts/${name}';`)
+        return { code: [code, ...imports].join('\n'), map: null }
       },
     },
   }

@@ -22,7 +22,11 @@ import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
 import { createLoadingScreenPlugin } from '../loading-screen-plugin.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
-import { createOptimizeDepsPlugin, createStripSourceMapsPlugin } from '../optimize-deps.ts'
+import {
+  createJoinLayoutStylesPlugin,
+  createOptimizeDepsPlugin,
+  createStripSourceMapsPlugin,
+} from '../optimize-deps.ts'
 import { createPatchPlugin } from '../patch-plugin.ts'
 import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
 import { createRecheckChangesPlugin } from '../recheck-changes.ts'
@@ -83,6 +87,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createLinkComponentPlugin(),
     createClientDepsPlugin(options),
     createOptimizeDepsPlugin(options),
+    createJoinLayoutStylesPlugin(),
     createEntryPointsPlugin(),
     createStripSourceMapsPlugin(),
     createStripUnusedClientPlugin(options),

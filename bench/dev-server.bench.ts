@@ -1,8 +1,8 @@
 /**
- * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`, and
- * `articles` is an essay and the talk's article, which are also compared with the previous release.
- * Set ARTICLE to the path of a Markdown file to measure it instead. Only
- * that file is copied, so its images are left out on both sides.
+ * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`. `articles`
+ * starts an essay and the talk's article, also with the previous release, and `saves` edits them.
+ * Set ARTICLE to the path of a Markdown file to measure it instead. Only that file is copied, so its images are left
+ * out on both sides.
  */
 import type { Pair } from './compare-times.ts'
 import type { DevServer, DevServerOptions, ServerCommand, Startup } from './dev-server.ts'
@@ -94,13 +94,12 @@ async function compareSaves(podium: DevServer, slidev: DevServer): Promise<Pair>
   return measureMedianPair(SAVE_ROUNDS, measure)
 }
 
-/** Returns the servers with the caches that they have filled. */
 async function compareStartups(
   name: string,
   servers: DevServerOptions[],
   folder: string,
   limit?: number,
-): Promise<DevServerOptions[]> {
+): Promise<void> {
   let cached = servers
   const measureBoth = async (): Promise<Pair> => [
     (await measureStartup(cached[0]!)).firstSlide,
@@ -113,7 +112,6 @@ async function compareStartups(
   })
   reportRatio(`First slide of ${name}, cold`, cold, limit)
   reportRatio(`First slide of ${name}, warm`, await measureMedianPair(STARTUP_ROUNDS, measureBoth), limit)
-  return cached
 }
 
 async function compareServers(input: Input, folder: string, podiumBin: string, releaseBin: string): Promise<void> {
@@ -127,15 +125,24 @@ async function compareServers(input: Input, folder: string, podiumBin: string, r
     folder,
     MAX_RELEASE_RATIO,
   )
-  const cached = await compareStartups(`${name}, relative to slidev`, [podium, describeSlidev(files.Slidev)], folder)
+  await compareStartups(`${name}, relative to slidev`, [podium, describeSlidev(files.Slidev)], folder)
+}
 
+async function measureSaves(input: Input, folder: string, podiumBin: string): Promise<void> {
+  const files = await prepareFiles(input, folder)
   const servers: DevServer[] = []
+
   try {
-    for (const options of cached) {
+    for (const server of [describePodium(podiumBin, files.Podium), describeSlidev(files.Slidev)]) {
+      const options = { ...server, env: await createEmptyCaches(folder) }
+      // The first run fills the caches.
+      await measureStartup(options)
       servers.push(await startDevServer(options))
       await servers.at(-1)!.openSlide()
     }
-    reportRatio(`Saving ${name}, relative to slidev`, await compareSaves(servers[0]!, servers[1]!), input.maxSaveRatio)
+
+    const times = await compareSaves(servers[0]!, servers[1]!)
+    reportRatio(`Saving ${basename(input.article)}, relative to slidev`, times, input.maxSaveRatio)
   } finally {
     for (const server of servers) await server.end()
   }
@@ -171,7 +178,7 @@ async function compareStart(): Promise<void> {
   report('Requests of npm start', { value: getMedianOf(({ requests }) => requests), unit: '', limit: MAX_REQUESTS })
 }
 
-const ROWS = ['start', 'articles']
+const ROWS = ['start', 'articles', 'saves']
 const rows = process.argv.length > 2 ? process.argv.slice(2) : ROWS
 const unknown = rows.find(row => !ROWS.includes(row))
 if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${ROWS.join(', ')}`)
@@ -180,9 +187,15 @@ if (rows.includes('start') && !process.env.ARTICLE) {
   startRow('start')
   await compareStart()
 }
-if (rows.includes('articles')) {
-  startRow('articles')
+
+if (rows.some(row => row !== 'start')) {
   const { podiumBin, releaseBin } = await installPodium()
-  for (const input of INPUTS)
-    await withTemporaryFolder(tmpdir(), folder => compareServers(input, folder, podiumBin, releaseBin))
+
+  for (const [row, measure] of Object.entries({ articles: compareServers, saves: measureSaves })) {
+    if (!rows.includes(row)) continue
+
+    startRow(row)
+    for (const input of INPUTS)
+      await withTemporaryFolder(tmpdir(), folder => measure(input, folder, podiumBin, releaseBin))
+  }
 }

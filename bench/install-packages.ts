@@ -3,6 +3,7 @@ import { execFileSync, execSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import process from 'node:process'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
@@ -32,6 +33,8 @@ export function checkOutCommit(commit: string, clone: string): void {
   execFileSync('git', ['clone', '--quiet', '--no-checkout', projectRoot, clone])
   execFileSync('git', ['checkout', '--quiet', commit], { cwd: clone })
   linkDependencies(clone)
+  // Its first command installs the dependencies whose versions have changed since, which must not be timed.
+  execFileSync(process.execPath, ['bin/podium.js', '--version'], { cwd: clone })
 }
 
 function packAndInstall(name: string, clone: string): Promise<string> {

@@ -143,8 +143,10 @@ export function execInContainer(
   const variables = Object.fromEntries((config.env ?? []).map(({ name, value = '' }) => [name, value]))
   const first = [...(config.command ?? []), ...(config.args ?? [])].join(' ') || (image.runs?.[0] ?? 'sh')
   const elapsed = now - startedAt
+  // In a session, `sh -c LINE` runs in the session's own shell, so that its directory and variables last.
+  const argv = state && command[1] === '-c' ? ['eval', ...command.slice(2)] : command
   return executeCommand(
-    command,
+    argv,
     {
       ...getContainerEnvironment(runtime, container),
       round: undefined,

@@ -33,6 +33,13 @@ interface ExecResult {
   state: Unstructured
 }
 
+function createExitStatus(code: number): Unstructured {
+  if (code === 0) return SUCCESS_STATUS
+
+  const message = `command terminated with non-zero exit code: exit status ${code}`
+  return createFailureStatus(message, 'NonZeroExitCode', { causes: [{ reason: 'ExitCode', message: String(code) }] })
+}
+
 /** Runs a command and sends its output. Returns no status if the command keeps running. */
 async function execCommand(
   sendRequest: SendRequest,
@@ -62,31 +69,22 @@ async function execCommand(
       state,
     }
   }
-  if (code === undefined) return { state }
-  const causes = [{ reason: 'ExitCode', message: String(code) }]
-  return {
-    state,
-    status: code
-      ? createFailureStatus(`command terminated with non-zero exit code: exit status ${code}`, 'NonZeroExitCode', {
-          causes,
-        })
-      : SUCCESS_STATUS,
-  }
+  return code === undefined ? { state } : { state, status: createExitStatus(code) }
 }
 
 /**
- * Starts an interactive shell that runs one command per line and keeps its state between them. `onExit` receives the
- * exit code.
+ * Starts an interactive shell that runs one command per line and keeps its state between them. The exit code goes
+ * to `onExit` if the shell is the container's main process, and otherwise to the client.
  */
 export function startShellSession(
   sendRequest: SendRequest,
   socket: WebSocket,
   path: string,
-  onExit: (code: number) => Promise<void> = async () => {},
+  onExit?: (code: number) => Promise<void>,
 ): (text: string) => Promise<void> {
   let line = ''
-  let state: Unstructured | undefined
-  const printPrompt = () => sendToChannel(socket, CHANNEL.output, `${state?.cwd ?? '/'} # `)
+  let state: Unstructured = {}
+  const printPrompt = () => sendToChannel(socket, CHANNEL.output, `${state.cwd ?? '/'} # `)
   const toExecPath = (commandLine: string) =>
     path
       .replaceAll(/&?command=[^&]*/g, '')
@@ -95,7 +93,7 @@ export function startShellSession(
   return async text => {
     for (const char of text) {
       if (char === '\x04' && !line) {
-        await onExit(0)
+        await onExit?.(0)
         return closeWithStatus(socket, SUCCESS_STATUS)
       }
       if (char === '\x03' || char === '\r' || char === '\n') {
@@ -103,13 +101,12 @@ export function startShellSession(
         const commandLine = char === '\x03' ? '' : line.trim()
         line = ''
         if (/^exit(?:\s|$)/.test(commandLine)) {
-          await onExit(Number(commandLine.slice(5)) || 0)
-          return closeWithStatus(socket, SUCCESS_STATUS)
+          const code = Number(commandLine.slice(5)) || 0
+          await onExit?.(code)
+          return closeWithStatus(socket, onExit ? SUCCESS_STATUS : createExitStatus(code))
         }
         if (commandLine)
-          state =
-            (await execCommand(sendRequest, socket, toExecPath(commandLine), state ? { state } : {}, true)).state ??
-            state
+          state = (await execCommand(sendRequest, socket, toExecPath(commandLine), { state }, true)).state ?? state
         printPrompt()
       } else if (char === '\x7F') {
         sendToChannel(socket, CHANNEL.output, line && '\b \b')

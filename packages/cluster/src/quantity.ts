@@ -162,3 +162,9 @@ export function compareQuantities(a: Quantity, b: Quantity): number {
 export function addQuantities(a: Quantity, b: Quantity): Quantity {
   return { nano: a.nano + b.nano, format: a.nano === 0n ? b.format : a.format }
 }
+
+/** Divides an amount by a unit, and rounds up. A unit of 0, which is how the API prints an unset divisor, counts as 1. */
+export function countUnits(amount: string | number, divisor: string | number = 0): string {
+  const unit = parseQuantity(String(divisor)).nano || 1_000_000_000n
+  return String((parseQuantity(String(amount)).nano + unit - 1n) / unit)
+}

@@ -1,8 +1,8 @@
-import type { PolicyRule, Role, RoleBinding } from '../objects.ts'
 /**
  * Resolves RBAC rules from default and user-defined roles and bindings.
  * Models plugin/pkg/auth/authorizer/rbac/rbac.go and pkg/registry/rbac/validation/rule.go
  */
+import type { PolicyRule, Role, RoleBinding } from '../objects.ts'
 import type { UserInfo } from './request-context.ts'
 import type { Flow } from './request-effects.ts'
 import type { AuthorizerAttributes } from './request-info.ts'

@@ -56,6 +56,14 @@ const blockerMessages = {
 
 const getPodKey = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`
 
+function createDrainError(node: string, errors: readonly string[]): UsageError {
+  return new UsageError(
+    `unable to drain node ${JSON.stringify(node)} due to error: ` +
+      `${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}, continuing command...\n` +
+      `There are pending nodes to be drained:\n ${node}\n${errors.join('\n')}`,
+  )
+}
+
 /** @throws {UsageError} if a pod blocks the drain */
 function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: readonly Stored<Pod>[]): Stored<Pod>[] {
   const blocked: Record<keyof typeof blockerMessages, string[]> = { daemonSet: [], local: [], unmanaged: [] }
@@ -81,24 +89,30 @@ function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: rea
   const errors = (Object.keys(blockerMessages) as (keyof typeof blockerMessages)[])
     .filter(key => blocked[key].length)
     .map(key => `cannot delete ${blockerMessages[key]}: ${blocked[key].join(', ')}`)
-  if (errors.length) {
-    throw new UsageError(
-      `unable to drain node ${JSON.stringify(node)} due to error: ` +
-        `${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}, continuing command...\n` +
-        `There are pending nodes to be drained:\n ${node}\n${errors.join('\n')}`,
-    )
-  }
+  if (errors.length) throw createDrainError(node, errors)
   const messages = Object.entries(warnings).map(([what, names]) => `${what}: ${names.join(', ')}`)
   if (messages.length) warn(`Warning: ${messages.join('; ')}`)
   return evictable
 }
 
-/** Evicts a pod, retrying while its disruption budget forbids it, and waits until it is deleted. */
-async function evictPod(context: CommandContext, resource: DiscoveredResource, pod: Stored<Pod>): Promise<void> {
+/**
+ * Evicts a pod, retrying while its disruption budget forbids it, and waits until it is deleted. Returns an error
+ * message if `--timeout` expires between retries.
+ */
+async function evictPod(
+  context: CommandContext,
+  resource: DiscoveredResource,
+  pod: Stored<Pod>,
+): Promise<string | undefined> {
   const { name, namespace, uid } = pod.metadata
   const grace = context.flags.getNumber('grace-period')
+  const errorPrefix = `error when evicting pods/${JSON.stringify(name)} -n ${JSON.stringify(namespace)}`
+
   while (!context.signal.aborted) {
     context.print(`evicting pod ${namespace}/${name}`)
+    if (context.api.now() >= (context.deadline ?? Infinity))
+      return `${errorPrefix}: global timeout reached: ${context.flags.getString('timeout')}`
+
     try {
       await callApi(context, 'POST', buildApiPath(resource, namespace, name, 'eviction'), {
         body: {
@@ -112,15 +126,13 @@ async function evictPod(context: CommandContext, resource: DiscoveredResource, p
     } catch (error) {
       if (isNotFound(error)) return
       if (!(error instanceof ApiStatusError) || error.status.code !== 429) throw error
-      context.warn(
-        `error when evicting pods/${JSON.stringify(name)} -n ${JSON.stringify(namespace)} (will retry after 5s): ` +
-          `${error.message}`,
-      )
+      context.warn(`${errorPrefix} (will retry after 5s): ${error.message}`)
       await context.api.sleep(5_000)
     }
   }
   await waitForDeletion(context, { resource, name, namespace: namespace! }, uid)
   context.print(`pod/${name} evicted`)
+  return undefined
 }
 
 export async function runDrain(context: CommandContext): Promise<void> {
@@ -137,7 +149,10 @@ export async function runDrain(context: CommandContext): Promise<void> {
       limit: 500,
     })
     const { items } = await callApi<List<Pod>>(context, 'GET', `${buildApiPath(pods)}${onNode}`)
-    await Promise.all(getPodsToEvict(context, metadata.name, items).map(pod => evictPod(context, pods, pod)))
+    const evictions = getPodsToEvict(context, metadata.name, items).map(pod => evictPod(context, pods, pod))
+    const errors = (await Promise.all(evictions)).filter(error => error !== undefined)
+    if (errors.length) throw createDrainError(metadata.name, errors)
+
     context.print(`${getQualifiedKind(resource)}/${metadata.name} drained`)
   }
 }

@@ -18,6 +18,9 @@ export async function runExec(context: CommandContext): Promise<void> {
   if (command.length === 1 && /(?:^|\/)(?:ba|a|da)?sh$/.test(command[0]!) && !input)
     throw new NotModelledError('a shell to type in. One command at a time: kubectl exec POD -- ls /tmp')
   const pod = await findPod(context, args[0]!)
+  const { phase } = pod.status
+  if (phase === 'Succeeded' || phase === 'Failed')
+    throw new UsageError(`cannot exec into a container in a completed pod; current phase is ${phase}`)
   validateContainerFlag(context, pod)
   const {
     metadata: { namespace, name },

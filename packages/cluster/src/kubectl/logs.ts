@@ -164,7 +164,7 @@ export async function runEvents(context: CommandContext): Promise<void> {
       formatEventAge(event, api.now()),
       event.type,
       event.reason,
-      `${event.involvedObject.kind}/${event.involvedObject.name}`,
+      `${event.involvedObject.kind ?? ''}/${event.involvedObject.name ?? ''}`,
       (event.message ?? '').trim(),
     ].join('\t'),
   )

@@ -1,7 +1,7 @@
 /** The downward API: pod fields and container resources exposed as variables or files. */
-import type { Container } from '../objects.ts'
+import type { Container, ResourceFieldSelector } from '../objects.ts'
 import type { PodWorker } from './state.ts'
-import { parseQuantity } from '../quantity.ts'
+import { countUnits } from '../quantity.ts'
 
 /**
  * Resolves a `fieldRef` path. Supports the pod IP and fields set before the pod runs. A whole label or annotation map
@@ -27,7 +27,7 @@ export function getPodFieldValue({ pod, sandbox, status }: PodWorker, fieldPath:
 /** Resolves a `resourceFieldRef` to a container's request or limit, rounded up to the divisor's unit. */
 export function getResourceFieldValue(
   { pod }: PodWorker,
-  { containerName, resource, divisor }: { containerName?: string; resource: string; divisor?: string | number },
+  { containerName, resource, divisor }: ResourceFieldSelector,
   currentContainer?: Container,
 ): string {
   const container =
@@ -35,7 +35,5 @@ export function getResourceFieldValue(
   const [kind, name = ''] = resource.split('.') as ['limits' | 'requests', string?]
   const amount = container.resources?.[kind]?.[name]
   if (amount === undefined) return kind === 'limits' ? "not modelled: the node's allocatable amount" : '0'
-  // The API prints an unset divisor as 0.
-  const unit = parseQuantity(String(divisor ?? 0)).nano || 1_000_000_000n
-  return String((parseQuantity(String(amount)).nano + unit - 1n) / unit)
+  return countUnits(amount, divisor)
 }

@@ -6,8 +6,15 @@ export interface MetricValue {
   averageValue?: string
 }
 
+interface CustomMetricSource {
+  target: MetricValue & { type: string; value?: string }
+}
+
 export interface MetricSpec {
   type: string
+  pods?: CustomMetricSource
+  object?: CustomMetricSource
+  external?: CustomMetricSource
   resource?: { name: string; target: MetricValue & { type: string } }
 }
 

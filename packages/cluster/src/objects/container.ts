@@ -7,6 +7,7 @@ export interface ObjectFieldSelector {
 export interface ResourceFieldSelector {
   containerName?: string
   resource: string
+  divisor?: string | number
 }
 interface KeySelector {
   name?: string

@@ -1,8 +1,8 @@
-import type { Condition, ObjectMeta } from '../../objects.ts'
 /**
  * Converts responses to a Table or to PartialObjectMetadata.
  * Models staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go and pkg/printers/tablegenerator.go
  */
+import type { Condition, ObjectMeta } from '../../objects.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { TablePrinter } from './printers.ts'
 import { printers } from './printers.ts'

@@ -70,7 +70,7 @@ function getPodStatusText(pod: Stored<Pod>, sidecars: Set<string>, count: Contai
     const sidecar = sidecars.has(container.name)
     countRestarts(count, container)
     if (sidecar) countRestarts(sidecarCounts, container)
-    const initStatus = getInitStatus(container, sidecar, `${index}/${spec.initContainers!.length}`)
+    const initStatus = getInitStatus(container, sidecar, `${index}/${spec.initContainers?.length ?? 0}`)
     if (initStatus !== undefined) {
       statusText = initStatus
       stopped = true

@@ -1,3 +1,7 @@
+/**
+ * Table columns and cells by resource. A `+` marks columns that only `-o wide` shows.
+ * Models pkg/printers/internalversion/printers.go
+ */
 import type {
   ConfigMap,
   ControllerRevision,
@@ -33,10 +37,6 @@ import type {
   Stored,
   Subject,
 } from '../../objects.ts'
-/**
- * Table columns and cells by resource. A `+` marks columns that only `-o wide` shows.
- * Models pkg/printers/internalversion/printers.go
- */
 import type { Unstructured } from '../status-errors.ts'
 import { formatAge, formatHumanDuration } from './duration.ts'
 import { formatContainers, formatLabelSelector, none } from './format-cells.ts'
@@ -141,12 +141,10 @@ function getEventCells(
 ): unknown[] {
   const first = formatAge(firstTimestamp ?? eventTime, now)
   const last = series ? formatAge(series.lastObservedTime, now) : lastTimestamp ? formatAge(lastTimestamp, now) : first
-  const [component, host] = source?.component
-    ? [source.component, source.host]
-    : [reportingComponent, reportingInstance]
-  const target = involvedObject.kind
-    ? `${involvedObject.kind.toLowerCase()}/${involvedObject.name}`
-    : involvedObject.name
+  const component = source?.component || reportingComponent || ''
+  const host = source?.host || reportingInstance
+  const kind = involvedObject.kind?.toLowerCase() ?? ''
+  const target = involvedObject.name ? `${kind}/${involvedObject.name}` : kind
   return [
     last,
     type,
@@ -192,7 +190,13 @@ function formatMetricValue({ averageUtilization, averageValue }: MetricValue = {
   return averageUtilization === undefined ? averageValue : `${averageUtilization}%`
 }
 
-function formatMetric({ type, resource }: MetricSpec, currentMetrics: MetricStatus[]): string {
+function formatMetric(metric: MetricSpec, currentMetrics: MetricStatus[]): string {
+  const { type, resource, pods, object, external } = metric
+  // The cluster has no custom or external metrics, so their current value is never known.
+  const target = (pods ?? object ?? external)?.target
+  if (target?.averageValue) return `<unknown>/${target.averageValue}${pods ? '' : ' (avg)'}`
+  if (target?.value) return `<unknown>/${target.value}`
+
   if (type !== 'Resource' || !resource) return '<unknown>'
   const current = currentMetrics.find(each => each.resource?.name === resource.name)?.resource?.current
   return `${resource.name}: ${formatMetricValue(current) ?? '<unknown>'}/${formatMetricValue(resource.target)}`
@@ -315,7 +319,7 @@ export const printers: Record<string, TablePrinter> = {
       formatAccessModes(object.spec.accessModes),
       object.spec.persistentVolumeReclaimPolicy,
       getPhase(object),
-      object.spec.claimRef ? `${object.spec.claimRef.namespace}/${object.spec.claimRef.name}` : '',
+      object.spec.claimRef ? `${object.spec.claimRef.namespace ?? ''}/${object.spec.claimRef.name ?? ''}` : '',
       object.spec.storageClassName ?? '',
       object.spec.volumeAttributesClassName ?? unset,
       object.status.reason ?? '',

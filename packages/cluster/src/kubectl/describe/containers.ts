@@ -7,12 +7,14 @@ import type {
   Pod,
   PodTemplateSpec,
   Probe,
+  ResourceFieldSelector,
   ResourceList,
   TopologySpreadConstraint,
   Volume,
   VolumeProjection,
 } from '../../objects.ts'
 import type { DescribeWriter } from './writer.ts'
+import { countUnits } from '../../quantity.ts'
 import { formatPairs, formatRfc1123Time, formatTolerations, getSortedKeys, NONE, writeAnnotations } from './writer.ts'
 
 function formatProbe(probe: Probe): string {
@@ -87,7 +89,16 @@ function getFieldValue(pod: Pod | undefined, path: string): string {
   return String((key === undefined ? value : value?.[key]) ?? '')
 }
 
-function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Container, pod?: Pod): void {
+function getResourceValue({ resources }: Container, { resource, divisor }: ResourceFieldSelector): string {
+  const [kind, name = ''] = resource.split('.')
+  const amount = (kind === 'limits' ? resources?.limits : resources?.requests)?.[name]
+  const value = countUnits(amount ?? 0, divisor)
+
+  return value === '0' && /^limits\.(?:cpu|memory)$/.test(resource) ? 'node allocatable' : value
+}
+
+function writeEnvironment(writer: DescribeWriter, container: Container, pod?: Pod): void {
+  const { env = [], envFrom = [] } = container
   if (envFrom.length) writer.writeLine('Environment Variables from:', 2)
   for (const { configMapRef, secretRef, prefix } of envFrom) {
     const from = configMapRef ?? secretRef
@@ -109,7 +120,7 @@ function writeEnvironment(writer: DescribeWriter, { env = [], envFrom = [] }: Co
         3,
       )
     } else if (resourceFieldRef) {
-      writer.writeLine(`${name}:\t (${resourceFieldRef.resource})`, 3)
+      writer.writeLine(`${name}:\t${getResourceValue(container, resourceFieldRef)} (${resourceFieldRef.resource})`, 3)
     } else if (secretKeyRef) {
       writer.writeLine(
         `${name}:\t<set to the key '${secretKeyRef.key}' in secret '${secretKeyRef.name}'>\tOptional: ` +
@@ -245,10 +256,21 @@ function describeVolume(volume: Volume): [type: string, ...details: VolumeDetail
   )
 }
 
+function writeDownwardApiVolume(writer: DescribeWriter, { items = [] }: NonNullable<Volume['downwardAPI']>): void {
+  writer.writeLine('Type:\tDownwardAPI (a volume populated by information about the pod)', 2).writeLine('Items:', 2)
+  for (const { path, fieldRef, resourceFieldRef } of items)
+    writer.writeLine(`${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`, 3)
+}
+
 export function writeVolumes(writer: DescribeWriter, list: Volume[] = [], indent = ''): void {
   writer.writeLine(`${indent}Volumes:${list.length ? '' : `\t${NONE}`}`)
   for (const volume of list) {
     writer.writeLine(`${indent && ' '}${volume.name}:`, 1)
+    if (volume.downwardAPI) {
+      writeDownwardApiVolume(writer, volume.downwardAPI)
+      continue
+    }
+
     const described = describeVolume(volume)
     if (!described) {
       writer.writeLine('<unknown>', 1)

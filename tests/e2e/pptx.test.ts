@@ -198,3 +198,33 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   expect(flow!.images).toHaveLength(1)
   expect(stderr).toMatch(/a\.md:\d+: notice: a picture on slide 7 has a gradient/)
 })
+
+it('exports static slides with --with-clicks and --no-steps, and a drawing with too many shapes as an image', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const dots = Array.from({ length: 2001 }, (_, index) => {
+    return `<path class="line" d="M${10 + (index % 80) * 10} ${10 + Math.floor(index / 80) * 10}h4"/>`
+  })
+  await writeFile(join(folder, 'dots.drawing.svg'), `<svg viewBox="0 0 868 330">${dots.join('')}</svg>`)
+  await writeFile(
+    join(folder, 'a.md'),
+    '# Ponds\n\n## Seasons\n\n<!-- slide: incremental -->\n\n- Spring\n- Summer\n\n## Spawn\n\n![Eggs](dots.drawing.svg)\n',
+  )
+
+  async function exportWith(flag: string) {
+    const output = join(folder, `a${flag}.pptx`)
+    const args = [PODIUM_CLI, 'export', join(folder, 'a.md'), flag, '-o', output]
+    const { stderr } = await spawnCommand(process.execPath, args)
+    const { slides } = readPptx(await readFile(output))
+    expect(slides.flatMap(({ clicks }) => clicks)).toEqual([])
+
+    return { stderr, slides, lists: slides.filter(({ title }) => title === 'Seasons').map(({ body }) => body) }
+  }
+
+  expect((await exportWith('--with-clicks')).lists).toEqual([[], ['Spring'], ['Spring', 'Summer']])
+
+  const { stderr, slides, lists } = await exportWith('--no-steps')
+  expect(lists).toEqual([['Spring', 'Summer']])
+  expect(slides.find(({ title }) => title === 'Spawn')!.images).toHaveLength(1)
+  expect(stderr).toMatch(/notice: .*more than 2000 shapes/)
+})

@@ -6,6 +6,7 @@ import { UserError } from '#base/errors'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import extension from '#extension'
 import { resolveRealPath } from '../safe-write/real-path.ts'
+import { importConfig } from './import-config.ts'
 
 /** A folder with a deck.config.ts. */
 export interface Project {
@@ -33,15 +34,6 @@ const isSameFile = (a: string, b: string) => resolveRealPath(resolve(a)) === res
 export function findProjectConfig(): string | undefined {
   const path = resolve(CONFIG_FILE)
   return existsSync(path) && !isSameFile(path, resolveProjectPath(CONFIG_FILE)) ? path : undefined
-}
-
-async function importConfig(path: string): Promise<unknown> {
-  const { createJiti } = await import('jiti')
-  // Provided directly, so that the import also works with a global installation.
-  const virtualModules = { 'podium-slides': { ...(await import('#compiler')), ...(await import('#compiler/config')) } }
-  // Without caches, `podium present` sees every edit.
-  const jiti = createJiti(path, { fsCache: false, moduleCache: false, virtualModules })
-  return jiti.import(path, { default: true })
 }
 
 function rethrowWithLocation(error: unknown): never {

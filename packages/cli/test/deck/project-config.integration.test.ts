@@ -57,6 +57,17 @@ it('is read again after an edit', async () => {
   expect((await loadProject()).decks).toMatchObject([{ article: 'b.md' }])
 })
 
+it('is read again after an edit of a file that it imports', async () => {
+  const createModule = (article: string) => `export const entry: object = ${createEntry(article, 'en')}\n`
+  const folder = enterProject({
+    'deck.config.ts': `import { entry } from './entry.ts'\n${createConfig('entry')}`,
+    'entry.ts': createModule('a.md'),
+  })
+  expect((await loadProject()).decks).toMatchObject([{ article: 'a.md' }])
+  writeFileSync(join(folder, 'entry.ts'), createModule('b.md'))
+  expect((await loadProject()).decks).toMatchObject([{ article: 'b.md' }])
+})
+
 it.each([
   ['\nexport default {{', /^deck\.config\.ts:2: [^\n]+$/],
   ['export default {}', /^deck\.config\.ts: no decks found/],

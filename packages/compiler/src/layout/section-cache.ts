@@ -27,17 +27,28 @@ type Fields = Record<string, unknown>
 
 const isContainer = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
+/** What this compilation has moved, by original. Later steps get the same nodes, and needn't compare or copy them again. */
+const moved = new Map<unknown, { copy: Fields; shift: Shift }>()
+
+/** Whether a distance agrees with `shift`, which receives it if it has none yet. */
+function matchShift(shift: Shift, { line = 0, offset = 0 }: Shift): boolean {
+  return (shift.line ??= line) === line && (shift.offset ??= offset) === offset
+}
+
 function isShifted(before: Point, after: Point, shift: Shift): boolean {
-  const [lines, characters] = [after.line - before.line, (after.offset ?? 0) - (before.offset ?? 0)]
-  return (
-    before.column === after.column && (shift.line ??= lines) === lines && (shift.offset ??= characters) === characters
-  )
+  const distance = { line: after.line - before.line, offset: (after.offset ?? 0) - (before.offset ?? 0) }
+  return before.column === after.column && matchShift(shift, distance)
 }
 
 /** Compares plain data. With `shift`, all locations may differ by one distance, which it receives. */
 function isEqual(before: unknown, after: unknown, shift?: Shift, parent = ''): boolean {
   if (!isContainer(before) || !isContainer(after)) return before === after
   if (!shift && before === after) return true
+  if (shift && after.position) {
+    if (before === after) return matchShift(shift, {})
+    const known = moved.get(before)
+    if (known?.copy === after) return matchShift(shift, known.shift)
+  }
   // Positions are most of the data.
   if (shift && parent === 'position') {
     const [a, b] = [before as unknown as Position, after as unknown as Position]
@@ -73,22 +84,23 @@ function movePoint({ line, column, offset }: Point, shift: Shift): Point {
 }
 
 /** Copies plain data to another location. Nodes that were shared within it stay shared. */
-function move<T>(value: T, shift: Shift, copies = new Map<unknown, unknown>(), parent = ''): T {
+function move<T>(value: T, shift: Shift, parent = ''): T {
   if (!isContainer(value)) return value
-  if (Array.isArray(value)) return value.map(item => move(item, shift, copies)) as T
+  if (Array.isArray(value)) return value.map(item => move(item, shift)) as T
   if (parent === 'position') {
     const { start, end } = value as unknown as Position
     return { start: movePoint(start, shift), end: movePoint(end, shift) } as T
   }
-  if (copies.has(value)) return copies.get(value) as T
+  const known = moved.get(value)
+  if (known && known.shift.line === shift.line && known.shift.offset === shift.offset) return known.copy as T
   const copy: Fields = { ...value }
   for (const field in copy) {
     const item = copy[field]
     const unit = typeof item === 'number' && getUnit(field, parent)
     if (unit) copy[field] = item + (shift[unit] ?? 0)
-    else if (isContainer(item) && !isOpaque(field)) copy[field] = move(item, shift, copies, field)
+    else if (isContainer(item) && !isOpaque(field)) copy[field] = move(item, shift, field)
   }
-  copies.set(value, copy)
+  moved.set(value, { copy, shift })
   return copy as T
 }
 
@@ -107,6 +119,7 @@ const uses = new Map<string, number>()
 export function rotateSectionCache(): void {
   ;[previous, current] = [current, new Map()]
   uses.clear()
+  moved.clear()
 }
 
 export function clearSectionCache(): void {

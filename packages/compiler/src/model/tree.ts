@@ -39,6 +39,17 @@ export function findNodes<T extends Nodes['type']>(
   return found as (Nodes & { type: T })[]
 }
 
+/** Calls `enter` for a node and its descendants, in source order. Use it instead of `visit` for a whole article. */
+export function walkTree(
+  node: Nodes,
+  enter: (node: Nodes, parent: Parents | undefined, index: number) => void,
+  parent?: Parents,
+  index = 0,
+): void {
+  enter(node, parent, index)
+  if (isParent(node)) node.children.forEach((child, at) => walkTree(child, enter, node, at))
+}
+
 /** Whether a node passes the test, including the given ones. */
 export function hasNode(tree: Tree, test: (node: Nodes) => boolean): boolean {
   return toList(tree).some(node => test(node) || (isParent(node) && hasNode(node.children, test)))

@@ -33,7 +33,7 @@ export function findOmittedText(
   slides: Slide[],
   { article, language }: { article: Article; language: string },
 ): Pick<Deck, 'omitted' | 'textShare'> {
-  const shownRuns = new Set(listShownTexts(slides).flatMap(listRuns))
+  const shownRuns = collectRuns(listShownTexts(slides))
   const omitted: OmittedPassage[] = []
   let allWords = 0
   let omittedWords = 0
@@ -41,10 +41,14 @@ export function findOmittedText(
   for (const { title, blocks } of sections) {
     for (const block of blocks.filter(isForSlides)) {
       const leaves = listTextLeaves(block)
-      const units = leaves.flatMap(leaf => listOmittedUnits(leaf, shownRuns, article, language))
+      const leafWords = leaves.map(leaf => splitLowerCase(getText(leaf)))
+      // Splitting sentences is slow, and most blocks are shown whole.
+      const units = leaves
+        .filter((_, index) => markShownWords(leafWords[index]!, shownRuns).includes(false))
+        .flatMap(leaf => listOmittedUnits(leaf, shownRuns, article, language))
       const text = units.map(unit => unit.text).join(' ')
       const words = splitWords(text).length
-      const blockWords = leaves.flatMap(leaf => splitWords(getText(leaf))).length
+      const blockWords = leafWords.reduce((count, { length }) => count + length, 0)
 
       if (block.type !== 'code') {
         allWords += blockWords
@@ -103,32 +107,50 @@ function splitLowerCase(text: string): string[] {
   return splitWords(text.toLowerCase())
 }
 
+/** A trie of runs of words. */
+interface Runs {
+  isComplete?: boolean
+  next?: Map<string, Runs>
+}
+
+function addRun(runs: Runs, words: string[]): void {
+  let node = runs
+  for (const word of words) {
+    node.next ??= new Map()
+    if (!node.next.has(word)) node.next.set(word, {})
+    node = node.next.get(word)!
+  }
+  node.isComplete = true
+}
+
 /** A text with fewer words than a run, such as an item's name, is one run. */
-function listRuns(text: string): string[] {
-  const words = splitLowerCase(text)
-  const length = Math.max(1, words.length - RUN_LENGTH + 1)
-  return Array.from({ length }, (_, start) => words.slice(start, start + RUN_LENGTH).join(' '))
+function collectRuns(texts: string[]): Runs {
+  const runs: Runs = {}
+
+  for (const words of [...new Set(texts)].map(splitLowerCase)) {
+    const count = Math.max(1, words.length - RUN_LENGTH + 1)
+    for (let start = 0; start < count; start++) addRun(runs, words.slice(start, start + RUN_LENGTH))
+  }
+
+  return runs
 }
 
 /** Returns, for each word, whether it is in a run that a slide shows. */
-function markShownWords(words: string[], shownRuns: Set<string>): boolean[] {
+function markShownWords(words: string[], shownRuns: Runs): boolean[] {
   const isShown = words.map(() => false)
 
   for (const start of words.keys()) {
-    for (let end = start + RUN_LENGTH; end > start; end--) {
-      if (!shownRuns.has(words.slice(start, end).join(' '))) continue
-      isShown.fill(true, start, end)
-      break
+    let node: Runs | undefined = shownRuns
+    for (let end = start; node && end < words.length; end++) {
+      node = node.next?.get(words[end]!)
+      if (node?.isComplete) isShown.fill(true, start, end + 1)
     }
   }
 
   return isShown
 }
 
-function listOmittedUnits(leaf: Nodes, shownRuns: Set<string>, article: Article, language: string): TextUnit[] {
-  // Splitting sentences is slow, and most blocks are shown whole.
-  if (markShownWords(splitLowerCase(getText(leaf)), shownRuns).every(Boolean)) return []
-
+function listOmittedUnits(leaf: Nodes, shownRuns: Runs, article: Article, language: string): TextUnit[] {
   const units = splitIntoUnits(leaf, article, language)
   const words = units.map(({ text }) => splitLowerCase(text))
   const isShown = markShownWords(words.flat(), shownRuns)

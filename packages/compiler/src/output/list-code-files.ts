@@ -1,9 +1,9 @@
 import type { Article } from '../model/article.ts'
 import type { CodeFile } from '../model/deck.ts'
 import type { IncludeOrigin } from '../model/mdast.ts'
-import { visit } from 'unist-util-visit'
 import { locateLine } from '../model/article.ts'
 import { getStartLine } from '../model/nodes.ts'
+import { walkTree } from '../model/tree.ts'
 import { listAnswers, listPublicBlocks } from '../transform/public-content.ts'
 
 /** Lists the includes of the public text, each with the article's line of its block. */
@@ -11,7 +11,7 @@ export function listPublicOrigins(article: Article): IncludeOrigin[] {
   const origins: IncludeOrigin[] = []
 
   for (const block of [...listPublicBlocks(article), ...listAnswers(article)]) {
-    visit(block, node => {
+    walkTree(block, node => {
       for (const origin of node.data?.includes ?? [])
         origins.push({ ...origin, line: getStartLine(node.position ? node : block, article) })
     })

@@ -6,13 +6,12 @@ import type { Illustration } from '../../model/illustration-types.ts'
 import type { FoundDrawing } from '../../model/image-lookup.ts'
 import type { ArticleSources } from './report-leftover-markers.ts'
 import { slug } from 'github-slugger'
-import { visit } from 'unist-util-visit'
 import { isLabel } from '../../model/blocks.ts'
 import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
 import { listCredits } from '../../model/slide-credits.ts'
-import { findNodes, isParent } from '../../model/tree.ts'
+import { findNodes, isParent, walkTree } from '../../model/tree.ts'
 import { describePublicSecrets, findSecretLines } from '../../parse/includes/secret-files.ts'
 import { RE_PRIVATE_TITLE, RE_QUALIFIED_TITLE } from '../../parse/privacy/private-titles.ts'
 import { listPublicBlocks } from '../../transform/public-content.ts'
@@ -82,7 +81,7 @@ function reportPrivateLookingText(blocks: RootContent[], article: Article, { ill
   for (const [index, block] of blocks.entries()) {
     // A node without a position is on its parent's line.
     const lines = new Map<Nodes, number>()
-    visit(block, (node, _, parent) => {
+    walkTree(block, (node, parent) => {
       const line = node.position || !parent ? getStartLine(node, article) : lines.get(parent)!
       if (isParent(node)) lines.set(node, line)
       reportNodeText(node, line, article)

@@ -7,7 +7,7 @@ import type { SourceBlock } from './source-block.ts'
 import { SKIP, visit } from 'unist-util-visit'
 import { getHeadingId } from '../../model/headings.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
-import { findNodes, isParent, rewriteTree } from '../../model/tree.ts'
+import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { filterPublicMisses } from './near-misses.ts'
 import { removeBlockCredits, removePrivateCredits } from './private-credits.ts'
@@ -232,6 +232,8 @@ function flagBlock(block: SourceBlock): SourceBlock {
 
 /** Moves private code chunks out of lists and quotes: outputs check the flag on top-level blocks. */
 function hoistPrivateCode(block: RootContent): RootContent[] {
+  if (!hasNode(block, ({ data }) => Boolean(data?.private))) return [block]
+
   const chunks: RootContent[] = []
   visit(block, (node, _, parent) => {
     if (isNestedChunk(node, parent)) return SKIP

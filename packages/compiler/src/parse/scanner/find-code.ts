@@ -1,7 +1,7 @@
 /** Finds the code in Markdown source, where markers and other tools' syntax are literal text. */
 import type { Link, Nodes, Root } from 'mdast'
 import type { Span, SpanLookup } from './spans.ts'
-import { visit } from 'unist-util-visit'
+import { walkTree } from '../../model/tree.ts'
 import { getLineOffsets } from '../../text/line-lookup.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { createSearch, createSpanLookup, getSpan, maskSpans, readSpan } from './spans.ts'
@@ -100,7 +100,7 @@ function listNonTextNodes(text: string): NonTextNode[] {
   if (cached) return cached
 
   const found: NonTextNode[] = []
-  visit(tree, (node, index = 0, parent) => {
+  walkTree(tree, (node, parent, index) => {
     if (NON_TEXT_TYPES.has(node.type)) found.push({ node, previous: parent?.children[index - 1] })
   })
   nonTextNodes.set(tree, found.reverse())

@@ -59,6 +59,13 @@ it.each([
 it.each([
   [{ type: 'Pods', pods: { metric: { name: 'rps' }, target: { type: 'AverageValue', averageValue: '1k' } } }, '1k '],
   [{ type: 'External', external: { metric: { name: 'jobs' }, target: { type: 'Value', value: '30' } } }, '30 '],
+  [
+    {
+      type: 'ContainerResource',
+      containerResource: { name: 'cpu', container: 'web', target: { type: 'Utilization', averageUtilization: 60 } },
+    },
+    '60% ',
+  ],
 ])('lists the target of the metric %j', async (metric, target) => {
   const spec = { maxReplicas: 2, scaleTargetRef: { kind: 'Deployment', name: 'web' }, metrics: [metric] }
   const autoscaler = { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', spec }

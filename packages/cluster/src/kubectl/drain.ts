@@ -56,16 +56,27 @@ const blockerMessages = {
 
 const getPodKey = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`
 
-function createDrainError(node: string, errors: readonly string[]): UsageError {
-  return new UsageError(
-    `unable to drain node ${JSON.stringify(node)} due to error: ` +
-      `${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}, continuing command...\n` +
-      `There are pending nodes to be drained:\n ${node}\n${errors.join('\n')}`,
-  )
+/** The reasons why one node can't be drained. The command goes on with the other nodes. */
+class DrainError extends Error {
+  readonly reasons: readonly string[]
+
+  constructor(reasons: readonly string[]) {
+    super(reasons.length > 1 ? `[${reasons.join(', ')}]` : reasons[0])
+    this.reasons = reasons
+  }
 }
 
-/** @throws {UsageError} if a pod blocks the drain */
-function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: readonly Stored<Pod>[]): Stored<Pod>[] {
+/** Formats a duration as Go does: `1m0s`. */
+function formatGoDuration(ms: number): string {
+  if (ms < 1000) return `${ms}ms`
+
+  const minutes = Math.floor(ms / 60_000)
+  const hours = Math.floor(minutes / 60)
+  return `${hours ? `${hours}h` : ''}${minutes ? `${minutes % 60}m` : ''}${(ms % 60_000) / 1000}s`
+}
+
+/** @throws {DrainError} if a pod blocks the drain */
+function getPodsToEvict({ flags, warn }: CommandContext, pods: readonly Stored<Pod>[]): Stored<Pod>[] {
   const blocked: Record<keyof typeof blockerMessages, string[]> = { daemonSet: [], local: [], unmanaged: [] }
   const warnings: Record<string, string[]> = {}
   const evictable: Stored<Pod>[] = []
@@ -89,7 +100,7 @@ function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: rea
   const errors = (Object.keys(blockerMessages) as (keyof typeof blockerMessages)[])
     .filter(key => blocked[key].length)
     .map(key => `cannot delete ${blockerMessages[key]}: ${blocked[key].join(', ')}`)
-  if (errors.length) throw createDrainError(node, errors)
+  if (errors.length) throw new DrainError(errors)
   const messages = Object.entries(warnings).map(([what, names]) => `${what}: ${names.join(', ')}`)
   if (messages.length) warn(`Warning: ${messages.join('; ')}`)
   return evictable
@@ -97,7 +108,7 @@ function getPodsToEvict({ flags, warn }: CommandContext, node: string, pods: rea
 
 /**
  * Evicts a pod, retrying while its disruption budget forbids it, and waits until it is deleted. Returns an error
- * message if `--timeout` expires between retries.
+ * message if `--timeout` expires.
  */
 async function evictPod(
   context: CommandContext,
@@ -107,11 +118,12 @@ async function evictPod(
   const { name, namespace, uid } = pod.metadata
   const grace = context.flags.getNumber('grace-period')
   const errorPrefix = `error when evicting pods/${JSON.stringify(name)} -n ${JSON.stringify(namespace)}`
+  const timeout = `global timeout reached: ${formatGoDuration(context.flags.getDuration('timeout') ?? 0)}`
+  const isExpired = () => context.api.now() >= (context.deadline ?? Infinity)
 
   while (!context.signal.aborted) {
     context.print(`evicting pod ${namespace}/${name}`)
-    if (context.api.now() >= (context.deadline ?? Infinity))
-      return `${errorPrefix}: global timeout reached: ${context.flags.getString('timeout')}`
+    if (isExpired()) return `${errorPrefix}: ${timeout}`
 
     try {
       await callApi(context, 'POST', buildApiPath(resource, namespace, name, 'eviction'), {
@@ -130,29 +142,63 @@ async function evictPod(
       await context.api.sleep(5_000)
     }
   }
-  await waitForDeletion(context, { resource, name, namespace: namespace! }, uid)
+
+  try {
+    await waitForDeletion(context, { resource, name, namespace: namespace! }, uid)
+  } catch (error) {
+    if (!(error instanceof UsageError) || !isExpired()) throw error
+    return `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: ${timeout}`
+  }
   context.print(`pod/${name} evicted`)
   return undefined
+}
+
+/** @throws {DrainError} */
+async function drainNode(context: CommandContext, pods: DiscoveredResource, node: string): Promise<void> {
+  const { api, flags } = context
+  const query = formatQuery({
+    fieldSelector: `spec.nodeName=${node}`,
+    labelSelector: flags.getString('pod-selector'),
+    limit: 500,
+  })
+  const { items } = await callApi<List<Pod>>(context, 'GET', `${buildApiPath(pods)}${query}`)
+
+  // Each node gets the whole timeout.
+  const timeout = flags.getDuration('timeout')
+  const timed = { ...context, deadline: timeout ? api.now() + timeout : undefined }
+  const evictions = getPodsToEvict(context, items).map(pod => evictPod(timed, pods, pod))
+  const errors = (await Promise.all(evictions)).filter(error => error !== undefined)
+  if (errors.length) throw new DrainError(errors)
+}
+
+function formatFailures(failures: [node: string, error: DrainError][]): string {
+  const summaries = failures.map(
+    ([node, { message }]) => `unable to drain node "${node}" due to error: ${message}, continuing command...`,
+  )
+
+  return [
+    summaries.join('\nerror: '),
+    'There are pending nodes to be drained:',
+    ...failures.map(([node]) => ` ${node}`),
+    ...failures.flatMap(([, { reasons }]) => reasons),
+  ].join('\n')
 }
 
 export async function runDrain(context: CommandContext): Promise<void> {
   const nodes = await getTargetNodes(context, 'drain')
   const pods = await resolveResource(context, 'pods')
   await setUnschedulable(context, true, nodes)
-  for (const {
-    resource,
-    object: { metadata },
-  } of nodes) {
-    const onNode = formatQuery({
-      fieldSelector: `spec.nodeName=${metadata.name}`,
-      labelSelector: context.flags.getString('pod-selector'),
-      limit: 500,
-    })
-    const { items } = await callApi<List<Pod>>(context, 'GET', `${buildApiPath(pods)}${onNode}`)
-    const evictions = getPodsToEvict(context, metadata.name, items).map(pod => evictPod(context, pods, pod))
-    const errors = (await Promise.all(evictions)).filter(error => error !== undefined)
-    if (errors.length) throw createDrainError(metadata.name, errors)
 
-    context.print(`${getQualifiedKind(resource)}/${metadata.name} drained`)
+  const failures: [node: string, error: DrainError][] = []
+  for (const { resource, object } of nodes) {
+    const { name } = object.metadata
+    try {
+      await drainNode(context, pods, name)
+      context.print(`${getQualifiedKind(resource)}/${name} drained`)
+    } catch (error) {
+      if (!(error instanceof DrainError)) throw error
+      failures.push([name, error])
+    }
   }
+  if (failures.length) throw new UsageError(formatFailures(failures))
 }

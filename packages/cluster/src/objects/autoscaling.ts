@@ -15,6 +15,7 @@ export interface MetricSpec {
   pods?: CustomMetricSource
   object?: CustomMetricSource
   external?: CustomMetricSource
+  containerResource?: { name: string; target: MetricValue & { type: string } }
   resource?: { name: string; target: MetricValue & { type: string } }
 }
 

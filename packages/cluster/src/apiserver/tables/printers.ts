@@ -191,11 +191,12 @@ function formatMetricValue({ averageUtilization, averageValue }: MetricValue = {
 }
 
 function formatMetric(metric: MetricSpec, currentMetrics: MetricStatus[]): string {
-  const { type, resource, pods, object, external } = metric
-  // The cluster has no custom or external metrics, so their current value is never known.
+  const { type, resource, containerResource, pods, object, external } = metric
+  // The cluster has no custom, external or per-container metrics, so their current value is never known.
   const target = (pods ?? object ?? external)?.target
   if (target?.averageValue) return `<unknown>/${target.averageValue}${pods ? '' : ' (avg)'}`
   if (target?.value) return `<unknown>/${target.value}`
+  if (containerResource) return `${containerResource.name}: <unknown>/${formatMetricValue(containerResource.target)}`
 
   if (type !== 'Resource' || !resource) return '<unknown>'
   const current = currentMetrics.find(each => each.resource?.name === resource.name)?.resource?.current

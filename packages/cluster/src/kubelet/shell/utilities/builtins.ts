@@ -124,11 +124,11 @@ export const builtins: Readonly<Record<string, ShellUtility>> = {
     return 0
   },
   'expr': createPrintUtility(({ scope }, args) => String(evaluateArithmetic(args.join(' '), scope.variables))),
-  'printenv': ([name], { machine, scope, io }) => {
-    if (name === undefined) return runEnv([], { machine, scope, io })
-    const value = scope.variables[name] ?? scope.unset?.(name)
-    io.out(value === undefined ? '' : `${value}\n`)
-    return Number(value === undefined)
+  'printenv': (names, { machine, scope, io }) => {
+    if (names.length === 0) return runEnv([], { machine, scope, io })
+    const values = names.map(name => scope.variables[name] ?? scope.unset?.(name))
+    io.out(values.map(value => (value === undefined ? '' : `${value}\n`)).join(''))
+    return Number(values.includes(undefined))
   },
   'pwd': createPrintUtility(({ machine }) => machine.cwd),
   'read': runRead,

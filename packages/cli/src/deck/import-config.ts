@@ -3,7 +3,7 @@ import type { TransformOptions, TransformResult } from 'jiti'
 /** The latest transform of each file. Babel would otherwise take longer than the article on every save. */
 const transforms = new Map<string | undefined, { input: string; result: TransformResult }>()
 
-/** Imports a deck config. Every call evaluates it and its imports again, so `podium present` sees every edit. */
+/** Imports a deck config. Every call evaluates it and its TypeScript imports again. Node caches JavaScript modules. */
 export async function importConfig(path: string): Promise<unknown> {
   const { createJiti } = await import('jiti')
   // Provided directly, so that the import also works with a global installation.

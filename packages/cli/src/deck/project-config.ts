@@ -1,6 +1,6 @@
 import type { DeckEntry } from '#compiler/config'
 import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { relative, resolve } from 'node:path'
 import process from 'node:process'
 import { UserError } from '#base/errors'
 import { projectRoot, resolveProjectPath } from '#base/paths'
@@ -39,7 +39,10 @@ export function findProjectConfig(): string | undefined {
 function rethrowWithLocation(error: unknown): never {
   const message = error instanceof Error ? error.message : String(error)
   const line = /deck\.config\.ts:(\d+)/.exec(error instanceof Error ? `${message} ${error.stack}` : '')?.[1]
-  throw new UserError(`${CONFIG_FILE}${line ? `:${line}` : ''}: ${message.split('\n')[0]!.trim()}`, { cause: error })
+  // A syntax error may be in an imported file, which jiti names on the message's last line.
+  const [, file, fileLine] = /^ParseError: [\s\S]*\n *(\S.*):(\d+):\d+$/.exec(message) ?? []
+  const location = file ? `${relative(process.cwd(), file)}:${fileLine}` : `${CONFIG_FILE}${line ? `:${line}` : ''}`
+  throw new UserError(`${location}: ${message.split('\n')[0]!.trim()}`, { cause: error })
 }
 
 async function validateConfig(config: unknown, isBuiltIn: boolean): Promise<DeckEntry[]> {

@@ -77,3 +77,8 @@ it.each([
   enterProject({ 'deck.config.ts': config })
   await expect(loadProject()).rejects.toThrow(message)
 })
+
+it('names the imported file that has a syntax error', async () => {
+  enterProject({ 'deck.config.ts': "import './parts/entry.ts'\n", 'parts/entry.ts': "\nexport const name = 'Ponds\n" })
+  await expect(loadProject()).rejects.toThrow(/^parts[/\\]entry\.ts:2: [^\n]+$/)
+})

@@ -27,7 +27,7 @@ type Fields = Record<string, unknown>
 
 const isContainer = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
-/** What this compilation has moved, by original. Later steps get the same nodes, and needn't compare or copy them again. */
+/** This compilation's shifted copies, keyed by the original, so that later steps don't compare or copy them again. */
 const moved = new Map<unknown, { copy: Fields; shift: Shift }>()
 
 /** Whether a distance agrees with `shift`, which receives it if it has none yet. */
@@ -45,7 +45,7 @@ function isEqual(before: unknown, after: unknown, shift?: Shift, parent = ''): b
   if (!isContainer(before) || !isContainer(after)) return before === after
   if (!shift && before === after) return true
   if (shift && after.position) {
-    if (before === after) return matchShift(shift, {})
+    if (before === after) return matchShift(shift, { line: 0, offset: 0 })
     const known = moved.get(before)
     if (known?.copy === after) return matchShift(shift, known.shift)
   }

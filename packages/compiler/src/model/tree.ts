@@ -39,15 +39,14 @@ export function findNodes<T extends Nodes['type']>(
   return found as (Nodes & { type: T })[]
 }
 
-/** Calls `enter` for a node and its descendants, in source order. Use it instead of `visit` for a whole article. */
-export function walkTree(
-  node: Nodes,
-  enter: (node: Nodes, parent: Parents | undefined, index: number) => void,
-  parent?: Parents,
-  index = 0,
-): void {
-  enter(node, parent, index)
-  if (isParent(node)) node.children.forEach((child, at) => walkTree(child, enter, node, at))
+/** Calls `enter` for a node and its descendants, in source order. It is many times faster than `visit`. */
+export function walkTree(tree: Nodes, enter: (node: Nodes, parent: Parents | undefined, index: number) => void): void {
+  function walk(node: Nodes, parent: Parents | undefined, index: number): void {
+    enter(node, parent, index)
+    if (isParent(node)) node.children.forEach((child, childIndex) => walk(child, node, childIndex))
+  }
+
+  walk(tree, undefined, 0)
 }
 
 /** Whether a node passes the test, including the given ones. */

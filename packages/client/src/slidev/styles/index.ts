@@ -4,6 +4,7 @@ import '@fontsource-variable/jetbrains-mono/wght.css'
 import '@fontsource-variable/newsreader/opsz.css'
 import '@fontsource-variable/newsreader/opsz-italic.css'
 import '../../styles/all.css'
+// The dev server removes this line and joins the files: see createJoinLayoutStylesPlugin.
 import './layouts.ts'
 import '../../styles/diagram.css'
 import '../../styles/drawing.css'

@@ -9,7 +9,7 @@ import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
 import { drawInEnglish } from '../chart-timing.ts'
 import { listCells, listDrawnNodes, readPart } from './check-scheduling-chart.ts'
-import { courseInputs, PREFERRING_REPLICAS } from './course-inputs.ts'
+import { AVOIDING_REPLICAS, courseInputs, PREFERRING_REPLICAS } from './course-inputs.ts'
 
 interface Page {
   drawing: StepDrawing
@@ -154,5 +154,5 @@ it('gives a reason for each winner, and the page shows that it is true', () => {
     }
   })
 
-  fc.assert(property, { examples: [[PREFERRING_REPLICAS]], numRuns: scaleRuns(25, 6) })
+  fc.assert(property, { examples: [[PREFERRING_REPLICAS], [AVOIDING_REPLICAS]], numRuns: scaleRuns(25, 6) })
 })

@@ -56,6 +56,13 @@ const spreading = fc
     { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable, labelSelector: { matchLabels: { app: 'shop' } } },
   ])
 
+/** The second replica avoids both the first one and the database. */
+export const AVOIDING_REPLICAS: object = {
+  nodes: createNodes(...[2, 2, 8, 2].map(cpu => ({ cpu }))),
+  pods: ['n1', 'n2'].map((node, index) => ({ name: `db-${index}`, node, cpu: '250m', labels: { app: 'db' } })),
+  pod: createDeployment('shop', 2, { ...createSpec({}), affinity: { podAntiAffinity: NEAR_DB } }),
+}
+
 /** Returns the value in one run of three. */
 function pickSometimes<T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> {
   return fc.oneof({ weight: 2, arbitrary: fc.constant(undefined) }, arbitrary)

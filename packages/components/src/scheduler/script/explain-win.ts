@@ -98,7 +98,9 @@ export function describeSpreading(chart: DecisionChart): Params | undefined {
 function explainAdvantage(chart: DecisionChart, advantage: Advantage, subject: Text): Phrase {
   const { plugin, rival } = advantage
   const winner = getChosenNode(chart)
-  const pods = plugin === POD_AFFINITY && describeAvoidedPods(chart, rival, winner)
+  // "n1 already has a db pod" can't stand in a sentence that must name the winner.
+  const namesWinner = subject === getUncutName(winner)
+  const pods = plugin === POD_AFFINITY && !namesWinner && describeAvoidedPods(chart, rival, winner)
   if (pods) return { key: 'scene.chart.already-has', params: { plugin, rival: getNodeName(rival), pods } }
 
   const others = listFeasibleNodes(chart.nodes).filter(node => node !== winner)

@@ -45,6 +45,8 @@ export function createOptimizeDepsPlugin({ data, userRoot, clientRoot }: Resolve
   }
 }
 
+const LAYOUTS_IMPORT = "import './layouts.ts'"
+
 /** Serves the layouts' style sheets at the end of `all.css`. A build imports each, to leave out the unused ones. */
 export function createJoinLayoutStylesPlugin(): Plugin {
   return {
@@ -54,7 +56,7 @@ export function createJoinLayoutStylesPlugin(): Plugin {
     transform: {
       filter: { id: /\/packages\/client\/src\/(?:styles\/all\.css|slidev\/styles\/index\.ts)(?:\?|$)/ },
       handler(code, id) {
-        if (!id.includes('/styles/all.css')) return { code: code.replace("import './layouts.ts'", ''), map: null }
+        if (!id.includes('/styles/all.css')) return { code: code.replace(LAYOUTS_IMPORT, ''), map: null }
 
         const names = readdirSync(join(dirname(id), 'layouts')).filter(name => name.endsWith('.css'))
         const imports = names.sort().map(name => `@import './layouts/${name}';`)

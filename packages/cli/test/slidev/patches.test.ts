@@ -56,6 +56,7 @@ describe('patches of generated code', () => {
     ['first-slide-plugins.ts: RE_FRONTMATTER_FACADE', CLI, "'${VIRTUAL_SLIDE_PREFIX}${no}/frontmatter'"],
     ["hold-export.ts: '<head>'", PAGE, '<head>'],
     ['loading-screen-plugin.ts: APP_ELEMENT', PAGE, '<div id="app">'],
+    ['optimize-deps.ts: LAYOUTS_IMPORT', 'packages/client/src/slidev/styles/index.ts', "import './layouts.ts'"],
     ['reconnect.ts: RE_ENTRY_SCRIPT', PAGE, '<script type="module" src="__ENTRY__"></script>'],
     ['skip-unocss.ts: INCLUDE_COMMENT', CLI, '// @unocss-include'],
     ['strip-local-paths.ts: RE_KEY_FOLDERS', CLI, '/.slidev/virtual/import-glob"'],

@@ -98,7 +98,7 @@ export function describeSpreading(chart: DecisionChart): Params | undefined {
 function explainAdvantage(chart: DecisionChart, advantage: Advantage, subject: Text): Phrase {
   const { plugin, rival } = advantage
   const winner = getChosenNode(chart)
-  // "n1 already has a db pod" can't stand in a sentence that must name the winner.
+  // "n1 already has a db pod" omits the winner, so skip it if the sentence must name that node.
   const namesWinner = subject === getUncutName(winner)
   const pods = plugin === POD_AFFINITY && !namesWinner && describeAvoidedPods(chart, rival, winner)
   if (pods) return { key: 'scene.chart.already-has', params: { plugin, rival: getNodeName(rival), pods } }

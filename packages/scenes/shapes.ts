@@ -8,7 +8,6 @@ export type {
   Tween,
 } from './src/draw/drawing-pieces.ts'
 export { renderPiece } from './src/draw/drawing-pieces.ts'
-export type { Point } from './src/draw/edge-routing.ts'
 export type { TimedMessage } from './src/draw/message-order.ts'
 export { toIdList } from './src/draw/message-order.ts'
 export { renderShape } from './src/draw/shapes-to-svg.ts'

@@ -1,10 +1,6 @@
 import type { Page } from 'playwright-chromium'
+import type { Position } from '#base/geometry'
 import { setTimeout as sleep } from 'node:timers/promises'
-
-export interface Point {
-  x: number
-  y: number
-}
 
 /** Chromium starts no fling if a finger rests for 80 ms before it lifts. A fling would swallow the next tap. */
 const REST_MS = 100
@@ -15,10 +11,10 @@ const REST_MS = 100
  * @param page receives the gesture
  * @param frames the positions of all fingers, first where they land and then after each move
  */
-async function dispatchGesture(page: Page, frames: Point[][]): Promise<void> {
+async function dispatchGesture(page: Page, frames: Position[][]): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const timestamp = Date.now() / 1000
-  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', points: Point[], timestamp?: number) =>
+  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', points: Position[], timestamp?: number) =>
     session.send('Input.dispatchTouchEvent', {
       type,
       touchPoints: points.map((point, id) => ({ ...point, id })),
@@ -37,18 +33,18 @@ function interpolate(from: number, to: number, steps: number): number[] {
 }
 
 /** Swipes horizontally from a point by a distance in px. Negative is to the left. */
-export function swipe(page: Page, { x, y }: Point, distance: number): Promise<void> {
+export function swipe(page: Page, { x, y }: Position, distance: number): Promise<void> {
   const frames = interpolate(x, x + distance, 8).map(x => [{ x, y }])
   return dispatchGesture(page, frames)
 }
 
 /** Taps a point, whatever element is there. */
-export function tap(page: Page, point: Point): Promise<void> {
+export function tap(page: Page, point: Position): Promise<void> {
   return dispatchGesture(page, [[point]])
 }
 
 /** Pinches around a point from one finger distance to another, in px. Spreading zooms in. */
-export function pinch(page: Page, { x, y }: Point, from: number, to: number): Promise<void> {
+export function pinch(page: Page, { x, y }: Position, from: number, to: number): Promise<void> {
   const frames = interpolate(from, to, 12).map(apart => [-1, 1].map(side => ({ x: x + (side * apart) / 2, y })))
   return dispatchGesture(page, frames)
 }

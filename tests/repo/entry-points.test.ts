@@ -10,11 +10,13 @@ function listImports(name: string): string[] {
 
 // Browsers load these unbundled in `podium present`, so one heavy re-export would slow down every slide.
 it.each([
+  ['base/html', 2],
   ['compiler/config', 2],
   ['compiler/typography', 4],
   ['compiler/branding', 3],
   ['compiler/exercises', 4],
   ['compiler/sleep', 2],
+  ['compiler/sum', 2],
   ['compiler/utils', 14],
   ['cluster/objects', 4],
   ['cluster/quantity', 3],

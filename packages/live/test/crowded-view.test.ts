@@ -5,6 +5,7 @@ import { readMessages } from '#client/catalogs'
 import { languages } from '#client/messages'
 import { createTranslator } from '#client/translate'
 import { createFromManifest, joinNode, kubectl, pass, startCluster } from '#cluster/simulation'
+import { sum } from '#compiler/sum'
 import { drawFrames } from '#scenes/draw'
 import { DEPLOYMENT_MANIFEST, running, takeSnapshot } from '#scenes/script'
 import { VIEW_SIZE } from '#scenes/size'
@@ -40,7 +41,6 @@ function countPods({ parts }: StepDrawing): [cards: number, processes: number] {
     )
   const crowds = parts.filter(({ id }) => id.endsWith('/pods')).map(part => Number(getTexts(part)[0]))
   const named = parts.filter(({ id }) => /^[a-z\d]{5}$/.test(id))
-  const sum = (counts: number[]) => counts.reduce((sum, count) => sum + count, 0)
   return [sum(counted), sum(crowds) + named.length]
 }
 

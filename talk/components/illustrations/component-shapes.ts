@@ -1,5 +1,5 @@
 /** Components and the arrows between them, in px of the slide canvas. */
-import type { Box, Hue, Shape, SymbolName } from '#kubernetes/drawing'
+import type { Box, Hue, Point, Shape, SymbolName } from '#kubernetes/drawing'
 import {
   createLabel,
   createPath,
@@ -21,7 +21,7 @@ import {
 } from '#kubernetes/drawing'
 import { drawArrow, drawBold, drawLines, middle } from './shapes.ts'
 
-export type Point = readonly [x: number, y: number]
+export type { Point }
 
 /** `active` acts in this step, `upcoming` hasn't been introduced yet, and the story has left a `dimmed` one. */
 export type ComponentState = 'active' | 'idle' | 'upcoming' | 'dimmed' | 'failed'

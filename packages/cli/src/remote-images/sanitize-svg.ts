@@ -1,6 +1,7 @@
 /** Writes an untrusted SVG again from its parsed elements, so that a browser can't read it differently. */
 import { Buffer } from 'node:buffer'
 import { DOMParser } from '@xmldom/xmldom'
+import { escapeHtml } from '#base/html'
 import { decodeText, decodeUrl } from '#compiler/utils'
 import { isElement, isText } from '#diagrams/drawings'
 
@@ -26,13 +27,8 @@ const RE_CSS_IMAGE_SET = /image-set\(/gi
 /** Illustrator declares its namespaces and styles as entities. */
 const RE_ENTITY_DECLARATION = /<!ENTITY\s+(\w+)\s+"([^"&<]{0,200})"\s*>/g
 const RE_ENTITY = /&(\w+);/g
-const RE_XML_SPECIAL = /[&<>"]/g
 const MAX_ENTITY_REFERENCES = 100_000
 const MAX_NESTED_IMAGES = 3
-
-function escapeXml(text: string): string {
-  return text.replace(RE_XML_SPECIAL, character => `&#${character.charCodeAt(0)};`)
-}
 
 /** CSS reads `\75rl(` as `url(`. */
 function unescapeLetter(escape: string, hex?: string, literal = ''): string {
@@ -68,7 +64,7 @@ function serializeAttribute({ name, localName, namespaceURI, value }: Attr, dept
   if (isForeign || RE_UNSAFE_ATTRIBUTE.test(name)) return ''
 
   const safe = RE_URL_ATTRIBUTE.test(name) ? sanitizeUrl(value.trim(), depth) : sanitizeCss(value)
-  return safe === undefined ? '' : ` ${isLink ? 'xlink:href' : name}="${escapeXml(safe)}"`
+  return safe === undefined ? '' : ` ${isLink ? 'xlink:href' : name}="${escapeHtml(safe)}"`
 }
 
 function isSafeElement(element: Element): boolean {
@@ -83,7 +79,7 @@ function isSafeElement(element: Element): boolean {
 }
 
 function serializeNode(node: Node, depth: number, parentNamespace?: string): string {
-  if (isText(node)) return escapeXml(node.data)
+  if (isText(node)) return escapeHtml(node.data)
   if (!isElement(node) || !isSafeElement(node)) return ''
 
   const namespace = node.namespaceURI ?? SVG
@@ -93,7 +89,7 @@ function serializeNode(node: Node, depth: number, parentNamespace?: string): str
 
   const content =
     node.localName === 'style'
-      ? escapeXml(sanitizeCss(node.textContent ?? ''))
+      ? escapeHtml(sanitizeCss(node.textContent ?? ''))
       : Array.from(node.childNodes, child => serializeNode(child, depth, namespace)).join('')
   return `<${node.localName}${attributes.join('')}>${content}</${node.localName}>`
 }

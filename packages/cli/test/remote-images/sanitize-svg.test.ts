@@ -31,7 +31,7 @@ it.each([
   '<use xlink:href="#a" fill="url(#b)"></use>',
   '<image href="data:image/png;base64,AAAA"></image>',
   "<style>@font-face { src: url('data:font/woff2;base64,AAAA') }</style>",
-  '<foreignObject><div xmlns="http://www.w3.org/1999/xhtml">é &#60; b</div></foreignObject>',
+  '<foreignObject><div xmlns="http://www.w3.org/1999/xhtml">é &lt; b</div></foreignObject>',
   '<animate attributeName="opacity" to="0"></animate>',
 ])('keeps %s', content => {
   expect(sanitize(wrap(content))).toBe(wrap(content))

@@ -1,7 +1,7 @@
 import type { Position } from './links.ts'
 import type { SiteData, TableOfContents } from './table-of-contents.ts'
+import { escapeHtml } from '#base/html'
 import { getMessages } from '../locales/messages.ts'
-import { escapeHtml } from './escape-html.ts'
 import { renderIcon } from './icons.ts'
 import { findExercise, findSection, formatUnitTitle, getLinks, TABS, translatePosition } from './links.ts'
 import { getPageInfo, getPageState, openResults, resolveSiteUrl } from './page-state.ts'

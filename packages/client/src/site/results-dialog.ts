@@ -1,6 +1,6 @@
 import type { TableOfContents } from './table-of-contents.ts'
+import { escapeHtml } from '#base/html'
 import { getMessages } from '../locales/messages.ts'
-import { escapeHtml } from './escape-html.ts'
 import { formatResults } from './format-results.ts'
 import { getPageInfo, subscribe } from './page-state.ts'
 import { isProgressSaved, readProgress, resetProgress, updateProgress } from './progress.ts'

@@ -1,7 +1,7 @@
 import type { SearchIndex, SearchResult } from './search.ts'
 import type { TableOfContents } from './table-of-contents.ts'
+import { escapeHtml } from '#base/html'
 import { getMessages } from '../locales/messages.ts'
-import { escapeHtml } from './escape-html.ts'
 import { renderIcon } from './icons.ts'
 import { formatUnitTitle } from './links.ts'
 import { getPageInfo, resolveSiteUrl } from './page-state.ts'

@@ -1,6 +1,7 @@
 import type { View } from './page-state.ts'
 import type { Term, TermMatch } from './search-terms.ts'
 import type { SearchPassage, SearchStep, TableOfContents, Unit } from './table-of-contents.ts'
+import { sum } from '#compiler/sum'
 import { findSection, getReadingLink, getSlideLink } from './links.ts'
 import { createQueryParser } from './search-query.ts'
 import { cleanText, findTerm, normalizeForSearch } from './search-terms.ts'
@@ -52,8 +53,6 @@ interface FieldMatch extends Field {
   /** For the whole query, then for each keyword. */
   matches: (TermMatch | undefined)[]
 }
-
-const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0)
 
 function createField(kind: Field['kind'], written = '', step?: SearchStep): Field {
   const text = cleanText(written)

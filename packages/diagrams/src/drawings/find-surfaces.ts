@@ -1,4 +1,5 @@
-import type { ClickRange, DrawingPart, Point, ShapePart } from './types.ts'
+import type { Point } from '#base/geometry'
+import type { ClickRange, DrawingPart, ShapePart } from './types.ts'
 import { containsPoint, getCenter, intersects } from './geometry.ts'
 
 /** The shape below a part during some clicks. Without one, the part is on the page. */

@@ -1,4 +1,5 @@
-import type { Bounds, Matrix, Point } from './types.ts'
+import type { Point } from '#base/geometry'
+import type { Bounds, Matrix } from './types.ts'
 import svgpath from 'svgpath'
 
 const CURVE_STEPS = 8
@@ -42,14 +43,19 @@ export function flattenPath(path: ReturnType<typeof svgpath>, curveSteps: number
     if (command === 'H') outline.push([values[0]!, y])
     else if (command === 'V') outline.push([x, values[0]!])
     else if (command === 'Z') outline.push(outline[0]!)
-    else if (values.length === 2) outline.push(values as Point)
+    else if (values.length === 2) outline.push(readPoint(values, 0))
     else outline.push(...sampleCurve([x, y, ...values], curveSteps))
   })
   return outlines
 }
 
+function readPoint(values: number[], index: number): Point {
+  const [x = 0, y = 0] = values.slice(2 * index)
+  return [x, y]
+}
+
 function sampleCurve(values: number[], steps: number): Point[] {
-  const controls = Array.from({ length: values.length / 2 }, (_, i) => values.slice(2 * i, 2 * i + 2) as Point)
+  const controls = Array.from({ length: values.length / 2 }, (_, i) => readPoint(values, i))
   return Array.from({ length: steps }, (_, step) => getCurvePoint(controls, (step + 1) / steps))
 }
 

@@ -2,8 +2,9 @@
  * No ink is readable on every photo, so lines and labels get a backing in the paper's colour. The styles are inline,
  * so that a page without photos loads none of them.
  */
+import type { Point } from '#base/geometry'
 import type { Surface } from './find-surfaces.ts'
-import type { ClickRange, DrawingPart, IconPart, Photo, Point, ShapePart, TextPart } from './types.ts'
+import type { ClickRange, DrawingPart, IconPart, Photo, ShapePart, TextPart } from './types.ts'
 import { findSurfaces, isOpaque, listShapesAt, splitClicks } from './find-surfaces.ts'
 import { getCorners, intersects } from './geometry.ts'
 import { splitLine } from './split-lines.ts'

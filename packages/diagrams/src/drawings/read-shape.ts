@@ -1,5 +1,6 @@
+import type { Point } from '#base/geometry'
 import type { Region } from '#compiler/photos'
-import type { PartStyle, Point, ShapePart } from './types.ts'
+import type { PartStyle, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
 import { flattenPath, getBounds, getDistance, transformPoint } from './geometry.ts'
 import { DrawingError, getLine, isInRange, readAttribute, readLength, readProperty } from './parse-svg.ts'

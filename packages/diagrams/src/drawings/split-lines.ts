@@ -1,5 +1,6 @@
 /** No colour is readable both on the page and on a panel, so a line is cut where it enters or leaves one. */
-import type { DrawingPart, Point, ShapePart } from './types.ts'
+import type { Point } from '#base/geometry'
+import type { DrawingPart, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
 import { listShapesAt, sharesClick } from './find-surfaces.ts'
 import { flattenPath, getDistance, interpolate, intersects } from './geometry.ts'

@@ -1,7 +1,7 @@
+import type { Point } from '#base/geometry'
 import type { PhotoLookup } from '#compiler'
 import type { Region } from '#compiler/photos'
 
-export type Point = [x: number, y: number]
 export type Matrix = [a: number, b: number, c: number, d: number, e: number, f: number]
 
 export interface Bounds {

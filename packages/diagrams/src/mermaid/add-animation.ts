@@ -2,8 +2,8 @@ import type { Page } from 'playwright-core'
 import type { Highlight, ParsedDiagram, UnfoldAnimation } from '#unfold'
 import type { PageGlobals } from './page/index.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
+import { escapeHtml } from '#base/html'
 import { BLOCK_CLOSERS, createUnfoldAnimation } from '#unfold'
-import { escapeXml } from './svg-utils.ts'
 
 /** Line ranges to highlight, from the code fence. */
 const RE_CLICKS = /^%% clicks (.+)$/m
@@ -30,7 +30,7 @@ export async function addUnfoldAnimation(
   let before = 0
   return drawings.map((drawing, i) => {
     const moveIndexes = order.slice(before, (before += edgeKeys[i]!.length))
-    const film = escapeXml(JSON.stringify(sliceAnimation(animation, moveIndexes)))
+    const film = escapeHtml(JSON.stringify(sliceAnimation(animation, moveIndexes)))
     return { ...drawing, svg: drawing.svg.replace('<svg ', () => `<svg data-film="${film}" `) }
   })
 }
@@ -80,7 +80,7 @@ function listEdgeKeys(svg: string): string[] {
 
 /** Returns the move index of each edge. */
 function matchEdgesToMoves({ moves }: UnfoldAnimation, edgeKeys: string[]): number[] {
-  const remaining = moves.map(({ from, to }, i) => ({ way: `${escapeXml(from)} ${escapeXml(to)}`, i }))
+  const remaining = moves.map(({ from, to }, i) => ({ way: `${escapeHtml(from)} ${escapeHtml(to)}`, i }))
   return edgeKeys.flatMap(way => {
     const at = remaining.findIndex(move => move.way === way)
     return at < 0 ? [] : remaining.splice(at, 1).map(({ i }) => i)

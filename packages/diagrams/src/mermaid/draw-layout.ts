@@ -1,5 +1,7 @@
-import type { DiagramLayout, LayoutEdge, LayoutGroup, LayoutNode, Point } from './layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { DiagramLayout, LayoutEdge, LayoutGroup, LayoutNode } from './layout-types.ts'
 import type { DiagramMetadata, RenderedDiagram } from './svg-utils.ts'
+import { escapeHtml } from '#base/html'
 import { isActor } from '../symbols.ts'
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE } from './layout.ts'
 import {
@@ -22,7 +24,6 @@ import {
   drawHead,
   drawLines,
   drawSymbol,
-  escapeXml,
   formatNumber,
   radius,
 } from './svg-utils.ts'
@@ -76,13 +77,13 @@ function contains(outer: LayoutGroup, inner: LayoutGroup): boolean {
 export function drawGroup(group: LayoutGroup, nested: boolean): string {
   return (
     `<g class="${['group', ...(nested ? ['nested'] : []), ...group.classes].join(' ')}" ` +
-    `data-node="${escapeXml(group.id)}"><rect class="area" x="${formatNumber(group.x)}" y="${formatNumber(group.y)}" ` +
+    `data-node="${escapeHtml(group.id)}"><rect class="area" x="${formatNumber(group.x)}" y="${formatNumber(group.y)}" ` +
     `width="${formatNumber(group.width)}" height="${formatNumber(group.height)}" rx="${radius}"/></g>`
   )
 }
 
 /** Returns the x of a group's label: at the left, or right of the edges that would cross it if there is room. */
-function findGroupLabelX(group: LayoutGroup, y: number, width: number, fontSize: number, edges: Point[][]): number {
+function findGroupLabelX(group: LayoutGroup, y: number, width: number, fontSize: number, edges: Position[][]): number {
   const left = group.x + fontSize * 0.7
   const crossings = edges
     .flatMap(points =>
@@ -105,26 +106,26 @@ function findGroupLabelX(group: LayoutGroup, y: number, width: number, fontSize:
 }
 
 /** Draws a group's label, clear of incoming edges if possible. */
-export function drawGroupLabel(group: LayoutGroup, nested: boolean, scale: number, edges: Point[][]): string {
+export function drawGroupLabel(group: LayoutGroup, nested: boolean, scale: number, edges: Position[][]): string {
   const fontSize = LAYOUT_FONT_SIZE * scale
   const y = group.y + fontSize * 0.95
   const x = findGroupLabelX(group, y, group.label.width * scale, fontSize, edges)
   return (
-    `<g class="group-name${nested ? ' nested' : ''}" data-node="${escapeXml(group.id)}">` +
+    `<g class="group-name${nested ? ' nested' : ''}" data-node="${escapeHtml(group.id)}">` +
     `<rect x="${formatNumber(x - 3)}" y="${formatNumber(y - fontSize * 0.6)}" width="${formatNumber(group.label.width * scale + 6)}" ` +
     `height="${formatNumber(fontSize * 1.2)}"/>${drawLines(group.label.lines, x, y, fontSize, 'start')}</g>`
   )
 }
 
 /** Builds an orthogonal path with rounded corners. */
-export function createRoundedPath(points: Point[], corner: number): string {
+export function createRoundedPath(points: Position[], corner: number): string {
   return points
     .map((point, index) => {
       const before = points[index - 1]
       const after = points[index + 1]
       if (!before) return `M${formatNumber(point.x)} ${formatNumber(point.y)}`
       if (!after) return `L${formatNumber(point.x)} ${formatNumber(point.y)}`
-      const stepTowards = (other: Point) => {
+      const stepTowards = (other: Position) => {
         const length = Math.hypot(other.x - point.x, other.y - point.y)
         const share = length ? Math.min(corner, length / 2) / length : 0
         return `${formatNumber(point.x + (other.x - point.x) * share)} ${formatNumber(point.y + (other.y - point.y) * share)}`
@@ -154,7 +155,7 @@ export function drawEdge(edge: LayoutEdge, scale: number, groups: LayoutGroup[])
     : ''
   return (
     `<g class="edge${edge.dashed ? ' dashed' : ''}${heads.includes('cross') ? ' bad' : edge.thick ? ' thick' : ''}" ` +
-    `data-from="${escapeXml(edge.from)}" data-to="${escapeXml(edge.to)}"${label ? ` font-size="${formatNumber(fontSize)}"` : ''}>` +
+    `data-from="${escapeHtml(edge.from)}" data-to="${escapeHtml(edge.to)}"${label ? ` font-size="${formatNumber(fontSize)}"` : ''}>` +
     `<path class="line" d="${createRoundedPath(points, 7)}"/>${drawHead(heads[0], first, second)}` +
     `${drawHead(heads[1], last, beforeLast)}${labelMarkup}</g>`
   )

@@ -1,4 +1,5 @@
-import type { DiagramLayout, LayoutEdge, LayoutNode, Point } from './layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { DiagramLayout, LayoutEdge, LayoutNode } from './layout-types.ts'
 
 /**
  * Layout overrides, written as comments because Mermaid's syntax can't express them. Diagrams from earlier releases use
@@ -80,7 +81,7 @@ export function applyLayoutOverrides(
   const arrows = rows.flatMap(ids =>
     ids.slice(1).map((to, i) => {
       const [left, right] = [getNode(layout, ids[i]!), getNode(layout, to)]
-      const points: Point[] = [
+      const points: Position[] = [
         { x: left.x + left.width / 2, y: left.y },
         { x: right.x - right.width / 2, y: left.y },
       ]

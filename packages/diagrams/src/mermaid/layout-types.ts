@@ -1,3 +1,5 @@
+import type { Position } from '#base/geometry'
+
 /** The node shapes that we draw (`shapes.ts`). */
 export type NodeShape =
   | 'box'
@@ -18,12 +20,6 @@ export type NodeShape =
 /** The marker at an end of an edge. */
 export type ArrowHead = 'none' | 'arrow' | 'open' | 'circle' | 'cross'
 
-/** A point in Mermaid's layout units. */
-export interface Point {
-  x: number
-  y: number
-}
-
 /** A text in lines, with the width of its longest line. */
 export interface Label {
   lines: string[]
@@ -33,7 +29,7 @@ export interface Label {
 }
 
 /** A node's outline around its centre. */
-export interface Shape extends Point {
+export interface Shape extends Position {
   width: number
   height: number
   shape: NodeShape
@@ -53,7 +49,7 @@ export interface LayoutNode extends Shape {
   isDot?: boolean
 }
 
-export interface LayoutGroup extends Point {
+export interface LayoutGroup extends Position {
   id: string
   classes: string[]
   width: number
@@ -64,12 +60,12 @@ export interface LayoutGroup extends Point {
 export interface LayoutEdge {
   from: string
   to: string
-  points: Point[]
+  points: Position[]
   /** Markers at the first and last point. */
   heads: [ArrowHead, ArrowHead]
   dashed: boolean
   thick?: boolean
-  label?: Label & Point
+  label?: Label & Position
 }
 
 /** Mermaid's layout. `x` and `y` are centres for nodes and labels, and top left corners for groups. */

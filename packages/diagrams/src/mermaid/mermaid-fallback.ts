@@ -2,12 +2,13 @@ import type { Page } from 'playwright-core'
 import type { PageGlobals } from './page/index.ts'
 import type { NativeDrawing, NativeRequest } from './page/render-native.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
+import { escapeHtml } from '#base/html'
 import { splitDiagramContext } from '#compiler/utils'
 import { rotateDiagram } from '#unfold/mermaid'
 import { readAnimation } from './add-animation.ts'
 import { escapeLabels } from './escape-labels.ts'
 import { RELEASED_RENDERER_FIX } from './find-omissions.ts'
-import { DIAGRAM_BOX, escapeXml, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
+import { DIAGRAM_BOX, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
 import { readFrontMatterTitle } from './title.ts'
 
 /** Reads the title that Mermaid draws above a chart. */
@@ -68,11 +69,11 @@ export async function drawWithMermaid(
   const attributes = [
     `class="foreign-diagram" viewBox="0 0 ${shownWidth} ${shownHeight}" width="${shownWidth}" height="${shownHeight}"`,
     `role="img" aria-labelledby="{id}t" data-source="${hash}"`,
-    ...(label ? [`aria-label="${escapeXml(label)}"`] : []),
-    ...(animation ? [`data-film="${escapeXml(JSON.stringify(animation))}"`] : []),
+    ...(label ? [`aria-label="${escapeHtml(label)}"`] : []),
+    ...(animation ? [`data-film="${escapeHtml(JSON.stringify(animation))}"`] : []),
   ]
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${attributes.join(' ')}>
-<title id="{id}t">${escapeXml([light.title, light.description].filter(Boolean).join('. '))}</title>
+<title id="{id}t">${escapeHtml([light.title, light.description].filter(Boolean).join('. '))}</title>
 ${inner.join('\n')}
 </svg>
 `

@@ -1,10 +1,11 @@
-import type { Point, Shape } from './layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { Shape } from './layout-types.ts'
 import { corners, getCornerRadii } from './shapes.ts'
 
 const SEGMENTS_PER_CORNER = 12
 
 /** A node's outline as a polygon, with curves flattened. */
-function getOutline(node: Shape): Point[] {
+function getOutline(node: Shape): Position[] {
   const { shape, x, y, width, height } = node
   if (shape in corners) {
     return corners[shape as keyof typeof corners].map(([across = 0, down = 0]) => ({
@@ -25,7 +26,7 @@ function getOutline(node: Shape): Point[] {
 }
 
 /** Finds where a line that runs from `from` through `through` enters a node. Undefined if it misses. */
-export function findOutlinePoint(node: Shape, from: Point, through: Point): Point | undefined {
+export function findOutlinePoint(node: Shape, from: Position, through: Position): Position | undefined {
   const [dx, dy] = [through.x - from.x, through.y - from.y]
   const outline = getOutline(node)
   const distances = outline.flatMap((start, index) => {

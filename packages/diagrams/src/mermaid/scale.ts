@@ -1,5 +1,6 @@
+import type { Position } from '#base/geometry'
 import type { SymbolName } from '../symbols.ts'
-import type { LayoutEdge, LayoutNode, Point } from './layout-types.ts'
+import type { LayoutEdge, LayoutNode } from './layout-types.ts'
 import { symbols } from '../symbols.ts'
 import { LAYOUT_FONT_SIZE } from './layout.ts'
 import { findOutlinePoint } from './outline.ts'
@@ -35,7 +36,7 @@ export interface ScaleTransform {
 }
 
 /** Transforms a point or box to slide coordinates. */
-export function applyTransform<T extends Point & { width?: number; height?: number }>(
+export function applyTransform<T extends Position & { width?: number; height?: number }>(
   shape: T,
   { x, y, left, top }: ScaleTransform,
 ): T {
@@ -94,8 +95,8 @@ export function scaleEdgePoints(
   { from, to, points }: LayoutEdge,
   scaledNodes: LayoutNode[],
   fit: ScaleTransform,
-): Point[] {
-  const attachStart = (route: Point[], id: string): Point[] => {
+): Position[] {
+  const attachStart = (route: Position[], id: string): Position[] => {
     const node = scaledNodes.find(node => node.id === id)
     const [end, next, ...rest] = route
     if (!node || !end || !next) return route

@@ -1,6 +1,8 @@
+import type { Position } from '#base/geometry'
 import type { SymbolName } from '../symbols.ts'
-import type { ArrowHead, Point } from './layout-types.ts'
+import type { ArrowHead } from './layout-types.ts'
 import type { DiagramCaptions, DiagramSteps } from './parse-highlight-steps.ts'
+import { escapeHtml } from '#base/html'
 import { symbols } from '../symbols.ts'
 
 /**
@@ -40,13 +42,6 @@ export interface RenderedDiagram {
   warning?: string | undefined
 }
 
-const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
-
-/** Escapes text for SVG content and attributes. */
-export function escapeXml(text: string): string {
-  return text.replace(/[&<>"]/g, char => escapes[char]!)
-}
-
 /** Rounds to a tenth of a pixel. */
 export function formatNumber(value: number): string {
   return String(Math.round(value * 10) / 10)
@@ -76,13 +71,13 @@ export function drawLines(
       (line, index) =>
         `<text x="${formatNumber(x)}" ` +
         `y="${formatNumber(first + index * fontSize * 1.2)}"${anchor === 'start' ? '' : ` text-anchor="${anchor}"`}>` +
-        `${escapeXml(line)}</text>`,
+        `${escapeHtml(line)}</text>`,
     )
     .join('')
 }
 
 /** Draws an edge's marker at `tip`, pointing away from `from`. */
-export function drawHead(head: ArrowHead, tip: Point, from: Point, scale = 1): string {
+export function drawHead(head: ArrowHead, tip: Position, from: Position, scale = 1): string {
   if (head === 'none') return ''
   const angle = (Math.atan2(tip.y - from.y, tip.x - from.x) * 180) / Math.PI
   const place = `transform="translate(${formatNumber(tip.x)} ${formatNumber(tip.y)}) rotate(${formatNumber(angle)})${scale === 1 ? '' : ` scale(${scale})`}"`
@@ -105,9 +100,9 @@ export function createSvgDocument(
   parts: string[],
 ): string {
   const [width, height] = [formatNumber(size.width), formatNumber(size.height)]
-  return `<svg xmlns="http://www.w3.org/2000/svg" class="diagram" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-size="${formatNumber(size.type)}" role="group" aria-labelledby="{id}t" aria-describedby="{id}d" data-source="${hash}"${steps.length ? ` data-steps="${escapeXml(JSON.stringify(steps))}"` : ''}${captions ? ` data-tellings="${escapeXml(JSON.stringify(captions))}"` : ''}>
-<title id="{id}t">${escapeXml(title)}</title>
-<desc id="{id}d">${escapeXml(description)}</desc>
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="diagram" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-size="${formatNumber(size.type)}" role="group" aria-labelledby="{id}t" aria-describedby="{id}d" data-source="${hash}"${steps.length ? ` data-steps="${escapeHtml(JSON.stringify(steps))}"` : ''}${captions ? ` data-tellings="${escapeHtml(JSON.stringify(captions))}"` : ''}>
+<title id="{id}t">${escapeHtml(title)}</title>
+<desc id="{id}d">${escapeHtml(description)}</desc>
 ${parts.join('\n')}
 </svg>
 `
@@ -115,8 +110,8 @@ ${parts.join('\n')}
 
 /** Wraps a node in a group, and an actor also in a link whose target the page fills in. */
 export function createNodeGroup(classes: string[], id: string, actor: string | undefined, content: string): string {
-  const group = `<g class="${classes.join(' ')}" data-node="${escapeXml(id)}">${content}</g>`
-  return actor ? `<a data-actor="${escapeXml(actor)}">${group}</a>` : group
+  const group = `<g class="${classes.join(' ')}" data-node="${escapeHtml(id)}">${content}</g>`
+  return actor ? `<a data-actor="${escapeHtml(actor)}">${group}</a>` : group
 }
 
 export function isMermaidDrawing({ svg }: RenderedDiagram): boolean {

@@ -1,8 +1,9 @@
 import type { RenderedDiagram } from './svg-utils.ts'
 import { isMap, parseDocument } from 'yaml'
+import { escapeHtml } from '#base/html'
 import { getSvgSize } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'
-import { drawLines, escapeXml, formatNumber, isMermaidDrawing, STAGE } from './svg-utils.ts'
+import { drawLines, formatNumber, isMermaidDrawing, STAGE } from './svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
 
 const RE_FRONT_MATTER = /^---[ \t\r]*\n([\s\S]*?\n)---(?=\s)/
@@ -66,7 +67,7 @@ export function addTitle(drawing: RenderedDiagram, title: TitleLayout): Rendered
 
   const svg = drawing.svg
     .replace(RE_FRAME, `viewBox="${frame.join(' ')}" width="${size[0]}" height="${size[1]}"`)
-    .replace(RE_EMPTY_TITLE, () => `<title id="{id}t">${escapeXml(lines.join(' '))}</title>`)
+    .replace(RE_EMPTY_TITLE, () => `<title id="{id}t">${escapeHtml(lines.join(' '))}</title>`)
     .replace('</svg>', () => `<g class="diagram-title" font-size="${fontSize}">${text}</g>\n</svg>`)
   return { ...drawing, svg }
 }

@@ -2,8 +2,8 @@
 import type { PhrasingContent, Table } from 'mdast'
 import { joinMergedCells } from '#compiler/source'
 
-/** Also encodes what any Markdown dialect would read as markup. */
-const escapeHtml = (text: string) =>
+/** Encodes what HTML or any Markdown dialect would read as markup. */
+const escapeCellText = (text: string) =>
   text.replaceAll(/[&<>"$\\{^~%=+:@!/[\]`*_|#\n]/g, character => `&#${character.charCodeAt(0)};`)
 
 const ELEMENTS: Partial<Record<PhrasingContent['type'], string>> = { strong: 'strong', emphasis: 'em', delete: 'del' }
@@ -12,18 +12,18 @@ function toHtml(node: PhrasingContent): string {
   const content = 'children' in node ? node.children.map(toHtml).join('') : ''
   switch (node.type) {
     case 'text':
-      return escapeHtml(node.value)
+      return escapeCellText(node.value)
     // A formula, in the delimiters that work next to any character.
     case 'html':
       return `\\\\(${node.value.replaceAll(/^\$\$?|(?<!\\)\$\$?$/g, '')}\\\\)`
     case 'inlineCode':
-      return `<code>${escapeHtml(node.value)}</code>`
+      return `<code>${escapeCellText(node.value)}</code>`
     case 'break':
       return '<br>'
     case 'image':
-      return node.url ? `<img src="${escapeHtml(node.url)}" alt="${escapeHtml(node.alt ?? '')}">` : ''
+      return node.url ? `<img src="${escapeCellText(node.url)}" alt="${escapeCellText(node.alt ?? '')}">` : ''
     case 'link':
-      return `<a href="${escapeHtml(node.url)}">${content}</a>`
+      return `<a href="${escapeCellText(node.url)}">${content}</a>`
     default: {
       const element = node.data?.hName ?? ELEMENTS[node.type]
       return element ? `<${element}>${content}</${element}>` : content

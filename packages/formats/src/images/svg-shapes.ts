@@ -1,9 +1,9 @@
 /** Estimates what an SVG paints where, in a light colour scheme. It knows type and class selectors only. */
+import type { Point } from '#base/geometry'
 import type { Token } from './strip-svg.ts'
 import { tokenize } from './strip-svg.ts'
 
 type Rgb = [red: number, green: number, blue: number]
-type Point = [x: number, y: number]
 type Matrix = [a: number, b: number, c: number, d: number, e: number, f: number]
 type Style = Record<string, string | undefined>
 

@@ -1,4 +1,5 @@
-import type { Box, Point } from './types.ts'
+import type { Point } from '#base/geometry'
+import type { Box } from './types.ts'
 
 export const SLIDE_BOX: Box = { x: 0, y: 0, width: 980, height: 552 }
 

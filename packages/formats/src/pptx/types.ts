@@ -1,4 +1,5 @@
 /** A deck as plain data. Lengths are pixels on the 980 × 552 canvas, and colours are `RRGGBB`. */
+import type { Point } from '#base/geometry'
 
 export interface Box {
   x: number
@@ -6,8 +7,6 @@ export interface Box {
   width: number
   height: number
 }
-
-export type Point = [x: number, y: number]
 
 export interface Animated {
   /** The slide's click at which it appears. */

@@ -1,7 +1,7 @@
 /** Builds the WordprocessingML of test documents. */
+import { escapeHtml } from '#base/html'
 
-const escapeXml = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
-export const run = (text: string, format = '') => `<w:r><w:rPr>${format}</w:rPr><w:t>${escapeXml(text)}</w:t></w:r>`
+export const run = (text: string, format = '') => `<w:r><w:rPr>${format}</w:rPr><w:t>${escapeHtml(text)}</w:t></w:r>`
 export const paragraph = (runs: string, format = '') => `<w:p><w:pPr>${format}</w:pPr>${runs}</w:p>`
 export const line = (text: string, style = '') => paragraph(run(text), `<w:pStyle w:val="${style}"/>`)
 export const item = (text: string, list = 1, level = 0) =>

@@ -1,5 +1,6 @@
 /** What a scene written for fae557f shows in a frame. Positions are in px on a stage of 868 × 308. */
-import type { ActorId, Point } from '../frames/actors.ts'
+import type { Position } from '#base/geometry'
+import type { ActorId } from '../frames/actors.ts'
 import type { Text } from '../frames/text-types.ts'
 import type { PanelMark } from './legacy-views.ts'
 
@@ -9,14 +10,14 @@ export interface ActorPiece {
   actor: ActorId
   /** Its name, if there are several of its kind. */
   instance?: string
-  place?: Point
+  place?: Position
   role?: Text
   mark?: PanelMark
 }
 
 interface PlacedPiece {
   id: string
-  at: Point
+  at: Position
   width: number
   title?: Text
   footnote?: Text

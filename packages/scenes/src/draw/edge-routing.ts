@@ -1,3 +1,4 @@
+import type { Point } from '#base/geometry'
 import type { Piece } from './drawing-pieces.ts'
 import type { Box } from './shapes.ts'
 
@@ -46,8 +47,6 @@ export interface Route {
   /** Lines that start at the same point may share their first segment. */
   hub?: Point
 }
-
-export type Point = readonly [x: number, y: number]
 
 /** Minimum distance from a box's corner to a line, in px. */
 const inset = 15

@@ -1,4 +1,5 @@
-import type { Point, Route } from './edge-routing.ts'
+import type { Point } from '#base/geometry'
+import type { Route } from './edge-routing.ts'
 import type { Box } from './shapes.ts'
 import { intersects } from './edge-routing.ts'
 import { getLabelWidth } from './message-lines.ts'

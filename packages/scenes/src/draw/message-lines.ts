@@ -1,6 +1,7 @@
+import type { Point } from '#base/geometry'
 import type { Message } from '../frames/frame.ts'
 import type { RenderedLine } from './drawing-pieces.ts'
-import type { Point, Route } from './edge-routing.ts'
+import type { Route } from './edge-routing.ts'
 import type { Hue, Shape } from './shapes.ts'
 import { renderPiece } from './drawing-pieces.ts'
 import { createCross, createPath, createRect, createText, getColour, paper, round } from './shapes.ts'

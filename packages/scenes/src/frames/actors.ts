@@ -1,3 +1,5 @@
+import type { Position } from '#base/geometry'
+
 /** The nine Kubernetes components that scenes show. Colours and symbols are keyed by these ids. */
 export const actorIds = [
   'kubectl',
@@ -13,18 +15,12 @@ export const actorIds = [
 
 export type ActorId = (typeof actorIds)[number]
 
-/** A position in CSS pixels of the slide canvas. For a box, its top left corner. */
-export interface Point {
-  x: number
-  y: number
-}
-
 export interface Actor {
   id: ActorId
   /** The label. Program names are not translated. */
   name: string
   /** Centre of the label. */
-  place: Point
+  place: Position
   /** Width of the label in pixels. */
   width: number
 }

@@ -3,7 +3,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from './context.ts'
 import { isIllustrated } from '../../model/slide.ts'
 import { findCodeLabel } from '../../text/code/code-label.ts'
-import { escapeHtml } from '../../text/escape-html.ts'
+import { escapeSyntax } from '../../text/escape-syntax.ts'
 import { readBarValues } from '../layouts/bar-values.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
 import { getDiagramProps } from '../layouts/images.ts'
@@ -70,7 +70,7 @@ function addCodeTitles(slide: Slide): Slide {
       const title = findCodeLabel(block, blocks[at - 1])
       if (!title) return [block]
       const { startsClick, ...data } = block.data ?? {}
-      const label = `<p class="code-title">${escapeHtml(title)}</p>`
+      const label = `<p class="code-title">${escapeSyntax(title)}</p>`
       return [
         { type: 'html', value: label, data: { order: data.order, startsClick } },
         { ...block, data } as RootContent,

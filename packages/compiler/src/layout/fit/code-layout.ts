@@ -2,10 +2,10 @@ import type { Code } from 'mdast'
 import type { CodeLines } from '../selection/shorten-code-comments.ts'
 import type { Lead } from './fit-text.ts'
 import type { LineRange } from './split-code.ts'
+import { sum } from '../../model/sum.ts'
 import { countGutterColumns } from '../../text/code/line-marks.ts'
 import { codeSizes, code as codeType, columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeRows, getCodeHeight, getCodeLineLength } from '../../text/measure/heights.ts'
-import { sum } from '../layouts/measure.ts'
 import { isCommentLine, PART_COST, splitCode } from './split-code.ts'
 
 /** The panel reaches the slide's edges, so the code's padding takes none of the width. */

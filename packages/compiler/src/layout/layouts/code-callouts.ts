@@ -2,6 +2,7 @@
 import type { Code, List } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import type { Item } from './items.ts'
+import { sum } from '../../model/sum.ts'
 import {
   isCalloutList,
   listCalloutMarkers,
@@ -13,7 +14,7 @@ import { columns, padding } from '../../text/measure/geometry.ts'
 import { countCodeColumns, weights } from '../../text/measure/text-metrics.ts'
 import { findRowHeight, getPanelRoom, PANEL, wrapsTitle } from './code.ts'
 import { findFlatList, readNamedItems, writeItems } from './items.ts'
-import { measureText, sum } from './measure.ts'
+import { measureText } from './measure.ts'
 import { stackNotes } from './stack-notes.ts'
 
 /** What fits below a title of one line, if the notes are short. */

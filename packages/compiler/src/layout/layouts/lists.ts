@@ -2,11 +2,12 @@ import type { PhrasingContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import type { FlatList } from './items.ts'
 import { isLinkList, isUnfinishedSentence } from '../../model/blocks.ts'
+import { sum } from '../../model/sum.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureContentWidths, toTextRuns } from '../../text/measure/text-metrics.ts'
 import { splitIntoSentences } from './content.ts'
 import { findFlatList } from './items.ts'
-import { findSideTitleSize, getFigureHeight, getSideFigureHeight, measureText, SIDE, sum } from './measure.ts'
+import { findSideTitleSize, getFigureHeight, getSideFigureHeight, measureText, SIDE } from './measure.ts'
 import { deservesPoster, isPoster } from './statement.ts'
 
 /** Whether the rows are the sentences of a passage, and not the author's list. */

@@ -3,6 +3,7 @@ import type { Paragraph, PhrasingContent } from 'mdast'
 import type { DisplayWeight } from '../../text/measure/display-text.ts'
 import type { SlideContent, SlideSpace } from './definition.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { sum } from '../../model/sum.ts'
 import { countDisplayLines, measureDisplayWidths } from '../../text/measure/display-text.ts'
 import { body, bodyBottom, caption, closingLine, columns, title } from '../../text/measure/geometry.ts'
 import { measureExtraHeight, measureInlineHeight } from '../../text/measure/heights.ts'
@@ -64,10 +65,6 @@ export function measureDisplay(
   if (!canBreakWords && measureDisplayWidths(children, size, weight).min > width) return Infinity
 
   return (lines * leading + measureExtraHeight(children, lines, leading)) * size
-}
-
-export function sum(numbers: number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
 }
 
 function measureParagraphs(blocks: Paragraph[], width: number, type: typeof caption | typeof closingLine): number {

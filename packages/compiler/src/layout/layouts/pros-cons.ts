@@ -2,12 +2,13 @@ import type { Heading, RootContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { isLabel, stripNameMarkup } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { sum } from '../../model/sum.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { consLabels, prosLabels } from '../../text/word-lists/pros-cons.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { parseContent } from './content.ts'
 import { findFlatList } from './items.ts'
-import { findSizes, getFigureHeight, measureDisplay, measureText, sum } from './measure.ts'
+import { findSizes, getFigureHeight, measureDisplay, measureText } from './measure.ts'
 
 /** Whether blocks are two lists, each below a bold label. */
 export function isProsAndCons([first, pros, second, cons, ...others]: RootContent[]): boolean {

@@ -2,9 +2,10 @@ import type { RootContent } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
+import { sum } from '../../model/sum.ts'
 import { closingLine, columns } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
-import { getFigureHeight, measureText, sum } from './measure.ts'
+import { getFigureHeight, measureText } from './measure.ts'
 
 /** The width that a button's number and padding take. Its vertical padding and the gap below it are in em. */
 const BUTTON = { x: 120, padding: 0.8, gap: 0.45, border: 6, leading: 1.25 }

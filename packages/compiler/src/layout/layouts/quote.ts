@@ -2,10 +2,11 @@ import type { Blockquote, Paragraph } from 'mdast'
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
+import { sum } from '../../model/sum.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureInlineHeight } from '../../text/measure/heights.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
-import { getFullHeight, measureCaption, measureClosing, measureDisplay, measureLabel, sum } from './measure.ts'
+import { getFullHeight, measureCaption, measureClosing, measureDisplay, measureLabel } from './measure.ts'
 import { getDisplayLeading } from './statement.ts'
 
 /** The start of an attribution. The layout uses the same pattern (packages/client/src/slide/format-quote.ts). */

@@ -1,4 +1,4 @@
-import { sum } from './measure.ts'
+import { sum } from '../../model/sum.ts'
 
 interface NoteBox {
   /** Where it would be without the others. */

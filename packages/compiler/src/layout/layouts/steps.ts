@@ -1,16 +1,9 @@
 import type { Arrangement, SlideContent, SlideSpace } from './definition.ts'
+import { sum } from '../../model/sum.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { measureNamedColumns } from './cards.ts'
 import { findFlatList, readBoldItems, readNamedItems, writeItems } from './items.ts'
-import {
-  findSideTitleSize,
-  findSizes,
-  getFigureHeight,
-  getSideFigureHeight,
-  measureText,
-  SIDE,
-  sum,
-} from './measure.ts'
+import { findSideTitleSize, findSizes, getFigureHeight, getSideFigureHeight, measureText, SIDE } from './measure.ts'
 
 /** A larger number doesn't fit in its circle. */
 const MAX_START = 90

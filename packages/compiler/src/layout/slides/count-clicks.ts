@@ -1,9 +1,9 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
+import { sum } from '../../model/sum.ts'
 import { findNodes } from '../../model/tree.ts'
 import { splitAtClicks } from '../../text/click-markers.ts'
-import { sum } from '../layouts/measure.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
 
 /** Only the renderer knows a Mermaid diagram's steps, and a drawing that failed to load may have any number. */

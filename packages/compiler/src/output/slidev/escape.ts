@@ -2,7 +2,7 @@
  * Escapes text so that Slidev doesn't interpret it as Markdown, Vue or Slidev syntax. Escapes only where needed, to
  * keep the compiled deck readable.
  */
-import { RE_CONTROL } from '../../text/escape-html.ts'
+import { RE_CONTROL } from '../../text/escape-syntax.ts'
 
 /** A slide is a Vue template; notes are plain HTML. */
 export type TextTarget = 'slide' | 'notes'

@@ -29,7 +29,7 @@ import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
 import { formatLineSteps } from '../../text/code/line-ranges.ts'
 import { DIFF_FLAG } from '../../text/code/line-start.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
-import { escapeHtml } from '../../text/escape-html.ts'
+import { escapeSyntax } from '../../text/escape-syntax.ts'
 import { toInlineTex } from '../../text/math/render-formula.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { getMaxImageWidth } from '../../text/measure/image-width.ts'
@@ -82,7 +82,7 @@ function createOptions(target: TextTarget) {
       superscript: createScriptHandler('sup'),
       subscript: createScriptHandler('sub'),
       footnoteReference: (node: { label?: string | null; identifier: string }) =>
-        `<sup class="footnote">${escapeHtml(node.label ?? node.identifier)}</sup>`,
+        `<sup class="footnote">${escapeSyntax(node.label ?? node.identifier)}</sup>`,
     } as unknown as Record<string, Handle>,
   } as const
 }
@@ -190,7 +190,7 @@ function createInlineCodeHandler(target: TextTarget): Handle {
     const value = node.value.replace(/\n/g, ' ')
     // eslint-disable-next-line no-control-regex
     if (/<!--|-->|\[click|[`|\u0000-\u001F]|^\s|\s$|<Tweet|<BlueSky|^$|\]\(|\{monaco|url\(|\$.*\$/i.test(value))
-      return `<code${target === 'slide' ? ' v-pre' : ''}>${escapeHtml(value)}</code>`
+      return `<code${target === 'slide' ? ' v-pre' : ''}>${escapeSyntax(value)}</code>`
     return `\`${value}\``
   }
 }
@@ -208,21 +208,21 @@ function serializeLink(node: Link, _: Parents | undefined, state: State, info: I
     encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
   )
   const download = node.data?.hProperties?.download
-  if (download) return `<a href="${url}" download="${escapeHtml(String(download))}">${inner}</a>`
+  if (download) return `<a href="${url}" download="${escapeSyntax(String(download))}">${inner}</a>`
   // Slidev would take a link to another lesson for a route of this deck.
   return url.startsWith('../') ? `<a href="${url}">${inner}</a>` : `[${inner}](${url})`
 }
 
 function serializeDrawing(node: Image): string {
   const { drawing, captionList } = node.data!
-  const captions = captionList ? ` captions="${readCaptions(captionList).map(escapeHtml).join('&#10;')}"` : ''
-  return `<Diagram name="${drawing}" alt="${escapeHtml(describeDrawing(node))}"${captions} />`
+  const captions = captionList ? ` captions="${readCaptions(captionList).map(escapeSyntax).join('&#10;')}"` : ''
+  return `<Diagram name="${drawing}" alt="${escapeSyntax(describeDrawing(node))}"${captions} />`
 }
 
 /** Scripts read the `data-` attributes: they start it only on the current slide, and mute it in all windows but one. */
 function serializeMedia({ url, alt, data = {} }: Image, size: string): string {
   const attributes = [
-    `src="${escapeAttribute(url)}" aria-label="${escapeHtml(alt ?? '')}"${size}`,
+    `src="${escapeAttribute(url)}" aria-label="${escapeSyntax(alt ?? '')}"${size}`,
     data.poster && `poster="${escapeAttribute(data.poster)}"`,
     data.autoplay && 'data-autoplay',
     data.loop && 'loop',
@@ -241,7 +241,7 @@ function serializeImage(node: Image): string {
       : ''
   if (isMediaFile(node.url)) return serializeMedia(node, size)
   const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
-  return `<img src="${escapeAttribute(node.url)}" alt="${escapeHtml(node.alt ?? '')}"${size}${ink}${serializeMaxWidth(node)}>`
+  return `<img src="${escapeAttribute(node.url)}" alt="${escapeSyntax(node.alt ?? '')}"${size}${ink}${serializeMaxWidth(node)}>`
 }
 
 /** Tells the layouts how far to enlarge an image: a vector image fills its room, and a small bitmap stays sharp. */
@@ -266,9 +266,9 @@ function createCodeHandler(target: TextTarget): Handle {
     // eslint-disable-next-line no-control-regex
     const value = getSignedText(node).replace(/[\u0000-\u0008\v\f\u000E-\u001F\u007F]/g, '')
     if (node.data?.drawn)
-      return `<details><summary>Mermaid</summary><pre><code>${escapeHtml(value)}</code></pre></details>`
+      return `<details><summary>Mermaid</summary><pre><code>${escapeSyntax(value)}</code></pre></details>`
     if (target === 'notes' || RE_TRIGGER.test(value) || hasOpenComment(value))
-      return `<pre${target === 'slide' ? ' class="slidev-code plain" v-pre' : ''}><code>${escapeHtml(value)}</code></pre>`
+      return `<pre${target === 'slide' ? ' class="slidev-code plain" v-pre' : ''}><code>${escapeSyntax(value)}</code></pre>`
     const longest = Math.max(2, ...[...value.matchAll(/`+/g)].map(([run]) => run.length))
     const fence = '`'.repeat(longest + 1)
     return `${fence}${formatFenceInfo(node)}\n${value}\n${fence}`

@@ -1,4 +1,5 @@
 /** The scheduling chart's header: the API server around the pod's card, and below it the scheduler with its phases. */
+import type { Point } from '#base/geometry'
 import type { ChartCanvas } from '#scenes/charts'
 import type { SchedulingChart, Writer } from '#scenes/frames'
 import type { Box, Shape } from '#scenes/shapes'
@@ -8,8 +9,6 @@ import { isAdmission } from '../script/scheduler-filters.ts'
 import { drawPluginNames } from './plugin-names.ts'
 import { ACCENT } from './theme.ts'
 import { WRITE_SENT_AT } from './timing.ts'
-
-type Point = [x: number, y: number]
 
 const NAME = { height: 25, baseline: 19, symbolSize: 20, symbolTop: 3, padding: 8, indent: 33, width: 190 }
 const CARD_MARGIN = 3

@@ -3,8 +3,9 @@ import type { TimelineCache, TimelineCacheItem } from '#scenes/frames'
 import type { Box } from '#scenes/shapes'
 import type { TimelineContext } from './layout-types.ts'
 import type { TextBlock, TextBox } from './text-block.ts'
+import { sum } from '#compiler/sum'
 import { formatCacheStatus, toBold } from './labels.ts'
-import { fitText, getLineHeight, sum, TEXT_PADDING } from './text-block.ts'
+import { fitText, getLineHeight, TEXT_PADDING } from './text-block.ts'
 
 /** The same in all of a lane's columns. */
 export interface CacheRows {

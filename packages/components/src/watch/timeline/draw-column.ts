@@ -1,6 +1,7 @@
 /** Draws a column: its request, its card and its events. The step's own are solid, and earlier ones outlined. */
+import type { Point } from '#base/geometry'
 import type { ChartCanvas } from '#scenes/charts'
-import type { Box, Hue, Motion, Point, Shape } from '#scenes/shapes'
+import type { Box, Hue, Motion, Shape } from '#scenes/shapes'
 import type { CellLayout, ColumnLayout, LocalizedColumn, LocalizedTimeline } from './layout-types.ts'
 import type { ColumnStage, ColumnTimes } from './timing.ts'
 import { centreLabel, fadeIn, fillBox, HIGHLIGHT, LEAD, morph, wipe } from '#scenes/charts'

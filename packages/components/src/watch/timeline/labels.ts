@@ -9,8 +9,9 @@ import type {
   TimelineContext,
 } from './layout-types.ts'
 import type { TextBlock, TextLine } from './text-block.ts'
+import { sum } from '#compiler/sum'
 import { groupBy } from '../script/group-by.ts'
-import { fitText, sum } from './text-block.ts'
+import { fitText } from './text-block.ts'
 
 interface CellLabel {
   kind: CellLabelKind

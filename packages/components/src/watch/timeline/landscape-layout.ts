@@ -1,9 +1,11 @@
 /** Lays out a step on a slide, where time runs to the right. Lengths are in px. */
-import type { Box, Point } from '#scenes/shapes'
+import type { Point } from '#base/geometry'
+import type { Box } from '#scenes/shapes'
 import type { CellLayout, ColumnLayout, HeaderLayout, TimelineContext, TimelineLayout } from './layout-types.ts'
 import type { PlannedColumn } from './plan-columns.ts'
 import type { TimelinePlan } from './plan-timeline.ts'
 import type { TextLine } from './text-block.ts'
+import { sum } from '#compiler/sum'
 import { VIEW_SIZE } from '#scenes/size'
 import { CACHE_FONT_SIZE, CACHE_LINE_HEIGHT, getCacheHeight, layOutCache } from './cache-layout.ts'
 import {
@@ -26,7 +28,7 @@ import {
   listVisibleColumns,
 } from './plan-columns.ts'
 import { BANNER_HEIGHT, CELL_LINES, COMMAND_SIZE, getCommandTop } from './plan-rows.ts'
-import { fitText, getLineHeight, sum } from './text-block.ts'
+import { fitText, getLineHeight } from './text-block.ts'
 
 type PlacedColumn = PlannedColumn & Record<'x' | 'serverBottom', number>
 

@@ -1,8 +1,9 @@
 /** Where the timeline's elements are in one step, on a slide or on a phone. */
+import type { Point } from '#base/geometry'
 import type { Translate } from '#client/translate'
 import type { Localized } from '#scenes/draw'
 import type { TimelineColumn, TimelineLane, WatchTimelineChart } from '#scenes/frames'
-import type { Box, Point } from '#scenes/shapes'
+import type { Box } from '#scenes/shapes'
 import type { CacheLayout } from './cache-layout.ts'
 import type { TextBox } from './text-block.ts'
 

@@ -1,6 +1,7 @@
 /** The timeline's arrows and lanes. Lengths are in px. */
+import type { Point } from '#base/geometry'
 import type { TimelineCell } from '#scenes/frames'
-import type { Box, Point, Shape } from '#scenes/shapes'
+import type { Box, Shape } from '#scenes/shapes'
 import type { LocalizedTimeline } from './layout-types.ts'
 import { createBox, drawArrow, fillBox } from '#scenes/charts'
 import { createPath, getBoundingBox, getColour, paper, soft } from '#scenes/shapes'

@@ -2,11 +2,12 @@
 import type { LocalizedColumn, LocalizedTimeline, TimelineContext } from './layout-types.ts'
 import type { TimelineRows, TimelineSizes } from './plan-rows.ts'
 import type { TextLine } from './text-block.ts'
+import { sum } from '#compiler/sum'
 import { VIEW_SIZE } from '#scenes/size'
 import { measureCache } from './cache-layout.ts'
 import { formatCard, formatCellLabel, formatRequests, formatWriters, listCellLabels } from './labels.ts'
 import { CELL_LINES } from './plan-rows.ts'
-import { fitText, measureLongestWord, sum } from './text-block.ts'
+import { fitText, measureLongestWord } from './text-block.ts'
 
 export interface PlannedColumn {
   /** In the chart's columns. */

@@ -2,10 +2,11 @@
 import type { CacheRows } from './cache-layout.ts'
 import type { LocalizedTimeline } from './layout-types.ts'
 import type { TextBlock } from './text-block.ts'
+import { sum } from '#compiler/sum'
 import { VIEW_SIZE } from '#scenes/size'
 import { getCacheHeight } from './cache-layout.ts'
 import { formatCommand, listLaneNames } from './labels.ts'
-import { fitText, getLineHeight, shareLines, sum } from './text-block.ts'
+import { fitText, getLineHeight, shareLines } from './text-block.ts'
 
 /** The choices from which the rest of the layout follows. */
 export interface TimelineSizes {

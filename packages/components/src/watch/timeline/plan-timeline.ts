@@ -4,11 +4,12 @@ import type { LocalizedFrame } from '#scenes/shapes'
 import type { LocalizedTimeline, TimelineContext } from './layout-types.ts'
 import type { PlannedColumn } from './plan-columns.ts'
 import type { TimelineRows, TimelineSizes } from './plan-rows.ts'
+import { sum } from '#compiler/sum'
 import { countCacheLines } from './cache-layout.ts'
 import { fitCard, fitLaneName, toBold } from './labels.ts'
 import { COLUMN_GAP, findCauses, getCacheIndent, listVisibleColumns, planColumns } from './plan-columns.ts'
 import { planRows } from './plan-rows.ts'
-import { measureLongestWord, sum } from './text-block.ts'
+import { measureLongestWord } from './text-block.ts'
 
 export interface TimelinePlan {
   sizes: TimelineSizes

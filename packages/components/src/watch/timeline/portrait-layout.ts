@@ -2,10 +2,11 @@
  * Lays out a step on a phone, where time runs downward. Each column becomes a row with the request and the card, above
  * what the lanes receive. Lengths are in px.
  */
-import type { Point } from '#scenes/shapes'
+import type { Point } from '#base/geometry'
 import type { CellLayout, ColumnLayout, LocalizedColumn, TimelineContext, TimelineLayout } from './layout-types.ts'
 import type { PlannedColumn } from './plan-columns.ts'
 import type { TextBlock, TextBox } from './text-block.ts'
+import { sum } from '#compiler/sum'
 import { layOutCacheStrip } from './cache-layout.ts'
 import {
   fitCard,
@@ -19,7 +20,7 @@ import {
   toBold,
 } from './labels.ts'
 import { ELLIPSIS_WIDTH, LABEL_GAP, selectVisibleColumns } from './plan-columns.ts'
-import { fitText, sum } from './text-block.ts'
+import { fitText } from './text-block.ts'
 
 type PortraitContext = TimelineContext & { width: number }
 

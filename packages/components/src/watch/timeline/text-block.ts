@@ -1,5 +1,6 @@
 /** Wraps text whose style changes within a line, such as a key and its new value. Lengths are in px. */
 import type { Box, Shape } from '#scenes/shapes'
+import { sum } from '#compiler/sum'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '#scenes/charts'
 import { splitToFit } from '../picture/text.ts'
 
@@ -45,10 +46,6 @@ const HIGHLIGHT_PADDING = 3
 
 export function getLineHeight(size: number): number {
   return Math.round(size * 1.13)
-}
-
-export function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0)
 }
 
 function measureLine(line: TextLine, size: number): number {

@@ -1,7 +1,7 @@
 /** Plays a step's columns one after another, each in the order in which it really happens. Times are in ms. */
 import type { ColumnLayout, LocalizedTimeline } from './layout-types.ts'
+import { sum } from '#compiler/sum'
 import { LEAD } from '#scenes/charts'
-import { sum } from './text-block.ts'
 
 /** The client asks, the API server writes, etcd stores and reports, the event travels, and the lane has it. */
 const DURATIONS = { request: 500, write: 250, store: 350, report: 250, send: 500, receive: 300 }

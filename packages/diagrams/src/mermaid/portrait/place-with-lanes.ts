@@ -1,4 +1,5 @@
-import type { DiagramLayout, LayoutEdge, Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { DiagramLayout, LayoutEdge } from '../layout-types.ts'
 import type { Rows } from '../rows/parse.ts'
 import type { PlacedNode, RowLayout } from '../rows/place-nodes.ts'
 import { routeEdges } from '../rows/edge-routing.ts'
@@ -9,7 +10,7 @@ import { margin } from '../scale.ts'
 const LANE_WIDTH = 12
 
 /** Whether an edge passes behind an unrelated node. */
-function isHidden({ from, to }: LayoutEdge, route: Point[], { nodes }: RowLayout): boolean {
+function isHidden({ from, to }: LayoutEdge, route: Position[], { nodes }: RowLayout): boolean {
   return route.some((point, at) => {
     const before = route[at - 1]
     return (
@@ -32,7 +33,7 @@ export function placeWithLanes(
   layout: DiagramLayout,
   rows: Rows,
   size: { width: number; height: number },
-): { placed: RowLayout; ways: Point[][] } {
+): { placed: RowLayout; ways: Position[][] } {
   const plain = placeInRows(layout, rows, size)
   const ways = routeEdges(layout.edges, plain)
   const hidden = layout.edges.filter((edge, at) => isHidden(edge, ways[at]!, plain))
@@ -69,7 +70,7 @@ export function placeWithLanes(
     ways: layout.edges.map(edge => {
       if (!hidden.includes(edge)) return between[others.indexOf(edge)]!
       const x = margin + (outermost.indexOf(edge) + 0.5) * LANE_WIDTH
-      const getEndPoints = (node: PlacedNode, other: PlacedNode): Point[] => {
+      const getEndPoints = (node: PlacedNode, other: PlacedNode): Position[] => {
         const side = node.x - node.width / 2
         return side < x
           ? [{ x, y: node.y + (Math.sign(other.y - node.y) * node.height) / 2 }]

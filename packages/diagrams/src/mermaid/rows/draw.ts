@@ -1,4 +1,5 @@
-import type { DiagramLayout, LayoutEdge, Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { DiagramLayout, LayoutEdge } from '../layout-types.ts'
 import type { DiagramMetadata, RenderedDiagram } from '../svg-utils.ts'
 import type { Rows } from './parse.ts'
 import type { PlacedNode, RowLayout } from './place-nodes.ts'
@@ -27,7 +28,7 @@ export function drawRowLayout(
   layout: DiagramLayout,
   rows: Rows,
   metadata: DiagramMetadata,
-  { placed, ways, height }: { placed: RowLayout; ways: Point[][]; height: number },
+  { placed, ways, height }: { placed: RowLayout; ways: Position[][]; height: number },
 ): RenderedDiagram {
   const scale = FONT_SIZES.name / LAYOUT_FONT_SIZE
   /** Edge labels use the same font size as group labels. */
@@ -100,7 +101,7 @@ function numberComponents({ nodes, groups }: RowLayout): Map<string, number> {
  * Places a label above a horizontal edge, or right of a vertical one (left at the diagram's border), clear of group
  * borders.
  */
-function placeEdgeLabel({ label }: LayoutEdge, points: Point[], scale: number, { groups, width }: RowLayout) {
+function placeEdgeLabel({ label }: LayoutEdge, points: Position[], scale: number, { groups, width }: RowLayout) {
   const longest = points
     .slice(1)
     .map((point, at) => ({ from: points[at]!, to: point }))
@@ -133,6 +134,6 @@ function placeEdgeLabel({ label }: LayoutEdge, points: Point[], scale: number, {
   }
 }
 
-function getSegmentLength({ from, to }: { from: Point; to: Point }): number {
+function getSegmentLength({ from, to }: { from: Position; to: Position }): number {
   return Math.abs(from.x - to.x) + Math.abs(from.y - to.y)
 }

@@ -1,4 +1,5 @@
-import type { LayoutEdge, Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { LayoutEdge } from '../layout-types.ts'
 import type { PlacedNode, RowLayout } from './place-nodes.ts'
 import { LAYOUT_FONT_SIZE } from '../layout.ts'
 import { isRunningPod } from '../scale.ts'
@@ -17,7 +18,7 @@ const CLEARANCE = 14
 const costs = { beside: 120, over: 2000, bend: 40 } as const
 
 /** Routes edges between nodes in rows: straight if possible, otherwise around obstacles. */
-export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
+export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][] {
   const nodes = new Map(placed.nodes.map(node => [node.id, node]))
   const obstacles: (Area & { id?: string })[] = [
     ...placed.nodes.map(({ id, x, y, width, height }) => ({
@@ -64,7 +65,7 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
     return Array.from({ length: 2 * steps + 1 }, (_, at) => node.x + (at % 2 ? 1 : -1) * Math.ceil(at / 2) * 4)
   }
 
-  function routeWithinRow(from: PlacedNode, to: PlacedNode): Point[] {
+  function routeWithinRow(from: PlacedNode, to: PlacedNode): Position[] {
     const [left, right] = from.x < to.x ? [from, to] : [to, from]
     const between = placed.nodes.filter(
       ({ row, x }) => row === from.row && x > left.x + left.width / 2 && x < right.x - right.width / 2,
@@ -84,14 +85,14 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
     ]
   }
 
-  function routeDown(upper: PlacedNode, lower: PlacedNode): Point[] {
+  function routeDown(upper: PlacedNode, lower: PlacedNode): Position[] {
     const [top, bottom] = [upper.y + upper.height / 2, lower.y - lower.height / 2]
     const ends = [upper.id, lower.id]
     const narrow = upper.width < lower.width ? upper : lower
     const reach = (node: PlacedNode) => Math.max(0, node.width / 2 - 12)
     const wide = narrow === upper ? lower : upper
-    let best: { cost: number; way: Point[] } = { cost: Infinity, way: [] }
-    const consider = (cost: number, way: Point[]) => {
+    let best: { cost: number; way: Position[] } = { cost: Infinity, way: [] }
+    const consider = (cost: number, way: Position[]) => {
       if (cost < best.cost) best = { cost, way }
     }
     for (const x of listPorts(narrow).filter(x => Math.abs(x - wide.x) <= reach(wide)))
@@ -139,7 +140,7 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Point[][] {
     return { ...nearest!, ...box, ...(isBeside && { y: nearest!.y, height: nearest!.height }) }
   }
 
-  const routes = new Map<LayoutEdge, Point[]>()
+  const routes = new Map<LayoutEdge, Position[]>()
   // Route the most constrained edges first.
   const getMinNodeWidth = ({ from, to }: LayoutEdge) => Math.min(nodes.get(from)?.width ?? 0, nodes.get(to)?.width ?? 0)
   for (const edge of [...edges].sort((a, b) => getMinNodeWidth(a) - getMinNodeWidth(b))) {

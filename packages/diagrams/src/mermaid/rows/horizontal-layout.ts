@@ -2,9 +2,10 @@
 import type { LayoutGroup, LayoutNode } from '../layout-types.ts'
 import type { Band, BandColumn, ColumnBand, NodeRun } from './build-bands.ts'
 import type { RowFontSizes } from './metrics.ts'
+import { sum } from '#compiler/sum'
 import { LAYOUT_FONT_SIZE } from '../layout.ts'
 import { getContentWidth, isRunningPod } from '../scale.ts'
-import { FONT_SIZES, POD_SIZE, SPACING, sum } from './metrics.ts'
+import { FONT_SIZES, POD_SIZE, SPACING } from './metrics.ts'
 
 interface HorizontalSpan {
   x: number

@@ -9,7 +9,3 @@ export const POD_SIZE = 2.1
 
 /** The font size of each row, in px. */
 export type RowFontSizes = readonly number[]
-
-export function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
-}

@@ -3,8 +3,9 @@ import type { LayoutNode } from '../layout-types.ts'
 import type { RowFontSizes } from './metrics.ts'
 import type { GroupTree } from './parse.ts'
 import type { RowGraph } from './row-graph.ts'
+import { sum } from '#compiler/sum'
 import { margin } from '../scale.ts'
-import { SPACING, sum } from './metrics.ts'
+import { SPACING } from './metrics.ts'
 import { getFirstRow, getLastRow } from './row-graph.ts'
 
 /** The gap between two rows, in px. */

@@ -1,5 +1,6 @@
 import type { RenderedDiagram } from '../svg-utils.ts'
 import type { Participant, Sequence, SequenceRow } from './parse.ts'
+import { escapeHtml } from '#base/html'
 import { isActor } from '../../symbols.ts'
 import {
   createNodeGroup,
@@ -7,7 +8,6 @@ import {
   drawHead,
   drawLines,
   drawSymbol,
-  escapeXml,
   formatNumber,
   radius,
 } from '../svg-utils.ts'
@@ -111,7 +111,7 @@ export function drawSequenceList(
         `${drawHead(heads[1], { x: end - 3, y: middle }, { x: start, y: middle })}`
       : `<path class="line" d="M${formatNumber(start)} ${formatNumber(middle - 8)}h24v16h-16"/>` +
         `${drawHead(heads[1], { x: start + 2, y: middle + 8 }, { x: end, y: middle + 8 })}`
-    const ids = [from, to].map(at => escapeXml(participants[at]!.id))
+    const ids = [from, to].map(at => escapeHtml(participants[at]!.id))
     parts.push(
       one.draw(middle),
       other?.draw(middle) ?? '',

@@ -1,8 +1,9 @@
 import type { ArrowHead } from '../layout-types.ts'
 import type { SequenceColumns } from './column-layout.ts'
 import type { Participant, SequenceRow } from './parse.ts'
+import { escapeHtml } from '#base/html'
 import { isActor } from '../../symbols.ts'
-import { createNodeGroup, drawHead, drawLines, drawSymbol, escapeXml, formatNumber, radius } from '../svg-utils.ts'
+import { createNodeGroup, drawHead, drawLines, drawSymbol, formatNumber, radius } from '../svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
 import { head, isSymbol, measureStagedHeader } from './column-layout.ts'
 
@@ -51,7 +52,7 @@ export function drawMessage(
   const [start, end] = [middles[row.from]!, middles[row.to]!]
   const open =
     `<g class="edge${look}${row.dashed ? ' dashed' : ''}" ` +
-    `data-from="${escapeXml(ids[row.from]!)}" data-to="${escapeXml(ids[row.to]!)}">`
+    `data-from="${escapeHtml(ids[row.from]!)}" data-to="${escapeHtml(ids[row.to]!)}">`
   if (row.from === row.to) {
     const side = width - start > start ? 1 : -1
     const [top, out] = [y - type * 0.9, start + side * 22 * scale]

@@ -2,7 +2,8 @@ import type { DiagramSteps } from '../parse-highlight-steps.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
 import type { SequenceColumns } from './column-layout.ts'
 import type { Sequence, SequenceRow } from './parse.ts'
-import { createSvgDocument, DIAGRAM_BOX, drawLines, escapeXml, formatNumber, STAGE } from '../svg-utils.ts'
+import { escapeHtml } from '#base/html'
+import { createSvgDocument, DIAGRAM_BOX, drawLines, formatNumber, STAGE } from '../svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
 import { getRowHeight, head, layOutColumns, wrapRowText } from './column-layout.ts'
 import { drawMessage, drawNote, drawParticipant } from './draw-rows.ts'
@@ -262,7 +263,7 @@ function drawParticipantBoxes(
     const left = edges[participants.indexOf(members[0]!)]! + BOX_INSET
     const right = edges[participants.indexOf(members.at(-1)!) + 1]! - BOX_INSET
     return (
-      `<g class="group" data-node="${escapeXml(name)}"><rect class="area" x="${formatNumber(left)}" ` +
+      `<g class="group" data-node="${escapeHtml(name)}"><rect class="area" x="${formatNumber(left)}" ` +
       `y="0" width="${formatNumber(right - left)}" height="${formatNumber(bottom)}" rx="6"/>` +
       `</g><g class="group-name" font-size="${formatNumber(type * 0.9)}">` +
       `${drawLines([name], (left + right) / 2, top / 2, type * 0.9, 'middle')}</g>`

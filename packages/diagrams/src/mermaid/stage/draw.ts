@@ -1,22 +1,24 @@
-import type { ArrowHead, Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { ArrowHead } from '../layout-types.ts'
 import type { DiagramMetadata, RenderedDiagram } from '../svg-utils.ts'
 import type { Graph, PlacedEdge, PlacedNode, Placement, TextBlock } from './types.ts'
+import { escapeHtml } from '#base/html'
 import { isActor } from '../../symbols.ts'
 import { createRoundedPath } from '../draw-layout.ts'
 import { findSymbol, symbolSize } from '../scale.ts'
 import { drawBadge, drawNodeShape } from '../shapes.ts'
-import { createNodeGroup, createSvgDocument, drawHead, drawSymbol, escapeXml, formatNumber } from '../svg-utils.ts'
+import { createNodeGroup, createSvgDocument, drawHead, drawSymbol, formatNumber } from '../svg-utils.ts'
 import { CORNER_RADIUS } from './geometry.ts'
 import { getSymbolWidth, isPlain, LINE_HEIGHT } from './measure.ts'
 
-function drawText({ lines, height }: TextBlock, { x, y }: Point): string {
+function drawText({ lines, height }: TextBlock, { x, y }: Position): string {
   let bottom = y - height / 2
   return lines
     .map(({ text, size, isSubtitle }) => {
       bottom += size * LINE_HEIGHT
       const position = `x="${formatNumber(x)}" y="${formatNumber(bottom - size * 0.25)}"`
       const attributes = `${isSubtitle ? 'class="detail" ' : ''}${position} font-size="${size}" text-anchor="middle"`
-      return text && `<text ${attributes}>${escapeXml(text)}</text>`
+      return text && `<text ${attributes}>${escapeHtml(text)}</text>`
     })
     .join('')
 }
@@ -47,18 +49,18 @@ function drawNode(node: PlacedNode, fontSize: number): string {
 function drawGroup(group: PlacedNode, isNested: boolean): string {
   const { id, x, y, width, height, classes, text } = group
   const [left, top] = [x - width / 2, y - height / 2].map(formatNumber)
-  const attributes = `${[isNested ? ' nested' : '', ...classes].join(' ').trimEnd()}" data-node="${escapeXml(id)}"`
+  const attributes = `${[isNested ? ' nested' : '', ...classes].join(' ').trimEnd()}" data-node="${escapeHtml(id)}"`
   return (
     `<g class="group${attributes}><rect class="area" x="${left}" y="${top}" width="${formatNumber(width)}" ` +
     `height="${formatNumber(height)}" rx="18"/></g>` +
-    `<g class="group-name${attributes}>${drawText(text, text as Point)}${drawBadge({ ...group, shape: 'box' }, 13)}</g>`
+    `<g class="group-name${attributes}>${drawText(text, text as Position)}${drawBadge({ ...group, shape: 'box' }, 13)}</g>`
   )
 }
 
 /** How far before its tip a line ends, in px. */
 const HEAD_LENGTHS: Record<ArrowHead, number> = { none: 0, open: 2, arrow: 14, circle: 12, cross: 26 }
 
-function moveTowards(point: Point, target: Point, distance: number): Point {
+function moveTowards(point: Position, target: Position, distance: number): Position {
   const share = Math.min(1, distance / Math.hypot(target.x - point.x, target.y - point.y)) || 0
   return { x: point.x + (target.x - point.x) * share, y: point.y + (target.y - point.y) * share }
 }
@@ -70,8 +72,8 @@ function drawEdge({ from, to, points, heads, dashed, text }: PlacedEdge, look: s
   }))
   const path = createRoundedPath([ends[0]!.point, ...points.slice(1, -1), ends[1]!.point], 14)
   return (
-    `<g class="${['edge', look, dashed && 'dashed'].filter(Boolean).join(' ')}" data-from="${escapeXml(from)}" ` +
-    `data-to="${escapeXml(to)}"><path class="line" d="${path}"/>${ends[0]!.head}${ends[1]!.head}` +
+    `<g class="${['edge', look, dashed && 'dashed'].filter(Boolean).join(' ')}" data-from="${escapeHtml(from)}" ` +
+    `data-to="${escapeHtml(to)}"><path class="line" d="${path}"/>${ends[0]!.head}${ends[1]!.head}` +
     `${text ? drawText(text, text) : ''}</g>`
   )
 }

@@ -1,4 +1,4 @@
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Box, PlacedEdge, PlacedNode, Size, TextBlock } from './types.ts'
 import { findOutlinePoint } from '../outline.ts'
 
@@ -9,7 +9,7 @@ export function overlaps(a: Box, b: Box): boolean {
 }
 
 /** Whether a line comes within `margin` px of a box. */
-export function crosses(points: Point[], box: Box, margin: number): boolean {
+export function crosses(points: Position[], box: Box, margin: number): boolean {
   return points.slice(1).some((end, i) => {
     const start = points[i]!
     const [xs, ys] = (['x', 'y'] as const).map(axis => {
@@ -22,8 +22,8 @@ export function crosses(points: Point[], box: Box, margin: number): boolean {
 }
 
 /** Moves both ends of a line from the nodes' bounding boxes to their outlines. */
-export function attachEnds(points: Point[], from: PlacedNode, to: PlacedNode): Point[] {
-  const attach = ([end, next, ...rest]: Point[], node: PlacedNode): Point[] => [
+export function attachEnds(points: Position[], from: PlacedNode, to: PlacedNode): Position[] {
+  const attach = ([end, next, ...rest]: Position[], node: PlacedNode): Position[] => [
     findOutlinePoint({ ...node, radius: CORNER_RADIUS }, next!, end!) ?? end!,
     next!,
     ...rest,
@@ -33,10 +33,10 @@ export function attachEnds(points: Point[], from: PlacedNode, to: PlacedNode): P
 
 /** Finds a place beside a straight arrow, preferably above or to the right, that is clear of boxes and lines. */
 export function placeLabel(
-  [start, end]: Point[],
+  [start, end]: Position[],
   text: TextBlock,
-  { boxes, lines, area }: { boxes: Box[]; lines: Point[][]; area: Size },
-): (TextBlock & Point) | undefined {
+  { boxes, lines, area }: { boxes: Box[]; lines: Position[][]; area: Size },
+): (TextBlock & Position) | undefined {
   const dx = end!.x - start!.x
   const dy = end!.y - start!.y
   const length = Math.hypot(dx, dy) * (Math.sign(Math.round(dx)) || Math.sign(dy))
@@ -65,7 +65,7 @@ export function placeGroupName(
   group: PlacedNode,
   edges: PlacedEdge[],
   boxes: Box[] = [],
-): (TextBlock & Point) | undefined {
+): (TextBlock & Position) | undefined {
   const { text } = group
   const y = group.y - group.height / 2 + 8 + text.height / 2
   const reach = (group.width - text.width) / 2 - GROUP_PADDING

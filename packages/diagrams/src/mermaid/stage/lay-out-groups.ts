@@ -3,7 +3,7 @@
  * then takes part in the outer layout as one box, with a port wherever an arrow leaves it.
  */
 import type { ElkExtendedEdge, ElkNode, ElkPort } from 'elkjs/lib/elk-api.js'
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Exit, Side } from './route-exit.ts'
 import type { ElkLayout } from './run-elk.ts'
 import type { Box } from './types.ts'
@@ -96,14 +96,14 @@ function collapseGroups(node: ElkNode, groups: TurnedGroup[]): ElkNode {
 /** Moves a group's contents into its box, and extends the outer arrows to their nodes. */
 function expandGroup(outer: ElkLayout, edges: ElkExtendedEdge[], { node, layout, exits }: TurnedGroup): void {
   const { x, y, width, height } = outer.boxes.get(node.id)!
-  const move = <T extends Point>(part: T): T => ({ ...part, x: part.x + x - width / 2, y: part.y + y - height / 2 })
+  const move = <T extends Position>(part: T): T => ({ ...part, x: part.x + x - width / 2, y: part.y + y - height / 2 })
 
   for (const [id, box] of layout.boxes) outer.boxes.set(id, move(box))
   for (const [id, { points, label }] of layout.routes)
     outer.routes.set(id, { points: points.map(move), label: label && move(label) })
 
   // An exit continues the outer line, so the point on the border isn't needed.
-  const listExitPoints = ([port]: string[]): Point[] | undefined => exits.get(port!)?.points.slice(0, -1).map(move)
+  const listExitPoints = ([port]: string[]): Position[] | undefined => exits.get(port!)?.points.slice(0, -1).map(move)
   for (const edge of edges) {
     const { points } = outer.routes.get(edge.id)!
     const start = listExitPoints(edge.sources)

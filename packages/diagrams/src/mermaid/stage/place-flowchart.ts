@@ -1,5 +1,5 @@
 import type { ElkExtendedEdge, ElkNode, ElkPort } from 'elkjs/lib/elk-api.js'
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Link } from './list-links.ts'
 import type { ElkLayout } from './run-elk.ts'
 import type {
@@ -249,7 +249,7 @@ function straighten(edge: PlacedEdge, { nodes, edges, ...area }: Placement): voi
   const { points } = edge
   const [first, last] = [points[0]!, points.at(-1)!]
   const axis = Math.abs(first.x - points[1]!.x) < 1 ? 'x' : 'y'
-  const reaches = (id: string, point: Point): boolean => {
+  const reaches = (id: string, point: Position): boolean => {
     const node = nodes.find(node => node.id === id)!
     return !!node.isGroup && Math.abs(point[axis] - node[axis]) < (axis === 'x' ? node.width : node.height) / 2 - 24
   }
@@ -266,7 +266,7 @@ function straighten(edge: PlacedEdge, { nodes, edges, ...area }: Placement): voi
     Object.assign(edge, { points: line, text })
 }
 
-function isBetween(point: Point, a: Point, b: Point): boolean {
+function isBetween(point: Position, a: Position, b: Position): boolean {
   return (['x', 'y'] as const).every(axis => (point[axis] - a[axis]) * (point[axis] - b[axis]) <= 1)
 }
 

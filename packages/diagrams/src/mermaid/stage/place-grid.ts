@@ -1,5 +1,6 @@
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Box, Graph, GraphEdge, GraphNode, PlacedEdge, PlacedNode, Placement, Size } from './types.ts'
+import { sum } from '#compiler/sum'
 import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel } from './geometry.ts'
 import { getSymbolWidth, isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
 
@@ -17,7 +18,6 @@ interface Track {
 const GAP = { tight: 8, loose: 24, arrow: 48, group: 10 }
 const MAX_WIDTH_BETWEEN_ARROWS = 260
 
-const sum = (numbers: number[]): number => numbers.reduce((total, number) => total + number, 0)
 const getFixedSize = (tracks: Track[]): number => sum(tracks.map(({ fixed, gap }) => fixed + gap))
 const countUnits = (tracks: Track[]): number => sum(tracks.map(({ units }) => units))
 
@@ -137,7 +137,7 @@ function routeEdges(edges: GraphEdge[], nodes: PlacedNode[]): PlacedEdge[] {
       const peers = allPorts.filter(other => other.key === key)
       const shift = (peers.indexOf(port) - (peers.length - 1) / 2) * (slant ? Math.min(22, size[across] / 4) : 26)
       const position = (centre ?? node[across] + slant * size[across] * 0.28) + shift
-      return { [along]: node[along] + (side * size[along]) / 2, [across]: position } as unknown as Point
+      return { [along]: node[along] + (side * size[along]) / 2, [across]: position } as unknown as Position
     })
     return { ...edge, points: attachEnds(points, ports[0]!.node, ports[1]!.node) }
   })

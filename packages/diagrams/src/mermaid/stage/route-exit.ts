@@ -1,5 +1,5 @@
 /** Leads an arrow from a node to the border of a group that is already laid out. */
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Box } from './types.ts'
 import { crosses, overlaps } from './geometry.ts'
 
@@ -14,7 +14,7 @@ export type Side = keyof typeof SIDES
 
 export interface Exit {
   /** From the node to the border. */
-  points: Point[]
+  points: Position[]
   /** The side of the group on which it ends. */
   side: Side
 }
@@ -22,7 +22,7 @@ export interface Exit {
 interface Surroundings {
   group: Box
   boxes: Box[]
-  lines: Point[][]
+  lines: Position[][]
 }
 
 /** Where else an arrow may meet a node, as shares of the side's length from its middle. */
@@ -33,7 +33,7 @@ const CLEARANCE = 9
 /** A quarter turn from the wanted side counts twice, since the arrow must then run around the group. */
 const COSTS = { bend: 1, quarterTurn: 2, crossing: 2.5 }
 
-function listSegments(points: Point[]): Box[] {
+function listSegments(points: Position[]): Box[] {
   return points.slice(1).map((end, i) => {
     const start = points[i]!
     const centre = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }
@@ -45,12 +45,12 @@ function countQuarterTurns(from: Side, to: Side): number {
   return 1 - SIDES[from].x * SIDES[to].x - SIDES[from].y * SIDES[to].y
 }
 
-function getSidePoint(box: Box, side: Side, offset: number): Point {
+function getSidePoint(box: Box, side: Side, offset: number): Position {
   const { x, y } = SIDES[side]
   return { x: box.x + box.width * (x / 2 || offset), y: box.y + box.height * (y / 2 || offset) }
 }
 
-function extendToBorder(points: Point[], group: Box, side: Side): Exit {
+function extendToBorder(points: Position[], group: Box, side: Side): Exit {
   const axis = SIDES[side].x ? 'x' : 'y'
   return { side, points: [...points, { ...points.at(-1)!, [axis]: getSidePoint(group, side, 0)[axis] }] }
 }

@@ -1,11 +1,11 @@
 import type { ELK, ElkExtendedEdge, ElkNode, ElkPort, ElkShape } from 'elkjs/lib/elk-api.js'
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Box, Size } from './types.ts'
 
 /** The nodes, and the arrows' lines and labels, by their IDs in ELK's input. */
 export interface ElkLayout extends Size {
   boxes: Map<string, Box>
-  routes: Map<string, { points: Point[]; label?: Box }>
+  routes: Map<string, { points: Position[]; label?: Box }>
 }
 
 /** Loaded with the first flowchart: it has 1.6 MB. */
@@ -24,7 +24,7 @@ export function listPortIds({ sources, targets }: ElkExtendedEdge): string[] {
   return [...sources, ...targets]
 }
 
-export function createPort(id: string, side: string, position?: Point): ElkPort {
+export function createPort(id: string, side: string, position?: Position): ElkPort {
   return { id, ...position, layoutOptions: { 'port.side': side } }
 }
 

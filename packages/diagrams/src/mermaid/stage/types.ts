@@ -1,4 +1,5 @@
-import type { ArrowHead, NodeShape, Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
+import type { ArrowHead, NodeShape } from '../layout-types.ts'
 
 export type Direction = 'TB' | 'BT' | 'LR' | 'RL'
 
@@ -52,7 +53,7 @@ export interface Size {
 }
 
 /** `x` and `y` are the centre. */
-export type Box = Point & Size
+export type Box = Position & Size
 
 export interface TextBlock extends Size {
   lines: { text: string; size: number; isSubtitle?: boolean }[]
@@ -60,7 +61,7 @@ export interface TextBlock extends Size {
 
 export interface PlacedNode extends GraphNode, Box {
   /** A group's text has its own position. */
-  text: TextBlock & Partial<Point>
+  text: TextBlock & Partial<Position>
   /** Has no room for a badge outside its box. */
   isTight?: boolean
   /** The side on which a `plain` label has a bracket. */
@@ -68,8 +69,8 @@ export interface PlacedNode extends GraphNode, Box {
 }
 
 export interface PlacedEdge extends GraphEdge {
-  points: Point[]
-  text?: TextBlock & Point
+  points: Position[]
+  text?: TextBlock & Position
 }
 
 /** A graph at its final size, in px. */

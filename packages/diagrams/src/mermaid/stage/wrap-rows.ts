@@ -2,7 +2,7 @@
  * Breaks a horizontal flowchart into rows, like a line of text. ELK's own wrapping takes no width, and leaves a chart
  * with labels or groups too large for a slide.
  */
-import type { Point } from '../layout-types.ts'
+import type { Position } from '#base/geometry'
 import type { Box, Placement } from './types.ts'
 
 /** From a row to the arrows that turn beside it and run below it, and between those arrows, in px. */
@@ -26,7 +26,7 @@ interface Slice {
 }
 
 interface Row extends Slice {
-  offset: Point
+  offset: Position
 }
 
 function listLanes(placements: Placement[], x: number): number[] {
@@ -116,7 +116,7 @@ function stackRows(slices: Slice[], gap: number): Row[] {
 }
 
 /** Leads the line at `y` from the end of a row to the start of the next. The turns are nested, so none cross. */
-function routeTurn(above: Row, below: Row, y: number, gap: number): Point[] {
+function routeTurn(above: Row, below: Row, y: number, gap: number): Position[] {
   const fromTop = above.exits.indexOf(Math.round(y)) * LANE_GAP
   const fromBottom = measureLanes(above.exits) - fromTop
   const right = above.right + above.offset.x + TURN_GAP + fromBottom
@@ -133,13 +133,13 @@ function routeTurn(above: Row, below: Row, y: number, gap: number): Point[] {
 
 function moveParts(
   placement: Placement,
-  move: (point: Point) => Point,
-  listTurns?: (start: Point, end: Point) => Point[],
+  move: (point: Position) => Position,
+  listTurns?: (start: Position, end: Position) => Position[],
 ): Placement {
   const nodes = placement.nodes.map(node => ({
     ...node,
     ...move(node),
-    text: node.isGroup ? { ...node.text, ...move(node.text as Point) } : node.text,
+    text: node.isGroup ? { ...node.text, ...move(node.text as Position) } : node.text,
   }))
   const edges = placement.edges.map(({ points, text, ...edge }) => ({
     ...edge,
@@ -150,14 +150,14 @@ function moveParts(
 }
 
 function moveIntoRows(placement: Placement, rows: Row[], gap: number): Placement {
-  const findRow = ({ x }: Point): number => rows.findIndex(({ right }) => x < right + LANE_GAP / 2)
+  const findRow = ({ x }: Position): number => rows.findIndex(({ right }) => x < right + LANE_GAP / 2)
 
-  function move(point: Point): Point {
+  function move(point: Position): Position {
     const { offset } = rows[findRow(point)]!
     return { x: point.x + offset.x, y: point.y + offset.y }
   }
 
-  function listTurns(start: Point, end: Point): Point[] {
+  function listTurns(start: Position, end: Position): Position[] {
     const ends = [start, end].map(findRow)
     const passed = rows.slice(Math.min(...ends), Math.max(...ends) + 1)
     const turns = passed.slice(1).flatMap((row, i) => routeTurn(passed[i]!, row, end.y, gap))

@@ -1,4 +1,5 @@
-import type { ArrowSize, PathPart, Point, Subpath } from '../types.ts'
+import type { Point } from '#base/geometry'
+import type { ArrowSize, PathPart, Subpath } from '../types.ts'
 import { getDistance, getEnd, samplePoints } from './read-geometry.ts'
 
 export interface ParsedPath extends PathPart {

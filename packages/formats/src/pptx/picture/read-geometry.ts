@@ -1,5 +1,6 @@
 /** Recognizes PowerPoint's preset shapes in SVG paths, so that they keep their handles. */
-import type { Box, Geometry, PathPart, Point, Subpath } from '../types.ts'
+import type { Point } from '#base/geometry'
+import type { Box, Geometry, PathPart, Subpath } from '../types.ts'
 import svgpath from 'svgpath'
 import { getBounds, getCenter } from '../boxes.ts'
 

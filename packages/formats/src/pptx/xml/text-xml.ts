@@ -1,6 +1,7 @@
 /** Serializes text as DrawingML. */
 import type { LinkTarget, Paint, TextParagraph, TextRun } from '../types.ts'
 import type { PartContext } from './part-context.ts'
+import { escapeHtml } from '#base/html'
 
 export const EMU_PER_PIXEL = 12_192_000 / 980
 export const EMU_PER_POINT = 12_700
@@ -38,7 +39,7 @@ export function removeInvalidXml(text: string): string {
 }
 
 export function escapeXml(text: string): string {
-  return removeInvalidXml(text).replaceAll(/[&<>"]/g, character => `&#${character.charCodeAt(0)};`)
+  return escapeHtml(removeInvalidXml(text))
 }
 
 /** Refers to the theme where possible, so that changing the theme in PowerPoint recolours the slides. */

@@ -1,5 +1,6 @@
 /** Serializes a shape's position, outline and stroke as DrawingML. */
-import type { Box, Geometry, Point, Stroke, Subpath, VectorShape } from '../types.ts'
+import type { Point } from '#base/geometry'
+import type { Box, Geometry, Stroke, Subpath, VectorShape } from '../types.ts'
 import type { PartContext } from './part-context.ts'
 import { renderFill, toEmu, toPercentage } from './text-xml.ts'
 

@@ -1,10 +1,10 @@
 /** The panel chart: boxes of text at fixed positions, with numbered arrows whose labels are listed below. */
+import type { Position } from '#base/geometry'
 import type { ChartCanvas, LabelStyle } from '../../draw/charts/chart-builder.ts'
 import type { RenderedPart } from '../../draw/drawing-pieces.ts'
 import type { Localized } from '../../draw/localize.ts'
 import type { TimedMessage } from '../../draw/message-order.ts'
 import type { Box, Shape } from '../../draw/shapes.ts'
-import type { Point } from '../../frames/actors.ts'
 import type { Panel, PanelCell, PanelChart, PanelMark } from '../legacy-views.ts'
 import { createBox, fillBox, measureLabel } from '../../draw/charts/chart-builder.ts'
 import { fadeIn, LEAD, TRIP } from '../../draw/charts/motion-presets.ts'
@@ -124,7 +124,7 @@ function findNearest(start: number, size: number, otherStart: number, otherSize:
   return start < otherStart ? [high, low] : [low, high]
 }
 
-function drawNumber({ x, y }: Point, { turn, failed }: TimedMessage): Shape[] {
+function drawNumber({ x, y }: Position, { turn, failed }: TimedMessage): Shape[] {
   return [
     fillBox(createBox(x - 9, y - 9, 18, 18), { r: 9, fill: failed ? red : ink }),
     createText(round(x), round(y + 4.5), String(turn), { size: 13, weight: 700, anchor: 'middle', fill: paper }),
@@ -133,8 +133,8 @@ function drawNumber({ x, y }: Point, { turn, failed }: TimedMessage): Shape[] {
 
 /** An arrow's corners, and where its number goes. */
 interface Route {
-  points: Point[]
-  badge: Point
+  points: Position[]
+  badge: Position
 }
 
 /** `lane` separates the messages between the same two boxes. It is 0 for a single one. */
@@ -170,10 +170,10 @@ function routeBeside(panel: Box, from: Box, to: Box, index: number): Route {
 }
 
 function drawArrow(message: TimedMessage, { points, badge }: Route): { box: Box; shapes: Shape[] } {
-  const [from, to] = points.slice(-2) as [Point, Point]
+  const [from, to] = points.slice(-2) as [Position, Position]
   const angle = Math.atan2(to.y - from.y, to.x - from.x)
   const getBarb = (turn: number) => ({ x: to.x - 10 * Math.cos(angle + turn), y: to.y - 10 * Math.sin(angle + turn) })
-  const toPathData = (corners: Point[]) => `M${corners.map(({ x, y }) => `${round(x)} ${round(y)}`).join('L')}`
+  const toPathData = (corners: Position[]) => `M${corners.map(({ x, y }) => `${round(x)} ${round(y)}`).join('L')}`
   const style = { stroke: message.failed ? red : ink, width: 2.2 }
   return {
     box: getBoundingBox(points.map(({ x, y }) => createBox(x - 10, y - 10, 20, 20))),

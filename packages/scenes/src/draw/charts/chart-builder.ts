@@ -1,8 +1,8 @@
 /** Collects a chart's parts and lines, and draws the elements that all charts share. */
+import type { Point } from '#base/geometry'
 import type { Translate } from '#client/translate'
 import type { Writer } from '../../frames/program-by-writer.ts'
 import type { LocalizedFrame, Motion, RenderedLine, RenderedPart } from '../drawing-pieces.ts'
-import type { Point } from '../edge-routing.ts'
 import type { TimedMessage } from '../message-order.ts'
 import type { Box, RectStyle, Shape } from '../shapes.ts'
 import { createPiece, renderPiece } from '../drawing-pieces.ts'

@@ -1,5 +1,5 @@
 /** Lays out three nodes, the first in close-up, and the API server beside them or, on a phone, above them. */
-import type { Point } from '../edge-routing.ts'
+import type { Point } from '#base/geometry'
 import type { Box } from '../shapes.ts'
 import { createBox } from './chart-builder.ts'
 

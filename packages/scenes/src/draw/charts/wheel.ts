@@ -1,4 +1,4 @@
-import type { Point } from '../edge-routing.ts'
+import type { Point } from '#base/geometry'
 import type { Shape } from '../shapes.ts'
 import { createPath, getColour, paper, round } from '../shapes.ts'
 import { createLabel, HIGHLIGHT } from './chart-builder.ts'

@@ -119,11 +119,11 @@ function layOutCardRow(cards: readonly ChartCard[], area: Box, charts: readonly 
         ),
     )
   const room = area.w - CARD_GAP * (cards.length - 1)
-  const sum = (widths: number[]) => widths.reduce((total, width) => total + width, 0)
   let widths = cards.map(measureCard)
-  if (sum(widths) > room) widths = cards.map(card => (card.isEmpty ? getSwatchWidth(card) : measureCard(card)))
+  const measureRow = (maxWidth = Infinity) => widths.reduce((total, width) => total + Math.min(width, maxWidth), 0)
+  if (measureRow() > room) widths = cards.map(card => (card.isEmpty ? getSwatchWidth(card) : measureCard(card)))
   let limit = Math.max(...widths)
-  while (sum(widths.map(width => Math.min(width, limit))) > room) limit--
+  while (measureRow(limit) > room) limit--
   let x = area.x
   return widths.map(wanted => {
     const box = createBox(x, area.y, Math.min(wanted, limit), area.h)

@@ -1,5 +1,6 @@
 /** Reads the backgrounds, borders and outlines of HTML elements and their pseudo-elements. */
-import type { Box, Paint, Point, Stroke } from '../../types.ts'
+import type { Point } from '#base/geometry'
+import type { Box, Paint, Stroke } from '../../types.ts'
 import type { MeasuredPath, PaintContext } from './types.ts'
 import { getCenter, inflateBox } from '../../boxes.ts'
 import { getScale, parsePixels, toPaint } from '../measure.ts'

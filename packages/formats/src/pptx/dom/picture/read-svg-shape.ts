@@ -1,5 +1,6 @@
 /** Reads SVG's shapes, markers and photos from their computed styles. */
-import type { Box, Paint, Point, Stroke } from '../../types.ts'
+import type { Point } from '#base/geometry'
+import type { Box, Paint, Stroke } from '../../types.ts'
 import type { MeasuredPath, PaintContext, Photo } from './types.ts'
 import { getBounds, inflateBox, intersectBoxes, listCorners } from '../../boxes.ts'
 import { parsePixels, toPaint } from '../measure.ts'

@@ -1,0 +1,2 @@
+/** Escapes text for markup. Browsers load it too. */
+export { escapeHtml } from './src/escape-html.ts'

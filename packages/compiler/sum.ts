@@ -1,0 +1,2 @@
+/** Adds up numbers. */
+export { sum } from './src/model/sum.ts'

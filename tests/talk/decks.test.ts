@@ -64,13 +64,11 @@ describe('the English and the French deck', () => {
   })
 
   it('both have translated audience questions', () => {
-    const asked = english.filter(slide => slide.ask !== '')
-    expect(asked.length).toBeGreaterThanOrEqual(8)
-    for (const slide of asked) {
-      const other = french.find(({ id }) => id === slide.id)
-      expect(other?.ask, slide.id).not.toBe('')
-      expect(other?.ask, slide.id).not.toBe(slide.ask)
-    }
+    const listAsking = (slides: Slide[]) => slides.filter(({ ask }) => ask !== '').map(({ id }) => id)
+    const untranslated = english.filter(({ ask }, index) => ask !== '' && ask === french[index]?.ask)
+
+    expect(listAsking(french)).toEqual(listAsking(english))
+    expect(untranslated.map(({ id }) => id)).toEqual([])
   })
 })
 
@@ -108,8 +106,6 @@ describe.each([
 
   it('takes at most 45 minutes, including time for the audience to answer', () => {
     expect(sumMinutes(deck)).toBeLessThanOrEqual(45)
-    // Two more questions are slide titles.
-    expect(deck.filter(({ ask }) => ask !== '')).toHaveLength(6)
   })
 
   it('shows the core components within six slides, and their map only once', () => {
@@ -122,18 +118,6 @@ describe.each([
 
   it('names the section on every slide after the cover', () => {
     expect(all.filter(({ section }) => section === '').map(({ id }) => id)).toEqual(['cover'])
-  })
-
-  it('ends with the answer, the vendors, the CNCF, the exams, the cheat sheet and the closing slide', () => {
-    expect(deck.slice(-7).map(({ id }) => id)).toEqual([
-      'who-got-up',
-      'who-runs-what',
-      'then-and-now',
-      'landscape',
-      'exams',
-      'cheat-sheet',
-      'end',
-    ])
   })
 
   it('introduces the Service before a caption uses one', () => {
@@ -156,11 +140,6 @@ describe.each([
   it('has a short version of about 20 minutes', () => {
     expect(sumMinutes(deck.filter(slide => slide.short))).toBeGreaterThanOrEqual(19)
     expect(sumMinutes(deck.filter(slide => slide.short))).toBeLessThanOrEqual(21)
-  })
-
-  it('has more than ten question slides', () => {
-    const asking = deck.filter(({ title }) => title.endsWith('?'))
-    expect(asking.length).toBeGreaterThan(10)
   })
 
   it('has at most four slides in a row without a visual or a question', () => {

@@ -10,7 +10,7 @@ import { readSlideFigures } from '../../packages/cli/src/reading-view/read-slide
 import { listShownCaptions } from '../../packages/cli/src/reading-view/shown-captions.ts'
 import { FORMER_SLIDES } from '../../packages/kubernetes/src/compat/talk/former-slides.ts'
 import { readDeck } from './read-deck.ts'
-import { FIXTURES } from './upgraded-clone.ts'
+import { FIXTURES, readText } from './upgraded-clone.ts'
 
 const IDS = [...FORMER_SLIDES.keys()]
 const ENTRY = resolveProjectPath('unwritten.md')
@@ -102,4 +102,17 @@ it('leaves a new tag in the user’s own article', async () => {
   const config = createConfig(() => ({ component: 'ExamPaths' }), ['exams'])
   const [slide] = await compileSlides('# Mine\n\n## Exams\n\nSome text.\n', config)
   expect(slide!.content).toContain('<ExamPaths />')
+})
+
+it('keeps a `captions for` list of 0.13.0 on the picture that it was written for', async () => {
+  const config = createConfig(id => currentOptions[id]!, ['map-etcd'])
+  const [slide] = await compileSlides(readText(FIXTURES, '0.13.0/project/captions.md'), config)
+
+  expect(slide!.content).toContain('<EtcdKeys view="members"')
+  expect(slide!.frontmatter.captions).toEqual([
+    'Each of our pods has a key.',
+    'We can lose one member.',
+    'We take a backup every night.',
+  ])
+  expect(slide!.note).toContain('A write needs two of the three.')
 })

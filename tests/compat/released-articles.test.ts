@@ -51,6 +51,12 @@ const LAYOUTS = {
     'the-pump-needs-little-power': 'statement',
     'end': 'short-list',
   },
+  '0.13.0/project/pump.outline.md': {
+    'cover': 'cover',
+    'a-pump-feeds-the-filter': 'code',
+    'stop-the-pump-before-the-frost': 'statement',
+    'end': 'end',
+  },
 }
 
 async function compileWithoutWarning(fixture: string) {
@@ -95,6 +101,15 @@ it('keeps the credit of an outline that --ask revised in 0.12.0, and publishes n
 
   expect(open('the-pump-needs-little-power')?.frontmatter.slideCredit).toBe('Source: the meter')
   expect(Object.values(readProject(outDir)).join('\n')).not.toMatch(/PRIVATE|REMARK/)
+})
+
+it('keeps the script of an outline of 0.13.0, click by click', async () => {
+  const { open } = await compileWithoutWarning('0.13.0/project/pump.outline.md')
+  const { content, note } = open('a-pump-feeds-the-filter')!
+
+  expect(open('cover')?.note).toContain('Who here has a pond?')
+  expect(note).toMatch(/\*\*keep moving\*\*, so the pump starts first\.\s+\[click\] Only then/)
+  expect(content).not.toContain('keep moving')
 })
 
 it('neither includes nor overwrites an outline’s backup of 0.12.0', () => {

@@ -1,4 +1,4 @@
-/** The slide of checksums that ends a slides.md of 0.12.0. */
+/** The slide of checksums that ends a slides.md since 0.12.0. */
 import { expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { isEditedDeck, removeChecksums } from '../../packages/cli/src/deck/deck-checksum.ts'
@@ -6,7 +6,7 @@ import { findChecksumDamage } from '../../packages/cli/src/deck/merge/find-damag
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
 import { splitDeck } from '../../packages/cli/src/deck/merge/slide-parts.ts'
 import { generate } from '../../packages/cli/test/deck/sample-deck.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
 
 const talk = readText(FIXTURES, '0.12.0/slides.md')
 const editTalk = (deck: string) => deck.replace('# Four words you’ll need', '# Vocabulary')
@@ -22,13 +22,14 @@ it('detects edits with the checksums of 0.12.0', () => {
   expect(decks.map(isEditedDeck)).toEqual([false, true, true])
 })
 
-it('merges the edited talk of 0.12.0 with the current one', () => {
+it.each(listReleasesSince('0.12.0'))('merges the edited talk of %s with the current one', release => {
+  const saved = readText(FIXTURES, release, 'slides.md')
   const generated = { text: removeChecksums(readText(projectRoot, 'slides.md')), hidden: [] }
-  const { text, warnings } = mergeDecks(editTalk(talk), generated, 'slides.md')
+  const { text, warnings } = mergeDecks(editTalk(saved), generated, 'slides.md')
 
   expect(warnings).toEqual([])
   expect(text).toContain('# Vocabulary')
-  expect(mergeDecks(talk, generated, 'slides.md').text).toBe(addPartChecksums(generated))
+  expect(mergeDecks(saved, generated, 'slides.md').text).toBe(addPartChecksums(generated))
 })
 
 it('recognizes the hidden lines, the removed slide and the former slide that 0.12.0 recorded', async () => {

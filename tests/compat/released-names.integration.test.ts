@@ -9,14 +9,14 @@ import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { createProject, readProject, runPodium } from '../../packages/cli/test/run-podium.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
 
 const RELEASES = ['0.9.0', '0.10.0', '0.11.0']
 
 /** The options of each command. A later release lists only its new ones. */
-const releasedOptions = [...RELEASES, '0.12.0'].flatMap(release =>
+const releasedOptions = listReleasesSince('0.9.0').flatMap(release =>
   Object.entries<string>(JSON.parse(readText(FIXTURES, release, 'commands.json'))),
 )
 

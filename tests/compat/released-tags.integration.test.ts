@@ -12,6 +12,7 @@ import { flattenMessages, readMessages } from '../../packages/client/src/locales
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { drawScene } from '../../packages/components/src/draw-scene.ts'
+import { loadRenderers } from '../../packages/components/src/load-renderers.ts'
 import { listTagProps } from '../../packages/components/src/scene-tags.ts'
 import { loadScene, loadSceneSequence } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
@@ -21,18 +22,18 @@ import { prepareAndPlay } from '../../packages/scenes/src/frames/play.ts'
 import { omitSinglePart } from '../../packages/scenes/src/frames/scene-sequences.ts'
 import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { STREET_STEPS } from '../../talk/components/street/steps.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */
-const releasedProps = ['8beba6ae', '9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0'].flatMap(release =>
+const releasedProps = listReleasesSince('8beba6ae').flatMap(release =>
   Object.entries<string[]>(JSON.parse(readText(FIXTURES, release, 'component-props.json'))),
 )
 
-const sceneTagsByRelease = ['9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0'].map(
-  (release): { tag: string; steps: string }[] => parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
+const sceneTagsByRelease = listReleasesSince('9d3ebe8a').map((release): { tag: string; steps: string }[] =>
+  parseYaml(readText(FIXTURES, release, 'scene-tags.yaml')),
 )
 
-const illustrations = ['0.10.0', '0.11.0'].flatMap(
+const illustrations = ['0.10.0', '0.11.0', '0.13.0'].flatMap(
   (release): { component: string; props?: Record<string, string>; clicks: number }[] =>
     parseYaml(readText(FIXTURES, release, 'illustration-clicks.yaml')),
 )
@@ -41,7 +42,7 @@ const illustrations = ['0.10.0', '0.11.0'].flatMap(
 const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
 
 /** The messages that each release added or changed, by key. A user may have reworded or translated them. */
-const releasedMessages = ['0.9.0', '0.10.0', '0.11.0', '0.12.0'].map((release): Record<string, string> => {
+const releasedMessages = listReleasesSince('0.9.0').map((release): Record<string, string> => {
   const read = (folder: string) => flattenMessages(parseYaml(readText(FIXTURES, release, folder, 'locales/en.yaml')))
   return { ...read('src'), ...read('talk') }
 })
@@ -121,7 +122,9 @@ it.each(sceneTagsByRelease.flat())('plays the released steps of $tag', async ({ 
   expect(played.join(' ')).toBe(tag.includes('captions') ? steps : replaceWatchOpening(steps))
 
   // Throws if a released message no longer gets one of its parameters.
-  for (const translate of releasedTranslators) expect(() => drawScene(chapters[0]!.frames, translate)).not.toThrow()
+  const { frames } = chapters[0]!
+  const renderers = await loadRenderers(frames)
+  for (const translate of releasedTranslators) expect(() => drawScene(frames, translate, renderers)).not.toThrow()
 })
 
 it('accepts the released tags on a custom slide without a warning', async () => {

@@ -160,6 +160,50 @@ describe('a block that takes several slides', () => {
   })
 })
 
+describe('HTML below the directive', () => {
+  const findImage = (url: string) => ({ url, width: 800, height: 500 })
+  const IMAGES = '<div class="r-stack">\n<img src="ZQ1.png" alt="ZQ">\n<img src="ZQ2.png" alt="ZQ">\n</div>'
+  const TABLE = `<table>\n${repeatLines(7, row => `<tr><td>ZQ ${row}</td><td>Rope</td></tr>`)}\n</table>`
+  const publishSection = (section: string) =>
+    publish(`## First\n\nShown.\n\n## Before\n\nText.\n\n${section}\n\n## Last\n\nAlso shown.`, { findImage })
+
+  it.each([
+    ['images', `## ZQ\n\n${HIDE_ONLY}\n\n${IMAGES}`],
+    ['a table', `## ZQ\n\n${HIDE}\n${TABLE}`],
+    ['several blocks', `## ZQ\n\n${HIDE}\n\n<div>\n\n<p>ZQ</p>\n\n<img src="ZQ.png">\n\n</div>`],
+    ['a video', `## ZQ\n\n${HIDE}\n\n<video src="ZQ.mp4">\n</video>`],
+    ['its notes', `## ZQ\n\n<!-- note: ZQ -->\n\n${HIDE}\n\n${IMAGES}\n\n<!-- note: ZQ -->`],
+    ['the directive’s own line', `## ZQ\n\n${HIDE} <p>ZQ</p>`],
+    ['the block around it', `## ZQ\n\n<div>\n${HIDE}\n<p>ZQ</p>\n</div>`],
+    ['a later slide', `## A\n\n- One\n- Two\n\n---\n\n${HIDE_ONLY}\n\n${IMAGES}`],
+    ['HTML above another slide', `## A\n\n${HIDE_ONLY}\n\n${TABLE}\n\n\`\`\`js\n${'tie()\n'.repeat(12)}\`\`\``],
+  ])('is hidden: %s', (_, section) => {
+    const { outputs, text, source } = publishSection(section)
+    const { blocks } = readCitedArticle(source, { file: 'a.md', findImage })
+
+    expect(outputs + JSON.stringify(blocks)).not.toMatch(/zq/i)
+    expect(text).toMatch(/Shown\.[\s\S]*Also shown\./)
+  })
+
+  it.each([
+    ['a break', '<!-- slide: break -->\n\n<p>Kept</p>'],
+    ['a rule', '---\n\n<p>Kept</p>'],
+    ['a heading', '<h2>Next</h2>\n\n<p>Kept</p>'],
+  ])('ends at %s', (_, rest) => {
+    const { outputs, text } = publishSection(`## A\n\n${HIDE_ONLY}\n\n${IMAGES}\n\n${rest}`)
+
+    expect(outputs).not.toMatch(/zq/i)
+    expect(text).toContain('Kept')
+  })
+
+  it('is named in the notice, with the slide that 0.9.0 hid', () => {
+    const { notices, outputs } = publishSection(`## A\n\n${HIDE_ONLY}\n\n${IMAGES}`)
+
+    expect(outputs).not.toContain('Before')
+    expect(notices).toMatchObject([{ line: 17, message: expect.stringContaining('hides lines 11–22.') }])
+  })
+})
+
 describe('the notice', () => {
   it('gives the lines to put in a range', () => {
     const { notices } = publish(

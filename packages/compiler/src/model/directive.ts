@@ -54,6 +54,8 @@ export interface PositionedDirective extends Directive {
   line: number
   /** Offset in the article's Markdown, comparable with block positions. */
   offset: number
+  /** For `this, hide`: the HTML blocks right below it, counted from `offset`. `line` skips them. */
+  htmlBelow?: { start: number; end: number }
   /** The text of the `scene` or `exercise` block that it replaces. */
   code?: string
   /** `slide: this, hide` hides it, so it has only what still applies to visible slides. */

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { compileOutline, readOutline } from '../outline.ts'
-import { compile } from '../src/compile.ts'
 import { readPublicFields } from '../src/outline/revision/frontmatter-fields.ts'
 import { compileFile, compileSlides, readCited } from './outline-fixtures.ts'
 
@@ -29,16 +28,6 @@ describe('the cover', () => {
 
   it('shows its hook to a model that revises it', () => {
     expect(readPublicFields('---\ntitle: Go **on**\n---\n', 'a.md').get('title')).toBe('Go **on**')
-  })
-
-  it.each([
-    ['by: Ann Lee', ['Ann Lee']],
-    ['by: [Ann Lee, Bob Ray]', ['Ann Lee', 'Bob Ray']],
-    ['by: Ann Lee\nauthor: Bob Ray', ['Bob Ray']],
-    ['by: { sort: date }', undefined],
-  ])('has the authors of %j', (fields, authors) => {
-    const { slides } = compile(`---\n${fields}\n---\n\n# T\n\n## A\n\nB.`, { file: 'a.md' })
-    expect(slides[0]!.props.authors).toEqual(authors)
   })
 })
 

@@ -60,7 +60,9 @@ export async function compileIndex(file: CourseFile, outDir?: string, downloadIm
   // A logo or font that can't be used is reported once, not for every lesson.
   const keepIfLoaded = <T>(value: T, code: string) => (problems.some(one => one.code === code) ? undefined : value)
   const { logo, font, ...look } = meta.look ?? {}
-  const { authors, footer, site, description } = meta
+  const { footer, site, description } = meta
+  // The index has no published text, so no byline.
+  const authors = meta.by?.names ?? meta.authors
   return {
     file,
     language: meta.language ?? file.language,

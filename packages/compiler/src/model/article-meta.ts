@@ -25,6 +25,8 @@ export interface ArticleMeta {
   date?: string
   updated?: string
   authors: string[]
+  /** The names in `by:`, which are private until `resolveByKey` makes them authors. */
+  by?: { names: string[]; line: number }
   /** The authors' institutions, each once. */
   affiliations?: string[]
   tags: string[]

@@ -1,17 +1,14 @@
 /** Finds text that is about the article rather than its subject. It stays in the notes and the reading view. */
-import type { Paragraph, RootContent } from 'mdast'
+import type { RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
 import { findLinks, isImageBlock, isItalic, isLeadIn, isNavigation, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
+import { NAME, parseByline } from '../../text/prose/names.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { isMarked } from './select-text.ts'
 
-const RE_BYLINE = /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)(.+)$/iu
-/** Two to four words that start and end with a capital letter, or a name in a script without case. */
-const NAME = String.raw`\p{Lu}[\p{L}.'’-]*(?: [\p{L}.'’-]+){0,2} \p{Lu}[\p{L}'’-]+|\p{Lo}{2,}`
-const RE_NAME = new RegExp(`^(?:${NAME})$`, 'u')
 const RE_BIOGRAPHY = new RegExp(`^(?:${NAME}) is (?:an?|the) `, 'u')
 const RE_BIOGRAPHY_HEADING = /^about (?:me|the authors?)$/i
 const RE_AUTHOR_HEADING = /^about$|\b(?:authors?|auteure?s?|autor(?:en|es|in)?|bio(?:graphy)?)\b/i
@@ -33,17 +30,6 @@ export function skipEmptyBlocks(blocks: RootContent[]): RootContent[] {
     (block.type === 'code' && block.value.trim() === '') ||
     (isParagraph(block) && toPlainText(block) === '' && !isImageBlock(block))
   return blocks.every(isEmpty) ? blocks : blocks.map(block => (isEmpty(block) ? skipBlock(block) : block))
-}
-
-/** Returns the names in "Authors: Ann Lee (Example Corp), Bo Chen", or none if the text is anything else. */
-function parseByline(block: Paragraph): string[] {
-  const [, content = ''] = RE_BYLINE.exec(toPlainText(block)) ?? []
-  const names = content
-    .replace(/\([^()]*\)|（[^（）]*）/g, '')
-    .split(/[,;&、，]|\s(?:and|et|und|y)\s/)
-    .map(name => name.trim())
-    .filter(Boolean)
-  return names.every(name => RE_NAME.test(name)) ? names : []
 }
 
 function isRepublicationNote(block: RootContent): boolean {
@@ -86,8 +72,8 @@ export function skipBoilerplate(
 ): { sections: Section[]; authors: string[] } {
   const blocks = sections.flatMap(({ blocks }) => blocks).filter(block => !isNotesOnly(block))
   const [opening, closing] = [blocks.slice(0, EDGE_BLOCKS), blocks.slice(1).slice(-EDGE_BLOCKS)]
-  const byline = opening.filter(isProse).find(block => !isKept(block) && parseByline(block).length > 0)
-  const names = byline ? parseByline(byline) : []
+  const byline = opening.filter(isProse).find(block => !isKept(block) && parseByline(toPlainText(block)).length > 0)
+  const names = byline ? parseByline(toPlainText(byline)) : []
   const authors = [...new Set([...declaredAuthors, ...names])]
   const skipped = new Set([
     byline,

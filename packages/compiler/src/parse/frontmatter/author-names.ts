@@ -3,6 +3,7 @@ import { collapseWhitespace } from '../../text/collapse-whitespace.ts'
 
 /** A Markdown or HTML link. */
 const RE_LINK = /\[([^\]]+)\]\((?:[^()]|\([^)]*\))*\)|<a\b[^<>]*>([\s\S]*?)<\/a\s*>/gi
+const RE_EMAIL = /\s*<[^\s<>][^\s<>@]*@[^\s<>]+>/g
 /** A name of at least two words. */
 const RE_NAME = /^\p{Lu}[\p{L}'’.-]*(?: \p{L}[\p{L}'’.-]*)+$/u
 const RE_NAME_SEPARATOR = /[,;&]|\s(?:and|et|und|y|e|och|en)\s/i
@@ -27,6 +28,11 @@ export function stripHtml(text: string): string {
   return collapseWhitespace(content)
 }
 
+/** Removes the targets of links, and e-mail addresses in angle brackets. All other text stays. */
+export function removeAddresses(text: string): string {
+  return text.replace(RE_LINK, '$1$2').replace(RE_EMAIL, '')
+}
+
 /** Extracts names from author fields such as "[Ann](…) (host), [Bob](…)" or "Ann <ann@example.org>". */
 export function parseAuthorNames(authors: readonly string[]): string[] {
   return authors.flatMap(author => {
@@ -39,7 +45,7 @@ export function parseAuthorNames(authors: readonly string[]): string[] {
 
     return from > 0
       ? [...names, ...extractNames(author.slice(from))].filter(Boolean)
-      : [stripHtml(author).replace(/\s*<[^\s<>][^\s<>@]*@[^\s<>]+>/g, '')]
+      : [stripHtml(author).replace(RE_EMAIL, '')]
   })
 }
 

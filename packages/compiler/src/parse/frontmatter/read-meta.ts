@@ -1,9 +1,10 @@
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { FrontmatterFields } from './fields.ts'
 import { parseLanguageTag } from '../../text/prose/language-tag.ts'
+import { hasOnlyNames } from '../../text/prose/names.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
 import { listAffiliations } from './affiliations.ts'
-import { parseAuthorNames } from './author-names.ts'
+import { parseAuthorNames, removeAddresses } from './author-names.ts'
 import { parseDate } from './dates.ts'
 import { listHideNames, readExtends } from './extends.ts'
 import { createTypeError, createWarning, findKeyLine, readIfText, readNames, readText } from './fields.ts'
@@ -34,6 +35,7 @@ const FIELD_READERS: FieldReader[] = [
   createDateReader('date'),
   createDateReader('updated'),
   readAuthors,
+  readBy,
   readAffiliations,
   readTags,
   readLanguage,
@@ -193,10 +195,23 @@ function toIsoDate(value: unknown): string | undefined {
 }
 
 function readAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
-  const { author, by } = fields.data
-  // Other tools give `by` other kinds of values.
-  const fallback = author ?? (isNameList(by) ? by : undefined)
-  return { authors: parseAuthorNames(readNames(fields, 'authors', fallback)) }
+  return { authors: parseAuthorNames(readNames(fields, 'authors', fields.data.author)) }
+}
+
+/** The key can also hold a deadline or a private remark, and other tools give it other kinds of values. */
+function readBy(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const { author, authors, by } = fields.data
+  if (authors || author || !isNameList(by)) return {}
+
+  const values = readNames(fields, 'by').filter(Boolean)
+  if (values.length === 0) return {}
+
+  const line = findKeyLine(fields, 'by')
+  const names = values.map(removeAddresses)
+  if (names.every(hasOnlyNames)) return { by: { names, line } }
+
+  const message = 'front matter: by is left out: it may hold more than names. To publish it, rename it to author'
+  return { refused: [{ line, message, isNotice: true }] }
 }
 
 function readAffiliations(fields: FrontmatterFields): Partial<ArticleMeta> {

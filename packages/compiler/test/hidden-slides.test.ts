@@ -160,7 +160,7 @@ describe('a block that takes several slides', () => {
   })
 })
 
-describe('HTML below the directive', () => {
+describe('the HTML below the directive', () => {
   const findImage = (url: string) => ({ url, width: 800, height: 500 })
   const IMAGES = '<div class="r-stack">\n<img src="ZQ1.png" alt="ZQ">\n<img src="ZQ2.png" alt="ZQ">\n</div>'
   const TABLE = `<table>\n${repeatLines(7, row => `<tr><td>ZQ ${row}</td><td>Rope</td></tr>`)}\n</table>`

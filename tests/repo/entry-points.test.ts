@@ -11,6 +11,7 @@ function listImports(name: string): string[] {
 // Browsers load these unbundled in `podium present`, so one heavy re-export would slow down every slide.
 it.each([
   ['base/html', 2],
+  ['base/lines', 2],
   ['compiler/config', 2],
   ['compiler/typography', 4],
   ['compiler/branding', 3],

@@ -1,3 +1,4 @@
+import { wrapPieces } from '#base/lines'
 import { getCharWidth, getFontVariant } from '#compiler/measure'
 
 /** Must match the font weights in the diagram CSS. */
@@ -43,17 +44,8 @@ function splitAtWords(text: string): string[] {
 
 /** Wraps text to `width` px, keeping `<br>` and newlines. An unbreakable piece that is wider gets its own line. */
 export function wrapText(text: string, size: number, weight: number, width: number, split = splitAtWords): string[] {
-  return text.split(/<br[ \t]*\/?>|\n/i).flatMap(part => {
-    const lines: string[] = []
-    let line = ''
-    for (const piece of split(part.trim())) {
-      if (line !== '' && measureLabel((line + piece).trimEnd(), size, weight) > width) {
-        lines.push(line.trimEnd())
-        line = piece.trimStart()
-      } else {
-        line += piece
-      }
-    }
-    return [...lines, line.trimEnd()].filter(Boolean)
-  })
+  const fits = (line: string) => measureLabel(line.trim(), size, weight) <= width
+  const lines = text.split(/<br[ \t]*\/?>|\n/i).flatMap(part => wrapPieces(split(part.trim()), fits))
+
+  return lines.map(line => line.trim()).filter(Boolean)
 }

@@ -1,4 +1,7 @@
-/** Inter's character widths at 18 px and weight 650, in thousandths of an em, measured in a browser. */
+/**
+ * Inter's character widths at 18 px and weight 650, in thousandths of an em, measured in a browser. Slides load this
+ * file, so it doesn't use the compiler's large table, whose widths would also move line breaks.
+ */
 const CHARACTER_WIDTHS = new Map(
   Object.entries({
     ' \u00A0\u202F': 239,

@@ -1,10 +1,12 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
 import type { ChartCanvas, LabelStyle } from '#scenes/charts'
+import { splitToFit, wrapPieces } from '#base/lines'
 import { measureLabel } from '#scenes/charts'
 import { LABEL_SIZES } from '#scenes/shapes'
 import { dropHash } from '../script/label-pods.ts'
 
-const RE_AFTER_SEPARATOR = /(?<=[ \-./=]|.…)/
+/** Where a line may break, best first. */
+const BREAKS = [/(?<= )/, /(?<=[ \-./=]|.…)/, /(?<=.)/su]
 
 /** The first text that fits at the smallest size, or else the last one. */
 export function pickFittingText(texts: readonly string[], maxWidth: number, style: LabelStyle = {}): string {
@@ -19,18 +21,7 @@ export function pickLargeText(texts: readonly string[], maxWidth: number, style:
 /** Breaks at spaces, and inside a word only if it is too wide: after a separator, or else anywhere. */
 export function wrapAnywhere(text: string, maxWidth: number, style: LabelStyle): string[] {
   const fits = (piece: string) => measureLabel(piece.trimEnd(), style) <= maxWidth
-  const pieces = text
-    .split(/(?<= )/)
-    .flatMap(word => (fits(word) ? word : word.split(RE_AFTER_SEPARATOR)))
-    .flatMap(piece => (fits(piece) ? piece : [...piece]))
-
-  const lines = ['']
-  for (const piece of pieces) {
-    if (fits(lines.at(-1) + piece)) lines[lines.length - 1] += piece
-    else lines.push(piece)
-  }
-
-  return lines.map(line => line.trim())
+  return wrapPieces(splitToFit(text, BREAKS, fits), fits).map(line => line.trim())
 }
 
 /** Replaces the end of the last line that is kept with an ellipsis. */

@@ -1,6 +1,7 @@
 import type { LabelStyle } from '#scenes/charts'
 /** Fits names, selectors and commands into the watch chart. */
 import type { Box, Shape } from '#scenes/shapes'
+import { splitToFit, wrapPieces } from '#base/lines'
 import { createLabel, measureLabel } from '#scenes/charts'
 
 interface Paragraph {
@@ -17,23 +18,11 @@ const DEFAULT_SIZE = 20
 const LINE_PITCH = 1.12
 const BASELINE = 0.36
 /** Where a line may break, best first. */
-const BREAKS = [/(?<=[ ,])/, /(?<=[=/])/, /(?<=-)/, /(?<=\.)/, /(?<=.)/u]
-
-/** Splits a text at its best breaks, until each piece fits. */
-export function splitToFit(text: string, fits: (text: string) => boolean, level = 0): string[] {
-  const pattern = BREAKS[level]
-  if (!pattern || fits(text)) return [text]
-  return text.split(pattern).flatMap(piece => splitToFit(piece, fits, level + 1))
-}
+export const BREAKS = [/(?<=[ ,])/, /(?<=[=/])/, /(?<=-)/, /(?<=\.)/, /(?<=.)/u]
 
 function wrapParagraph({ text, style }: Paragraph, width: number): Paragraph[] {
   const fits = (line: string) => measureLabel(line.trimEnd(), style) <= width
-
-  const lines: string[] = []
-  for (const piece of splitToFit(`${text} `, fits)) {
-    if (lines.length > 0 && fits(lines.at(-1) + piece)) lines[lines.length - 1] += piece
-    else lines.push(piece)
-  }
+  const lines = wrapPieces(splitToFit(`${text} `, BREAKS, fits), fits)
 
   return lines.map(line => ({ text: line, style }))
 }

@@ -3,6 +3,7 @@ import type { TimelineCache, TimelineCacheItem } from '#scenes/frames'
 import type { Box } from '#scenes/shapes'
 import type { TimelineContext } from './layout-types.ts'
 import type { TextBlock, TextBox } from './text-block.ts'
+import { fillLines } from '#base/lines'
 import { sum } from '#compiler/sum'
 import { formatCacheStatus, toBold } from './labels.ts'
 import { fitText, getLineHeight, TEXT_PADDING } from './text-block.ts'
@@ -67,15 +68,7 @@ const createCounter = (count: number): Token[] => (count > 0 ? [createNote(`+${c
 const measureLine = (tokens: readonly Token[]) => sum(tokens.map(({ w }) => w + TOKEN_GAP)) - TOKEN_GAP
 
 function wrapTokens(tokens: readonly Token[], width: number): Token[][] {
-  const lines: Token[][] = []
-
-  for (const token of tokens) {
-    const line = lines.at(-1)
-    if (line && measureLine([...line, token]) <= width) line.push(token)
-    else lines.push([token])
-  }
-
-  return lines
+  return fillLines(tokens, line => measureLine(line) <= width)
 }
 
 /** Shows the items that changed last, and counts the rest. Only the first of them may be cut. */

@@ -1,8 +1,9 @@
 /** Wraps text whose style changes within a line, such as a key and its new value. Lengths are in px. */
 import type { Box, Shape } from '#scenes/shapes'
+import { fillLines, splitToFit } from '#base/lines'
 import { sum } from '#compiler/sum'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '#scenes/charts'
-import { splitToFit } from '../picture/text.ts'
+import { BREAKS } from '../picture/text.ts'
 
 export interface TextSpan {
   text: string
@@ -16,6 +17,12 @@ export interface TextSpan {
 
 /** A paragraph before wrapping, and a line after it. */
 export type TextLine = readonly TextSpan[]
+
+/** A part of a span that stays on one line. */
+interface SpanPiece {
+  span: TextSpan
+  text: string
+}
 
 export interface TextBlock {
   lines: readonly TextLine[]
@@ -59,23 +66,23 @@ export function measureLongestWord(paragraphs: readonly TextLine[], size: number
   return Math.ceil(Math.max(0, ...words.map(word => measureLine([word], size)))) + 2 * TEXT_PADDING
 }
 
+function splitSpan(span: TextSpan, size: number, width: number): SpanPiece[] {
+  const fits = (text: string) => measureLine([{ ...span, text }], size) <= width
+  return splitToFit(span.text.replace(/[\t\r\n ]+/g, ' '), BREAKS, fits).map(text => ({ span, text }))
+}
+
+function joinPieces(pieces: readonly SpanPiece[]): TextLine {
+  const textsBySpan = new Map<TextSpan, string>()
+  for (const { span, text } of pieces) textsBySpan.set(span, (textsBySpan.get(span) ?? '') + text)
+
+  return Array.from(textsBySpan, ([span, text]) => ({ ...span, text }))
+}
+
 /** A span starts a new line, unless it fits in the current one or must break anyway. */
 function wrapParagraph(paragraph: TextLine, size: number, width: number): TextLine[] {
-  const fits = (line: TextLine) => measureLine(line, size) <= width
-  const lines: TextLine[] = []
-
-  for (const span of paragraph.filter(({ text }) => text)) {
-    const pieces = splitToFit(span.text.replace(/[\t\r\n ]+/g, ' '), text => fits([{ ...span, text }]))
-
-    for (const [index, text] of pieces.entries()) {
-      const line = lines.pop() ?? []
-      const piece = { ...span, text }
-      const extended = index === 0 ? [...line, piece] : line.with(-1, { ...span, text: line.at(-1)!.text + text })
-      lines.push(...(line.length === 0 || fits(extended) ? [extended] : [line, [piece]]))
-    }
-  }
-
-  return lines
+  // The copy tells a repeated span from its neighbour.
+  const pieces = paragraph.filter(({ text }) => text).flatMap(span => splitSpan({ ...span }, size, width))
+  return fillLines(pieces, line => measureLine(joinPieces(line), size) <= width).map(joinPieces)
 }
 
 /** Fills a paragraph's last visible line from the hidden ones, up to an ellipsis. */

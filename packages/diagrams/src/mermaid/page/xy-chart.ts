@@ -1,5 +1,6 @@
 /** Mermaid puts each label of the bottom axis on one line, however little room it has. */
 import type { MermaidSettings } from '#unfold/mermaid'
+import { wrapPieces } from '#base/lines'
 
 /** In SVG units. */
 const LABEL_GAP = 6
@@ -44,11 +45,7 @@ function breakLines(label: SVGTextElement, maxWidth: number): string[] | undefin
     return probe.getBBox().width <= maxWidth
   }
 
-  const lines: string[] = []
-  for (const word of text.split(RE_BREAK)) {
-    const joinsLast = lines.length > 0 && fits(lines.at(-1) + word)
-    lines.push(joinsLast ? lines.pop() + word : word)
-  }
+  const lines = wrapPieces(text.split(RE_BREAK), fits)
   const isFitting = lines.length <= MAX_LINES && lines.every(fits)
 
   probe.remove()

@@ -1,4 +1,5 @@
 import type { GraphEdge, GraphNode, Size, TextBlock } from './types.ts'
+import { wrapPieces } from '#base/lines'
 import { findSymbol, symbolGap, symbolSize } from '../scale.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
 
@@ -17,11 +18,8 @@ const RE_BREAK =
 function wrapLine(line: string, size: number, width: number, isSubtitle?: boolean): TextBlock['lines'] {
   const pieces = line.split(RE_BREAK)
   const fill = (limit: number): string[] =>
-    pieces.reduce<string[]>((lines, piece) => {
-      const joined = (lines.at(-1) ?? '') + piece
-      const fits = measureLine({ text: joined.trimEnd(), size, isSubtitle }) <= limit
-      return fits ? [...lines.slice(0, -1), joined] : [...lines, piece]
-    }, [])
+    wrapPieces(pieces, text => measureLine({ text: text.trimEnd(), size, isSubtitle }) <= limit)
+
   let best = fill(width)
   for (let limit = width; best.length > 1 && limit > 0 && fill(limit).length === best.length; limit -= 12)
     best = fill(limit)

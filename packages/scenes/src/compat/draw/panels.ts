@@ -6,6 +6,7 @@ import type { Localized } from '../../draw/localize.ts'
 import type { TimedMessage } from '../../draw/message-order.ts'
 import type { Box, Shape } from '../../draw/shapes.ts'
 import type { Panel, PanelCell, PanelChart, PanelMark } from '../legacy-views.ts'
+import { wrapPieces } from '#base/lines'
 import { createBox, fillBox, measureLabel } from '../../draw/charts/chart-builder.ts'
 import { fadeIn, LEAD, TRIP } from '../../draw/charts/motion-presets.ts'
 import {
@@ -38,12 +39,7 @@ const ARROW_PITCH = 14
 const RE_LINE_BREAK = /(?<= )|(?<=[a-z])(?=[A-Z][a-z])/
 
 function wrapLines(text: string, width: number, style: LabelStyle): string[] {
-  const lines: string[] = []
-  for (const word of text.split(RE_LINE_BREAK)) {
-    if (lines.length > 0 && measureLabel((lines.at(-1) + word).trimEnd(), style) <= width)
-      lines.push(lines.pop() + word)
-    else lines.push(word)
-  }
+  const lines = wrapPieces(text.split(RE_LINE_BREAK), line => measureLabel(line.trimEnd(), style) <= width)
   return lines.map(line => line.trimEnd())
 }
 

@@ -5,6 +5,7 @@ import type { Writer } from '../../frames/program-by-writer.ts'
 import type { LocalizedFrame, Motion, RenderedLine, RenderedPart } from '../drawing-pieces.ts'
 import type { TimedMessage } from '../message-order.ts'
 import type { Box, RectStyle, Shape } from '../shapes.ts'
+import { fillLines } from '#base/lines'
 import { createPiece, renderPiece } from '../drawing-pieces.ts'
 import { assignTurns } from '../message-order.ts'
 import {
@@ -133,16 +134,8 @@ function truncateMiddle(text: string, maxWidth: number, style: LabelStyle): stri
 
 /** Breaks text into lines at spaces. */
 export function wrapText(text: string, maxWidth: number, style: LabelStyle): string[] {
-  const [firstWord = '', ...words] = text.split(' ')
-  const lines = [firstWord]
-
-  for (const word of words) {
-    const extendedLine = `${lines.at(-1)} ${word}`
-    if (measureLabel(extendedLine, style) <= maxWidth) lines[lines.length - 1] = extendedLine
-    else lines.push(word)
-  }
-
-  return lines
+  const lines = fillLines(text.split(' '), words => measureLabel(words.join(' '), style) <= maxWidth)
+  return lines.map(words => words.join(' '))
 }
 
 /** A label in the middle of a box. */

@@ -1,4 +1,5 @@
 /** The disk cache, and atomic writes. */
+export type { CacheKey } from './src/cache.ts'
 export {
   hashContent,
   hashFiles,

@@ -16,8 +16,9 @@ const TIMEOUT_MS = 300_000
 let folder: string
 let threads = 0
 const project = await loadProject()
-const createCompiler = () =>
-  createProjectCompiler(project, selectDecks(project, 'en')[0]!, { short: true, outDir: folder }).compile
+const createCompiler = (downloadImages = false) =>
+  createProjectCompiler(project, selectDecks(project, 'en')[0]!, { short: true, outDir: folder, downloadImages })
+    .compile
 const count = () => threads++
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'talk-'))
@@ -79,6 +80,18 @@ it('starts no worker if the deck is up to date', async () => {
   await createCompiler()([], () => {})
   expect(threads).toBe(0)
 })
+
+it(
+  'compiles an up-to-date deck again to download its images',
+  async () => {
+    await createCompiler()([], () => {})
+    threads = 0
+
+    await createCompiler(true)([], () => {})
+    expect(threads).toBe(1)
+  },
+  TIMEOUT_MS,
+)
 
 it("shows a new clone's committed deck without compiling it, unless a source was edited", () => {
   const clone = createClone()

@@ -6,6 +6,12 @@ import { rethrowUnlessSystemError } from './errors.ts'
 import { cacheFolder } from './paths.ts'
 import { writeAndRename } from './write-and-rename.ts'
 
+/**
+ * Has a field for each option, so `key satisfies CacheKey<Options>` is a type error until a new option is in the key,
+ * or is listed in `Ignored` because it can't change the result.
+ */
+export type CacheKey<Options, Ignored extends keyof Options = never> = Record<Exclude<keyof Options, Ignored>, unknown>
+
 /** First 16 hex digits of the SHA-256. */
 export function hashContent(text: string | Uint8Array): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 16)

@@ -1,3 +1,4 @@
+import type { CacheKey } from '#base/cache'
 import type { ArticleSource, Project } from './deck/project-config.ts'
 import type { CompileFunction, PresentOptions } from './present.ts'
 import { statSync } from 'node:fs'
@@ -26,6 +27,13 @@ const TOOLCHAIN_FILES = ['packages/cli/src/deck', 'package.json', 'package-lock.
 
 type ProjectDeck = Required<ArticleSource>
 
+interface ProjectOptions {
+  outDir: string
+  short?: boolean
+  minutes?: number
+  downloadImages?: boolean
+}
+
 const CHECKOUT_DURATION_MS = 10_000
 
 /** Whether files are as a checkout wrote them, all at about the same time. */
@@ -41,7 +49,7 @@ function isFreshCheckout(files: string[]): boolean {
 export function createProjectCompiler(
   project: Project,
   shown: ProjectDeck,
-  options: { outDir: string; short?: boolean; minutes?: number; downloadImages?: boolean },
+  options: ProjectOptions,
 ): Pick<PresentOptions, 'entry' | 'compile' | 'watch' | 'articles'> {
   const compiler = createWarmCompiler()
   const waitForCompleteSave = createPartialSaveGuard()
@@ -60,7 +68,9 @@ export function createProjectCompiler(
     listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)]).filter(
       file => file === path || !articles.includes(file),
     )
-  const hashSources = (deck: ProjectDeck) => `${hashFiles(listSources(deck))} ${options.minutes}`
+  const { short = false, minutes, downloadImages = false } = options
+  const variant = { short, minutes, downloadImages } satisfies CacheKey<ProjectOptions, 'outDir'>
+  const hashSources = (deck: ProjectDeck) => `${hashFiles(listSources(deck))} ${JSON.stringify(variant)}`
   const getCacheKey = (deck: ProjectDeck) => `decks/${basename(getOutputPath(deck))}.json`
 
   /** Returns undefined unless the deck on disk is up to date. */

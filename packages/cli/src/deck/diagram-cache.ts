@@ -49,16 +49,16 @@ function hashEntry(source: string, entry: CacheEntry): string {
  * Mermaid.
  * @param variant identifies `render`
  * @param sources Mermaid sources
- * @param render gets a page that `preparePage` has prepared, and returns JSON
+ * @param render gets a page that `preparePage` has prepared, and returns JSON. It may read only its arguments
  * @param inputs what else a source's drawing depends on, as JSON
  * @returns the result for each source
  * @throws Error if the browser doesn't start
  */
-export async function renderWithCache<T>(
+export async function renderWithCache<T, Input>(
   variant: string,
   sources: readonly string[],
-  render: (page: Page, source: string) => Promise<T>,
-  inputs?: ReadonlyMap<string, unknown>,
+  render: (page: Page, source: string, input: Input | undefined) => Promise<T>,
+  inputs?: ReadonlyMap<string, Input>,
 ): Promise<Map<string, RenderResult<T>>> {
   const describe = (source: string) => source + JSON.stringify(inputs?.get(source) ?? '')
   const getKey = (source: string) => `${FOLDER}/${variant}-${hashContent(describe(source))}.json`
@@ -80,7 +80,7 @@ export async function renderWithCache<T>(
     await preparePage(page)
     const browser = await ensureChromium()
     for (const [index, source] of missing.entries()) {
-      const result = await render(page, source).then(
+      const result = await render(page, source, inputs?.get(source)).then(
         (value): RenderResult<T> => ({ value }),
         (error: Error): RenderResult<T> => ({ error: error.message }),
       )

@@ -49,7 +49,7 @@ export async function renderArticleDiagrams(
     results = await renderWithCache(
       'slide',
       requests.map(({ source }) => source),
-      (page, source) => renderForSlide(page, source, icons.get(source)),
+      renderForSlide,
       icons,
     )
   } catch (error) {

@@ -1,21 +1,22 @@
 import type { Page } from 'playwright-core'
+import type { DiagramIcons } from '#diagrams/icons'
 import type { ArticleDiagrams } from '../deck/render-diagrams.ts'
 import type { SvgFrame } from './page-picture.ts'
 import { renderWithCache } from '../deck/diagram-cache.ts'
 import { logWarning } from '../log/log.ts'
+
+async function renderForPhone(page: Page, source: string, icons?: DiagramIcons): Promise<string | undefined> {
+  const { renderPortraitDiagram } = await import('#diagrams/render')
+  return (await renderPortraitDiagram(page, source, '', false, icons))?.svg
+}
 
 /** Renders portrait versions for phones. An entry is undefined if the diagram can't be made narrow. */
 async function renderPortraitVariants(
   { diagrams, icons }: ArticleDiagrams,
   article: string,
 ): Promise<(string | undefined)[]> {
-  async function render(page: Page, source: string): Promise<string | undefined> {
-    const { renderPortraitDiagram } = await import('#diagrams/render')
-    return (await renderPortraitDiagram(page, source, '', false, icons.get(source)))?.svg
-  }
-
   const sources = [...diagrams.keys()]
-  const results = await renderWithCache('portrait', sources, render, icons)
+  const results = await renderWithCache('portrait', sources, renderForPhone, icons)
   return sources.map(source => {
     const { value, error } = results.get(source)!
     if (error !== undefined)

@@ -1,4 +1,5 @@
 /** What a deck's part of a site depends on, besides Podium's own files. */
+import type { CacheKey } from '#base/cache'
 import type { Site, SiteDeck } from './site.ts'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
@@ -68,19 +69,36 @@ export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
   )
 }
 
+/** The hashes of the deck's sources and of its compiled files cover them. */
+type HashedField = 'entry' | 'text' | 'path' | 'dependencies' | 'outline' | 'downloads'
+
+function describeDeck(deck: SiteDeck): CacheKey<SiteDeck, HashedField> {
+  const { article, citedArticle, config, hiddenParts, lesson, language, title, pdf } = deck
+  return { article, citedArticle, config, hiddenParts, lesson, language, title, pdf }
+}
+
+/** A deck reads `playgrounds` only through `hasPlayground`. */
+function describeSite(site: Site, { lesson }: SiteDeck): CacheKey<Site, 'playgrounds' | 'onWarning'> {
+  const { decks, course, address, notes, hasPlayground } = site
+  return {
+    // A lesson doesn't depend on the other lessons.
+    decks: lesson ? undefined : decks.map(({ language }) => language),
+    course: course !== undefined,
+    address,
+    notes,
+    hasPlayground,
+  }
+}
+
 /** Returns the other inputs, as JSON. */
 export async function listInputs(deck: SiteDeck, site: Site): Promise<unknown> {
-  const { entry, article, citedArticle, config, hiddenParts, lesson, language, pdf } = deck
-  const { decks, address, notes, hasPlayground } = site
   const hooks = await extension.loadSite?.()
   return {
     sources: hashFiles(listSources(deck)),
     scenes: await hooks?.hashProjectScenes(),
-    clone: isInClone(entry) ? hashClone(site) : undefined,
-    deck: { article, config, hiddenParts, citedArticle, lesson, language, pdf },
-    // A lesson doesn't depend on the other lessons.
-    languages: lesson ? undefined : decks.map(({ language }) => language),
-    options: { address, notes, hasPlayground },
+    clone: isInClone(deck.entry) ? hashClone(site) : undefined,
+    deck: describeDeck(deck),
+    site: describeSite(site, deck),
     variables: Object.entries(process.env).filter(([name]) => name.startsWith('VITE_') || name === 'PODIUM_RENDERER'),
     browser: await getBrowserStamp(),
   }

@@ -33,6 +33,28 @@ it('prints the same slides once', async () => {
   expect(await countPrints(createSource())).toBe(1)
 })
 
+it.each<Partial<PrintViewOptions>>([
+  { withClicks: true },
+  { noSteps: true },
+  { dark: true },
+  { range: '2' },
+  { address: 'https://example.org/' },
+  { scale: 2 },
+  { keepsVideos: true },
+  { isOffline: true },
+])('prints the same slides again with %j, but not for another output path', async change => {
+  const source: Partial<PrintSource> = createSource()
+  const print = vi.fn(async () => PDF)
+  const options = { entry: 'slides.md', out: 'slides.pdf' }
+
+  await printWithCache(source as PrintSource, options, print)
+  await printWithCache(source as PrintSource, { ...options, out: 'other.pdf' }, print)
+  expect(print).toHaveBeenCalledTimes(1)
+
+  await printWithCache(source as PrintSource, { ...options, ...change }, print)
+  expect(print).toHaveBeenCalledTimes(2)
+})
+
 it('always prints a deck that Slidev renders', async () => {
   expect(await countPrints({ renderer: 'slidev' })).toBe(2)
 })

@@ -130,6 +130,7 @@ it('has a separate build for each option', async () => {
     {},
     { address: 'https://example.org/' },
     { hasPlayground: true },
+    { course: [{ language: 'en', title: 'Ponds' }] },
     translated,
   ]) {
     expect(await isBuilt(options), JSON.stringify(Object.keys(options))).toBe(true)

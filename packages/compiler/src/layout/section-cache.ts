@@ -21,7 +21,7 @@ function getUnit(field: string, parent: string): keyof Shift | undefined {
 }
 
 /** They hold the author's data, whose fields may have any name. */
-const isOpaque = (field: string) => field === 'config' || field === 'props'
+const isOpaque = (field: string) => field === 'config' || field === 'deckConfig' || field === 'props'
 
 type Fields = Record<string, unknown>
 

@@ -2,6 +2,7 @@
  * Caches the slides' PDFs, which `export` and `build` share. An entry is found only by everything that the print page
  * is given, so it can't have content that the deck no longer has.
  */
+import type { CacheKey } from '#base/cache'
 import type { PrintViewOptions } from './export-pdf.ts'
 import type { PrintSource } from './print-source.ts'
 import { Buffer } from 'node:buffer'
@@ -26,9 +27,24 @@ const MAX_PDF_BYTES = 32e6
 /** A damaged entry doesn't match its hash. */
 const hashEntry = (entry: CacheEntry): string => hashContent(JSON.stringify(entry))
 
+/** They select the source, whose hash is in the key. */
+type SourceOption = 'entry' | 'site' | 'forceSlidev'
+type Callback = 'onMissingFont' | 'onWarning' | 'onProgress' | 'onStatus' | 'onRendering' | 'onPrinted'
+
 async function getKey(sourceHash: string, options: PrintViewOptions): Promise<string> {
-  const { withClicks = false, noSteps = false, dark = false, range, address, scale, keepsVideos } = options
-  const inputs = [sourceHash, withClicks, noSteps, dark, range, address, scale, keepsVideos]
+  const { withClicks = false, noSteps = false, dark = false, range, address, scale, keepsVideos, isOffline } = options
+  const printOptions = {
+    withClicks,
+    noSteps,
+    dark,
+    range,
+    address,
+    scale,
+    keepsVideos,
+    isOffline,
+  } satisfies CacheKey<PrintViewOptions, SourceOption | Callback | 'out'>
+
+  const inputs = [sourceHash, printOptions]
   return `${FOLDER}/${hashContent(JSON.stringify([inputs, getInstallationHash(), await getBrowserStamp()]))}.json`
 }
 

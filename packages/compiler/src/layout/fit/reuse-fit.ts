@@ -13,6 +13,6 @@ export function reuseFit<T>(
   const own = {
     language: context.language,
     slideDirectives: context.slideDirectives?.filter(({ line }) => line >= first && line <= last),
-  }
+  } satisfies Record<Exclude<keyof FitContext, 'report'>, unknown>
   return reuseResult(`${name} ${slide.id}`, [slide, own], report => fit(slide, { ...own, report }), context.report)
 }

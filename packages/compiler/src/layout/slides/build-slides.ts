@@ -51,6 +51,8 @@ export function buildSlides(structure: ArticleStructure, context: SlideContext):
   return markChapters(merged, planned)
 }
 
+type SlideArticle = SlideContext['article']
+
 /**
  * Builds a section's slides, unless the previous compilation did. `build` gets only the part of the context that
  * concerns the section, so that changes elsewhere don't invalidate the result.
@@ -76,24 +78,21 @@ function reuseSectionSlides(
     key === requested || key === section.id || key.startsWith(`${section.id}/`)
   const { title, description, density, bareHeadings } = article.meta
   const own = {
-    meta: { title, description, density, bareHeadings },
+    meta: { title, description, density, bareHeadings } satisfies Record<keyof SlideArticle['meta'], unknown>,
     bodyLine: article.bodyLine,
     slideDirectives: article.slideDirectives.filter(({ line }) => line >= lines.first && line <= lines.last),
-  }
-  const config = deckConfig && {
-    slides: Object.fromEntries(Object.entries(deckConfig.slides ?? {}).filter(isOwn)),
-  }
-  const shown = [...illustrations].filter(isOwn)
+  } satisfies Record<Exclude<keyof SlideArticle, 'report'>, unknown>
+  const context = {
+    article: own,
+    language,
+    deckConfig: deckConfig && { slides: Object.fromEntries(Object.entries(deckConfig.slides ?? {}).filter(isOwn)) },
+    illustrations: [...illustrations].filter(isOwn),
+  } satisfies Record<keyof SlideContext, unknown>
+
   return reuseResult(
     `build ${section.id}`,
-    { section, own, language, config, shown, shared },
-    report =>
-      build({
-        article: { ...own, report },
-        language,
-        deckConfig: config,
-        illustrations: new Map(shown),
-      }),
+    { section, context, shared },
+    report => build({ ...context, article: { ...own, report }, illustrations: new Map(context.illustrations) }),
     article.report,
   )
 }

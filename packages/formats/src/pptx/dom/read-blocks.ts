@@ -292,8 +292,11 @@ function readCell(cell: Element, context: SlideContext): TableCell {
   if (images.length > 0) context.addInlineImage(mergeRects([...nodes.flatMap(listTextRects), ...images]), nodes)
   const style = getComputedStyle(cell)
   const width = parsePixels(style.borderBottomWidth)
+  const paragraph = readParagraph(cell, images.length > 0 ? [] : nodes, context)
+  // Without a run, a cell would have PowerPoint's default size of 18 pt, and its row would grow.
+  if (paragraph.runs.length === 0) paragraph.runs.push(createRun('', cell, context.resolveLink))
   return {
-    paragraphs: images.length > 0 ? [] : [readParagraph(cell, nodes, context)],
+    paragraphs: [paragraph],
     fill: getFill(cell),
     borderBottom: width > 0 ? { width, color: toHexColor(style.borderBottomColor, getBackground(cell)) } : undefined,
     padding: { left: parsePixels(style.paddingLeft), right: parsePixels(style.paddingRight) },

@@ -99,7 +99,7 @@ function renderCell({ paragraphs, fill, borderBottom, padding }: TableCell, cont
     : hideBorder('B')
   return (
     `<a:tc><a:txBody><a:bodyPr/><a:lstStyle/>${renderParagraphs(paragraphs, context)}</a:txBody>` +
-    `<a:tcPr marL="${toEmu(padding?.left ?? 0)}" marR="${toEmu(padding?.right ?? 0)}" anchor="ctr">` +
+    `<a:tcPr marL="${toEmu(padding?.left ?? 0)}" marR="${toEmu(padding?.right ?? 0)}" marT="0" marB="0" anchor="ctr">` +
     `${hideBorder('L')}${hideBorder('R')}${bottom}${renderFill(fill, context)}` +
     '</a:tcPr></a:tc>'
   )

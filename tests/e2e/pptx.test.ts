@@ -91,6 +91,9 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
     ['x2', ''],
     ['dmax', '2log\u2009n'],
   ])
+  // A formula's cell has no text, but needs a size, or its row grows.
+  const sizes = findAll(table!.root, 'a:tc').map(cell => readAttributes(cell, 'a:endParaRPr', 'sz')[0])
+  expect(sizes[3]).toBe(sizes[5])
   const scripts = findAll(table!.root, 'a:r').filter(run => findAll(run, 'a:rPr')[0]?.getAttribute('baseline'))
   expect(scripts.map(({ textContent }) => textContent).join('')).toBe('2maxlog\u2009n')
   expect(table!.images).toHaveLength(1)
@@ -171,6 +174,7 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   const [, photo, , first, second, cards, pause, flow] = readPptx(bytes).slides
 
   expect(stderr).toContain('"Couverture" for the cover')
+  expect(stderr).toContain('school.potx: notice: an image or object of the master is left out')
   expect(readPptxText(bytes).match(/ZQ(?:cov|author|slide|macro|link)/g)).toBeNull()
   expect(readParagraphs(photo!.root)).toContain('key:')
   expect(readAttributes(photo!.root, 'p:cNvPr', 'descr')).toContain('key:')

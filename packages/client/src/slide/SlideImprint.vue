@@ -15,7 +15,7 @@ const { authors, date } = useByline()
       </template>
     </b>
     <span v-if="$frontmatter.affiliations">{{ [$frontmatter.affiliations].flat().join(' · ') }}</span>
-    <span v-if="date">{{ date }}</span>
+    <span v-if="date" class="date">{{ date }}</span>
     <span v-if="$frontmatter.credit">{{ $frontmatter.credit }}</span>
   </p>
 </template>

@@ -7,6 +7,10 @@ export function getCenter({ x, y, width, height }: Box): Point {
   return [x + width / 2, y + height / 2]
 }
 
+export function getArea({ width, height }: Box): number {
+  return width * height
+}
+
 export function getBounds(points: readonly Point[]): Box {
   // A path can have more points than a function takes arguments.
   const x = points.reduce((least, [x]) => Math.min(least, x), Infinity)

@@ -35,6 +35,8 @@ export interface TextRun {
   letterSpacing?: number
   link?: LinkTarget
   isSlideNumber?: boolean
+  /** The part of a byline that it belongs to. */
+  field?: 'author' | 'date'
 }
 
 export type ListMarker =

@@ -17,9 +17,12 @@ function renderRelationships(...entries: string[][]): string {
   return `<Relationships xmlns="${SCHEMAS}/package/2006/relationships">${tags.join('')}</Relationships>`
 }
 
-function renderPlaceholder(attributes: string, box?: readonly number[]): string {
-  const frame = box ? `<a:xfrm><a:off x="${box[0]}" y="${box[1]}"/><a:ext cx="${box[2]}" cy="${box[3]}"/></a:xfrm>` : ''
-  return `<p:sp><p:nvSpPr><p:cNvPr id="2" name=""/><p:cNvSpPr/><p:nvPr><p:ph ${attributes}/></p:nvPr></p:nvSpPr><p:spPr>${frame}</p:spPr></p:sp>`
+export function renderFrame(box?: readonly number[]): string {
+  return box ? `<a:xfrm><a:off x="${box[0]}" y="${box[1]}"/><a:ext cx="${box[2]}" cy="${box[3]}"/></a:xfrm>` : ''
+}
+
+export function renderPlaceholder(attributes: string, box?: readonly number[], prompt = ''): string {
+  return `<p:sp><p:nvSpPr><p:cNvPr id="2" name=""/><p:cNvSpPr/><p:nvPr><p:ph ${attributes}/></p:nvPr></p:nvSpPr><p:spPr>${renderFrame(box)}</p:spPr>${prompt && `<p:txBody><a:p><a:r><a:t>${prompt}</a:t></a:r></a:p></p:txBody>`}</p:sp>`
 }
 
 function renderPicture(reference: string, name: string): string {
@@ -107,6 +110,53 @@ export function createTemplateParts({ isDark = false } = {}): Record<string, str
     'ppt/tags/tag1.xml': '<tags>ZQtag</tags>',
     'ppt/vbaProject.bin': 'ZQmacro',
   }
+}
+
+export interface TestMaster {
+  name: string
+  /** The XML of its fixed shapes. */
+  artwork?: string
+  /** The XML of each layout's shapes, by its name. A type may follow the name, after a colon. */
+  layouts: Record<string, string[]>
+}
+
+/** A 4:3 template with the given masters. `slides` names the layout of each of its slides. */
+export function createCustomTemplate(masters: TestMaster[], slides: string[] = []): Uint8Array {
+  const parts = createTemplateParts()
+  const toPath = (name: string) => `/layouts/${name.split(':')[0]}.xml`
+
+  for (const { name, artwork = '', layouts } of masters) {
+    const paths = Object.keys(layouts).map(toPath)
+    parts[`themes/${name}.xml`] = renderTheme().replace('<a:theme ', `$&name="${name}" `)
+    parts[`masters/${name}.xml`] = renderMaster(false)
+      .replace(/<p:pic>.*<\/p:pic>/, artwork)
+      .replace(/(?:<p:sldLayoutId [^>]*>)+/, paths.map(path => `<p:sldLayoutId r:id="${path}"/>`).join(''))
+    parts[`masters/_rels/${name}.xml.rels`] = renderRelationships(
+      ['theme', 'theme', `/themes/${name}.xml`],
+      ['logo', 'image', '/ppt/media/logo.png'],
+      ...paths.map(path => [path, 'slideLayout', path]),
+    )
+
+    for (const [key, shapes] of Object.entries(layouts)) {
+      const [layout = '', type = 'cust'] = key.split(':')
+      parts[`layouts/${layout}.xml`] = renderLayout(layout, ...shapes).replace('<p:sldLayout ', `$&type="${type}" `)
+      parts[`layouts/_rels/${layout}.xml.rels`] = renderRelationships(['m', 'slideMaster', `/masters/${name}.xml`])
+    }
+  }
+  slides.forEach((layout, index) => {
+    parts[`slides/_rels/${index}.xml.rels`] = renderRelationships(['layout', 'slideLayout', toPath(layout)])
+  })
+
+  const masterIds = masters.map(({ name }) => `<p:sldMasterId r:id="${name}"/>`)
+  const slideIds = slides.map((_, index) => `<p:sldId r:id="slide${index}"/>`)
+  parts['ppt/presentation.xml'] = String(parts['ppt/presentation.xml'])
+    .replace('<p:sldMasterId r:id="master"/>', masterIds.join(''))
+    .replace('<p:sldSz', `<p:sldIdLst>${slideIds.join('')}</p:sldIdLst>$&`)
+  parts['ppt/_rels/presentation.xml.rels'] = renderRelationships(
+    ...masters.map(({ name }) => [name, 'slideMaster', `/masters/${name}.xml`]),
+    ...slides.map((_, index) => [`slide${index}`, 'slide', `/slides/${index}.xml`]),
+  )
+  return zipTemplate(parts)
 }
 
 export function zipTemplate(parts = createTemplateParts()): Uint8Array {

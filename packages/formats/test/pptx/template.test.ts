@@ -86,6 +86,35 @@ it('copies all layouts and the logo, but nothing private', () => {
   expect(new Set(ids).size).toBe(4)
 })
 
+it.each([
+  ['logo.tmp', '<Default Extension="TMP" ContentType="image/png"/>', 'png'],
+  ['logo', '<Override PartName="/ppt/media/logo" ContentType="image/png"/>', 'png'],
+  ['logo.bin', '<Default Extension="bin" ContentType="image/x-emf"/>', 'emf'],
+  ['logo.PNG', '<Default Extension="png" ContentType="application/octet-stream"/>', 'png'],
+  ['logo.pict', '<Default Extension="pict" ContentType="image/x-pict"/>', undefined],
+])('copies %s by its content type, or reports it', (name, type, extension) => {
+  const parts = createTemplateParts()
+  const path = 'ppt/slideMasters/_rels/master.xml.rels'
+  const template = zipTemplate({
+    ...parts,
+    '[Content_Types].xml': `<Types>${type}</Types>`,
+    [path]: String(parts[path])
+      .replace('logo.png', name)
+      .replace(/https:\S*ZQremote\S* \S*External/, `../media/${name}`),
+    [`ppt/media/${name}`]: PNG,
+  })
+  const media = Object.keys(readPptx(write([createSlide()], template)).parts).filter(path => path.includes('/media/'))
+
+  expect(media.map(path => path.split('.').at(-1))).toEqual(extension ? [extension] : [])
+  expect(readTemplate(template).incompleteLayouts).toEqual(extension ? [] : [''])
+})
+
+it('gives a nested item its own bullet if the master has no style for its level', () => {
+  const list = createText('body', createParagraph('Frogs', BULLET), createParagraph('Green', { ...BULLET, level: 1 }))
+  const { root } = readPptx(write([createSlide(list)])).slides[0]!
+  expect(findAll(root, 'a:p').map(item => readAttributes(item, 'a:buChar', 'char'))).toEqual([[], ['•']])
+})
+
 it('states the size and colour if the master has no styles to inherit, as LibreOffice saves it', () => {
   const sample =
     '<p:txBody><a:p><a:endParaRPr sz="3300"><a:solidFill><a:srgbClr val="ffffff"/></a:solidFill></a:endParaRPr></a:p></p:txBody>'

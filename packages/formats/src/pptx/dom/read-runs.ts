@@ -91,6 +91,7 @@ export function createRun(text: string, element: Element, resolveLink: LinkResol
     highlight: readHighlight(element),
     letterSpacing: parsePixels(style.letterSpacing),
     link,
+    field: (['author', 'date'] as const).find(field => element.closest(`.cover-imprint .${field}`)),
   }
 }
 

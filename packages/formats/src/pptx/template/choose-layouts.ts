@@ -1,37 +1,69 @@
-/** Chooses among a template's layouts by their placeholders, because their names vary and are translated. */
+/** Chooses among a template's layouts by their use and their placeholders, because their names vary and are translated. */
 import type { Box } from '../types.ts'
-import type { UserLayout } from './read-layouts.ts'
-import type { LayoutPlaceholder, LayoutType } from './types.ts'
-import { containsBox, inflateBox, intersectBoxes } from '../boxes.ts'
+import type { LayoutPlaceholder, LayoutType, UserLayout } from './types.ts'
+import { containsBox, getArea, getCenter, inflateBox, intersectBoxes } from '../boxes.ts'
+import { avoidArtwork } from './avoid-artwork.ts'
 
-export type ChosenLayouts = Record<LayoutType, UserLayout> & {
+export type ChosenLayouts = Record<LayoutType, TitledLayout> & {
   /** Where content goes, whichever layout a slide has. */
   content: LayoutPlaceholder
 }
 
-/** A smaller placeholder, as a share of the slide, is for a subtitle or a source. */
+export interface TitledLayout extends UserLayout {
+  title: LayoutPlaceholder
+}
+
+/** As shares of the slide. A placeholder below the minimum is for a subtitle or a source. */
 const MIN_BODY_AREA = 0.12
+const MAIN_BODY_AREA = 0.3
 const AMPLE_BODY_AREA = 0.5
-const RE_SECTION = /section|divider|chapter|abschnitt|kapitel|chapitre|sección|sezione/i
+const RE_SECTION = /section|divider|chapter|abschnitt|kapitel|chapitre|sección|sezione|seção|раздел|节标题|セクション/i
 
-function getArea({ width, height }: Box): number {
-  return width * height
+/** Returns the first of the best layouts. Each criterion decides only between those that the earlier ones find equal. */
+function findBest(layouts: TitledLayout[], listCriteria: (layout: TitledLayout) => (number | boolean)[]) {
+  const compare = (a: number[], b: number[]) => b.map((value, index) => value - (a[index] ?? 0)).find(Boolean) ?? 0
+  const rated = layouts.map(layout => ({ layout, criteria: listCriteria(layout).map(Number) }))
+  return rated.toSorted((a, b) => compare(a.criteria, b.criteria)).at(0)?.layout
 }
 
-/** Returns the layout with the highest positive score, and the first of equals. */
-function findBest(layouts: UserLayout[], score: (layout: UserLayout) => number): UserLayout | undefined {
-  return layouts.filter(layout => score(layout) > 0).toSorted((a, b) => score(b) - score(a))[0]
+function getShare({ box }: LayoutPlaceholder, page: Box): number {
+  return getArea(box) / getArea(page)
 }
 
-function isCover({ type, title, bodies }: UserLayout): boolean {
-  return type === 'title' || title?.type === 'ctrTitle' || bodies.some(body => body.type === 'subTitle')
+function hasArtwork({ artwork, background }: UserLayout): boolean {
+  return artwork.length > 0 || background === undefined
+}
+
+function isMarkedAsCover({ type, title }: TitledLayout): boolean {
+  return type === 'title' || title.type === 'ctrTitle'
+}
+
+/** A layout for content may have a subtitle too. */
+function isCover(layout: TitledLayout, page: Box): boolean {
+  const hasSubtitle = layout.bodies.some(({ type }) => type === 'subTitle')
+  return isMarkedAsCover(layout) || (hasSubtitle && !hasRoomForContent(layout, page))
+}
+
+function hasRoomForContent({ type, bodies }: TitledLayout, page: Box): boolean {
+  return type === 'obj' || bodies.some(body => getShare(body, page) > 0.35)
+}
+
+function isSection({ type, name }: UserLayout): boolean {
+  return type === 'secHead' || RE_SECTION.test(name)
+}
+
+/** A cover or a divider has a wide title around the middle of the slide, and no room for content. */
+function hasTitleSlideShape({ title, bodies, extras }: TitledLayout, page: Box): boolean {
+  const [, middle] = getCenter(title.box)
+  const isProminent = middle > page.height * 0.25 && middle < page.height * 0.75 && title.box.width > page.width / 3
+  return isProminent && extras === 0 && bodies.every(body => getShare(body, page) < MAIN_BODY_AREA)
 }
 
 /** Slides that alternate between two layouts must seem to have the same one. */
-function looksAlike(a: UserLayout, b: UserLayout): boolean {
-  const hasSameTitle = containsBox(inflateBox(a.title!.box, 8), b.title!.box) && a.title!.color === b.title!.color
-  const hasSameBackground = a.masterPath === b.masterPath && a.background === b.background
-  return hasSameTitle && hasSameBackground && a.decorations === b.decorations && b.extras === 0
+function looksAlike(a: TitledLayout, b: TitledLayout): boolean {
+  const hasSameTitle = containsBox(inflateBox(a.title.box, 8), b.title.box) && a.title.color === b.title.color
+  const hasSameBackground = a.master === b.master && a.background === b.background
+  return hasSameTitle && hasSameBackground && a.artwork.length === b.artwork.length && b.extras === 0
 }
 
 function isBesideTitle({ box }: LayoutPlaceholder, title: LayoutPlaceholder): boolean {
@@ -39,66 +71,123 @@ function isBesideTitle({ box }: LayoutPlaceholder, title: LayoutPlaceholder): bo
   return !overlap || getArea(overlap) < getArea(title.box) / 3
 }
 
-/** Returns the area below the title, for a template that has no placeholder for content. */
-function createContentArea({ title, masterBody }: UserLayout, slide: Box): LayoutPlaceholder {
-  const y = title!.box.y + title!.box.height + 12
-  const box = { x: slide.width * 0.06, y, width: slide.width * 0.88, height: slide.height * 0.9 - y }
-  return masterBody && isBesideTitle(masterBody, title!)
-    ? masterBody
-    : { type: 'obj', index: 1, box, size: slide.width / 40 }
+/** A layout without a placeholder for content gets the master's, or the area below the title. */
+function findContentArea({ title, bodies: [body], masterBody }: TitledLayout, page: Box): LayoutPlaceholder {
+  if (body) return body
+  if (masterBody && isBesideTitle(masterBody, title)) return masterBody
+
+  const y = title.box.y + title.box.height + 12
+  const box = { x: page.width * 0.06, y, width: page.width * 0.88, height: page.height * 0.9 - y }
+  return { type: 'obj', index: 1, box, size: page.width / 40 }
+}
+
+/** Lists the layouts that have room for content, with only their large placeholders. */
+function listContentLayouts(layouts: TitledLayout[], page: Box): TitledLayout[] {
+  return layouts
+    .filter(layout => layout.type !== 'secHead' && (!isCover(layout, page) || hasRoomForContent(layout, page)))
+    .map(layout => ({
+      ...layout,
+      bodies: layout.bodies.filter(body => getShare(body, page) > MIN_BODY_AREA && isBesideTitle(body, layout.title)),
+    }))
+    .filter(layout => layout.bodies.length > 0 || layout.extras === 0)
+    .filter(layout => getShare(findContentArea(layout, page), page) >= MIN_BODY_AREA)
+}
+
+function isPlainContent({ bodies, extras }: TitledLayout, page: Box): boolean {
+  return bodies.length === 1 && extras === 0 && bodies.every(body => getShare(body, page) > MAIN_BODY_AREA)
+}
+
+function chooseContent(layouts: TitledLayout[], page: Box): TitledLayout | undefined {
+  return findBest(layouts, layout => {
+    const { type, title, bodies, master, slides } = layout
+    const area = findContentArea(layout, page)
+    const share = getShare(area, page)
+    const isCaptioned = title.box.y > getCenter(area.box)[1]
+
+    return [
+      share > MAIN_BODY_AREA && !isCaptioned && !hasTitleSlideShape(layout, page),
+      // Google Slides exports its plain default master along with the branded one.
+      master.slideCount > 0 || hasArtwork(layout),
+      isPlainContent(layout, page),
+      master.slideCount,
+      getCenter(title.box)[1] < area.box.y,
+      slides.length,
+      hasArtwork(layout),
+      type === 'obj' || type === 'tx',
+      // An agenda has the same placeholders, but moves its title.
+      !title.isMoved,
+      bodies[0]?.type === 'obj',
+      Math.min(share, AMPLE_BODY_AREA),
+    ]
+  })
+}
+
+function chooseCover(layouts: TitledLayout[], content: TitledLayout, page: Box): TitledLayout | undefined {
+  const isFirstSlide = (layout: TitledLayout) => layout.slides.includes(0)
+  const covers = layouts.filter(
+    layout => isCover(layout, page) || (isFirstSlide(layout) && hasTitleSlideShape(layout, page)),
+  )
+
+  return findBest(covers, layout => [
+    !isSection(layout),
+    layout.extras === 0,
+    isFirstSlide(layout),
+    isMarkedAsCover(layout),
+    layout.slides.length > 0,
+    layout.master === content.master,
+    layout.type === 'title',
+  ])
+}
+
+function chooseSection(layouts: TitledLayout[], content: TitledLayout, page: Box): TitledLayout | undefined {
+  // Closing slides and quotations have a divider's shape too, but with fixed text or a small title.
+  const looksLikeSection = (layout: TitledLayout) =>
+    hasTitleSlideShape(layout, page) &&
+    !isMarkedAsCover(layout) &&
+    layout.title.size >= content.title.size * 0.9 &&
+    !layout.hasFixedText
+
+  return findBest(
+    layouts.filter(layout => isSection(layout) || looksLikeSection(layout)),
+    layout => [
+      layout.master.slideCount > 0,
+      layout.type === 'secHead',
+      isSection(layout),
+      layout.slides.length > 0,
+      layout.master === content.master,
+    ],
+  )
 }
 
 /** Returns undefined unless a layout has a title, and room for content. */
-export function chooseLayouts(all: UserLayout[], slide: Box): ChosenLayouts | undefined {
-  const getShare = ({ box }: LayoutPlaceholder) => getArea(box) / getArea(slide)
-  const titled = all
-    .filter(({ title }) => title)
-    .map(layout => ({ ...layout, bodies: layout.bodies.toSorted((a, b) => getShare(b) - getShare(a)) }))
-  const ordinary = titled
-    .filter(
-      layout =>
-        layout.type !== 'secHead' &&
-        (!isCover(layout) || layout.type === 'obj' || getShare(layout.bodies[0] ?? layout.title!) > 0.35),
-    )
-    .map(layout => ({
-      ...layout,
-      bodies: layout.bodies.filter(body => getShare(body) > MIN_BODY_AREA && isBesideTitle(body, layout.title!)),
-    }))
-
-  const obj = findBest(ordinary, layout => {
-    const { type, bodies, extras } = layout
-    const body = bodies[0] ?? createContentArea(layout, slide)
-    const isPlain = bodies.length === 1 && extras === 0 && getShare(body) > 0.3
-    if (!isPlain) return bodies.length > 0 || extras === 0 ? getShare(body) : 0
-
-    // Several masters may have such a layout. One with artwork for a cover leaves less room.
-    return 2 + Number(type === 'obj') + Number(body.type === 'obj') + Math.min(getShare(body), AMPLE_BODY_AREA)
-  })
+export function chooseLayouts(all: UserLayout[], page: Box): ChosenLayouts | undefined {
+  const titled = all.flatMap(({ title, bodies, ...layout }) =>
+    title ? { ...layout, title, bodies: bodies.toSorted((a, b) => getArea(b.box) - getArea(a.box)) } : [],
+  )
+  const ordinary = listContentLayouts(titled, page)
+  const obj = chooseContent(ordinary, page)
   if (!obj) return undefined
 
-  const content = obj.bodies[0] ?? createContentArea(obj, slide)
-  if (getShare(content) < MIN_BODY_AREA) return undefined
+  // Covers and dividers may have masters of their own. An unused one that also has content layouts is another design.
+  const designs = new Set(ordinary.filter(layout => isPlainContent(layout, page)).map(({ master }) => master))
+  const related = titled.filter(({ master }) => master === obj.master || master.slideCount > 0 || !designs.has(master))
+  const cover = chooseCover(related, obj, page)
+  const others = related.filter(layout => layout !== cover)
+  const section = chooseSection(others, obj, page)
+  const fallback = cover ?? section ?? chooseCover(titled.filter(hasArtwork), obj, page) ?? obj
 
   const siblings = ordinary.filter(layout => looksAlike(obj, layout))
-  const cover = findBest(
-    titled,
-    layout => Number(isCover(layout)) * (3 + Number(layout.type === 'title') - Math.sign(layout.extras)),
-  )
-  const section = findBest(titled, ({ type, name }) => Number(type === 'secHead') + Number(RE_SECTION.test(name)))
   const twoObj = siblings.find(({ bodies }) => bodies.length === 2)
   const titleOnly = siblings.find(({ type }) => type === 'titleOnly') ?? obj
-  const withSubtitleFirst = ({ bodies, ...layout }: UserLayout) => ({
-    ...layout,
-    bodies: bodies.toSorted((a, b) => Number(b.type === 'subTitle') - Number(a.type === 'subTitle')),
-  })
+  const area = findContentArea(obj, page)
 
   return {
-    title: withSubtitleFirst(cover ?? section ?? obj),
-    secHead: withSubtitleFirst(section ?? cover ?? obj),
+    title: fallback,
+    secHead: section ?? fallback,
     obj: { ...obj, bodies: obj.bodies.slice(0, 1) },
     twoObj: twoObj ? { ...twoObj, bodies: twoObj.bodies.toSorted((a, b) => a.box.x - b.box.x) } : obj,
     titleOnly,
     blank: titleOnly,
-    content,
+    content: { ...area, box: avoidArtwork(obj, area.box) },
   }
 }

@@ -1,10 +1,10 @@
 /** Copies a template's masters, and the listed kinds of parts that they use. Nothing else of the file is read. */
-import type { PartReader } from '../../converters/word/read-docx-parts.ts'
-import type { MediaFormat, PartType, PptxPackage, Relationship } from '../pptx-package.ts'
+import type { PartType, PptxPackage, Relationship } from '../pptx-package.ts'
+import type { TemplateArchive } from './open-archive.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
 import { readRelationships, readXmlPart } from '../../converters/word/read-docx-parts.ts'
 import { findChild, getChildren, getName, removeElement } from '../../converters/word/xml.ts'
-import { addMedia, createPackage, DRAWING_NAMESPACE, FIRST_MASTER_ID, MEDIA_TYPES } from '../pptx-package.ts'
+import { addMedia, createPackage, DRAWING_NAMESPACE, FIRST_MASTER_ID } from '../pptx-package.ts'
 
 /** Each kind of XML part: its root element, its new path, and the kinds of parts that it may bring along. */
 const PART_KINDS = {
@@ -18,7 +18,8 @@ const REMOVED_ELEMENTS = ['a:hlinkClick', 'a:hlinkHover', 'a:hlinkMouseOver', 'c
 /** What goes with a part that isn't copied: the nearest of these around the reference. */
 const DEPENDENT_ELEMENTS =
   /^(?:a:(?:ext|blipFill|buBlip|\w+File)|ext|sldLayoutId|transition|timing|pic|graphicFrame|contentPart)$/
-const IMAGE_EXTENSIONS: Record<string, string> = { jpg: 'jpeg', jfif: 'jpeg', tif: 'tiff' }
+/** Those of them that a slide shows. */
+const VISIBLE_ELEMENTS = /^(?:a:(?:blipFill|buBlip|videoFile)|pic|graphicFrame|contentPart)$/
 /** PowerPoint used to describe an inserted image by its path. */
 const RE_FILE_PATH = /[\\/:].*\.\w{3,4}$/
 
@@ -26,27 +27,34 @@ type PartKind = keyof typeof PART_KINDS
 
 export interface CopiedPart {
   path: string
+  sourcePath: string
   root: Element
   /** The copies of the XML parts that it refers to. */
   related: Map<string, CopiedPart & { kind: PartKind }>
 }
 
 interface CopyContext {
-  source: PartReader
+  source: TemplateArchive
   target: PptxPackage
   /** By their paths in the source. */
   copies: Map<string, CopiedPart & { kind: PartKind }>
   createId: () => number
+  /** The parts that lost an image or an object. */
+  incomplete: CopiedPart[]
 }
 
 function copyImage(path: string, { source, target }: CopyContext): string | undefined {
-  const extension = path.split('.').at(-1)!.toLowerCase()
-  const format = (IMAGE_EXTENSIONS[extension] ?? extension) as MediaFormat
-  const bytes = String(MEDIA_TYPES[format]).startsWith('image/') ? source.get(path) : undefined
-  return bytes && addMedia(target, { format, bytes })
+  const image = source.getImage(path)
+  try {
+    return image && addMedia(target, image)
+  } catch {
+    // It is too damaged to remove its metadata.
+    return undefined
+  }
 }
 
-function removeReference(element: Element, root: Element): void {
+/** Returns whether something visible went with it. */
+function removeReference(element: Element, root: Element): boolean {
   let dependent = element
   while (dependent.parentNode !== root && !DEPENDENT_ELEMENTS.test(getName(dependent)))
     dependent = dependent.parentNode as Element
@@ -58,14 +66,18 @@ function removeReference(element: Element, root: Element): void {
     dependent.parentNode!.insertBefore(noFill, dependent)
   }
   removeElement(DEPENDENT_ELEMENTS.test(name) ? dependent : element)
+  return VISIBLE_ELEMENTS.test(name)
 }
 
 function listElements(parent: Element): Element[] {
   return Array.from(parent.getElementsByTagName('*'))
 }
 
-/** Removes links, XML comments, file paths, and whatever refers to a part that isn't copied. */
-function cleanPart(root: Element, relationships: Relationship[]): void {
+/**
+ * Removes links, XML comments, file paths, and whatever refers to a part that isn't copied.
+ * @returns whether that changes how the part looks
+ */
+function cleanPart(root: Element, relationships: Relationship[]): boolean {
   const ids = new Set(relationships.map(({ id }) => id))
   const broken: Element[] = []
 
@@ -89,7 +101,7 @@ function cleanPart(root: Element, relationships: Relationship[]): void {
   const timing = findChild(root, 'timing')
   // An animation of a missing shape makes PowerPoint repair the file.
   if (timing && broken.some(isAttached)) removeElement(timing)
-  for (const element of broken) if (isAttached(element)) removeReference(element, root)
+  return broken.map(element => isAttached(element) && removeReference(element, root)).includes(true)
 }
 
 function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): CopiedPart | undefined {
@@ -103,7 +115,7 @@ function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): Cop
 
   // The file's own names could collide with those of our parts.
   const path = `ppt/${folder}/${kind}${copies.size + 1}.xml`
-  const copy = { path, root, kind, related: new Map() }
+  const copy = { path, sourcePath, root, kind, related: new Map() }
   copies.set(sourcePath, copy)
 
   const relationships: Relationship[] = []
@@ -116,21 +128,22 @@ function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): Cop
     if (copiedPath) relationships.push({ id, type: type as PartType, target: copiedPath })
   }
 
-  cleanPart(root, relationships)
+  if (cleanPart(root, relationships)) context.incomplete.push(copy)
   for (const entry of getChildren(findChild(root, 'sldLayoutIdLst'))) entry.setAttribute('id', String(createId()))
   target.xml.set(path, { type: kind as PartType, xml: new XMLSerializer().serializeToString(root), relationships })
   return copy
 }
 
 export function copyMasters(
-  source: PartReader,
+  source: TemplateArchive,
   paths: string[],
-): { parts: PptxPackage; masters: (CopiedPart & { id: number })[] } {
+): { parts: PptxPackage; masters: (CopiedPart & { id: number })[]; incomplete: CopiedPart[] } {
   let nextId = FIRST_MASTER_ID
-  const context = { source, target: createPackage(), copies: new Map(), createId: () => nextId++ }
+  const incomplete: CopiedPart[] = []
+  const context = { source, target: createPackage(), copies: new Map(), incomplete, createId: () => nextId++ }
   paths.forEach(path => copyPart(path, 'slideMaster', context))
 
   // A layout may lead to a master that the presentation doesn't list.
   const masters = [...context.copies.values()].filter(({ kind }) => kind === 'slideMaster')
-  return { parts: context.target, masters: masters.map(master => ({ ...master, id: context.createId() })) }
+  return { parts: context.target, masters: masters.map(master => ({ ...master, id: context.createId() })), incomplete }
 }

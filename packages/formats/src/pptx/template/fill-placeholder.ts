@@ -1,5 +1,5 @@
 /** Hands text over to a template's placeholder, which then decides its position, font, colour and bullets. */
-import type { TextParagraph, TextShape } from '../types.ts'
+import type { Box, TextParagraph, TextShape } from '../types.ts'
 import type { LayoutPlaceholder } from './types.ts'
 import { SINGLE_LINE_HEIGHT } from '../xml/text-xml.ts'
 import { LEVEL_SCALES } from './built-in-template.ts'
@@ -35,7 +35,9 @@ function countLines(text: string, width: number): number {
   return lines
 }
 
-function fits(paragraphs: TextParagraph[], { box, letterWidth = 1 }: LayoutPlaceholder, size: number): boolean {
+/** Estimates the height of text in a placeholder. */
+export function measureHeight(paragraphs: TextParagraph[], placeholder: LayoutPlaceholder, size: number): number {
+  const { box, letterWidth = 1, lineSpacing = 1, paragraphGap = 0 } = placeholder
   const heights = paragraphs.map((paragraph, index) => {
     const ownSize = size * getLevelScale(paragraph)
     const indent = paragraph.marker ? ((paragraph.level ?? 0) + 1) * LIST_INDENT * size : 0
@@ -43,12 +45,16 @@ function fits(paragraphs: TextParagraph[], { box, letterWidth = 1 }: LayoutPlace
     const lines = getText(paragraph)
       .split('\n')
       .reduce((count, line) => count + countLines(line, width), 0)
-    // A placeholder for one line is often lower than that line.
-    return (
-      ownSize * (lines === 1 && paragraphs.length === 1 ? 0 : lines * SINGLE_LINE_HEIGHT + (index && PARAGRAPH_GAP))
-    )
+    const gap = index > 0 ? Math.max(ownSize * PARAGRAPH_GAP, paragraphGap) : 0
+    return lines * ownSize * SINGLE_LINE_HEIGHT * Math.max(1, lineSpacing) + gap
   })
-  return heights.reduce((sum, height) => sum + height, 0) <= box.height
+  return heights.reduce((sum, height) => sum + height, 0)
+}
+
+function fits(paragraphs: TextParagraph[], placeholder: LayoutPlaceholder, size: number): boolean {
+  // A placeholder for one line is often lower than that line.
+  const lineHeight = size * SINGLE_LINE_HEIGHT * Math.max(1, placeholder.lineSpacing ?? 1)
+  return measureHeight(paragraphs, placeholder, size) <= Math.max(placeholder.box.height, lineHeight + 0.01)
 }
 
 /** Returns the placeholder's own font size, or the largest smaller one at which the text fits. */
@@ -77,26 +83,32 @@ export function joinTexts(texts: TextShape[], getSeparator: (previous: TextShape
   return runs.length > 0 ? [{ ...filled[0]!.paragraphs[0], runs }] : []
 }
 
+function addPadding({ box, padding }: LayoutPlaceholder): Box {
+  const { left = 0, top = 0, right = 0, bottom = 0 } = padding ?? {}
+  return { x: box.x - left, y: box.y - top, width: box.width + left + right, height: box.height + top + bottom }
+}
+
 /** The font size defaults to the largest that fits. */
 export function fillPlaceholder(
   paragraphs: TextParagraph[],
   placeholder: LayoutPlaceholder,
   size = findFittingSize(paragraphs, placeholder),
 ): TextShape {
-  const { box, type, needsOwnStyle } = placeholder
+  const { type, needsOwnStyle, hasOwnFrame, levelCount = 1 } = placeholder
   const isTitle = type === 'title' || type === 'ctrTitle'
   const baseColor = findBaseColor(paragraphs)
-  const ownColor = needsOwnStyle ? placeholder.color : undefined
 
   function restyle(paragraph: TextParagraph): TextParagraph {
     const { runs, marker, level = 0, isRtl, click } = paragraph
     const isBullet = marker?.type === 'bullet' && marker.character === '•'
-    const inheritsMarker = !needsOwnStyle && (placeholder.hasBullets ? isBullet : !marker && level === 0)
+    const isStyled = !needsOwnStyle && (level === 0 || level < levelCount)
+    const ownColor = isStyled ? undefined : placeholder.color
+    const inheritsMarker = isStyled && (placeholder.hasBullets ? isBullet : !marker && level === 0)
 
     return {
       runs: runs.map(run => ({
         ...run,
-        size: size < placeholder.size || needsOwnStyle ? size * getLevelScale(paragraph) : undefined,
+        size: size < placeholder.size || !isStyled ? size * getLevelScale(paragraph) : undefined,
         // A title may be on a band of any colour.
         color: run.color === baseColor || isTitle ? ownColor : run.color,
         isBold: (run.isBold && !isTitle) || undefined,
@@ -112,6 +124,7 @@ export function fillPlaceholder(
     }
   }
 
-  const inherits = needsOwnStyle ? 'style' : 'frame'
+  const box = addPadding(placeholder)
+  const inherits = needsOwnStyle || hasOwnFrame ? 'style' : 'frame'
   return { type: 'text', role: 'other', box, paragraphs: paragraphs.map(restyle), placeholder, inherits }
 }

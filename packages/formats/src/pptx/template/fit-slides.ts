@@ -1,9 +1,10 @@
 /** Moves slides that were laid out on our own canvas into the layouts of a user's template. */
-import type { Box, ImageShape, PptxSlide, Shape, TextShape } from '../types.ts'
-import type { ChosenLayouts } from './choose-layouts.ts'
+import type { Box, ImageShape, PptxSlide, Shape, TextRun, TextShape } from '../types.ts'
+import type { ChosenLayouts, TitledLayout } from './choose-layouts.ts'
 import type { ArrangedSlide, Layout, LayoutPlaceholder } from './types.ts'
 import { inflateBox, intersectBoxes, SLIDE_BOX, uniteBoxes } from '../boxes.ts'
 import { assignPlaceholders, getLayoutType, listTexts } from './assign-placeholders.ts'
+import { findBackdrop, findClearLine, findReadableColor } from './avoid-artwork.ts'
 import { fillPlaceholder, findFittingSize, joinTexts, SEPARATOR } from './fill-placeholder.ts'
 import { fitTitleSlide } from './fit-title-slide.ts'
 import { fitIntoArea } from './scale-shape.ts'
@@ -14,9 +15,11 @@ const CONTENT_WIDTH = 868
 const MIN_SHARED_TITLE_SCALE = 0.7
 /** In px. A statement or a figure is larger, and stays so. */
 const MAX_BODY_SIZE = 36
+/** A template's footer is often faint on purpose. Below this contrast, it is a mistake. */
+const MIN_FOOTER_CONTRAST = 1.5
 
 interface FitContext {
-  layout: Layout
+  layout: TitledLayout
   layouts: ChosenLayouts
   /** The template's slide. */
   page: Box
@@ -76,30 +79,51 @@ function isPlainBody(shape: Shape): shape is TextShape {
 function fitContent(slide: PptxSlide<Shape>, shapes: Shape[], { layout, layouts }: FitContext): Shape[] {
   const [only] = shapes
   const [body] = layout.bodies
-  if (body && shapes.length === 1 && only && isPlainBody(only)) return [fillPlaceholder(only.paragraphs, body)]
+  if (body && shapes.length === 1 && only && isPlainBody(only)) {
+    const { box } = layouts.content
+    return [fillPlaceholder(only.paragraphs, box === body.box ? body : { ...body, box, hasOwnFrame: true })]
+  }
 
   return assignPlaceholders(fitShapes(shapes, layouts.content, slide), layout)
 }
 
-/** What the layout has no placeholder for goes to the middle of the slide's foot, because logos are in the corners. */
-function fitFooter(slide: PptxSlide<Shape>, number: number, { layout, layouts, page }: FitContext): Shape[] {
+function fillFooter(runs: TextRun[], placeholder: LayoutPlaceholder, layout: TitledLayout, size?: number): TextShape {
+  const backdrop = placeholder.fill ?? findBackdrop(layout, placeholder.box)
+  const color = findReadableColor(placeholder.color, backdrop, MIN_FOOTER_CONTRAST)
+  const readable = color === placeholder.color ? placeholder : { ...placeholder, color, needsOwnStyle: true }
+  return fillPlaceholder([{ runs }], readable, size)
+}
+
+/** Puts text in the middle of the slide's foot, because logos are in the corners. */
+function createFooterBox(runs: TextRun[], { layout, layouts, page }: FitContext): TextShape {
+  const { content } = layouts
+  const size = page.width / 70
+  const line = { x: page.width * 0.2, y: page.height - size * 2, width: page.width * 0.6, height: size * 1.5 }
+  const box = findClearLine(layout, line, content.box.y + content.box.height)
+  const color = findReadableColor(
+    (layout.bodies[0] ?? content).color ?? layout.schemeColors.tx1,
+    findBackdrop(layout, box),
+  )
+
+  const paragraphs = [{ runs: runs.map(run => ({ ...run, size, color })), align: 'center' as const }]
+  return { type: 'text', role: 'footer', box, paragraphs }
+}
+
+/** What the layout has no placeholder for goes into a text box. */
+function fitFooter(slide: PptxSlide<Shape>, number: number, context: FitContext): Shape[] {
+  const { layout } = context
   const { footer, slideNumber } = layout
   const textRuns = joinTexts(listTexts(slide.shapes, 'footer'), () => SEPARATOR).flatMap(({ runs }) => runs)
   const text = textRuns.map(({ text }) => ({ text }))
   const field = slide.slideNumber ? [{ text: String(number), isSlideNumber: true }] : []
 
   const shapes: Shape[] = []
-  if (footer && text.length > 0) shapes.push(fillPlaceholder([{ runs: text }], footer))
-  if (slideNumber && field.length > 0) shapes.push(fillPlaceholder([{ runs: field }], slideNumber, slideNumber.size))
+  if (footer && text.length > 0) shapes.push(fillFooter(text, footer, layout))
+  if (slideNumber && field.length > 0) shapes.push(fillFooter(field, slideNumber, layout, slideNumber.size))
 
-  const size = page.width / 70
-  const color = (layout.bodies[0] ?? layouts.content).color ?? layout.schemeColors.tx1
   const rest = [footer ? [] : text, slideNumber ? [] : field].filter(runs => runs.length > 0)
   const runs = rest.flatMap((group, index) => (index > 0 ? [{ text: SEPARATOR }, ...group] : group))
-  const box = { x: page.width * 0.2, y: page.height - size * 2, width: page.width * 0.6, height: size * 1.5 }
-  const paragraphs = [{ runs: runs.map(run => ({ ...run, size, color })), align: 'center' as const }]
-
-  return runs.length > 0 ? [...shapes, { type: 'text', role: 'footer', box, paragraphs }] : shapes
+  return runs.length > 0 ? [...shapes, createFooterBox(runs, context)] : shapes
 }
 
 /** Returns the one size of the titles of ordinary slides. */
@@ -127,7 +151,7 @@ function fitTitle(slide: PptxSlide<Shape>, { title: placeholder }: Layout, share
 }
 
 export function fitSlides(slides: PptxSlide<Shape>[], layouts: ChosenLayouts, page: Box): ArrangedSlide[] {
-  const titleSize = findTitleSize(slides, layouts.obj.title!)
+  const titleSize = findTitleSize(slides, layouts.obj.title)
 
   return slides.map((slide, index) => {
     const { kind, notes, openingClick } = slide

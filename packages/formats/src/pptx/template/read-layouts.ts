@@ -1,25 +1,20 @@
 /** Reads a template's layouts, with what their placeholders inherit from the master and the theme. */
-import type { Box, Placeholder } from '../types.ts'
+import type { Placeholder } from '../types.ts'
 import type { CopiedPart } from './copy-masters.ts'
 import type { SchemeColors } from './read-colors.ts'
-import type { Layout, LayoutPlaceholder } from './types.ts'
+import type { LayoutPlaceholder, UserLayout, UserMaster } from './types.ts'
 import { findChild, findChildren, findDescendants, getAttribute, getChildren } from '../../converters/word/xml.ts'
 import { EMU_PER_PIXEL, EMU_PER_POINT } from '../xml/text-xml.ts'
+import {
+  findFill,
+  findPlaceholderElement,
+  listFixedShapes,
+  readArtwork,
+  readFrame,
+  readOpaqueColor,
+  readShapeText,
+} from './read-artwork.ts'
 import { readFillColor, readSchemeColors } from './read-colors.ts'
-
-export interface UserLayout extends Layout {
-  masterPath: string
-  /** Such as `secHead`. Many templates leave it out. */
-  type: string
-  /** The number of its placeholders for pictures, charts and the like. */
-  extras: number
-  /** The number of its lines, logos and other fixed shapes. */
-  decorations: number
-  /** Undefined for an image. */
-  background?: string
-  /** Where content goes if the layout has no body. */
-  masterBody?: LayoutPlaceholder
-}
 
 interface LayoutContext {
   master: Element
@@ -39,13 +34,14 @@ const LETTER_WIDTHS: [RegExp, number][] = [
   [/century gothic|poppins|lucida|dejavu|merriweather|avenir next/i, 1.08],
 ]
 const CAPITALS_WIDTH = 1.25
+/** What a placeholder's prompt says if it is for a part of the byline. */
+const FIELD_PROMPTS: [LayoutPlaceholder['field'], RegExp][] = [
+  ['author', /author|presenter|speaker|\bname\b|autor|auteur|referent|作者|姓名|汇报人/i],
+  ['date', /\bdat[ae]\b|datum|fecha|日期|\b20\d\d\b/i],
+]
 
-function findPlaceholderElement(shape: Element): Element | undefined {
-  return findChild(getChildren(shape)[0], 'nvPr', 'ph')
-}
-
-function isShape({ localName }: Element): boolean {
-  return ['sp', 'pic', 'cxnSp', 'grpSp', 'graphicFrame'].includes(localName)
+function isLevelStyle({ localName }: Element): boolean {
+  return localName.startsWith('lvl')
 }
 
 function getType(shape: Element): string {
@@ -62,20 +58,37 @@ function inherit(elements: (Element | undefined)[], path: string[], name: string
 }
 
 /** Returns undefined if the text is turned or vertical, or has no room. */
-function readTextArea(shapes: Element[]): Box | undefined {
+function readTextArea(shapes: Element[]): Pick<LayoutPlaceholder, 'box' | 'padding'> | undefined {
   const transform = shapes.map(shape => findChild(shape, 'spPr', 'a:xfrm')).find(Boolean)
   const isVertical = (inherit(shapes, ['txBody', 'a:bodyPr'], 'vert') ?? 'horz') !== 'horz'
   if (!transform || Number(transform.getAttribute('rot')) || isVertical) return undefined
 
-  const read = (child: string, name: string) => Number(inherit([transform], [child], name)) / EMU_PER_PIXEL
+  const frame = readFrame(transform)
   const [left = 0, top = 0, right = 0, bottom = 0] = Object.entries(DEFAULT_INSETS).map(
     ([name, inset]) => (Number(inherit(shapes, ['txBody', 'a:bodyPr'], name) ?? inset) || 0) / EMU_PER_PIXEL,
   )
-  const x = read('a:off', 'x') + left
-  const y = read('a:off', 'y') + top
-  const width = read('a:ext', 'cx') - left - right
-  const height = read('a:ext', 'cy') - top - bottom
-  return width > 1 && Number.isFinite(x + y + width + height) ? { x, y, width, height: Math.max(1, height) } : undefined
+  const width = frame.width - left - right
+  const box = { x: frame.x + left, y: frame.y + top, width, height: Math.max(1, frame.height - top - bottom) }
+  return width > 1 && Object.values(box).every(Number.isFinite)
+    ? { box, padding: { left, top, right, bottom } }
+    : undefined
+}
+
+function convertCentipoints(value: string | undefined): number {
+  return ((Number(value) / 100) * EMU_PER_POINT) / EMU_PER_PIXEL || 0
+}
+
+/** `levels` are the styles of the first level, from the nearest to the master's. */
+function readParagraphStyle(levels: (Element | undefined)[]): Partial<LayoutPlaceholder> {
+  const marker = levels.flatMap(getChildren).find(({ localName }) => /^bu(?:None|Char|Blip|AutoNum)$/.test(localName))
+  const readGap = (name: string) => convertCentipoints(inherit(levels, [name, 'a:spcPts'], 'val'))
+
+  return {
+    hasBullets: marker && marker.localName !== 'buNone',
+    isCentered: inherit(levels, [], 'algn') === 'ctr',
+    lineSpacing: Number(inherit(levels, ['a:lnSpc', 'a:spcPct'], 'val')) / 100_000 || 1,
+    paragraphGap: readGap('a:spcBef') + readGap('a:spcAft'),
+  }
 }
 
 function readPlaceholder(shape: Element, { master, fontScheme, schemeColors }: LayoutContext): LayoutPlaceholder[] {
@@ -85,8 +98,8 @@ function readPlaceholder(shape: Element, { master, fontScheme, schemeColors }: L
   // LibreOffice saves no styles to inherit. It formats the master's sample text, and its layouts may not match that.
   const needsOwnStyle = !findChild(master, 'txStyles')
   const shapes = needsOwnStyle ? [...inherited, shape] : [shape, ...inherited]
-  const box = readTextArea(shapes)
-  if (!box) return []
+  const area = readTextArea(shapes)
+  if (!area) return []
 
   const masterStyle = findChild(master, 'txStyles', `${FOOTER_TYPES.includes(type) ? 'other' : masterType}Style`)
   const lists = [...shapes.map(each => findChild(each, 'txBody', 'a:lstStyle')), masterStyle]
@@ -98,18 +111,23 @@ function readPlaceholder(shape: Element, { master, fontScheme, schemeColors }: L
   const themeFont = findChild(fontScheme, typeface.startsWith('+mj') ? 'a:majorFont' : 'a:minorFont')
   const font = typeface.startsWith('+') ? (inherit([themeFont], ['a:latin'], 'typeface') ?? '') : typeface
   const fontWidth = LETTER_WIDTHS.find(([pattern]) => pattern.test(font))?.[1] ?? 1
-  const marker = levels.flatMap(getChildren).find(({ localName }) => /^bu(?:None|Char|Blip|AutoNum)$/.test(localName))
+  const fill = shapes.map(findFill).find(Boolean)
+  const prompt = readShapeText(shape)
 
   return [
     {
       type: type as Placeholder['type'],
       index: Number(findPlaceholderElement(shape)!.getAttribute('idx')) || 0,
-      box,
-      size: (((Number(inherit(styles, [], 'sz')) || 1800) / 100) * EMU_PER_POINT) / EMU_PER_PIXEL,
+      ...area,
+      ...readParagraphStyle(levels),
+      levelCount: Math.max(...lists.map(list => getChildren(list).filter(isLevelStyle).length)),
+      isMoved: findChild(shape, 'spPr', 'a:xfrm') !== undefined,
+      field: type === 'subTitle' ? 'subtitle' : FIELD_PROMPTS.find(([, pattern]) => pattern.test(prompt))?.[0],
+      size: convertCentipoints(inherit(styles, [], 'sz')) || convertCentipoints('1800'),
+      fill: fill && readOpaqueColor(fill, schemeColors),
       color: readFillColor(styles.map(style => findChild(style, 'a:solidFill')).find(Boolean), schemeColors),
       font: typeface.startsWith('+mn') ? undefined : typeface,
       letterWidth: fontWidth * (inherit(styles, [], 'cap') === 'all' ? CAPITALS_WIDTH : 1),
-      hasBullets: marker && marker.localName !== 'buNone',
       needsOwnStyle,
     },
   ]
@@ -119,7 +137,7 @@ function findRelated({ related }: CopiedPart, kind: string): Element | undefined
   return [...related.values()].find(part => part.kind === kind)?.root
 }
 
-function readLayout(layout: CopiedPart, master: CopiedPart): UserLayout {
+function readLayout(layout: CopiedPart, master: CopiedPart): Omit<UserLayout, 'master' | 'slides'> {
   const themes = [findRelated(layout, 'themeOverride'), findChild(findRelated(master, 'theme'), 'a:themeElements')]
   const findInTheme = (name: string) => themes.map(theme => findChild(theme, name)).find(Boolean)
   const colorMap = findChild(layout.root, 'clrMapOvr', 'a:overrideClrMapping') ?? findChild(master.root, 'clrMap')
@@ -131,31 +149,43 @@ function readLayout(layout: CopiedPart, master: CopiedPart): UserLayout {
     from.filter(shape => types.includes(getType(shape))).flatMap(shape => readPlaceholder(shape, context))
   const bodies = select(shapes, 'obj', 'body', 'subTitle')
   const fill = [layout, master].map(({ root }) => getChildren(findChild(root, 'cSld', 'bg'))[0]).find(Boolean)
+  const listFixed = ({ root }: CopiedPart) => listFixedShapes(findChild(root, 'cSld', 'spTree'))
+  const hidesMaster = ['0', 'false'].includes(layout.root.getAttribute('showMasterSp') ?? '')
 
   return {
     name: findChild(layout.root, 'cSld')?.getAttribute('name') || 'unnamed',
     path: layout.path,
-    masterPath: master.path,
     type: layout.root.getAttribute('type') ?? '',
     title: select(shapes, 'title', 'ctrTitle')[0],
     bodies,
     footer: select(shapes, 'ftr')[0],
     slideNumber: select(shapes, 'sldNum')[0],
     extras: shapes.filter(shape => !FOOTER_TYPES.includes(getType(shape))).length - bodies.length - 1,
-    decorations: getChildren(findChild(layout.root, 'cSld', 'spTree')).filter(isShape).length - shapes.length,
+    artwork: readArtwork((hidesMaster ? [layout] : [master, layout]).flatMap(listFixed), schemeColors),
+    hasFixedText: listFixed(layout).some(readShapeText),
     masterBody: select(listPlaceholderShapes(master.root), 'body')[0],
     background: fill ? readFillColor(fill, schemeColors) : schemeColors.bg1,
     schemeColors,
   }
 }
 
-/** Lists a master's layouts, in the order of PowerPoint's menu. A master without a theme has none. */
-export function readLayouts(master: CopiedPart): UserLayout[] {
-  const entries = findRelated(master, 'theme')
-    ? findChildren(findChild(master.root, 'sldLayoutIdLst'), 'sldLayoutId')
-    : []
-  return entries.flatMap(entry => {
-    const layout = master.related.get(getAttribute(entry, 'r:id')?.value ?? '')
-    return layout?.kind === 'slideLayout' ? readLayout(layout, master) : []
+/**
+ * Lists a master's layouts, in the order of PowerPoint's menu. A master without a theme has none.
+ * @param slidesByLayout the positions of the template's own slides, by their layout's path in the template
+ */
+export function readLayouts(part: CopiedPart, slidesByLayout: Map<string, number[]>): UserLayout[] {
+  const theme = findRelated(part, 'theme')
+  const entries = theme ? findChildren(findChild(part.root, 'sldLayoutIdLst'), 'sldLayoutId') : []
+  const layouts = entries.flatMap(entry => {
+    const layout = part.related.get(getAttribute(entry, 'r:id')?.value ?? '')
+    if (layout?.kind !== 'slideLayout') return []
+    return { ...readLayout(layout, part), slides: slidesByLayout.get(layout.sourcePath) ?? [] }
   })
+
+  // PowerPoint shows a master under its theme's name.
+  const master: UserMaster = {
+    name: theme?.getAttribute('name') || 'unnamed',
+    slideCount: layouts.flatMap(({ slides }) => slides).length,
+  }
+  return layouts.map(layout => ({ ...layout, master }))
 }

@@ -1,23 +1,22 @@
 /** Reads a user's .potx or .pptx file as a template. */
 import type { PartReader } from '../../converters/word/read-docx-parts.ts'
 import type { SlideKind } from '../types.ts'
-import type { UserLayout } from './read-layouts.ts'
-import type { Template } from './types.ts'
+import type { TitledLayout } from './choose-layouts.ts'
+import type { TemplateArchive } from './open-archive.ts'
+import type { LayoutPlaceholder, Template } from './types.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
-import { listZipEntries } from '../../converters/read-zip.ts'
-import { createSizeBudget, SizeLimitError } from '../../converters/size-budget.ts'
+import { SizeLimitError } from '../../converters/size-budget.ts'
 import { readRelationships, readXmlPart } from '../../converters/word/read-docx-parts.ts'
 import { findChild, getAttribute, getChildren } from '../../converters/word/xml.ts'
 import { PRESENTATION_NAMESPACE } from '../pptx-package.ts'
 import { EMU_PER_PIXEL } from '../xml/text-xml.ts'
+import { findBackdrop } from './avoid-artwork.ts'
 import { chooseLayouts } from './choose-layouts.ts'
 import { copyMasters } from './copy-masters.ts'
 import { fitSlides } from './fit-slides.ts'
+import { openArchive } from './open-archive.ts'
 import { readLayouts } from './read-layouts.ts'
 
-/** Of the file, and of the images that are copied from it. */
-export const MAX_TEMPLATE_BYTES = 200_000_000
-const MAX_XML_BYTES = 20_000_000
 /** In EMU, as the format allows. */
 const SLIDE_SIZES = { min: 914_400, max: 51_206_400 }
 /** The start of an encrypted Office file, and of one in the formats before 2007. */
@@ -39,37 +38,35 @@ export interface TemplateColors {
 
 export interface UserTemplate extends Template {
   looks: Record<SlideKind, TemplateColors & { layoutName: string }>
+  /** The content layout's master, if the template has several. */
+  masterName?: string
+  /** The names of the layouts that lost an image or an object. A master's and a theme's are empty. */
+  incompleteLayouts: string[]
 }
 
-/** Unpacks a part only when it is needed, so the template's slides and videos never are. */
-function openArchive(bytes: Uint8Array): PartReader {
-  // Names ignore case, and references to them are URLs.
-  const normalize = (name: string) => name.replaceAll('\\', '/').replaceAll('%20', ' ').toLowerCase()
-  const entries = new Map(listZipEntries(bytes).map(entry => [normalize(entry.name), entry]))
-  const spendOnXml = createSizeBudget(MAX_XML_BYTES)
-  const spendOnImages = createSizeBudget(MAX_TEMPLATE_BYTES)
-  const unpacked = new Map<string, Uint8Array>()
+/** Returns the slides' positions by their layout's path. Only their relationships are read. */
+function groupSlidesByLayout(source: PartReader, slidePaths: string[]): Map<string, number[]> {
+  const groups = new Map<string, number[]>()
+  for (const [position, path] of [...new Set(slidePaths)].entries()) {
+    const layout = readRelationships(source, path).entries.find(({ type }) => type === 'slideLayout')?.target ?? ''
+    const positions = groups.get(layout) ?? []
+    positions.push(position)
+    groups.set(layout, positions)
+  }
+  return groups
+}
 
+function readLook(layout: TitledLayout, text: LayoutPlaceholder = layout.bodies[0] ?? layout.title) {
+  const { name, schemeColors } = layout
   return {
-    get(path) {
-      const entry = entries.get(normalize(path))
-      if (entry && !unpacked.has(entry.name)) {
-        const spend = /\.(?:png|jpe?g|jfif|gif|svg|bmp|tiff?|[ew]mf)$/i.test(path) ? spendOnImages : spendOnXml
-        spend(entry.size)
-        unpacked.set(entry.name, entry.read())
-      }
-      return entry && unpacked.get(entry.name)
-    },
+    layoutName: name,
+    background: text.fill ?? findBackdrop(layout, text.box) ?? layout.background,
+    text: text.color ?? schemeColors.tx1,
+    accents: [1, 2, 3, 4, 5, 6].flatMap(number => schemeColors[`accent${number}`] ?? []),
   }
 }
 
-function readLook({ name, background, bodies, title, masterBody, schemeColors }: UserLayout, hasBody: boolean) {
-  const accents = [1, 2, 3, 4, 5, 6].flatMap(number => schemeColors[`accent${number}`] ?? [])
-  const placeholder = bodies[0] ?? (hasBody ? masterBody : title)
-  return { layoutName: name, background, text: placeholder?.color ?? schemeColors.tx1, accents }
-}
-
-function readArchive(source: PartReader): UserTemplate {
+function readArchive(source: TemplateArchive): UserTemplate {
   const path = readRelationships(source, '').entries.find(({ type }) => type === 'officeDocument')?.target
   const presentation = readXmlPart(source, path)
   if (presentation?.localName !== 'presentation')
@@ -82,11 +79,11 @@ function readArchive(source: PartReader): UserTemplate {
     throw new TemplateError(`the template has no valid slide size. ${RESAVE}`)
 
   const targets = new Map(readRelationships(source, path!).entries.map(({ id, target }) => [id, target]))
-  const masterIds = getChildren(findChild(presentation, 'sldMasterIdLst')).map(entry => getAttribute(entry, 'r:id'))
-  const { parts, masters } = copyMasters(
-    source,
-    masterIds.flatMap(id => targets.get(id?.value ?? '') ?? []),
-  )
+  const listPaths = (list: string) =>
+    getChildren(findChild(presentation, list)).flatMap(
+      entry => targets.get(getAttribute(entry, 'r:id')?.value ?? '') ?? [],
+    )
+  const { parts, masters, incomplete } = copyMasters(source, listPaths('sldMasterIdLst'))
   if (
     masters.length === 0 ||
     !masters.every(({ related }) => [...related.values()].some(({ kind }) => kind === 'theme'))
@@ -94,7 +91,11 @@ function readArchive(source: PartReader): UserTemplate {
     throw new Error('a master or a theme is missing')
 
   const page = { x: 0, y: 0, width: width / EMU_PER_PIXEL, height: height / EMU_PER_PIXEL }
-  const layouts = chooseLayouts(masters.flatMap(readLayouts), page)
+  const slidesByLayout = groupSlidesByLayout(source, listPaths('sldIdLst'))
+  const layouts = chooseLayouts(
+    masters.flatMap(master => readLayouts(master, slidesByLayout)),
+    page,
+  )
   if (!layouts)
     throw new TemplateError(
       'no layout has a title and room for content. Add one in PowerPoint, under View > Slide Master',
@@ -107,10 +108,12 @@ function readArchive(source: PartReader): UserTemplate {
     size: { width, height },
     defaultTextStyle: textStyle && new XMLSerializer().serializeToString(textStyle),
     looks: {
-      cover: readLook(layouts.title, false),
-      section: readLook(layouts.secHead, false),
-      content: readLook(layouts.obj, true),
+      cover: readLook(layouts.title),
+      section: readLook(layouts.secHead),
+      content: readLook(layouts.obj, layouts.content),
     },
+    masterName: masters.length > 1 ? layouts.obj.master.name : undefined,
+    incompleteLayouts: incomplete.map(({ root }) => findChild(root, 'cSld')?.getAttribute('name') ?? ''),
     arrange: slides => fitSlides(slides, layouts, page),
   }
 }

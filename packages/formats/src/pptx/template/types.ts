@@ -1,17 +1,31 @@
 import type { PptxPackage } from '../pptx-package.ts'
-import type { Box, MediaFile, Placeholder, PptxSlide, Shape } from '../types.ts'
+import type { Box, MediaFile, Padding, Placeholder, PptxSlide, Shape, TextRun } from '../types.ts'
 
 export interface LayoutPlaceholder extends Placeholder {
   /** Without its padding. */
   box: Box
+  padding?: Padding
+  /** It isn't where the master has it. */
+  isMoved?: boolean
+  /** We changed its box, so the slide has to state it. */
+  hasOwnFrame?: boolean
+  /** What it asks for, on a cover. */
+  field?: TextRun['field'] | 'subtitle'
   /** The font size of the first level. */
   size: number
   color?: string
+  fill?: string
+  isCentered?: boolean
+  /** Relative to single spacing. */
+  lineSpacing?: number
+  paragraphGap?: number
   /** Its font, if that isn't the theme's for body text. */
   font?: string
   /** The width of its letters, relative to those of our slides. */
   letterWidth?: number
   hasBullets?: boolean
+  /** The number of list levels that have a style to inherit. */
+  levelCount?: number
   /** Text inherits no position, size or colour from it, so it has to state them. */
   needsOwnStyle?: boolean
 }
@@ -30,6 +44,38 @@ export interface Layout {
   schemeColors: Record<string, string>
   /** The body's font, if it isn't the theme's. */
   font?: string
+}
+
+/** A fixed shape of a layout or its master. */
+export interface Artwork {
+  type: 'picture' | 'text' | 'shape'
+  box: Box
+  /** Only if it fills the whole box. */
+  color?: string
+}
+
+export interface UserMaster {
+  name: string
+  /** The number of the template's own slides that use it. */
+  slideCount: number
+}
+
+export interface UserLayout extends Layout {
+  master: UserMaster
+  /** Such as `secHead`. Many templates leave it out. */
+  type: string
+  /** The zero-based positions of the template's own slides that use it. */
+  slides: number[]
+  /** The number of its placeholders for pictures, charts and the like. */
+  extras: number
+  /** From back to front. */
+  artwork: Artwork[]
+  /** Apart from the master's. */
+  hasFixedText: boolean
+  /** Undefined for an image. */
+  background?: string
+  /** Where content goes if the layout has no body. */
+  masterBody?: LayoutPlaceholder
 }
 
 /** A slide whose shapes have their final positions and placeholders. */

@@ -1,0 +1,74 @@
+/** Keeps what we add to a slide off the template's logos, and readable on its bands. */
+import type { Box } from '../types.ts'
+import type { Artwork, UserLayout } from './types.ts'
+import { getContrastRatio } from '#unfold/colors'
+import { containsBox, getArea, getCenter, inflateBox, intersectBoxes } from '../boxes.ts'
+
+/** WCAG's minimum for small text. */
+const MIN_CONTRAST = 4.5
+/** An area that would keep less than this share stays as it is, because the artwork is probably a watermark. */
+const MIN_KEPT_AREA = 0.7
+/** In px. */
+const MARGIN = 6
+
+function isBehind({ box }: Artwork, area: Box): boolean {
+  const [x, y] = getCenter(area)
+  return containsBox(box, { x, y, width: 0, height: 0 })
+}
+
+/** Returns the colour behind the middle of an area, unless that is an image or an irregular shape. */
+export function findBackdrop({ artwork, background }: UserLayout, area: Box): string | undefined {
+  const topmost = artwork.findLast(item => item.type !== 'text' && isBehind(item, area))
+  return topmost ? topmost.color : background
+}
+
+/** Returns `color`, unless another one is needed on the backdrop. */
+export function findReadableColor(
+  color: string | undefined,
+  backdrop: string | undefined,
+  minContrast = MIN_CONTRAST,
+): string | undefined {
+  if (!color || !backdrop) return color
+
+  const getContrast = (text: string) => getContrastRatio(`#${text}`, `#${backdrop}`)
+  if (getContrast(color) >= minContrast) return color
+  return getContrast('FFFFFF') > getContrast('000000') ? 'FFFFFF' : '000000'
+}
+
+/** Lists the parts of an area on each side of an obstacle. */
+function listRemainders(area: Box, obstacle: Box): Box[] {
+  const right = obstacle.x + obstacle.width
+  const bottom = obstacle.y + obstacle.height
+  return [
+    { ...area, width: obstacle.x - area.x },
+    { ...area, height: obstacle.y - area.y },
+    { ...area, x: right, width: area.x + area.width - right },
+    { ...area, y: bottom, height: area.y + area.height - bottom },
+  ]
+}
+
+/** Trims an area where logos or fixed text reach into it. Returns the same object if none do. */
+export function avoidArtwork({ artwork }: UserLayout, area: Box): Box {
+  let clear = area
+  for (const { type, box } of artwork) {
+    if (type === 'shape' || !intersectBoxes(inflateBox(clear, -MARGIN), box)) continue
+
+    const [largest] = listRemainders(clear, inflateBox(box, MARGIN)).toSorted((a, b) => getArea(b) - getArea(a))
+    if (largest && getArea(largest) >= getArea(area) * MIN_KEPT_AREA) clear = largest
+  }
+  return clear
+}
+
+/** Moves a line of text up until it is wholly on or off each band, and off all logos. It stays below `top`. */
+export function findClearLine({ artwork }: UserLayout, line: Box, top: number): Box {
+  const isInTheWay = (item: Artwork, box: Box) => {
+    const isBackground = item.color !== undefined || item.box.y < top / 2
+    return intersectBoxes(item.box, box) && !(isBackground && containsBox(item.box, box))
+  }
+
+  for (let { y } = line; y >= top; y -= line.height / 8) {
+    const box = { ...line, y }
+    if (!artwork.some(item => isInTheWay(item, box))) return box
+  }
+  return line
+}

@@ -118,6 +118,20 @@ describe('a cover', () => {
     expect(exportCover(COVER).flatMap(readParagraphs)).toEqual(['A year', 'Ada · May'])
   })
 
+  it("gives a subtitle the title's colour if its own can't be read", () => {
+    const tint = '<a:solidFill><a:schemeClr val="tx1"><a:tint val="75000"/></a:schemeClr></a:solidFill>'
+    const style = `<a:lstStyle><a:lvl1pPr><a:defRPr>${tint}</a:defRPr></a:lvl1pPr></a:lstStyle>`
+    const cover = [
+      place('ctrTitle', 0),
+      place('subTitle', 1, [8, 35, 84, 40], 'Subtitle').replace('<a:p>', `${style}$&`),
+    ]
+    const listColors = (backdrop: string) =>
+      new Set(readAttributes(exportCover([renderBand([0, 0, 100, 100], backdrop), ...cover])[0]!, 'a:schemeClr', 'val'))
+
+    expect(listColors('A0A0A0')).toEqual(new Set(['tx1']))
+    expect(listColors('FFFFFF')).toEqual(new Set())
+  })
+
   it('extends its subtitle downwards instead of shrinking it below 14 pt', () => {
     const shapes = exportCover(COVER, 'A year by the pond. '.repeat(12))
     expect(new Set(listSizes(shapes))).toEqual(new Set([1400]))

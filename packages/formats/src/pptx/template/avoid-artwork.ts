@@ -1,11 +1,12 @@
 /** Keeps what we add to a slide off the template's logos, and readable on its bands. */
 import type { Box } from '../types.ts'
-import type { Artwork, UserLayout } from './types.ts'
+import type { Artwork, LayoutPlaceholder, UserLayout } from './types.ts'
 import { getContrastRatio } from '#unfold/colors'
 import { containsBox, getArea, getCenter, inflateBox, intersectBoxes } from '../boxes.ts'
 
 /** WCAG's minimum for small text. */
 const MIN_CONTRAST = 4.5
+const MIN_SUBTITLE_CONTRAST = 2.3
 /** An area that would keep less than this share stays as it is, because the artwork is probably a watermark. */
 const MIN_KEPT_AREA = 0.7
 /** In px. */
@@ -22,6 +23,26 @@ export function findBackdrop({ artwork, background }: UserLayout, area: Box): st
   return topmost ? topmost.color : background
 }
 
+function getContrast(a: string, b: string): number {
+  return getContrastRatio(`#${a}`, `#${b}`)
+}
+
+/**
+ * Templates often keep Office's grey subtitle on a background of their own. It then takes the title's colour.
+ * A title that seems unreadable too means that we misread the backdrop.
+ */
+export function ensureReadable(placeholder: LayoutPlaceholder, layout: UserLayout): LayoutPlaceholder {
+  const firstLine = { ...placeholder.box, height: placeholder.size }
+  const backdrop = placeholder.fill ?? findBackdrop(layout, firstLine)
+  const color = layout.title?.color
+  if (!backdrop || !color || !placeholder.color) return placeholder
+
+  const isFaint = getContrast(placeholder.color, backdrop) < MIN_SUBTITLE_CONTRAST
+  return isFaint && getContrast(color, backdrop) >= MIN_CONTRAST
+    ? { ...placeholder, color, needsOwnStyle: true }
+    : placeholder
+}
+
 /** Returns `color`, unless another one is needed on the backdrop. */
 export function findReadableColor(
   color: string | undefined,
@@ -29,10 +50,9 @@ export function findReadableColor(
   minContrast = MIN_CONTRAST,
 ): string | undefined {
   if (!color || !backdrop) return color
+  if (getContrast(color, backdrop) >= minContrast) return color
 
-  const getContrast = (text: string) => getContrastRatio(`#${text}`, `#${backdrop}`)
-  if (getContrast(color) >= minContrast) return color
-  return getContrast('FFFFFF') > getContrast('000000') ? 'FFFFFF' : '000000'
+  return getContrast('FFFFFF', backdrop) > getContrast('000000', backdrop) ? 'FFFFFF' : '000000'
 }
 
 /** Lists the parts of an area on each side of an obstacle. */

@@ -3,7 +3,7 @@ import type { Box, PptxSlide, Shape, TextParagraph, TextShape } from '../types.t
 import type { TitledLayout } from './choose-layouts.ts'
 import type { LayoutPlaceholder } from './types.ts'
 import { listTexts } from './assign-placeholders.ts'
-import { avoidArtwork, findBackdrop, findReadableColor } from './avoid-artwork.ts'
+import { avoidArtwork, ensureReadable, findBackdrop, findReadableColor } from './avoid-artwork.ts'
 import { fillPlaceholder, getText, joinTexts, SEPARATOR } from './fill-placeholder.ts'
 import { fillSubtitles } from './fill-subtitles.ts'
 import { fitIntoArea } from './scale-shape.ts'
@@ -70,7 +70,7 @@ export function fitTitleSlide(
   const pictures = shapes.filter(shape => !isFlowing(shape) && !(shape.type === 'vector' && shape.isDecoration))
 
   const makeRoom = (placeholder: LayoutPlaceholder) => (pictures.length > 0 ? narrow(placeholder, page) : placeholder)
-  const placeholders = listTextPlaceholders(layout)
+  const placeholders = listTextPlaceholders(layout).map(placeholder => ensureReadable(placeholder, layout))
   const areas = placeholders.length > 0 ? placeholders : [createSubtitleArea(layout, page)]
   const subtitles = fillSubtitles(texts, agenda, areas.map(makeRoom))
 

@@ -5,6 +5,7 @@ export type SchemeColors = Record<string, string>
 
 const COLOR_ELEMENTS = ['a:srgbClr', 'a:sysClr', 'a:schemeClr', 'a:prstClr']
 const PRESET_COLORS: SchemeColors = { white: 'FFFFFF', black: '000000', window: 'FFFFFF', windowText: '000000' }
+const GAMMA = 2.2
 
 function toChannels(color: string): number[] {
   return [0, 2, 4].map(start => Number.parseInt(color.slice(start, start + 2), 16) / 255)
@@ -29,10 +30,16 @@ function applyLightness(color: string, element: Element): string {
   )
 }
 
+/** A tint mixes a colour with white, in linear light. */
+function applyTint(color: string, element: Element): string {
+  const share = Number(findChild(element, 'a:tint')?.getAttribute('val') ?? 100_000) / 100_000
+  return share < 1 ? toHex(toChannels(color).map(value => (value ** GAMMA * share + 1 - share) ** (1 / GAMMA))) : color
+}
+
 function readColor(element: Element, scheme: SchemeColors): string | undefined {
   const value = element.getAttribute('lastClr') || element.getAttribute('val') || ''
   const color = String(getName(element) === 'a:schemeClr' ? scheme[value] : (PRESET_COLORS[value] ?? value))
-  return /^[\da-f]{6}$/i.test(color) ? applyLightness(color, element) : undefined
+  return /^[\da-f]{6}$/i.test(color) ? applyTint(applyLightness(color, element), element) : undefined
 }
 
 /** Returns the colour of a fill, or the mean of a gradient's. */

@@ -37,7 +37,7 @@ const RELATIONSHIP_URIS: Partial<Record<PartType, string>> = {
   'core-properties': `${SCHEMAS}/package/2006/relationships/metadata/core-properties`,
 }
 
-export const MEDIA_TYPES = {
+const MEDIA_TYPES = {
   png: 'image/png',
   jpeg: 'image/jpeg',
   gif: 'image/gif',

@@ -88,7 +88,7 @@ describe('the choice of layouts', () => {
 describe('a cover', () => {
   const byline: TextRun[] = [
     createRun('Ada', { field: 'author' }),
-    createRun('\n'),
+    createRun('  '),
     createRun('May', { field: 'date' }),
   ]
   const createCover = (subtitle: string): PptxSlide => ({
@@ -132,12 +132,24 @@ describe('a cover', () => {
     expect(listColors('FFFFFF')).toEqual(new Set())
   })
 
+  it("doesn't inherit a hanging indent without a bullet", () => {
+    const style = '<a:lstStyle><a:lvl1pPr marL="457200" indent="-317500"><a:buNone/></a:lvl1pPr></a:lstStyle>'
+    const subtitle = place('subTitle', 1, [8, 35, 84, 12], 'Subtitle').replace('<a:p>', `${style}$&`)
+    expect(readAttributes(exportCover([place('ctrTitle', 0), subtitle])[0]!, 'a:pPr', 'marL')).toEqual(['0', '0'])
+  })
+
   it('extends its subtitle downwards instead of shrinking it below 14 pt', () => {
     const shapes = exportCover(COVER, 'A year by the pond. '.repeat(12))
     expect(new Set(listSizes(shapes))).toEqual(new Set([1400]))
     expect(readArea(shapes[0]!).top).toBeCloseTo(35)
     expect(readArea(shapes[0]!).bottom).toBeGreaterThan(50)
   })
+})
+
+it('widens a placeholder that is too narrow for the slide number', () => {
+  const slide = { ...createSlide(), slideNumber: { box: BOX, size: 14, color: THEME.text } }
+  const [number] = exportSlide(slide, { layouts: { text: [...CONTENT, place('sldNum', 12, [90, 92, 2.5, 6])] } })
+  expect(readArea(number!).right).toBeGreaterThan(93)
 })
 
 describe('artwork', () => {

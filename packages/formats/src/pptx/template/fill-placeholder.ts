@@ -94,7 +94,7 @@ export function fillPlaceholder(
   placeholder: LayoutPlaceholder,
   size = findFittingSize(paragraphs, placeholder),
 ): TextShape {
-  const { type, needsOwnStyle, hasOwnFrame, levelCount = 1 } = placeholder
+  const { type, needsOwnStyle, hasOwnFrame, isHanging, levelCount = 1 } = placeholder
   const isTitle = type === 'title' || type === 'ctrTitle'
   const baseColor = findBaseColor(paragraphs)
 
@@ -103,7 +103,7 @@ export function fillPlaceholder(
     const isBullet = marker?.type === 'bullet' && marker.character === '•'
     const isStyled = !needsOwnStyle && (level === 0 || level < levelCount)
     const ownColor = isStyled ? undefined : placeholder.color
-    const inheritsMarker = isStyled && (placeholder.hasBullets ? isBullet : !marker && level === 0)
+    const inheritsMarker = isStyled && (placeholder.hasBullets ? isBullet : !marker && level === 0 && !isHanging)
 
     return {
       runs: runs.map(run => ({

@@ -11,14 +11,14 @@ interface Line extends TextParagraph {
   field?: LayoutPlaceholder['field']
 }
 
-/** A byline is one paragraph, with a line each for the authors, their affiliations and the date. */
+/** A byline is one paragraph. A line break or two spaces separate the authors, their affiliations and the date. */
 function listLines({ role, paragraphs }: TextShape): Line[] {
   if (role === 'body') return paragraphs.map(paragraph => ({ ...paragraph, field: 'subtitle' }))
 
   return paragraphs.flatMap(paragraph => {
     const lines: TextParagraph['runs'][] = [[]]
     for (const run of paragraph.runs) {
-      if (run.text === '\n') lines.push([])
+      if (run.text === '\n' || run.text === '  ') lines.push([])
       else lines.at(-1)?.push(run)
     }
     return lines.map(runs => ({ ...paragraph, runs, field: runs[0]?.field })).filter(getText)

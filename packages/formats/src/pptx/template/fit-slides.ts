@@ -17,6 +17,8 @@ const MIN_SHARED_TITLE_SCALE = 0.7
 const MAX_BODY_SIZE = 36
 /** A template's footer is often faint on purpose. Below this contrast, it is a mistake. */
 const MIN_FOOTER_CONTRAST = 1.5
+/** In font sizes, for the widest common fonts. */
+const DIGIT_WIDTH = 0.7
 
 interface FitContext {
   layout: TitledLayout
@@ -94,6 +96,13 @@ function fillFooter(runs: TextRun[], placeholder: LayoutPlaceholder, layout: Tit
   return fillPlaceholder([{ runs }], readable, size)
 }
 
+/** A placeholder that was drawn around one digit would wrap a longer number. */
+function widenForNumber(placeholder: LayoutPlaceholder, number: number): LayoutPlaceholder {
+  const { box, size } = placeholder
+  const missing = String(number).length * size * DIGIT_WIDTH - box.width
+  return missing > 0 ? { ...placeholder, box: inflateBox(box, missing / 2, 0), hasOwnFrame: true } : placeholder
+}
+
 /** Puts text in the middle of the slide's foot, because logos are in the corners. */
 function createFooterBox(runs: TextRun[], { layout, layouts, page }: FitContext): TextShape {
   const { content } = layouts
@@ -119,7 +128,8 @@ function fitFooter(slide: PptxSlide<Shape>, number: number, context: FitContext)
 
   const shapes: Shape[] = []
   if (footer && text.length > 0) shapes.push(fillFooter(text, footer, layout))
-  if (slideNumber && field.length > 0) shapes.push(fillFooter(field, slideNumber, layout, slideNumber.size))
+  if (slideNumber && field.length > 0)
+    shapes.push(fillFooter(field, widenForNumber(slideNumber, number), layout, slideNumber.size))
 
   const rest = [footer ? [] : text, slideNumber ? [] : field].filter(runs => runs.length > 0)
   const runs = rest.flatMap((group, index) => (index > 0 ? [{ text: SEPARATOR }, ...group] : group))

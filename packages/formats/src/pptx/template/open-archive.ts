@@ -1,5 +1,5 @@
-import type { PartReader } from '../../converters/word/read-docx-parts.ts'
 import type { SizeBudget } from '../../converters/size-budget.ts'
+import type { PartReader } from '../../converters/word/read-docx-parts.ts'
 import type { MediaFormat } from '../pptx-package.ts'
 import { listZipEntries } from '../../converters/read-zip.ts'
 import { createSizeBudget } from '../../converters/size-budget.ts'

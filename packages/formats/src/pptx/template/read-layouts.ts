@@ -85,6 +85,7 @@ function readParagraphStyle(levels: (Element | undefined)[]): Partial<LayoutPlac
 
   return {
     hasBullets: marker && marker.localName !== 'buNone',
+    isHanging: Number(inherit(levels, [], 'indent')) < 0,
     isCentered: inherit(levels, [], 'algn') === 'ctr',
     lineSpacing: Number(inherit(levels, ['a:lnSpc', 'a:spcPct'], 'val')) / 100_000 || 1,
     paragraphGap: readGap('a:spcBef') + readGap('a:spcAft'),

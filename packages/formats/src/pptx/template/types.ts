@@ -24,6 +24,8 @@ export interface LayoutPlaceholder extends Placeholder {
   /** The width of its letters, relative to those of our slides. */
   letterWidth?: number
   hasBullets?: boolean
+  /** Google Slides keeps a list's hanging indent in placeholders without bullets. */
+  isHanging?: boolean
   /** The number of list levels that have a style to inherit. */
   levelCount?: number
   /** Text inherits no position, size or colour from it, so it has to state them. */

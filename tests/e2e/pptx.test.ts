@@ -174,7 +174,7 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   const [, photo, , first, second, cards, pause, flow] = readPptx(bytes).slides
 
   expect(stderr).toContain('"Couverture" for the cover')
-  expect(stderr).toContain('school.potx: notice: an image or object of the master is left out')
+  expect(stderr).toMatch(/notice: .*school\.potx: an image or object of the master is left out/)
   expect(readPptxText(bytes).match(/ZQ(?:cov|author|slide|macro|link)/g)).toBeNull()
   expect(readParagraphs(photo!.root)).toContain('key:')
   expect(readAttributes(photo!.root, 'p:cNvPr', 'descr')).toContain('key:')

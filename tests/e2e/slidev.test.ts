@@ -82,6 +82,15 @@ describe('the standard Slidev commands', () => {
     expect(pages.length).toBeGreaterThanOrEqual(slides.length)
   })
 
+  it('slidev export prints only the slides in --range, also with an outline', async () => {
+    const output = join(folder, 'range.pdf')
+    await runCommand('slidev', ['export', shortDeck, '--range', '1,4', '--with-toc', '--output', output])
+    const { pages } = await readPdf(await readFile(output))
+    const slides = await readSourceSlides(join(projectRoot, shortDeck))
+    expect(pages).toHaveLength(2)
+    expect(pages[1]).toContain(slides[3]!.title)
+  })
+
   it('slidev shows edited headings in Go to, but neither the checksums nor the side editor', async () => {
     const path = join(projectRoot, shortDeck)
     const deck = await createShortDeck()

@@ -81,6 +81,12 @@ const CLIENT_PATCHES: Patch[] = [
     if (isPrintMode.value && !isPrintWithClicks.value && props.finally === 'last')
       rangeStr = mergeLineSteps(props.ranges, el.value, props.startLine)`,
   ],
+  // Slidev reads the range of an export before the router has resolved its first route, whose query is still empty.
+  [
+    'composables/useNav.ts',
+    'currentRoute?.query?.range as string | undefined',
+    "query.value.get('range') ?? undefined",
+  ],
   // The slot already contains a button, and its click bubbles here.
   [
     'internals/MenuButton.vue',

@@ -15,7 +15,8 @@ const RE_COMMENT = /<!--[\s\S]*?-->/g
 const RE_CONFLICT_MARKER = /^<{7} /
 const RE_ALIAS_LINE = /^\s*routeAlias: ["']?([^\s"']+)/
 
-const UNRESOLVED_CONFLICT = 'this Git conflict is unresolved. Keep one side, and for the checksums keep your own'
+const UNRESOLVED_CONFLICT =
+  'this Git conflict is unresolved. Keep one side, and for the checksums keep your own: the first in a merge, the second in a rebase'
 const UNREAD_FRONT_MATTER =
   'this front matter is read as text. Close the code block above it, or put "---" directly before its first key. If a formatter changed the file, undo that'
 const UNRESOLVED_ALIAS = 'YAML reads a value that starts with "*" as an alias. Put quotes around the value'

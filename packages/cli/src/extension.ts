@@ -56,12 +56,20 @@ export interface IllustrationContext {
   site?: string
 }
 
+export interface IllustrationFailure {
+  /** The slide's key in the deck config. Undefined for a directive. */
+  key?: string
+  message: string
+}
+
 /** Illustrations by slide key, and warnings for those that couldn't be resolved. */
 export interface ResolvedIllustrations {
   illustrations: Map<string, Illustration>
   /** For a committed deck: the lines of a comment that says where a slide's text comes from. */
   comments?: Map<string, string[]>
   problems: string[]
+  /** Those of the problems that cost a slide its illustration. */
+  failures?: IllustrationFailure[]
   /** About illustrations that are shown. */
   warnings?: Problem[]
   /** About files in the format of an earlier release. */
@@ -202,6 +210,8 @@ export interface ExtensionContent {
   sceneInputs?: string[]
   /** A folder of message catalogues that override the toolkit's. */
   locales?: string
+  /** A generated copy of those catalogues, for the keys that a user's older version of them lacks. */
+  defaultLocales?: string
   /** A YAML file of definitions, by language and term. */
   glossary?: string
   /** YAML files that only pages read, so that compiling the default project doesn't find their mistakes. */

@@ -1,7 +1,7 @@
 import type { Formats, Formatters } from 'intl-messageformat'
 import type { Language } from './translate.ts'
 import { formatToParts } from 'intl-messageformat'
-import { getCatalog, languages } from './catalogs.ts'
+import { getCatalog, languages, withFallback } from './catalogs.ts'
 
 export { languages }
 
@@ -35,7 +35,7 @@ export function getMessages(namespace: string, tag: string): MessageFormatter {
   const language = resolveLanguage(tag)
   const catalog = getCatalog(namespace, language)
   const has = (key: string) => Object.hasOwn(catalog, key)
-  function t(key: string, params: MessageParams = {}): string {
+  function format(key: string, params: MessageParams = {}): string {
     if (!has(key)) throw new Error(`locales/${language}.yaml has no message ${namespace}.${key}`)
     const message = catalog[key]!
     return typeof message === 'string'
@@ -44,5 +44,5 @@ export function getMessages(namespace: string, tag: string): MessageFormatter {
           .map(part => part.value)
           .join('')
   }
-  return Object.assign(t, { has })
+  return Object.assign(withFallback(format, has), { has })
 }

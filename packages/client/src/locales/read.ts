@@ -1,3 +1,4 @@
+import type { RetiredPlaceholders } from './apply-defaults.ts'
 import type { Language, Messages } from './translate.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -5,9 +6,14 @@ import { hashContent, readCache, writeCache } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { parseYamlMapping } from '#base/yaml'
 import content from '#extension/content'
+import { applyDefaults } from './apply-defaults.ts'
+
+const DEFAULT_FOLDERS = content.defaultLocales ? [content.defaultLocales] : []
+export const RETIRED_FILE = 'retired-placeholders.yaml'
 
 /** Later folders override earlier ones. Earlier releases told users to add their files to `locales` or `src/locales`. */
 export const LOCALE_FOLDERS: readonly string[] = [
+  ...DEFAULT_FOLDERS,
   'locales',
   'packages/client/src/locales',
   'src/locales',
@@ -41,16 +47,34 @@ export function listLanguages(): Language[] {
   ]
 }
 
-/** Reads the UI text and scene captions of a language. A missing key falls back to the base language, then English. */
+/** Every label reads the messages again, so they are merged only when a file changed. */
+const mergedMessages = new Map<Language, { files: Messages[]; messages: Messages }>()
+
+/**
+ * Reads the UI text and scene captions of a language. A missing key takes Podium's wording in that language, or else
+ * falls back to the base language, then English.
+ */
 export function readMessages(language: Language): Messages {
-  const english = readMerged('en.yaml')
-  return language === 'en' ? english : merge(english, readTranslatedMessages(language))
+  const names = [...new Set(['en.yaml', ...listFileNames(language)])]
+  const files = readFiles(names)
+
+  const cached = mergedMessages.get(language)
+  if (cached?.files.length === files.length && files.every((file, index) => file === cached.files[index]))
+    return cached.messages
+
+  const defaults = readFiles(names, DEFAULT_FOLDERS).reduce(merge, {})
+  const messages = applyDefaults(files.reduce(merge, {}), defaults, readRetiredPlaceholders())
+  mergedMessages.set(language, { files, messages })
+  return messages
 }
 
 /** Like `readMessages`, without the fallback to English. */
 export function readTranslatedMessages(language: Language): Messages {
-  const names = new Set([language.split('-')[0], language])
-  return [...names].map(name => readMerged(`${name}.yaml`)).reduce(merge)
+  return readFiles(listFileNames(language)).reduce(merge, {})
+}
+
+export function readRetiredPlaceholders(): RetiredPlaceholders {
+  return Object.assign({}, ...readFiles([RETIRED_FILE], DEFAULT_FOLDERS))
 }
 
 /** Reads the messages under a dotted namespace, by their dotted keys within it. */
@@ -72,15 +96,20 @@ export function flattenMessages(messages: Messages, prefix = ''): Record<string,
 
 /** Reads the presenter's cues, by scene and caption name. */
 export function readPresenter(language: Language): Record<string, Record<string, string>> {
-  const cues = readMerged('presenter.yaml')
+  const cues = readFiles(['presenter.yaml']).reduce(merge, {})
   return (cues[language] ?? cues.en ?? {}) as Record<string, Record<string, string>>
 }
 
-function readMerged(name: string): Messages {
-  return LOCALE_FOLDERS.map(folder => resolveProjectPath(`${folder}/${name}`))
+function listFileNames(language: Language): string[] {
+  return [...new Set([language.split('-')[0], language])].map(name => `${name}.yaml`)
+}
+
+/** Later files override earlier ones. */
+function readFiles(names: string[], folders = LOCALE_FOLDERS): Messages[] {
+  return names
+    .flatMap(name => folders.map(folder => resolveProjectPath(`${folder}/${name}`)))
     .filter(existsSync)
     .map(readYaml)
-    .reduce(merge, {})
 }
 
 function merge(base: Messages, overrides: Messages): Messages {

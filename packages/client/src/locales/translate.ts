@@ -1,5 +1,6 @@
 import { UserError } from '#base/errors'
 import { insertNonBreakingSpaces } from '#compiler/typography'
+import { withFallback } from './fallback.ts'
 import { parseMessage } from './parse-message.ts'
 
 /** The name of a catalogue file without its extension, such as `fr`. */
@@ -18,6 +19,8 @@ interface MessageDescriptor {
   messages?: Readonly<Record<Language, string>>
 }
 
+type MessageValues = Record<string, string | number>
+
 /** Formats a message. Returns a string unchanged. */
 export type Translate = (text: string | MessageDescriptor) => string
 
@@ -27,15 +30,22 @@ export type Translate = (text: string | MessageDescriptor) => string
  * @param messages the language's catalogue
  */
 export function createTranslator(language: Language, messages: Messages): Translate {
+  const formatKey = withFallback(
+    (key, values: MessageValues = {}) => formatMessage({ key }, values),
+    key => findMessage(messages, key) !== undefined,
+  )
+
   const translate: Translate = text => {
     if (typeof text === 'string') return text
-    const values = Object.entries(text.params ?? {}).map(([name, value]) => [
-      name,
-      typeof value === 'number' ? value : translate(value),
-    ])
-    return insertNonBreakingSpaces(formatMessage(text, Object.fromEntries(values)), language)
+
+    const params = Object.entries(text.params ?? {})
+    const values = Object.fromEntries(
+      params.map(([name, value]) => [name, typeof value === 'number' ? value : translate(value)]),
+    )
+    return insertNonBreakingSpaces(text.messages ? formatMessage(text, values) : formatKey(text.key, values), language)
   }
-  function formatMessage({ key, messages: own }: MessageDescriptor, values: Record<string, string | number>): string {
+
+  function formatMessage({ key, messages: own }: MessageDescriptor, values: MessageValues): string {
     const message = own ? (own[language] ?? own.en ?? Object.values(own)[0]) : findMessage(messages, key)
     if (message === undefined) throw new UserError(`locales/${language}.yaml has no message ${key}`)
 

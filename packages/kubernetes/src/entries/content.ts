@@ -16,6 +16,8 @@ const VIEW_CODE = [
   'packages/scenes/src/player',
 ]
 
+const DEFAULT_LOCALES = 'packages/kubernetes/src/compat/talk/locales'
+
 /** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
 const content: ExtensionContent = {
   articles: 'talk/article',
@@ -25,9 +27,10 @@ const content: ExtensionContent = {
   scripts: ['talk/scenes'],
   sceneInputs: ['snippets/nodes.yaml', 'snippets/web.yaml'],
   locales: 'talk/locales',
+  defaultLocales: DEFAULT_LOCALES,
   glossary: 'talk/locales/glossary.yaml',
   pageData: ['talk/locales/glossary.yaml', 'talk/tasks.yaml'],
-  texts: [...SCENE_CODE, ...VIEW_CODE, 'talk', 'snippets'],
+  texts: [...SCENE_CODE, ...VIEW_CODE, DEFAULT_LOCALES, 'talk', 'snippets'],
   sources: [
     'deck.config.ts',
     'snippets',

@@ -9,6 +9,7 @@ export type {
   Extension,
   ExtensionContent,
   IllustrationContext,
+  IllustrationFailure,
   PrintExtension,
   ReadingExtension,
   ReadingViewHooks,

@@ -66,7 +66,7 @@ async function chooseOutputFolder(article: string, all: string[], out: string | 
   return folder
 }
 
-type SharedOptions = Pick<ArticleOptions, 'language' | 'minutes' | 'short' | 'check' | 'downloadImages'>
+type SharedOptions = Pick<ArticleOptions, 'language' | 'minutes' | 'short' | 'strict' | 'check' | 'downloadImages'>
 
 /** Compiles in sequence. An invalid article is reported, and the others are still written. */
 async function compileAll<T>(inputs: T[], compile: (input: T) => Promise<CompiledDeck>): Promise<CompiledDeck[]> {
@@ -140,6 +140,7 @@ export default defineSubcommand({
       language: lang,
       minutes: parseMinutes(minutes),
       short,
+      strict,
       check,
       downloadImages,
     })

@@ -24,7 +24,7 @@ import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, loadBuiltInProject, resolveArticle, selectDecks } from './project-config.ts'
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { getDeckName, toSafeFileName } from './safe-file-name.ts'
-import { saveDeck } from './save-deck.ts'
+import { draftDeck } from './save-deck.ts'
 import { summarizeCodeFiles } from './summarize-code-files.ts'
 import { summarizeText } from './summarize-text.ts'
 import { DECK_FORMAT } from './write-decks.ts'
@@ -63,14 +63,14 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const assets = collectAssets(compiled)
   const { stubs, warnings: stubWarnings } = createRootStubs(lookups.customSlides.roots, dirname(output))
   const files = { path: output, assets, stubs, inputs: [path, ...dependencies] }
-  const { text, editedText, problems: editProblems } = await saveDeck(compiled, files, options)
+  const deckDraft = await draftDeck(compiled, files, options)
 
   const handWritten = new Map(lookups.customSlides.sources)
-  if (editedText) handWritten.set(output, editedText)
-  const fences = await drawEditedFences(editedText, output, { check })
+  if (deckDraft.editedText) handWritten.set(output, deckDraft.editedText)
+  const fences = await drawEditedFences(deckDraft.editedText, output, { check })
   const tagWarnings = await checkHandWrittenFiles(handWritten, {
     entry: output,
-    text,
+    text: deckDraft.text,
     language: deck.language,
     assets,
     slidevRoots: [...lookups.customSlides.roots],
@@ -79,7 +79,6 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const assetWarnings = [
     ...tagWarnings,
     ...downloads.listProblems(),
-    ...editProblems,
     ...(committed ? await compareTranslations(selectDecks((await loadBuiltInProject())!)) : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...listRenderProblems({ resolved, drawn }),
@@ -88,7 +87,14 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('notice', 'diagram', [...redrawn.notices, ...fences.notices]),
     ...parseProblems('warning', 'custom-slide', stubWarnings),
   ]
-  const problems = collectProblems(sources, deck, assetWarnings, options)
+  const sourceProblems = collectProblems(sources, deck, assetWarnings, options)
+
+  // The warnings of a merge don't count, because only saving it resolves them.
+  const isRejected =
+    options.strict && isCommittedOutput && sourceProblems.some(({ severity }) => severity === 'warning')
+  const { editedText, problems: editProblems } = check || isRejected ? deckDraft : await deckDraft.save()
+  const problems = isRejected ? sourceProblems : [...sourceProblems, ...editProblems]
+
   return {
     article,
     path,

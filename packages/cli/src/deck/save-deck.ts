@@ -1,8 +1,8 @@
-/** Writes a compiled deck, merges it into a hand-edited one, or checks that the file is up to date. */
+/** Prepares to write a compiled deck or to merge it into a hand-edited one, or checks that the file is up to date. */
 import type { Problem } from '../log/format-problems.ts'
 import type { CommittedDeck } from './committed-deck.ts'
 import type { CompiledSources } from './compile-sources.ts'
-import type { GeneratedDeck } from './merge/merge-decks.ts'
+import type { GeneratedDeck, MergedDeck } from './merge/merge-decks.ts'
 import type { ArticleOptions } from './types.ts'
 import type { DeckFiles } from './write-decks.ts'
 import { existsSync, readFileSync } from 'node:fs'
@@ -16,6 +16,7 @@ import { compactDeck } from './compact-deck.ts'
 import { addDeckChecksum } from './deck-checksum.ts'
 import { parseProblems } from './deck-problems.ts'
 import { compareReadingView } from './merge/compare-reading-view.ts'
+import { hashSections } from './merge/hash-sections.ts'
 import { listHiddenText } from './merge/hidden-text.ts'
 import { addPartChecksums, mergeDecks } from './merge/merge-decks.ts'
 import { writeMergedDeck } from './merge/write-merged-deck.ts'
@@ -27,6 +28,11 @@ interface SavedDeck {
   /** The file's text, if it keeps edits. */
   editedText?: string
   problems: Problem[]
+}
+
+interface DeckDraft extends SavedDeck {
+  /** Writes the deck and its assets. The result differs from the draft if the user has saved the file since. */
+  save: () => Promise<SavedDeck>
 }
 
 function trimLines(deck: string): string {
@@ -57,37 +63,56 @@ async function generateCommittedDeck({ sources, deck, resolved, lookups }: Compi
     .map((path): [string, string] => [path, readFileSync(path, 'utf8')])
   const hidden = listHiddenText(deck, [[sources.path, sources.source], ...included])
 
-  return { text: await compactDeck(deck, sources.config!, resolved.comments, hidden), hidden }
+  const text = await compactDeck(deck, sources.config!, resolved.comments, hidden)
+  return { text, hidden, sections: hashSections(readFileSync(sources.path, 'utf8')) }
 }
 
-async function saveMergedDeck(
+/** A committed deck must not lose an illustration. In any other deck, that is a warning. A hidden slide needs none. */
+function assertIllustrated({ deck, resolved: { failures = [] } }: CompiledSources, file: string): void {
+  const failure = failures.find(({ key }) => key === undefined || deck.slides.some(({ id }) => id === key))
+  if (failure) throw new UserError(`${failure.message.replace(/\.$/, '')} (${file} is unchanged)`)
+}
+
+function draftMergedDeck(
   { path, file, text: saved }: CommittedDeck,
   generated: GeneratedDeck,
   files: DeckFiles,
   { check, isCommitted }: ArticleOptions,
-): Promise<SavedDeck> {
-  const merge = (text: string) => mergeDecks(text, generated, file)
-  if (!check) await writeDecks([files])
-  const { text, notices, warnings } = check ? merge(saved) : await writeMergedDeck(path, merge)
-
-  if (check && isCommitted && text !== saved)
+): DeckDraft {
+  const merged = mergeDecks(saved, generated, file)
+  if (check && isCommitted && merged.text !== saved)
     throw new UserError(`${file} is out of date. To merge the article's changes, run "npm start" or "npm run export"`)
 
-  const problems = [
-    ...parseProblems('notice', 'deck-edited', notices),
-    ...compareReadingView(text, generated.text, file),
-    ...parseProblems('warning', 'deck-edited', warnings),
-  ]
-  return { text: generated.text, editedText: text, problems }
+  function describe({ text, notices, warnings }: MergedDeck): SavedDeck {
+    const problems = [
+      ...parseProblems('notice', 'deck-edited', notices),
+      ...compareReadingView(text, generated.text, file),
+      ...parseProblems('warning', 'deck-edited', warnings),
+    ]
+    return { text: generated.text, editedText: text, problems }
+  }
+
+  const draft = describe(merged)
+
+  async function save(): Promise<SavedDeck> {
+    await writeDecks([files])
+    const written = await writeMergedDeck(path, text => (text === saved ? merged : mergeDecks(text, generated, file)))
+    return written === merged ? draft : describe(written)
+  }
+
+  return { ...draft, save }
 }
 
-export async function saveDeck(
+/** Writes nothing, so that the rest of the compilation can still fail. */
+export async function draftDeck(
   compiled: CompiledSources,
   files: DeckFiles,
   options: ArticleOptions,
-): Promise<SavedDeck> {
+): Promise<DeckDraft> {
   const { check, isCommitted, edits = 'merge' } = options
   const isCommittedOutput = findCommittedDeck(compiled.sources)?.path === files.path
+  if (isCommittedOutput && edits !== 'keep') assertIllustrated(compiled, relative(projectRoot, files.path))
+
   const generated = isCommittedOutput ? await generateCommittedDeck(compiled) : undefined
   const text = generated ? addPartChecksums(generated) : compiled.deck.text
 
@@ -96,13 +121,25 @@ export async function saveDeck(
   const edited = committed?.isEdited && edits !== 'replace' ? committed : undefined
   if (generated && edited?.damage)
     throw new ArticleError(edited.file, edited.damage.line, edited.damage.message, 'deck-edited')
-  if (generated && edited?.isMergeable && edits === 'merge') return saveMergedDeck(edited, generated, files, options)
+  if (generated && edited?.isMergeable && edits === 'merge') return draftMergedDeck(edited, generated, files, options)
   if (check && isCommitted) assertFresh(files.path, text)
 
-  if (generated && (edited || edits === 'keep'))
-    return { text, editedText: edited?.text, problems: edited ? reportKeptDeck(edited, generated) : [] }
+  if (generated && (edited || edits === 'keep')) {
+    const kept = { text, editedText: edited?.text, problems: edited ? reportKeptDeck(edited, generated) : [] }
+    return { ...kept, save: async () => kept }
+  }
 
-  if (!check) await writeDecks([{ ...files, text }])
   const effect = 'this version of the talk is compiled from the article, without your edits'
-  return { text, problems: edited ? reportEdits(edited, effect) : [] }
+  const draft = { text, problems: edited ? reportEdits(edited, effect) : [] }
+
+  async function save(): Promise<SavedDeck> {
+    // An edit since the draft must be merged, not replaced.
+    if (generated && findCommittedDeck(compiled.sources)?.text !== committed?.text)
+      return (await draftDeck(compiled, files, options)).save()
+
+    await writeDecks([{ ...files, text }])
+    return draft
+  }
+
+  return { ...draft, save }
 }

@@ -79,6 +79,8 @@ export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findL
   downloadImages?: boolean
   /** Compile without writing anything. */
   check?: boolean
+  /** The caller fails on a warning, which therefore leaves a committed deck as it is. */
+  strict?: boolean
   /** With `check`, fails unless the deck on disk is up to date. */
   isCommitted?: boolean
   /**

@@ -76,11 +76,12 @@ export async function listArticles({ article, lang }: DeckSourceOptions): Promis
 async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<CompiledDeck[]> {
   // Imported lazily because `present` compiles in a worker and doesn't need it here.
   const { compileArticle, compileProjectDeck } = await import('./compile.ts')
-  const { article, lang: language, short, dark, downloadImages } = source
+  const { article, lang: language, short, strict, dark, downloadImages } = source
   const minutes = parseMinutes(source.minutes)
   const options = {
     language,
     short,
+    strict,
     minutes,
     downloadImages,
     warnIfNoLanguage: true,

@@ -21,7 +21,7 @@ export function isCompactDeck(text: string): boolean {
   return RE_CONFIG_REFERENCE.test(text.split(/\n---/, 1)[0]!)
 }
 
-async function findDeckEntry(path: string, language: string): Promise<DeckEntry | undefined> {
+export async function findDeckEntry(path: string, language?: string): Promise<DeckEntry | undefined> {
   const { decks = [] } = ((await extension.importDefaultConfig?.()) ?? {}) as Partial<DeckConfig>
   return decks.find(({ output }) => output === basename(path)) ?? decks.find(deck => deck.language === language)
 }

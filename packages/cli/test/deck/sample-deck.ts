@@ -1,6 +1,7 @@
 import type { GeneratedDeck } from '../../src/deck/merge/merge-decks.ts'
 import { compile } from '#compiler'
 import { compactDeck } from '../../src/deck/compact-deck.ts'
+import { hashSections } from '../../src/deck/merge/hash-sections.ts'
 import { listHiddenText } from '../../src/deck/merge/hidden-text.ts'
 import { addPartChecksums } from '../../src/deck/merge/merge-decks.ts'
 
@@ -11,7 +12,8 @@ export async function generate(source: string, included = ''): Promise<Generated
     ['a.md', source],
     ['part.md', included],
   ])
-  return { text: await compactDeck(deck, { article: 'a.md', language: 'en', output: 'none.md' }), hidden }
+  const text = await compactDeck(deck, { article: 'a.md', language: 'en', output: 'none.md' })
+  return { text, hidden, sections: hashSections(source) }
 }
 
 /** Returns the file that `npm run deck` would write. */

@@ -1,4 +1,4 @@
-import type { IllustrationContext, ResolvedIllustrations } from '#cli/extension'
+import type { IllustrationContext, IllustrationFailure, ResolvedIllustrations } from '#cli/extension'
 import type { Problem } from '#cli/log'
 import type { Language } from '#client/translate'
 import type { Illustration, IllustrationRequest, TextLookup } from '#compiler'
@@ -54,6 +54,7 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
     comments: configured.comments,
     notices: configured.notices,
     problems: [...own.problems, ...configured.problems],
+    failures: [...(own.failures ?? []), ...(configured.failures ?? [])],
     warnings: [...(own.warnings ?? []), ...(configured.warnings ?? [])],
   }
 }
@@ -73,6 +74,7 @@ export async function resolveConfigIllustrations(
 ): Promise<ResolvedIllustrations> {
   const illustrations = new Map<string, Illustration>()
   const problems: string[] = []
+  const failures: IllustrationFailure[] = []
   const warnings: Problem[] = []
   const diagrams = new Set(DIAGRAM_FOLDERS.flatMap(folder => [...listFileStems(join(root, folder))]))
   const comments = new Map<string, string[]>()
@@ -100,7 +102,7 @@ export async function resolveConfigIllustrations(
           ? `component ${slide.component}`
           : undefined
     if (missing) {
-      problems.push(`deck.config.ts: ${key}: unknown ${missing}`)
+      failures.push({ key, message: `deck.config.ts: ${key}: unknown ${missing}` })
       continue
     }
     try {
@@ -139,10 +141,17 @@ export async function resolveConfigIllustrations(
       if (isYamlError(error)) throw error
       const message = getErrorMessage(error)
       const line = await findLine(message)
-      problems.push(`deck.config.ts${line ? `:${line}` : ''}: ${key}: ${files.locate(message)}`)
+      failures.push({ key, message: `deck.config.ts${line ? `:${line}` : ''}: ${key}: ${files.locate(message)}` })
     }
   }
-  return { illustrations, comments, problems, warnings, notices }
+  return {
+    illustrations,
+    comments,
+    problems: [...problems, ...failures.map(({ message }) => message)],
+    failures,
+    warnings,
+    notices,
+  }
 }
 
 /**
@@ -163,6 +172,7 @@ export async function resolveArticleIllustrations(
 ): Promise<ResolvedIllustrations> {
   const illustrations = new Map<string, Illustration>()
   const problems: string[] = []
+  const failures: string[] = []
   const warnings: Problem[] = []
   const scenes = [...listSceneNames(), 'cluster-story']
   const deck = [...(context.planned ?? []), ...requests.map(({ config }) => config)]
@@ -180,13 +190,13 @@ export async function resolveArticleIllustrations(
     }
     if (config.task !== undefined) {
       const shown = createExerciseIllustration(config.task, language, context.site)
-      if (typeof shown === 'string') problems.push(`${article}:${line}: slide: ${shown}`)
+      if (typeof shown === 'string') failures.push(`${article}:${line}: slide: ${shown}`)
       else illustrations.set(key, shown)
       continue
     }
     if (!scenes.includes(config.scene!)) {
       const closest = closestMatch(config.scene!, scenes, { maxDistance: 4 })
-      problems.push(
+      failures.push(
         `${article}:${line}: slide: unknown scene "${config.scene}". ` +
           `${closest ? `Did you mean "${closest}"?` : 'Run "podium scenes" to list them'}`,
       )
@@ -217,7 +227,7 @@ export async function resolveArticleIllustrations(
       }
     } catch (error) {
       if (isYamlError(error)) throw error
-      problems.push(
+      failures.push(
         `${article}:${findLine(getErrorMessage(error))}: slide: ` +
           `${config.scene === 'cluster-story' ? 'recording' : `scene ${config.scene}`}: ${files.locate(getErrorMessage(error))}`,
       )
@@ -225,7 +235,12 @@ export async function resolveArticleIllustrations(
   }
 
   if (errors[0]) throw Object.assign(errors[0], { others: errors.slice(1) })
-  return { illustrations, problems, warnings }
+  return {
+    illustrations,
+    problems: [...problems, ...failures],
+    failures: failures.map(message => ({ message })),
+    warnings,
+  }
 }
 
 /**

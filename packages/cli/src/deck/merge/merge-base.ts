@@ -2,8 +2,9 @@
  * The checksums of a deck's generated parts, which show whether the deck or the article has changed a part.
  *
  * They are the entries of the checksum block. A slide is `ID:PARTS:TEXT`, the checksums of its route alias, of each
- * part's name and value, and of its whole text. A hidden line is `hidden:CHECKSUM`. Release 0.11.0 wrote one comment in
- * the headmatter instead: `# Parts: SLIDE,SLIDE;HIDDEN.` Users store both formats, so every later version must read them.
+ * part's name and value, and of its whole text. A hidden line is `hidden:CHECKSUM`, and a section of the article is
+ * `source:HEADING:TEXT`. Release 0.11.0 wrote one comment in the headmatter instead: `# Parts: SLIDE,SLIDE;HIDDEN.`
+ * Users store both formats, so every later version must read them.
  */
 import type { SplitSlide } from './slide-parts.ts'
 import { isDeepStrictEqual } from 'node:util'
@@ -20,6 +21,8 @@ export interface MergeBase {
   texts: Map<string, string>
   /** The checksums of the article's hidden lines, each with the key of the slide that it follows. */
   hidden: Map<string, string | undefined>
+  /** From `hashSections`. They show whether the article has changed, without compiling it. */
+  sections?: string[]
 }
 
 const NAME_LENGTH = 3
@@ -27,6 +30,7 @@ const VALUE_LENGTH = 6
 /** The headmatter has more, and continues on further lines. */
 const PARTS_PER_LINE = 18
 const HIDDEN_LABEL = 'hidden'
+const SECTION_LABEL = 'source'
 /** Two spaces after text are a line break in Markdown, so they count. */
 const RE_IGNORED_SPACE = /^[ \t]+$|(?<=\S)[ \t]$/gm
 const RE_PARTS_LINE = /^[ \t]*# Parts: ([\w+/,]+);([\w+/]*)\.[ \t]*\r?\n/m
@@ -64,14 +68,20 @@ function parseParts(text: string): [string, string][] {
 
 function parseEntries(entries: string[]): MergeBase {
   const base: MergeBase = { slides: new Map(), texts: new Map(), hidden: new Map() }
+  const sections: string[] = []
 
   for (const entry of entries) {
     const [id = '', checksums = '', text] = entry.split(':')
+    if (id === SECTION_LABEL) {
+      sections.push(`${checksums}:${text}`)
+      continue
+    }
+
     if (id === HIDDEN_LABEL) base.hidden.set(checksums, [...base.slides.keys()].at(-1))
     else base.slides.set(id, new Map([...(base.slides.get(id) ?? []), ...parseParts(checksums)]))
     if (text) base.texts.set(id, text)
   }
-  return base
+  return { ...base, sections }
 }
 
 function readPartsLine(deck: string): string[] | undefined {
@@ -106,12 +116,14 @@ function formatSlideEntries(id: string, parts: PartChecksums, text: string | und
 }
 
 /** Each hidden line follows its slide, so that Git can merge changes to different sections. */
-export function addMergeBase(deck: string, { slides, texts, hidden }: MergeBase): string {
+export function addMergeBase(deck: string, { slides, texts, hidden, sections = [] }: MergeBase): string {
   const groups = new Map([...slides].map(([id, parts]) => [id, formatSlideEntries(id, parts, texts.get(id))]))
   const [first = []] = groups.values()
 
   for (const [checksum, id = ''] of hidden) (groups.get(id) ?? first).push(`${HIDDEN_LABEL}:${checksum}`)
-  return addChecksumBlock(deck, [...groups.values()].flat())
+
+  const sectionEntries = sections.map(section => `${SECTION_LABEL}:${section}`)
+  return addChecksumBlock(deck, [...groups.values(), sectionEntries].flat())
 }
 
 /** Every generated slide has a route alias, so a base without one can mark a slide that has left the article. */

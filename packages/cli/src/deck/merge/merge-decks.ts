@@ -21,6 +21,7 @@ export interface GeneratedDeck {
   /** Without checksums. */
   text: string
   hidden: HiddenText[]
+  sections?: MergeBase['sections']
 }
 
 export interface MergedDeck {
@@ -41,12 +42,13 @@ function mapHiddenLines(hidden: HiddenText[]): MergeBase['hidden'] {
   return new Map(hidden.map(({ checksum, follows }) => [checksum, getSlideId({ alias: follows })]))
 }
 
-function createMergeBase({ text, hidden }: GeneratedDeck, slides: SplitSlide[] = splitDeck(text)): MergeBase {
+function createMergeBase({ text, hidden, sections }: GeneratedDeck, slides: SplitSlide[] = splitDeck(text)): MergeBase {
   const texts = hashSlides(text)
   return {
     slides: new Map(slides.map(slide => [getSlideId(slide), hashParts(slide)])),
     texts: new Map(slides.map((slide, index) => [getSlideId(slide), texts[index]!])),
     hidden: mapHiddenLines(hidden),
+    sections,
   }
 }
 
@@ -120,6 +122,7 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
   const text = addMergeBase(joined, {
     texts,
     hidden: mapHiddenLines(recorded),
+    sections: generated.sections,
     slides: new Map(outcomes.flatMap(({ id, nextBase }) => (nextBase ? [[id, nextBase] as const] : []))),
   })
 

@@ -19,6 +19,7 @@ import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
+import { limitExportOutline } from '../limit-export-outline.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
 import { createLoadingScreenPlugin } from '../loading-screen-plugin.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
@@ -34,6 +35,7 @@ import { createReconnectPlugin } from '../reconnect.ts'
 import { createScanEditedDeckPlugin } from '../scan-edited-deck.ts'
 import { createSkipUnocssPlugin } from '../skip-unocss.ts'
 import { createSourceLinesPlugin } from '../source-lines.ts'
+import { createStaleDeckPlugin } from '../stale-deck-plugin.ts'
 import { createStripLocalPathsPlugin } from '../strip-local-paths.ts'
 import { createStripPrismStylesPlugin } from '../strip-prism-styles.ts'
 import { createStripUnusedClientPlugin } from '../strip-unused-client.ts'
@@ -102,10 +104,12 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     ]),
     createIconLicensePlugin(),
     createHoldExportPlugin(options),
+    await createStaleDeckPlugin(options),
   ]
 }
 
 export default defineVitePluginsSetup(options => {
   addClientRoot(options)
+  limitExportOutline(options)
   return createPlugins(options)
 })

@@ -1,0 +1,68 @@
+import { spawnSync } from 'node:child_process'
+import { appendFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import process from 'node:process'
+import { expect, it } from 'vitest'
+import { createClone, readText } from '../compat/upgraded-clone.ts'
+
+const ARTICLE = 'talk/article/short.md'
+const TEXT = '# Short\n\n## Watch {#watch}\n\nA watch stays open.\n\n## Words {#words}\n\nThere are four words.\n'
+
+/** A clone whose talk has two sections, and an article that has changed since `slides.md` was written. */
+function createShortTalk() {
+  const clone = createClone()
+  const write = (file: string, text: string) => writeFileSync(join(clone, file), text)
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, ['packages/cli/src/podium.ts', ...args], { cwd: clone, encoding: 'utf8' })
+  const configure = (slides: object) => {
+    const decks = [{ article: ARTICLE, language: 'en', output: 'slides.md', slides }]
+    write('deck.config.ts', `export default ${JSON.stringify({ decks })}`)
+  }
+
+  write(ARTICLE, TEXT)
+  configure({ watch: { component: 'EtcdWatch' } })
+  expect(run('deck')).toMatchObject({ status: 0 })
+
+  write(ARTICLE, TEXT.replace('four', 'five'))
+  return { clone, write, run, configure }
+}
+
+it('leaves slides.md as it is, whatever the compilation fails on', { timeout: 600_000 }, () => {
+  const { clone, write, run, configure } = createShortTalk()
+
+  function expectFailure(args: string[], message: string): void {
+    const deck = readText(clone, 'slides.md')
+    const { status, stderr } = run(...args)
+    expect(stderr).toContain(message)
+    expect(status).toBe(1)
+    expect(readText(clone, 'slides.md')).toBe(deck)
+  }
+
+  write('talk/locales/en.yaml', 'scenes: { etcd-watch: { captions: { bound: "{pdo}" } } }')
+  expectFailure(['deck'], 'scenes.etcd-watch.captions.bound is not a valid ICU message')
+
+  // `build` merges an edited deck, where `deck` replaces it.
+  write('slides.md', readText(clone, 'slides.md').replace('# Watch', '# Mine'))
+  configure({ watch: { component: 'Missing' } })
+  expectFailure(['build'], 'watch: unknown component Missing (slides.md is unchanged)')
+
+  write(ARTICLE, TEXT.replace('A watch stays open.', ''))
+  expectFailure(['deck'], 'unknown component Missing')
+
+  configure({})
+  appendFileSync(join(clone, ARTICLE), '\n![A plot](missing.png)\n')
+  expectFailure(['deck', '--strict'], 'missing.png')
+  expectFailure(['build', '--strict'], 'missing.png')
+
+  appendFileSync(join(clone, ARTICLE), '\n## More\n\n<!-- slide: scene missing -->\n')
+  expectFailure(['deck'], 'unknown scene "missing"')
+})
+
+it('needs no illustration for a hidden section', { timeout: 600_000 }, () => {
+  const { clone, write, run, configure } = createShortTalk()
+  configure({ watch: { component: 'Missing' } })
+  write(ARTICLE, TEXT.replace('{#watch}', '$&\n\n<!-- slide: hide -->'))
+
+  expect(run('deck').status).toBe(0)
+  expect(readText(clone, 'slides.md')).not.toContain('A watch stays open')
+})

@@ -1,5 +1,6 @@
 import type { DeckEntry, SlideConfig } from '#compiler/config'
 import { defineDecks } from '#compiler/config'
+import { countClicks } from './packages/cli/src/illustration-files.ts'
 import { movedSlides } from './talk/article/moved-slides.ts'
 import { look } from './talk/tokens.ts'
 
@@ -12,6 +13,11 @@ function illustration(component: string, clicks: number, props?: SlideConfig['pr
     wide: true,
     lead: false,
   }
+}
+
+/** An illustration in talk/components/illustrations/, whose file has its clicks. */
+function steppedIllustration(component: string, props?: SlideConfig['props']): SlideConfig {
+  return illustration(component, countClicks(component, props), props)
 }
 
 /** A terminal that runs one command of a file in snippets/ per click. */
@@ -49,19 +55,19 @@ function question(scene: string): SlideConfig {
  */
 const slides: Record<string, SlideConfig> = {
   'cover': { component: 'ClusterStrand', props: { view: 'night' }, night: true, minutes: 0.5 },
-  'who-gets-up': { ...illustration('Street', 2, { view: 'question' }), night: true, short: true, minutes: 1.5 },
-  'four-words': { ...illustration('FourWords', 3), minutes: 1 },
+  'who-gets-up': { ...steppedIllustration('Street', { view: 'question' }), night: true, short: true, minutes: 1.5 },
+  'four-words': { ...steppedIllustration('FourWords'), minutes: 1 },
 
   'control-plane': { diagram: 'core-components', wide: true, opensChapter: true, short: true, minutes: 1.5 },
   'two-doors': { diagram: 'macro-architecture', wide: true, minutes: 1, keyStep: 3 },
-  'hub': { ...illustration('WrongChain', 2), minutes: 1.5 },
+  'hub': { ...steppedIllustration('WrongChain'), minutes: 1.5 },
 
-  'lab-cluster': { ...illustration('ClusterInfo', 0), actor: 'kubectl', opensChapter: true, minutes: 1 },
+  'lab-cluster': { ...steppedIllustration('ClusterInfo'), actor: 'kubectl', opensChapter: true, minutes: 1 },
   'the-thread': { ...illustration('MarkedFile', 1, { of: 'web.yaml', drawn: true }), minutes: 1 },
-  'two-layers': { ...illustration('FirstCard', 1), minutes: 1 },
+  'two-layers': { ...steppedIllustration('FirstCard'), minutes: 1 },
 
   'control-loop': {
-    ...illustration('ControlLoop', 3),
+    ...steppedIllustration('ControlLoop'),
     ...componentOpener('kube-controller-manager', 1),
     minutes: 1,
     keyStep: 3,
@@ -69,25 +75,25 @@ const slides: Record<string, SlideConfig> = {
   'deployment-life': { scene: 'deployment-life', wide: true, short: true, minutes: 2.5 },
 
   'api-request': {
-    ...illustration('FiveChecks', 3),
+    ...steppedIllustration('FiveChecks'),
     ...componentOpener('kube-apiserver', 2),
     short: true,
     minutes: 1.5,
   },
 
-  'map-etcd': { ...illustration('EtcdKeys', 2, { view: 'members' }), ...componentOpener('etcd', 3), minutes: 1 },
+  'map-etcd': { ...steppedIllustration('EtcdKeys', { view: 'members' }), ...componentOpener('etcd', 3), minutes: 1 },
   'etcd-watch': { component: 'EtcdWatch', wide: true, actor: 'etcd', short: true, minutes: 2.5, keyStep: 5 },
 
-  'map-scheduler': { ...illustration('UsageOrRequests', 2), ...componentOpener('kube-scheduler', 4), minutes: 1 },
+  'map-scheduler': { ...steppedIllustration('UsageOrRequests'), ...componentOpener('kube-scheduler', 4), minutes: 1 },
   'which-node': {
-    ...illustration('NodeJars', 1, { view: 'verdicts', tells: 'question', asks: 'filter' }),
+    ...steppedIllustration('NodeJars', { view: 'verdicts', tells: 'question', asks: 'filter' }),
     actor: 'kube-scheduler',
     minutes: 1,
   },
   'scheduler-decision': { component: 'SchedulerDecision', actor: 'kube-scheduler', short: true, minutes: 2.5 },
 
-  'the-service': { ...illustration('ServiceAddress', 2), actor: 'kubelet', opensChapter: true, minutes: 1 },
-  'worker-node': { ...illustration('PodStartup', 3), actor: 'kubelet', minutes: 1.5 },
+  'the-service': { ...steppedIllustration('ServiceAddress'), actor: 'kubelet', opensChapter: true, minutes: 1 },
+  'worker-node': { ...steppedIllustration('PodStartup'), actor: 'kubelet', minutes: 1.5 },
   'first-visit': { scene: 'first-visit', wide: true, actor: 'kube-proxy', short: true, minutes: 1 },
   'rolling-update': {
     kicker: { en: 'Updates · kube-controller-manager', fr: 'Mises à jour · kube-controller-manager' },
@@ -96,7 +102,7 @@ const slides: Record<string, SlideConfig> = {
     keyStep: 4,
   },
   'scheduler-unschedulable': {
-    ...illustration('NodeJars', 3, { tells: 'no-room' }),
+    ...steppedIllustration('NodeJars', { tells: 'no-room' }),
     actor: 'kube-scheduler',
     short: true,
     minutes: 1,
@@ -104,7 +110,7 @@ const slides: Record<string, SlideConfig> = {
   },
 
   'cloud-tasks': {
-    ...illustration('CloudControllers', 2),
+    ...steppedIllustration('CloudControllers'),
     actor: 'cloud-controller-manager',
     opensChapter: true,
     kicker: {
@@ -114,9 +120,9 @@ const slides: Record<string, SlideConfig> = {
     minutes: 1,
   },
 
-  'map-solutions': { ...illustration('ControlPlaneOutage', 3), keyStep: 2, opensChapter: true, minutes: 1.5 },
+  'map-solutions': { ...steppedIllustration('ControlPlaneOutage'), keyStep: 2, opensChapter: true, minutes: 1.5 },
 
-  'when-something-breaks': { ...illustration('PowerCut', 1), opensChapter: true, night: true, minutes: 0.5 },
+  'when-something-breaks': { ...steppedIllustration('PowerCut'), opensChapter: true, night: true, minutes: 0.5 },
   'node-silent': {
     scene: 'node-silent',
     wide: true,
@@ -134,13 +140,13 @@ const slides: Record<string, SlideConfig> = {
     short: true,
     minutes: 2.5,
   },
-  'who-got-up': { ...illustration('Street', 7, { view: 'answer' }), night: true, short: true, minutes: 2 },
+  'who-got-up': { ...steppedIllustration('Street', { view: 'answer' }), night: true, short: true, minutes: 2 },
 
-  'who-runs-what': { ...illustration('WhoRunsWhat', 2), opensChapter: true, minutes: 1.5 },
-  'then-and-now': { ...illustration('BareMetal', 1), minutes: 1 },
+  'who-runs-what': { ...steppedIllustration('WhoRunsWhat'), opensChapter: true, minutes: 1.5 },
+  'then-and-now': { ...steppedIllustration('BareMetal'), minutes: 1 },
 
-  'landscape': { ...illustration('LandscapeLayers', 1), opensChapter: true, minutes: 1 },
-  'exams': { ...illustration('ExamPaths', 0), minutes: 1 },
+  'landscape': { ...steppedIllustration('LandscapeLayers'), opensChapter: true, minutes: 1 },
+  'exams': { ...steppedIllustration('ExamPaths'), minutes: 1 },
 
   'cheat-sheet': {
     ...illustration('CheatSheet', 0),
@@ -149,7 +155,7 @@ const slides: Record<string, SlideConfig> = {
     minutes: 0.5,
   },
   'end': {
-    ...illustration('Street', 1, { view: 'morning' }),
+    ...steppedIllustration('Street', { view: 'morning' }),
     kicker: { en: 'The morning after', fr: 'Le lendemain matin' },
     minutes: 0.5,
   },
@@ -163,8 +169,8 @@ const slides: Record<string, SlideConfig> = {
   'lab-mend': { ...terminal('mend-image', 2), minutes: 1.5 },
   'lab-drain': { ...terminal('drain-node', 3), minutes: 2 },
 
-  'desired-state': { ...illustration('OrderOrGoal', 2), night: 1, minutes: 1 },
-  'five-sentences': { ...illustration('SixPictures', 1), minutes: 2, keyStep: 1 },
+  'desired-state': { ...steppedIllustration('OrderOrGoal'), night: 1, minutes: 1 },
+  'five-sentences': { ...steppedIllustration('SixPictures'), minutes: 2, keyStep: 1 },
   'as-it-was': { wide: true, minutes: 2, keyStep: 7 },
   'api-conflict': { scene: 'api-conflict', wide: true, actor: 'kube-apiserver', minutes: 2, keyStep: 3 },
   'apply-to-ready': {
@@ -184,9 +190,9 @@ const slides: Record<string, SlideConfig> = {
   },
   'watch-breaks': { scene: 'watch-breaks', wide: true, actor: 'etcd', minutes: 2, keyStep: 4 },
   'etcd-raft': { scene: 'etcd-raft', actor: 'etcd', minutes: 2.5, keyStep: 3 },
-  'own-nodes': { ...illustration('EtcdQuorum', 2), minutes: 1, keyStep: 2 },
+  'own-nodes': { ...steppedIllustration('EtcdQuorum'), minutes: 1, keyStep: 2 },
   'three-machines': { diagram: 'own-nodes', wide: true, minutes: 1 },
-  'static-pods': { ...illustration('StaticPods', 1), minutes: 1 },
+  'static-pods': { ...steppedIllustration('StaticPods'), minutes: 1 },
   'bad-rollout': { ...onTestCluster('kube-controller-manager'), minutes: 1.5, keyStep: 4 },
   'twelve-pods': {
     ...onTestCluster('kube-scheduler'),

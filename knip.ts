@@ -25,7 +25,7 @@ export default {
         'scripts/{build-hide-bundle.ts,build-package.ts,summary-reporter.ts,typescript-hooks.js}',
         'bench/*.bench.ts',
         'tests/full/kill-at-phase.js',
-        'talk/{scenes/*,scenes/compat/*,components/render-static}.ts',
+        'talk/{scenes/*,scenes/compat/*,components/render-static,components/illustrations/*}.ts',
         'tests/{compat/inspect-captions,compat/inspect-scenes,compat/inspect-slides,e2e/build-site}.ts',
         'tests/talk/print-build-inputs.ts',
       ],
@@ -48,6 +48,7 @@ export default {
     'packages/scenes': defineWorkspace(
       'src/compat/{control-plane,scheduling-cluster,traffic}.ts',
       'src/frames/{input,scene-api}.ts',
+      'src/illustration/create-illustration-tag.ts',
       'src/player/{played-scene.ts,scene-registry.ts,ScenePrintPages.vue}',
     ),
     'packages/cli': defineWorkspace(

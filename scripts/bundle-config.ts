@@ -5,6 +5,7 @@ import { normalizePath } from 'vite'
 import { listFilesRecursively } from '#base/cache'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { getEntryName } from '../bin/load.js'
+import { listIllustrationFiles } from '../packages/cli/src/illustration-files.ts'
 import { LICENSES_FILE } from '../packages/cli/src/slidev/strip-unused-client.ts'
 import { listSceneNames } from '../packages/kubernetes/src/scene-files/find-scene-files.ts'
 import { rewriteReleasedImports } from '../packages/kubernetes/src/scene-files/rewrite-imports.ts'
@@ -30,6 +31,7 @@ const ENTRIES = [
   'packages/kubernetes/src/vite/draw-scene-data.ts',
   'deck.config.ts',
   ILLUSTRATIONS_FILE,
+  ...listIllustrationFiles(),
   SNIPPET_READER_FILE,
   // The last folder is the user's, and isn't packed.
   ...listSceneNames()

@@ -35,8 +35,8 @@ const PACKAGE_BY_ALIAS = new Map([
   ['#web-manifest', 'live'],
 ])
 
-/** `#scene` is for the scenes that users add. */
-const TALK_ENTRY_POINTS = ['#kubernetes/scenes', '#kubernetes/drawing', '#scene']
+/** `#scene` is for the scenes that users add. `#snippets` lets an illustration read its input without the simulator. */
+const TALK_ENTRY_POINTS = ['#kubernetes/scenes', '#kubernetes/drawing', '#scene', '#snippets']
 
 /** Code for earlier releases. Its entry points are the index, for scenes, and the files in talk/. */
 const RE_COMPAT = /^packages\/(?:kubernetes|scenes)\/src\/compat\//

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import LandscapeLayers from '../illustrations/LandscapeLayers.vue'
+import LandscapeLayers from '../../talk/components/illustrations/landscape-layers.ts'
 
 /** Deprecated alias of LandscapeLayers. */
 </script>

@@ -1,16 +1,8 @@
 <script setup lang="ts">
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
 import { loadNodeFeedback } from '../../packages/components/src/scheduler/controls/load-node-feedback.ts'
-import { getPodInput } from '../../packages/components/src/scheduler/input/pod-input.ts'
 import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
-import nodes from '../../snippets/nodes.yaml?data'
-import web from '../../snippets/web.yaml?data'
-import {
-  drawNodeChoice,
-  drawNodeQuestion,
-  drawNoRoom,
-  drawRoomAtNight,
-} from '../../talk/components/illustrations/node-jars.ts'
+import { drawNodeJars } from '../../talk/components/illustrations/node-jars.ts'
 
 /** Draws nodes as jars, filled to the level of their CPU requests. */
 const {
@@ -27,18 +19,12 @@ const {
 }>()
 
 const language = getDeckLanguage()
-const stories = {
-  'question': () => drawNodeQuestion(language, nodes, getPodInput(web), false, view),
-  'choice': drawNodeChoice,
-  'no-room': drawNoRoom,
-  'night': drawRoomAtNight,
-}
 </script>
 
 <template>
   <SteppedIllustration
     :name="`NodeJars/${view ?? tells}`"
-    :frames="stories[tells](language)"
+    :frames="drawNodeJars(language, false, { tells, view })"
     :load-feedback="() => loadNodeFeedback(language, asks)"
   />
 </template>

@@ -24,8 +24,20 @@ export {
   served,
   wrapText,
 } from '#scenes/charts'
-export type { IllustrationFrame, IllustrationOverlay, IllustrationPart } from '#scenes/illustration'
-export { addCaptions, createPart, IllustrationSvg, moveParts, showBetween } from '#scenes/illustration'
+export type {
+  IllustrationDefinition,
+  IllustrationFrame,
+  IllustrationOverlay,
+  IllustrationPart,
+} from '#scenes/illustration'
+export {
+  addCaptions,
+  createPart,
+  defineIllustration,
+  IllustrationSvg,
+  moveParts,
+  showBetween,
+} from '#scenes/illustration'
 export {
   apiServerFill,
   createCross,

@@ -1,4 +1,9 @@
 /** The frames of an illustration, and their SVG. */
-export type { IllustrationFrame, IllustrationOverlay, IllustrationPart } from './src/illustration/frame-parts.ts'
-export { addCaptions, createPart, moveParts, showBetween } from './src/illustration/frame-parts.ts'
+export type {
+  IllustrationDefinition,
+  IllustrationFrame,
+  IllustrationOverlay,
+  IllustrationPart,
+} from './src/illustration/frame-parts.ts'
+export { addCaptions, createPart, defineIllustration, moveParts, showBetween } from './src/illustration/frame-parts.ts'
 export { IllustrationSvg } from './src/illustration/IllustrationSvg.ts'

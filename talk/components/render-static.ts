@@ -1,5 +1,6 @@
 /** Renders the illustrations to static SVG for the reading view. */
 import type {
+  IllustrationDefinition,
   IllustrationFrame,
   Language,
   NodeQuestion,
@@ -7,40 +8,10 @@ import type {
   SlideConfig,
   StaticIllustrations,
 } from '#kubernetes/drawing'
-import type { LoopPods } from './illustrations/control-loop.ts'
 import type { StreetView } from './street/steps.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { addCaptions, escapeHtml, IllustrationSvg, loadNodeFeedback } from '#kubernetes/drawing'
-import { readDefaultNodes, readDefaultPod } from '#kubernetes/scenes'
-import { drawBareMetal } from './illustrations/bare-metal.ts'
-import { drawCloudControllers } from './illustrations/cloud-controllers.ts'
-import { drawClusterInfo } from './illustrations/cluster-info.ts'
-import { drawCncfLandscape } from './illustrations/cncf-landscape.ts'
-import { drawControlLoop } from './illustrations/control-loop.ts'
-import { drawControlPlaneOutage } from './illustrations/control-plane-outage.ts'
-import { drawEtcdKeys } from './illustrations/etcd-keys.ts'
-import { drawEtcdQuorum } from './illustrations/etcd-quorum.ts'
-import { drawExamOverview } from './illustrations/exam-overview.ts'
-import { drawExamPaths } from './illustrations/exam-paths.ts'
-import { drawFirstCard } from './illustrations/first-card.ts'
-import { drawFiveChecks } from './illustrations/five-checks.ts'
-import { drawFourWords } from './illustrations/four-words.ts'
-import { drawFrenchMarket } from './illustrations/french-market.ts'
-import { drawNightQuestion } from './illustrations/night-question.ts'
-import { drawNodeChoice, drawNodeQuestion, drawNoRoom, drawRoomAtNight } from './illustrations/node-jars.ts'
-import { drawOrderOrGoal } from './illustrations/order-or-goal.ts'
-import { drawPodStartup } from './illustrations/pod-startup.ts'
-import { drawPowerCut } from './illustrations/power-cut.ts'
-import { drawSameDoor } from './illustrations/same-door.ts'
-import { drawServiceAddress } from './illustrations/service-address.ts'
-import { drawSixPictures } from './illustrations/six-pictures.ts'
-import { drawStaticPods } from './illustrations/static-pods.ts'
-import { drawThenAndNow } from './illustrations/then-and-now.ts'
-import { drawUsageOrRequests } from './illustrations/usage-or-requests.ts'
-import { drawWhoRunsWhat } from './illustrations/who-runs-what.ts'
-import { drawWorkerNode } from './illustrations/worker-node.ts'
-import { drawWrongChain } from './illustrations/wrong-chain.ts'
 import { enlargeSmallText, renderPortrait } from './render-portrait.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
 import { getStreetLabels } from './street/labels.ts'
@@ -96,70 +67,6 @@ function renderStreetSteps(view: StreetView, language: Language, captions?: stri
   )
 }
 
-type FrameFactories = Readonly<
-  Record<string, (language: Language, props: Record<string, unknown>, isPortrait?: boolean) => IllustrationFrame[]>
->
-
-const jars = {
-  'question': (language: Language, isPortrait?: boolean, view?: unknown) =>
-    drawNodeQuestion(language, readDefaultNodes(), readDefaultPod(), isPortrait, view as 'verdicts'),
-  'choice': drawNodeChoice,
-  'no-room': drawNoRoom,
-  'night': drawRoomAtNight,
-}
-
-/** The talk's stepped illustrations, by component name. */
-const FRAME_FACTORIES: FrameFactories = {
-  ControlLoop: (language, props, isPortrait) => drawControlLoop(language, props as LoopPods, isPortrait),
-  ClusterInfo: (language, _, isPortrait) => drawClusterInfo(language, isPortrait),
-  EtcdKeys: (language, { view }, isPortrait) => drawEtcdKeys(language, isPortrait, view as 'members'),
-  UsageOrRequests: (language, _, isPortrait) => drawUsageOrRequests(language, isPortrait),
-  WorkerNode: (language, _, isPortrait) => drawWorkerNode(language, isPortrait),
-  CloudControllers: (language, _, isPortrait) => drawCloudControllers(language, isPortrait),
-  ControlPlaneOutage: (language, _, isPortrait) => drawControlPlaneOutage(language, isPortrait),
-  EtcdQuorum: (language, _, isPortrait) => drawEtcdQuorum(language, isPortrait),
-  StaticPods: (language, _, isPortrait) => drawStaticPods(language, isPortrait),
-  ExamOverview: (language, _, isPortrait) => drawExamOverview(language, isPortrait),
-  FirstCard: (language, _, isPortrait) => drawFirstCard(language, isPortrait),
-  FiveChecks: (language, _, isPortrait) => drawFiveChecks(language, isPortrait),
-  FourWords: (language, _, isPortrait) => drawFourWords(language, undefined, isPortrait),
-  LandscapeLayers: (language, _, isPortrait) => drawCncfLandscape(language, isPortrait),
-  NodeJars: (language, { tells = 'question', view }, isPortrait) =>
-    jars[tells as keyof typeof jars](language, isPortrait, view),
-  OrderOrGoal: (language, _, isPortrait) => drawOrderOrGoal(language, isPortrait),
-  PowerCut: (language, _, isPortrait) => drawPowerCut(language, isPortrait),
-  SameDoor: (language, _, isPortrait) => drawSameDoor(language, isPortrait),
-  ServiceAddress: (language, _, isPortrait) => drawServiceAddress(language, isPortrait),
-  PodStartup: (language, _, isPortrait) => drawPodStartup(language, isPortrait),
-  BareMetal: (language, _, isPortrait) => drawBareMetal(language, isPortrait),
-  ExamPaths: (language, _, isPortrait) => drawExamPaths(language, isPortrait),
-  SixPictures: (language, _, isPortrait) => drawSixPictures(language, isPortrait),
-  Street: (language, _, isPortrait) => drawNightQuestion(language, isPortrait),
-  ThenAndNow: (language, { view }, isPortrait) =>
-    (view === 'market' ? drawFrenchMarket : drawThenAndNow)(language, isPortrait),
-  WhoRunsWhat: (language, _, isPortrait) => drawWhoRunsWhat(language, isPortrait),
-  WrongChain: (language, _, isPortrait) => drawWrongChain(language, isPortrait),
-}
-
-/** The street's other views have their own renderer. */
-function isStreetPicture(component: string, { view }: Record<string, unknown>): boolean {
-  return component === 'Street' && view !== 'question'
-}
-
-/** Returns undefined if the component has no steps. */
-export function getIllustrationFrames(
-  component: string,
-  props: Record<string, unknown>,
-  language: Language,
-  captions?: string[],
-): IllustrationFrame[] | undefined {
-  if (!Object.hasOwn(FRAME_FACTORIES, component) || isStreetPicture(component, props)) return undefined
-  return addCaptions(FRAME_FACTORIES[component]!(language, props), captions)
-}
-
-/** Illustrations that extend into the slide's 56 px margins. */
-const FULL_BLEED_COMPONENTS = new Set(['FiveChecks'])
-
 async function renderFrame(frame: IllustrationFrame, isNight: boolean, isWide: boolean): Promise<string> {
   // A night picture has a visible edge.
   const marginY = isNight ? 20 : 0
@@ -183,22 +90,26 @@ async function renderIllustration(
   { component = '', props = {}, night }: SlideConfig,
   language: Language,
   captions?: string[],
+  definition?: IllustrationDefinition,
 ): ReturnType<StaticIllustrations['render']> {
-  if (isStreetPicture(component, props))
+  if (component === 'Street' && props.view !== 'question')
     return renderStreetSteps((props as { view: StreetView }).view, language, captions)
+  if (!definition) return undefined
 
-  const steps = getIllustrationFrames(component, props as Record<string, unknown>, language, captions)
-  if (!steps) return undefined
+  const { draw, portraitBox, isFullBleed = false } = definition
+  const steps = addCaptions(draw(language, false, props), captions)
+  const portraitFrames = draw(language, true, props)
 
   const isNight = night !== undefined || component === 'Street'
   const { asks } = props as { asks?: NodeQuestion }
   const feedback = steps[0]!.parts.some(part => part.choice) ? await loadNodeFeedback(language, asks) : undefined
-  const portraitFrames = FRAME_FACTORIES[component]!(language, props as Record<string, unknown>, true)
+
   return Promise.all(
     steps.map(async (step, index) => {
       const { caption, altText, isPrinted, isStill } = step
-      const wide = await renderFrame(step, isNight, FULL_BLEED_COMPONENTS.has(component))
-      const portrait = await renderPortrait(component, { ...step, parts: portraitFrames[index]!.parts }, isNight)
+      const wide = await renderFrame(step, isNight, isFullBleed)
+      const portrait =
+        portraitBox && (await renderPortrait({ ...step, parts: portraitFrames[index]!.parts }, portraitBox, isNight))
       return {
         frame: { wide, portrait },
         caption,

@@ -89,7 +89,7 @@ it('checks a copy of an illustration, and a component with maxSteps', () => {
     'a.md': '---\ntitle: Keys\nlang: en\n---\n\n## Mine\n\n<!-- slide: file mine.slide.md -->\n',
     'mine.slide.md': '# Mine\n\n<MyKeys at="2" />\n\n<SchedulerDecision :max-steps="8" />\n',
   })
-  const copy = readText(clone, 'components/illustrations/EtcdKeys.vue')
+  const copy = readText(clone, 'components/illustrations/ControlLoop.vue')
     .replace('packages/scenes/src/illustration/', 'talk/components/illustrations/')
     .replace('packages/client/src/', 'src/components/')
   writeFileSync(join(clone, 'components/illustrations/MyKeys.vue'), copy)

@@ -20,8 +20,8 @@ import { simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene
 import { playInput } from '../../packages/scenes/src/frames/play-input.ts'
 import { prepareAndPlay } from '../../packages/scenes/src/frames/play.ts'
 import { omitSinglePart } from '../../packages/scenes/src/frames/scene-sequences.ts'
-import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { STREET_STEPS } from '../../talk/components/street/steps.ts'
+import { getIllustrationFrames } from '../talk/illustration-frames.ts'
 import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
 
 /** A later release lists only its new props. */

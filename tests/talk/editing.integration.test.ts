@@ -55,7 +55,11 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
   edit('snippets/web.yaml', 'cpu: "2"', 'cpu: "3"')
   edit('snippets/web.yaml', 'image: nginx', 'image: nginx:1.27')
   edit(ARTICLE, 'draft = false', 'draft = false\nauthor = "Ada Lovelace"')
-  edit('deck.config.ts', "illustration('FourWords', 3), minutes: 1 ", "illustration('FourWords', 3), minutes: 3 ")
+  edit(
+    'deck.config.ts',
+    "steppedIllustration('FourWords'), minutes: 1 ",
+    "steppedIllustration('FourWords'), minutes: 3 ",
+  )
 
   const ids = ['cover', 'two-doors', 'the-thread', 'map-etcd', 'etcd-watch', 'which-node', 'scheduler-decision']
   const { text, stderr } = await exportSlides(ids)

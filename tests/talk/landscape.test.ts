@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { LANDSCAPE } from '../../talk/components/illustrations/cncf-landscape.ts'
+import { LANDSCAPE } from '../../talk/components/illustrations/landscape-layers.ts'
 import { CERTIFIED_OFFERINGS } from '../../talk/components/illustrations/who-runs-what.ts'
 
 const root = join(import.meta.dirname, '../..')

@@ -9,8 +9,8 @@ import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-c
 import { loadBlockFrames } from '../../packages/live/src/scene-block/load-scene-block.ts'
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { facts } from '../../talk/components/illustrations/same-door.ts'
-import { getIllustrationFrames } from '../../talk/components/render-static.ts'
 import { STREET_NODES, STREET_STEPS } from '../../talk/components/street/steps.ts'
+import { getIllustrationFrames } from './illustration-frames.ts'
 
 const STORY = ['A on node-1', 'B on node-2', 'C on node-4']
 

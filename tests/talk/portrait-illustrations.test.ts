@@ -1,9 +1,8 @@
 // @module-tag slow
-import type { SlideConfig } from '#compiler/config'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadIllustrations } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
-import { PORTRAIT_VIEW_BOXES } from '../../talk/components/render-portrait.ts'
+import { DEFINITIONS, ILLUSTRATION_VIEWS } from './illustration-frames.ts'
 
 const RE_TEXT = /<text[^>]*>([^<]*)</g
 const RE_FONT_SIZE = /font-size="([\d.]+)"/g
@@ -15,16 +14,7 @@ const MIN_FONT_SIZE = 12
 
 const DIAGRAMS = ['apply-to-ready', 'control-plane', 'core-components', 'macro-architecture', 'ovh-kaas', 'own-nodes']
 
-const slides: SlideConfig[] = [
-  ...Object.keys(PORTRAIT_VIEW_BOXES)
-    .filter(component => component !== 'NodeJars' && component !== 'Street')
-    .map(component => ({ component })),
-  { component: 'EtcdKeys', props: { view: 'members' } },
-  { component: 'NodeJars', props: { view: 'verdicts', tells: 'question' } },
-  { component: 'ThenAndNow', props: { view: 'market' } },
-  ...['question', 'choice', 'no-room', 'night'].map(tells => ({ component: 'NodeJars', props: { tells } })),
-  ...['question', 'answer', 'morning'].map(view => ({ component: 'Street', props: { view } })),
-]
+const slides = ILLUSTRATION_VIEWS.filter(({ component }) => DEFINITIONS.get(component)?.portraitBox)
 
 /** Joins the labels, because a portrait layout breaks its lines elsewhere. */
 function readLabels(svg: string): string {

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { switchNode } from '#cluster/kubelet'
 import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#cluster/simulation'
+import { listCaptionIds } from '#compiler/inputs'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import watch from '../../packages/components/src/watch/etcd-watch.ts'
 import { soft } from '../../packages/scenes/src/draw/shapes.ts'
@@ -23,7 +24,7 @@ import { facts as checks } from '../../talk/components/illustrations/five-checks
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'
 import { facts as doors } from '../../talk/components/illustrations/same-door.ts'
 import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
-import { getCaptionedFrames } from './illustration-frames.ts'
+import { getCaptionedFrames, getIllustrationFrames, ILLUSTRATION_VIEWS } from './illustration-frames.ts'
 
 const file = readFileSync(join(import.meta.dirname, '../../snippets/web.yaml'), 'utf8')
 const drawTag =
@@ -31,40 +32,13 @@ const drawTag =
   (language: 'en' | 'fr') =>
     getCaptionedFrames(component, props, language)!
 const illustrations: Record<string, (language: 'en' | 'fr') => IllustrationFrame[]> = {
-  fourWords: drawTag('FourWords'),
-  wrongChain: drawTag('WrongChain'),
-  controlLoop: drawTag('ControlLoop', { there: ['A', 'C'], writes: ['N'] }),
-  orderOrGoal: drawTag('OrderOrGoal'),
-  whichNode: drawTag('NodeJars', { tells: 'question' }),
-  chooseNode: drawTag('NodeJars', { tells: 'choice' }),
-  noRoom: drawTag('NodeJars', { tells: 'no-room' }),
-  roomAtNight: drawTag('NodeJars', { tells: 'night' }),
-  cncfLandscape: drawTag('LandscapeLayers'),
-  firstCard: drawTag('FirstCard'),
-  fiveChecks: drawTag('FiveChecks'),
-  sameDoor: drawTag('SameDoor'),
-  sixPictures: drawTag('SixPictures'),
-  whoRunsWhat: drawTag('WhoRunsWhat'),
-  examOverview: drawTag('ExamOverview'),
-  clusterInfo: drawTag('ClusterInfo'),
-  etcdKeys: drawTag('EtcdKeys'),
-  usageOrRequests: drawTag('UsageOrRequests'),
-  workerNode: drawTag('WorkerNode'),
-  cloudControllers: drawTag('CloudControllers'),
-  controlPlaneOutage: drawTag('ControlPlaneOutage'),
-  etcdQuorum: drawTag('EtcdQuorum'),
-  staticPods: drawTag('StaticPods'),
-  powerCut: drawTag('PowerCut'),
-  thenAndNow: drawTag('ThenAndNow'),
-  frenchMarket: drawTag('ThenAndNow', { view: 'market' }),
-  nightQuestion: drawTag('Street', { view: 'question' }),
-  etcdMembers: drawTag('EtcdKeys', { view: 'members' }),
-  verdicts: drawTag('NodeJars', { view: 'verdicts', tells: 'question' }),
-  serviceAddress: drawTag('ServiceAddress'),
-  podStartup: drawTag('PodStartup'),
-  bareMetal: drawTag('BareMetal'),
-  examPaths: drawTag('ExamPaths'),
-  yourGoal: language => addCaptions(drawYourGoal(language, file), findTalkCaptions('MarkedFile', {}, language)),
+  ...Object.fromEntries(
+    ILLUSTRATION_VIEWS.filter(({ component, props }) => getIllustrationFrames(component, props, 'en')).map(
+      ({ component, props }) => [listCaptionIds({ component, props })[0], drawTag(component, props)],
+    ),
+  ),
+  'ControlLoop with pods': drawTag('ControlLoop', { there: ['A', 'C'], writes: ['N'] }),
+  'MarkedFile': language => addCaptions(drawYourGoal(language, file), findTalkCaptions('MarkedFile', {}, language)),
 }
 
 describe.each(Object.entries(illustrations))('illustration %s', (_, draw) => {
@@ -172,7 +146,7 @@ it('checks: validation, defaults and resource version match the API server', () 
   ])
   // The next slide continues from this number.
   for (const language of ['en', 'fr'] as const)
-    expect(illustrations.fiveChecks!(language).at(-1)!.caption).toContain(`${checks.number}.`)
+    expect(illustrations.FiveChecks!(language).at(-1)!.caption).toContain(`${checks.number}.`)
   expect((playScene(watch)[1]!.chart as WatchChart).revisions.at(-1)!.number).toBe(checks.number)
 })
 
@@ -188,18 +162,18 @@ it('doors: pod IPs, the ClusterIP and the NodePort match the simulator', () => {
 })
 
 it.each([
-  ['orderOrGoal', ['Imperative', 'Declarative', 'desired state']],
+  ['OrderOrGoal', ['Imperative', 'Declarative', 'desired state']],
   ['yourGoal', ['manifest', 'kind: Deployment', 'requests:']],
-  ['firstCard', ['object', 'spec', 'status']],
-  ['controlLoop', ['observe', 'compare', 'act', 'reconciliation', 'API server']],
-  ['wrongChain', ['watches']],
-  ['fiveChecks', ['toleration', 'unreachable node for 300 s', 'resourceVersion']],
-  ['whichNode', ['allocatable', 'requested', 'taint']],
-  ['noRoom', ['Pending', 'FailedScheduling']],
-  ['serviceAddress', ['ClusterIP', 'CoreDNS', 'label']],
-  ['podStartup', ['CRI', 'CNI', 'Pending', 'Ready']],
-  ['etcdMembers', ['quorum', 'snapshot']],
-  ['sameDoor', ['ClusterIP', 'NodePort', 'label selector']],
+  ['FirstCard', ['object', 'spec', 'status']],
+  ['ControlLoop', ['observe', 'compare', 'act', 'reconciliation', 'API server']],
+  ['WrongChain', ['watches']],
+  ['FiveChecks', ['toleration', 'unreachable node for 300 s', 'resourceVersion']],
+  ['NodeJars/question', ['allocatable', 'requested', 'taint']],
+  ['NodeJars/no-room', ['Pending', 'FailedScheduling']],
+  ['ServiceAddress', ['ClusterIP', 'CoreDNS', 'label']],
+  ['PodStartup', ['CRI', 'CNI', 'Pending', 'Ready']],
+  ['EtcdKeys/members', ['quorum', 'snapshot']],
+  ['SameDoor', ['ClusterIP', 'NodePort', 'label selector']],
 ])('the printed pages of %s use the Kubernetes terms', (name, terms) => {
   const frames = illustrations[name]!('en')
   const printed = frames.some(({ isPrinted }) => isPrinted)
@@ -220,12 +194,17 @@ function listTexts({ parts }: IllustrationFrame) {
 }
 
 it('keeps C behind the Service, because later slides show it', () => {
-  const frames = illustrations.sameDoor!('en')
+  const frames = illustrations.SameDoor!('en')
   expect(frames.map(({ parts }) => parts.some(({ id }) => id === 'pod-C'))).toEqual([true, true, true])
 })
 
 it('prints the steps before and after the old shop is removed', () => {
-  expect(illustrations.noRoom!('en').map(({ isPrinted }) => Boolean(isPrinted))).toEqual([false, true, true, true])
+  expect(illustrations['NodeJars/no-room']!('en').map(({ isPrinted }) => Boolean(isPrinted))).toEqual([
+    false,
+    true,
+    true,
+    true,
+  ])
 })
 
 /** Returns, for each step, which of the labels it shows. */
@@ -237,14 +216,14 @@ function listShownLabels(name: string, labels: string[]): string[][] {
 }
 
 it('adds one job of the cloud-controller-manager per step, and ends with all three', () => {
-  const pieces = illustrations.cloudControllers!('en').map(({ parts }) =>
+  const pieces = illustrations.CloudControllers!('en').map(({ parts }) =>
     parts.map(({ id }) => id).filter(id => ['zone', 'route', 'balancer'].includes(id)),
   )
   expect(pieces).toEqual([['zone'], ['zone', 'route'], ['zone', 'route', 'balancer']])
 })
 
 it('shows the offerings, then a managed one, then who runs each kind', () => {
-  expect(listShownLabels('whoRunsWhat', ['138', 'The provider', 'You alone'])).toEqual([
+  expect(listShownLabels('WhoRunsWhat', ['138', 'The provider', 'You alone'])).toEqual([
     ['138'],
     ['The provider'],
     ['The provider', 'You alone'],
@@ -254,11 +233,11 @@ it('shows the offerings, then a managed one, then who runs each kind', () => {
 const NODE_BOXES = ['API', 'kubelet', 'runtime', 'B', 'plugin', 'client', 'CoreDNS', 'kube-proxy', 'kernel rules']
 
 it('reveals each box of the worker node when the story reaches it', () => {
-  expect(listShownLabels('workerNode', NODE_BOXES)).toEqual([4, 5, 7, 9].map(count => NODE_BOXES.slice(0, count)))
+  expect(listShownLabels('WorkerNode', NODE_BOXES)).toEqual([4, 5, 7, 9].map(count => NODE_BOXES.slice(0, count)))
 })
 
 it('dims the boxes of the worker node that the story has left', () => {
-  const dimmed = illustrations.workerNode!('en').map(frame => {
+  const dimmed = illustrations.WorkerNode!('en').map(frame => {
     const greyLabels = listTexts(frame).flatMap(({ text, fill }) => (fill === soft ? [text] : []))
     return NODE_BOXES.filter(label => greyLabels.includes(label))
   })
@@ -275,14 +254,14 @@ it.each([
   ['en', /^These four /],
   ['fr', /^Tous les quatre /],
 ] as const)('says only of the boxes around the API server that they never talk (%s)', (language, subject) => {
-  const { parts, caption } = illustrations.wrongChain!(language).at(-1)!
+  const { parts, caption } = illustrations.WrongChain!(language).at(-1)!
 
   expect(caption).toMatch(subject)
   expect(parts.filter(({ id }) => id.startsWith('lines-'))).toHaveLength(4)
 })
 
 it.each(['en', 'fr'] as const)('gives the most common products as the author’s experience (%s)', language => {
-  const { caption, altText } = illustrations.frenchMarket!(language).at(-1)!
+  const { caption, altText } = illustrations['ThenAndNow/market']!(language).at(-1)!
 
   for (const text of [caption, altText]) expect(text).toMatch(/Baconnier’s experience|expérience de Pierre Baconnier/)
 })

@@ -202,6 +202,8 @@ export interface ExtensionContent {
   articles?: string
   /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
   diagrams?: string[]
+  /** A folder of scripts that call `defineIllustration`. Each is a tag, unless a component has its name. */
+  illustrations?: string
   /** The default project's deck in a language. Other decks borrow its captions. */
   getDeckPath?: (language: string) => string
   /** Folders of scripts that Node runs without Vite, like those of the packages. */

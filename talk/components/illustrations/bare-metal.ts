@@ -5,6 +5,7 @@ import {
   createPath,
   createRect,
   createText,
+  defineIllustration,
   edge,
   faint,
   getMessages,
@@ -143,3 +144,5 @@ export function drawBareMetal(language: Language, isPortrait = false): Illustrat
     }
   })
 }
+
+export default defineIllustration({ clicks: 1, portraitBox: [-2, 0, 624, 684], draw: drawBareMetal })

@@ -7,6 +7,7 @@ import {
   createRect,
   createSymbol,
   createText,
+  defineIllustration,
   drawSuccessBadge,
   drawTraffic,
   edge,
@@ -232,3 +233,5 @@ export function drawCloudControllers(language: Language, isPortrait = false): Il
     isPrinted: true,
   }))
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [-18, 16, 652, 668], draw: drawCloudControllers })

@@ -3,6 +3,7 @@ import {
   createPart,
   createRect,
   createText,
+  defineIllustration,
   getColour,
   getMessages,
   HIGHLIGHT,
@@ -88,3 +89,5 @@ export function drawClusterInfo(language: Language, isPortrait = false): Illustr
   ]
   return [{ parts, altText: t('description') }]
 }
+
+export default defineIllustration({ clicks: 0, portraitBox: [0, 30, 560, 400], draw: drawClusterInfo })

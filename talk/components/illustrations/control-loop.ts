@@ -3,6 +3,7 @@ import type { Point } from './component-shapes.ts'
 import {
   createPart,
   createText,
+  defineIllustration,
   getColour,
   getMessages,
   measureText,
@@ -235,3 +236,9 @@ export function drawControlLoop(language: Language, pods: LoopPods, isPortrait =
     total > 0 ? drawRepetition(context, there, writes) : { parts: acting.parts },
   ]
 }
+
+export default defineIllustration({
+  clicks: 3,
+  portraitBox: [-2, 18, 564, 596],
+  draw: (language, isPortrait, pods: LoopPods) => drawControlLoop(language, pods, isPortrait),
+})

@@ -5,6 +5,7 @@ import {
   createPath,
   createRect,
   createText,
+  defineIllustration,
   drawServiceBox,
   drawStripLabel,
   drawTimeStrip,
@@ -191,3 +192,5 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
     }
   })
 }
+
+export default defineIllustration({ clicks: 3, portraitBox: [0, -90, 612, 522], draw: drawControlPlaneOutage })

@@ -6,6 +6,7 @@ import {
   createPath,
   createRect,
   createText,
+  defineIllustration,
   drawSuccessBadge,
   edge,
   getColour,
@@ -174,7 +175,7 @@ function drawBackup(t: MessageFormatter): IllustrationPart[] {
 }
 
 /** B's key and value, and then the backup that outlives etcd. The view `members` adds a failed member in between. */
-export function drawEtcdKeys(language: Language, isPortrait = false, view?: 'members'): IllustrationFrame[] {
+export function drawEtcdKeys(language: Language, isPortrait = false, view?: string): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.etcd-keys', language)
   const client = createPart('client', drawClient(layout, t, false))
@@ -196,3 +197,9 @@ export function drawEtcdKeys(language: Language, isPortrait = false, view?: 'mem
     backupStep,
   ].map(frame => ({ ...frame, isPrinted: true }))
 }
+
+export default defineIllustration({
+  clicks: { default: 1, members: 2 },
+  portraitBox: [192, -116, 678, 504],
+  draw: (language, isPortrait, { view }) => drawEtcdKeys(language, isPortrait, view),
+})

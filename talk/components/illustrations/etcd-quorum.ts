@@ -6,6 +6,7 @@ import {
   createRect,
   createSymbol,
   createText,
+  defineIllustration,
   edge,
   faint,
   getColour,
@@ -145,3 +146,5 @@ export function drawEtcdQuorum(language: Language, isPortrait = false): Illustra
     }
   })
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [0, 16, 632, 684], draw: drawEtcdQuorum })

@@ -4,6 +4,7 @@ import {
   createPath,
   createRect,
   createText,
+  defineIllustration,
   edge,
   getMessages,
   ink,
@@ -116,3 +117,6 @@ export function drawExamOverview(language: Language, isPortrait = false): Illust
   ].join(' ')
   return [{ parts: [exams, kubestronaut, domains, course], altText }]
 }
+
+/** @deprecated Use `ExamPaths`. */
+export default defineIllustration({ clicks: 0, portraitBox: [-2, 0, 540, 692], draw: drawExamOverview })

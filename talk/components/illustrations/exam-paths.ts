@@ -4,6 +4,7 @@ import {
   createPart,
   createPath,
   createText,
+  defineIllustration,
   edge,
   faint,
   getColour,
@@ -151,3 +152,5 @@ export function drawExamPaths(language: Language, isPortrait = false): Illustrat
   ]
   return [{ parts, altText: t('description'), playsOnOpen: true }]
 }
+
+export default defineIllustration({ clicks: 0, portraitBox: [286, -274, 584, 660], draw: drawExamPaths })

@@ -7,6 +7,7 @@ import {
   createRect,
   createSymbol,
   createText,
+  defineIllustration,
   edge,
   getColour,
   getMessages,
@@ -151,3 +152,5 @@ export function drawFirstCard(language: Language, isPortrait = false): Illustrat
     { parts: [...drawBackground(true), ...drawOpenCard(x, t)], isPrinted: true },
   ]
 }
+
+export default defineIllustration({ clicks: 1, portraitBox: [-2, -30, 576, 542], draw: drawFirstCard })

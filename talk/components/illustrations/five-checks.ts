@@ -6,7 +6,9 @@ import {
   createPath,
   createRect,
   createSymbol,
+  createText as write,
   createTick,
+  defineIllustration,
   edge,
   getColour,
   getMessages,
@@ -15,7 +17,6 @@ import {
   red,
   soft,
   splitInTwoLines,
-  createText as write,
 } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPod, middle } from './shapes.ts'
 
@@ -268,3 +269,5 @@ export function drawFiveChecks(language: Language, isPortrait = false): Illustra
     },
   ]
 }
+
+export default defineIllustration({ clicks: 3, portraitBox: [0, 0, 560, 740], isFullBleed: true, draw: drawFiveChecks })

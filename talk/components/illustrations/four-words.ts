@@ -4,13 +4,14 @@ import {
   createPart,
   createPath,
   createRect,
+  createText as write,
+  defineIllustration,
   edge,
   getColour,
   getHexagonPathData,
   getMessages,
   moveParts,
   soft,
-  createText as write,
 } from '#kubernetes/drawing'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
@@ -95,3 +96,9 @@ export function drawFourWords(language: Language, address = '10.244.2.2', isPort
     altText: descriptions.slice(0, at + 1).join('; '),
   }))
 }
+
+export default defineIllustration({
+  clicks: 3,
+  portraitBox: [-48, 38, 506, 722],
+  draw: (language, isPortrait) => drawFourWords(language, undefined, isPortrait),
+})

@@ -3,6 +3,8 @@ import {
   createPart,
   createPath,
   createRect,
+  createText as write,
+  defineIllustration,
   faint,
   getColour,
   getMessages,
@@ -10,7 +12,6 @@ import {
   raised,
   red,
   soft,
-  createText as write,
 } from '#kubernetes/drawing'
 import { drawMachine, drawPerson, drawPhone, drawPod, drawSleeper, middle } from './shapes.ts'
 
@@ -125,3 +126,5 @@ export function drawOrderOrGoal(language: Language, isPortrait = false): Illustr
     },
   ]
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [-28, -24, 464, 838], draw: drawOrderOrGoal })

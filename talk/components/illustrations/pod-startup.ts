@@ -13,6 +13,7 @@ import {
   createPath,
   createSymbol,
   createText,
+  defineIllustration,
   drawSuccessBadge,
   edge,
   faint,
@@ -247,3 +248,5 @@ export function drawPodStartup(language: Language, isPortrait = false): Illustra
     }
   })
 }
+
+export default defineIllustration({ clicks: 3, portraitBox: [204, -184, 666, 660], draw: drawPodStartup })

@@ -4,6 +4,7 @@ import {
   createPath,
   createRect,
   createText,
+  defineIllustration,
   getColour,
   getMessages,
   HIGHLIGHT,
@@ -75,3 +76,5 @@ export function drawPowerCut(language: Language, isPortrait = false): Illustrati
     },
   ]
 }
+
+export default defineIllustration({ clicks: 1, portraitBox: [-6, 30, 580, 550], draw: drawPowerCut })

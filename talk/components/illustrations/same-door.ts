@@ -3,13 +3,14 @@ import {
   createPart,
   createPath,
   createRect,
+  createText as write,
+  defineIllustration,
   getColour,
   getMessages,
   ink,
   moveParts,
   paper,
   soft,
-  createText as write,
 } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPerson, drawPod, middle } from './shapes.ts'
 
@@ -198,3 +199,6 @@ export function drawSameDoor(language: Language, isPortrait = false): Illustrati
     },
   ]
 }
+
+/** @deprecated Use `ServiceAddress`. */
+export default defineIllustration({ clicks: 2, portraitBox: [-8, 0, 624, 420], draw: drawSameDoor })

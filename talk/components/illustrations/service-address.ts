@@ -4,6 +4,7 @@ import {
   createCross,
   createPart,
   createText,
+  defineIllustration,
   drawSuccessBadge,
   drawTraffic,
   edge,
@@ -200,3 +201,5 @@ export function drawServiceAddress(language: Language, isPortrait = false): Illu
   ]
   return steps.map((parts, step) => ({ parts, isPrinted: step > 0 }))
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [-2, 10, 610, 646], draw: drawServiceAddress })

@@ -5,6 +5,8 @@ import {
   createPath,
   createRect,
   createSymbol,
+  createText as write,
+  defineIllustration,
   drawTraffic,
   drawWheel,
   edge,
@@ -14,7 +16,6 @@ import {
   paper,
   raised,
   served,
-  createText as write,
 } from '#kubernetes/drawing'
 import { drawLoopArc } from './loop-ring.ts'
 import { drawArrow, drawLines, drawMachine, drawPerson, drawPod, middle } from './shapes.ts'
@@ -105,3 +106,5 @@ export function drawSixPictures(language: Language, isPortrait = false): Illustr
     { parts: [...fields, ...sentences], altText: captions.join(' ').replaceAll('\n', ' ') },
   ]
 }
+
+export default defineIllustration({ clicks: 1, portraitBox: [0, 0, ...PORTRAIT_SIZE], draw: drawSixPictures })

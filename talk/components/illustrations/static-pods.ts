@@ -5,6 +5,7 @@ import {
   createRect,
   createSymbol,
   createText,
+  defineIllustration,
   edge,
   getColour,
   getHexagonPathData,
@@ -122,3 +123,5 @@ export function drawStaticPods(language: Language, isPortrait = false): Illustra
     { parts: [node, files, starts, drawPods(true)], altText: t('description') },
   ]
 }
+
+export default defineIllustration({ clicks: 1, portraitBox: [302, -254, 568, 634], draw: drawStaticPods })

@@ -1,6 +1,18 @@
 import type { Box, IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
-import { createPart, createRect, createText, edge, faint, getMessages, paper, raised, soft } from '#kubernetes/drawing'
+import {
+  createPart,
+  createRect,
+  createText,
+  defineIllustration,
+  edge,
+  faint,
+  getMessages,
+  paper,
+  raised,
+  soft,
+} from '#kubernetes/drawing'
 import { drawRoute } from './component-shapes.ts'
+import { drawFrenchMarket } from './french-market.ts'
 import { drawCentredLines, middle } from './shapes.ts'
 
 /** The original article's two cases, and the products that it names for each. */
@@ -82,3 +94,11 @@ export function drawThenAndNow(language: Language, isPortrait = false): Illustra
     { parts: [reported, owners], altText: `${describeColumn('then')} ${describeColumn('now')}`, isPrinted: true },
   ]
 }
+
+/** @deprecated Use `BareMetal`. */
+export default defineIllustration({
+  clicks: { default: 1, market: 1 },
+  portraitBox: [-2, 0, 614, 452],
+  draw: (language, isPortrait, { view }) =>
+    (view === 'market' ? drawFrenchMarket : drawThenAndNow)(language, isPortrait),
+})

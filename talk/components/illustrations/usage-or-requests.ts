@@ -5,6 +5,7 @@ import {
   createPath,
   createRect,
   createText,
+  defineIllustration,
   faint,
   getColour,
   getMessages,
@@ -131,3 +132,5 @@ export function drawUsageOrRequests(language: Language, isPortrait = false): Ill
     altText: t(step ? 'descriptions.requests' : 'descriptions.usage'),
   }))
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [-10, 26, 410, 724], draw: drawUsageOrRequests })

@@ -4,6 +4,7 @@ import {
   createRect,
   createSymbol,
   createText,
+  defineIllustration,
   faint,
   getColour,
   getMessages,
@@ -182,3 +183,5 @@ export function drawWhoRunsWhat(language: Language, isPortrait = false): Illustr
     isPrinted: step !== 1,
   }))
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [-2, 20, 644, 510], draw: drawWhoRunsWhat })

@@ -4,6 +4,7 @@ import {
   createPart,
   createPath,
   createText,
+  defineIllustration,
   edge,
   getColour,
   getHexagonPathData,
@@ -281,3 +282,6 @@ export function drawWorkerNode(language: Language, isPortrait = false): Illustra
     isPrinted: step === STEP.start || step === STEP.forward,
   }))
 }
+
+/** @deprecated Use `PodStartup`. */
+export default defineIllustration({ clicks: 3, portraitBox: [0, -112, 612, 614], draw: drawWorkerNode })

@@ -5,6 +5,8 @@ import {
   createPath,
   createRect,
   createSymbol,
+  createText as write,
+  defineIllustration,
   edge,
   getColour,
   getMessages,
@@ -13,7 +15,6 @@ import {
   paper,
   red,
   splitInTwoLines,
-  createText as write,
 } from '#kubernetes/drawing'
 import { drawArrow, middle } from './shapes.ts'
 
@@ -205,3 +206,5 @@ export function drawWrongChain(language: Language, isPortrait = false): Illustra
     },
   ]
 }
+
+export default defineIllustration({ clicks: 2, portraitBox: [0, -4, 554, 712], draw: drawWrongChain })

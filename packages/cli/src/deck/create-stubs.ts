@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { basename, dirname, extname, join, relative } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
+import { listIllustrationFiles } from '../illustration-files.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { BUILT_IN_COMPONENTS_FOLDER } from '../slidev/slidev-packages.ts'
 import { formatSpecifier, formatStub } from '../slidev/stubs.ts'
@@ -29,6 +30,7 @@ function listReservedNames(): string[] {
   return [BUILT_IN_COMPONENTS_FOLDER, resolveProjectPath('components')]
     .flatMap(folder => readdirSync(folder, { recursive: true, encoding: 'utf8' }))
     .filter(name => extname(name) !== '')
+    .concat(listIllustrationFiles())
     .map(name => getStubName(`components/${basename(name)}`))
 }
 

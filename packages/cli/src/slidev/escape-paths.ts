@@ -6,7 +6,6 @@ import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin, Rolldown } from 'vite'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
-import { getComponentName, listComponentFiles, toPascalCase } from './component-names.ts'
 import { RE_GLOB_MODULE } from './strip-local-paths.ts'
 
 const RE_GLOB_CHARACTER = /[()[\]{}*|]|[!+@](?=\()/g
@@ -16,8 +15,6 @@ const RE_SLIDEV_IMPORT = /(?<=^import \w+ from )'(.*)'$/gm
 const RE_INTEROP_IMPORT = /(?<=\bimport\()'(\/@fs\/.*?)'(?=\)\.then\(m => )/g
 /** Vue names a component after its file. */
 const RE_COMPONENT_NAME = /(?<=^ {2}__name: )'(.*)'(?=,$)/gm
-/** What Vue compiles an unknown tag to. */
-const RE_RESOLVE_COMPONENT = /\b_?resolveComponent\d*\("([^"]+)"\)/g
 const RE_BARE_PERCENT = /%(?![\da-f]{2})/gi
 
 function escapeGlob(path: string): string {
@@ -81,38 +78,8 @@ function createQuoteImportsPlugins(): Plugin[] {
   ]
 }
 
-function needsEscaping(path: string): boolean {
+export function needsEscaping(path: string): boolean {
   return path.includes("'") || escapeGlob(path) !== path
-}
-
-/**
- * Imports the components that unplugin-vue-components would miss or misquote. It removes the backslashes from its
- * globs, so they can't be escaped. This runs after Vue's plugin, and before that one.
- */
-function createImportComponentsPlugin({ clientRoot, roots }: ResolvedSlidevOptions): Plugin {
-  const folders = [join(clientRoot, 'builtin'), ...roots.map(root => join(root, 'components'))]
-  return {
-    name: 'podium:import-components',
-    transform: {
-      filter: { id: /\.(?:vue|md)(?:$|\?vue|\?v=)/, code: 'resolveComponent' },
-      handler(code) {
-        const files = folders.flatMap(listComponentFiles).map(normalizePath)
-        const imports: string[] = []
-
-        const resolved = code.replace(RE_RESOLVE_COMPONENT, (call, tag: string) => {
-          const file = files.find(path => getComponentName(path) === toPascalCase(tag))
-          if (!file || !needsEscaping(file)) return call
-
-          const binding = `__podium_component_${imports.length}`
-          // The same order as unplugin-vue-components, because it decides which styles win.
-          imports.unshift(`import ${binding} from ${JSON.stringify(file)};`)
-          return binding
-        })
-
-        return imports.length > 0 ? { code: imports.join('') + resolved, map: null } : undefined
-      },
-    },
-  }
 }
 
 /** In an alias for a pattern, `$1` or `$name` stands for a group, even in the name of a folder. */
@@ -146,7 +113,6 @@ export function createEscapePathsPlugins(options: ResolvedSlidevOptions): Plugin
   return [
     createEscapeGlobsPlugin(options),
     ...createQuoteImportsPlugins(),
-    createImportComponentsPlugin(options),
     createEscapeAliasesPlugin(options),
     createEncodePercentPlugin(),
   ]

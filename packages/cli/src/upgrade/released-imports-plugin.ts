@@ -4,8 +4,8 @@ import { normalizePath } from 'vite'
 import { findComponentFile } from '../component-files.ts'
 import { resolveReleasedImport } from './resolve-released-import.ts'
 
-/** Earlier releases had every component directly in components/. */
-const RE_COMPONENT = /(?:^\.|\/components)\/[A-Z]\w+\.vue$/
+/** Earlier releases had every component directly in components/, or had a `.vue` file for every illustration. */
+const RE_COMPONENT = /(?:^\.|\/components(?:\/illustrations)?)\/[A-Z]\w+\.vue$/
 const RE_RELATIVE = /^\.\.?\//
 
 function findMovedFile(id: string, importer: string): string | undefined {

@@ -156,6 +156,9 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   [`${KUBERNETES}watch/picture/command-watch-types.ts`]: `${SCENES}frames/command-watch-types.ts`,
   [`${KUBERNETES}watch/timeline/timeline-types.ts`]: `${SCENES}frames/timeline-types.ts`,
 
+  // 0.13.0
+  'talk/components/illustrations/cncf-landscape.ts': 'talk/components/illustrations/landscape-layers.ts',
+
   // Git follows directory renames, so a merge can move a user's scene without updating its relative imports.
   'talk/model/': 'model/',
   'talk/locales/': 'src/locales/',

@@ -1,7 +1,11 @@
 import { existsSync } from 'node:fs'
 import { dirname, posix, relative, resolve } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import { findComponentFile } from '../component-files.ts'
 import { RELEASED_IMPORTS } from './released-imports.ts'
+
+/** Up to 0.13.0, every illustration had a `.vue` file. */
+const RE_ILLUSTRATION_COMPONENT = /^components\/(?:illustrations\/)?(\w+)\.vue$/
 
 /** A folder's files can move to a subfolder, whose paths would otherwise be mapped again without end. */
 function isInMovedFolder(path: string, key: string): boolean {
@@ -51,5 +55,7 @@ export function resolveReleasedImport(specifier: string, importer: string): stri
     const file = resolveReleasedPath(path)
     if (file) return file
   }
-  return undefined
+
+  const name = RE_ILLUSTRATION_COMPONENT.exec(written)?.[1]
+  return name && findComponentFile(name)
 }

@@ -52,7 +52,11 @@ describe('patches of generated code', () => {
     ['escape-paths.ts: RE_SLIDEV_IMPORT', CLI, "`import SlideError from '${(await utils.getLayouts()).error}'`"],
     ['escape-paths.ts: RE_COMPONENT_NAME', '@vue/compiler-sfc/dist/*.cjs.js', "\n  __name: '${match[1]}',`"],
     ['escape-paths.ts: RE_INTEROP_IMPORT', 'vite/dist/node/chunks/*.js', "import('${rewrittenUrl}').then(m => "],
-    ['escape-paths.ts: RE_RESOLVE_COMPONENT', '@vue/compiler-core/dist/*.cjs.js', '${resolver}(${JSON.stringify(id)}'],
+    [
+      'import-components.ts: RE_RESOLVE_COMPONENT',
+      '@vue/compiler-core/dist/*.cjs.js',
+      '${resolver}(${JSON.stringify(id)}',
+    ],
     ['first-slide-plugins.ts: RE_FRONTMATTER_FACADE', CLI, "'${VIRTUAL_SLIDE_PREFIX}${no}/frontmatter'"],
     ["hold-export.ts: '<head>'", PAGE, '<head>'],
     ['loading-screen-plugin.ts: APP_ELEMENT', PAGE, '<div id="app">'],

@@ -22,6 +22,7 @@ const DEFAULT_LOCALES = 'packages/kubernetes/src/compat/talk/locales'
 const content: ExtensionContent = {
   articles: 'talk/article',
   diagrams: ['talk/diagrams', 'diagrams'],
+  illustrations: 'talk/components/illustrations',
   aliases: { 'podium-slides/scene': 'packages/scenes/src/frames/scene-api.ts' },
   getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),
   scripts: ['talk/scenes'],
@@ -34,6 +35,7 @@ const content: ExtensionContent = {
   sources: [
     'deck.config.ts',
     'snippets',
+    'talk/components/illustrations',
     ...['diagrams', 'locales', 'scenes'].flatMap(name => [`talk/${name}`, name]),
     ...SCENE_CODE,
     'packages/kubernetes/src/compat',

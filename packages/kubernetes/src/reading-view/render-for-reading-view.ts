@@ -3,12 +3,14 @@ import type { OfferedExercise, PagePicture, PageStep, ReadableScene } from '#cli
 import type { Language } from '#client/translate'
 import type { ReadingView, SceneScript, TextLookup } from '#compiler'
 import type { DeckEntry, SlideConfig } from '#compiler/config'
+import type { IllustrationDefinition } from '#scenes/illustration'
 import { join } from 'node:path'
 import { hashContent } from '#base/cache'
 import { UserError } from '#base/errors'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { evaluateModules } from '#cli/evaluate'
 import { escapeHtml, renderStepSvg } from '#cli/markup'
+import { findIllustrationFile } from '#cli/project'
 import { findTalkCaptions } from '#cli/sources'
 import { resolveLanguage } from '#client/messages'
 import { SCENE_BLOCK } from '#compiler'
@@ -32,7 +34,17 @@ export interface StaticIllustrations {
   /** Returns undefined if the slide's component is not one of the talk's covers. */
   renderCover: (slide: SlideConfig, language: Language) => Promise<string | undefined>
   /** Returns undefined if the slide's component has no static version. */
-  render: (slide: SlideConfig, language: Language, captions?: string[]) => Promise<PageStep[] | undefined>
+  render: (
+    slide: SlideConfig,
+    language: Language,
+    captions?: string[],
+    definition?: IllustrationDefinition,
+  ) => Promise<PageStep[] | undefined>
+}
+
+export async function loadDefinition(component: string): Promise<IllustrationDefinition | undefined> {
+  const file = findIllustrationFile(component)
+  return file ? (await load<{ default: IllustrationDefinition }>(rewriteReleasedImports(file))).default : undefined
 }
 
 /** An illustration without captions gets those that it has in the talk. */
@@ -41,8 +53,8 @@ export async function loadIllustrations(): Promise<StaticIllustrations> {
   const { render, renderCover } = (await load<{ default: StaticIllustrations }>(file)).default
   return {
     renderCover,
-    render: (slide, language, captions = findTalkCaptions(slide.component ?? '', slide.props ?? {}, language)) =>
-      render(slide, language, captions),
+    render: async (slide, language, captions = findTalkCaptions(slide.component ?? '', slide.props ?? {}, language)) =>
+      render(slide, language, captions, await loadDefinition(slide.component ?? '')),
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Plugin, PluginOption } from 'vite'
 import type { PrintDeck } from '#client/slidev'
 import { createExercisesPlugin } from './exercises.ts'
+import { createIllustrationTagsPlugin } from './illustration-tags-plugin.ts'
 import { loadScene } from './load-scene.ts'
 import { findSceneRequests } from './scene-imports.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
@@ -19,7 +20,7 @@ const skipInteractiveModePlugin: Plugin = {
 }
 
 export function createVitePlugins(): PluginOption[] {
-  return [skipInteractiveModePlugin, createExercisesPlugin(), createYamlDataPlugin()]
+  return [skipInteractiveModePlugin, createIllustrationTagsPlugin(), createExercisesPlugin(), createYamlDataPlugin()]
 }
 
 export async function loadScenes(markup: string, language?: string): Promise<PrintDeck['scenes']> {

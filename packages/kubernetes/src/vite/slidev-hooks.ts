@@ -7,6 +7,7 @@ import { applySessionMessage, createSessionState, toSessionMessages } from '#liv
 import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
 import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
+import { createIllustrationTagsPlugin } from './illustration-tags-plugin.ts'
 import { createInputFilesPlugin } from './input-files-plugin.ts'
 import { createLiveScenesPlugin, getLiveSceneModuleId } from './live-scenes-plugin.ts'
 import { createRealClusterPlugin } from './real-cluster-plugin.ts'
@@ -38,6 +39,7 @@ export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[
         ? { getIncludedScenes, findBlock, playgroundUrl: process.env.VITE_PODIUM_PLAY }
         : { findBlock },
     ),
+    createIllustrationTagsPlugin(),
     createExercisesPlugin(),
     createYamlDataPlugin(),
     createServedClusterPlugin(options),

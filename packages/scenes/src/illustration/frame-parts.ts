@@ -1,4 +1,5 @@
 import type { PictureStep } from '#client/pictures'
+import type { Language } from '#client/translate'
 import type { Shape } from '../draw/shapes.ts'
 
 /** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */
@@ -34,6 +35,24 @@ export interface IllustrationFrame extends Omit<PictureStep<unknown>, 'frame'> {
   overlays?: readonly IllustrationOverlay[]
   /** For a first step: the parts that have a `turn` are animated when the slide opens. */
   playsOnOpen?: boolean
+}
+
+/** The default export of an illustration's file. The file names the tag: `bare-metal.ts` is `<BareMetal>`. */
+export interface IllustrationDefinition<Props = { view?: string }> {
+  /** One less than its frames: `2`, or by view, `{ default: 1, members: 2 }`. A literal, because it is read as text. */
+  clicks: number | Readonly<Record<string, number>>
+  /** The area that contains all steps of the portrait layout. Without it, a phone shows the slide's layout. */
+  portraitBox?: readonly [x: number, y: number, width: number, height: number]
+  /** Extends into the slide's 56 px margins. */
+  isFullBleed?: boolean
+  /** Returns a frame for the opening step, and one for each click. */
+  draw: (language: Language, isPortrait: boolean, props: Props) => IllustrationFrame[]
+}
+
+export function defineIllustration<Props = { view?: string }>(
+  definition: IllustrationDefinition<Props>,
+): IllustrationDefinition<Props> {
+  return definition
 }
 
 /** In px of the slide canvas. An illustration without captions also uses their space. */

@@ -10,6 +10,7 @@ import { camelize } from 'vue'
 import { resolveProjectPath } from '#base/paths'
 import { findSecrets, SECRET_WARNING } from '#compiler'
 import extension from '#extension'
+import { findIllustrationFile } from '../../illustration-files.ts'
 import { formatProblem } from '../../log/format-problems.ts'
 import { getComponentName, toPascalCase } from '../../slidev/component-names.ts'
 import { findDrawingFiles } from '../../slidev/drawing-imports.ts'
@@ -110,11 +111,15 @@ async function checkSlide(markdown: string, context: SlideContext): Promise<TagP
 
     const name = toPascalCase(tag.name)
     const file = files.get(name)
-    const props = file?.startsWith(resolveProjectPath('components')) ? await listProps(name, file) : undefined
+    const props = file && isPodiumComponent(name, file) ? await listProps(name, file) : undefined
     if (props) problems.push(...(await checkPropNames(tag, props)), ...(await checkPropValues(tag, context)))
     else if (!files.has(name)) problems.push(...(await checkUnknownTag(tag, context)))
   }
   return problems
+}
+
+function isPodiumComponent(name: string, file: string): boolean {
+  return file.startsWith(resolveProjectPath('components')) || file === findIllustrationFile(name)
 }
 
 async function listProps(name: string, file: string): Promise<string[] | undefined> {

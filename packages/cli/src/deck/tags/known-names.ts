@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
 import { projectRoot } from '#base/paths'
+import { listIllustrationFiles } from '../../illustration-files.ts'
 import { getComponentName, listComponentFiles } from '../../slidev/component-names.ts'
 import {
   BUILT_IN_COMPONENTS_FOLDER,
@@ -75,6 +76,7 @@ export function findDeckComponents(
     dirname(entry),
   ]
   const paths = [
+    ...listIllustrationFiles(),
     ...listComponentFiles(BUILT_IN_COMPONENTS_FOLDER),
     ...roots.flatMap(root => listComponentFiles(join(root, 'components'))),
     ...slidevRoots.flatMap(root => listRootComponents(root).map(file => join(root, file))),

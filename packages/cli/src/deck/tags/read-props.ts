@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { camelize } from 'vue'
 import { babelParse, parse, walk } from 'vue/compiler-sfc'
+import { RE_DEFINITION, readViewClicks } from '../../illustration-files.ts'
 import { resolveReleasedImport } from '../../upgrade/resolve-released-import.ts'
 import { parseTags } from './parse-tags.ts'
 
@@ -16,6 +17,9 @@ const RE_COMPONENT_IMPORT = /^import (\w+) from '(\.[^']+\.vue)'/gm
 
 /** Reads the names of a Podium component's props. Returns undefined for any other component. */
 export function readProps(file: string): string[] | undefined {
+  const illustrationProps = readIllustrationProps(file)
+  if (illustrationProps) return illustrationProps
+
   const { script, template } = readBlocks(file)
   const props = RE_PODIUM_IMPORT.test(script) ? listDeclaredProps(script) : undefined
   if (!props) return undefined
@@ -28,9 +32,16 @@ export function readProps(file: string): string[] | undefined {
   const rootFile = resolveReleasedImport(rootPath, file)
   if (!rootFile) return undefined
 
-  const rootProps = listDeclaredProps(readBlocks(rootFile).script) ?? []
+  const rootProps = readIllustrationProps(rootFile) ?? listDeclaredProps(readBlocks(rootFile).script) ?? []
   const taken = [...props, ...root.attributes.map(({ name }) => camelize(name))]
   return [...props, ...rootProps.filter(name => !taken.includes(name))]
+}
+
+function readIllustrationProps(file: string): string[] | undefined {
+  if (!RE_DEFINITION.test(readFileSync(file, 'utf8'))) return undefined
+
+  const hasViews = [...readViewClicks(file).keys()].some(view => view !== 'default')
+  return [...(hasViews ? ['view'] : []), 'at', 'loadFeedback']
 }
 
 function readBlocks(file: string): { script: string; template: string } {

@@ -18,6 +18,7 @@ import { createFirstSlidePlugins } from '../first-slide-plugins.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
+import { createImportComponentsPlugin } from '../import-components.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
 import { limitExportOutline } from '../limit-export-outline.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
@@ -62,6 +63,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
   const hooks = await extension.loadSlidev?.()
   return [
     createEscapePathsPlugins(options),
+    createImportComponentsPlugin(options),
     createWarmUpPlugin(options, hooks),
     createPatchPlugin('controls'),
     createTranslateControlsPlugin(options),

@@ -1,6 +1,6 @@
 import type { Component } from 'vue'
 import type { PrintDeck } from './protocol.ts'
-import { createApp, h, ref } from 'vue'
+import { camelize, capitalize, createApp, h, ref } from 'vue'
 /** A print view with the same DOM as Slidev's. It is built once, and loads any deck as data. */
 import extension from '#extension/print'
 import { addDrawing } from '../../drawing-registry.ts'
@@ -26,10 +26,15 @@ const BATCH_SIZE = 30
 
 const reportProgress = (slides: number) => console.debug(`${PROGRESS_MESSAGE} ${slides}`)
 
+function isFileOfTag(path: string, name: string): boolean {
+  const stem = path.slice(path.lastIndexOf('/') + 1, path.lastIndexOf('.'))
+  return capitalize(camelize(stem)) === name
+}
+
 async function loadComponents(names: string[]): Promise<Record<string, Component>> {
   const entries = names.map(async name => [
     `podium-${name.toLowerCase()}`,
-    await Object.entries(COMPONENT_FILES).find(([path]) => path.endsWith(`/${name}.vue`))![1](),
+    await Object.entries(COMPONENT_FILES).find(([path]) => isFileOfTag(path, name))![1](),
   ])
   return Object.fromEntries(await Promise.all(entries))
 }

@@ -9,6 +9,7 @@ import { resolveProjectPath } from '#base/paths'
 import { renderSlots } from '#client/markdown'
 import extension from '#extension'
 import { findComponentFile } from '../../../component-files.ts'
+import { findIllustrationFile } from '../../../illustration-files.ts'
 import { borrowCaptions } from '../../../slidev/borrow-captions.ts'
 import { buildBrandingCss } from '../../../slidev/branding-plugin.ts'
 import { findDrawingFiles } from '../../../slidev/drawing-imports.ts'
@@ -35,6 +36,11 @@ function hasLayout({ layout }: Record<string, unknown>): boolean {
   return existsSync(resolveProjectPath(`packages/client/src/slidev/layouts/${String(layout)}.vue`))
 }
 
+function isPrebuilt(component: string): boolean {
+  const file = findComponentFile(component)
+  return file !== undefined && (file.endsWith('.vue') || file === findIllustrationFile(component))
+}
+
 /**
  * Converts a generated deck to data for the print page.
  * @param sources the deck's parsed slides
@@ -50,8 +56,7 @@ export async function createPrintDeck(sources: SourceSlideInfo[], folder: string
   }
   const html = slides.flatMap(({ parts }) => Object.values(parts)).join('\n')
   const components = [...new Set(Array.from(html.matchAll(/<podium-([A-Z]\w*)/g), match => match[1]!))]
-  const isKnown = (name: string) => findComponentFile(name)?.endsWith('.vue')
-  if (RE_VUE_SYNTAX.test(html) || !components.every(isKnown)) return undefined
+  if (RE_VUE_SYNTAX.test(html) || !components.every(isPrebuilt)) return undefined
 
   const { title = '', htmlAttrs, look } = sources[0]!.frontmatter
   // Only real tags count, not those in a code sample.

@@ -3,7 +3,10 @@ import type { TagArguments } from './tag-arguments.ts'
 
 const RE_TAG_START = /<(?=[a-z])/gi
 
-/** The components without a directive, except those whose names other sites use too, such as `Diagram`. */
+/**
+ * The components of 0.13.0 without a directive, except those whose names other sites use too, such as `Diagram`. The list
+ * only words a warning, and is frozen: don't add new illustrations.
+ */
 const OTHER_COMPONENTS = new Set([
   'BareMetal',
   'CloudControllers',

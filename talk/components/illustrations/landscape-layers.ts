@@ -6,6 +6,7 @@ import {
   createRect,
   createSymbol,
   createText,
+  defineIllustration,
   edge,
   faint,
   getMessages,
@@ -238,3 +239,5 @@ export function drawCncfLandscape(language: Language, isPortrait = false): Illus
     drawProjects(context),
   ]
 }
+
+export default defineIllustration({ clicks: 1, portraitBox: [-2, 18, 608, 520], draw: drawCncfLandscape })

@@ -8,6 +8,7 @@ import { useSinglePagePrint } from '../packages/client/src/slide/useSinglePagePr
 import { useSteps } from '../packages/client/src/slide/useSteps.ts'
 import { describeSnippetProblem } from '../packages/kubernetes/src/slide/snippet-problem.ts'
 import { isRealCluster } from '../packages/live/src/ui/host-connection.ts'
+import { needsSecondLine } from '../packages/scenes/src/illustration/frame-parts.ts'
 import SceneProblem from '../packages/scenes/src/player/SceneProblem.vue'
 import { describeEffects } from '../talk/components/lab/describe-effects.ts'
 import { fitTerminal } from '../talk/components/lab/fit-terminal.ts'
@@ -72,7 +73,8 @@ const terminalStyle = computed(() => {
     getScreen(at + 1).flatMap(({ command, answer }) => [`$ ${command}`, ...answer]),
   )
   // A lab session shares its height with the diagram and the caption.
-  const { fontSize, lineHeight } = fitTerminal(screens, session.value ? 254 : caption.value ? 372 : 416)
+  const height = session.value ? 254 : caption.value ? 372 : 416
+  const { fontSize, lineHeight } = fitTerminal(screens, needsSecondLine(caption.value) ? height - 28 : height)
   return { fontSize: `${fontSize}px`, lineHeight: `${lineHeight}px` }
 })
 /** When presenting with a real cluster, the commands are typed there. */

@@ -8,6 +8,7 @@ import { usePortrait } from '../../packages/client/src/slide/usePortrait.ts'
 import { useSinglePagePrint } from '../../packages/client/src/slide/useSinglePagePrint.ts'
 import { useSteps } from '../../packages/client/src/slide/useSteps.ts'
 import { getClusterPageUrl, hasClusterPage } from '../../packages/live/src/ui/cluster-page-url.ts'
+import { needsSecondLine } from '../../packages/scenes/src/illustration/frame-parts.ts'
 import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
 import { drawNightQuestion } from '../../talk/components/illustrations/night-question.ts'
 import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
@@ -54,11 +55,15 @@ onMounted(() => {
 
 <template>
   <SteppedIllustration v-if="isQuestion" name="Street/question" :frames="drawNightQuestion(getDeckLanguage())" />
-  <div v-else class="street takes-height" :class="[view, { live: isLive }]">
-    <StreetPicture :view :step :language="getDeckLanguage()" />
+  <div
+    v-else
+    class="street takes-height"
+    :class="[view, { 'live': isLive, 'long-captions': captions?.some(needsSecondLine) }]"
+  >
     <ol v-if="lit" class="sr-only">
       <li v-for="at of lit" :key="at">{{ words.names[at - 1] }}: {{ words.actions[at - 1] }}</li>
     </ol>
+    <StreetPicture :view :step :language="getDeckLanguage()" />
     <Teleport to="body" :disabled="!isBelow">
       <p class="street-caption step-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
         {{ getStreetCaption(view, step, captions) }}

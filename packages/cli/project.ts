@@ -1,4 +1,4 @@
-export { findComponentFile } from './src/component-files.ts'
+export { findComponentFile, showsStepCaptions } from './src/component-files.ts'
 /** Finds a project's config, components and diagrams, and the modules that it imports from earlier releases. */
 export { findProjectConfig } from './src/deck/project-config.ts'
 export { findIllustrationFile, getIllustrationName, RE_DEFINITION } from './src/illustration-files.ts'

@@ -163,7 +163,7 @@ it('doors: pod IPs, the ClusterIP and the NodePort match the simulator', () => {
 
 it.each([
   ['OrderOrGoal', ['Imperative', 'Declarative', 'desired state']],
-  ['yourGoal', ['manifest', 'kind: Deployment', 'requests:']],
+  ['MarkedFile', ['manifest', 'kind: Deployment', 'requests:']],
   ['FirstCard', ['object', 'spec', 'status']],
   ['ControlLoop', ['observe', 'compare', 'act', 'reconciliation', 'API server']],
   ['WrongChain', ['watches']],

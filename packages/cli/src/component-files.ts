@@ -1,7 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { projectRoot } from '#base/paths'
 import { findIllustrationFile } from './illustration-files.ts'
+
+const RE_STEP_CAPTIONS = /\b(?:defineIllustration|SteppedIllustration|DiagramTag|step-caption)\b/
 
 /** Finds the file of a tag. Like Slidev, it searches the subfolders of components/ too. */
 export function findComponentFile(tag: string, root = projectRoot): string | undefined {
@@ -9,4 +11,10 @@ export function findComponentFile(tag: string, root = projectRoot): string | und
   const files = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []
   const file = files.find(path => basename(path).startsWith(`${tag}.`))
   return file ? join(folder, file) : findIllustrationFile(tag, root)
+}
+
+/** Whether a tag shows its captions in the two lines below its picture. A user's component may have more room. */
+export function showsStepCaptions(tag: string): boolean {
+  const file = findComponentFile(tag)
+  return file !== undefined && RE_STEP_CAPTIONS.test(readFileSync(file, 'utf8'))
 }

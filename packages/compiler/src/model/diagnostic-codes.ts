@@ -96,7 +96,7 @@ export const DIAGNOSTIC_CODES = {
   'scene-not-modelled':
     'A `scene` block or a scene’s input uses something that the simulator doesn’t model. A notice if no slide shows its effect',
   'scene-prompt-missing': 'A command in a `scene` block doesn’t run, because other lines have a `$` prompt',
-  'scene-text-cut': 'A scene’s caption, or a command or its output in a `scene` block, doesn’t fit',
+  'scene-text-cut': 'A picture’s caption, or a command or its output in a `scene` block, doesn’t fit',
   'script-clicks': 'Outline: the `[click]` markers of a script don’t match its slide’s clicks',
   'script-not-enabled':
     'Outline: a `script:` comment stays private, because it is misspelled or the front matter lacks `script: true`',

@@ -11,6 +11,8 @@ export interface Illustration {
   defaultCues?: string[]
   /** The valid lengths of a `slide: captions` list, or empty if any is. Undefined if it can't show one. */
   captionCounts?: number[]
+  /** Has room for captions of two lines, so a longer one is reported. */
+  limitsCaptions?: boolean
   /** Captions that it shows in other words. A cue that repeats one uses those words too. */
   replacedCaptions?: Record<string, string>
   /** Needs the full slide width. */

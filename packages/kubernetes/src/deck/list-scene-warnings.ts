@@ -1,6 +1,6 @@
 import type { DiagnosticCode } from '#compiler'
+import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/measure'
 import { isSchedulerNotice, isWatchNotice } from '#components/input'
-import { fitsCaption } from '#live/load-block'
 import { checkCaptions } from '#scenes/slide'
 
 export interface InputProblem {
@@ -21,9 +21,7 @@ interface PlayedInput {
 
 function listLongCaptions(captions: unknown): string[] {
   return (Array.isArray(captions) ? captions : []).flatMap((caption: unknown, index) =>
-    typeof caption === 'string' && !fitsCaption(caption)
-      ? `captions[${index}]: the caption needs more than two lines. Shorten it`
-      : [],
+    typeof caption === 'string' && !fitsStepCaption(caption) ? `captions[${index}]: ${LONG_CAPTION_WARNING}` : [],
   )
 }
 

@@ -12,7 +12,7 @@ import { closestMatch } from 'leven'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
 import { isYamlError } from '#base/yaml'
-import { DIAGRAM_FOLDERS, findComponentFile, findNamedDiagram } from '#cli/project'
+import { DIAGRAM_FOLDERS, findComponentFile, findNamedDiagram, showsStepCaptions } from '#cli/project'
 import { findTalkCaptions } from '#cli/sources'
 import { languages, resolveLanguage } from '#client/messages'
 import { parseDrawing } from '#client/pictures'
@@ -30,6 +30,7 @@ import { SNIPPET_READER_FILE, STORY_PLACEMENT } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { stripSceneProps, toJsonAttribute } from '../vite/strip-scene-props.ts'
 import { getSceneSummary } from './cached-scene-cues.ts'
+import { checkSceneCaptions } from './check-scene-captions.ts'
 import { listConfigFields } from './config-fields.ts'
 import { embedRecording } from './embed-recording.ts'
 import { findFieldLine, listYamlFields } from './field-lines.ts'
@@ -125,7 +126,10 @@ export async function resolveConfigIllustrations(
 
       const { scene, input, layout } = withTagScene(slide)
       if (scene === undefined || layout === 'question') continue
-      const { captions, chosenNode = 'no node' } = await summarizeSlide(scene, input, language)
+      const summary = await summarizeSlide(scene, input, language)
+      warnings.push(...checkSceneCaptions(slide, summary, language, { file: 'deck.config.ts' }))
+
+      const { captions, chosenNode = 'no node' } = summary
       const source = `The captions are computed from scenes.${scene} in ${content.locales}/${language}.yaml:`
       comments.set(key, [source, ...captions.map(caption => `  ${caption}`)])
       const isStory =
@@ -215,6 +219,9 @@ export async function resolveArticleIllustrations(
       const sceneLanguage = languages.find(known => known === language.slice(0, 2)) ?? 'en'
       const illustration = await createIllustration(slide, sceneLanguage)
       if (illustration) illustrations.set(key, illustration)
+
+      const summary = await summarizeSlide(slide.scene!, slide.input, sceneLanguage)
+      warnings.push(...checkSceneCaptions(slide, summary, sceneLanguage, { file: article, line }))
 
       for (const { severity = 'warning', code, message } of await checkScene(slide, sceneLanguage, files)) {
         const location = { file: article, line: findLine(message) }
@@ -358,6 +365,7 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
       cues: ['', ...(slide.numbered ? [captions.answer ?? ''] : cues)],
       // One more caption replaces the others in a PDF without clicks.
       captionCounts: [count, count + 1],
+      limitsCaptions: true,
       replacedCaptions: getReplacedCaptions(slide, language),
       wide: true,
       speaks: true,
@@ -366,7 +374,12 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
   if (slide.component === undefined) return undefined
   const markup = renderComponentTag(slide.component, slide.props)
   if (isSceneTag(slide.component)) return { ...(await createIllustration(withTagScene(slide), language)), markup }
-  return { markup, captionCounts: getCaptionCounts(slide), replacedCaptions: getReplacedCaptions(slide, language) }
+  return {
+    markup,
+    captionCounts: getCaptionCounts(slide),
+    limitsCaptions: showsStepCaptions(slide.component),
+    replacedCaptions: getReplacedCaptions(slide, language),
+  }
 }
 
 /** A component has a caption before its first click and one per click, unless its clicks lead up to one answer. */

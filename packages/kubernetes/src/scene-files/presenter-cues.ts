@@ -24,6 +24,8 @@ export async function getSceneCaptions(name: string, input: unknown, language: L
 /** What a deck needs to know about a scene's steps. */
 export interface SceneSummary {
   captions: string[]
+  /** The message key of each caption. */
+  captionKeys: string[]
   /** The presenter's cue for each frame, or an empty string. The last one includes what the scene simplifies. */
   cues: string[]
   /** From the script, as `path: message`. */
@@ -38,7 +40,7 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
   // A cue gets its caption's parameters, which can be messages too.
   const translate = createTranslator(language, { ...readMessages(language), ...lines })
   const translateScene = createTranslator(language, readMessages(language))
-  const summary: SceneSummary = { captions: [], cues: [], warnings: [] }
+  const summary: SceneSummary = { captions: [], captionKeys: [], cues: [], warnings: [] }
   for (const scene of await loadSceneSequence(name, input)) {
     const { frames, problem } = (await simulateChapter(scene.name, input)).value.chapter
     if (problem !== undefined) throw new SceneInputError(problem)
@@ -50,6 +52,7 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
           ? ''
           : translate({ key: `${scene.name}.${step}`, params: caption.params ?? {} })
       summary.captions.push(translateScene(caption))
+      summary.captionKeys.push(caption.key)
       summary.cues.push([cue, simplified ? translateScene(simplified) : ''].filter(Boolean).join('\n\n'))
       summary.warnings.push(...warnings)
       if (chart?.type === 'scheduling') summary.chosenNode ??= chart.chosen

@@ -18,7 +18,7 @@ import {
   useSteps,
 } from '#client/slide'
 import { ChapterLocator } from './ChapterLocator.ts'
-import { addCaptions } from './frame-parts.ts'
+import { addCaptions, needsSecondLine } from './frame-parts.ts'
 import { IllustrationSvg } from './IllustrationSvg.ts'
 import { useChoiceFeedback } from './useChoiceFeedback.ts'
 
@@ -41,6 +41,7 @@ const live = computed(() => isActive.value && !isPrintMode.value && $renderConte
 
 const captions = useCaptions(props.name)
 const steps = computed(() => addCaptions(props.frames, captions.value))
+const hasLongCaptions = computed(() => steps.value.some(({ caption }) => needsSecondLine(caption)))
 
 const onlyStep = findOnlyPrintedStep(steps.value, $frontmatter.keyStep)
 /** When a slide prints as one page, it shows the first of these steps, and the others follow on extra pages. */
@@ -83,7 +84,7 @@ const isBelow = usePortrait(computed(() => live.value && caption.value !== undef
 </script>
 
 <template>
-  <figure ref="here" class="step-picture takes-height" :class="{ opener, live }">
+  <figure ref="here" class="step-picture takes-height" :class="{ opener, live, 'long-captions': hasLongCaptions }">
     <ChapterLocator v-if="opener && actor" :actor />
     <IllustrationSvg :frame="frame" :before="before" />
     <Teleport v-if="caption" to="body" :disabled="!isBelow">
@@ -100,7 +101,7 @@ const isBelow = usePortrait(computed(() => live.value && caption.value !== undef
     <SlideFrame layout="picture">
       <h1>{{ title }}</h1>
       <template #aside>
-        <figure class="step-picture takes-height" :class="{ opener }">
+        <figure class="step-picture takes-height" :class="{ opener, 'long-captions': hasLongCaptions }">
           <ChapterLocator v-if="opener && actor" :actor />
           <IllustrationSvg :frame="others[nth]!" />
           <figcaption v-if="others[nth]!.caption" class="illustration-caption step-caption">

@@ -1,6 +1,7 @@
 import type { PictureStep } from '#client/pictures'
 import type { Language } from '#client/translate'
 import type { Shape } from '../draw/shapes.ts'
+import { measureText } from '../draw/text-metrics.ts'
 
 /** A group of shapes that appears, moves and disappears as a unit. The id identifies it across steps. */
 export interface IllustrationPart {
@@ -67,6 +68,10 @@ export const createPart = (
 
 export function addCaptions(frames: readonly IllustrationFrame[], captions?: readonly string[]): IllustrationFrame[] {
   return frames.map((frame, step) => ({ ...frame, caption: captions?.[step] ?? frame.caption }))
+}
+
+export function needsSecondLine(caption = ''): boolean {
+  return measureText(caption, 24, 500) > width
 }
 
 export function moveParts(parts: readonly IllustrationPart[], [x, y]: readonly [number, number]): IllustrationPart[] {

@@ -17,6 +17,7 @@ import { findDrawingFiles } from '../../slidev/drawing-imports.ts'
 import { parseDeck } from '../../slidev/parse-deck.ts'
 import { isCompactDeck } from '../../slidev/restore-deck.ts'
 import { createTextLookup } from '../include-lookup.ts'
+import { findLongCaptions } from './check-captions.ts'
 import { extractTemplate } from './extract-template.ts'
 import { findDeckComponents, isElement, isElementAttribute, isIcon, listRootComponents } from './known-names.ts'
 import { parseTags } from './parse-tags.ts'
@@ -47,7 +48,7 @@ const RE_KEY_TEXT = /[\w+/-]{16,}/
 const RE_BOM = /^\uFEFF/
 
 /**
- * Reports unknown tags, the unknown or invalid props of Podium's components, and API keys.
+ * Reports unknown tags, the unknown or invalid props of Podium's components, API keys and long captions.
  * @param sources the hand-written files (absolute path → text)
  * @param deck the deck that shows them
  */
@@ -62,6 +63,7 @@ export async function checkTags(sources: ReadonlyMap<string, string>, deck: Chec
   for (const [path, text] of sources) {
     const file = relative('.', path)
     const published = hooks?.stripProps(text, file) ?? text
+    const lines = text.split(RE_NEWLINE)
 
     for (const slide of parseSlides(published, path)) {
       if (slide.frontmatter.hide || slide.frontmatter.disabled) continue
@@ -69,7 +71,8 @@ export async function checkTags(sources: ReadonlyMap<string, string>, deck: Chec
       const markdown = readContent(published, slide)
       const written = readContent(text, slide)
       const found = await checkSlide(markdown, { ...deck, path, components, hasScript, written })
-      for (const { severity = 'warning', code, line, message } of [...found, ...findPublishedKeys(written, markdown)]) {
+      found.push(...findPublishedKeys(written, markdown), ...findLongCaptions(slide, lines))
+      for (const { severity = 'warning', code, line, message } of found) {
         const problem = { severity, code, file, line: slide.contentStart + line, message }
         problems.set(formatProblem(problem), problem)
       }

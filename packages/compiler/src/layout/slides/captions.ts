@@ -7,6 +7,7 @@ import type { SlideContext } from './create-slide.ts'
 import { isCaptionList, isImageBlock } from '../../model/blocks.ts'
 import { getStartLine, toPlainText, withData } from '../../model/nodes.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
+import { fitsStepCaption, LONG_CAPTION_WARNING } from '../../text/measure/fits-step-caption.ts'
 
 /** Returns the caption list right below a block, if the block is a drawing. */
 export function findDrawingCaptions(block: RootContent, next: RootContent | undefined): List | undefined {
@@ -75,7 +76,13 @@ export function findCaptionList(
     )
   }
   if (used) checkCaptionCount(used, counts, article)
+  if (used && illustration.limitsCaptions) checkCaptionLengths(used, article)
   return used
+}
+
+function checkCaptionLengths(list: List, article: Pick<Article, 'bodyLine' | 'report'>): void {
+  for (const item of list.children.filter(item => !fitsStepCaption(joinText(item, false))))
+    article.report.warn(getStartLine(item, article), LONG_CAPTION_WARNING, 'scene-text-cut')
 }
 
 /** Warns unless the list has one of the valid lengths, if there are any. */

@@ -48,6 +48,7 @@ const exchanges = computed(() =>
 const t = useMessages('illustrations.lab')
 const captions = useCaptions(`TerminalSession/${props.of}`)
 const caption = computed(() => captions.value?.[0] ?? (t.has(`captions.${props.of}`) ? t(`captions.${props.of}`) : ''))
+const hasLongCaption = computed(() => needsSecondLine(caption.value))
 const session = computed(() => LAB_SESSIONS[props.of])
 const executedCount = useSteps(exchanges.value.length)
 const isSinglePagePrint = useSinglePagePrint()
@@ -74,7 +75,7 @@ const terminalStyle = computed(() => {
   )
   // A lab session shares its height with the diagram and the caption.
   const height = session.value ? 254 : caption.value ? 372 : 416
-  const { fontSize, lineHeight } = fitTerminal(screens, needsSecondLine(caption.value) ? height - 28 : height)
+  const { fontSize, lineHeight } = fitTerminal(screens, hasLongCaption.value ? height - 20 : height)
   return { fontSize: `${fontSize}px`, lineHeight: `${lineHeight}px` }
 })
 /** When presenting with a real cluster, the commands are typed there. */
@@ -89,7 +90,7 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
 
 <template>
   <SceneProblem v-if="problem" title="<TerminalSession>" :problem />
-  <div v-else class="terminal-session takes-height">
+  <div v-else class="terminal-session takes-height" :class="{ 'long-captions': hasLongCaption }">
     <LabDiagram
       v-if="session"
       :said="acts ? describeEffects(acts, getDeckLanguage()) : {}"
@@ -131,6 +132,11 @@ const hasChoices = computed(() => session.value?.choices && !isSinglePagePrint.v
   gap: 8px;
   height: 434px;
   padding-top: 12px;
+}
+
+/* The gaps give up 8 of the 28 px that a caption's second line takes. */
+.podium .terminal-session.long-captions {
+  gap: 4px;
 }
 
 /* 80 columns at 18 px fill the text width, so the background extends into the margins. */

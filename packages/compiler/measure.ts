@@ -1,6 +1,5 @@
 /** Prepares and measures text, and has the slide's geometry. */
 export { curlApostrophes } from './src/text/curl-apostrophes.ts'
-export { fitsStepCaption, LONG_CAPTION_WARNING } from './src/text/measure/fits-step-caption.ts'
 export { findFontFamily } from './src/text/measure/font-family.ts'
 export type { WidthTable } from './src/text/measure/font-metrics.ts'
 export { getFontVariant, opticalSizes } from './src/text/measure/font-metrics.ts'

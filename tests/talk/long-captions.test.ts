@@ -3,9 +3,10 @@ import type { SceneSummary } from '../../packages/kubernetes/src/scene-files/pre
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
+import { compile } from '#compiler'
+import { fitsStepCaption } from '#compiler/captions'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
-import { compile } from '../../packages/compiler/src/compile.ts'
 import { checkSceneCaptions } from '../../packages/kubernetes/src/deck/check-scene-captions.ts'
 import { resolveConfigIllustrations } from '../../packages/kubernetes/src/deck/resolve-illustrations.ts'
 
@@ -26,6 +27,14 @@ it.each([{ component: 'BareMetal' }, { component: 'NodeJars' }, { component: 'St
     expect(warnings.filter(({ code }) => code === 'scene-text-cut')).toMatchObject([{ line: 8, message: WARNING }])
   },
 )
+
+it('accepts a French caption that just fits, with its narrow spaces', () => {
+  const caption =
+    'nœud et compare le total à ses ressources allouables\u202F: un nœud inactif peut donc être plein. Que se passe-t-il quand seul le scheduler est en panne\u202F? Les pods'
+
+  expect(fitsStepCaption(caption)).toBe(true)
+  expect(fitsStepCaption(`${caption} continuent de tourner.`)).toBe(false)
+})
 
 it.each([
   ['<BareMetal />', [`a.slide.md:10: ${WARNING}`]],

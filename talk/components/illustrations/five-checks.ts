@@ -6,7 +6,6 @@ import {
   createPath,
   createRect,
   createSymbol,
-  createText as write,
   createTick,
   defineIllustration,
   edge,
@@ -17,6 +16,7 @@ import {
   red,
   soft,
   splitInTwoLines,
+  createText as write,
 } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPod, middle } from './shapes.ts'
 

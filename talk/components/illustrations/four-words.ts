@@ -4,7 +4,6 @@ import {
   createPart,
   createPath,
   createRect,
-  createText as write,
   defineIllustration,
   edge,
   getColour,
@@ -12,6 +11,7 @@ import {
   getMessages,
   moveParts,
   soft,
+  createText as write,
 } from '#kubernetes/drawing'
 import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 

@@ -3,7 +3,6 @@ import {
   createPart,
   createPath,
   createRect,
-  createText as write,
   defineIllustration,
   faint,
   getColour,
@@ -12,6 +11,7 @@ import {
   raised,
   red,
   soft,
+  createText as write,
 } from '#kubernetes/drawing'
 import { drawMachine, drawPerson, drawPhone, drawPod, drawSleeper, middle } from './shapes.ts'
 

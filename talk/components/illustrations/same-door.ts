@@ -3,7 +3,6 @@ import {
   createPart,
   createPath,
   createRect,
-  createText as write,
   defineIllustration,
   getColour,
   getMessages,
@@ -11,6 +10,7 @@ import {
   moveParts,
   paper,
   soft,
+  createText as write,
 } from '#kubernetes/drawing'
 import { drawArrow, drawLines, drawPerson, drawPod, middle } from './shapes.ts'
 

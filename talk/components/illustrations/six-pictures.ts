@@ -5,7 +5,6 @@ import {
   createPath,
   createRect,
   createSymbol,
-  createText as write,
   defineIllustration,
   drawTraffic,
   drawWheel,
@@ -16,6 +15,7 @@ import {
   paper,
   raised,
   served,
+  createText as write,
 } from '#kubernetes/drawing'
 import { drawLoopArc } from './loop-ring.ts'
 import { drawArrow, drawLines, drawMachine, drawPerson, drawPod, middle } from './shapes.ts'

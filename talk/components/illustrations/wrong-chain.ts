@@ -5,7 +5,6 @@ import {
   createPath,
   createRect,
   createSymbol,
-  createText as write,
   defineIllustration,
   edge,
   getColour,
@@ -15,6 +14,7 @@ import {
   paper,
   red,
   splitInTwoLines,
+  createText as write,
 } from '#kubernetes/drawing'
 import { drawArrow, middle } from './shapes.ts'
 

@@ -5,7 +5,7 @@ import type { SceneSummary } from '../scene-files/presenter-cues.ts'
 import { readFileSync } from 'node:fs'
 import { basename, relative } from 'node:path'
 import { listCatalogFiles } from '#client/catalogs'
-import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/measure'
+import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/captions'
 import { withTagScene } from '#components/tags'
 import { listYamlFields } from './field-lines.ts'
 

@@ -1,5 +1,5 @@
 import type { DiagnosticCode } from '#compiler'
-import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/measure'
+import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/captions'
 import { isSchedulerNotice, isWatchNotice } from '#components/input'
 import { checkCaptions } from '#scenes/slide'
 

@@ -2,7 +2,7 @@ import type { SourceSlideInfo } from '@slidev/types'
 import type { TagProblem } from '../../extension.ts'
 import { isNode, isSeq, parseDocument } from 'yaml'
 import { parseCaptions } from '#client/pictures'
-import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/measure'
+import { fitsStepCaption, LONG_CAPTION_WARNING } from '#compiler/captions'
 import { showsStepCaptions } from '../../component-files.ts'
 import { readComponentTags } from '../../slidev/read-component-tags.ts'
 

@@ -127,7 +127,7 @@ function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[]
 }
 
 /** Margin for kerning, hinting and differences in line breaking between browsers. */
-export const SAFETY = 1.02
+const SAFETY = 1.02
 
 /** Hyphenated words of up to six characters, such as "CRI-O", which the layouts keep on one line. */
 export const RE_UNBREAKABLE_WORD =
